@@ -11,7 +11,7 @@ use std::time::Instant;
 /// Builds the page, serves it on the loopback address and rebuilds it on every change, until
 /// interrupted.
 pub fn serve(context: &Context, port: u16, open: bool) -> Result<bool> {
-    let mut node = command(context)?;
+    let mut node = command(context, &[Need::Wasm])?;
     node.args(["--serve", &port.to_string()]).args(open.then_some("--open"));
     Ok(process::status(&mut node)?.success())
 }
@@ -19,15 +19,15 @@ pub fn serve(context: &Context, port: u16, open: bool) -> Result<bool> {
 /// Builds the page for release into dist/ and prints its sizes.
 pub fn build(context: &Context) -> Result<bool> {
     let start = Instant::now();
-    process::run(command(context)?.arg("--release"))?;
+    process::run(command(context, &[Need::Wasm, Need::Release])?.arg("--release"))?;
     let mut node = Command::new("node");
     process::run(node.current_dir(&context.root).args(["xtask/notices.mjs", "dist/NOTICES.txt"]))?;
     println!("[build] dist/ is done after {:.1} s", start.elapsed().as_secs_f64());
     size::run(context)
 }
 
-fn command(context: &Context) -> Result<Command> {
-    let mut node = setup::run(context, &[Need::Wasm])?.command("node");
+fn command(context: &Context, needs: &[Need]) -> Result<Command> {
+    let mut node = setup::run(context, needs)?.command("node");
     node.arg("web/js/page.mjs");
     Ok(node)
 }

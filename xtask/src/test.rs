@@ -44,7 +44,7 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         _ => {}
     }
     let wants = |one: Part| part.is_none_or(|part| part == one);
-    let in_browser = [Need::Wasm, Need::Browser];
+    let in_browser = [Need::Wasm, Need::Browser, Need::Release];
     let needs = if part == Some(Part::Native) { &[][..] } else { &in_browser };
     let workshop = setup::run(context, needs)?;
     let mut tally = Tally::default();

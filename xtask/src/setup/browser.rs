@@ -25,6 +25,8 @@ const DRIVERS: [&str; 3] =
     ["chromedriver", "/usr/lib/chromium/chromedriver", "/usr/lib/chromium-browser/chromedriver"];
 /// The package that fetches builds of Chrome made for tests.
 const FETCHER: &str = "@puppeteer/browsers@3.2.6";
+/// The folder for them in the cache.
+const FETCHED: &str = "browsers";
 
 /// A browser and the driver of the same major version.
 struct Browser {
@@ -34,7 +36,7 @@ struct Browser {
 
 /// Finds or installs both, and tells the tests' runners where they are.
 pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
-    let fetched = context.cache.join("browsers");
+    let fetched = context.cache.join(FETCHED);
     let (browser, there) = match find(&fetched) {
         Ok(browser) => (browser, true),
         Err(missing) => {
@@ -55,6 +57,15 @@ pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     Ok(there)
 }
 
+/// Like [`set_up`], but a browser without its driver will do.
+pub fn set_up_alone(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+    let Ok(chromium) = find_chromium(&context.cache.join(FETCHED)) else {
+        return set_up(context, workshop);
+    };
+    workshop.set("CHROMIUM", chromium);
+    Ok(true)
+}
+
 /// What wasm-bindgen's runner asks of the driver.
 fn capabilities_of(browser: &Browser) -> String {
     let flags = include_str!("../../../e2e/chromium-flags.txt").lines();
@@ -65,7 +76,7 @@ fn capabilities_of(browser: &Browser) -> String {
 /// The browser named by CHROMIUM and CHROMEDRIVER, else one in the usual places, else the one
 /// that was fetched earlier.
 fn find(fetched: &Path) -> Result<Browser> {
-    let chromium = one_of("CHROMIUM", &BROWSERS, &fetched.join("chrome.path"))?;
+    let chromium = find_chromium(fetched)?;
     let driver = one_of("CHROMEDRIVER", &DRIVERS, &fetched.join("chromedriver.path"))?;
     let (browser_major, driver_major) = (major(&chromium)?, major(&driver)?);
     ensure!(
@@ -75,6 +86,10 @@ fn find(fetched: &Path) -> Result<Browser> {
         driver.display()
     );
     Ok(Browser { chromium, driver })
+}
+
+fn find_chromium(fetched: &Path) -> Result<PathBuf> {
+    one_of("CHROMIUM", &BROWSERS, &fetched.join("chrome.path"))
 }
 
 fn one_of(variable: &str, names: &[&str], fetched: &Path) -> Result<PathBuf> {

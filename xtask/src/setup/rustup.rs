@@ -1,4 +1,4 @@
-//! `rustup target add`, with an end to its patience and a memory of failure.
+//! Additions by rustup, with an end to its patience and a memory of failure.
 
 use super::say;
 use crate::context::Context;
@@ -20,7 +20,25 @@ const MEMORY: Duration = Duration::from_secs(3600);
 /// # Errors
 /// If rustup is missing, fails, stands still, or did so within the last hour.
 pub fn add_target(context: &Context) -> Result<()> {
-    let note = context.cache.join("rustup-target-failed");
+    add(context, "target", TARGET)
+}
+
+/// Adds the standard library's source. Returns whether it was there already.
+///
+/// # Errors
+/// As for [`add_target`].
+pub fn add_source(context: &Context) -> Result<bool> {
+    let mut rustc = Command::new("rustc");
+    let root = process::output(rustc.current_dir(&context.root).args(["--print", "sysroot"]))?;
+    let there = Path::new(&root).join("lib/rustlib/src/rust/library").is_dir();
+    if !there {
+        add(context, "component", "rust-src")?;
+    }
+    Ok(there)
+}
+
+fn add(context: &Context, kind: &str, name: &str) -> Result<()> {
+    let note = context.cache.join(format!("rustup-{kind}-failed"));
     let age = fs::metadata(&note).and_then(|file| file.modified()).map(|time| time.elapsed());
     if let Ok(Ok(age)) = age
         && age < MEMORY
@@ -31,9 +49,9 @@ pub fn add_target(context: &Context) -> Result<()> {
             note.display()
         );
     }
-    say(&format!("rustup target add {TARGET}"));
+    say(&format!("rustup {kind} add {name}"));
     let mut rustup = Command::new("rustup");
-    rustup.current_dir(&context.root).args(["target", "add", TARGET]).env("RUST_BACKTRACE", "0");
+    rustup.current_dir(&context.root).args([kind, "add", name]).env("RUST_BACKTRACE", "0");
     let added = process::run_patiently(&mut rustup, PATIENCE, downloaded);
     if added.is_err() {
         fs::create_dir_all(&context.cache)?;
