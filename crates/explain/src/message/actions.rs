@@ -69,7 +69,7 @@ pub fn sentence(action: &Action, names: &Names) -> String {
 
 fn subject(topic: Option<u16>, partition: Option<u16>, names: &Names) -> String {
     match (topic, partition) {
-        (Some(topic), Some(partition)) => format!("{}-{partition}", names.topic(TopicId(topic))),
+        (Some(topic), Some(partition)) => format!("{}/{partition}", names.topic(TopicId(topic))),
         (Some(topic), None) => names.topic(TopicId(topic)).to_owned(),
         (None, _) => names.texts.act_everything.to_owned(),
     }

@@ -32,7 +32,7 @@ impl Why<'_> {
                 false => causes.reason(|because| matches!(because, Because::CutAt { .. })),
             });
         };
-        self.lacked_by_mistake(won, causes).or_else(|| self.lacked(records, won, causes))
+        self.lacked_by_mistake(records, won, causes).or_else(|| self.lacked(records, won, causes))
     }
 
     /// What kept a broker from the controller at a time.
@@ -41,10 +41,16 @@ impl Why<'_> {
     }
 
     /// A leader that had had the records, or that was in the ISR without them.
-    fn lacked_by_mistake(&self, won: Election, causes: &Causes<'_>) -> Option<Gist> {
+    fn lacked_by_mistake(
+        &self,
+        records: &Records,
+        won: Election,
+        causes: &Causes<'_>,
+    ) -> Option<Gist> {
         causes.find(|reason| match reason.because {
             Because::HadOnce { leader, time, .. } => {
-                Some(self.lost_copy(leader, time, won, causes))
+                let (others, _) = self.copies(records.last()?, won.time);
+                Some(self.lost_copy(leader, time, won, &others, causes))
             }
             Because::NotCounted { replica, leader, since }
             | Because::ProposalForgotten { replica, leader, since, .. } => {
@@ -59,13 +65,22 @@ impl Why<'_> {
     }
 
     /// The next leader lost its copy at a time: with its disk, its memory, or as a follower.
-    fn lost_copy(&self, leader: NodeId, time: Time, won: Election, causes: &Causes<'_>) -> Gist {
+    /// `others` still had theirs at the election.
+    fn lost_copy(
+        &self,
+        leader: NodeId,
+        time: Time,
+        won: Election,
+        others: &[NodeId],
+        causes: &Causes<'_>,
+    ) -> Gist {
         let own = |fault: &&Fault| fault.time == time && fault.kind.node() == Some(leader);
         let Some(fault) = causes.faults.iter().find(own) else {
             return causes.gist([], Point::TruncatedFirst { replica: leader, time });
         };
         let Election { time, unclean, .. } = won;
-        if let FaultKind::LostPower(_) = fault.kind {
+        let passed_over = unclean && !others.is_empty();
+        if matches!(fault.kind, FaultKind::LostPower(_)) && !passed_over {
             let all = self.reading.faults.all.iter().copied();
             return causes.gist(all.filter(|other| other.is_similar(fault)), Point::Unflushed);
         }
