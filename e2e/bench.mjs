@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { launch } from "./browser.mjs";
-import { by, open, ready } from "./page.mjs";
+import { by, open } from "./page.mjs";
 import { serve } from "./server.mjs";
 
 const [dist = "dist", runs = "5"] = process.argv.slice(2);
@@ -27,12 +27,20 @@ const watch = (page) =>
       if (!document.body || document.getElementById("placeholder")) return;
       if (!document.querySelector(".stage")) return;
       globalThis.own = performance.now();
+      console.info("started");
       observer.disconnect();
     }).observe(document, { childList: true, subtree: true });
     new PerformanceObserver((list) => {
       long.push(...list.getEntries().map(({ startTime, duration }) => [startTime, duration]));
     }).observe({ type: "longtask", buffered: true });
   });
+
+/** Opens a page, and returns when it started. Waiting for an element would slow it down. */
+async function timeToStart(page, address) {
+  await watch(page);
+  await Promise.all([page.waitForEvent("console"), page.goto(address, { waitUntil: "commit" })]);
+  return page.evaluate(() => globalThis.own);
+}
 
 /** A phone as Lighthouse simulates it. */
 async function phone(browser) {
@@ -68,10 +76,7 @@ async function start(browser) {
   const [asked, files] = [[], []];
   client.on("Network.requestWillBeSent", ({ timestamp }) => asked.push(timestamp));
   client.on("Network.loadingFinished", (file) => files.push(file));
-  await watch(page);
-  await page.goto(site.url, { waitUntil: "commit" });
-  await ready(page);
-  const own = await page.evaluate(() => globalThis.own);
+  const own = await timeToStart(page, site.url);
   const early = files.filter(({ timestamp }) => (timestamp - asked[0]) * 1000 <= own);
   const loaded = early.reduce((sum, { encodedDataLength }) => sum + encodedDataLength, 0);
   const clicked = await page.evaluate(() => performance.now());
@@ -94,6 +99,24 @@ async function start(browser) {
     "phone: kB until the first own run (goal 350)": loaded / 1000,
   };
 }
+
+const SHARED = `brokers 1..3
+topic orders replicas=[1,2,3]
+producer web acks=1 rate=100/s
+at 5s pause brokers 2..3 for 2s
+at 6s crash broker 1
+run 30s
+`;
+
+/** Measures another way to the page on a phone: `rest` is the end of its address. */
+const arrive = (name, rest) => async (browser) => {
+  const { context, page } = await phone(browser);
+  const time = await timeToStart(page, site.url + rest);
+  await context.close();
+  return { [`phone: ${name}, ms`]: time };
+};
+const inChinese = arrive("first own run possible in Chinese", "?lang=zh-CN");
+const byLink = arrive("a shared script shown", `#p:${encodeURIComponent(SHARED)}`);
 
 const LONG = `brokers 1..5
 topic orders partitions=10 replication.factor=3
@@ -180,7 +203,7 @@ async function uplot(browser) {
 }
 
 const browser = await launch();
-for (const measure of [crashEarly, start, scrub, uplot]) {
+for (const measure of [crashEarly, start, inChinese, byLink, scrub, uplot]) {
   const all = [];
   for (let i = 0; i < Number(runs); i += 1) all.push(await measure(browser));
   for (const name of Object.keys(all[0])) {

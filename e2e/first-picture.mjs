@@ -65,7 +65,7 @@ async function draw(browser, url, locale) {
   await page.waitForSelector(`${by("charts")} svg`);
   const first = await page.evaluate(picture);
   await page.click(by("crash-leader"));
-  await page.waitForSelector(`:root:not([data-busy]) ${by("verdict")}[data-tone="bad"]`);
+  await page.waitForSelector(`:root:not([data-busy]) ${by("cure")}`);
   const crashed = await page.evaluate(changes, [first, await page.evaluate(picture)]);
   await page.close();
   return [first, JSON.stringify(crashed)];
@@ -73,8 +73,8 @@ async function draw(browser, url, locale) {
 
 /** Takes the pictures from the page in this folder, and puts them into that page. */
 export async function addFirstPicture(folder) {
-  const site = await serve(folder);
   const browser = await launch();
+  const site = await serve(folder);
   try {
     for (const [locale, name] of [["zh-CN", "zh-Hans"], ["zh-TW", "zh-Hant"]]) {
       writeFileSync(join(folder, `first-${name}.txt`), (await draw(browser, site.url, locale)).join("\f"));

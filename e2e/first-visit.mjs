@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { launch } from "./browser.mjs";
-import { by, open, seek, write } from "./page.mjs";
+import { by, hold, open, seek, write } from "./page.mjs";
 import { serve } from "./server.mjs";
 
 const SCRIPT = `brokers 1..3
@@ -12,20 +12,17 @@ producer web rate=50/s
 at 3s crash broker 2
 run 10s
 `;
-const desk = (height) => ({ viewport: { width: 1440, height }, locale: "en" });
+/** The engine rests when it has worked for a while. On a busy machine that is always. */
+const clock = (step) => `let now = 0; performance.now = () => (now += ${step});`;
 const VISITS = [
-  // Charts shrink where they don't fit.
-  { options: desk(900) },
-  // The engine rests when it has worked for a while. On a busy machine that is always.
-  { options: desk(1200), before: "let now = 0; performance.now = () => (now += 100);" },
-  {
-    options: { viewport: { width: 390, height: 844 }, locale: "zh-CN" },
-    before: "let now = 0; performance.now = () => (now += 5);",
-  },
-  // A small laptop, a tablet, a small frame: charts have other forms there.
-  { options: { viewport: { width: 1280, height: 680 }, locale: "zh-CN" } },
-  { options: { viewport: { width: 820, height: 1180 }, locale: "zh-CN" } },
-  { options: { viewport: { width: 640, height: 360 } } },
+  { width: 390, height: 844, locale: "en", before: clock(0) },
+  { width: 390, height: 844, locale: "zh-CN", before: clock(5) },
+  { width: 640, height: 360, locale: "zh-TW", before: clock(100) },
+  // Charts shrink where they don't fit, and have other forms on a small laptop or a tablet.
+  { width: 1440, height: 900, locale: "en" },
+  { width: 1440, height: 1200, locale: "en", before: clock(100) },
+  { width: 1280, height: 680, locale: "zh-CN" },
+  { width: 820, height: 1180, locale: "zh-CN" },
 ];
 
 /** The flags of the engine that are set (web/js/cut.mjs). */
@@ -35,29 +32,43 @@ async function flags() {
   return Object.keys(exports).filter((name) => name.startsWith("ran") && exports[name].value);
 }
 
-/** What ran of the engine, whose module with flags is `recorder`, of the page in `folder`. */
+/**
+ * What ran of the engine, whose module with flags is `recorder`, of the page in `folder`: until it was open
+ * on a phone, until it had answered a click there, and on all screens until the end.
+ */
 export async function firstVisit(folder, recorder) {
+  const browser = await launch();
   const site = await serve(folder);
   site.put("engine_bg.wasm", recorder, "application/wasm");
   const worker = readFileSync(join(folder, "worker.js"), "utf8");
-  const browser = await launch();
-  const ran = new Set();
+  const ran = [new Set(), new Set(), new Set()];
   try {
-    for (const { options, before = "" } of VISITS) {
-      const page = await browser.newPage(options);
+    for (const { width, height, locale, before = "" } of VISITS) {
+      const page = await browser.newPage({ viewport: { width, height }, locale });
       site.put("worker.js", before + worker, "text/javascript");
       // Builds run on busy machines too.
       page.setDefaultTimeout(180_000);
+      const note = async (stage) => {
+        await page.waitForSelector(":root:not([data-busy])");
+        for (const flag of await page.workers()[0].evaluate(flags)) ran[stage].add(flag);
+      };
+      const isPhone = width < 820;
+      const bringRest = isPhone ? await hold(page, "**/*_1.wasm*") : () => {};
       await open(page, site.url);
+      if (isPhone) await note(0);
       await page.click(by("crash-leader"));
-      await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
+      await page.waitForSelector(by("cure"));
+      if (isPhone) await note(1);
+      bringRest();
+      await page.waitForSelector(by("compare"), { state: "attached" });
       // The address follows a moment later.
       await page.waitForFunction(() => location.hash.includes("&why="));
       await seek(page, 5000);
+      await page.click(by("cure"));
+      await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
       // On a phone the script is on a page of its own.
-      if (options.viewport.width > 1000) await write(page, SCRIPT);
-      await page.waitForSelector(":root:not([data-busy])");
-      for (const flag of await page.workers()[0].evaluate(flags)) ran.add(flag);
+      if (width > 1000) await write(page, SCRIPT);
+      await note(2);
       await page.close();
     }
   } finally {

@@ -14,6 +14,14 @@ export async function open(page, address) {
   await ready(page);
 }
 
+/** Keeps files from loading, by default those that start the page, until the result is called. */
+export async function hold(page, files = "**/*_bg.wasm") {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
+}
+
 /** Opens the page with the worked example of the articles, where broker 3 has just been elected. */
 export async function openWorked(page, url) {
   await open(page, url);

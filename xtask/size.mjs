@@ -9,7 +9,8 @@ import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 const GOAL_WASM = 200_000;
 const GOAL_FIRST = 250_000;
 const GOAL_FIRST_AT_MOST = 350_000;
-const GATE_FIRST = 715_000;
+// With room for the usual standard library, where its source can't be had.
+const GATE_FIRST = 510_000;
 
 const root = process.argv[2] ?? "dist";
 
@@ -28,16 +29,14 @@ function brotli(bytes) {
   return brotliCompressSync(bytes, { params }).length;
 }
 
-// The page names what it loads at once, except what its worker imports. All else comes on demand.
-const notYet = /import\(`[^`]*`\)|load\("engine_rest.wasm"\)/g;
-const page = readFileSync(join(root, "index.html"), "utf8").replaceAll(notYet, "");
+/** What the page loads until a reader of English can run something on a phone. */
+const FIRST = /^(index\.html|en\.txt|highwater-web-\w+(\.js|_bg\.wasm)|worker\.js|engine(\.js|_bg\.wasm|_1\.wasm))$/;
 const rows = files(root).map((path) => {
   const name = relative(root, path).replaceAll("\\", "/");
   const bytes = readFileSync(path);
-  const first = ["index.html", "engine.js"].includes(name) || page.includes(name);
   return {
     name,
-    first,
+    first: FIRST.test(name),
     raw: bytes.length,
     gzip: gzipSync(bytes, { level: 9 }).length,
     brotli: brotli(bytes),

@@ -24,6 +24,7 @@ fn main() {
                 fs::write(Path::new(&folder).join(name), text).expect("Cargo has made the folder");
             };
             write("texts.rs", tables::code(&tables));
+            write("en.txt", tables::file(&tables, 0));
             write("zh-Hans.txt", tables::file(&tables, 1));
             write("zh-Hant.txt", tables::file(&tables, 2));
         }

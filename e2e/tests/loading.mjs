@@ -1,7 +1,10 @@
 // How the page starts: a picture of the first example, then the page itself and its engine.
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { promisify } from "node:util";
 import { test } from "../harness.mjs";
-import { by, editor, open, preset, ready, script, seek } from "../page.mjs";
+import { by, editor, hold, open, ready, script, seek } from "../page.mjs";
 
 test("the document holds the first example, for readers without scripts too", async (tools) => {
   const context = await tools.context.browser().newContext({ javaScriptEnabled: false });
@@ -12,14 +15,6 @@ test("the document holds the first example, for readers without scripts too", as
   assert.match(await page.textContent(".charts svg title"), /orders\/0/);
   await context.close();
 });
-
-/** Keeps the page from starting until the function that it returns is called. */
-async function hold(page) {
-  let start;
-  const started = new Promise((resolve) => (start = resolve));
-  await page.route("**/*_bg.wasm", (route) => started.then(() => route.continue()));
-  return start;
-}
 
 /** Where elements are. */
 const boxes = (page, selectors) =>
@@ -119,27 +114,126 @@ test("without its engine the page says so, and works once it comes", async ({ pa
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
 });
 
-for (const [width, height] of [[1440, 900], [390, 844]]) {
-  const title = `at ${width} by ${height} what a first visit doesn't run comes after it, or at once when needed`;
-  test(title, async ({ page, url }) => {
-    const asked = [];
-    let waiting;
-    await page.route("**/engine_rest.wasm*", async (route) => {
-      asked.push(route.request().resourceType());
-      // The page's own request gets no answer before the end.
-      if (asked.length === 1) await new Promise((resolve) => (waiting = resolve));
-      return route.continue();
-    });
-    await page.setViewportSize({ width, height });
+const PHONE = { width: 390, height: 844 };
+
+/** Has the page wait for these files for ever. Returns those that the engine has loaded by itself. */
+async function withhold(page, files) {
+  const needed = [];
+  await page.route(files, (route) => {
+    if (route.request().resourceType() !== "xhr") return;
+    needed.push(route.request().url().match(/engine_\d/)[0]);
+    return route.continue();
+  });
+  return needed;
+}
+
+for (const [size, files, missing] of [
+  [PHONE, /engine_[234]/, ["engine_2", "engine_3", "engine_4"]],
+  [{ width: 1440, height: 900 }, /engine_[34]/, ["engine_3", "engine_4"]],
+]) {
+  test(`${size.width} wide, a first visit needs only the first files, and gets others when needed`, async (tools) => {
+    const { page, url } = tools;
+    const needed = await withhold(page, files);
+    await page.setViewportSize(size);
     await open(page, url);
     await page.click(by("crash-leader"));
-    await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
-    assert.ok(asked.length <= 1, "the first run of a reader's own needs nothing more");
-    await preset(page, "truncation-to-high-watermark");
-    assert.deepEqual(asked, ["fetch", "xhr"]);
-    waiting();
+    await page.waitForSelector(by("cure"));
+    assert.deepEqual(needed, []);
+    await page.selectOption(`${by("release")} select`, "2.6");
+    await page.waitForSelector(`:root:not(:has(${by("progress")}))`);
+    assert.deepEqual(needed, missing);
   });
 }
+
+test("every example with KRaft is shown without the engine's last part, as with it", async (tools) => {
+  const { page, url } = tools;
+  const needed = await withhold(page, /engine_4/);
+  const whole = await tools.newPage();
+  const folder = new URL("../../crates/scenario/presets/", import.meta.url);
+  const all = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8"));
+  const scripts = all.filter((text) => /^kafka 4/m.test(text));
+  assert.ok(scripts.length > 30);
+  const shown = async (page, text) => {
+    await open(page, `${url}#p:${encodeURIComponent(text)}`);
+    await page.waitForFunction(() => !location.hash.startsWith("#p:"));
+    await page.waitForSelector(`:root:not([data-busy], :has(${by("progress")}))`);
+    // The runner allows a test more time with each request.
+    await page.evaluate(() => fetch("worker.js"));
+    return page.locator(".verdict .sentence, .stage, .side").allTextContents();
+  };
+  for (const text of scripts) {
+    assert.deepEqual(...(await Promise.all([shown(page, text), shown(whole, text)])));
+    assert.deepEqual(needed, [], text);
+  }
+});
+
+test("a link never shows the first example on its way", async ({ page, url }) => {
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      window.shown ||= document.querySelector(".first-picture .verdict")?.checkVisibility();
+    }).observe(document, { attributes: true, subtree: true });
+  });
+  await open(page, `${url}#p:${encodeURIComponent("brokers 1..2\ntopic own\nrun 5s\n")}`);
+  assert.ok(!(await page.evaluate(() => window.shown)));
+});
+
+test("once it has loaded, the page works offline", async ({ context, page, url }) => {
+  await open(page, url);
+  await editor(page);
+  await page.waitForSelector(":root:not([data-loading])");
+  await context.setOffline(true);
+  await page.selectOption(`${by("release")} select`, "2.6");
+  await page.waitForSelector(by("zookeeper"));
+  await page.click(by("crash-leader"));
+  await page.click(by("metrics-toggle"));
+  await page.waitForSelector("[data-readings]");
+});
+
+test("a phone shows what was opened before its code had loaded", async ({ page, url }) => {
+  const bring = await hold(page, "**/highwater-web-*_1.wasm*");
+  await page.setViewportSize(PHONE);
+  await open(page, url);
+  await page.click(by("tab-charts"));
+  await page.click(by("presets"));
+  assert.equal(await page.locator("[data-preset]").count(), 0);
+  bring();
+  await page.waitForSelector("[data-preset]");
+  await page.waitForSelector(`${by("charts")} svg`);
+});
+
+test("a phone loads the editor with its tab, and undo leads back to before that", async ({ page, url }) => {
+  const asked = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await page.setViewportSize(PHONE);
+  await open(page, url);
+  const texts = [];
+  for (const button of ["crash-leader", "cure"]) {
+    texts.unshift(await script(page));
+    await page.click(by(button));
+  }
+  await page.waitForSelector(":root:not([data-loading])");
+  assert.deepEqual(asked.filter((address) => address.includes("editor.js")), []);
+  await page.click(by("tab-script"));
+  const field = await editor(page);
+  for (const text of [...texts, texts.at(-1)]) {
+    await field.press("ControlOrMeta+z");
+    assert.equal(await script(page), text);
+  }
+});
+
+test("without any texts the page waits, and starts once they come", async ({ page, url }) => {
+  await page.route("**/en.txt*", (route) => route.fulfill({ contentType: "text/html", body: "Not found" }), { times: 2 });
+  await open(page, url);
+  assert.match(await page.textContent(by("verdict")), /acknowledged/);
+});
+
+test("without a browser, the steps of a release that need one fail instead of waiting", async () => {
+  for (const [file, step] of [["first-visit", "firstVisit"], ["first-picture", "addFirstPicture"]]) {
+    const code = `import("./e2e/${file}.mjs").then((it) => it.${step}("dist")).catch(console.log)`;
+    const options = { cwd: new URL("../..", import.meta.url), env: { CHROMIUM: "none" } };
+    assert.match((await promisify(execFile)(process.execPath, ["-e", code], options)).stdout, /Failed to launch/);
+  }
+});
 
 /** Browsers that have no worker for the page, or none that runs modules. */
 const WORKERS = {
@@ -202,7 +296,7 @@ test("only the reader's language is loaded, another one when it is chosen", asyn
   const asked = [];
   page.on("request", (request) => asked.push(request.url().replace(url, "").split("?")[0]));
   await open(page, `${url}?lang=en`);
-  assert.deepEqual(asked.filter((name) => name.endsWith(".txt")), []);
+  assert.deepEqual(asked.filter((name) => name.endsWith(".txt")), ["en.txt"]);
   let missing = true;
   await page.route(TEXTS, (route) =>
     missing ? route.fulfill({ contentType: "text/html", body: "Not found" }) : route.continue(),

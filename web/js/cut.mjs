@@ -37,7 +37,7 @@ const KINDS = new Map(Object.keys(HELD).map((kind) => [binaryen[`${kind}Id`], ki
  * Functions that go another way each time, by what is in memory: the allocator, sorting, collections, links.
  * If one ran at all, it stays whole.
  */
-const FICKLE = /dlmalloc|raw_vec|collections::(btree|vec_deque)|slice::sort|hashbrown|::link::/;
+const FICKLE = /dlmalloc|raw_vec|collections::(btree|vec_deque)|slice::sort|hashbrown|::link::(?!decode)/;
 const LISTS = { Block: "Child", Call: "Operand", CallIndirect: "Operand" };
 const COUNTS = { Child: "getNumChildren", Operand: "getNumOperands" };
 
@@ -102,6 +102,25 @@ export function* defined(module) {
     const info = binaryen.getFunctionInfo(reference);
     if (!info.module) yield { ...info, reference };
   }
+}
+
+/** Every number in a module's code that can be an address. */
+export function numbersIn(module) {
+  const numbers = new Set();
+  const add = (number) => {
+    for (const half of [number, number >> 32n]) numbers.add(Number(BigInt.asUintN(32, half)));
+  };
+  const walk = (expression) => {
+    const kind = kindOf(expression);
+    if (kind === "Load" || kind === "Store") numbers.add(binaryen[kind].getOffset(expression));
+    if (kind === "Const" && binaryen.getExpressionType(expression) === i32) {
+      numbers.add(binaryen.Const.getValueI32(expression));
+    } else if (kind === "Const" || !kind) {
+      for (const [digits] of binaryen.emitText(expression).matchAll(/-?\d+/g)) add(BigInt(digits));
+    } else for (const [part] of held(expression, kind)) walk(part);
+  };
+  for (const { body } of defined(module)) walk(body);
+  return numbers;
 }
 
 /** The module with an exported flag for each part, `ran<function>` or `ran<function>_<part>`. */
@@ -366,38 +385,40 @@ class Cutter {
 }
 
 /**
- * The module in which everything that is not in `ran` is a function of its own, and the names of
- * these functions.
+ * `ran` has the flags that were set after each stage of a visit. Returns the module in which a part is a
+ * function of its own if it ran later than what is around it, and the stage in which each function ran
+ * first: `ran.length` for never.
  */
 export function cut(bytes, ran) {
   const module = binaryen.readBinary(bytes);
-  const later = [];
+  const stages = new Map();
   for (const [i, info] of [...defined(module)].entries()) {
+    const stage = (n) => ran.filter((flags) => !flags.has(n < 0 ? `ran${i}` : `ran${i}_${n}`)).length;
+    stages.set(info.name, stage(-1));
     const cutter = new Cutter(module, info);
-    if (ran.has(`ran${i}`)) {
-      const parts = FICKLE.test(info.name) ? [] : partsOf(info.body);
-      const did = (n) => n < 0 || ran.has(`ran${i}_${n}`);
-      const unused = parts.filter(({ within }, n) => !did(n) && did(within));
-      for (const part of unused) replace(module, cutter, part);
-      later.push(...cutter.names);
-    } else later.push(info.name);
-    // Binaries keep only the names of functions that were added by name.
+    const parts = stage(-1) === ran.length || FICKLE.test(info.name) ? [] : partsOf(info.body);
+    // Inner parts first.
+    for (const [n, part] of [...parts.entries()].reverse()) {
+      if (stage(n) > stage(part.within) && replace(module, cutter, part)) stages.set(cutter.names.at(-1), stage(n));
+    }
+    // With the variables that it has now.
     module.removeFunction(info.name);
     module.addFunction(info.name, info.params, info.results, cutter.vars, info.body);
   }
-  return { module, later };
+  return { module, stages };
 }
 
-/** Puts a call in the place of a part, unless the part is shorter. */
+/** Puts a call in the place of a part, unless the part is shorter. Returns whether it did. */
 function replace(module, cutter, { parent, side, from }) {
   cutter.liveness ??= new Liveness(cutter.info.body);
   const after = cutter.liveness.after.get(parent);
   if (side) {
     const steps = cutter.move([binaryen.If[`get${side}`](parent)], after);
     if (steps) binaryen.If[`set${side}`](parent, module.block(null, steps));
-    return;
+    return Boolean(steps);
   }
   const children = binaryen.Block.getChildren(parent);
   const steps = cutter.move(children.slice(from), after);
   if (steps) binaryen.Block.setChildren(parent, [...children.slice(0, from), ...steps]);
+  return Boolean(steps);
 }

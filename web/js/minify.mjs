@@ -1,14 +1,14 @@
 // Puts the texts that are loaded on demand beside the page. For a release, it also splits the
-// engine, minifies scripts and styles, and draws the first picture. Trunk's hook `post_build` calls
+// programs, minifies scripts and styles, and draws the first picture. Trunk's hook `post_build` calls
 // this before dist/ exists. Bundles of web/js/build.mjs are already minified.
-import { transform } from "esbuild";
+import { transformSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
 
 const { TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: staging } = process.env;
 
-const texts = ["run", "--quiet", "-p", "highwater-words", "--features", "all-languages", "--example", "files"];
+const texts = ["run", "--quiet", "-p", "highwater-words", "--example", "files"];
 execFileSync("cargo", [...texts, "--", staging], { stdio: "inherit" });
 
 /** The lessons in each language, by the endings of their files. `web/src/engine/lessons.rs` reads them. */
@@ -20,7 +20,8 @@ for (const [lang, ending] of Object.entries(LESSONS)) {
 }
 
 if (profile === "release") {
-  const { splitEngine } = await import("./split.mjs");
+  const { splitEngine, splitPage } = await import("./split.mjs");
+  splitPage(staging);
   await splitEngine(staging).catch((error) => {
     console.error(`[build] the engine is in one part: ${error.message.split("\n")[0]}`);
   });
@@ -29,9 +30,16 @@ if (profile === "release") {
     if (!entry.isFile() || !["js", "css"].includes(loader)) continue;
     const path = join(entry.parentPath, entry.name);
     const options = { loader, minify: true, target: "es2022", legalComments: "inline" };
-    const { code } = await transform(readFileSync(path, "utf8"), options);
+    const { code } = transformSync(readFileSync(path, "utf8"), options);
     writeFileSync(path, code);
   }
+  const path = join(staging, "index.html");
+  const minify = (code) => transformSync(code, { minifyWhitespace: true, target: "es2022" }).code;
+  const page = readFileSync(path, "utf8").replaceAll(/<!--.*?-->/gs, "");
+  // The browser asks for the programs as soon as it has read these links: before the styles.
+  const links = /<link\s+rel="(module)?preload"[^>]*>/g;
+  const early = page.replaceAll(links, "").replace("</title>", `$&${page.match(links).join("")}`);
+  writeFileSync(path, early.replaceAll(/(?<=<script>).*?(?=<\/script>)/gs, minify));
   const { addFirstPicture } = await import("../../e2e/first-picture.mjs");
   await addFirstPicture(staging).catch((error) => {
     console.error(`[build] index.html has no first picture: ${error.message.split("\n")[0]}`);

@@ -30,9 +30,7 @@ function run(program, ...args) {
   return new Promise((resolve, reject) => {
     const env = { ...process.env, TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: stage };
     if (args.includes(SIZE)) env.RUSTC_BOOTSTRAP = "1";
-    // A download can hang.
-    const timeout = program === "rustup" ? 120_000 : undefined;
-    const child = spawn(program, args, { env, timeout, stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "inherit"] });
     const said = [];
     child.stdout.on("data", (part) => said.push(part));
     child.on("error", reject);
@@ -45,14 +43,13 @@ function run(program, ...args) {
 
 /**
  * Builds the modules of all binaries of a package at the same time. The result finds one by name.
- * For a release, it compiles the standard library too, if its source can be had.
+ * For a release, it compiles the standard library too, if its source is there.
  */
 async function compile(manifest, profile) {
   const args = ["build", "--manifest-path", manifest, "--bins", "--target", TARGET];
   args.push("--profile", profile, "--message-format", "json-render-diagnostics");
   let told;
   if (options.release) {
-    await run("rustup", "component", "add", "rust-src").catch(() => {});
     told = await run("cargo", ...args, "--config", SIZE).catch(() => {
       console.error("[build] again, with the usual standard library: the page gets 50 kB larger");
     });
@@ -86,7 +83,7 @@ const marks = {
     const hash = createHash("sha256").update(readFileSync(module)).digest("hex").slice(0, 16);
     const bind = ["run", "--quiet", "--package", "highwater-bindgen", "--"];
     await run("cargo", ...bind, module, stage, bin, "page");
-    if (options.release) {
+    if (options.release && mark["data-wasm-opt"] !== "0") {
       const path = join(stage, `${bin}_bg.wasm`);
       const params = mark["data-wasm-opt-params"]?.split(" ") ?? [];
       await run("wasm-opt", path, `-O${mark["data-wasm-opt"]}`, ...params, "-o", path);

@@ -9,20 +9,33 @@ pub use view::{App, AppProps};
 
 use crate::browser::{address, clock, document, dom, engine, storage, texts, visibility};
 use crate::components::editor::Port;
-use crate::i18n::Lang;
+use crate::i18n::{self, Lang};
 use crate::msg::{Msg, Theme};
 use crate::shared::Shared;
 use crate::state::Opening;
 use crate::state::library::{Change, OwnScript};
 use crate::store::Store;
-use crate::wire::{decode, encode};
+use crate::wire::{Request, decode, encode};
 use effects::Browser;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
+/// How long the page waits before it asks for its texts again.
+const RETRY_MS: i32 = 3_000;
+
 /// Starts the page: in the reader's language, or in English if its texts can't be loaded.
-pub async fn start() {
-    let opening = opening(texts::fetch(language()).await);
+pub fn start() {
+    wasm_bindgen_futures::spawn_local(async {
+        for lang in [language(), Lang::En] {
+            if let Some(texts) = texts::fetch(lang).await {
+                return open(&opening(texts));
+            }
+        }
+        clock::after(RETRY_MS, start);
+    });
+}
+
+fn open(opening: &Opening) {
     let (store, port) = (Store::default(), Shared::new(Port::default()));
     let on = Callback::from({
         let store = store.clone();
@@ -30,7 +43,7 @@ pub async fn start() {
     });
     let browser = Browser { store: store.clone(), port: port.clone(), on: on.clone() };
     let send = engine::connect(move |bytes| browser.hear(decode(bytes)));
-    send(&encode(&opening));
+    send(&encode(opening));
     store.connect(Callback::from(move |requests| send(&encode(&requests))));
     keys::listen(&on);
     keep_at_the_end(&store, &port);
@@ -40,9 +53,10 @@ pub async fn start() {
         visibility::watch(move |seen| to.emit(Msg::Seen(seen)));
     }
     let root = document().get_element_by_id("app").expect("index.html has a place for the page");
-    let props = AppProps { store: store.clone(), port, on };
+    let props = AppProps { store: store.clone(), port, on, appearance: opening.appearance() };
     yew::Renderer::<App>::with_root_and_props(root, props).render();
-    reveal(store, false);
+    reveal(store.clone(), false);
+    load_later_parts(&wasm_bindgen::exports(), &Closure::once_into_js(move || store.complete()));
 }
 
 /// Stores what the reader has typed when the page goes. There is no time left to ask the engine.
@@ -58,9 +72,14 @@ fn keep_at_the_end(store: &Store, port: &Shared<Port>) {
 #[wasm_bindgen]
 extern "C" {
     /// Defined in `index.html`. Carries out the click that the first picture has answered; false
-    /// once the page gives the same answer, or if there was none.
+    /// once the page shows what the picture shows, and can answer the next click.
     #[wasm_bindgen(js_name = highwaterEarly)]
     fn is_behind_picture() -> bool;
+
+    /// Defined in `index.html`. Adds the code of [`Later`](crate::components::later::Later) parts
+    /// to the program with these exports.
+    #[wasm_bindgen(js_name = highwaterLater)]
+    fn load_later_parts(exports: &JsValue, then: &JsValue);
 }
 
 /// Shows the page in place of the first picture once every part of it is drawn. Some measure
@@ -70,10 +89,22 @@ fn reveal(store: Store, drawn: bool) {
         let settled = store.is_settled() && dom::query("#app main").is_some();
         match settled && drawn {
             true if is_behind_picture() => reveal(store, false),
-            true => dom::remove("#placeholder"),
+            true => {
+                dom::remove("#placeholder");
+                wasm_bindgen_futures::spawn_local(add_english(store));
+            }
             false => reveal(store, settled),
         }
     });
+}
+
+/// In every language, English words find examples and name saved pictures.
+async fn add_english(store: Store) {
+    if !i18n::is_loaded(Lang::En)
+        && let Some((lang, file)) = texts::fetch(Lang::En).await
+    {
+        store.request(Request::Texts(lang, file));
+    }
 }
 
 /// Taken from the address, or else what the reader chose before.
@@ -88,7 +119,7 @@ fn language() -> Lang {
 }
 
 /// How the page was opened, with the texts of its language.
-fn opening(texts: Option<String>) -> Opening {
+fn opening(texts: (Lang, String)) -> Opening {
     Opening {
         embed: address::query("embed").is_some(),
         address: address::base(),
@@ -98,7 +129,7 @@ fn opening(texts: Option<String>) -> Opening {
         lessons: storage::load(storage::LESSONS).unwrap_or_default(),
         page: (js_sys::Math::random() * f64::from(u32::MAX)) as u32,
         lang: language(),
-        texts,
+        texts: Some(texts),
         no_shortcuts: storage::load(storage::SHORTCUTS).is_some(),
         settings_folded: storage::load(storage::SETTINGS).is_some(),
         theme: chosen("theme", storage::THEME).and_then(|name| Theme::from_word(&name)),

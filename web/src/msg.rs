@@ -189,6 +189,8 @@ pub enum Effect {
     Amend(u32, u32, String),
     /// Replace the whole script as one step of the editor.
     SetText(String),
+    /// The full editor has come: its undo leads back through these texts, the oldest first.
+    History(Vec<String>),
     /// Take back the editor's last step.
     Undo,
     /// Do again what the editor took back.

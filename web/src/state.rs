@@ -28,7 +28,7 @@ use crate::filter::Listing;
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Effect, Msg, Overlay, SPEED_ONE, Share, Tab, Theme};
 use crate::shared::Shared;
-use crate::view::{Asked, Filter, Note, Refused, Zoom};
+use crate::view::{Appearance, Asked, Filter, Note, Refused, Zoom};
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::ClusterView;
 use serde::{Deserialize, Serialize};
@@ -161,8 +161,8 @@ pub struct Opening {
     pub page: u32,
     /// The language chosen before, or asked for.
     pub lang: Lang,
-    /// Its texts as a file, unless it is English or they could not be loaded.
-    pub texts: Option<String>,
+    /// The file with its texts; the English one if that could not be loaded.
+    pub texts: Option<(Lang, String)>,
     pub settings_folded: bool,
     /// The appearance chosen before, or asked for.
     pub theme: Option<Theme>,
@@ -170,17 +170,25 @@ pub struct Opening {
     pub no_shortcuts: bool,
 }
 
+impl Opening {
+    pub fn appearance(&self) -> Appearance {
+        let lang = if i18n::is_loaded(self.lang) { self.lang } else { Lang::En };
+        Appearance { embed: self.embed, lang, theme: self.theme, shortcuts: !self.no_shortcuts }
+    }
+}
+
 impl State {
     /// The page as it opens, and what it asks of the browser at first.
     pub fn open(mut opening: Opening) -> (State, Vec<Effect>) {
-        if let Some(file) = opening.texts.take() {
-            i18n::load(opening.lang, file.leak());
+        if let Some((lang, file)) = opening.texts.take() {
+            i18n::load(lang, file.leak());
         }
+        let Appearance { embed, lang, theme, shortcuts } = opening.appearance();
         let mut state = State {
-            embed: opening.embed,
-            lang: if i18n::is_loaded(opening.lang) { opening.lang } else { Lang::En },
-            theme: opening.theme,
-            shortcuts: !opening.no_shortcuts,
+            embed,
+            lang,
+            theme,
+            shortcuts,
             keeping: keeping::Keeping::new(opening.page),
             lessons: Lessons::new(&opening.lessons),
             speed: SPEED_ONE,

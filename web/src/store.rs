@@ -9,8 +9,6 @@ use crate::view::{Page, Query, View};
 use crate::wire::{Request, Response};
 use highwater_protocol::Time;
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The connection to the engine, and the parts that have queries.
@@ -18,7 +16,7 @@ use yew::prelude::*;
 pub struct Store(Shared<Held>);
 
 /// Takes the number of a query, and its answer.
-type Part = Callback<(u32, Rc<View>)>;
+type Part = Callback<(u32, Shared<View>)>;
 
 #[derive(Default)]
 struct Held {
@@ -29,15 +27,16 @@ struct Held {
     /// The number of the last query.
     queries: Cell<u32>,
     /// The parts by the numbers of their queries.
-    parts: RefCell<BTreeMap<u32, Part>>,
+    parts: RefCell<Vec<(u32, Part)>>,
     /// Queries without an answer so far.
-    open: RefCell<BTreeSet<u32>>,
+    open: RefCell<Vec<u32>>,
     /// The answer to [`Query::Page`], and the number of that query.
-    page: RefCell<Option<(u32, Rc<View>)>>,
+    page: RefCell<Option<(u32, Shared<View>)>>,
     /// How many messages were sent, and how many of them the engine has handled.
     sent: Cell<u32>,
     handled: Cell<u32>,
     busy: Cell<bool>,
+    complete: Cell<bool>,
     /// The number of the last message that went to another instant, until the engine is there.
     sought: Cell<Option<(u32, Time)>>,
 }
@@ -85,18 +84,18 @@ impl Store {
     }
 
     /// Has a query answered, and again whenever the answer has changed. Returns its number.
-    fn watch(&self, query: Query, then: impl Fn((u32, Rc<View>)) + 'static) -> u32 {
+    fn watch(&self, query: Query, then: impl Fn((u32, Shared<View>)) + 'static) -> u32 {
         let number = self.0.queries.get() + 1;
         self.0.queries.set(number);
-        self.0.parts.borrow_mut().insert(number, Callback::from(then));
-        self.0.open.borrow_mut().insert(number);
+        self.0.parts.borrow_mut().push((number, Callback::from(then)));
+        self.0.open.borrow_mut().push(number);
         self.request(Request::Watch(number, query));
         number
     }
 
     fn unwatch(&self, number: u32) {
-        self.0.parts.borrow_mut().remove(&number);
-        self.0.open.borrow_mut().remove(&number);
+        self.0.parts.borrow_mut().retain(|(own, _)| *own != number);
+        self.0.open.borrow_mut().retain(|own| *own != number);
         self.request(Request::Unwatch(number));
     }
 
@@ -107,6 +106,16 @@ impl Store {
             store.unwatch(number);
             then(&view);
         });
+    }
+
+    /// The code of every part has loaded.
+    pub fn complete(&self) {
+        self.0.complete.set(true);
+        self.redraw_page();
+    }
+
+    pub fn is_complete(&self) -> bool {
+        self.0.complete.get()
     }
 
     /// How many messages were sent to the engine.
@@ -147,11 +156,11 @@ impl Store {
         let held = &self.0;
         held.handled.set(response.handled);
         for (number, view) in response.views {
-            let view = Rc::new(view);
+            let view = Shared::new(view);
             if matches!(*view, View::Page(_)) {
-                held.page.replace(Some((number, Rc::clone(&view))));
+                held.page.replace(Some((number, view.clone())));
             }
-            held.open.borrow_mut().remove(&number);
+            held.open.borrow_mut().retain(|own| *own != number);
             self.answer(number, view);
         }
         if held.sought.get().is_some_and(|(number, _)| number <= response.handled) {
@@ -164,9 +173,9 @@ impl Store {
         response.effects
     }
 
-    fn answer(&self, number: u32, view: Rc<View>) {
-        let part = self.0.parts.borrow().get(&number).cloned();
-        part.into_iter().for_each(|part| part.emit((number, Rc::clone(&view))));
+    fn answer(&self, number: u32, view: Shared<View>) {
+        let part = self.0.parts.borrow().iter().find(|(own, _)| *own == number).cloned();
+        part.into_iter().for_each(|(_, part)| part.emit((number, view.clone())));
     }
 
     fn redraw_page(&self) {
@@ -196,6 +205,8 @@ pub struct Ui {
     pub embed: bool,
     /// What is shown comes from an earlier text.
     pub stale: bool,
+    /// Whether the code of every part has loaded.
+    pub complete: bool,
     pub on: Callback<Msg>,
 }
 
@@ -255,21 +266,21 @@ pub fn use_popup(opener: &str) -> NodeRef {
 /// The answer to a part's query; [`View::Nothing`] at first. The part is drawn again when it
 /// changes. If it asks something else, it goes on showing the last answer until that is answered.
 #[hook]
-pub fn use_view(query: Query) -> Rc<View> {
+pub fn use_view(query: Query) -> Shared<View> {
     let store = use_store();
-    let view = use_state(Rc::<View>::default);
+    let view = use_state(Shared::<View>::default);
     let shown = view.setter();
     use_effect_with(query, move |query| {
         let number = match query {
             Query::Nothing => {
-                shown.set(Rc::default());
+                shown.set(Shared::default());
                 None
             }
             query => Some(store.watch(query.clone(), move |(_, view)| shown.set(view))),
         };
         move || number.into_iter().for_each(|number| store.unwatch(number))
     });
-    Rc::clone(&view)
+    (*view).clone()
 }
 
 /// The page as a whole, once the engine has said what it is.

@@ -4,6 +4,7 @@ pub mod fates;
 pub mod snippet;
 
 pub use highwater_chart::band_name as state_name;
+pub use highwater_chart::svg::Num;
 pub use highwater_explain::message::facts;
 pub use highwater_explain::message::figures;
 pub use highwater_explain::message::figures::{count, duration, instant};

@@ -185,12 +185,21 @@ fn tenths(value: f64) -> i64 {
     (value * 10.0).round() as i64
 }
 
-/// A coordinate with at most one decimal.
-struct Num(f64);
+/// A coordinate with at most one decimal, or with as many as the format says: `{:.3}`. A program
+/// that writes all its fractions this way doesn't contain the formatting of `f64`.
+#[derive(Clone, Copy, Debug)]
+pub struct Num(pub f64);
 
 impl std::fmt::Display for Num {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        Tenths(tenths(self.0)).fmt(f)
+        let Some(decimals) = f.precision() else { return Tenths(tenths(self.0)).fmt(f) };
+        let one = 10_u64.pow(decimals as u32);
+        let units = (self.0.abs() * one as f64).round() as u64;
+        let sign = if self.0 < 0.0 && units > 0 { "-" } else { "" };
+        match decimals {
+            0 => write!(f, "{sign}{units}"),
+            _ => write!(f, "{sign}{}.{:0decimals$}", units / one, units % one),
+        }
     }
 }
 
@@ -236,6 +245,12 @@ mod tests {
     fn coordinates_have_at_most_one_decimal() {
         let all = [0.0, 12.34, -0.04, -7.25, 100.0, 0.96].map(|v| Num(v).to_string());
         assert_eq!(all, ["0", "12.3", "0", "-7.3", "100", "1"]);
+    }
+
+    #[test]
+    fn a_format_can_ask_for_more_decimals_or_none() {
+        let all = [12.0456, -0.0004, -7.9996].map(|v| format!("{0:.3} {0:.0}", Num(v)));
+        assert_eq!(all, ["12.046 12", "0.000 0", "-8.000 -8"]);
     }
 
     #[test]

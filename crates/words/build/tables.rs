@@ -147,21 +147,21 @@ pub fn code(tables: &Tables) -> String {
         let _ = writeln!(out, "/// The texts `{table}-...`.\n{DERIVED}\npub struct {name} {{");
         let _ = writeln!(all, "/// The texts `{table}-...`.\npub {table}: &'static {name},");
         let _ = writeln!(each, "{table}: {table}(lang),");
-        let (mut english, mut read) = (String::new(), String::new());
+        let (mut blank, mut read) = (String::new(), String::new());
         for (field, texts) in texts {
             let _ = writeln!(out, "#[doc = {:?}]\npub {field}: &'static str,", texts[0]);
-            let _ = writeln!(english, "{field}: {:?},", texts[0]);
+            let _ = writeln!(blank, "{field}: \"\",");
             let _ = writeln!(read, "next(lines, &mut texts.{field});");
         }
         let _ = writeln!(
             out,
             "}}\n\n/// The texts `{table}-...` in a language.\n\
              pub fn {table}(lang: Lang) -> &'static {name} {{\n\
-             static ENGLISH: {name} = {name} {{\n{english}}};\n\
-             static OTHERS: Others<{name}> = [const {{ OnceLock::new() }}; 2];\n\
+             static BLANK: {name} = {name} {{\n{blank}}};\n\
+             static TABLES: ByLang<{name}> = [const {{ OnceLock::new() }}; 3];\n\
              fn read(lines: &mut Lines<'static>) -> {name} {{\n\
-             let mut texts = ENGLISH;\n{read}texts\n}}\n\
-             table(lang, &ENGLISH, &OTHERS, {before}, read)\n}}\n",
+             let mut texts = BLANK;\n{read}texts\n}}\n\
+             table(lang, &TABLES, {before}, read)\n}}\n",
         );
         before += texts.len();
         if BY_NAME.contains(&&**table) {
@@ -174,8 +174,8 @@ pub fn code(tables: &Tables) -> String {
     format!(
         "{out}/// All texts in one language.\n{DERIVED}\npub struct Texts {{\n{all}}}\n\n\
          fn all(lang: Lang) -> Texts {{\nTexts {{\n{each}}}\n}}\n\n\
-         /// Which English texts these are: files of other languages begin with it.\n\
-         pub const EDITION: &str = {:?};\n",
+         /// Which texts these are: the files of languages begin with it.\n\
+         const EDITION: &str = {:?};\n",
         edition(tables),
     )
 }
@@ -213,13 +213,9 @@ pub fn file(tables: &Tables, language: usize) -> String {
     format!("{}\n", edition(tables)) + &lines.collect::<String>()
 }
 
-/// Changes with the English texts: a file of another language fits only the program that was built
-/// with it.
+/// Changes with the texts: a file fits only the program that was built with it.
 fn edition(tables: &Tables) -> String {
     let mut hasher = DefaultHasher::new();
-    for (table, texts) in tables {
-        let english: Vec<_> = texts.iter().map(|(name, texts)| (name, &texts[0])).collect();
-        (table, english).hash(&mut hasher);
-    }
+    tables.hash(&mut hasher);
     format!("{:016x}", hasher.finish())
 }

@@ -4,8 +4,8 @@
 //! a struct of them with a field for each, and fails where a language lacks one, has one too many,
 //! or shows other values than English.
 //!
-//! English is part of every program. The others are there with the feature `all-languages`; the
-//! page does without, and [`load`]s the one that its reader chooses.
+//! Programs contain every language. The page contains none (the feature `files`), and [`load`]s
+//! the one that its reader chooses.
 
 #![allow(clippy::too_many_lines)] // the build makes a table of all texts
 
@@ -23,60 +23,64 @@ use std::sync::OnceLock;
 
 include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 
-/// The other languages, as the build writes them: name and text of a file, in the order of
-/// [`Lang`].
-#[cfg(feature = "all-languages")]
-pub const FILES: [(&str, &str); 2] = [
-    ("zh-Hans.txt", include_str!(concat!(env!("OUT_DIR"), "/zh-Hans.txt"))),
-    ("zh-Hant.txt", include_str!(concat!(env!("OUT_DIR"), "/zh-Hant.txt"))),
+/// The languages as the build writes them, in the order of [`Lang`].
+pub const FILES: [&str; 3] = [
+    include_str!(concat!(env!("OUT_DIR"), "/en.txt")),
+    include_str!(concat!(env!("OUT_DIR"), "/zh-Hans.txt")),
+    include_str!(concat!(env!("OUT_DIR"), "/zh-Hant.txt")),
 ];
 
-/// The files of the other languages, once they are needed, in the order of [`Lang`].
-static LOADED: [OnceLock<&'static str>; 2] = [const { OnceLock::new() }; 2];
+/// Something for each language, once it is needed, in the order of [`Lang`].
+type ByLang<T> = [OnceLock<T>; 3];
 
-/// The texts of one part of the program in the other languages, once they are needed.
-type Others<T> = [OnceLock<T>; 2];
+static LOADED: ByLang<&'static str> = [const { OnceLock::new() }; 3];
 
-/// All texts in a language; in English where they are not loaded. A program that needs few of them
-/// calls the functions of their parts, such as [`page()`], and does not contain the rest.
+/// All texts in a language; in another one while that is not loaded.
+///
+/// # Panics
+/// If no language is loaded.
 pub fn texts(lang: Lang) -> &'static Texts {
-    static ALL: [OnceLock<Texts>; 3] = [const { OnceLock::new() }; 3];
-    let lang = if is_loaded(lang) { lang } else { Lang::En };
+    static ALL: ByLang<Texts> = [const { OnceLock::new() }; 3];
+    let (lang, _) = available(lang);
     ALL[lang as usize].get_or_init(|| all(lang))
 }
 
 pub fn is_loaded(lang: Lang) -> bool {
-    lang == Lang::En || file(lang).is_some()
+    file(lang).is_some()
 }
 
 /// Takes the texts of a language from its file. False if that was made for another program.
 pub fn load(lang: Lang, text: &'static str) -> bool {
-    let Some(place) = (lang as usize).checked_sub(1) else { return true };
     let fits = text.lines().next() == Some(EDITION);
     if fits {
-        LOADED[place].get_or_init(|| text);
+        LOADED[lang as usize].get_or_init(|| text);
     }
     fits
 }
 
-/// The file of a language other than English.
 fn file(lang: Lang) -> Option<&'static str> {
-    let place = (lang as usize).checked_sub(1)?;
-    #[cfg(feature = "all-languages")]
-    LOADED[place].get_or_init(|| FILES[place].1);
-    LOADED[place].get().copied()
+    if cfg!(all(feature = "files", not(feature = "all-languages"))) {
+        LOADED[lang as usize].get().copied()
+    } else {
+        Some(FILES[lang as usize])
+    }
+}
+
+/// This language, or else the first that is loaded, with its file.
+fn available(lang: Lang) -> (Lang, &'static str) {
+    let mut choice = std::iter::once(lang).chain(Lang::ALL.map(|(lang, _)| lang));
+    choice.find_map(|lang| Some((lang, file(lang)?))).expect("a language is loaded")
 }
 
 /// One part's texts in a language. In its file, `before` texts stand before them.
 fn table<T>(
     lang: Lang,
-    english: &'static T,
-    others: &'static Others<T>,
+    tables: &'static ByLang<T>,
     before: usize,
     read: fn(&mut Lines<'static>) -> T,
 ) -> &'static T {
-    let Some(file) = file(lang) else { return english };
-    others[lang as usize - 1].get_or_init(|| {
+    let (lang, file) = available(lang);
+    tables[lang as usize].get_or_init(|| {
         let mut lines = file.lines();
         // The first line says which texts they are.
         lines.nth(before);

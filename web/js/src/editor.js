@@ -10,7 +10,7 @@ import {
   undo,
 } from "@codemirror/commands";
 import { setDiagnostics } from "@codemirror/lint";
-import { Annotation, EditorState, RangeSetBuilder, StateEffect, StateField } from "@codemirror/state";
+import { Annotation, EditorState, RangeSetBuilder, StateEffect, StateField, Transaction } from "@codemirror/state";
 import {
   Decoration,
   EditorView,
@@ -167,11 +167,11 @@ class Editor {
   }
 
   // Replaces everything, as one step that undo takes back.
-  setText(text) {
+  setText(text, ...more) {
     const doc = this.view.state.doc;
     if (doc.toString() === text) return;
     // Never one with what is typed right before or after.
-    const annotations = [isolateHistory.of("full"), byPage.of(true)];
+    const annotations = [isolateHistory.of("full"), byPage.of(true), ...more];
     this.view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations });
   }
 
@@ -199,6 +199,15 @@ class Editor {
     this.view.dispatch({ effects });
     clearTimeout(this.pointing);
     this.pointing = setTimeout(() => this.view.dispatch({ effects: point.of([]) }), POINTED_MS);
+  }
+
+  // Has undo lead back through the texts from before the editor came, the oldest first.
+  setHistory([oldest, ...later]) {
+    if (oldest === undefined) return;
+    const { doc, selection } = this.view.state;
+    this.setText(oldest, Transaction.addToHistory.of(false));
+    for (const text of [...later, doc.toString()]) this.setText(text);
+    this.view.dispatch({ selection });
   }
 
   undo() {

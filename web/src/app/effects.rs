@@ -31,15 +31,14 @@ impl Browser {
         let on = self.on.clone();
         match effect {
             Effect::NextFrame => clock::next_frame(move |now| on.emit(Msg::Frame(now))),
-            Effect::After(millis, msg) => {
-                clock::after(millis, move || on.emit(msg));
-            }
+            Effect::After(millis, msg) => remind(self.store.clone(), millis, msg),
             // What the reader has typed since counts: the engine is about to read it.
             Effect::Replace(..) | Effect::Amend(..) | Effect::SetText(_)
                 if self.port.is_ahead(&self.store) => {}
             Effect::Replace(from, to, insert) => self.port.replace(from, to, &insert, false),
             Effect::Amend(from, to, insert) => self.port.replace(from, to, &insert, true),
             Effect::SetText(text) => self.port.set_text(&text),
+            Effect::History(earlier) => self.port.set_history(&earlier),
             Effect::Undo => self.port.undo(),
             Effect::Redo => self.port.redo(),
             Effect::Mark(problems) => self.port.mark(&problems),
@@ -78,7 +77,7 @@ impl Browser {
                 let store = self.store.clone();
                 wasm_bindgen_futures::spawn_local(async move {
                     match texts::fetch(lang).await {
-                        Some(file) => {
+                        Some((lang, file)) => {
                             store.request(Request::Texts(lang, file));
                             store.send(then);
                         }
@@ -121,21 +120,29 @@ impl Browser {
     }
 }
 
+/// Sends a message after a while, but not before the page has loaded: the engine would wait for the
+/// code that handles it, and the reader's first click for the engine.
+fn remind(store: Store, millis: i32, msg: Msg) {
+    clock::after(millis, move || match store.is_complete() {
+        true => store.send(msg),
+        false => remind(store, millis, msg),
+    });
+}
+
 /// Calls `then` once every part of the page is drawn: what it is about may be new or hidden.
 fn once_drawn(store: Store, then: impl FnOnce() + 'static) {
-    clock::next_frame(move |_| match store.is_settled() {
+    clock::next_frame(move |_| match store.is_complete() && store.is_settled() {
         true => then(),
         false => once_drawn(store, then),
     });
 }
 
-fn dress(Appearance { embed, lang, theme, shortcuts }: Appearance) {
+fn dress(Appearance { lang, theme, shortcuts, .. }: Appearance) {
     dom::set_root("data-theme", theme.map(Theme::word));
     dom::set_root("lang", Some(lang.tag()));
     // The list can still show a language whose texts could not be loaded.
     dom::choose("[data-testid=language]", lang.tag());
     dom::set_root(dom::SHORTCUTS, (!shortcuts).then_some(""));
-    dom::set_root("class", embed.then_some("embed"));
 }
 
 /// Changes the stored scripts, which another page may have changed since. False if the browser

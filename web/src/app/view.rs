@@ -3,7 +3,7 @@
 use crate::browser::address;
 use crate::components::{
     about::About, advice::advice, cards::*, charts::Charts, compare::ComparePanel, dialogs::*,
-    editor::Editor, editor::Port, empty::Empty, events::Events, header::*, legend::LegendDialog,
+    editor::Editor, editor::Port, empty::Empty, events::Events, header::*, later::Later,
     lesson::LessonPanel, losses::LossesPanel, messages::MessagesPanel, metrics::MetricsPanel,
     overview_card::OverviewCard, problems::*, records::RecordsPanel, release::Release,
     settings::Settings, stage::Stage, transport::Transport, verdict::Verdict, why_card::WhyCard,
@@ -13,7 +13,7 @@ use crate::msg::{Msg, Overlay};
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_page};
 use crate::text::figures::coarse_instant;
-use crate::view::{Page, ShownRun};
+use crate::view::{Appearance, Page, ShownRun};
 use highwater_protocol::Time;
 use yew::prelude::*;
 
@@ -23,6 +23,8 @@ pub struct AppProps {
     /// The way to the editor.
     pub port: Shared<Port>,
     pub on: Callback<Msg>,
+    /// Until the engine has answered.
+    pub appearance: Appearance,
 }
 
 #[component]
@@ -37,13 +39,15 @@ pub fn App(props: &AppProps) -> Html {
 /// The whole page, or what a frame of another page shows of it.
 #[component]
 fn Whole(props: &AppProps) -> Html {
-    let Some(mut page) = use_page() else { return Html::default() };
+    // What doesn't depend on the engine is drawn while that loads, behind the first picture.
+    let mut page = use_page().unwrap_or(Page { appearance: props.appearance, ..Page::default() });
     if let Some((run, sought)) = page.run.as_mut().zip(props.store.sought()) {
         // The page goes there at once, the cluster follows.
         run.time = sought.min(run.end);
     }
     let (lang, embed) = (page.appearance.lang, page.appearance.embed);
-    let ui = Ui { lang, embed, stale: page.stale, on: props.on.clone() };
+    let complete = props.store.is_complete();
+    let ui = Ui { lang, embed, stale: page.stale, complete, on: props.on.clone() };
     let layout = Layout { port: &props.port, page: &page, ui: &ui, x: i18n::texts(lang) };
     html! { <ContextProvider<Ui> context={ui.clone()}>{ layout.draw() }</ContextProvider<Ui>> }
 }
@@ -75,13 +79,14 @@ impl Layout<'_> {
             <>
                 { head }
                 <main data-tab={page.tab.word()}>
-                    if !ui.embed { <LessonPanel /> }
+                    if !ui.embed { <Later<LessonPanel> /> }
                     if !ui.embed { { self.script() } }
                     { self.center() }
                     if !ui.embed { { self.side() } }
                 </main>
                 { note_bar(ui, page.note.as_ref(), x) }
-                { self.dialog() }
+                <Later<Dialogs> overlay={page.overlay.clone()}
+                    shortcuts={page.appearance.shortcuts} />
             </>
         }
     }
@@ -90,9 +95,9 @@ impl Layout<'_> {
         let (page, port) = (self.page, self.port.clone());
         html! {
             <section class="panel script" aria-label={self.x.tab_script}>
-                <Settings folded={page.settings_folded} refused={page.refused.clone()} />
+                <Later<Settings> folded={page.settings_folded} refused={page.refused.clone()} />
                 <Editor full={page.full_editor} {port} />
-                <Problems />
+                <Later<Problems> />
             </section>
         }
     }
@@ -106,8 +111,8 @@ impl Layout<'_> {
                     <Release />
                 </div>
                 { self.banners() }
-                if page.empty { <Empty /> }
-                if page.errors && (embed || page.run.is_none()) { <NoRun /> }
+                if page.empty { <Later<Empty> /> }
+                if page.errors && (embed || page.run.is_none()) { <Later<NoRun> /> }
                 { for page.run.as_ref().map(|run| self.run(run)) }
             </div>
         }
@@ -134,12 +139,16 @@ impl Layout<'_> {
                 <Stage />
                 <Transport {time} end={run.end} playing={run.playing}
                     speed={run.speed} overlay={page.overlay.clone()} />
-                if page.overlay == Some(Overlay::Why) { <WhyCard /> } else { <Charts {time} /> }
+                if page.overlay == Some(Overlay::Why) {
+                    <Later<WhyCard> />
+                } else {
+                    <Later<Charts> {time} />
+                }
                 if !embed {
-                    <MessagesPanel />
-                    <MetricsPanel />
-                    <RecordsPanel open={run.records} fate={run.fate} />
-                    <ComparePanel open={run.comparison} />
+                    <Later<MessagesPanel> />
+                    <Later<MetricsPanel> />
+                    <Later<RecordsPanel> open={run.records} fate={run.fate} />
+                    <Later<ComparePanel> open={run.comparison} />
                 }
             </>
         }
@@ -151,13 +160,13 @@ impl Layout<'_> {
         };
         html! {
             <div class="side">
-                <WhyCard />
-                <ZooKeeperCard />
-                <ControllerCard />
-                <OverviewCard />
-                <ClientsCard />
-                <NetworkCard />
-                <Events filter={run.filter} search={run.search.clone()} />
+                <Later<WhyCard> />
+                <Later<ZooKeeperCard> />
+                <Later<ControllerCard> />
+                <Later<OverviewCard> />
+                <Later<ClientsCard> />
+                <Later<NetworkCard> />
+                <Later<Events> filter={run.filter} search={run.search.clone()} />
             </div>
         }
     }
@@ -205,16 +214,6 @@ impl Layout<'_> {
                     <button onclick={run} data-testid="run-again">{ self.x.run_again }</button>
                 }
             </div>
-        }
-    }
-
-    fn dialog(&self) -> Html {
-        match &self.page.overlay {
-            Some(Overlay::Help) => help(self.ui, self.page.appearance.shortcuts, self.x),
-            Some(Overlay::Legend) => html! { <LegendDialog /> },
-            Some(Overlay::Copy(form, text)) => text_to_copy(*form, text, self.x),
-            Some(Overlay::Picture(address)) => picture_to_save(address, self.x),
-            _ => Html::default(),
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Small things with elements.
 
+use crate::text::Num;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
@@ -175,7 +176,7 @@ pub fn float(element: &HtmlElement, beside: &str) {
         false => ("top", anchor.bottom() + GAP, below),
     };
     let set = |name: &str, pixels: f64| {
-        let _ = element.style().set_property(name, &format!("{pixels:.0}px"));
+        let _ = element.style().set_property(name, &format!("{:.0}px", Num(pixels)));
     };
     set("left", left);
     set(side, place);
@@ -225,6 +226,8 @@ pub fn root(name: &str) -> Option<String> {
 pub fn set_root(name: &str, value: Option<&str>) {
     let Some(root) = super::document().document_element() else { return };
     let _ = match value {
+        // Browsers work out every style anew even then.
+        _ if root.get_attribute(name).as_deref() == value => return,
         Some(value) => root.set_attribute(name, value),
         None => root.remove_attribute(name),
     };

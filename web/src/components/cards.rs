@@ -3,7 +3,7 @@
 use super::colour;
 use crate::i18n;
 use crate::store::{use_ui, use_view};
-use crate::text::count;
+use crate::text::{Num, count};
 use crate::view::{Message, NetworkNode, Producer, Query, Row, Session, View};
 use yew::prelude::*;
 
@@ -113,7 +113,7 @@ pub fn NetworkCard() -> Html {
     let more = card.count - card.told.len();
     let way = |path: &String| html! { <path class="edge" d={path.clone()} fill="none" /> };
     let dot = |(x, y, held): &(f64, f64, bool)| {
-        let (x, y) = (format!("{x:.1}"), format!("{y:.1}"));
+        let (x, y) = point(*x, *y);
         html! { <circle class={classes!("dot", held.then_some("held"))} cx={x} cy={y} r="4" /> }
     };
     let told = |Message { name, way }: &Message| {
@@ -143,8 +143,12 @@ pub fn NetworkCard() -> Html {
     }
 }
 
+fn point(x: f64, y: f64) -> (String, String) {
+    (Num(x).to_string(), Num(y).to_string())
+}
+
 fn node(node: &NetworkNode) -> Html {
-    let (x, y) = (format!("{:.1}", node.at.0), format!("{:.1}", node.at.1));
+    let (x, y) = point(node.at.0, node.at.1);
     let name = html! {
         <text x={x.clone()} y={y.clone()} dy="4" text-anchor="middle">{ &node.name }</text>
     };
@@ -157,7 +161,7 @@ fn node(node: &NetworkNode) -> Html {
             </g>
         };
     }
-    let (left, top) = (format!("{:.1}", node.at.0 - 34.0), format!("{:.1}", node.at.1 - 10.0));
+    let (left, top) = point(node.at.0 - 34.0, node.at.1 - 10.0);
     html! {
         <g><rect class="node" x={left} y={top} width="68" height="20" rx="6" />{ name }</g>
     }

@@ -7,10 +7,13 @@ pub(super) mod size;
 mod table;
 
 use super::decided::DecidedRow;
+use super::later::Later;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay};
+use crate::shared::Shared;
 use crate::store::{Ui, use_switch, use_ui, use_view};
+use crate::text::Num;
 use crate::view::{ChartPoint, Drawing, Query, View};
 use gesture::{Finger, GestureAction, Step, mouse};
 use highwater_protocol::Time;
@@ -53,7 +56,7 @@ pub fn Charts(props: &ChartsProps) -> Html {
     let drawing = drawing(&field.view);
     // A picture that does not get small enough makes the panel higher.
     let least = drawing.filter(|_| size.1.is_some() && !ui.embed);
-    let least = least.map(|drawing| format!("min-height:{:.0}px", drawing.height.ceil()));
+    let least = least.map(|drawing| format!("min-height:{}px", Num(drawing.height.ceil())));
     let read = match &*read {
         View::Readout(read) => Some(read),
         _ => None,
@@ -79,9 +82,9 @@ pub fn Charts(props: &ChartsProps) -> Html {
                 }
             </div>
             <p class="visually-hidden" role="status">{ said }</p>
-            if as_table { <Table time={props.time} /> }
+            if as_table { <Later<Table> time={props.time} /> }
             if !ui.embed {
-                <DecidedRow axis={drawing.map(|drawn| (drawn.axis, drawn.width))} />
+                <Later<DecidedRow> axis={drawing.map(|drawn| (drawn.axis, drawn.width))} />
             }
         </section>
     }
@@ -120,7 +123,7 @@ fn head(ui: &Ui, as_table: bool, switch: Callback<MouseEvent>, x: &'static Texts
 struct Field {
     canvas: NodeRef,
     /// The picture, once there is one.
-    view: Rc<View>,
+    view: Shared<View>,
     reading: UseStateHandle<Option<ChartPoint>>,
     on: Callback<Msg>,
 }
@@ -128,7 +131,7 @@ struct Field {
 impl Field {
     /// What a pointer does: read, move time, or nothing.
     fn pointer(&self, step: Step, finger: &Rc<RefCell<Finger>>) -> Callback<PointerEvent> {
-        let (canvas, view) = (self.canvas.clone(), Rc::clone(&self.view));
+        let (canvas, view) = (self.canvas.clone(), self.view.clone());
         let (reading, on, finger) = (self.reading.clone(), self.on.clone(), Rc::clone(finger));
         Callback::from(move |event: PointerEvent| {
             let Some(drawing) = drawing(&view) else { return };
@@ -160,7 +163,7 @@ impl Field {
 
     /// Up and down choose a replica, Escape puts the box away; the other keys are the page's.
     fn keys(&self) -> Callback<KeyboardEvent> {
-        let (view, reading) = (Rc::clone(&self.view), self.reading.clone());
+        let (view, reading) = (self.view.clone(), self.reading.clone());
         Callback::from(move |event: KeyboardEvent| {
             let from = match *reading {
                 Some(ChartPoint::Shown(y)) => y,

@@ -3,7 +3,7 @@
 use super::fold;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
-use crate::text::instant;
+use crate::text::{Num, instant};
 use crate::view::{Decided, Moment, Query, TimeAxis, View};
 use highwater_protocol::Time;
 use yew::prelude::*;
@@ -46,6 +46,7 @@ fn strip(ui: &Ui, decided: &Decided, (axis, width): (TimeAxis, f64)) -> Html {
         let end = decided.moments.get(place + 1).map_or(axis.to, |next| next.time);
         let (left, right) = (axis.x_clamped(moment.time), axis.x_clamped(end));
         let [left, wide] = [left, right - left].map(|pixels| pixels / width * 100.0);
+        let (left, wide) = (Num(left), Num(wide));
         let style = format!("left:{left:.3}%;width:{wide:.3}%;--share:{}%", moment.percent);
         let class = (moment.percent == 100).then_some("certain");
         html! { <span {class} {style} onclick={go(ui, moment.time)}></span> }

@@ -2,6 +2,8 @@
 
 use super::header::{DOCS, FIDELITY};
 use super::icon::icon;
+use super::later::Later;
+use super::legend::LegendDialog;
 use super::prose;
 use crate::browser::{clock, document, dom};
 use crate::i18n::Texts;
@@ -53,8 +55,27 @@ pub fn Dialog(props: &DialogProps) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct DialogsProps {
+    pub overlay: Option<Overlay>,
+    pub shortcuts: bool,
+}
+
+/// The dialog that is open, if any.
+#[component]
+pub fn Dialogs(props: &DialogsProps) -> Html {
+    let (ui, x) = use_ui();
+    match &props.overlay {
+        Some(Overlay::Help) => help(&ui, props.shortcuts, x),
+        Some(Overlay::Legend) => html! { <Later<LegendDialog> /> },
+        Some(Overlay::Copy(form, text)) => text_to_copy(*form, text, x),
+        Some(Overlay::Picture(address)) => picture_to_save(address, x),
+        _ => Html::default(),
+    }
+}
+
 /// How to use the page: what it is, keys, what the picture shows.
-pub fn help(ui: &Ui, shortcuts: bool, x: &'static Texts) -> Html {
+fn help(ui: &Ui, shortcuts: bool, x: &'static Texts) -> Html {
     html! {
         <Dialog class="help" title={x.help_title}>
             <p>{ x.help_script }</p>
@@ -107,7 +128,7 @@ fn keys(x: &'static Texts) -> Html {
 }
 
 /// A text to copy by hand, where the page may not write to the clipboard.
-pub fn text_to_copy(form: Share, text: &str, x: &'static Texts) -> Html {
+fn text_to_copy(form: Share, text: &str, x: &'static Texts) -> Html {
     let select = |event: FocusEvent| {
         event.target_unchecked_into::<web_sys::HtmlTextAreaElement>().select();
     };
@@ -128,7 +149,7 @@ pub fn text_to_copy(form: Share, text: &str, x: &'static Texts) -> Html {
 }
 
 /// A picture to save by hand, where the page may not save files.
-pub fn picture_to_save(address: &str, x: &'static Texts) -> Html {
+fn picture_to_save(address: &str, x: &'static Texts) -> Html {
     html! {
         <Dialog class="copy" title={x.share}>
             <p>{ x.picture_by_hand }</p>

@@ -84,6 +84,11 @@ impl Port {
         }
     }
 
+    /// Has undo lead back through these texts, the oldest first.
+    pub fn set_history(&self, earlier: &[String]) {
+        self.with(|editor| editor.set_history(&earlier.iter().map(JsValue::from).collect()));
+    }
+
     /// Takes back the last step.
     pub fn undo(&self) {
         self.with(js::Editor::undo);

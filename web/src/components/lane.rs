@@ -2,6 +2,7 @@
 
 use super::colour;
 use super::icon::icon;
+use super::later::Later;
 use super::menu::Menu;
 use super::stage::left;
 use crate::browser::dom;
@@ -64,7 +65,7 @@ fn who(ui: &Ui, lane: &Lane, bare: bool, x: &'static Texts) -> Html {
             if !bare { <small class="remark">{ &lane.remark }</small> }
             if let Some((title, entries)) = lane.menu.clone() {
                 // Narrow screens show it as a sheet.
-                <Menu {title} {entries} opener={format!("[data-testid=menu-{broker}]")}
+                <Later<Menu> {title} {entries} opener={format!("[data-testid=menu-{broker}]")}
                     floats={dom::matches_media("(min-width: 820px)")} />
             }
         </div>

@@ -1,11 +1,13 @@
 //! The messages around the instant shown: a space-time diagram, behind a click.
 
 use super::charts::size::use_size;
+use super::later::Later;
 use super::{fold, options};
 use crate::browser::dom;
 use crate::i18n::{Texts, fill};
+use crate::shared::Shared;
 use crate::store::{Store, Ui, use_store, use_switch, use_ui, use_view};
-use crate::text::count;
+use crate::text::{Num, count};
 use crate::view::{MessageNote, MessageOptions, Messages, Query, View};
 use highwater_protocol::PartitionId;
 use std::rc::Rc;
@@ -20,7 +22,7 @@ pub fn MessagesPanel() -> Html {
     html! {
         <section class="panel messages" aria-label={x.messages} data-testid="messages">
             { fold("messages-toggle", open, switch, [x.messages, x.messages_help]) }
-            if open { <Diagram /> }
+            if open { <Later<Diagram> /> }
         </section>
     }
 }
@@ -84,7 +86,7 @@ fn picture(drawn: &Messages, width: u32, x: &'static Texts) -> Html {
         Some(svg) => html! {
             <>
                 { Html::from_html_unchecked(Rc::clone(svg).into()) }
-                <div class="cursor" style={format!("left:{:.3}%", drawn.now)}></div>
+                <div class="cursor" style={format!("left:{:.3}%", Num(drawn.now))}></div>
             </>
         },
         None if width > 0 => {
@@ -123,11 +125,11 @@ fn pointers(
     ui: &Ui,
     store: &Store,
     canvas: &NodeRef,
-    (view, options): (&Rc<View>, MessageOptions),
+    (view, options): (&Shared<View>, MessageOptions),
     note: &UseStateHandle<String>,
 ) -> (Callback<PointerEvent>, Callback<MouseEvent>) {
     let at = {
-        let (canvas, view) = (canvas.clone(), Rc::clone(view));
+        let (canvas, view) = (canvas.clone(), view.clone());
         move |event: &MouseEvent| {
             let View::Messages(drawn) = &*view else { return Query::Nothing };
             let Some(canvas) = canvas.cast::<Element>() else { return Query::Nothing };

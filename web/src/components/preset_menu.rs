@@ -3,6 +3,7 @@
 mod own;
 
 use super::icon::icon;
+use super::later::Later;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Learn, Msg, Overlay, Own};
@@ -33,7 +34,7 @@ pub fn PresetMenu(props: &PresetMenuProps) -> Html {
                 data-testid="presets">
                 <span>{ props.name.clone() }</span>{ icon(Icon::Down) }
             </button>
-            if props.open { <List /> }
+            if props.open { <Later<List> /> }
         </div>
     }
 }
@@ -46,7 +47,7 @@ fn List() -> Html {
     let words = use_state(String::new);
     let view = use_view(Query::Scripts((*words).clone()));
     let (shown, search) = (list.clone(), field.clone());
-    use_effect_with(*view != View::Nothing, move |_| {
+    use_effect_with(matches!(*view, View::Nothing), move |_| {
         // On a phone the keyboard would cover the list; it comes when the field is touched.
         let touched = dom::matches_media("(pointer: coarse)");
         dom::focus_on(if touched { shown.cast() } else { search.cast() });
@@ -149,12 +150,12 @@ fn key(event: &KeyboardEvent, list: &NodeRef, field: &NodeRef) {
 fn own_scripts(list: &NodeRef, scripts: &Scripts, found: bool, x: &'static Texts) -> Html {
     let row = |script: &view::Own| {
         let (key, script) = (format!("{:?}", script.id), script.clone());
-        html! { <OwnRow {key} {script} list={list.clone()} {found} /> }
+        html! { <Later<OwnRow> {key} {script} list={list.clone()} {found} /> }
     };
     let mut rows: Vec<Html> = scripts.own.iter().map(row).collect();
     if let Some((place, script)) = &scripts.deleted {
         let (name, key) = (script.title.clone(), format!("deleted {:?}", script.id));
-        let row = html! { <Deleted {key} {name} list={list.clone()} /> };
+        let row = html! { <Later<Deleted> {key} {name} list={list.clone()} /> };
         rows.insert((*place).min(rows.len()), row);
     }
     if rows.is_empty() {

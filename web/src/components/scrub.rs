@@ -5,12 +5,12 @@ mod marks;
 use super::charts::size::use_size;
 use crate::browser::dom;
 use crate::msg::Msg;
+use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::instant;
 use crate::view::{Mark, Query, View};
 use highwater_protocol::Time;
 use marks::{at, draw, explain, near};
-use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ pub fn Scrub(props: &ScrubProps) -> Html {
         Callback::from(move |_: FocusEvent| focused.set(on))
     };
     let under = {
-        let (field, view) = (field.clone(), Rc::clone(&view));
+        let (field, view) = (field.clone(), view.clone());
         move |x: i32, y: i32, reach: f64| {
             let rect = field.cast::<Element>()?.get_bounding_client_rect();
             let above = f64::from(y) < rect.top() + rect.height() / 2.0;
@@ -60,14 +60,14 @@ pub fn Scrub(props: &ScrubProps) -> Html {
     };
     // A click beside a mark means the mark.
     let click = {
-        let view = Rc::clone(&view);
+        let view = view.clone();
         ui.maybe(move |event: PointerEvent| {
             let reach = if event.pointer_type() == "touch" { TOUCH_REACH } else { MOUSE_REACH };
             let mark = under(event.client_x(), event.client_y(), reach)?;
             found(&view).get(mark).map(|mark| Msg::Seek(mark.time))
         })
     };
-    let keys = paging(&ui, props.time, Rc::clone(&view));
+    let keys = paging(&ui, props.time, view.clone());
     let present = at(marks, props.time);
     let shown = hovered.or(present.filter(|_| *focused)).and_then(|mark| marks.get(mark));
     let value = match present {
@@ -106,7 +106,7 @@ const MOUSE_REACH: f64 = 6.0;
 const TOUCH_REACH: f64 = 14.0;
 
 /// Page up and page down go to the next mark and to the one before.
-fn paging(ui: &Ui, now: Time, view: Rc<View>) -> Callback<KeyboardEvent> {
+fn paging(ui: &Ui, now: Time, view: Shared<View>) -> Callback<KeyboardEvent> {
     ui.maybe(move |event: KeyboardEvent| {
         let times = found(&view).iter().map(|mark| mark.time);
         let to = match event.key().as_str() {

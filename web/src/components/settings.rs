@@ -6,9 +6,9 @@ use super::options;
 use crate::browser::dom;
 use crate::i18n::{Texts, fill};
 use crate::msg::{Control, Msg};
+use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{self, Icon, Query, Refused, Setting, View};
-use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -23,9 +23,9 @@ pub struct SettingsProps {
 pub fn Settings(props: &SettingsProps) -> Html {
     let (ui, x) = use_ui();
     let chosen = use_state_eq(String::new);
-    let last = use_mut_ref(|| Rc::new(View::Nothing));
+    let last = use_mut_ref(Shared::<View>::default);
     let now = use_view(Query::Settings((*chosen).clone()));
-    let broken = *now == View::Nothing;
+    let broken = matches!(*now, View::Nothing);
     if !broken {
         last.replace(now);
     }

@@ -1,6 +1,7 @@
 //! The button that copies a link, and the menu of all other forms beside it.
 
 use super::icon::icon;
+use super::later::Later;
 use super::menu::Menu;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay, Share};
@@ -29,7 +30,8 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
                 { icon(Icon::Down) }
             </button>
             if props.open {
-                <Menu title={x.share_more} entries={entries(x)} opener="[data-testid=share-menu]" />
+                <Later<Menu> title={x.share_more} entries={entries(x)}
+                    opener="[data-testid=share-menu]" />
             }
         </div>
     }

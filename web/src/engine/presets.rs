@@ -5,7 +5,6 @@ use crate::i18n::{self, Lang};
 use highwater_protocol::order;
 use highwater_scenario::presets::source_url;
 use highwater_scenario::{edit, eras};
-use std::sync::LazyLock;
 
 pub use highwater_scenario::presets::{Preset, all as presets, find as preset};
 
@@ -114,26 +113,25 @@ pub fn first_preset() -> &'static Preset {
 /// The example that says just what `text` says, spaces aside; and the release, if the example
 /// compares some. Its comments may be in any language.
 pub fn preset_of(text: &str) -> Option<&'static Preset> {
-    /// Each script as a link returns it, and whether it has lines for some releases alone. Those
-    /// are without a release.
-    static SCRIPTS: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
-        let script = |preset: &Preset| {
-            let text = without_comments(preset.script).0;
-            match eras::releases(&highwater_scenario::parse(preset.script).0).is_empty() {
-                true => (text, false),
-                false => (without_release(&text), true),
-            }
-        };
-        presets().iter().map(script).collect()
-    });
     let (text, comments) = without_comments(text);
-    let any = without_release(&text);
-    let is_it = |(preset, (script, compares)): &(&Preset, &(String, bool))| {
+    let is_it = |preset: &&Preset| {
+        let script = without_comments(preset.script).0;
+        // An example with lines for some releases alone stays the same in every release.
+        let is_same = match eras::releases(&highwater_scenario::parse(preset.script).0).is_empty() {
+            true => script == text,
+            false => without_release(&script) == without_release(&text),
+        };
         let has_comments = |lang| without_comments(&preset.script_in(lang)).1 == comments;
-        *script == if *compares { &*any } else { &*text }
-            && i18n::LANGS.into_iter().any(has_comments)
+        is_same && i18n::LANGS.into_iter().any(has_comments)
     };
-    presets().iter().zip(&*SCRIPTS).find(is_it).map(|(preset, _)| preset)
+    // Parsing every example would take longer than the first run.
+    presets().iter().filter(|preset| code_words(preset.script).eq(code_words(&text))).find(is_it)
+}
+
+/// The words of a script in its canonical form, without comments and release.
+fn code_words(text: &str) -> impl Iterator<Item = &str> {
+    let lines = text.lines().filter(|line| !line.starts_with("kafka "));
+    lines.filter_map(|line| line.split('#').next()).flat_map(str::split_whitespace)
 }
 
 /// A formatted script, and its comments.

@@ -11,6 +11,7 @@ use crate::view::{
     Partitions, Producer, Row, Session, View, ZooKeeper,
 };
 use highwater_chart::Class;
+use highwater_chart::svg::Num;
 use highwater_protocol::raft::RaftRole;
 use highwater_protocol::{LeaderRecoveryState, NodeId, PartitionId, Time};
 use highwater_sim::view::{BrokerView, ControllerView, MessageView, SessionView};
@@ -65,10 +66,13 @@ impl Snapshot<'_> {
         let mut rows: Vec<Row> = self.view.voters.iter().map(|voter| self.voter(voter)).collect();
         rows.extend([
             row(x.leader, leader.unwrap_or(x.no_leader.to_owned()), known.leader.is_none()),
-            row(x.isr, list(&known.isr), (known.isr.len() as i64) < min_isr),
+            row(x.isr_long, list(&known.isr), (known.isr.len() as i64) < min_isr),
         ]);
         if self.done.plan.schedule.features.eligible_leader_replicas {
-            rows.push(row(x.elr, list(&known.elr), false));
+            rows.push(row(x.elr_long, list(&known.elr), false));
+        }
+        if let Some(last) = known.last_known_elr.first() {
+            rows.push(row(x.last_known_leader, self.done.names(self.lang).label(*last), false));
         }
         let epochs = format!("{} · {}", known.leader_epoch, known.partition_epoch);
         rows.extend([
@@ -187,9 +191,9 @@ impl Snapshot<'_> {
         let drawn = &view.messages[..view.messages.len().min(DRAWN_MAX)];
         let held = |message: &MessageView| message.arrives == Time::NEVER;
         let way = |message: &MessageView| {
-            let [a, bend, b] = map.way(message.from, message.to)?;
-            let (from, to) = (format!("M{:.1} {:.1}", a.0, a.1), format!("{:.1} {:.1}", b.0, b.1));
-            Some(format!("{from}Q{:.1} {:.1} {to}", bend.0, bend.1))
+            let points = map.way(message.from, message.to)?;
+            let [from, bend, to] = points.map(|(x, y)| format!("{} {}", Num(x), Num(y)));
+            Some(format!("M{from}Q{bend} {to}"))
         };
         let dot = |message: &MessageView| {
             let (x, y) = map.position(message, view.time)?;

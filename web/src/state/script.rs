@@ -293,7 +293,8 @@ impl State {
     pub(super) fn editor_came(&mut self, there: bool) {
         self.editor = there;
         if there {
-            self.undo.clear();
+            let earlier = self.undo.drain(..).map(|text| text.to_string());
+            self.effects.push(Effect::History(earlier.collect()));
             self.effects.extend([self.mark(), Effect::Now(self.line_now())]);
         }
     }

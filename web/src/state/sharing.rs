@@ -81,9 +81,9 @@ impl State {
             if let (None, Err(why)) = (&lesson, self.refresh_link()) {
                 return self.say(why, false);
             }
-            // A frame for a lesson has all of the page.
+            // A frame for a lesson has all of the page but its menus.
             let (query, fragment) = match &lesson {
-                Some(lesson) => ("", lesson.clone()),
+                Some(lesson) => ("?bare", lesson.clone()),
                 None => ("?embed", self.fragment_with_name()),
             };
             let text = self.shared_text(form, query, &fragment);

@@ -347,6 +347,7 @@ impl Browser {
                 Effect::SetText(text) => page.write(text.clone()),
                 Effect::Replace(from, to, insert) => page.write(page.edited(*from, *to, insert)),
                 Effect::Amend(from, to, insert) => page.text = page.edited(*from, *to, insert),
+                Effect::History(earlier) => page.past.clone_from(earlier),
                 Effect::Undo => page.step(|page| (&mut page.past, &mut page.future)),
                 Effect::Redo => page.step(|page| (&mut page.future, &mut page.past)),
                 _ => {}
@@ -355,7 +356,7 @@ impl Browser {
                 Effect::Store(change) => self.scripts.apply(change),
                 Effect::Title(title) => drop(page.marks.insert("title".to_owned(), title)),
                 Effect::Now(line) => drop(page.marks.insert("line".to_owned(), line.to_string())),
-                Effect::After(..) | Effect::Mark(_) | Effect::SetText(_) => {}
+                Effect::After(..) | Effect::Mark(_) | Effect::SetText(_) | Effect::History(_) => {}
                 effect => rest.push(format!("{effect:?}")),
             }
         }

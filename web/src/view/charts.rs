@@ -1,6 +1,7 @@
 //! The charts and the time line: values at the pointer, a table, marks on the slider, and faults.
 
 use super::{Entry, Icon, Sign};
+use crate::text::Num;
 pub use highwater_chart::TimeAxis;
 use highwater_protocol::{Micros, NodeId, Time};
 use serde::{Deserialize, Serialize};
@@ -35,8 +36,8 @@ impl Drawing {
 
     /// Style of a line through all panels at an instant.
     pub fn cursor(&self, time: Time) -> String {
-        let (top, height) = self.panels;
-        format!("left:{:.3}%;top:{top:.0}px;height:{height:.0}px", self.across(time))
+        let (top, height) = (Num(self.panels.0), Num(self.panels.1));
+        format!("left:{:.3}%;top:{top:.0}px;height:{height:.0}px", Num(self.across(time)))
     }
 
     /// Style of a box beside that line, on the side with more room. In a narrow picture, the box is
@@ -50,8 +51,8 @@ impl Drawing {
             return format!("left:4px;right:4px;{edge}");
         }
         match across > 55.0 {
-            true => format!("right:calc({:.3}% + 10px)", 100.0 - across),
-            false => format!("left:calc({across:.3}% + 10px)"),
+            true => format!("right:calc({:.3}% + 10px)", Num(100.0 - across)),
+            false => format!("left:calc({:.3}% + 10px)", Num(across)),
         }
     }
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use yew::AttrValue;
 
 /// How the page looks and listens.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Appearance {
     /// Whether it is in a frame of another page.
     pub embed: bool,
@@ -20,7 +20,7 @@ pub struct Appearance {
     pub shortcuts: bool,
 }
 
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Page {
     pub appearance: Appearance,
     /// The name of the script.

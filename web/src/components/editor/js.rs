@@ -5,9 +5,9 @@ use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `index.html`: imports the module that Trunk puts beside the page.
+    /// Defined in `index.html`: imports the module once the script is on screen.
     #[wasm_bindgen(catch, js_name = highwaterEditor)]
-    fn import(version: &str) -> Result<js_sys::Promise, JsValue>;
+    fn import() -> Result<js_sys::Promise, JsValue>;
 
     pub type Module;
 
@@ -31,6 +31,9 @@ extern "C" {
     #[wasm_bindgen(method)]
     pub fn point(this: &Editor, places: &[u32]);
 
+    #[wasm_bindgen(method, js_name = setHistory)]
+    pub fn set_history(this: &Editor, earlier: &js_sys::Array);
+
     #[wasm_bindgen(method)]
     pub fn undo(this: &Editor);
 
@@ -49,7 +52,6 @@ extern "C" {
 
 /// Loads the module; fails where there is no network, or no permission.
 pub async fn load() -> Result<Module, JsValue> {
-    // The version keeps a cache from pairing an old module with a new page.
-    let module = JsFuture::from(import(env!("CARGO_PKG_VERSION"))?).await?;
+    let module = JsFuture::from(import()?).await?;
     Ok(module.unchecked_into())
 }

@@ -4,9 +4,11 @@ use super::layout::{Axis, Spot, width};
 use super::track::{Event, Track};
 use crate::components::colour;
 use crate::components::icon::icon;
+use crate::components::later::Later;
 use crate::components::menu::Menu;
 use crate::i18n::{self, fill};
 use crate::msg::{DragHandle, Msg, Overlay};
+use crate::text::Num;
 use crate::text::figures::short_instant;
 use crate::view::{Entry, Fault, Look};
 use highwater_protocol::Time;
@@ -54,7 +56,8 @@ impl Track {
         }
         let end = spot.end.map(|end| {
             let width = (end - spot.x) / axis.width.max(1.0) * 100.0;
-            let style = format!("--row:{};{};width:{width:.3}%", spot.row, axis.left(spot.x));
+            let style =
+                format!("--row:{};{};width:{:.3}%", spot.row, axis.left(spot.x), Num(width));
             let grip = DragHandle { end: true, ..start };
             html! {
                 <>
@@ -91,7 +94,7 @@ impl Track {
         let held = self.held.is_some_and(|held| held.grip.line == grip.line).then_some("held");
         let kind = if grip.end { "end" } else { "start" };
         let millis = |time: Time| (time.0 / 1_000).to_string();
-        let width = if grip.end { String::new() } else { format!("width:{}px", width(look)) };
+        let width = if grip.end { String::new() } else { format!("width:{}px", Num(width(look))) };
         html! {
             <span class={classes!("fault", kind, look.broker.map(colour), held)} role="slider"
                 tabindex={tabindex(tab, grip)} aria-label={whose} aria-haspopup="menu"
@@ -161,6 +164,6 @@ impl Track {
             _ => return Html::default(),
         };
         let opener = selector(DragHandle { line, end: false });
-        html! { <Menu key={line} {title} {entries} {opener} floats=true {choose} /> }
+        html! { <Later<Menu> key={line} {title} {entries} {opener} floats=true {choose} /> }
     }
 }

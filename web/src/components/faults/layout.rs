@@ -2,6 +2,7 @@
 //! find none stand together as one.
 
 use crate::msg::DragHandle;
+use crate::text::Num;
 use crate::view::Look;
 use highwater_protocol::Time;
 
@@ -53,7 +54,7 @@ impl Axis {
     /// The style that puts something this many pixels from the left, for any width.
     pub fn left(self, x: f64) -> String {
         let percent = x / self.width.max(1.0) * 100.0;
-        format!("left:{percent:.3}%;--x:{percent:.0}")
+        format!("left:{0:.3}%;--x:{0:.0}", Num(percent))
     }
 
     /// The instant `pixels` after another, in whole steps and on the axis.

@@ -26,7 +26,7 @@ pub fn FaultPanel(props: &FaultPanelProps) -> Html {
     let view = use_view(Query::FaultChoices { time: props.time, broker: *broker, ends: *ends });
     let node = use_popup(&props.opener);
     let shown = node.clone();
-    use_effect_with((props.time, *view != View::Nothing), move |_| {
+    use_effect_with((props.time, matches!(*view, View::Nothing)), move |_| {
         if let Some(panel) = shown.cast::<HtmlElement>() {
             // Keep the whole time line visible.
             dom::float(&panel, ".transport");

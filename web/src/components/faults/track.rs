@@ -7,10 +7,10 @@ use crate::browser::dom;
 use crate::components::charts::size::use_size;
 use crate::i18n;
 use crate::msg::{DragHandle, FaultChange, Msg, Overlay};
+use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Fault, Query, View};
 use highwater_protocol::Time;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 use yew::prelude::*;
@@ -38,7 +38,7 @@ pub fn FaultTrack(props: &FaultTrackProps) -> Html {
 pub(super) struct TrackProps {
     pub ui: Ui,
     /// The faults in the script.
-    pub faults: Rc<View>,
+    pub faults: Shared<View>,
     pub end: Time,
     pub overlay: Option<Overlay>,
     /// In CSS pixels.
@@ -92,7 +92,7 @@ struct Press {
 }
 
 pub(super) struct Track {
-    faults: Rc<View>,
+    faults: Shared<View>,
     press: Option<Press>,
     pub held: Option<Held>,
     /// The handle that was used last: Tab leads there.
@@ -110,7 +110,7 @@ impl Component for Track {
 
     fn create(ctx: &Context<Track>) -> Track {
         Track {
-            faults: Rc::clone(&ctx.props().faults),
+            faults: ctx.props().faults.clone(),
             press: None,
             held: None,
             active: None,
@@ -124,7 +124,7 @@ impl Component for Track {
         let props = ctx.props();
         if props.faults != old.faults {
             self.held.take_if(|held| held.free);
-            self.faults = Rc::clone(&props.faults);
+            self.faults = props.faults.clone();
         }
         if let Some(Overlay::Fault(line)) = props.overlay {
             self.picked = Some(line);

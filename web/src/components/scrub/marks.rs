@@ -1,6 +1,7 @@
 //! The marks on the slider, and which of them the pointer is at.
 
 use crate::components::icon::sign;
+use crate::text::Num;
 use crate::view::Mark;
 use highwater_protocol::Time;
 use yew::prelude::*;
@@ -9,7 +10,7 @@ use yew::prelude::*;
 pub fn draw(mark: &Mark) -> Html {
     let place = if mark.above { "above" } else { "below" };
     html! {
-        <span class={classes!("mark", place)} style={format!("left:{:.1}px", mark.x)}>
+        <span class={classes!("mark", place)} style={format!("left:{}px", Num(mark.x))}>
             { sign(&mark.sign) }
         </span>
     }
@@ -20,8 +21,8 @@ pub fn explain(mark: &Mark) -> Html {
     const LINES_MAX: usize = 8;
     let more = mark.said.len().saturating_sub(LINES_MAX);
     let style = match mark.late {
-        true => format!("right:calc(100% - {:.1}px)", mark.x + 12.0),
-        false => format!("left:{:.1}px", mark.x - 12.0),
+        true => format!("right:calc(100% - {}px)", Num(mark.x + 12.0)),
+        false => format!("left:{}px", Num(mark.x - 12.0)),
     };
     html! {
         <span class="said" {style} data-testid="mark">

@@ -1,6 +1,7 @@
 //! What stands behind the verdict: the script's own expectations and Kafka's guarantees. Each opens
 //! over what is below.
 
+use crate::components::later::Later;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -49,7 +50,7 @@ pub(super) fn details(
                     </h2>
                     <ul>{ for verdict.expectations.iter().map(|e| expectation(ui, e, x)) }</ul>
                 }
-                if **opened { <Guarantees /> }
+                if **opened { <Later<Guarantees> /> }
             </div>
         </details>
     }
