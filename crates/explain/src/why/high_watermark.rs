@@ -39,9 +39,9 @@ impl Why<'_> {
                 let moved = moves.next().filter(|(time, _)| *time < end);
                 let (next, next_mark) = moved.unwrap_or((end, mark));
                 // A leader that was replaced without knowing it moves only its own.
-                let own = replica.high_watermark.at(Time(next.0.saturating_sub(1)));
+                let own = || replica.high_watermark.at(Time(next.0.saturating_sub(1)));
                 if next.since(at) >= STALL_MIN
-                    && own.is_none_or(|own| own <= mark)
+                    && own().is_none_or(|own| own <= mark)
                     && let Some(from) = super::look::reached(ends, mark + 1, at)
                     && let Some(from) =
                         self.stuck_from(history.partition, replica.broker, (from, next))
