@@ -23,10 +23,11 @@ function picture() {
     else if (field.matches("textarea")) own.textContent = field.value;
     else own.setAttribute("value", field.value);
   });
-  for (const button of copy.querySelectorAll("button[data-testid]")) {
-    button.dataset.early = button.dataset.testid;
+  // index.html finds the page's element by this name; tests find only the page's.
+  for (const { dataset } of copy.querySelectorAll("[data-testid]")) {
+    dataset.early = dataset.testid;
+    delete dataset.testid;
   }
-  copy.querySelectorAll("[data-testid]").forEach((element) => delete element.dataset.testid);
   return copy.innerHTML;
 }
 

@@ -64,6 +64,11 @@ export async function firstVisit(folder, recorder) {
       // The address follows a moment later.
       await page.waitForFunction(() => location.hash.includes("&why="));
       await seek(page, 5000);
+      const tabs = isPhone ? ["tab-script", "tab-charts", "tab-events", "tab-cluster"] : [];
+      for (const button of ["why-worst", ...tabs]) {
+        await page.click(by(button));
+        await page.waitForSelector(":root:not([data-busy])");
+      }
       await page.click(by("cure"));
       await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
       // On a phone the script is on a page of its own.

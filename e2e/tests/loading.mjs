@@ -57,6 +57,7 @@ test("the first picture answers the first click, and the page goes on from there
   const start = await hold(page);
   await page.goto(url, { waitUntil: "commit" });
   await page.click('[data-early="crash-leader"]');
+  await page.waitForSelector(".first-picture .verdict.bad");
   const answer = /10 acknowledged records were lost\./;
   assert.match(await page.textContent("#placeholder .verdict"), answer);
   const places = ["#placeholder", "#app"].map((root) => PARTS.map((part) => `${root} ${part}`));
@@ -96,8 +97,7 @@ test("a click on the first picture is carried out once the page has started", as
   await page.click('[data-early="crash-leader"]');
   await page.click('[data-early="cure"]');
   start();
-  await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
-  assert.match(await page.textContent(by("note")), /10 lost → 0 lost/);
+  await page.locator(by("note")).getByText("10 lost → 0 lost").waitFor();
 });
 
 test("without its engine the page says so, and works once it comes", async ({ page, url }) => {
@@ -138,6 +138,10 @@ for (const [size, files, missing] of [
     await open(page, url);
     await page.click(by("crash-leader"));
     await page.waitForSelector(by("cure"));
+    const whole = await tools.newPage();
+    await open(whole, `${url}#p:${encodeURIComponent(await script(page))}&t=4s`);
+    await whole.waitForSelector(by("cure"));
+    assert.deepEqual(...(await Promise.all([page, whole].map((it) => it.locator(".verdict, .stage").allTextContents()))));
     assert.deepEqual(needed, []);
     await page.selectOption(`${by("release")} select`, "2.6");
     await page.waitForSelector(`:root:not(:has(${by("progress")}))`);
@@ -165,6 +169,66 @@ test("every example with KRaft is shown without the engine's last part, as with 
     assert.deepEqual(...(await Promise.all([shown(page, text), shown(whole, text)])));
     assert.deepEqual(needed, [], text);
   }
+});
+
+test("all that was clicked and chosen in the first picture is carried out, in order", async ({ page, url }) => {
+  const start = await hold(page);
+  await page.goto(url, { waitUntil: "commit" });
+  await page.selectOption('[data-early="release"] select', "3.9");
+  await page.locator(".first-picture .count button").nth(1).dblclick();
+  await page.fill('[data-early="scrub"]', "9000");
+  await page.dblclick('[data-early="quick-2"]');
+  await page.selectOption('[data-early="language"]', "zh-Hans");
+  start();
+  await speaks(page, "zh-Hans");
+  assert.match(await script(page), /kafka 3\.9\n.*brokers 1\.\.5\n.*50\/s\nat 9s crash broker 2\nrun/s);
+});
+
+test("typing goes on from the first picture to the page and to its editor", async ({ page, url }) => {
+  const [start, bringEditor] = [await hold(page), await hold(page, "**/editor.js*")];
+  await page.setViewportSize(PHONE);
+  await page.goto(url, { waitUntil: "commit" });
+  await page.click('[data-early="tab-script"]');
+  await page.press(".first-picture textarea", "ControlOrMeta+Home");
+  await page.keyboard.type("\n");
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.type("# one");
+  start();
+  await page.waitForSelector("#placeholder", { state: "detached" });
+  await page.keyboard.type(" two");
+  // From now on, the engine takes many frames to answer.
+  await page.evaluate(() => {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (data) {
+      setTimeout(() => post.call(this, data), 200);
+    };
+  });
+  bringEditor();
+  await editor(page);
+  await page.keyboard.type(" three");
+  assert.match(await script(page), /^# one two three\nbrokers/);
+});
+
+test("what the engine hasn't read when the page goes is there at the next visit", async ({ page, url }) => {
+  await open(page, url);
+  await (await editor(page)).evaluate((element) => {
+    Worker.prototype.postMessage = () => {};
+    element.focus();
+    document.execCommand("insertText", false, "# Mine\n");
+  });
+  await page.waitForFunction((field) => document.querySelector(field).value.includes("Mine"), by("plain-editor"));
+  await page.goto("about:blank");
+  await open(page, url);
+  assert.match(await script(page), /^# Mine\nbrokers/);
+});
+
+test("the page says that a later part is missing, until it comes", async ({ page, url }) => {
+  await page.route(/engine_4/, (route) => route.fulfill({ contentType: "text/html", body: "Not found" }));
+  await open(page, url);
+  const message = page.getByText("Part of Highwater hasn't loaded");
+  await message.waitFor();
+  await page.unrouteAll();
+  await message.waitFor({ state: "detached" });
 });
 
 test("a link never shows the first example on its way", async ({ page, url }) => {
@@ -201,9 +265,7 @@ test("a phone shows what was opened before its code had loaded", async ({ page, 
   await page.waitForSelector(`${by("charts")} svg`);
 });
 
-test("a phone loads the editor with its tab, and undo leads back to before that", async ({ page, url }) => {
-  const asked = [];
-  page.on("request", (request) => asked.push(request.url()));
+test("a phone starts the editor with its tab, and undo leads back to before that", async ({ page, url }) => {
   await page.setViewportSize(PHONE);
   await open(page, url);
   const texts = [];
@@ -212,7 +274,7 @@ test("a phone loads the editor with its tab, and undo leads back to before that"
     await page.click(by(button));
   }
   await page.waitForSelector(":root:not([data-loading])");
-  assert.deepEqual(asked.filter((address) => address.includes("editor.js")), []);
+  assert.equal(await page.locator(".cm-editor").count(), 0);
   await page.click(by("tab-script"));
   const field = await editor(page);
   for (const text of [...texts, texts.at(-1)]) {

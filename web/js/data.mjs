@@ -1,6 +1,7 @@
 // Gives each part of a split module (web/js/parts.mjs) the data that it is the first to need. Each
-// constant is a segment of its own (web/build.rs). As in a conservative garbage collector, every number
-// in the code or in a needed segment counts as an address.
+// constant is a segment of its own (web/build.rs). Numbers in the code, or in a needed segment, count as
+// addresses. If one were missed, its data would be zeros until their part has loaded: e2e/tests/loading.mjs
+// compares what the page shows with and without later parts.
 import { isUtf8 } from "node:buffer";
 
 /** Compilers turn `table[i - 1]` into an address before the table: up to this many bytes. */
@@ -51,7 +52,8 @@ export function shareData(all, numbers) {
   const stretches = [];
   for (const segment of segments) {
     segment.data.copy(memory, segment.offset);
-    const part = needed.findIndex((own) => own.has(segment) || own === needed.at(-1));
+    // What no number leads to may have an address that is computed: it stays in the first part.
+    const part = Math.max(0, needed.findIndex((own) => own.has(segment)));
     if (stretches.at(-1)?.part !== part) stretches.push({ part, offset: segment.offset });
     stretches.at(-1).end = segment.end;
   }

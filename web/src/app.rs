@@ -60,13 +60,19 @@ fn open(opening: &Opening) {
 }
 
 /// Stores what the reader has typed when the page goes. There is no time left to ask the engine.
+/// Phones end a hidden page without notice.
 fn keep_at_the_end(store: &Store, port: &Shared<Port>) {
-    let (store, port) = (store.clone(), port.clone());
-    keys::hear("pagehide", move |_| {
-        if let Some(script) = store.page().and_then(|page| page.unsaved) {
-            effects::store(Change::Keep(OwnScript { text: port.text().into(), ..script }));
-        }
-    });
+    for event in ["pagehide", "visibilitychange"] {
+        let (store, port) = (store.clone(), port.clone());
+        keys::hear(event, move |_| {
+            let Some(page) = store.page() else { return };
+            if let Some(script) = page.unsaved {
+                effects::store(Change::Keep(OwnScript { text: port.text().into(), ..script }));
+            } else if port.is_ahead(&store) && !page.learning {
+                storage::save(storage::SCRIPT, &port.text());
+            }
+        });
+    }
 }
 
 #[wasm_bindgen]

@@ -153,7 +153,7 @@ pub struct Opening {
     pub address: String,
     pub fragment: String,
     pub scripts: String,
-    /// The one script that earlier versions of the page stored.
+    /// A stored text that isn't among the scripts yet.
     pub saved: Option<String>,
     /// Which steps of the lessons are finished.
     pub lessons: String,

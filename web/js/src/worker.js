@@ -42,6 +42,6 @@ if (typeof document === "undefined") {
     start(data, answer).then((hear) => {
       early.slice(1).forEach(hear);
       onmessage = ({ data }) => hear(data);
-    });
+    }).catch(reportError);
   };
 }

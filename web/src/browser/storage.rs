@@ -5,7 +5,7 @@ use web_sys::Storage;
 /// Where the reader's own scripts are kept. Another form of them gets another key, so that an older
 /// page that is still open never spoils it.
 pub const SCRIPTS: &str = "highwater.scripts.1";
-/// Where earlier versions kept the text of one script.
+/// Where a text is kept that the engine hasn't read yet. Earlier versions kept their script there.
 pub const SCRIPT: &str = "highwater.script";
 pub const LANGUAGE: &str = "highwater.language";
 /// Where it is kept that single characters are no shortcuts.

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `index.html`, which has asked for the reader's language already.
+    /// Defined in `index.html`, which has already started to fetch the reader's language.
     #[wasm_bindgen(js_name = highwaterText)]
     fn text(name: &str) -> js_sys::Promise;
 }

@@ -212,10 +212,10 @@ fn install(
         Some((start, f.selection_end().ok().flatten().unwrap_or(start)))
     });
     port.editor.replace(Some(editor));
+    // Shown at once, not with the engine's answer: only what is shown can take the focus.
+    host.parent_element().ok_or(JsValue::NULL)?.set_attribute("data-full", "true")?;
     if let Some((from, to)) = place {
-        let port = port.clone();
-        // The field is hidden with the next drawing; the focus moves after it.
-        crate::browser::clock::next_frame(move |_| port.select(from, to));
+        port.select(from, to);
     }
     Ok(())
 }

@@ -9,8 +9,8 @@ use yew::prelude::*;
 #[component]
 pub fn Later<C: FunctionProvider + 'static>(props: &C::Properties) -> HtmlResult {
     let (ui, _) = use_ui();
-    // The hooks of `C` are added behind this one's, and stay. Only Yew's debug build objects to
-    // that, and it is in one file.
+    // The hooks of `C` are added behind this one's, and stay. Yew's debug build rejects a changing
+    // number of hooks; debug builds aren't split, so they draw at once.
     use_body::<C>((ui.complete || cfg!(debug_assertions)).then_some(props))
 }
 

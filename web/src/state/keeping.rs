@@ -135,7 +135,7 @@ impl State {
         }
     }
 
-    /// Takes over the one script that earlier versions of the page kept.
+    /// Makes a script of a stored text that isn't among them yet.
     pub(super) fn take_over(&mut self, text: &str) {
         let known = |script: &OwnScript| engine::says_the_same(&script.text, text);
         let own = !is_blank(text) && engine::preset_of(text).is_none();

@@ -102,7 +102,7 @@ impl State {
     fn shared_text(&self, form: Share, query: &str, fragment: &str) -> String {
         let link = format!("{}{fragment}", self.address);
         let frame = format!("{}{query}{fragment}", self.address);
-        let title = || fill(self.texts().frame_title, &[&self.script_title()]);
+        let title = || fill(self.texts().frame_title, &[&self.name]);
         match form {
             Share::Html | Share::Mdx => snippet::frame(&frame, &title(), form == Share::Mdx),
             Share::Markdown => {
