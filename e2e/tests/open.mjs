@@ -1,6 +1,7 @@
 // `highwater open`: the page that the command line tool contains saves its script to a file.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { Agent, get } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveFile } from "../cli.mjs";
@@ -87,6 +88,14 @@ test("a new file is created with the first script", async ({ page }) =>
     assert.deepEqual(readdirSync(folder), []);
     await write(page, SCRIPT);
     await holds(file, SCRIPT);
+  }));
+
+test("the tool answers many connections that open at once", async ({ page }) =>
+  withFile(page, SCRIPT, async ({ url }) => {
+    // Like a browser, this keeps connections open unless it is told otherwise.
+    const options = { agent: new Agent({ keepAlive: true }) };
+    const ask = () => new Promise((then) => get(url, options, (answer) => then(answer.resume().headers.connection)));
+    assert.deepEqual(await Promise.all(Array.from({ length: 12 }, ask)), Array(12).fill("close"));
   }));
 
 test("without its tool, the page keeps the script in the browser", async ({ page, context }) =>

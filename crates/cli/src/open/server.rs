@@ -9,12 +9,13 @@ use serde_json::json;
 use std::collections::BTreeMap;
 use std::collections::hash_map::RandomState;
 use std::hash::BuildHasher;
-use std::io::{self, Cursor, Write};
+use std::io::{self, Write};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
-use tiny_http::{Header, Method, Request, Response};
+use tiny_http::{Method, Request, StatusCode};
 
-type Reply = Response<Cursor<Vec<u8>>>;
+/// A response as it is sent.
+type Reply = Vec<u8>;
 
 pub struct Server {
     http: tiny_http::Server,
@@ -56,8 +57,9 @@ impl Server {
                 let _ = writeln!(io::stderr(), "error: {error}");
                 reply(500, "text/plain", error.to_string())
             });
+            let mut connection = request.into_writer();
             // A browser that has left needs no answer.
-            let _ = request.respond(reply);
+            let _ = connection.write_all(&reply).and_then(|()| connection.flush());
         }
     }
 
@@ -155,12 +157,17 @@ fn kind(path: &Path) -> &'static str {
     }
 }
 
+/// Has the browser close the connection, which `tiny_http`'s own responses can't. When several
+/// connections open at once, it may not read one of them until another is closed.
 fn reply(status: u16, kind: &str, body: impl Into<Vec<u8>>) -> Reply {
     let charset = if kind.starts_with("text/") { "; charset=utf-8" } else { "" };
-    let kind = format!("Content-Type: {kind}{charset}");
-    let headers = [&*kind, "Cache-Control: no-store"].map(|line| line.parse::<Header>());
-    let reply = Response::from_data(body).with_status_code(status);
-    headers.into_iter().flatten().fold(reply, Response::with_header)
+    let (reason, body) = (StatusCode(status).default_reason_phrase(), body.into());
+    let head = format!(
+        "HTTP/1.1 {status} {reason}\r\nContent-Type: {kind}{charset}\r\nContent-Length: {}\r\n\
+         Cache-Control: no-store\r\nConnection: close\r\n\r\n",
+        body.len(),
+    );
+    [head.into_bytes(), body].concat()
 }
 
 #[cfg(test)]
