@@ -80,7 +80,7 @@ for (const [locale, loss] of [["zh-CN", "丢失了 10 条已确认的消息"], [
     const start = await hold(page);
     await page.goto(url, { waitUntil: "commit" });
     await page.click('[data-early="crash-leader"]');
-    const verdict = await page.textContent("#placeholder .verdict");
+    const verdict = await page.textContent("#placeholder .verdict.bad");
     assert.ok(verdict.includes(loss), verdict);
     const before = await boxes(page, PARTS.map((part) => `#placeholder ${part}`));
     start();

@@ -78,9 +78,9 @@ for (const [width, height] of [[1440, 900], [390, 844]]) {
   });
 }
 
-test("a page whose scripts never come says after a while that it has not started", async (tools) => {
+test("a page whose scripts never come says after a while that it is still loading", async (tools) => {
   const { page, url, context } = tools;
   await context.route("**/*.js", () => {});
   await page.goto(url, { waitUntil: "commit" });
-  await page.waitForSelector(by("no-start"));
+  await page.getByText("Still loading").waitFor();
 });
