@@ -103,9 +103,9 @@ test("the playground leads to the documents beside it", async ({ page, url }) =>
 test("lessons keep their answers, hints and solutions until they are wanted", async ({ page, url }) => {
   await page.goto(`${url}docs/lessons/02-who-becomes-leader.html`);
   const text = page.locator(".vp-doc");
-  assert.doesNotMatch(await text.innerText(), /leader of orders\/0 = 2|Broker 2\. The controller/);
+  assert.doesNotMatch(await text.innerText(), /leader of orders\/0 = 2|notices the crash/);
   await page.getByText("Who is the leader at the end?").click();
-  await page.getByText("Broker 2. The controller").waitFor();
+  await page.getByText("notices the crash").waitFor();
   assert.doesNotMatch(await text.innerText(), /replicas=\[1,3,2\]/);
   await page.getByText("Solution", { exact: true }).click();
   await page.getByText("replicas=[1,3,2]").first().waitFor();
