@@ -149,7 +149,7 @@ for (const [size, files, missing] of [
   });
 }
 
-test("every example with KRaft is shown without the engine's last part, as with it", async (tools) => {
+test("every example of Kafka 4 is shown without the engine's last part, as with it", async (tools) => {
   const { page, url } = tools;
   const needed = await withhold(page, /engine_4/);
   const whole = await tools.newPage();

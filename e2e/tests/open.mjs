@@ -92,7 +92,7 @@ test("a new file is created with the first script", async ({ page }) =>
 
 test("the tool answers many connections that open at once", async ({ page }) =>
   withFile(page, SCRIPT, async ({ url }) => {
-    // Like a browser, this keeps connections open unless it is told otherwise.
+    // Like a browser, this keeps connections open unless a response has `Connection: close`.
     const options = { agent: new Agent({ keepAlive: true }) };
     const ask = () => new Promise((then) => get(url, options, (answer) => then(answer.resume().headers.connection)));
     assert.deepEqual(await Promise.all(Array.from({ length: 12 }, ask)), Array(12).fill("close"));

@@ -401,7 +401,7 @@ export function cut(bytes, ran) {
     for (const [n, part] of [...parts.entries()].reverse()) {
       if (stage(n) > stage(part.within) && replace(module, cutter, part)) stages.set(cutter.names.at(-1), stage(n));
     }
-    // With the variables that it has now.
+    // Cutting can add a local variable, so the function is declared again.
     module.removeFunction(info.name);
     module.addFunction(info.name, info.params, info.results, cutter.vars, info.body);
   }

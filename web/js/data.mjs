@@ -30,7 +30,7 @@ function reach(segments, numbers) {
   for (const number of numbers) follow(number, BEFORE_TABLE);
   // A set also yields what is added on the way.
   for (const { offset, data } of found) {
-    // What holds pointers is aligned like them.
+    // A segment with pointers is aligned to four bytes.
     if (offset % 4 > 0 || data.length % 4 > 0) continue;
     for (let at = 0; at < data.length; at += 4) {
       const word = data.readUInt32LE(at);
@@ -52,7 +52,7 @@ export function shareData(all, numbers) {
   const stretches = [];
   for (const segment of segments) {
     segment.data.copy(memory, segment.offset);
-    // What no number leads to may have an address that is computed: it stays in the first part.
+    // A segment without references stays in the first part: code may compute its address.
     const part = Math.max(0, needed.findIndex((own) => own.has(segment)));
     if (stretches.at(-1)?.part !== part) stretches.push({ part, offset: segment.offset });
     stretches.at(-1).end = segment.end;

@@ -226,7 +226,7 @@ pub fn root(name: &str) -> Option<String> {
 pub fn set_root(name: &str, value: Option<&str>) {
     let Some(root) = super::document().document_element() else { return };
     let _ = match value {
-        // Browsers work out every style anew even then.
+        // Setting the same value again would make the browser recalculate styles.
         _ if root.get_attribute(name).as_deref() == value => return,
         Some(value) => root.set_attribute(name, value),
         None => root.remove_attribute(name),

@@ -1,4 +1,4 @@
-//! Additions by rustup, with an end to its patience and a memory of failure.
+//! Adds targets and components with rustup. Stops a stalled download, and remembers the failure.
 
 use super::say;
 use crate::context::Context;
