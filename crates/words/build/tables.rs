@@ -144,24 +144,18 @@ pub fn code(tables: &Tables) -> String {
     let mut before = 0;
     for (table, texts) in tables {
         let name = type_name(table);
-        let _ = writeln!(out, "/// The texts `{table}-...`.\n{DERIVED}\npub struct {name} {{");
+        let _ = writeln!(out, "/// The texts `{table}-...`.\n{DERIVED}\n#[repr(C)]");
+        let _ = writeln!(out, "pub struct {name} {{");
         let _ = writeln!(all, "/// The texts `{table}-...`.\npub {table}: &'static {name},");
         let _ = writeln!(each, "{table}: {table}(lang),");
-        let (mut blank, mut read) = (String::new(), String::new());
         for (field, texts) in texts {
             let _ = writeln!(out, "#[doc = {:?}]\npub {field}: &'static str,", texts[0]);
-            let _ = writeln!(blank, "{field}: \"\",");
-            let _ = writeln!(read, "next(lines, &mut texts.{field});");
         }
         let _ = writeln!(
             out,
             "}}\n\n/// The texts `{table}-...` in a language.\n\
              pub fn {table}(lang: Lang) -> &'static {name} {{\n\
-             static BLANK: {name} = {name} {{\n{blank}}};\n\
-             static TABLES: ByLang<{name}> = [const {{ OnceLock::new() }}; 3];\n\
-             fn read(lines: &mut Lines<'static>) -> {name} {{\n\
-             let mut texts = BLANK;\n{read}texts\n}}\n\
-             table(lang, &TABLES, {before}, read)\n}}\n",
+             unsafe {{ table(lang, {before}) }}\n}}\n",
         );
         before += texts.len();
         if BY_NAME.contains(&&**table) {
@@ -175,7 +169,7 @@ pub fn code(tables: &Tables) -> String {
         "{out}/// All texts in one language.\n{DERIVED}\npub struct Texts {{\n{all}}}\n\n\
          fn all(lang: Lang) -> Texts {{\nTexts {{\n{each}}}\n}}\n\n\
          /// Which texts these are: the files of languages begin with it.\n\
-         const EDITION: &str = {:?};\n",
+         const EDITION: &str = {:?};\nconst COUNT: usize = {before};\n",
         edition(tables),
     )
 }

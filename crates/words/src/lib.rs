@@ -8,6 +8,7 @@
 //! the one that its reader chooses.
 
 #![allow(clippy::too_many_lines)] // the build makes a table of all texts
+#![expect(unsafe_code, reason = "`table` takes a list of texts for a struct of them")]
 
 mod fill;
 mod lang;
@@ -18,7 +19,6 @@ pub use fill::{count, fill, is_ideograph};
 pub use lang::Lang;
 pub use text::Text;
 
-use std::str::Lines;
 use std::sync::OnceLock;
 
 include!(concat!(env!("OUT_DIR"), "/texts.rs"));
@@ -49,9 +49,11 @@ pub fn is_loaded(lang: Lang) -> bool {
     file(lang).is_some()
 }
 
-/// Takes the texts of a language from its file. False if that was made for another program.
+/// Takes the texts of a language from its file. False if that is cut short, or was made for
+/// another program.
 pub fn load(lang: Lang, text: &'static str) -> bool {
-    let fits = text.lines().next() == Some(EDITION);
+    let mut lines = text.lines();
+    let fits = lines.next() == Some(EDITION) && lines.count() == COUNT;
     if fits {
         LOADED[lang as usize].get_or_init(|| text);
     }
@@ -72,25 +74,20 @@ fn available(lang: Lang) -> (Lang, &'static str) {
     choice.find_map(|lang| Some((lang, file(lang)?))).expect("a language is loaded")
 }
 
-/// One part's texts in a language. In its file, `before` texts stand before them.
-fn table<T>(
-    lang: Lang,
-    tables: &'static ByLang<T>,
-    before: usize,
-    read: fn(&mut Lines<'static>) -> T,
-) -> &'static T {
-    let (lang, file) = available(lang);
-    tables[lang as usize].get_or_init(|| {
-        let mut lines = file.lines();
-        // The first line says which texts they are.
-        lines.nth(before);
-        read(&mut lines)
-    })
+/// One part's texts in a language. In its file, `before` texts stand before them. Code that filled
+/// each field by itself would add 6 kB to what the page loads first.
+///
+/// # Safety
+/// `T` is a `#[repr(C)]` struct whose fields are all `&'static str`.
+unsafe fn table<T>(lang: Lang, before: usize) -> &'static T {
+    let texts = &lines(lang)[before..][..size_of::<T>() / size_of::<&str>()];
+    // SAFETY: such a struct is laid out like an array, and there is a text for each field.
+    unsafe { &*texts.as_ptr().cast() }
 }
 
-/// Reads one text into its place. There is a call for each text, and the page loads them all before
-/// its first picture: they are as short as calls can be.
-#[inline(never)]
-fn next(lines: &mut Lines<'static>, text: &mut &'static str) {
-    *text = lines.next().unwrap_or_default();
+fn lines(lang: Lang) -> &'static [&'static str] {
+    static LINES: ByLang<Vec<&str>> = [const { OnceLock::new() }; 3];
+    let (lang, file) = available(lang);
+    // The first line says which texts they are.
+    LINES[lang as usize].get_or_init(|| file.lines().skip(1).collect())
 }
