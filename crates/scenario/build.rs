@@ -2,6 +2,9 @@
 //! `releases.txt` and `presets/presets.txt`.
 #![allow(clippy::print_stdout)] // Cargo reads a build script's output
 
+#[path = "src/presets/fingerprint.rs"]
+mod fingerprint;
+
 use std::path::Path;
 use std::{env, fs};
 
@@ -105,13 +108,14 @@ fn preset(columns: &[&str]) -> String {
          title: Text(|t| t.preset.{field}_title), summary: Text(|t| t.preset.{field}_summary), \
          comments: {comments}, \
          statements: &{:?}, releases: &{:?}, sources: &{:?}, \
-         script: {script:?} }},\n",
+         fingerprint: {}, script: || {script:?} }},\n",
         capital(group),
         Some(*moment).filter(|moment| *moment != "-"),
         Some(*scenario).filter(|scenario| *scenario != "-"),
         list(statements),
         list(releases),
         list(sources),
+        fingerprint::fingerprint(&script),
         field = field(id),
     )
 }

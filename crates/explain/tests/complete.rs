@@ -18,7 +18,7 @@ fn runs() -> Vec<(String, Run)> {
         .map(|path| (path.display().to_string(), fs::read_to_string(&path).expect("a script")))
         .collect();
     let examples = presets::all().iter();
-    texts.extend(examples.map(|preset| (preset.id.to_owned(), preset.script.to_owned())));
+    texts.extend(examples.map(|preset| (preset.id.to_owned(), preset.script().to_owned())));
     texts.into_iter().map(|(name, text)| (name, finished(&text))).collect()
 }
 

@@ -48,10 +48,10 @@ impl Advised {
 fn advice_on_presets() {
     let mut output = String::new();
     for preset in presets::all() {
-        output += &format!("== {}\n{}", preset.id, advised(preset.script).output(Lang::En));
+        output += &format!("== {}\n{}", preset.id, advised(preset.script()).output(Lang::En));
     }
     expect_file!["golden/advice.txt"].assert_eq(&output);
-    let advised = advised(presets::find("sync-vs-async").expect("it is there").script);
+    let advised = advised(presets::find("sync-vs-async").expect("it is there").script());
     let output = [Lang::ZhHans, Lang::ZhHant].map(|lang| advised.output(lang));
     expect_file!["golden/advice-chinese.txt"].assert_eq(&output.join("\n"));
 }
@@ -62,7 +62,7 @@ fn advice_on_presets() {
 fn weaker_durability_is_never_free() {
     let mut weaker = 0;
     for preset in presets::all() {
-        let advised = advised(preset.script);
+        let advised = advised(preset.script());
         for (lang, _) in Lang::ALL {
             let texts = highwater_words::texts(lang).advice;
             let writer = advised.writer(lang);
@@ -145,7 +145,7 @@ fn advice_on_cases() {
 /// In slices of any size, the same is tried in the same order.
 #[test]
 fn slices_make_no_difference() {
-    let script = presets::find("sync-vs-async").expect("it is there").script;
+    let script = presets::find("sync-vs-async").expect("it is there").script();
     let plan = compile(script).plan.expect("it is right");
     let mut run = Run::new(plan.schedule.clone());
     run.finish();
@@ -167,7 +167,7 @@ fn slices_make_no_difference() {
 #[test]
 fn scripts_offered_do_what_they_say() {
     for preset in presets::all() {
-        let advised = advised(preset.script);
+        let advised = advised(preset.script());
         for advice in &advised.advice {
             for trial in advice.remedies() {
                 let figures = Figures::of(&finished(&trial.script));

@@ -55,6 +55,6 @@ fn every_scenario() {
 #[test]
 fn every_preset() {
     for preset in presets::all() {
-        check("goldens", preset.id, preset.script);
+        check("goldens", preset.id, preset.script());
     }
 }

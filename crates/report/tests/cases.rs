@@ -27,7 +27,7 @@ fn script(text: &str) -> String {
         return text.to_owned();
     };
     let (id, release) = preset.split_once(" as of ").expect("a preset and a release");
-    set_release(presets::find(id).expect("it is there").script, release)
+    set_release(presets::find(id).expect("it is there").script(), release)
 }
 
 #[test]

@@ -7,7 +7,7 @@ use highwater_scenario::presets::{self, Preset};
 use highwater_scenario::{compile, parse};
 
 fn expects(preset: &Preset, release: &str) -> Vec<String> {
-    let plan = compile(&set_release(preset.script, release)).plan.expect("presets compile");
+    let plan = compile(&set_release(preset.script(), release)).plan.expect("presets compile");
     plan.expectations.into_iter().map(|expectation| expectation.text).collect()
 }
 
@@ -24,7 +24,7 @@ fn scenarios_come_to_what_is_known_of_them() {
         assert_eq!(scenario, std::format!("S{scenarios}"), "every scenario, in order");
         let preset = presets::find(scenario).expect("a preset of this number");
         assert_eq!(preset.releases.join(" "), releases, "{scenario}");
-        let script = parse(preset.script).0;
+        let script = parse(preset.script()).0;
         let own = script.releases().next().expect("presets name their release");
         let sides = [("  older: ", preset.releases.first()), ("  newer: ", preset.releases.last())];
         for (side, release) in sides {
@@ -43,7 +43,7 @@ fn scenarios_come_to_what_is_known_of_them() {
 #[test]
 fn both_releases_are_told_the_same_story() {
     for preset in presets::all() {
-        for line in &parse(preset.script).0.lines {
+        for line in &parse(preset.script()).0.lines {
             if let Some(Era::Since(_) | Era::Before(_)) = line.era {
                 let is_expect = matches!(line.content, Content::Statement(Statement::Expect(_)));
                 assert!(is_expect, "{}: line {}", preset.id, line.number);

@@ -8,8 +8,8 @@ use highwater_scenario::{compile, eras, parse};
 /// The preset's script, once for each release that it is about.
 fn scripts(preset: &Preset) -> Vec<String> {
     match preset.releases {
-        [] => vec![preset.script.to_owned()],
-        releases => releases.iter().map(|release| set_release(preset.script, release)).collect(),
+        [] => vec![preset.script().to_owned()],
+        releases => releases.iter().map(|release| set_release(preset.script(), release)).collect(),
     }
 }
 

@@ -1,5 +1,6 @@
 //! Scripts that come with Highwater: what the articles state, and the failures that changed Kafka.
 
+mod fingerprint;
 mod sources;
 
 use crate::literal::Duration;
@@ -9,6 +10,7 @@ use highwater_words::{Lang, Text};
 
 pub use highwater_words::Group;
 
+pub use fingerprint::fingerprint;
 pub use sources::source_url;
 
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +34,10 @@ pub struct Preset {
     pub sources: &'static [&'static str],
     /// The comments of its script in the reader's language, in order, separated by ` | `.
     pub comments: Option<Text>,
-    pub script: &'static str,
+    /// The [`fingerprint`] of its script.
+    pub fingerprint: u32,
+    /// A function, because the page loads a constant with the code that refers to it.
+    script: fn() -> &'static str,
 }
 
 impl PartialEq for Preset {
@@ -42,6 +47,10 @@ impl PartialEq for Preset {
 }
 
 impl Preset {
+    pub fn script(&self) -> &'static str {
+        (self.script)()
+    }
+
     /// The instant at which it shows the answer; by default that of the first change of leaders.
     pub fn moment(&self) -> Option<Time> {
         self.moment.and_then(Duration::parse).map(|time| Time(time.micros))
@@ -50,9 +59,9 @@ impl Preset {
     /// The script with its comments in the reader's language.
     pub fn script_in(&self, lang: Lang) -> String {
         let Some(comments) = self.comments.filter(|_| lang != Lang::En) else {
-            return self.script.to_owned();
+            return self.script().to_owned();
         };
-        let mut script = parse(self.script).0;
+        let mut script = parse(self.script()).0;
         let places = script.lines.iter_mut().filter_map(|line| line.comment.as_mut());
         for (place, comment) in places.zip(comments.get(lang).split(" | ")) {
             comment.clone_into(place);

@@ -71,8 +71,8 @@ fn writes(source: &Source, control: Control, of: &str, value: &str) -> bool {
 fn every_control_writes_what_was_chosen() {
     let (mut written, mut refused) = (0, 0);
     for preset in presets::all() {
-        let compiled = compile(preset.script);
-        let source = source(preset.script, &compiled);
+        let compiled = compile(preset.script());
+        let source = source(preset.script(), &compiled);
         for (control, _) in Control::ALL.iter().copied() {
             for of in subjects(&source, control) {
                 let answers = values(control).iter().map(|v| writes(&source, control, &of, v));

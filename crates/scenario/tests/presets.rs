@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 /// The preset's script, once for each release that it is about.
 fn scripts(preset: &Preset) -> Vec<String> {
     match preset.releases {
-        [] => vec![preset.script.to_owned()],
-        releases => releases.iter().map(|release| set_release(preset.script, release)).collect(),
+        [] => vec![preset.script().to_owned()],
+        releases => releases.iter().map(|release| set_release(preset.script(), release)).collect(),
     }
 }
 
@@ -30,7 +30,7 @@ fn presets_have_no_diagnostics() {
 fn presets_are_canonical() {
     for preset in presets::all() {
         let path = format!("{}/presets/{}.hw", env!("CARGO_MANIFEST_DIR"), preset.id);
-        expect_file![path].assert_eq(&format(preset.script));
+        expect_file![path].assert_eq(&format(preset.script()));
     }
 }
 
@@ -41,7 +41,7 @@ fn comments_are_in_every_language() {
         let comments = |text: &str| -> Vec<String> {
             parse(text).0.lines.into_iter().filter_map(|line| line.comment).collect()
         };
-        let own = comments(preset.script);
+        let own = comments(preset.script());
         let Some(texts) = preset.comments else {
             assert_eq!(own, [""; 0], "{}: its comments are not among the texts", preset.id);
             continue;
@@ -50,7 +50,7 @@ fn comments_are_in_every_language() {
         for lang in [Lang::ZhHans, Lang::ZhHant] {
             let script = preset.script_in(lang);
             assert_eq!(comments(&script).join(" | "), texts.get(lang), "{}", preset.id);
-            assert_eq!(script.lines().count(), preset.script.lines().count(), "{}", preset.id);
+            assert_eq!(script.lines().count(), preset.script().lines().count(), "{}", preset.id);
         }
     }
 }
@@ -59,13 +59,13 @@ fn comments_are_in_every_language() {
 #[test]
 fn presets_are_short() {
     for preset in presets::all() {
-        let lines = preset.script.lines().count();
+        let lines = preset.script().lines().count();
         let most = match preset.group {
             Group::History => 36,
             _ => 30,
         };
         assert!(lines <= most, "{}: {lines} lines", preset.id);
-        let end = compile(preset.script).plan.expect("presets compile").schedule.end.0;
+        let end = compile(preset.script()).plan.expect("presets compile").schedule.end.0;
         assert!((20_000_000..=60_000_000).contains(&end), "{}", preset.id);
         assert!(preset.moment().is_none_or(|moment| moment.0 < end), "{}", preset.id);
     }
@@ -102,7 +102,7 @@ fn presets_say_what_they_are_about() {
 #[test]
 fn releases_are_those_that_lines_tell_apart() {
     for preset in presets::all() {
-        let script = parse(preset.script).0;
+        let script = parse(preset.script()).0;
         let offered = eras::releases(&script);
         for release in preset.releases {
             assert!(offered.iter().any(|name| name == release), "{}: {offered:?}", preset.id);

@@ -31,7 +31,7 @@ fn soup() -> impl Strategy<Value = String> {
 }
 
 fn nearly_a_preset() -> impl Strategy<Value = String> {
-    let preset = prop::sample::select(presets::all()).prop_map(|preset| preset.script);
+    let preset = prop::sample::select(presets::all()).prop_map(|preset| preset.script());
     (preset, any::<prop::sample::Index>(), soup()).prop_map(|(script, index, soup)| {
         let mut lines: Vec<&str> = script.lines().collect();
         let at = index.index(lines.len());
@@ -178,8 +178,8 @@ proptest! {
             run
         };
         let time = Time(time);
-        let (edited, _) = edit::insert_action(preset.script, time, what);
-        let (run, fork) = (finished(preset.script), finished(&edited));
+        let (edited, _) = edit::insert_action(preset.script(), time, what);
+        let (run, fork) = (finished(preset.script()), finished(&edited));
         let until = |run: &highwater_sim::Run| {
             let facts = run.trace().facts.iter().take_while(|(_, fact)| fact.time < time);
             facts.copied().collect::<Vec<_>>()

@@ -246,14 +246,14 @@ fn at_cursor(input: &str) -> (String, usize) {
 #[test]
 fn every_word_can_be_hovered() {
     for preset in presets::all() {
-        let bytes = preset.script.as_bytes();
+        let bytes = preset.script().as_bytes();
         let begins = |at: &usize| {
             bytes[*at].is_ascii_alphanumeric() && !bytes[at - 1].is_ascii_alphanumeric()
         };
         for offset in (1..bytes.len()).filter(begins) {
             for (lang, _) in Lang::ALL {
-                let _ = hover(preset.script, offset, lang);
-                let _ = complete(preset.script, offset, lang);
+                let _ = hover(preset.script(), offset, lang);
+                let _ = complete(preset.script(), offset, lang);
             }
         }
     }

@@ -18,7 +18,7 @@ fn run(script: &str, recording: Recording, slice: u64) -> String {
 #[test]
 fn hashes_are_as_they_were() {
     let line = |preset: &presets::Preset| {
-        format!("{} {}\n", preset.id, run(preset.script, Recording::History, u64::MAX))
+        format!("{} {}\n", preset.id, run(preset.script(), Recording::History, u64::MAX))
     };
     let hashes: String = presets::all().iter().map(line).collect();
     if env::var_os("UPDATE_TRACES").is_some() {
@@ -30,8 +30,8 @@ fn hashes_are_as_they_were() {
 #[test]
 fn neither_recording_nor_slices_change_a_run() {
     for preset in presets::all() {
-        let whole = run(preset.script, Recording::History, u64::MAX);
-        assert_eq!(run(preset.script, Recording::Everything, 1_000), whole, "{}", preset.id);
-        assert_eq!(run(preset.script, Recording::Outcome, 7), whole, "{}", preset.id);
+        let whole = run(preset.script(), Recording::History, u64::MAX);
+        assert_eq!(run(preset.script(), Recording::Everything, 1_000), whole, "{}", preset.id);
+        assert_eq!(run(preset.script(), Recording::Outcome, 7), whole, "{}", preset.id);
     }
 }

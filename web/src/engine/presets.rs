@@ -3,7 +3,7 @@
 use super::{Block, Lesson, Style};
 use crate::i18n::{self, Lang};
 use highwater_protocol::order;
-use highwater_scenario::presets::source_url;
+use highwater_scenario::presets::{fingerprint, source_url};
 use highwater_scenario::{edit, eras};
 
 pub use highwater_scenario::presets::{Preset, all as presets, find as preset};
@@ -15,7 +15,7 @@ pub fn pages(preset: &Preset) -> impl Iterator<Item = (&'static str, String)> {
 
 /// Whether `text` may be a changed form of an example: half of its lines are still there.
 pub fn is_origin_of(preset: &Preset, text: &str) -> bool {
-    let (text, own) = (without_comments(text).0, without_comments(preset.script).0);
+    let (text, own) = (without_comments(text).0, without_comments(preset.script()).0);
     let there: Vec<&str> = text.lines().collect();
     let lines = || own.lines().filter(|line| !line.is_empty());
     lines().filter(|line| there.contains(line)).count() * 2 >= lines().count()
@@ -115,9 +115,10 @@ pub fn first_preset() -> &'static Preset {
 pub fn preset_of(text: &str) -> Option<&'static Preset> {
     let (text, comments) = without_comments(text);
     let is_it = |preset: &&Preset| {
-        let script = without_comments(preset.script).0;
+        let script = without_comments(preset.script()).0;
         // An example with lines for some releases alone stays the same in every release.
-        let is_same = match eras::releases(&highwater_scenario::parse(preset.script).0).is_empty() {
+        let is_same = match eras::releases(&highwater_scenario::parse(preset.script()).0).is_empty()
+        {
             true => script == text,
             false => without_release(&script) == without_release(&text),
         };
@@ -125,13 +126,8 @@ pub fn preset_of(text: &str) -> Option<&'static Preset> {
         is_same && i18n::LANGS.into_iter().any(has_comments)
     };
     // Parsing every example would take longer than the first run.
-    presets().iter().filter(|preset| code_words(preset.script).eq(code_words(&text))).find(is_it)
-}
-
-/// The words of a script in its canonical form, without comments and release.
-fn code_words(text: &str) -> impl Iterator<Item = &str> {
-    let lines = text.lines().filter(|line| !line.starts_with("kafka "));
-    lines.filter_map(|line| line.split('#').next()).flat_map(str::split_whitespace)
+    let own = fingerprint(&text);
+    presets().iter().filter(|preset| preset.fingerprint == own).find(is_it)
 }
 
 /// A formatted script, and its comments.

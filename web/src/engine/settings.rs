@@ -100,7 +100,7 @@ fn setting(
 
 /// The cluster that a new script begins with: the first example without its slow link.
 fn plain_cluster() -> String {
-    let lines = first_preset().script.lines().filter(|line| !line.starts_with("link "));
+    let lines = first_preset().script().lines().filter(|line| !line.starts_with("link "));
     lines.map(|line| format!("{line}\n")).collect()
 }
 

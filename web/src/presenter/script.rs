@@ -29,7 +29,7 @@ pub fn start(lang: Lang) -> View {
     let groups = engine::presets().chunk_by(|a, b| a.group == b.group);
     let others = groups.skip(1).take(3).map(|group| &group[0]);
     let others = others.map(|preset| (preset.id.into(), preset.title.get(lang).into())).collect();
-    View::Start(Start { first: (first.id.into(), first.script.into()), others })
+    View::Start(Start { first: (first.id.into(), first.script().into()), others })
 }
 
 impl State {

@@ -46,7 +46,7 @@ fn every_mark_has_an_entry() {
 
 #[test]
 fn every_shape_and_letter_of_a_picture_has_an_entry() {
-    let presets = presets::all().iter().map(|preset| Example::of(preset.id, preset.script));
+    let presets = presets::all().iter().map(|preset| Example::of(preset.id, preset.script()));
     let examples: Vec<_> = Example::all().into_iter().chain(presets).collect();
     for language in LANGUAGES {
         let entries = entries(language);

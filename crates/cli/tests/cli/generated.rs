@@ -72,7 +72,7 @@ fn example(id: &str, lang: Lang) -> String {
     let preset = presets::find(id).unwrap_or_else(|| panic!("there is no example {id}"));
     let title = preset.title.get(lang);
     let Some(playground) = link::public() else { return title.to_owned() };
-    let link = link::encode(preset.script, &View::default()).expect("scripts are short");
+    let link = link::encode(preset.script(), &View::default()).expect("scripts are short");
     format!("[{title}]({playground}{link})")
 }
 
@@ -81,7 +81,7 @@ fn fixed_bugs(lang: Lang) -> String {
     let mut rows = Vec::new();
     for preset in presets::all() {
         let &[old, new] = preset.releases else { continue };
-        let plan = |release| compile(&set_release(preset.script, release)).plan;
+        let plan = |release| compile(&set_release(preset.script(), release)).plan;
         let [old_plan, new_plan] = [old, new].map(|release| plan(release).expect("it compiles"));
         let Some(effect) = effect(&old_plan, &new_plan, lang) else { continue };
         let source = |name: &&str| {
