@@ -146,6 +146,9 @@ impl Snapshot<'_> {
         let (x, end, own) = (self.x, log.log_end_offset, log.high_watermark);
         let told = [fill(x.broker, &[&lane.broker.broker.to_string()]), count(end), count(own)];
         let is_own = lane.status != Status::Leader && own >= scale.from;
+        // Before the first election, "e0" tells nothing apart and puzzles newcomers.
+        let registration = self.view.metadata.partition(self.partition);
+        let has_epochs = registration.is_some_and(|partition| partition.leader_epoch > 0);
         let mut before = None;
         let shown = lane.segments.iter().filter(|segment| segment.to > scale.from);
         let segment = |segment: &stage::Segment| {
@@ -156,12 +159,13 @@ impl Snapshot<'_> {
                 Part::Differs => ("differs", x.legend_cut),
             };
             let (first, last) = (count(segment.from), count(segment.to - 1));
+            let short = has_epochs.then(|| format!("e{}", segment.epoch));
             Segment {
                 part: part.to_owned(),
                 next: before.replace(segment.epoch).is_some_and(|epoch| epoch != segment.epoch),
                 at: (scale.percent(segment.from), scale.width(segment.from, segment.to)),
                 title: fill(x.segment, &[&first, &last, &epoch, words]),
-                epoch: [epoch, format!("e{}", segment.epoch)],
+                epoch: [epoch, short.unwrap_or_default()],
             }
         };
         Log {
