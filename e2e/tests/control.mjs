@@ -76,15 +76,19 @@ test("time moves by keys, buttons, events, charts and playing", async ({ page, u
   await page.mouse.up();
 
   await page.keyboard.press("Home");
-  await page.selectOption(by("speed"), { label: "16×" });
+  await page.selectOption(by("speed"), { index: 0 });
   await page.locator(".stage h2").click();
   await page.keyboard.press("Space");
-  await page.waitForSelector(`${by("play")}[data-playing="true"]`);
-  await page.waitForFunction((s) => document.querySelector(s).dataset.timeUs > 3e6, by("stage"));
-  await page.click(by("play"));
+  await later(0);
+  await page.click(`${by("play")}[data-playing="true"]`);
   const stopped = await time();
-  await page.waitForTimeout(100);
+  for (let frames = 0; frames < 5; frames += 1) await page.evaluate(() => new Promise(requestAnimationFrame));
   assert.equal(await time(), stopped);
+
+  // At the speed before, this would take minutes.
+  await page.selectOption(by("speed"), { label: "16×" });
+  await page.click(by("play"));
+  await later(34_000_000 - 1);
 });
 
 test("events can be filtered and searched", async ({ page, url }) => {
