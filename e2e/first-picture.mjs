@@ -1,5 +1,5 @@
-// Puts a picture of the first example into a built index.html, and what the first click changes in it.
-// Those in Chinese become files beside it.
+// Puts a picture of the first example into a built index.html. Those in Chinese become files beside it, and
+// so does what the first click changes in each.
 // Readers see it until the page has started. Previews, search engines and readers without scripts see
 // nothing else.
 // Release builds call it (web/js/minify.mjs).
@@ -9,8 +9,7 @@ import { launch } from "./browser.mjs";
 import { by, open } from "./page.mjs";
 import { serve } from "./server.mjs";
 
-const PLACE = /(<div class="first-picture">).*?(<\/div>(?=\s*<div class="skeleton"))/s;
-const CHANGES = /(<script type="application\/json" id="crashed">).*?(<\/script>)/s;
+const PLACE = /(?<=<div class="first-picture">)(?=<\/div>)/;
 
 /** The page's HTML, without what only its own code needs. */
 function picture() {
@@ -77,19 +76,15 @@ export async function addFirstPicture(folder) {
   const browser = await launch();
   const site = await serve(folder);
   try {
-    for (const [locale, name] of [["zh-CN", "zh-Hans"], ["zh-TW", "zh-Hant"]]) {
-      writeFileSync(join(folder, `first-${name}.txt`), (await draw(browser, site.url, locale)).join("\f"));
-    }
-    const [first, crashed] = await draw(browser, site.url, "en");
     const path = join(folder, "index.html");
-    let document = readFileSync(path, "utf8");
-    const put = (place, text) => {
-      if (!place.test(document)) throw new Error("index.html has no place for the first picture");
-      document = document.replace(place, (_, before, after) => before + text + after);
-    };
-    put(PLACE, first);
-    put(CHANGES, crashed.replaceAll("</", "<\\/"));
-    writeFileSync(path, document);
+    const document = readFileSync(path, "utf8");
+    if (!PLACE.test(document)) throw new Error("index.html has no place for the first picture");
+    for (const [locale, name] of [["zh-CN", "zh-Hans"], ["zh-TW", "zh-Hant"], ["en", "en"]]) {
+      const [first, crashed] = await draw(browser, site.url, locale);
+      writeFileSync(join(folder, `crashed-${name}.txt`), crashed);
+      if (name === "en") writeFileSync(path, document.replace(PLACE, () => first));
+      else writeFileSync(join(folder, `first-${name}.txt`), first);
+    }
   } finally {
     await browser.close();
     site.close();

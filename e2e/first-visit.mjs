@@ -25,23 +25,23 @@ const VISITS = [
   { width: 820, height: 1180, locale: "zh-CN" },
 ];
 
-/** The flags of the engine that are set (web/js/cut.mjs). */
-async function flags() {
+/** In the worker: the first bytes of the engine's memory, a digit each. */
+async function digits(size) {
   const engine = self.location.href.replace("worker.js", "engine.js");
-  const exports = await (await import(engine)).default();
-  return Object.keys(exports).filter((name) => name.startsWith("ran") && exports[name].value);
+  const { memory } = await (await import(engine)).default();
+  return new Uint8Array(memory.buffer, 0, size).join("");
 }
 
 /**
- * What ran of the engine, whose module with flags is `recorder`, of the page in `folder`: until it was open
- * on a phone, until it had answered a click there, and on all screens until the end.
+ * Visits the page in `folder` with an engine that records (web/js/recorder.mjs). Returns the bytes that it
+ * had set, as arrays with holes: when it had answered a click on a phone, and on all screens in the end.
  */
 export async function firstVisit(folder, recorder) {
   const browser = await launch();
   const site = await serve(folder);
-  site.put("engine_bg.wasm", recorder, "application/wasm");
+  site.put("engine_bg.wasm", recorder.bytes, "application/wasm");
   const worker = readFileSync(join(folder, "worker.js"), "utf8");
-  const ran = [new Set(), new Set(), new Set()];
+  const ran = [[], []];
   try {
     for (const { width, height, locale, before = "" } of VISITS) {
       const page = await browser.newPage({ viewport: { width, height }, locale });
@@ -50,15 +50,15 @@ export async function firstVisit(folder, recorder) {
       page.setDefaultTimeout(180_000);
       const note = async (stage) => {
         await page.waitForSelector(":root:not([data-busy])");
-        for (const flag of await page.workers()[0].evaluate(flags)) ran[stage].add(flag);
+        const set = await page.workers()[0].evaluate(digits, recorder.size);
+        for (const { index } of set.matchAll("1")) ran[stage][index] = true;
       };
       const isPhone = width < 820;
       const bringRest = isPhone ? await hold(page, "**/*_1.wasm*") : () => {};
       await open(page, site.url);
-      if (isPhone) await note(0);
       await page.click(by("crash-leader"));
       await page.waitForSelector(by("cure"));
-      if (isPhone) await note(1);
+      if (isPhone) await note(0);
       bringRest();
       await page.waitForSelector(by("compare"), { state: "attached" });
       // The address follows a moment later.
@@ -73,7 +73,7 @@ export async function firstVisit(folder, recorder) {
       await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
       // On a phone the script is on a page of its own.
       if (width > 1000) await write(page, SCRIPT);
-      await note(2);
+      await note(1);
       await page.close();
     }
   } finally {

@@ -17,9 +17,10 @@ const TYPES = {
 
 /**
  * Serves `root` below `base`, by default on any free port. Returns the page's `url`, `put` to add
- * documents, `changed` to notify pages that listen to `changes`, and `close`.
+ * documents, `changed` to notify pages that listen to `changes`, and `close`. `cache` is what browsers
+ * are told about storing the files.
  */
-export async function serve(root, { port = 0, base = BASE } = {}) {
+export async function serve(root, { port = 0, base = BASE, cache = "no-store" } = {}) {
   const extra = new Map();
   const listeners = new Set();
 
@@ -43,12 +44,10 @@ export async function serve(root, { port = 0, base = BASE } = {}) {
     if (found === null) return response.writeHead(404).end();
     response.writeHead(200, {
       "content-type": found.type,
-      "cache-control": "no-store",
+      "cache-control": cache,
       // A frame without an origin of its own (`sandbox="allow-scripts"`) asks for modules as any
       // stranger would.
       "access-control-allow-origin": "*",
-      // A common security setting: no synchronous requests.
-      "permissions-policy": "sync-xhr=()",
       ...found.headers,
     });
     response.end(found.body);
@@ -57,6 +56,7 @@ export async function serve(root, { port = 0, base = BASE } = {}) {
   await once(server, "listening");
   const url = `http://127.0.0.1:${server.address().port}${base}`;
   return {
+    root,
     url,
     put(name, body, type = "text/html", headers = {}) {
       extra.set(name, { body, type, headers });

@@ -1,16 +1,13 @@
 // Prints raw, gzip and brotli sizes of every file of the built page, and what the page loads first.
-// Goals are those of the project (kB are 1,000 bytes, compressed by brotli at level 11). They are not
-// all met yet; the gate keeps what is reached from getting worse. Ends with status 1 when the gate is
-// passed.
-import { readdirSync, readFileSync } from "node:fs";
+// Ends with status 1 when that is above its limit. kB are 1,000 bytes, compressed by brotli at level 11.
+import { execFileSync } from "node:child_process";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 
-const GOAL_WASM = 200_000;
-const GOAL_FIRST = 250_000;
-const GOAL_FIRST_AT_MOST = 350_000;
-// With room for the usual standard library, where its source can't be had.
-const GATE_FIRST = 510_000;
+const sysroot = execFileSync("rustc", ["--print", "sysroot"], { encoding: "utf8" }).trim();
+/** Without the source of the standard library, a release has the usual one, which is larger. */
+const LIMIT = existsSync(join(sysroot, "lib/rustlib/src/rust/library")) ? 350_000 : 420_000;
 
 const root = process.argv[2] ?? "dist";
 
@@ -30,7 +27,7 @@ function brotli(bytes) {
 }
 
 /** What the page loads until a reader of English can run something on a phone. */
-const FIRST = /^(index\.html|en\.txt|highwater-web-\w+(\.js|_bg\.wasm)|worker\.js|engine(\.js|_bg\.wasm|_1\.wasm))$/;
+const FIRST = /^(index\.html|en\.txt|highwater-web-\w+(\.js|_bg\.wasm)|worker\.js|engine(\.js|_bg\.wasm))$/;
 const rows = files(root).map((path) => {
   const name = relative(root, path).replaceAll("\\", "/");
   const bytes = readFileSync(path);
@@ -49,7 +46,6 @@ function total(name, some) {
   return { name, raw: sum("raw"), gzip: sum("gzip"), brotli: sum("brotli") };
 }
 const first = total("first load", rows.filter((row) => row.first));
-const wasm = total("wasm, first load", rows.filter((row) => row.first && row.name.endsWith(".wasm")));
 const later = total("on demand", rows.filter((row) => !row.first));
 
 const width = Math.max(...rows.map((row) => row.name.length), 16);
@@ -58,12 +54,8 @@ const print = (row) =>
   console.log(`${row.name.padEnd(width)}${figure(row.raw)}${figure(row.gzip)}${figure(row.brotli)}`);
 print({ name: "file (bytes)", raw: "raw", gzip: "gzip", brotli: "brotli" });
 for (const row of rows) print(row);
-for (const row of [wasm, first, later]) print(row);
+for (const row of [first, later]) print(row);
 
-const verdict = (size, limit) => (size <= limit ? "met" : `passed by ${figure(size - limit).trim()}`);
-const shown = (n) => `${n / 1000} kB`;
-console.log(`goal: wasm <= ${shown(GOAL_WASM)}: ${verdict(wasm.brotli, GOAL_WASM)}`);
-console.log(`goal: first load <= ${shown(GOAL_FIRST)}: ${verdict(first.brotli, GOAL_FIRST)}`);
-console.log(`goal: first load at most ${shown(GOAL_FIRST_AT_MOST)}: ${verdict(first.brotli, GOAL_FIRST_AT_MOST)}`);
-console.log(`gate: first load <= ${shown(GATE_FIRST)}: ${verdict(first.brotli, GATE_FIRST)}`);
-process.exitCode = first.brotli <= GATE_FIRST ? 0 : 1;
+const spare = LIMIT - first.brotli;
+console.log(`the first load is ${figure(Math.abs(spare)).trim()} bytes ${spare < 0 ? "above" : "below"} its limit of ${LIMIT / 1000} kB`);
+process.exitCode = spare < 0 ? 1 : 0;

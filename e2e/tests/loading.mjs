@@ -1,7 +1,6 @@
 // How the page starts: a picture of the first example, then the page itself and its engine.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
 import { promisify } from "node:util";
 import { test } from "../harness.mjs";
 import { by, editor, hold, open, ready, script, seek } from "../page.mjs";
@@ -19,7 +18,7 @@ test("the document holds the first example, for readers without scripts too", as
 /** Where elements are. */
 const boxes = (page, selectors) =>
   page.evaluate((selectors) => {
-    const found = selectors.map((selector) => document.querySelector(selector).getBoundingClientRect());
+    const found = selectors.map((selector) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect());
     return found.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round));
   }, selectors);
 
@@ -116,61 +115,6 @@ test("without its engine the page says so, and works once it comes", async ({ pa
 
 const PHONE = { width: 390, height: 844 };
 
-/** Has the page wait for these files for ever. Returns those that the engine has loaded by itself. */
-async function withhold(page, files) {
-  const needed = [];
-  await page.route(files, (route) => {
-    if (route.request().resourceType() !== "xhr") return;
-    needed.push(route.request().url().match(/engine_\d/)[0]);
-    return route.continue();
-  });
-  return needed;
-}
-
-for (const [size, files, missing] of [
-  [PHONE, /engine_[234]/, ["engine_2", "engine_3", "engine_4"]],
-  [{ width: 1440, height: 900 }, /engine_[34]/, ["engine_3", "engine_4"]],
-]) {
-  test(`${size.width} wide, a first visit needs only the first files, and gets others when needed`, async (tools) => {
-    const { page, url } = tools;
-    const needed = await withhold(page, files);
-    await page.setViewportSize(size);
-    await open(page, url);
-    await page.click(by("crash-leader"));
-    await page.waitForSelector(by("cure"));
-    const whole = await tools.newPage();
-    await open(whole, `${url}#p:${encodeURIComponent(await script(page))}&t=4s`);
-    await whole.waitForSelector(by("cure"));
-    assert.deepEqual(...(await Promise.all([page, whole].map((it) => it.locator(".verdict, .stage").allTextContents()))));
-    assert.deepEqual(needed, []);
-    await page.selectOption(`${by("release")} select`, "2.6");
-    await page.waitForSelector(`:root:not(:has(${by("progress")}))`);
-    assert.deepEqual(needed, missing);
-  });
-}
-
-test("every example of Kafka 4 is shown without the engine's last part, as with it", async (tools) => {
-  const { page, url } = tools;
-  const needed = await withhold(page, /engine_4/);
-  const whole = await tools.newPage();
-  const folder = new URL("../../crates/scenario/presets/", import.meta.url);
-  const all = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8"));
-  const scripts = all.filter((text) => /^kafka 4/m.test(text));
-  assert.ok(scripts.length > 30);
-  const shown = async (page, text) => {
-    await open(page, `${url}#p:${encodeURIComponent(text)}`);
-    await page.waitForFunction(() => !location.hash.startsWith("#p:"));
-    await page.waitForSelector(`:root:not([data-busy], :has(${by("progress")}))`);
-    // The runner allows a test more time with each request.
-    await page.evaluate(() => fetch("worker.js"));
-    return page.locator(".verdict .sentence, .stage, .side").allTextContents();
-  };
-  for (const text of scripts) {
-    assert.deepEqual(...(await Promise.all([shown(page, text), shown(whole, text)])));
-    assert.deepEqual(needed, [], text);
-  }
-});
-
 test("all that was clicked and chosen in the first picture is carried out, in order", async ({ page, url }) => {
   const start = await hold(page);
   await page.goto(url, { waitUntil: "commit" });
@@ -222,9 +166,34 @@ test("what the engine hasn't read when the page goes is there at the next visit"
   assert.match(await script(page), /^# Mine\nbrokers/);
 });
 
+for (const [how, change] of Object.entries({
+  typing: async (page) => (await editor(page)).fill("brokers 1..2\ntopic mine\nrun 5s\n"),
+  "a click": (page) => page.click(by("crash-leader")),
+})) {
+  test(`a reload right after ${how} opens the changed script, not the one in the address`, async ({ page, url }) => {
+    await open(page, url);
+    await page.waitForFunction(() => location.hash);
+    const [before, address] = [await script(page), page.url()];
+    // The page writes the address after a timeout.
+    await page.evaluate(() => {
+      const set = setTimeout;
+      window.setTimeout = (then, millis) => set(then, millis === 600 ? 600_000 : millis);
+    });
+    await change(page);
+    await page.waitForSelector(":root:not([data-busy])");
+    const changed = await script(page);
+    assert.notEqual(changed, before);
+    assert.equal(page.url(), address);
+    await page.reload();
+    await ready(page);
+    assert.equal(await script(page), changed);
+  });
+}
+
 test("the page says that a later part is missing, until it comes", async ({ page, url }) => {
-  await page.route(/engine_4/, (route) => route.fulfill({ contentType: "text/html", body: "Not found" }));
+  await page.route(/engine_3/, (route) => route.fulfill({ contentType: "text/html", body: "Not found" }));
   await open(page, url);
+  await page.mouse.move(1, 1);
   const message = page.getByText("Part of Highwater hasn't loaded");
   await message.waitFor();
   await page.unrouteAll();
@@ -239,18 +208,6 @@ test("a link never shows the first example on its way", async ({ page, url }) =>
   });
   await open(page, `${url}#p:${encodeURIComponent("brokers 1..2\ntopic own\nrun 5s\n")}`);
   assert.ok(!(await page.evaluate(() => window.shown)));
-});
-
-test("once it has loaded, the page works offline", async ({ context, page, url }) => {
-  await open(page, url);
-  await editor(page);
-  await page.waitForSelector(":root:not([data-loading])");
-  await context.setOffline(true);
-  await page.selectOption(`${by("release")} select`, "2.6");
-  await page.waitForSelector(by("zookeeper"));
-  await page.click(by("crash-leader"));
-  await page.click(by("metrics-toggle"));
-  await page.waitForSelector("[data-readings]");
 });
 
 test("a phone shows what was opened before its code had loaded", async ({ page, url }) => {
@@ -285,7 +242,9 @@ test("a phone starts the editor with its tab, and undo leads back to before that
 
 test("without any texts the page waits, and starts once they come", async ({ page, url }) => {
   await page.route("**/en.txt*", (route) => route.fulfill({ contentType: "text/html", body: "Not found" }), { times: 2 });
-  await open(page, url);
+  await page.goto(url);
+  await page.waitForSelector(".failed");
+  await ready(page);
   assert.match(await page.textContent(by("verdict")), /acknowledged/);
 });
 

@@ -1,5 +1,5 @@
-// Bundles every module of web/js/src into a self-contained ES module in web/js/dist, and the style
-// sheet with what it imports into style.css beside them. A file is written only when its text
+// Bundles every script in web/js/src with what it imports into web/js/dist, and the style
+// sheet into style.css beside them. A file is written only when its text
 // changed, so that Trunk's watcher and cargo's fingerprints stay quiet.
 import { build } from "esbuild";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,29 +9,33 @@ import { fileURLToPath } from "node:url";
 const here = dirname(fileURLToPath(import.meta.url));
 const source = join(here, "src");
 const target = join(here, "dist");
-const modules = readdirSync(source).filter((name) => name.endsWith(".js"));
-const entries = modules.map((name) => ({ in: join(source, name), out: basename(name, ".js") }));
-entries.push({ in: join(here, "../style.css"), out: "style" });
+const scripts = readdirSync(source).filter((name) => name.endsWith(".js"));
 
-const result = await build({
-  absWorkingDir: here,
-  entryPoints: entries,
-  outdir: target,
-  bundle: true,
-  format: "esm",
-  minify: true,
-  target: "es2022",
-  legalComments: "eof",
-  write: false,
-  logLevel: "warning",
-});
+async function bundle(path) {
+  const { outputFiles } = await build({
+    absWorkingDir: here,
+    entryPoints: [path],
+    outdir: target,
+    bundle: true,
+    // start.js runs while the document loads: a module would wait for its end.
+    format: basename(path) === "start.js" ? "iife" : "esm",
+    minify: true,
+    target: "es2022",
+    legalComments: "eof",
+    write: false,
+    logLevel: "warning",
+  });
+  return outputFiles[0];
+}
+
+const files = await Promise.all([...scripts.map((name) => join(source, name)), join(here, "../style.css")].map(bundle));
 
 mkdirSync(target, { recursive: true });
-const wanted = new Set(result.outputFiles.map((file) => basename(file.path)));
+const wanted = new Set(files.map((file) => basename(file.path)));
 for (const name of readdirSync(target)) {
   if (!wanted.has(name)) rmSync(join(target, name));
 }
-for (const file of result.outputFiles) {
+for (const file of files) {
   if (existsSync(file.path) && readFileSync(file.path, "utf8") === file.text) continue;
   writeFileSync(file.path, file.text);
   console.log(`bundled ${basename(file.path)}: ${file.text.length} bytes`);

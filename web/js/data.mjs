@@ -11,23 +11,27 @@ const SHORTEST = 48;
 
 const isText = (data) => isUtf8(data) && data.every((byte) => byte >= 32 || byte === 10);
 
-/** The segments that these numbers of the code lead to, directly or through other segments. */
-function reach(segments, numbers) {
+/**
+ * The segments that these numbers of the code lead to, directly or through other segments. If the
+ * addresses that the code has `read` are known, those that it computes needn't be guessed.
+ */
+function reach(segments, numbers, read) {
   const found = new Set();
   const starts = new Set(segments.map(({ offset }) => offset));
   const follow = (address, slack) => {
+    // Loops can count backwards from the end of a segment.
+    const least = read ? address + 1 : address;
     let [i, above] = [0, segments.length];
     while (i < above) {
       const middle = (i + above) >> 1;
-      // Loops can count backwards from the end of a segment.
-      if (segments[middle].end < address) i = middle + 1;
+      if (segments[middle].end < least) i = middle + 1;
       else above = middle;
     }
     for (; segments[i]?.offset <= address + slack; i += 1) {
       if (segments[i].offset <= address || !segments[i].isText) found.add(segments[i]);
     }
   };
-  for (const number of numbers) follow(number, BEFORE_TABLE);
+  for (const number of [...numbers, ...(read ?? [])]) follow(number, read ? 0 : BEFORE_TABLE);
   // A set also yields what is added on the way.
   for (const { offset, data } of found) {
     // A segment with pointers is aligned to four bytes.
@@ -43,11 +47,11 @@ function reach(segments, numbers) {
 
 /**
  * Shares out segments, `{ offset, data }` in the order of their addresses. `numbers` has those in the
- * code of each part. Returns the segments of each part.
+ * code of each part, `reads` the addresses that the first parts have read. Returns the segments of each part.
  */
-export function shareData(all, numbers) {
+export function shareData(all, numbers, reads) {
   const segments = all.map(({ offset, data }) => ({ offset, data, end: offset + data.length, isText: isText(data) }));
-  const needed = numbers.map((own) => reach(segments, own));
+  const needed = numbers.map((own, part) => reach(segments, own, reads[part]));
   const memory = Buffer.alloc(segments.at(-1).end);
   const stretches = [];
   for (const segment of segments) {

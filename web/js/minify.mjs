@@ -3,6 +3,7 @@
 // this before dist/ exists. Bundles of web/js/build.mjs are already minified.
 import { transformSync } from "esbuild";
 import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
 
@@ -20,11 +21,8 @@ for (const [lang, ending] of Object.entries(LESSONS)) {
 }
 
 if (profile === "release") {
-  const { splitEngine, splitPage } = await import("./split.mjs");
-  splitPage(staging);
-  await splitEngine(staging).catch((error) => {
-    console.error(`[build] the engine is in one part: ${error.message.split("\n")[0]}`);
-  });
+  const { split, tell } = await import("./split.mjs");
+  await split(staging);
   for (const entry of readdirSync(staging, { recursive: true, withFileTypes: true })) {
     const loader = extname(entry.name).slice(1);
     if (!entry.isFile() || !["js", "css"].includes(loader)) continue;
@@ -34,12 +32,15 @@ if (profile === "release") {
     writeFileSync(path, code);
   }
   const path = join(staging, "index.html");
-  const minify = (code) => transformSync(code, { minifyWhitespace: true, target: "es2022" }).code;
   const page = readFileSync(path, "utf8").replaceAll(/<!--.*?-->/gs, "");
   // The browser asks for the programs as soon as it has read these links: before the styles.
   const links = /<link\s+rel="(module)?preload"[^>]*>/g;
   const early = page.replaceAll(links, "").replace("</title>", `$&${page.match(links).join("")}`);
-  writeFileSync(path, early.replaceAll(/(?<=<script>).*?(?=<\/script>)/gs, minify));
+  writeFileSync(path, early);
+  // Caches must not mix the files with those of another build.
+  const hash = createHash("sha256");
+  for (const name of readdirSync(staging).sort()) hash.update(readFileSync(join(staging, name)));
+  tell(staging, { version: hash.digest("hex").slice(0, 16) });
   const { addFirstPicture } = await import("../../e2e/first-picture.mjs");
   await addFirstPicture(staging).catch((error) => {
     console.error(`[build] index.html has no first picture: ${error.message.split("\n")[0]}`);

@@ -65,7 +65,10 @@ let modules;
 
 /** The replacement of a mark in index.html: text for its place, and for the end of the head. */
 const marks = {
-  inline: ({ href }) => [`<style>${readFileSync(href, "utf8")}</style>`],
+  inline({ href, type }) {
+    const tag = { css: "style", js: "script" }[type];
+    return [`<${tag}>${readFileSync(href, "utf8")}</${tag}>`];
+  },
 
   "copy-file"({ href }) {
     cpSync(href, join(stage, basename(href)));
@@ -80,17 +83,12 @@ const marks = {
     ]);
     const bin = mark["data-bin"];
     const module = (await modules)[0].get(bin);
-    const hash = createHash("sha256").update(readFileSync(module)).digest("hex").slice(0, 16);
     const bind = ["run", "--quiet", "--package", "highwater-bindgen", "--"];
     await run("cargo", ...bind, module, stage, bin, "page");
-    if (options.release && mark["data-wasm-opt"] !== "0") {
-      const path = join(stage, `${bin}_bg.wasm`);
-      const params = mark["data-wasm-opt-params"]?.split(" ") ?? [];
-      await run("wasm-opt", path, `-O${mark["data-wasm-opt"]}`, ...params, "-o", path);
-    }
     // Workers are started by name, as with Trunk.
-    if (mark["data-type"] === "worker") return [`<script>window.highwaterVersion = "${hash}"</script>`];
+    if (mark["data-type"] === "worker") return [""];
     // A new name for new content: caches may keep both files for ever.
+    const hash = createHash("sha256").update(readFileSync(module)).digest("hex").slice(0, 16);
     const [script, wasm] = [`${bin}-${hash}.js`, `${bin}-${hash}_bg.wasm`];
     renameSync(join(stage, `${bin}.js`), join(stage, script));
     renameSync(join(stage, `${bin}_bg.wasm`), join(stage, wasm));

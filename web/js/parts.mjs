@@ -1,179 +1,160 @@
-// Divides a module into parts that load one after the other and share one memory. A part imports the
-// functions of earlier parts, each under its number. It calls those of later parts through the table
-// `later`; until their slots are filled, it calls the import `later.load`.
-import binaryen from "binaryen";
+// Divides a module into parts. A piece of code that belongs to a later part is replaced by the
+// instruction `unreachable`, and that part's file puts it back (web/js/src/parts). With all parts, the
+// code is byte for byte what the compiler made.
+import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { defined, numbersIn } from "./cut.mjs";
 import { shareData } from "./data.mjs";
+import { HEADER, nextStream, Reader, readPart, STREAMS } from "./src/parts/format.js";
+import { concat, instructions, isAccess, leb, OP, SECTION, section, sized, vector, write } from "./wasm.mjs";
 
-const { i32, none } = binaryen;
+/** A shorter piece stays where it is: saying where it belongs would take more than it saves. */
+const SHORTEST = 4;
 
-const list = (count, at) => Array.from({ length: count }, (_, i) => at(i));
-const namesOf = (module) => Array.from(defined(module), ({ name }) => name);
-
-/** Every function of a module, those of JavaScript too, by name. */
-export function functions(module) {
-  const all = list(module.getNumFunctions(), (i) => binaryen.getFunctionInfo(module.getFunctionByIndex(i)));
-  return new Map(all.map((info) => [info.name, info]));
-}
-
-const prune = (module) => module.runPasses(["remove-unused-module-elements"]);
-
-const segments = (module) =>
-  list(module.getNumElementSegments(), (i) => binaryen.getElementSegmentInfo(module.getElementSegmentByIndex(i)).name);
-
-const globals = (module) =>
-  list(module.getNumGlobals(), (i) => binaryen.getGlobalInfo(module.getGlobalByIndex(i)));
-
-const tables = (module) =>
-  list(module.getNumTables(), (i) => binaryen.getTableInfo(module.getTableByIndex(i)));
-
-/** Adds the function `await`, which returns a slot of `later` once that is filled. */
-function addAwait(module, slots) {
-  module.addTable("later", slots, slots);
-  module.addGlobal("filled", i32, true, module.i32.const(0));
-  module.addFunctionImport("load", "later", "load", none, none);
-  const slot = () => module.local.get(0, i32);
-  const isEmpty = module.i32.ge_u(slot(), module.global.get("filled", i32));
-  const load = module.block(null, [module.call("load", [], none), module.br("again")]);
-  const body = module.block(null, [module.loop("again", module.if(isEmpty, load)), slot()], i32);
-  module.addFunction("await", i32, i32, [], body);
-}
-
-/** Makes the parts of a module, in order. */
-class Splitter {
-  parts = [];
-  /** The part that has a function, by its name. */
-  #homes = new Map();
-  /** The functions that the parts so far call through `later`. */
-  #awaited = new Set();
-  #exports = new Map();
-
-  /** `later` has a function for each slot of the table, `{ name, part }`, in the order of the parts. */
-  constructor(bytes, later) {
-    Object.assign(this, { bytes, later });
-    while (this.parts.length <= later.at(-1).part) this.#add(this.parts.length);
+/**
+ * The pieces of a function that a call can leave out: the rest of a block, from wherever a branch leads.
+ * Each has the bytes from `at` to `end`, and `pieces` within it. The first is the whole function.
+ */
+function piecesOf({ body }) {
+  const code = instructions(body);
+  const all = [{ at: 0, begins: code[0].at, end: body.length - 1, pieces: [] }];
+  // For each open block, the pieces that end with it.
+  const open = [[all[0]]];
+  for (const { op, at, end } of code) {
+    if (op === OP.else || op === OP.end) for (const piece of open.pop()) piece.end = at;
+    if ([OP.block, OP.loop, OP.if, OP.else].includes(op)) open.push([]);
+    if (![OP.if, OP.else, OP.end, OP.brIf].includes(op) || open.length === 0) continue;
+    const piece = { at: end, begins: end, within: open.findLast((pieces) => pieces.length > 0).at(-1) };
+    open.at(-1).push(piece);
+    all.push(piece);
   }
-
-  #add(number) {
-    const module = binaryen.readBinary(this.bytes);
-    const all = functions(module);
-    const jumps = new Set();
-    for (const [slot, { name, part }] of this.later.entries()) {
-      if (part <= number) continue;
-      const { params, results } = all.get(name);
-      const given = binaryen.expandType(params).map((type, i) => module.local.get(i, type));
-      const place = module.call("await", [module.i32.const(slot)], i32);
-      module.removeFunction(name);
-      module.addFunction(name, params, results, [], module.call_indirect("later", place, given, params, results));
-      jumps.add(name);
-    }
-    if (number === 0) exportState(module);
-    else this.#attach(module, number, all);
-    prune(module);
-    if (number > 0) this.#import(module, all);
-    for (const name of namesOf(module)) {
-      if (jumps.has(name)) this.#awaited.add(name);
-      else if (all.has(name)) this.#homes.set(name, number);
-    }
-    this.parts.push(module);
+  const long = all.filter(({ at, end }) => at === 0 || end - at >= SHORTEST);
+  for (const piece of long.slice(1)) {
+    piece.pieces = [];
+    piece.within.pieces.push(piece);
   }
-
-  /** Has a later part fill its slots, and do without all that the parts before it have. */
-  #attach(module, number, all) {
-    for (let i = module.getNumExports() - 1; i >= 0; i -= 1) {
-      module.removeExport(binaryen.getExportInfo(module.getExportByIndex(i)).name);
-    }
-    for (const name of segments(module)) module.removeElementSegment(name);
-    const start = this.later.findIndex(({ part }) => part === number);
-    const own = this.later.filter(({ part }) => part === number);
-    // Any function will do for a slot that nothing calls.
-    const names = own.map(({ name }) => (this.#awaited.has(name) ? name : "await"));
-    module.addActiveElementSegment("later", "own", names, module.i32.const(start));
-    for (const name of this.#homes.keys()) replaceByImport(module, all.get(name), 0, name);
-    importState(module);
-    const filled = module.i32.const(start + own.length);
-    module.setStart(module.addFunction("fill", none, none, [], module.global.set("filled", filled)));
-  }
-
-  /** Has earlier parts export what `module` calls, under short names. The first passes on JavaScript's. */
-  #import(module, all) {
-    for (const [name, info] of functions(module)) {
-      if (!info.module) continue;
-      const number = this.#homes.get(name) ?? 0;
-      if (!this.#exports.has(name)) {
-        const [home, { module: from, base, params, results }] = [this.parts[number], all.get(name)];
-        if (!home.getFunction(name)) home.addFunctionImport(name, from, base, params, results);
-        this.#exports.set(name, `_${this.#exports.size.toString(36)}`);
-        home.addFunctionExport(name, this.#exports.get(name));
-      }
-      replaceByImport(module, info, number, this.#exports.get(name));
-    }
-  }
+  return long;
 }
 
-export function replaceByImport(module, { name, params, results }, from, base) {
-  module.removeFunction(name);
-  module.addFunctionImport(name, String(from), base, params, results);
-}
-
-function exportState(module) {
-  for (const [i, { name }] of globals(module).entries()) module.addGlobalExport(name, `global${i}`);
-  for (const { name } of tables(module)) module.addTableExport(name, `table-${name}`);
-}
-
-/** Has tables and globals come from the first part. */
-function importState(module) {
-  for (const [i, { name, type, mutable }] of globals(module).entries()) {
-    module.removeGlobal(name);
-    module.addGlobalImport(name, "0", `global${i}`, type, mutable);
+/** Gives the functions of a module their `pieces`, and each piece a `number`. Returns how many there are. */
+export function findPieces(module) {
+  let count = 0;
+  for (const own of module.functions) {
+    own.pieces = piecesOf(own);
+    for (const piece of own.pieces) piece.number = count++;
   }
-  for (const { name } of tables(module)) module.addTableImport(name, "0", `table-${name}`);
-}
-
-/** Gives each of the parts its share of the data of the `whole` module. */
-function addData(whole, parts) {
-  const all = list(whole.getNumDataSegments(), (i) => whole.getDataSegmentInfo(whole.getDataSegmentByIndex(i)));
-  const data = all.map(({ offset, data }) => ({ offset, data: Buffer.from(data) }));
-  const shares = shareData(data, parts.map(numbersIn));
-  for (const [number, module] of parts.entries()) {
-    const own = shares[number].map(({ offset, data }) => ({ offset: module.i32.const(offset), data }));
-    module.setMemory(whole.getMemoryInfo().initial, -1, null, own);
-    if (number > 0) module.addMemoryImport("0", "0", "memory");
-  }
-}
-
-function write(module) {
-  module.runPasses(["strip-debug", "strip-producers", "strip-target-features"]);
-  return module.emitBinary();
+  return count;
 }
 
 /**
- * The bytes of each part, and the name of their build. `partOf` gives the earliest part for a function's
- * name; a function that only later parts call goes with them. `tidy` shortens a part.
+ * The functions that can run without those that are `left` out. A number in their code or their data
+ * counts as the address of data, and as a slot of the table of functions.
  */
-export function divide(module, partOf, tidy) {
-  const all = namesOf(module).map((name) => ({ name, part: partOf(name) }));
-  const later = all.filter(({ part }) => part > 0).sort((a, b) => a.part - b.part);
-  addAwait(module, later.length);
-  // Binaries keep only the names of functions that were added by name.
-  for (const { name, params, results, vars, body } of [...defined(module)]) {
-    module.removeFunction(name);
-    module.addFunction(name, params, results, vars, body);
+export function reachable({ exported, own, table, data }, left) {
+  const found = new Set(exported);
+  const follow = (number, canBeSlot) => {
+    if (canBeSlot) found.add(table.get(number));
+    if (number >= data[0].offset) found.add(data.findLast(({ offset }) => offset <= number));
+  };
+  // A set also yields what is added on the way.
+  for (const item of found) {
+    if (item?.body && left(item)) continue;
+    const code = item?.body ? instructions(item.body) : [];
+    for (const [i, { op, value }] of code.entries()) {
+      if (op === OP.call) found.add(own(value));
+      if (op === OP.i32) follow(value, ![OP.add, OP.sub].includes(code[i + 1].op));
+      if (isAccess(op)) follow(value, false);
+    }
+    for (let at = 0; at + 4 <= item?.data?.length; at += 4) follow(item.data.readUInt32LE(at), true);
   }
-  binaryen.setDebugInfo(true);
-  const named = module.emitBinary();
-  binaryen.setDebugInfo(false);
-  const { parts } = new Splitter(named, later);
-  addData(module, parts);
-  const hash = createHash("sha256");
-  for (const part of parts) {
-    tidy(part);
-    hash.update(write(part));
+  return new Set([...found].filter((item) => item?.body && !left(item)));
+}
+
+// Code is a list of chunks here: `bytes` that it has from the part `first` up to the part `last`.
+const bytesOf = (chunks, part) =>
+  chunks.filter(({ first, last }) => first <= part && part <= last).map(({ bytes }) => bytes);
+
+/** The chunks of a piece, within a piece that comes with the part `first`. */
+function chunksOf(own, piece, first, partOf) {
+  const part = Math.max(first, partOf(own, piece));
+  // A function begins with the number of its local variables.
+  const bytes = piece.at === 0 ? [0, OP.unreachable] : [OP.unreachable];
+  const chunks = part > first ? [{ bytes, first, last: part - 1 }] : [];
+  const stretch = (at, end) => ({ bytes: own.body.subarray(at, end), first: part, last: Infinity });
+  let { at } = piece;
+  for (const inner of piece.pieces) {
+    chunks.push(stretch(at, inner.at), ...chunksOf(own, inner, part, partOf));
+    at = inner.end;
   }
-  const build = hash.digest("hex").slice(0, 16);
-  // Parts of two builds must not fit together: a server may change while the page loads.
-  parts[0].addGlobalExport("filled", build);
-  for (const part of parts.slice(1)) part.addGlobalImport("build", "0", build, i32, true);
-  return { parts: parts.map(write), build };
+  return [...chunks, stretch(at, piece.end)];
+}
+
+/** The chunks after their length, which changes from part to part. */
+function withLength(chunks, count) {
+  const lengths = [];
+  for (let part = 0; part < count; part += 1) {
+    const length = bytesOf(chunks, part).reduce((sum, bytes) => sum + bytes.length, 0);
+    if (lengths.at(-1)?.length === length) lengths.at(-1).last = part;
+    else lengths.push({ length, bytes: leb(length), first: part, last: part });
+  }
+  return lengths.concat(chunks);
+}
+
+const always = (bytes) => ({ bytes, first: 0, last: Infinity });
+
+/** The edits that a part makes, and the streams of its new bytes. */
+function changes(chunks, part) {
+  const edits = [[0, 0, 0]];
+  const streams = Array.from({ length: STREAMS }, () => []);
+  let stream = 0;
+  for (const { bytes, first, last } of chunks) {
+    if (first > part || last < part - 1 || bytes.length === 0) continue;
+    const [stays, isNew] = [first < part && last >= part, first === part];
+    if (stays && edits.at(-1).slice(1).some(Boolean)) edits.push([0, 0, 0]);
+    edits.at(-1)[stays ? 0 : isNew ? 2 : 1] += bytes.length;
+    for (const byte of isNew ? bytes : []) {
+      streams[stream].push(byte);
+      stream = nextStream(stream, byte);
+    }
+  }
+  const lengths = vector(streams.map(({ length }) => leb(length)));
+  return concat([sized(edits.flat().flatMap((number) => leb(number))), lengths, ...streams]);
+}
+
+/** Every number that can be an address, in the code that a part ends with. */
+function numbersIn(bodies, part) {
+  const code = bodies.flatMap((chunks) => instructions(concat(bytesOf(chunks, part))));
+  const numbered = code.filter(({ op }) => op === OP.i32 || op === OP.i64 || isAccess(op));
+  return new Set(numbered.flatMap(({ value, high = value }) => [value, high]));
+}
+
+/** The sections before the code, and the pages of the memory. That is imported, so that it can stay. */
+function headOf(sections) {
+  const limits = sections.get(SECTION.memory).subarray(1);
+  const imports = new Reader(sections.get(SECTION.import));
+  const memory = concat([...["env", "memory"].map((name) => sized(Buffer.from(name))), [2], limits]);
+  const head = new Map(sections).set(SECTION.import, concat([leb(imports.number() + 1), imports.take(Infinity), memory]));
+  for (const name of ["memory", "code", "data", "dataCount"]) head.delete(SECTION[name]);
+  return { bytes: write(head), pages: new Reader(limits.subarray(1)).number() };
+}
+
+/**
+ * The `files` of a module's `count` parts, and what web/js/src/parts/program.js has to know of the
+ * `whole`. `partOf` gives the earliest part for a function and one of its pieces. Where a part has only
+ * code that was recorded, `reads` has the addresses that it read.
+ */
+export function divide({ sections, functions, data }, count, partOf, reads = []) {
+  const bodies = functions.map((own) => [...chunksOf(own, own.pieces[0], 0, partOf), always([OP.end])]);
+  const content = [always(leb(bodies.length)), ...bodies.flatMap((chunks) => withLength(chunks, count))];
+  const chunks = [always([SECTION.code]), ...withLength(content, count)];
+  const shares = shareData(data, Array.from({ length: count }, (_, part) => numbersIn(bodies, part)), reads);
+  const head = headOf(sections);
+  const contents = shares.map((share, part) => {
+    const items = share.map(({ offset, data }) => concat([leb(offset), sized(data)]));
+    return concat([sized(part === 0 ? head.bytes : []), vector(items), changes(chunks, part)]);
+  });
+  const build = createHash("sha256").update(concat(contents)).digest("hex").slice(0, 16);
+  const files = contents.map((bytes) => concat([HEADER, section(SECTION.custom, concat([sized(Buffer.from(build)), bytes]))]));
+  const code = files.reduce((old, file) => readPart(file, old).code, new Uint8Array());
+  assert(section(SECTION.code, sections.get(SECTION.code)).equals(code), "the parts make up the module");
+  return { files, whole: { build, count, pages: head.pages } };
 }

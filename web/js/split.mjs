@@ -1,11 +1,22 @@
 // Splits the two programs of a release into files, in the order in which readers need their code.
-// index.html loads them.
-import binaryen from "binaryen";
+// web/js/src/start.js loads them.
+import { buildSync } from "esbuild";
+import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { firstVisit } from "../../e2e/first-visit.mjs";
-import { cut, record } from "./cut.mjs";
-import { divide, functions, replaceByImport } from "./parts.mjs";
+import { divide, findPieces, reachable } from "./parts.mjs";
+import { recorder } from "./recorder.mjs";
+import { read, renameImports } from "./wasm.mjs";
+
+const WASM_OPT = join(import.meta.dirname, "../../node_modules/binaryen/bin/wasm-opt");
+const OPTIMISE = [
+  // Splitting needs the functions' names, the data as the linker has divided them, and `Later`.
+  ...["-g", "--skip-pass=memory-packing", "--no-inline=*later::draw*", "--one-caller-inline-max-function-size=400"],
+  // Instances of one generic function compress better side by side.
+  ...["--low-memory-unused", "-Oz", "--reorder-functions-by-name"],
+];
 
 /** What the engine doesn't need to show a run with KRaft: the beginnings of paths in Rust. */
 const RARE = [
@@ -16,72 +27,99 @@ const RARE = [
   ...["highwater_report::metrics", "highwater_web::state::State::compare"],
 ];
 
-/** What shortens functions of which parts were taken out. */
-const TIDY = [
-  ...["inlining", "merge-blocks", "remove-unused-brs", "simplify-locals", "vacuum"],
-  ...["coalesce-locals", "reorder-locals", "vacuum"],
-];
+/**
+ * For each stage of a first visit, the functions that go another way each time: by what is in memory, and
+ * later by what the reader does. If one has run at all, it is whole from that stage on.
+ */
+const FICKLE = [/dlmalloc|raw_vec|vec_deque|hashbrown/, /collections::btree|slice::sort|::link::(?!decode)/];
 
 /** A function's path in Rust: `a::B::new` for the name `<a[1f]::B>::new`. */
-const pathOf = (name) => name.replaceAll(/[<>]|(\[|\\5b)\w+(\]|\\5d)/g, "");
+const pathOf = ({ name }) => name.replaceAll(/[<>]|(\[|\\5b)\w+(\]|\\5d)/g, "");
 
-/** Replaces text in a file, which must have it. */
-function replace(path, old, now) {
-  const text = readFileSync(path, "utf8");
+/** Replaces text, which must be there. */
+function replace(text, old, now) {
   const changed = text.replaceAll(old, now);
-  if (changed === text) throw new Error(`${path} has no ${old}`);
-  writeFileSync(path, changed);
+  if (changed === text) throw new Error(`there is no ${old}`);
+  return changed;
 }
 
-/** Adds to wasm-bindgen's JavaScript what a module calls when it lacks a part. */
-const addLoader = (script, load) => replace(script, /return\s*\{\s*__proto__:\s*null,/g, `$& later: { load: ${load} },`);
-
-/** Gives short names to wasm-bindgen's imports. Their hashes can't be compressed. */
-function shortenImports(module, script) {
-  const imports = [...functions(module).values()].filter(({ base }) => /_[\da-f]{16}$/.test(base));
-  for (const [i, info] of imports.entries()) {
-    replaceByImport(module, info, info.module, `_${i}`);
-    replace(script, info.base, `_${i}`);
-  }
+/** A program in `folder`: its optimised module, and wasm-bindgen's JavaScript for it. */
+async function open(folder, name) {
+  const path = join(folder, `${name}_bg.wasm`);
+  await promisify(execFile)(process.execPath, [WASM_OPT, path, ...OPTIMISE, "-o", path]);
+  const module = read(readFileSync(path));
+  return { module, pieces: findPieces(module), script: readFileSync(join(folder, `${name}.js`), "utf8") };
 }
 
-/** Splits the program that draws the page in `folder`: see web/src/components/later.rs. */
-export function splitPage(folder) {
-  const old = readdirSync(folder).find((name) => /^highwater-web-\w+\.js$/.test(name)).slice(0, -3);
-  const [path, script, page] = [`${old}_bg.wasm`, `${old}.js`, "index.html"].map((name) => join(folder, name));
-  const module = binaryen.readBinary(readFileSync(path));
-  shortenImports(module, script);
-  const partOf = (name) => Number(pathOf(name).startsWith("highwater_web::components::later::draw"));
-  binaryen.setShrinkLevel(2);
-  const { parts, build } = divide(module, partOf, (part) => part.optimize());
-  addLoader(script, `() => { throw new WebAssembly.RuntimeError("a part was drawn before it had loaded"); }`);
+/** wasm-bindgen's JavaScript, changed to start with the first part. It exports the `program`. */
+function startInParts(script, whole) {
+  const own = `import { Program } from "./src/parts/program.js";
+    const glue = { imports: __wbg_get_imports, start: __wbg_finalize_init, use: (exports) => (wasm = exports) };
+    export const program = new Program(glue, ${JSON.stringify(whole)});
+    export default async function ({ module_or_path: first }) {
+      program.add(typeof first === "string" ? await highwaterStart.load(first) : first);
+      return program.start();
+    }`;
+  const contents = replace(script, /export \{ initSync.*/g, () => own);
+  const options = { stdin: { contents, resolveDir: import.meta.dirname }, bundle: true, format: "esm", write: false };
+  return buildSync(options).outputFiles[0].text;
+}
+
+/** Writes the files of a program. Its imports get short names: their hashes can't be compressed. */
+function write(folder, { module, script }, nameOf, ...division) {
+  const short = renameImports(module, (_, i) => `_${i}`);
+  const { files, whole } = divide(module, ...division);
+  const name = nameOf(whole.build);
+  files.forEach((bytes, i) => writeFileSync(join(folder, `${name}_${i || "bg"}.wasm`), bytes));
+  const renamed = script.replaceAll(/\b\w+(?=: function)/g, (word) => short.get(word) ?? word);
+  writeFileSync(join(folder, `${name}.js`), startInParts(renamed, whole));
+  return { name, ...whole };
+}
+
+/** Adds to what index.html says about its build. */
+export function tell(folder, facts, change = (page) => page) {
+  const path = join(folder, "index.html");
+  const add = (known) => JSON.stringify({ ...JSON.parse(known), ...facts });
+  writeFileSync(path, change(replace(readFileSync(path, "utf8"), /(?<=id="build">).*?(?=<)/g, add)));
+}
+
+/** Splits the program that draws the page, which is called `old`: see web/src/components/later.rs. */
+function splitPage(folder, program, old) {
+  const first = reachable(program.module, (own) => pathOf(own).startsWith("highwater_web::components::later::draw"));
+  for (const ending of [".js", "_bg.wasm"]) rmSync(join(folder, old + ending));
   // A new name for new content: caches may keep these files for ever.
-  const name = `highwater-web-${build}`;
-  rmSync(path);
-  writeParts(folder, name, parts);
-  replace(page, `${old}_bg.wasm`, `${name}_bg.wasm`);
-  replace(page, "const LATER = null;", `const LATER = "${name}_1.wasm";`);
+  const { name } = write(folder, program, (build) => `highwater-web-${build}`, 2, (own) => Number(!first.has(own)));
+  tell(folder, { page: name }, (page) => replace(page, old, name));
 }
 
 /**
- * Splits the engine of the page in `folder`. Each stage of a first visit has a part with what it is the
- * first to run (e2e/first-visit.mjs). Then comes whatever else a script can need, and `RARE` at last.
+ * Splits the engine. Each stage of a first visit has a part with what it is the first to run
+ * (e2e/first-visit.mjs). Then comes whatever else a script can need, and `RARE` at last.
  */
-export async function splitEngine(folder) {
-  const [path, script, page] = ["engine_bg.wasm", "engine.js", "index.html"].map((name) => join(folder, name));
-  const bytes = readFileSync(path);
-  const ran = await firstVisit(folder, record(bytes));
-  const { module, stages } = cut(bytes, ran);
-  const isRare = (name) => stages.get(name) === ran.length && RARE.some((path) => pathOf(name).startsWith(path));
-  const partOf = (name) => stages.get(name) + Number(isRare(name));
-  const { parts, build } = divide(module, partOf, (part) => part.runPasses(TIDY));
-  addLoader(script, "() => globalThis.highwaterNextPart()");
-  writeParts(folder, "engine", parts);
-  // Caches must not mix them with those of another build.
-  replace(page, "window.highwaterVersion ??", `"${build}" ??`);
-  replace(page, "const PARTS = 1;", `const PARTS = ${parts.length};`);
+async function splitEngine(folder, program) {
+  const recording = recorder(program.module, program.pieces);
+  const notes = await firstVisit(folder, recording).catch((error) => {
+    console.error(`[build] the page starts with most of its engine: ${error.message.split("\n")[0]}`);
+    return [];
+  });
+  const stages = notes.map(recording.read);
+  const ran = (own, piece) =>
+    stages.findIndex(({ ran }, i) => ran[piece.number] || (FICKLE[i].test(own.name) && ran[own.pieces[0].number]));
+  const isRare = (own) => ran(own, own.pieces[0]) < 0 && RARE.some((path) => pathOf(own).startsWith(path));
+  const usual = reachable(program.module, isRare);
+  const partOf = (own, piece) => {
+    const stage = ran(own, piece);
+    return stage >= 0 ? stage : stages.length + Number(!usual.has(own));
+  };
+  const reads = stages.map(({ addresses }) => addresses);
+  const { count } = write(folder, program, () => "engine", stages.length + 2, partOf, reads);
+  tell(folder, { parts: count });
 }
 
-function writeParts(folder, name, parts) {
-  parts.forEach((part, i) => writeFileSync(join(folder, `${name}_${i || "bg"}.wasm`), part));
+/** Optimises and splits both programs of the page in `folder`. */
+export async function split(folder) {
+  const name = readdirSync(folder).find((name) => /^highwater-web-\w+\.js$/.test(name)).slice(0, -3);
+  const [page, engine] = await Promise.all([open(folder, name), open(folder, "engine")]);
+  splitPage(folder, page, name);
+  await splitEngine(folder, engine);
 }

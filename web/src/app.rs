@@ -15,7 +15,7 @@ use crate::shared::Shared;
 use crate::state::Opening;
 use crate::state::library::{Change, OwnScript};
 use crate::store::Store;
-use crate::wire::{Request, decode, encode};
+use crate::wire::{decode, encode};
 use effects::Browser;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
@@ -56,7 +56,13 @@ fn open(opening: &Opening) {
     let props = AppProps { store: store.clone(), port, on, appearance: opening.appearance() };
     yew::Renderer::<App>::with_root_and_props(root, props).render();
     reveal(store.clone(), false);
-    load_later_parts(&wasm_bindgen::exports(), &Closure::once_into_js(move || store.complete()));
+    when_complete(&Closure::once_into_js(move || {
+        store.complete();
+        // In every language, English words find examples and name saved pictures.
+        if !i18n::is_loaded(Lang::En) {
+            effects::load_texts(store, Lang::En, |_| None);
+        }
+    }));
 }
 
 /// Stores what the reader has typed when the page goes. There is no time left to ask the engine.
@@ -75,17 +81,17 @@ fn keep_at_the_end(store: &Store, port: &Shared<Port>) {
     }
 }
 
+// From `web/js/src/start.js`.
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `index.html`. Carries out the click that the first picture has answered; false
-    /// once the page shows what the picture shows, and can answer the next click.
-    #[wasm_bindgen(js_name = highwaterEarly)]
+    /// Carries out the click that the first picture has answered; false once the page shows what
+    /// the picture shows, and can answer the next click.
+    #[wasm_bindgen(js_namespace = highwaterStart, js_name = isBehindPicture)]
     fn is_behind_picture() -> bool;
 
-    /// Defined in `index.html`. Adds the code of [`Later`](crate::components::later::Later) parts
-    /// to the program with these exports.
-    #[wasm_bindgen(js_name = highwaterLater)]
-    fn load_later_parts(exports: &JsValue, then: &JsValue);
+    /// Calls `then` once the code of [`Later`](crate::components::later::Later) parts has loaded.
+    #[wasm_bindgen(js_namespace = highwaterStart, js_name = whenComplete)]
+    fn when_complete(then: &JsValue);
 }
 
 /// Shows the page in place of the first picture once every part of it is drawn. Some measure
@@ -95,22 +101,10 @@ fn reveal(store: Store, drawn: bool) {
         let settled = store.is_settled() && dom::query("#app main").is_some();
         match settled && drawn {
             true if is_behind_picture() => reveal(store, false),
-            true => {
-                dom::remove("#placeholder");
-                wasm_bindgen_futures::spawn_local(add_english(store));
-            }
+            true => dom::remove("#placeholder"),
             false => reveal(store, settled),
         }
     });
-}
-
-/// In every language, English words find examples and name saved pictures.
-async fn add_english(store: Store) {
-    if !i18n::is_loaded(Lang::En)
-        && let Some((lang, file)) = texts::fetch(Lang::En).await
-    {
-        store.request(Request::Texts(lang, file));
-    }
 }
 
 /// Taken from the address, or else what the reader chose before.
@@ -126,12 +120,14 @@ fn language() -> Lang {
 
 /// How the page was opened, with the texts of its language.
 fn opening(texts: (Lang, String)) -> Opening {
+    let (scripts, saved) = (storage::load(storage::SCRIPTS), storage::load(storage::SCRIPT));
+    let has_newer = address::is_outdated() && (scripts.is_some() || saved.is_some());
     Opening {
         embed: address::query("embed").is_some(),
         address: address::base(),
-        fragment: address::fragment(),
-        scripts: storage::load(storage::SCRIPTS).unwrap_or_default(),
-        saved: storage::load(storage::SCRIPT),
+        fragment: if has_newer { String::new() } else { address::fragment() },
+        scripts: scripts.unwrap_or_default(),
+        saved,
         lessons: storage::load(storage::LESSONS).unwrap_or_default(),
         page: (js_sys::Math::random() * f64::from(u32::MAX)) as u32,
         lang: language(),

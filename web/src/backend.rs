@@ -48,16 +48,12 @@ impl Backend {
 
     /// Carries on with what there is to do; `spare` tells whether there is time left in this slice.
     /// Returns whether there is more.
-    // Not inlined, like `respond`: `web/js/cut.mjs` can't divide functions that handle JavaScript's
-    // objects.
-    #[inline(never)]
     pub fn work(&mut self, spare: &mut dyn FnMut() -> bool) -> bool {
         self.response.effects.extend(self.state.work(spare));
         self.state.is_busy()
     }
 
     /// What has come about since the last response.
-    #[inline(never)]
     pub fn respond(&mut self) -> Response {
         for watched in &mut self.watched {
             let view = self.state.answer(&watched.query, &mut watched.memo);

@@ -31,8 +31,6 @@ pub struct Memo(Option<Box<dyn Any>>);
 
 impl Memo {
     /// Makes a view from `sources`; `None` if they are the same as last time.
-    // Not inlined: the page loads later, function by function, what its first picture doesn't need.
-    #[inline(never)]
     fn view<S: PartialEq + 'static>(
         &mut self,
         sources: S,

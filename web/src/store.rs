@@ -1,7 +1,7 @@
 //! The page's side of the engine: sends the reader's messages, and redraws the parts of the page
 //! whose answers have changed.
 
-use crate::browser::{clock, dom};
+use crate::browser::{address, clock, dom};
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Effect, Msg};
 use crate::shared::Shared;
@@ -106,6 +106,13 @@ impl Store {
             store.unwatch(number);
             then(&view);
         });
+    }
+
+    /// The reader has changed the script. Until the address follows, a reload opens the stored one.
+    pub fn outdate_address(&self) {
+        if self.page().is_some_and(|page| !page.learning && !page.appearance.embed) {
+            address::outdate();
+        }
     }
 
     /// The code of every part has loaded.

@@ -1,47 +1,123 @@
-// Runs the engine (web/src/bin/engine.rs). In a worker it starts by itself. The page sends it the compiled
-// parts of the engine in their order (web/js/split.mjs), and bytes. A page that can't have a worker calls
-// `start`.
+// Runs the engine (web/src/bin/engine.rs). In a worker it starts by itself; a page that can't have one
+// calls `start`. The page sends the engine's parts in their order, each an ArrayBuffer, and messages,
+// each a Uint8Array. It gets responses, and the number of parts when the engine needs more of them.
+
+/** Longest stretch of work in one go, in milliseconds. */
+const SLICE_MS = 8;
+/** Shortest time between two responses while there is more to do. */
+const FRAME_MS = 15;
+/** After so much work the engine asks for all parts: it would take too long to repeat. */
+const REPEAT_MS = 1000;
+
 const script = import.meta.url.replace("worker.js", "engine.js");
 const bindings = import(script).catch(() => null);
 
-/** Loads a part at once, for what can't wait. This stops nothing but the worker. */
-function load(number) {
-  for (;;) {
-    const start = performance.now();
+class Runner {
+  #parts = [];
+  #messages = [];
+  #wake;
+  #send;
+  #program;
+  /** All calls so far while parts are missing, and how long they took. */
+  #calls = [];
+  #spent = 0;
+  #channel = new MessageChannel();
+
+  constructor(send) {
+    this.#send = send;
+  }
+
+  take(data) {
+    (data instanceof ArrayBuffer ? this.#parts : this.#messages).push(data);
+    this.#wake?.();
+  }
+
+  async run() {
+    // If the connection was gone at first: browsers may remember the failure of an address.
+    const engine = (await bindings) ?? (await import(`${script}&again`));
+    await this.#until(() => this.#parts.length);
+    await engine.default({ module_or_path: this.#parts.shift() });
+    // Only a release has parts.
+    this.#program = engine.program;
+    for (let [isBusy, responded] = [false, 0]; ; ) {
+      await this.#until(() => isBusy || this.#parts.length || this.#messages.length);
+      await this.#nextTask();
+      if (this.#addParts()) await this.#program.update();
+      if (!isBusy && this.#messages.length === 0) continue;
+      for (const bytes of this.#messages.splice(0)) await this.#call(() => engine.hear(bytes));
+      isBusy = await this.#call(slice(engine));
+      if (isBusy && performance.now() < responded + FRAME_MS) continue;
+      responded = performance.now();
+      this.#send(await this.#call(engine.respond));
+    }
+  }
+
+  /**
+   * Calls the engine. If that reaches code that is missing, it stops halfway. Then the engine gets the
+   * next part, starts again, and repeats all earlier calls.
+   */
+  async #call(call) {
+    const program = this.#program;
+    if (program?.isComplete ?? true) {
+      this.#calls.length = 0;
+      return call();
+    }
     try {
-      const request = new XMLHttpRequest();
-      request.open("GET", script.replace("engine.js", `engine_${number}.wasm`), false);
-      request.responseType = "arraybuffer";
-      request.send();
-      return new WebAssembly.Module(request.response);
-    } catch {} // The connection is gone, or the server sent something else.
-    while (performance.now() < start + 1000); // This function can't return before it has the module.
+      return this.#note(call);
+    } catch (error) {
+      if (!(error instanceof WebAssembly.RuntimeError)) throw error;
+    }
+    this.#send(program.parts + 1);
+    await this.#until(() => this.#addParts());
+    await program.start();
+    for (const earlier of this.#calls) earlier();
+    return this.#call(call);
+  }
+
+  #note(call) {
+    const [start, before] = [performance.now(), this.#spent];
+    const result = call();
+    this.#calls.push(call);
+    this.#spent += performance.now() - start;
+    if (before < REPEAT_MS && this.#spent >= REPEAT_MS) this.#send(Infinity);
+    return result;
+  }
+
+  /** Returns whether any had come. */
+  #addParts() {
+    const parts = this.#parts.splice(0);
+    for (const part of parts) this.#program.add(part);
+    return parts.length > 0;
+  }
+
+  async #until(isSo) {
+    while (!isSo()) await new Promise((resolve) => (this.#wake = resolve));
+  }
+
+  /** Lets the browser deliver what has arrived. Unlike a timeout of 0, this has no least delay. */
+  #nextTask() {
+    this.#channel.port2.postMessage(null);
+    return new Promise((resolve) => (this.#channel.port1.onmessage = resolve));
   }
 }
 
-/** Starts the engine with its first part. It passes bytes to `receive`; the result takes what follows. */
-export async function start(module, receive) {
-  // If the connection was gone at first: browsers may remember the failure of an address.
-  const { default: init, Engine } = (await bindings) ?? (await import(`${script}&again`));
-  const parts = [await init({ module_or_path: module })];
-  const add = (part) => parts.push(new WebAssembly.Instance(part, parts).exports);
-  globalThis.highwaterNextPart = () => add(load(parts.length));
-  const engine = new Engine(receive);
-  let sent = 1;
-  return (data) => {
-    if (!(data instanceof WebAssembly.Module)) engine.hear(data);
-    else if (sent++ === parts.length) add(data);
+/** A call that works for a moment. When it is repeated, it does the same work. */
+function slice(engine) {
+  const [end, answers] = [performance.now() + SLICE_MS, []];
+  return () => {
+    let asked = 0;
+    return engine.work(() => (answers[asked++] ??= performance.now() < end));
   };
 }
 
+/** Starts the engine, which passes what it says to `send`. The result takes what the page sends. */
+export function start(send) {
+  const runner = new Runner(send);
+  runner.run().catch(reportError);
+  return (data) => runner.take(data);
+}
+
 if (typeof document === "undefined") {
-  const early = [];
-  const answer = (bytes) => postMessage(bytes, [bytes.buffer]);
-  onmessage = ({ data }) => {
-    if (early.push(data) > 1) return;
-    start(data, answer).then((hear) => {
-      early.slice(1).forEach(hear);
-      onmessage = ({ data }) => hear(data);
-    }).catch(reportError);
-  };
+  const take = start((data) => postMessage(data, data.buffer ? [data.buffer] : []));
+  onmessage = ({ data }) => take(data);
 }

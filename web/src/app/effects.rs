@@ -2,6 +2,7 @@
 
 use crate::browser::{address, clipboard, clock, document, dom, picture, storage, texts};
 use crate::components::editor::Port;
+use crate::i18n::Lang;
 use crate::msg::{Effect, Learn, Msg, Own, Saved, Share, Theme};
 use crate::shared::Shared;
 use crate::state::library::{Change, Library};
@@ -35,7 +36,10 @@ impl Browser {
             // What the reader has typed since counts: the engine is about to read it.
             Effect::Replace(..) | Effect::Amend(..) | Effect::SetText(_)
                 if self.port.is_ahead(&self.store) => {}
-            Effect::Replace(from, to, insert) => self.port.replace(from, to, &insert, false),
+            Effect::Replace(from, to, insert) => {
+                self.port.replace(from, to, &insert, false);
+                self.store.outdate_address();
+            }
             Effect::Amend(from, to, insert) => self.port.replace(from, to, &insert, true),
             Effect::SetText(text) => self.port.set_text(&text),
             Effect::History(earlier) => self.port.set_history(&earlier),
@@ -63,7 +67,12 @@ impl Browser {
             Effect::SaveChoice(key, value) => {
                 storage::save(&key, &value);
             }
-            Effect::SetFragment(fragment) => address::replace_fragment(&fragment),
+            Effect::SetFragment(fragment) => {
+                address::replace_fragment(&fragment);
+                if self.port.is_ahead(&self.store) {
+                    self.store.outdate_address();
+                }
+            }
             Effect::NextEntry => address::next_entry(),
             Effect::Title(title) => document().set_title(&title),
             Effect::Dress(appearance) => dress(appearance),
@@ -73,18 +82,9 @@ impl Browser {
                     on.emit(Msg::Learn(file.map_or(Learn::NotLoaded, Learn::Loaded)));
                 });
             }
-            Effect::LoadTexts(lang, then) => {
-                let store = self.store.clone();
-                wasm_bindgen_futures::spawn_local(async move {
-                    match texts::fetch(lang).await {
-                        Some((lang, file)) => {
-                            store.request(Request::Texts(lang, file));
-                            store.send(then);
-                        }
-                        None => store.send(Msg::NoTexts(lang)),
-                    }
-                });
-            }
+            Effect::LoadTexts(lang, then) => load_texts(self.store.clone(), lang, move |loaded| {
+                Some(if loaded { then } else { Msg::NoTexts(lang) })
+            }),
         }
     }
 
@@ -118,6 +118,15 @@ impl Browser {
             });
         });
     }
+}
+
+/// Loads a language for the page and its engine. `then` has the message to send, by whether it did.
+pub fn load_texts(store: Store, lang: Lang, then: impl FnOnce(bool) -> Option<Msg> + 'static) {
+    wasm_bindgen_futures::spawn_local(async move {
+        let fetched = texts::fetch(lang).await;
+        let loaded = fetched.map(|(lang, file)| store.request(Request::Texts(lang, file)));
+        then(loaded.is_some()).into_iter().for_each(|msg| store.send(msg));
+    });
 }
 
 /// Sends a message after a while, but not before the page has loaded: the engine would wait for the

@@ -96,7 +96,7 @@ impl Layout<'_> {
         html! {
             <section class="panel script" aria-label={self.x.tab_script}>
                 <Later<Settings> folded={page.settings_folded} refused={page.refused.clone()} />
-                <Editor full={page.full_editor} {port} />
+                <Editor {port} />
                 <Later<Problems> />
             </section>
         }

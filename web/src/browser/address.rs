@@ -15,6 +15,17 @@ pub fn replace_fragment(fragment: &str) {
     }
 }
 
+/// Marks the fragment as that of an earlier script, until it is replaced. A reload keeps the mark.
+pub fn outdate() {
+    if let Some(history) = super::window().history().ok().filter(|_| !is_outdated()) {
+        let _ = history.replace_state(&JsValue::TRUE, "");
+    }
+}
+
+pub fn is_outdated() -> bool {
+    super::window().history().and_then(|history| history.state()).is_ok_and(|it| it.is_truthy())
+}
+
 /// Begins another entry in the history, with the present address at first.
 pub fn next_entry() {
     if let Ok(history) = super::window().history() {

@@ -1,15 +1,10 @@
-//! Frames, pauses and the time of day, for the page alone: the model has its own time. All but
-//! frames work in a worker too.
+//! Frames and pauses, for the page alone: the model has its own time.
 
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Milliseconds since the page or the worker was started.
-    #[wasm_bindgen(js_namespace = performance)]
-    pub fn now() -> f64;
-
     #[wasm_bindgen(js_name = setTimeout)]
     fn set_timeout(then: &Function, millis: i32) -> i32;
 

@@ -5,9 +5,9 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `index.html`. Starts the engine, which passes bytes to `receive`; returns the
+    /// From `web/js/src/start.js`. Starts the engine, which passes bytes to `receive`; returns the
     /// function that takes bytes to it.
-    #[wasm_bindgen(js_name = highwaterEngine)]
+    #[wasm_bindgen(js_namespace = highwaterStart, js_name = connect)]
     fn start(receive: &Function) -> Function;
 }
 

@@ -7,8 +7,8 @@ use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `index.html`, which has already started to fetch the reader's language.
-    #[wasm_bindgen(js_name = highwaterText)]
+    /// From `web/js/src/start.js`, which has already started to fetch the reader's language.
+    #[wasm_bindgen(js_namespace = highwaterStart)]
     fn text(name: &str) -> js_sys::Promise;
 }
 

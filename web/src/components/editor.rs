@@ -31,9 +31,10 @@ impl Port {
         self.text.borrow().clone()
     }
 
-    /// The reader has typed, and message `number` tells the engine.
-    fn typed(&self, text: &str, number: u32) {
-        self.typed.set(number);
+    /// The reader has typed, and the last message tells the engine.
+    fn typed(&self, text: &str, store: &Store) {
+        self.typed.set(store.sent());
+        store.outdate_address();
         self.know(text);
     }
 
@@ -141,7 +142,6 @@ fn plain_field() -> Option<HtmlTextAreaElement> {
 
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
-    pub full: bool,
     pub port: Shared<Port>,
 }
 
@@ -154,7 +154,7 @@ pub fn Editor(props: &EditorProps) -> Html {
         Callback::from(move |event: InputEvent| {
             let text = dom::value(&event);
             on.emit(Msg::Text(text.clone()));
-            port.typed(&text, store.sent());
+            port.typed(&text, &store);
         })
     };
     let leave = ui.maybe(|event: KeyboardEvent| {
@@ -165,7 +165,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     });
     use_full_editor(&ui, props, &store, &host, &field);
     html! {
-        <div class="editor" data-full={props.full.to_string()}>
+        <div class="editor">
             <textarea ref={field} aria-label={x.script_label}
                 spellcheck="false" autocapitalize="off" autocomplete="off" oninput={typed}
                 onkeydown={leave} data-testid="plain-editor" />
@@ -212,7 +212,7 @@ fn install(
         Some((start, f.selection_end().ok().flatten().unwrap_or(start)))
     });
     port.editor.replace(Some(editor));
-    // Shown at once, not with the engine's answer: only what is shown can take the focus.
+    // Only what is shown can take the focus.
     host.parent_element().ok_or(JsValue::NULL)?.set_attribute("data-full", "true")?;
     if let Some((from, to)) = place {
         port.select(from, to);

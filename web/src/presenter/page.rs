@@ -20,7 +20,6 @@ impl State {
             note: self.note.clone(),
             settings_folded: self.settings_folded,
             refused: self.refused.clone(),
-            full_editor: self.editor,
             bad_link: self.bad_link.clone(),
             stale: self.is_stale(),
             empty: self.script.is_blank() && done.is_none(),

@@ -32,8 +32,6 @@ pub struct Page {
     pub note: Option<Note>,
     pub settings_folded: bool,
     pub refused: Option<Refused>,
-    /// Whether the full editor is there.
-    pub full_editor: bool,
     /// Why the link that the page was opened with can't be read.
     pub bad_link: Option<String>,
     /// Whether what is shown comes from an earlier text.

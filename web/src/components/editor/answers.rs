@@ -33,7 +33,7 @@ pub fn answers(store: &Store, port: &Shared<Port>, on: Callback<Msg>) -> Object 
     let changed: Closure<dyn FnMut(String, bool)> = Closure::new(move |text: String, stepped| {
         let known = text.clone();
         on.emit(if stepped { Msg::Stepped(text) } else { Msg::Text(text) });
-        port.typed(&known, sent.sent());
+        port.typed(&known, &sent);
     });
     let leave: Closure<dyn FnMut()> = Closure::new(|| dom::focus("#cluster"));
     object(&[

@@ -5,8 +5,8 @@ use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `index.html`: imports the module once the script is on screen.
-    #[wasm_bindgen(catch, js_name = highwaterEditor)]
+    /// From `web/js/src/start.js`: imports the module once the script is on screen.
+    #[wasm_bindgen(catch, js_namespace = highwaterStart, js_name = editor)]
     fn import() -> Result<js_sys::Promise, JsValue>;
 
     pub type Module;

@@ -1,0 +1,86 @@
+// The page without a connection.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "../harness.mjs";
+import { by, editor, open, ready, script } from "../page.mjs";
+import { serve } from "../server.mjs";
+
+const loaded = (page) => page.waitForSelector(":root:not([data-loading])");
+const workers = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((it) => it.active.scriptURL));
+
+async function useRareParts(page) {
+  await page.selectOption(`${by("release")} select`, "2.6");
+  await page.waitForSelector(by("zookeeper"));
+  await page.click(by("metrics-toggle"));
+  await page.waitForSelector("[data-readings]");
+  await editor(page);
+}
+
+/** A page on a server that lets browsers store its files. `body` gets both. Requests may fail. */
+const hosted = (body) => async ({ context, site }) => {
+  const host = await serve(site.root, { cache: "no-cache" });
+  const page = await context.browser().newPage({ viewport: { width: 1440, height: 900 } });
+  // The runner allows a test more time with each request.
+  page.on("load", () => context.emit("request"));
+  try {
+    await body(page, host);
+  } finally {
+    await page.close();
+    host.close();
+  }
+};
+
+test("once it has loaded, the page works offline, and stores nothing if the server says so", async (tools) => {
+  const { context, page, url } = tools;
+  await open(page, url);
+  await page.click(by("crash-leader"));
+  await loaded(page);
+  await context.setOffline(true);
+  await useRareParts(page);
+  assert.deepEqual(await workers(page), []);
+  assert.deepEqual(await page.evaluate(() => caches.keys()), []);
+});
+
+test("once it has loaded, the page opens without its server", hosted(async (page, host) => {
+  await open(page, `${host.url}?lang=zh-CN`);
+  await page.click(by("crash-leader"));
+  await loaded(page);
+  host.close();
+  await page.reload();
+  await ready(page);
+  assert.match(await script(page), /crash broker 1/);
+  assert.match(await page.textContent(by("verdict")), /丢失了 10 条已确认的消息/);
+  await useRareParts(page);
+}));
+
+test("a new build takes the place of the kept one", hosted(async (page, host) => {
+  const visit = async () => {
+    await page.goto("about:blank");
+    await open(page, host.url);
+    await page.keyboard.press("Shift");
+    await loaded(page);
+    return page.evaluate(async () => {
+      const requests = await (await caches.open((await caches.keys())[0])).keys();
+      return [...new Set(requests.map(({ url }) => new URL(url).searchParams.get("v")).filter(Boolean))];
+    });
+  };
+  const [old] = await visit();
+  host.put("index.html", readFileSync(join(host.root, "index.html"), "utf8").replace(old, "newer"));
+  assert.deepEqual(await visit(), ["newer"]);
+  host.close();
+  assert.deepEqual(await visit(), ["newer"]);
+}));
+
+test("a site's own service worker stays", hosted(async (page, host) => {
+  const own = host.put("own.js", "", "text/javascript");
+  await open(page, host.url);
+  await page.evaluate(async (own) => {
+    await navigator.serviceWorker.register(own);
+    await navigator.serviceWorker.ready;
+  }, own);
+  await page.keyboard.press("Shift");
+  await loaded(page);
+  assert.deepEqual(await workers(page), [own]);
+  assert.deepEqual(await page.evaluate(() => caches.keys()), []);
+}));

@@ -1,0 +1,107 @@
+// What readers do in the first picture (e2e/first-picture.mjs). It answers the first click and its tabs by
+// itself; the page does the same before it takes the picture's place. All else is carried out after that,
+// in order.
+import { text } from "./files.js";
+import { isComplete, need } from "./loading.js";
+import { classList, dataset, isFirstVisit, language, parsed, started } from "./visit.js";
+
+let crashed, carriedOut, focused;
+let actions = [];
+const inPicture = (selector) => document.querySelector(`.first-picture ${selector}`);
+const inPage = (selector) => document.querySelector(`#app ${selector}`);
+
+/** Shows the picture in the reader's language. */
+async function translate() {
+  const place = inPicture("");
+  if (!isFirstVisit || language === "en" || !place.firstChild) return;
+  const picture = await text(`first-${language}`);
+  if (!picture || !place.isConnected) return;
+  place.innerHTML = picture;
+  document.documentElement.lang = language;
+  classList.remove("another");
+}
+parsed.then(translate);
+
+/** The page's element for one of the picture. */
+function twin(element) {
+  const named = element.closest("[data-early]");
+  const other = inPage(`[data-testid="${named?.dataset.early}"]`);
+  const alike = (root) => [root, ...root.querySelectorAll(element.tagName)];
+  return other && alike(other)[alike(named).indexOf(element)];
+}
+
+async function crash(button) {
+  if (crashed) return;
+  crashed = true;
+  button.classList.add("waiting");
+  const [file] = await Promise.all([text(`crashed-${language}`), parsed]);
+  if (!file || !button.isConnected) return;
+  const changes = JSON.parse(file);
+  const old = changes.map(([place]) => place.reduce((within, i) => within.children[i], inPicture("")));
+  changes.forEach(([, html], i) => (old[i].outerHTML = html));
+}
+
+function showTab(button) {
+  inPicture(".tabs [aria-current]").removeAttribute("aria-current");
+  button.setAttribute("aria-current", "true");
+  inPicture("main").dataset.tab = button.dataset.early.replace("tab-", "");
+}
+
+function note(element) {
+  // A repeated click counts once, except on + and −. A later action cancels a click on a menu.
+  const counts = (old) => (old !== element || old.matches(".count button")) && !old.matches("[aria-haspopup]");
+  actions = [...actions.filter(counts), element];
+  element.classList.add("waiting");
+}
+
+addEventListener("input", ({ target }) => target.closest(".first-picture") && note(target));
+addEventListener("click", ({ target }) => {
+  const button = target.closest?.(".first-picture button");
+  if (button?.closest(".tabs")) showTab(button);
+  else if (button?.dataset.early === "crash-leader" && actions.length === 0) crash(button);
+  else if (button) note(button);
+});
+
+/** Whether the page can't take the picture's place yet, because it doesn't show what the picture shows. */
+export function isBehindPicture() {
+  if (classList.contains("another") || !inPicture("main")) return false;
+  focused = inPicture(":focus");
+  const { tab } = inPicture("main").dataset;
+  const top = (part) => inPicture(part).getBoundingClientRect().top;
+  if (!isComplete && (tab !== "cluster" || top(".why") < top(".transport"))) {
+    need();
+    return true;
+  }
+  // Yew can draw some frames after the engine has answered.
+  const result = inPage(`:is(.verdict, .lesson, .empty, [data-testid="no-run"])`);
+  if (!result || inPage(".running")) return true;
+  if (tab !== inPage("main").dataset.tab) {
+    twin(inPicture(".tabs [aria-current]")).click();
+    return true;
+  }
+  if (!crashed) return false;
+  if (!carriedOut) inPage(`[data-testid="crash-leader"]`)?.click();
+  carriedOut ??= performance.now();
+  return !inPage(`[data-testid="cure"]`) && performance.now() < carriedOut + 10_000;
+}
+
+function carryOut(element) {
+  const other = twin(element);
+  if (!other || other.matches("button")) return other?.click();
+  other.value = element.value;
+  for (const type of ["input", "change"]) other.dispatchEvent(new Event(type, { bubbles: true }));
+}
+
+started.then(async () => {
+  // Typed text and the focus move at once, so that no keystroke is lost.
+  const isTyped = (element) => element.matches("textarea") || (element === focused && element.type === "number");
+  actions.filter(isTyped).forEach(carryOut);
+  const field = focused && twin(focused);
+  field?.focus({ preventScroll: true });
+  if (field?.matches("textarea")) field.setSelectionRange(focused.selectionStart, focused.selectionEnd);
+  for (const element of actions.filter((element) => !isTyped(element))) {
+    do await new Promise(requestAnimationFrame);
+    while (!isComplete || "busy" in dataset || inPage(".running"));
+    carryOut(element);
+  }
+});

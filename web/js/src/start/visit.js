@@ -1,0 +1,35 @@
+// How the page was opened, and what that decides before anything is drawn.
+export const { classList, dataset } = document.documentElement;
+const query = new URLSearchParams(location.search);
+
+function kept(name) {
+  try {
+    return localStorage.getItem(`highwater.${name}`);
+  } catch {} // This throws if the browser allows no storage.
+}
+
+const tag = [query.get("lang"), kept("language"), ...navigator.languages].find((tag) => /^(en|zh)/i.test(tag)) ?? "en";
+export const language = /^en/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "zh-Hant" : "zh-Hans";
+export const isEmbed = query.has("embed");
+/** Whether the page opens with the first example as the first picture shows it. */
+export const isFirstVisit = location.hash.length <= 1 && !["scripts.1", "script", "settings"].some(kept) && !isEmbed;
+
+const theme = query.get("theme") ?? kept("theme");
+if (theme === "light" || theme === "dark") dataset.theme = theme;
+if (isEmbed) classList.add("embed");
+if (query.has("bare")) dataset.bare = "";
+// The document holds the picture in English.
+if (!isFirstVisit || language !== "en") classList.add("another");
+
+/** Resolves when the document's elements are all there. */
+export const parsed = new Promise((resolve) => document.addEventListener("readystatechange", resolve, { once: true }));
+
+/** Resolves when the page has taken the place of the first picture. */
+export const started = new Promise((resolve) => {
+  const observer = new MutationObserver(() => {
+    if (document.getElementById("placeholder")) return;
+    observer.disconnect();
+    resolve();
+  });
+  parsed.then(() => observer.observe(document.body, { childList: true }));
+});
