@@ -5,19 +5,24 @@ use core::ops::{Deref, DerefMut};
 
 /// A list kept in place while it has at most one element. Most requests are about one partition,
 /// and a run makes millions of them: a heap allocation for each would cost a fifth of its time.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub enum OneOrMany<T> {
-    #[default]
-    None,
     One(T),
+    /// Also the empty list, which allocates nothing.
     Many(Vec<T>),
+}
+
+impl<T> Default for OneOrMany<T> {
+    fn default() -> Self {
+        OneOrMany::Many(Vec::new())
+    }
 }
 
 impl<T> OneOrMany<T> {
     /// Passes on no reference, so that the compiler can write list and element in place.
     pub fn push(&mut self, element: T) {
         *self = match core::mem::take(self) {
-            OneOrMany::None => OneOrMany::One(element),
+            OneOrMany::Many(none) if none.capacity() == 0 => OneOrMany::One(element),
             OneOrMany::One(first) => {
                 cold_path();
                 OneOrMany::Many(vec![first, element])
@@ -31,7 +36,7 @@ impl<T> OneOrMany<T> {
     }
 
     pub fn clear(&mut self) {
-        *self = OneOrMany::None;
+        *self = OneOrMany::default();
     }
 }
 
@@ -39,7 +44,6 @@ impl<T> Deref for OneOrMany<T> {
     type Target = [T];
     fn deref(&self) -> &[T] {
         match self {
-            OneOrMany::None => &[],
             OneOrMany::One(element) => core::slice::from_ref(element),
             OneOrMany::Many(elements) => elements,
         }
@@ -49,7 +53,6 @@ impl<T> Deref for OneOrMany<T> {
 impl<T> DerefMut for OneOrMany<T> {
     fn deref_mut(&mut self) -> &mut [T] {
         match self {
-            OneOrMany::None => &mut [],
             OneOrMany::One(element) => core::slice::from_mut(element),
             OneOrMany::Many(elements) => elements,
         }
@@ -67,8 +70,7 @@ impl<T: Eq> Eq for OneOrMany<T> {}
 impl<T> From<Vec<T>> for OneOrMany<T> {
     fn from(mut elements: Vec<T>) -> OneOrMany<T> {
         match elements.len() {
-            0 => OneOrMany::None,
-            1 => elements.pop().map_or(OneOrMany::None, OneOrMany::One),
+            1 => OneOrMany::One(elements.remove(0)),
             _ => OneOrMany::Many(elements),
         }
     }
@@ -78,7 +80,7 @@ impl<T> FromIterator<T> for OneOrMany<T> {
     fn from_iter<I: IntoIterator<Item = T>>(elements: I) -> OneOrMany<T> {
         let elements = elements.into_iter();
         let mut one_or_many = match elements.size_hint().0 {
-            0 | 1 => OneOrMany::None,
+            0 | 1 => OneOrMany::default(),
             many => OneOrMany::Many(Vec::with_capacity(many)),
         };
         elements.for_each(|element| one_or_many.push(element));

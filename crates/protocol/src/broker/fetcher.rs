@@ -195,7 +195,7 @@ impl Broker {
         let features = &self.known.features;
         let tells_epoch = features.truncates_on_fetch;
         let hosted = &self.partitions;
-        let mut partitions = OneOrMany::None;
+        let mut partitions = OneOrMany::default();
         for state in &mut self.fetchers[i].partitions {
             if state.delayed_until > now || state.asks.is_some() {
                 state.sent = None;

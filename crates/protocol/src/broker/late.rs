@@ -56,6 +56,6 @@ impl Broker {
         let Some((from, end)) = range else { return };
         let partition = self.partition(answer.partition);
         let read = |partition: &Partition| partition.log.records().read(from, end, u64::MAX);
-        answer.records = partition.map_or(OneOrMany::None, read);
+        answer.records = partition.map(read).unwrap_or_default();
     }
 }

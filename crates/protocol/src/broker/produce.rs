@@ -20,7 +20,7 @@ impl Broker {
         out: &mut Outbox,
     ) {
         let cause = out.cause();
-        let mut partitions = OneOrMany::None;
+        let mut partitions = OneOrMany::default();
         for produce in &request.partitions {
             out.resume(cause);
             partitions.push(self.append_batch(produce, request.acks, out));

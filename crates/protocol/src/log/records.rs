@@ -138,7 +138,7 @@ impl Records {
     }
 
     fn read_batches(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
-        let (mut out, mut left) = (OneOrMany::None, max_bytes);
+        let (mut out, mut left) = (OneOrMany::default(), max_bytes);
         let oldest_recent = self.recent.front().map_or(self.end, |batch| batch.base_offset);
         if offset < oldest_recent {
             let first = self.batch_store.count_before(offset + 1).saturating_sub(1);

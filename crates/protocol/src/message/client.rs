@@ -135,7 +135,7 @@ impl FetchPartitionResponse {
             diverging_epoch: None,
             current_leader: None,
             preferred_read_replica: None,
-            records: OneOrMany::None,
+            records: OneOrMany::default(),
         }
     }
 

@@ -78,7 +78,7 @@ impl Producer {
     /// Sends the first batch of every partition that `broker` leads, those that still linger
     /// included. Returns whether there was any.
     fn send_to(&mut self, broker: BrokerIndex, out: &mut Outbox) -> bool {
-        let mut partitions = OneOrMany::None;
+        let mut partitions = OneOrMany::default();
         let mut emptied = false;
         for i in 0..self.active.len() {
             let place = usize::from(self.active[i]);
