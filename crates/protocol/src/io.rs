@@ -41,6 +41,7 @@ pub enum Command {
 
 /// What is to be done, and the fact that caused it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[repr(u8)] // a tag of its own is faster to read
 pub enum Order {
     /// Send the message at this place of [`Outbox::messages`], opening its connection if need be.
     Send(Slot),
@@ -142,18 +143,20 @@ impl Outbox {
     /// Sends `envelope`. A node that sends to itself takes it back with [`Outbox::take_local`].
     #[inline(always)] // the message is made where it is to lie
     pub fn send(&mut self, envelope: Envelope) {
-        if envelope.connection.client == envelope.connection.server {
-            return self.keep(envelope);
-        }
+        let is_local = envelope.connection.client == envelope.connection.server;
         let Outbox { now: sent, cause, .. } = *self;
+        // Every message goes to the slab first. If it could be passed to a function instead, it
+        // would be made on the stack and copied.
         let slot = self.messages.insert(OutgoingMessage { sent, cause, envelope });
+        if is_local {
+            return self.keep(slot);
+        }
         self.orders.push(Order::Send(slot));
     }
 
     #[cold]
-    fn keep(&mut self, envelope: Envelope) {
-        let Outbox { now: sent, cause, .. } = *self;
-        self.local.push_back(OutgoingMessage { sent, cause, envelope });
+    fn keep(&mut self, slot: Slot) {
+        self.local.push_back(self.messages.remove(slot));
     }
 
     pub fn close(&mut self, connection: Connection) {

@@ -85,6 +85,9 @@ pub struct Envelope {
     pub message: Message,
 }
 
+// A larger one is copied by a call of `memcpy`, which makes a run several percent slower.
+const _: () = assert!(size_of::<Envelope>() <= 128);
+
 macro_rules! messages {
     (
         requests { $($request:ident($question:ty),)* }
@@ -92,6 +95,7 @@ macro_rules! messages {
     ) => {
         /// A request or a response. Its content turns into it by `From`.
         #[derive(Clone, PartialEq, Eq, Debug)]
+        #[repr(u8)] // a tag of its own is faster to read
         pub enum Message {
             $($request($question),)*
             $($response($answer),)*

@@ -21,7 +21,7 @@ impl<T> Slab<T> {
     pub fn insert(&mut self, item: T) -> Slot {
         let slot = self.free.pop().unwrap_or_else(|| self.grow());
         match &mut self.items[slot as usize] {
-            Some(_) => unreachable!("slot {slot} is free"),
+            Some(_) => unreachable!("the slot is free"),
             place => *place = Some(item),
         }
         slot
@@ -39,11 +39,9 @@ impl<T> Slab<T> {
     /// If there is none.
     #[inline]
     pub fn remove(&mut self, slot: Slot) -> T {
-        let Some(item) = self.items[slot as usize].take() else {
-            unreachable!("slot {slot} is free")
-        };
+        // The item is taken last, so that it is copied only once.
         self.free.push(slot);
-        item
+        self.items[slot as usize].take().expect("the slot is in use")
     }
 
     /// An item.
@@ -52,10 +50,7 @@ impl<T> Slab<T> {
     /// If there is none.
     #[inline]
     pub fn get(&self, slot: Slot) -> &T {
-        match &self.items[slot as usize] {
-            Some(item) => item,
-            None => unreachable!("slot {slot} is free"),
-        }
+        self.items[slot as usize].as_ref().expect("the slot is in use")
     }
 
     pub fn len(&self) -> usize {

@@ -24,7 +24,7 @@ struct Accepted {
 impl Server {
     /// The connection's state; a newer connection of the same client and channel replaces an
     /// older one.
-    fn accepted(&mut self, connection: Connection) -> &mut Accepted {
+    fn accepted(&mut self, connection: &Connection) -> &mut Accepted {
         let same = |a: &Accepted| {
             a.connection.client == connection.client && a.connection.channel == connection.channel
         };
@@ -32,7 +32,7 @@ impl Server {
         let is_new = |i: &usize| self.connections[*i].connection.generation < connection.generation;
         let i = match known {
             Some(i) if !is_new(&i) => i,
-            _ => self.accept(known, connection),
+            _ => self.accept(known, *connection),
         };
         &mut self.connections[i]
     }
@@ -75,7 +75,7 @@ impl Broker {
     /// Serves a request now, or once those before it on its connection are answered.
     #[inline(always)]
     pub(super) fn receive_request(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        let accepted = self.server.accepted(envelope.connection);
+        let accepted = self.server.accepted(&envelope.connection);
         if accepted.connection.generation > envelope.connection.generation {
             return; // left over from a connection that the client has closed
         }
