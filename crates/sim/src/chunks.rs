@@ -22,15 +22,20 @@ impl<T> Default for Chunks<T> {
 impl<T: Copy> Chunks<T> {
     #[inline]
     pub(crate) fn push(&mut self, element: T) {
-        if self.open.len() == CHUNK {
-            self.begin_another();
+        // Nothing follows the call, so the usual case need not save any registers.
+        if self.open.len() == CHUNK || self.open.len() == self.open.capacity() {
+            return self.grow_and_push(element);
         }
         self.open.push(element);
     }
 
     #[cold]
-    fn begin_another(&mut self) {
-        self.full.push(core::mem::replace(&mut self.open, Vec::with_capacity(CHUNK)));
+    #[inline(never)]
+    fn grow_and_push(&mut self, element: T) {
+        if self.open.len() == CHUNK {
+            self.full.push(core::mem::replace(&mut self.open, Vec::with_capacity(CHUNK)));
+        }
+        self.open.push(element);
     }
 
     pub(crate) fn pop(&mut self) {

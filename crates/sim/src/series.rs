@@ -30,19 +30,19 @@ struct Block {
 
 impl Block {
     fn encode(&self, time: Time, value: i64) -> Option<(u32, i32)> {
-        let time = u32::try_from((time - self.time).0).ok()?;
-        let value = i32::try_from(value.checked_sub(self.value)?).ok()?;
+        let time = u32::try_from(time.0 - self.time.0).ok()?;
+        let value = i32::try_from(value.wrapping_sub(self.value)).ok()?;
         Some((time, value))
     }
 
     fn decode(&self, (time, value): (u32, i32)) -> (Time, i64) {
-        (Time(self.time.0 + u64::from(time)), self.value + i64::from(value))
+        (Time(self.time.0 + u64::from(time)), self.value.wrapping_add(value.into()))
     }
 }
 
 impl Series {
     /// Adds a value at `time` (not before the last point), replacing one of the same time.
-    #[inline]
+    #[inline(never)] // copies of it in the loop of a run are no faster
     pub fn push(&mut self, time: Time, value: i64) {
         self.highest = self.highest.max(value);
         if self.points.is_empty() {
@@ -52,8 +52,8 @@ impl Series {
         } else if self.last.0 < time {
             match self.open.encode(time, value) {
                 Some(point) => {
-                    self.points.push(point);
                     self.last = (time, value);
+                    self.points.push(point);
                 }
                 None => self.append_block(time, value),
             }
