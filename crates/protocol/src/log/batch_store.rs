@@ -49,6 +49,7 @@ impl BatchStore {
         self.open.last_mut()
     }
 
+    #[inline(never)] // most batches only extend the last one
     pub fn push(&mut self, batch: RecordBatch) {
         if self.open.len() == BLOCK {
             self.shelf.push(Rc::from(self.open.as_slice()));

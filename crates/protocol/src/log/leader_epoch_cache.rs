@@ -30,6 +30,7 @@ impl LeaderEpochCache {
     }
 
     /// Adds an epoch and where it starts, dropping newer entries that contradict it (R1.3).
+    #[cold]
     pub fn assign(&mut self, epoch: LeaderEpoch, start: Offset) {
         assert!(epoch >= 0 && start >= 0, "an epoch and an offset");
         if self.absent {
@@ -60,12 +61,18 @@ impl LeaderEpochCache {
 
     /// The largest epoch not above `epoch` and where it ends (R1.5); `end` is the log's end.
     pub fn end_offset_for(&self, epoch: LeaderEpoch, end: Offset) -> EpochEndOffset {
+        if self.latest() == Some(epoch) {
+            return EpochEndOffset { leader_epoch: epoch, end_offset: end };
+        }
+        self.search(epoch)
+    }
+
+    /// The same for any epoch but the latest.
+    #[cold]
+    fn search(&self, epoch: LeaderEpoch) -> EpochEndOffset {
         let undefined = EpochEndOffset { leader_epoch: UNKNOWN_EPOCH, end_offset: UNKNOWN_OFFSET };
         if epoch == UNKNOWN_EPOCH {
             return undefined;
-        }
-        if self.latest() == Some(epoch) {
-            return EpochEndOffset { leader_epoch: epoch, end_offset: end };
         }
         let higher = self.entries.partition_point(|entry| entry.0 <= epoch);
         let Some(&(_, higher_start)) = self.entries.get(higher) else { return undefined };

@@ -31,7 +31,9 @@ impl ProducerStateEntry {
         &self.batches[..usize::from(self.count)]
     }
 
-    fn push(&mut self, batch: BatchMetadata) {
+    fn push(&mut self, batch: &RecordBatch) {
+        let RecordBatch { base_sequence, count, base_offset, .. } = *batch;
+        let batch = BatchMetadata { base_sequence, count, base_offset };
         if usize::from(self.count) < BATCHES_TO_KEEP {
             self.batches[usize::from(self.count)] = batch;
             self.count += 1;
@@ -111,22 +113,24 @@ impl ProducerStates {
         if batch.producer_epoch < 0 {
             return;
         }
-        let new = BatchMetadata {
-            base_sequence: batch.base_sequence,
-            count: batch.count,
-            base_offset: batch.base_offset,
-        };
         let RecordBatch { producer, producer_epoch, .. } = *batch;
-        let known = self.entries.iter().position(|entry| entry.producer == producer);
-        let at = known.unwrap_or_else(|| {
-            self.entries.push(ProducerStateEntry::new(producer, producer_epoch));
-            self.entries.len() - 1
-        });
-        let entry = &mut self.entries[at];
-        if entry.producer_epoch != producer_epoch {
-            *entry = ProducerStateEntry::new(producer, producer_epoch);
+        let known = self.entries.iter_mut().find(|entry| entry.producer == producer);
+        match known {
+            Some(entry) if entry.producer_epoch == producer_epoch => entry.push(batch),
+            _ => self.begin_epoch(batch),
         }
-        entry.push(new);
+    }
+
+    /// Remembers the first batch of a producer in an epoch, in the place of all earlier ones.
+    #[cold]
+    fn begin_epoch(&mut self, first: &RecordBatch) {
+        let RecordBatch { producer, producer_epoch, .. } = *first;
+        let mut entry = ProducerStateEntry::new(producer, producer_epoch);
+        entry.push(first);
+        match self.entries.iter_mut().find(|known| known.producer == producer) {
+            Some(known) => *known = entry,
+            None => self.entries.push(entry),
+        }
     }
 
     /// Builds the state anew from a log that was truncated (R2.22).

@@ -48,19 +48,15 @@ impl Records {
         assert_eq!(batch.base_offset, self.end, "batches follow each other without a gap");
         assert!(batch.count > 0, "a batch has records");
         self.end = batch.next_offset();
-        if self.recent.len() == RECENT_BATCHES
-            && let Some(oldest) = self.recent.pop_front()
-        {
-            self.settle(oldest);
+        if self.recent.len() == RECENT_BATCHES {
+            let oldest = &self.recent[0];
+            match self.batch_store.last_mut() {
+                Some(last) if last.continues_with(oldest) => last.count += oldest.count,
+                _ => self.batch_store.push(*oldest),
+            }
+            self.recent.pop_front();
         }
         self.recent.push_back(batch);
-    }
-
-    fn settle(&mut self, batch: RecordBatch) {
-        match self.batch_store.last_mut() {
-            Some(last) if last.continues_with(&batch) => last.count += batch.count,
-            _ => self.batch_store.push(batch),
-        }
     }
 
     /// Removes everything from offset `to` on. Returns how many records went.
@@ -124,19 +120,20 @@ impl Records {
 
     /// The records from `offset` up to `end` (exclusive), as many as fit into `max_bytes`, but at
     /// least one batch or, of a merged run, one record (R3.2).
-    #[inline]
+    #[inline(always)] // so that the batch is written straight into the answer
     pub fn read(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
         let end = end.min(self.end);
         // Followers mostly ask for the newest batch.
         if let Some(newest) = self.recent.back()
-            && (newest.base_offset..end).contains(&offset)
-            && newest.slice(offset, end).bytes() <= max_bytes
+            && (offset, end) == (newest.base_offset, self.end)
+            && newest.bytes() <= max_bytes
         {
-            return OneOrMany::One(newest.slice(offset, end));
+            return OneOrMany::One(*newest);
         }
         self.read_batches(offset, end, max_bytes)
     }
 
+    #[inline(never)] // so that `read` stays small
     fn read_batches(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
         let (mut out, mut left) = (OneOrMany::default(), max_bytes);
         let oldest_recent = self.recent.front().map_or(self.end, |batch| batch.base_offset);
@@ -164,6 +161,11 @@ impl Records {
         if enough <= 1 {
             return u64::from(offset < end); // every batch has bytes
         }
+        self.count_bytes(offset, end, enough)
+    }
+
+    #[inline(never)] // so that `bytes_between` stays small
+    fn count_bytes(&self, offset: Offset, end: Offset, enough: u64) -> u64 {
         let mut sum = 0;
         for batch in self.recent.iter().rev().chain(self.batch_store.iter().rev()) {
             if sum >= enough || batch.next_offset() <= offset {
