@@ -38,6 +38,8 @@ enum Timer {
 #[derive(Clone, Debug)]
 pub struct Producer {
     config: ProducerConfig,
+    /// Kept, because it takes a division.
+    batch_capacity: u32,
     network: NetworkClient,
     partitions: Vec<Partition>,
     /// Partitions with batches waiting, by place. Invariant: exactly those whose queue is not
@@ -95,6 +97,7 @@ impl Producer {
             unresolved: Vec::new(),
             timers: TimerTable::default(),
             ready: Vec::new(),
+            batch_capacity: accumulator::batch_capacity(&config),
             config,
         }
     }
@@ -162,6 +165,7 @@ impl Producer {
 
     #[cfg(debug_assertions)]
     fn assert_invariants(&self) {
+        assert_eq!(self.batch_capacity, accumulator::batch_capacity(&self.config));
         let waiting = self.partitions.iter().filter(|p| !p.queue.is_empty()).count();
         assert_eq!(self.active.len(), waiting, "active partitions are those with batches");
         for place in &self.active {

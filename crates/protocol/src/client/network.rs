@@ -143,10 +143,14 @@ impl NetworkClient {
 
     /// Closes connections with an overdue request (R2.32).
     pub fn expire_requests(&mut self, out: &mut Outbox) {
-        let now = out.now();
-        if now < self.timers.get(Timer::Request as usize) {
-            return;
+        if out.now() >= self.timers.get(Timer::Request as usize) {
+            self.close_overdue(out);
         }
+    }
+
+    #[cold]
+    fn close_overdue(&mut self, out: &mut Outbox) {
+        let now = out.now();
         self.timers.stop(Timer::Request as usize);
         for at in 0..self.connections.len() {
             let Some(oldest) = self.connections[at].in_flight.front() else { continue };

@@ -9,6 +9,7 @@ use crate::time::Time;
 
 impl NetworkClient {
     /// Asks for metadata if they are due and somebody can be asked.
+    #[inline]
     pub fn maybe_update_metadata(&mut self, out: &mut Outbox) {
         let now = out.now();
         if now >= self.timers.get(Timer::Reconnect as usize) {
@@ -23,6 +24,12 @@ impl NetworkClient {
             self.timers.set(Timer::Metadata as usize, due);
             return;
         }
+        self.ask_for_metadata(out);
+    }
+
+    #[cold]
+    fn ask_for_metadata(&mut self, out: &mut Outbox) {
+        let now = out.now();
         // From here on something else wakes the client: an answer, a disconnect, a reconnect.
         self.timers.stop(Timer::Metadata as usize);
         let Some(broker) = self.least_loaded(now).or_else(|| self.rebootstrap(now)) else {

@@ -1,6 +1,7 @@
 //! From `send` to the queues (classes `KafkaProducer`, `RecordAccumulator`, `BufferPool`).
 
 use super::{Producer, Timer};
+use crate::config::ProducerConfig;
 use crate::error_code::ErrorCode;
 use crate::event::{Event, FactId};
 use crate::io::Outbox;
@@ -24,6 +25,12 @@ pub(super) struct BlockedSend {
     since: Time,
     deadline: Time,
     cause: FactId,
+}
+
+/// How many records fit into a batch.
+pub(super) fn batch_capacity(config: &ProducerConfig) -> u32 {
+    let room = config.batch_size.saturating_sub(BATCH_OVERHEAD);
+    (room / config.record_size.max(1)).max(1)
 }
 
 impl Producer {
@@ -108,7 +115,7 @@ impl Producer {
     /// Puts records into batches; returns how many found room (R2.30).
     fn append(&mut self, now: Time, place: usize, first: u64, count: u32, cause: FactId) -> u32 {
         debug_assert!(count > 0);
-        let capacity = self.batch_capacity();
+        let capacity = self.batch_capacity;
         let memory = self.batch_memory();
         let partition = &mut self.partitions[place];
         let mut done = 0;
@@ -143,7 +150,7 @@ impl Producer {
         let open = if self.blocked.is_empty() && self.network.metadata.known && !runs_short {
             self.partitions[usize::from(self.sticky)].is_batching(now, self.config.linger_ms)
         } else {
-            self.sticky_count < self.batch_capacity()
+            self.sticky_count < self.batch_capacity
         };
         if self.sticky_count > 0 && !open {
             self.sticky = self.next_partition() as u16;
@@ -158,12 +165,8 @@ impl Producer {
         let after = usize::from(self.sticky) + 1;
         let metadata = &self.network.metadata;
         let mut in_turn = (after..count).chain(0..after);
-        in_turn.find(|place| metadata.leader(*place).is_some()).unwrap_or(after % count)
-    }
-
-    pub(super) fn batch_capacity(&self) -> u32 {
-        let room = self.config.batch_size.saturating_sub(BATCH_OVERHEAD);
-        (room / self.config.record_size.max(1)).max(1)
+        let next = if after < count { after } else { 0 };
+        in_turn.find(|place| metadata.leader(*place).is_some()).unwrap_or(next)
     }
 
     /// Memory that a batch takes, whether full or not.

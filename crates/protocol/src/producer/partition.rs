@@ -75,8 +75,11 @@ impl Partition {
         broker: BrokerIndex,
         correlation: u32,
     ) -> Option<InFlightBatch> {
-        // Nearly always the oldest.
         let sent = |b: &InFlightBatch| b.correlation == correlation && b.broker == broker;
+        // Nearly always the oldest.
+        if self.in_flight.front().is_some_and(sent) {
+            return self.in_flight.pop_front();
+        }
         let at = self.in_flight.iter().position(sent)?;
         self.in_flight.remove(at)
     }

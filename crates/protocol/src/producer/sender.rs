@@ -157,12 +157,13 @@ impl Producer {
         partitions: OneOrMany<ProducePartition>,
         out: &mut Outbox,
     ) {
-        let acks = self.config.acks;
-        let request = ProduceRequest { acks, timeout: self.config.request_timeout_ms, partitions };
+        let (acks, timeout) = (self.config.acks, self.config.request_timeout_ms);
+        // Each branch makes its own request, so that this one is written in place.
         if acks != Acks::None {
-            self.network.send(broker, Message::ProduceRequest(request), out);
+            self.network.send(broker, ProduceRequest { acks, timeout, partitions }.into(), out);
             return;
         }
+        let request = ProduceRequest { acks, timeout, partitions };
         // Nobody will answer: what is written is taken for done (R2.41).
         let sent = out.cause();
         for ProducePartition { partition, batch } in &request.partitions {
