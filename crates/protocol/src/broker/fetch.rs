@@ -186,9 +186,9 @@ impl Broker {
         Ok(())
     }
 
-    /// Who leads, for a fetcher that was misled (KIP-951).
+    /// Who leads, for a fetcher or a producer that was misled (KIP-951).
     #[cold]
-    fn hint(&self, partition: PartitionId, error: ErrorCode) -> Option<LeaderAndEpoch> {
+    pub(super) fn hint(&self, partition: PartitionId, error: ErrorCode) -> Option<LeaderAndEpoch> {
         let misled = matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
         let partition = self.partition(partition).filter(|_| misled)?;
         self.known.hint(partition)
@@ -201,15 +201,22 @@ impl Broker {
         let mut bytes = 0;
         for fetch in &request.partitions {
             let Some(partition) = self.partition(fetch.partition) else { return true };
-            let must_lead = request.replica.is_some();
-            if partition.check_leader_epoch(fetch.current_leader_epoch, must_lead).is_err() {
-                return true;
-            }
             let log = &partition.log;
             let end = match request.replica {
                 Some(_) => log.log_end_offset(),
                 None => log.high_watermark(),
             };
+            // Mostly there are records, so they are looked for first.
+            if fetch.fetch_offset < end {
+                bytes += log.records().bytes_between(fetch.fetch_offset, end, enough);
+                if bytes >= enough {
+                    return true;
+                }
+            }
+            let must_lead = request.replica.is_some();
+            if partition.check_leader_epoch(fetch.current_leader_epoch, must_lead).is_err() {
+                return true;
+            }
             if fetch.fetch_offset > log.log_end_offset() {
                 return true;
             }
@@ -219,13 +226,6 @@ impl Broker {
                 if diverges || ours.end_offset < fetch.fetch_offset {
                     return true;
                 }
-            }
-            if fetch.fetch_offset >= end {
-                continue;
-            }
-            bytes += log.records().bytes_between(fetch.fetch_offset, end, enough);
-            if bytes >= enough {
-                return true;
             }
         }
         false

@@ -152,26 +152,25 @@ impl Broker {
         if !fetcher.requester.is_ready(now) {
             return;
         }
-        let message = match self.question(now, i) {
-            Some(question) => question,
-            None => match self.fetch_request(now, i) {
-                Some(request) => Message::FetchRequest(request),
-                None => return,
-            },
-        };
         let timeout = self.known.config.request_timeout_ms;
-        self.fetchers[i].requester.send(timeout, message, out);
+        let asks = |state: &FetchState| state.asks.is_some() && state.delayed_until <= now;
+        if let Some(at) = fetcher.partitions.iter().position(asks) {
+            self.ask(i, at, out);
+        } else {
+            let Some(request) = self.fetch_request(now, i) else { return };
+            self.fetchers[i].requester.send(timeout, request, out);
+        }
         self.timers.set_earliest(Timer::Fetchers as usize, now + timeout);
     }
 
     /// The leader is asked before anything is fetched on (R3.18, R3.20).
-    fn question(&mut self, now: Time, i: usize) -> Option<Message> {
-        let states = &mut self.fetchers[i].partitions;
-        let state = states.iter_mut().find(|s| s.asks.is_some() && s.delayed_until <= now)?;
+    #[cold]
+    fn ask(&mut self, i: usize, at: usize, out: &mut Outbox) {
+        let state = &mut self.fetchers[i].partitions[at];
         state.sent = Some((state.fetch_offset, state.leader_epoch));
-        let (partition, asks, leader_epoch) = (state.partition, state.asks?, state.leader_epoch);
+        let FetchState { partition, asks, leader_epoch, .. } = *state;
         let current_leader_epoch = self.known.features.request_epoch(leader_epoch);
-        Some(match asks {
+        let question = match asks.expect("checked by the caller") {
             Question::Offset(timestamp) => Message::ListOffsetsRequest(ListOffsetsRequest {
                 from_replica: true,
                 partition,
@@ -187,7 +186,8 @@ impl Broker {
                     leader_epoch: newest,
                 })
             }
-        })
+        };
+        self.fetchers[i].requester.send(self.known.config.request_timeout_ms, question, out);
     }
 
     fn fetch_request(&mut self, now: Time, i: usize) -> Option<FetchRequest> {
@@ -267,13 +267,15 @@ impl Broker {
         let now = out.now();
         let id = answer.partition;
         let leader = self.fetchers[i].leader();
-        let Some(state) = self.fetchers[i].state(id) else { return };
+        let states = &mut self.fetchers[i].partitions;
+        let Some(at) = states.iter().position(|state| state.partition == id) else { return };
+        let state = &mut states[at];
         let current = (state.fetch_offset, state.leader_epoch);
         if state.sent != Some(current) || state.delayed_until > now {
             return;
         }
         match answer.error {
-            ErrorCode::None => self.use_answer(i, answer, out),
+            ErrorCode::None => self.use_answer(i, at, answer, out),
             ErrorCode::OffsetOutOfRange => {
                 state.asks = Some(Question::Offset(ListOffsetsTimestamp::Latest));
                 out.emit(Event::FetchFailed { partition: id, leader, error: answer.error });
@@ -295,18 +297,26 @@ impl Broker {
         }
     }
 
-    fn use_answer(&mut self, i: usize, answer: &FetchPartitionResponse, out: &mut Outbox) {
+    /// `at` is the place of the answer's partition in fetcher `i`.
+    fn use_answer(
+        &mut self,
+        i: usize,
+        at: usize,
+        answer: &FetchPartitionResponse,
+        out: &mut Outbox,
+    ) {
         let id = answer.partition;
         let writes = answer.diverging_epoch.is_some() || !answer.records.is_empty();
-        if writes && !self.write_to_log(id, out) {
+        let partition = self.partitions.get_mut(id).expect("hosted");
+        if writes && !self.dirs[usize::from(partition.dir)].works() {
+            self.write_to_log(id, out);
             return; // R8.10: it is not followed any more
         }
         if let Some(leaders) = answer.diverging_epoch {
             return self.diverged(i, id, leaders, out);
         }
         let features = &self.known.features;
-        let partition = self.partitions.get_mut(id).expect("hosted");
-        let state = self.fetchers[i].state(id).expect("checked by the caller");
+        let state = &mut self.fetchers[i].partitions[at];
         assert_eq!(
             state.fetch_offset,
             partition.log.log_end_offset(),

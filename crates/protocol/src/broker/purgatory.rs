@@ -78,29 +78,28 @@ impl Broker {
 
     /// Looks again at all fetches that wait for `partition`: its log or its role has changed.
     pub(super) fn complete_fetches(&mut self, partition: PartitionId, out: &mut Outbox) {
-        self.complete_fetches_of(partition, |_| true, out);
+        self.complete_fetches_of(partition, true, out);
     }
 
     /// Looks again at the consumers' fetches that wait for `partition`: its high watermark has
     /// moved. Followers do not wait for that (R3.9).
     pub(super) fn complete_consumer_fetches(&mut self, partition: PartitionId, out: &mut Outbox) {
-        self.complete_fetches_of(partition, |request| request.replica.is_none(), out);
+        if self.purgatory.fetches.iter().any(|fetch| fetch.request.replica.is_none()) {
+            self.complete_fetches_of(partition, false, out);
+        }
     }
 
     fn complete_fetches_of(
         &mut self,
         partition: PartitionId,
-        selected: impl Fn(&FetchRequest) -> bool,
+        followers_too: bool,
         out: &mut Outbox,
     ) {
-        if self.purgatory.fetches.is_empty() {
-            return;
-        }
         let mut fetches = take(&mut self.purgatory.fetches);
         fetches.retain(|fetch| {
             let DelayedFetch { request, .. } = fetch;
-            let concerned =
-                selected(request) && request.partitions.iter().any(|p| p.partition == partition);
+            let concerned = (followers_too || request.replica.is_none())
+                && request.partitions.iter().any(|p| p.partition == partition);
             let is_done = concerned && self.is_fetch_complete(request);
             if is_done {
                 self.answer_parked_fetch(fetch, out);
@@ -134,8 +133,7 @@ impl Broker {
             waiting.waiting = false;
             waiting.response.error = error;
             if error == ErrorCode::NotLeaderOrFollower {
-                let partition = self.partition(waiting.response.partition);
-                waiting.response.current_leader = partition.and_then(|p| self.known.hint(p));
+                waiting.response.current_leader = self.hint(waiting.response.partition, error);
             }
         }
         !waits

@@ -18,21 +18,16 @@ impl Partition {
             return false;
         }
         let members = leading.isr.committed.len();
-        let end = self.log.log_end_offset();
-        let mut candidate = end;
+        let mut candidate = self.log.log_end_offset();
         for remote in &leading.remotes {
             if remote.log_end_offset >= candidate {
                 continue;
             }
-            // Whoever is caught up may join at any moment and counts too (R4.4).
-            let waits = || {
-                let lag_max = context.replica_lag_time_max;
-                features.high_watermark_waits_for_caught_up
-                    && remote.is_caught_up(end, context.now, lag_max, features)
-                    && remote.is_isr_eligible(context.image, features)
-            };
-            if self.counts(remote, features) || waits() {
+            if self.counts(remote, features) || self.waits_for(remote, context) {
                 candidate = remote.log_end_offset;
+                if candidate <= self.log.high_watermark() {
+                    return false;
+                }
             }
         }
         let rose = self.log.maybe_increment_high_watermark(candidate);
@@ -41,6 +36,15 @@ impl Partition {
         }
         debug_assert!(!rose || self.log.high_watermark() == candidate);
         rose
+    }
+
+    /// Whoever is caught up may join at any moment and counts too (R4.4).
+    #[cold]
+    fn waits_for(&self, remote: &RemoteReplica, context: &Context<'_>) -> bool {
+        let Context { features, image, now, replica_lag_time_max: lag_max, .. } = *context;
+        features.high_watermark_waits_for_caught_up
+            && remote.is_caught_up(self.log.log_end_offset(), now, lag_max, features)
+            && remote.is_isr_eligible(image, features)
     }
 
     /// R4.3: the maximal ISR counts. R4.6: whoever is to leave counts as well, until the controller
