@@ -84,7 +84,12 @@ async function start(browser) {
   await page.click(by("crash-leader"));
   await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
   const lost = await page.evaluate(() => performance.now());
-  await page.waitForTimeout(3000);
+  // That click has the page load the rest.
+  await page.click(by("tab-charts"));
+  await page.waitForSelector(`${by("charts")} svg`);
+  const charted = await page.evaluate(() => performance.now());
+  await page.waitForSelector(":root:not([data-loading])");
+  const whole = await page.evaluate(() => performance.now());
   const [paint, tasks] = await page.evaluate(() => [
     performance.getEntriesByName("first-contentful-paint")[0]?.startTime,
     long,
@@ -95,6 +100,8 @@ async function start(browser) {
     "phone: first picture, ms (goal 1000)": paint,
     "phone: first own run possible, ms (goal 3000)": own,
     "phone: its verdict after a click, ms": lost - clicked,
+    "phone: charts after that click, ms": charted - clicked,
+    "phone: all files after that click, ms": whole - clicked,
     "phone: longest task after the first picture, ms (goal 200)": Math.max(0, ...after),
     "phone: kB until the first own run (goal 350)": loaded / 1000,
   };

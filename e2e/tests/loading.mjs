@@ -153,6 +153,60 @@ test("typing goes on from the first picture to the page and to its editor", asyn
   assert.match(await script(page), /^# one two three\nbrokers/);
 });
 
+for (const when of ["before", "after"]) {
+  test(`the first click and what is typed ${when} its answer both reach the page`, async ({ page, url }) => {
+    const [start, answer] = [await hold(page), await hold(page, "**/crashed-en.txt*")];
+    await page.goto(url, { waitUntil: "commit" });
+    await page.click('[data-early="crash-leader"]');
+    await page.press(".first-picture textarea", "ControlOrMeta+End");
+    if (when === "before") await page.keyboard.type("# one");
+    await Promise.all([page.waitForEvent("requestfinished", (it) => it.url().includes("crashed")), answer()]);
+    if (when === "after") {
+      await page.waitForSelector(".first-picture .verdict.bad");
+      await page.keyboard.type("# one");
+    }
+    await page.keyboard.type(" two");
+    start();
+    await ready(page);
+    await page.waitForSelector(by("cure"));
+    assert.match(await script(page), /\nat 4s crash broker 1\nrun 20s\n# one two/);
+  });
+}
+
+test("what is typed in the first picture is there after a reload", async ({ page, url }) => {
+  const start = await hold(page);
+  await page.goto(url, { waitUntil: "commit" });
+  await page.press(".first-picture textarea", "ControlOrMeta+End");
+  await page.keyboard.type("# Mine");
+  await page.reload({ waitUntil: "commit" });
+  start();
+  await ready(page);
+  assert.match(await script(page), /run 20s\n# Mine/);
+});
+
+test("a tab that was chosen in the first picture is open, also after a tap on its heading", async ({ page, url }) => {
+  const start = await hold(page);
+  await page.setViewportSize(PHONE);
+  await page.goto(url, { waitUntil: "commit" });
+  await page.click('[data-early="tab-records"]');
+  await page.click('[data-early="records-toggle"]', { force: true });
+  await page.selectOption('[data-early="language"]', "zh-Hans");
+  start();
+  await speaks(page, "zh-Hans");
+  assert.equal(await page.getAttribute(by("records-toggle"), "aria-expanded"), "true");
+});
+
+test("a link shows how much of the engine has come", async ({ page, url }) => {
+  const bring = await hold(page, /engine_2/);
+  await page.goto(`${url}#p:${encodeURIComponent("topic own\nrun 5s\n")}`, { waitUntil: "commit" });
+  const bar = page.getByRole("progressbar", { name: "Loading" });
+  await bar.waitFor();
+  await page.waitForFunction(() => document.querySelector(".loading progress").value > 0.3);
+  assert.ok((await bar.evaluate((it) => it.value)) < 0.7);
+  bring();
+  await ready(page);
+});
+
 test("what the engine hasn't read when the page goes is there at the next visit", async ({ page, url }) => {
   await open(page, url);
   await (await editor(page)).evaluate((element) => {

@@ -52,6 +52,8 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   assert.match(await script(page), /crash broker 1/);
   assert.match(await page.textContent(by("verdict")), /丢失了 10 条已确认的消息/);
   await useRareParts(page);
+  await page.selectOption(by("language"), "zh-Hant");
+  await page.waitForSelector(':root[lang="zh-Hant"]');
 }));
 
 test("a new build takes the place of the kept one", hosted(async (page, host) => {

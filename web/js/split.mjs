@@ -73,7 +73,7 @@ function write(folder, { module, script }, nameOf, ...division) {
   files.forEach((bytes, i) => writeFileSync(join(folder, `${name}_${i || "bg"}.wasm`), bytes));
   const renamed = script.replaceAll(/\b\w+(?=: function)/g, (word) => short.get(word) ?? word);
   writeFileSync(join(folder, `${name}.js`), startInParts(renamed, whole));
-  return { name, ...whole };
+  return { name, lengths: files.map(({ length }) => length) };
 }
 
 /** Adds to what index.html says about its build. */
@@ -112,8 +112,8 @@ async function splitEngine(folder, program) {
     return stage >= 0 ? stage : stages.length + Number(!usual.has(own));
   };
   const reads = stages.map(({ addresses }) => addresses);
-  const { count } = write(folder, program, () => "engine", stages.length + 2, partOf, reads);
-  tell(folder, { parts: count });
+  const { lengths } = write(folder, program, () => "engine", stages.length + 2, partOf, reads);
+  tell(folder, { parts: lengths });
 }
 
 /** Optimises and splits both programs of the page in `folder`. */

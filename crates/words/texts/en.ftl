@@ -1418,7 +1418,7 @@ gist-none-in-sync = no replica was in sync
 gist-no-leader = { $partition } had no working leader from { $time }
 # $broker, $timeout, $count
 gist-unanswered = the producer waited { $timeout } for a response from { $broker } (request.timeout.ms)
-gist-leader-gone = no other broker had become leader when the run ended
+gist-leader-gone = there was no working leader until the run ended
 gist-leader-gone-until = there was no working leader until { $time }
 gist-waited-for = records could only be committed once { $replicas } had caught up or left the ISR
 # $leader, $time

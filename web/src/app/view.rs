@@ -95,7 +95,8 @@ impl Layout<'_> {
         let (page, port) = (self.page, self.port.clone());
         html! {
             <section class="panel script" aria-label={self.x.tab_script}>
-                <Later<Settings> folded={page.settings_folded} refused={page.refused.clone()} />
+                <Later<Settings> folded={page.settings_folded} errors={page.errors}
+                    refused={page.refused.clone()} />
                 <Editor {port} />
                 <Later<Problems> />
             </section>

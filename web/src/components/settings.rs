@@ -14,6 +14,8 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct SettingsProps {
     pub folded: bool,
+    /// Whether the script has errors.
+    pub errors: bool,
     /// Why the last choice changed nothing.
     pub refused: Option<Refused>,
 }
@@ -43,7 +45,7 @@ pub fn Settings(props: &SettingsProps) -> Html {
                     </button>
                 </h2>
                 <p class="muted" role="status">
-                    { if broken { x.settings_broken } else { x.settings_help } }
+                    { if broken && props.errors { x.settings_broken } else { x.settings_help } }
                 </p>
             </header>
             if let (true, View::Settings(shown)) = (open, &**last) {

@@ -10,6 +10,12 @@ use highwater_scenario::link::{self, LinkError, Selection, View};
 /// What a link calls the comparison, among the charts that it shows.
 pub(super) const COMPARISON: &str = "compare";
 
+/// The query and the height of a frame, as in `docs/embedding.md`.
+type Frame = (&'static str, u32);
+const SCRIPT_FRAME: Frame = ("?embed", 720);
+/// It has all of the page but its menus. In a narrow column, the cluster stands below the text.
+const LESSON_FRAME: Frame = ("?bare", 1_100);
+
 /// A link to a script.
 fn encode(text: &str) -> Result<String, LinkError> {
     let view = View::default();
@@ -81,12 +87,11 @@ impl State {
             if let (None, Err(why)) = (&lesson, self.refresh_link()) {
                 return self.say(why, false);
             }
-            // A frame for a lesson has all of the page but its menus.
-            let (query, fragment) = match &lesson {
-                Some(lesson) => ("?bare", lesson.clone()),
-                None => ("?embed", self.fragment_with_name()),
+            let (frame, fragment) = match &lesson {
+                Some(lesson) => (LESSON_FRAME, lesson.clone()),
+                None => (SCRIPT_FRAME, self.fragment_with_name()),
             };
-            let text = self.shared_text(form, query, &fragment);
+            let text = self.shared_text(form, frame, &fragment);
             if !self.embed {
                 self.effects.push(Effect::SetFragment(lesson.unwrap_or_else(|| self.fragment())));
             }
@@ -98,13 +103,14 @@ impl State {
         }
     }
 
-    /// `query` is that of a frame.
-    fn shared_text(&self, form: Share, query: &str, fragment: &str) -> String {
+    fn shared_text(&self, form: Share, (query, height): Frame, fragment: &str) -> String {
         let link = format!("{}{fragment}", self.address);
         let frame = format!("{}{query}{fragment}", self.address);
         let title = || fill(self.texts().frame_title, &[&self.name]);
         match form {
-            Share::Html | Share::Mdx => snippet::frame(&frame, &title(), form == Share::Mdx),
+            Share::Html | Share::Mdx => {
+                snippet::frame(&frame, &title(), height, form == Share::Mdx)
+            }
             Share::Markdown => {
                 let words = format!("{}. {}", self.script_title(), self.sentence());
                 snippet::markdown(&self.picture_name(form), &words, &link)

@@ -1,16 +1,16 @@
 //! What readers paste into pages of their own.
 
 /// A frame with the playground at `address`, for HTML, or for MDX and other JSX, which take styles
-/// as an object. Sizes are those of `docs/embedding.md`.
-pub fn frame(address: &str, title: &str, is_jsx: bool) -> String {
+/// as an object. `height` is in CSS pixels.
+pub fn frame(address: &str, title: &str, height: u32, is_jsx: bool) -> String {
     let (address, title) = (attribute(address), attribute(title));
     let end = match is_jsx {
         true => "style={{ border: 0 }}\n/>",
         false => "style=\"border: 0\"\n></iframe>",
     };
     format!(
-        "<iframe\n  src=\"{address}\"\n  title=\"{title}\"\n  width=\"100%\"\n  height=\"720\"\n  \
-         loading=\"lazy\"\n  {end}\n"
+        "<iframe\n  src=\"{address}\"\n  title=\"{title}\"\n  width=\"100%\"\n  \
+         height=\"{height}\"\n  loading=\"lazy\"\n  {end}\n"
     )
 }
 

@@ -44,14 +44,25 @@ try {
   runInPage();
 }
 
+const sum = (numbers) => numbers.slice(0, FIRST).reduce((a, b) => a + b, 0);
+const arrived = [];
+
+/** Has the placeholder show how much of the first parts has come. */
+function showProgress(number, length) {
+  arrived[number] = length;
+  const bar = build.page && document.querySelector("#placeholder progress");
+  if (bar) bar.value = sum(arrived) / sum(build.parts);
+}
+
 /** For each part that was asked for, when the engine has it. */
 const handed = [];
 
 /** Gives the engine its first `count` parts. They load side by side. */
 export function hand(count) {
-  const wanted = Math.min(count, build.parts);
+  const wanted = Math.min(count, build.parts.length);
   while (handed.length < wanted) {
-    const bytes = load(engineFile(handed.length));
+    const number = handed.length;
+    const bytes = load(engineFile(number), (length) => showProgress(number, length));
     handed.push(Promise.all([bytes, handed.at(-1)]).then(([bytes]) => send(bytes)));
   }
   return handed[wanted - 1];

@@ -2,8 +2,8 @@
 import { fail, show } from "./failures.js";
 import { language } from "./visit.js";
 
-/** A release has the engine in `parts`, and a second file for the `page` (web/js/split.mjs). */
-export const build = { version: "", parts: 1, ...JSON.parse(document.getElementById("build").textContent) };
+/** A release has the engine in `parts` of these lengths, and a second file for the `page` (web/js/split.mjs). */
+export const build = { version: "", parts: [1], ...JSON.parse(document.getElementById("build").textContent) };
 
 /** The address of a file whose name stays the same. The version keeps caches apart. */
 export const versioned = (name) => `./${name}?v=${build.version}`;
@@ -19,25 +19,40 @@ async function get(address, read) {
     if (response.headers.get("cache-control")?.includes("no-store")) mayBeKept = false;
     if (response.ok && !response.headers.get("content-type")?.startsWith("text/html")) return await read(response);
   } catch {}
-  fail();
+}
+
+/** The body of a response. `progress` is told how many bytes have come. */
+function readBytes({ body }, progress) {
+  let length = 0;
+  const transform = (chunk, stream) => {
+    progress?.((length += chunk.length));
+    stream.enqueue(chunk);
+  };
+  return new Response(body.pipeThrough(new TransformStream({ transform }))).arrayBuffer();
 }
 
 /** The bytes of a file of code. It tries until it has them. */
-export async function load(address, pause = 1000) {
-  const bytes = await get(address, (response) => response.arrayBuffer());
-  if (bytes) return bytes;
-  // The placeholder has a message of its own.
-  const message = document.querySelector("#placeholder, .stopped") ? null : show("incomplete");
-  await new Promise((resolve) => {
-    setTimeout(resolve, pause);
-    addEventListener("online", resolve, { once: true });
-  });
-  return load(address, Math.min(2 * pause, 60_000)).finally(() => message?.remove());
+export async function load(address, progress) {
+  let message;
+  for (let pause = 1000; ; pause = Math.min(2 * pause, 60_000)) {
+    const bytes = await get(address, (response) => readBytes(response, progress));
+    if (bytes) message?.remove();
+    if (bytes) return bytes;
+    fail();
+    // Not at once: the message would move the page under the finger that has started the loading. The
+    // placeholder has a message of its own.
+    if (pause > 1000 && !document.querySelector("#placeholder, .stopped")) message = show("incomplete");
+    await new Promise((resolve) => {
+      setTimeout(resolve, pause);
+      addEventListener("online", resolve, { once: true });
+    });
+  }
 }
 
 const read = (name) => get(versioned(`${name}.txt`), (response) => response.text());
 // The reader's texts load beside the programs.
 const onItsWay = new Map([[language, read(language)]]);
+onItsWay.get(language).then((texts) => texts || fail());
 
 /** A file of texts; nothing if it can't be loaded. */
 export function text(name) {

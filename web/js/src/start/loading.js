@@ -22,6 +22,7 @@ const wanted = FIRST === PHONE ? opening.then(() => Promise.race([used, needed])
 const rest = wanted.then(() => Promise.all([build.page && load(`./${build.page}_1.wasm`), hand(SCREEN)]));
 
 dataset.loading = "";
+wanted.then(() => (dataset.incomplete = ""));
 
 /** Calls `then` once the page has the code of all its components. */
 export async function whenComplete(then) {
@@ -33,6 +34,7 @@ export async function whenComplete(then) {
   }
   then();
   isComplete = true;
+  delete dataset.incomplete;
   // With `?embed`, the engine asks for what it needs.
   if (isEmbed) return;
   await used;

@@ -1,18 +1,16 @@
 // Keeps the page's files in the browser for its service worker (web/js/src/service-worker.js).
 import { build, engineFile, mayBeKept, versioned } from "./files.js";
-import { language } from "./visit.js";
 
 const SCRIPT = "service-worker.js";
 
 function addresses() {
-  const texts = ["en", language, `lessons-${language}`, `crashed-${language}`];
-  if (language !== "en") texts.push(`first-${language}`);
+  const texts = ["en", "zh-Hans", "zh-Hant"].flatMap((language) => [language, `lessons-${language}`]);
   const all = [
     ...[".js", "_bg.wasm", "_1.wasm"].map((ending) => build.page + ending),
-    ...Array.from({ length: build.parts }, (_, number) => engineFile(number)),
+    ...build.parts.map((_, number) => engineFile(number)),
     ...["worker.js", "engine.js", "editor.js", ...texts.map((name) => `${name}.txt`)].map(versioned),
   ];
-  return [...new Set(all.map((address) => new URL(address, location.href).href))];
+  return all.map((address) => new URL(address, location.href).href);
 }
 
 async function keep() {
@@ -27,8 +25,8 @@ async function keep() {
   const document = await fetch(scope);
   if (!(await document.clone().text()).includes(build.version)) return;
   await cache.put(scope, document);
-  const isOld = (address) => ![scope, ...wanted].includes(address) && !address.endsWith(build.version);
-  await Promise.all(there.filter(isOld).map((address) => cache.delete(address)));
+  const old = there.filter((address) => ![scope, ...wanted].includes(address));
+  await Promise.all(old.map((address) => cache.delete(address)));
   await navigator.serviceWorker.register(SCRIPT);
   await navigator.serviceWorker.ready;
 }

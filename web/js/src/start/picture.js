@@ -3,9 +3,11 @@
 // in order.
 import { text } from "./files.js";
 import { isComplete, need } from "./loading.js";
-import { classList, dataset, isFirstVisit, language, parsed, started } from "./visit.js";
+import { classList, dataset, isFirstVisit, keep, language, parsed, started } from "./visit.js";
 
-let crashed, carriedOut, focused;
+/** The button that crashes the leader: once it was clicked, and until the picture shows what came of it. */
+let crashed, crashing;
+let carriedOut, focused;
 let actions = [];
 const inPicture = (selector) => document.querySelector(`.first-picture ${selector}`);
 const inPage = (selector) => document.querySelector(`#app ${selector}`);
@@ -30,21 +32,35 @@ function twin(element) {
   return other && alike(other)[alike(named).indexOf(element)];
 }
 
+/** Shows what the crash changes, unless the reader types first: the changes don't have that text. */
 async function crash(button) {
   if (crashed) return;
-  crashed = true;
+  crashed = crashing = button;
   button.classList.add("waiting");
   const [file] = await Promise.all([text(`crashed-${language}`), parsed]);
-  if (!file || !button.isConnected) return;
+  if (!file || !crashing?.isConnected) return;
+  crashing = null;
   const changes = JSON.parse(file);
   const old = changes.map(([place]) => place.reduce((within, i) => within.children[i], inPicture("")));
-  changes.forEach(([, html], i) => (old[i].outerHTML = html));
+  changes.forEach(([, html], i) => replace(old[i], html));
+}
+
+/** The script's field stays, since it may have the focus. */
+function replace(element, html) {
+  if (!element.matches("textarea")) return (element.outerHTML = html);
+  const [at, isAtEnd] = [element.selectionStart, element.selectionStart === element.value.length];
+  element.value = new DOMParser().parseFromString(html, "text/html").querySelector("textarea").value;
+  if (!isAtEnd) element.setSelectionRange(at, at);
 }
 
 function showTab(button) {
   inPicture(".tabs [aria-current]").removeAttribute("aria-current");
   button.setAttribute("aria-current", "true");
-  inPicture("main").dataset.tab = button.dataset.early.replace("tab-", "");
+  const tab = (inPicture("main").dataset.tab = button.dataset.early.replace("tab-", ""));
+  // The page opens what is folded on this tab. A click would fold it again.
+  const toggle = inPicture(`[data-early="${tab}-toggle"]`);
+  toggle?.classList.add("waiting");
+  toggle?.setAttribute("disabled", "");
 }
 
 function note(element) {
@@ -54,7 +70,21 @@ function note(element) {
   element.classList.add("waiting");
 }
 
-addEventListener("input", ({ target }) => target.closest(".first-picture") && note(target));
+addEventListener("input", ({ target }) => {
+  if (!target.closest(".first-picture")) return;
+  if (crashing && target.matches("textarea")) {
+    actions.unshift(crashing);
+    crashed = crashing = null;
+  }
+  note(target);
+});
+// The page takes this over at the next visit (web/src/browser/storage.rs).
+for (const type of ["pagehide", "visibilitychange"]) {
+  addEventListener(type, () => {
+    const field = inPicture("textarea.waiting");
+    if (field && (type === "pagehide" || document.hidden)) keep("script", field.value);
+  });
+}
 addEventListener("click", ({ target }) => {
   const button = target.closest?.(".first-picture button");
   if (button?.closest(".tabs")) showTab(button);
@@ -99,9 +129,13 @@ started.then(async () => {
   const field = focused && twin(focused);
   field?.focus({ preventScroll: true });
   if (field?.matches("textarea")) field.setSelectionRange(focused.selectionStart, focused.selectionEnd);
-  for (const element of actions.filter((element) => !isTyped(element))) {
+  const others = actions.filter((element) => !isTyped(element));
+  const marked = others.map(twin);
+  for (const other of marked) other?.classList.add("waiting");
+  for (const [i, element] of others.entries()) {
     do await new Promise(requestAnimationFrame);
     while (!isComplete || "busy" in dataset || inPage(".running"));
+    marked[i]?.classList.remove("waiting");
     carryOut(element);
   }
 });

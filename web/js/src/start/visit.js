@@ -8,6 +8,12 @@ function kept(name) {
   } catch {} // This throws if the browser allows no storage.
 }
 
+export function keep(name, value) {
+  try {
+    localStorage.setItem(`highwater.${name}`, value);
+  } catch {}
+}
+
 const tag = [query.get("lang"), kept("language"), ...navigator.languages].find((tag) => /^(en|zh)/i.test(tag)) ?? "en";
 export const language = /^en/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "zh-Hant" : "zh-Hans";
 export const isEmbed = query.has("embed");
