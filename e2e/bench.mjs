@@ -13,9 +13,11 @@ const [dist = "dist", runs = "5"] = process.argv.slice(2);
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm" };
 
 const site = await serve(dist);
+const sizes = new Map();
 for (const name of readdirSync(dist)) {
   const body = brotliCompressSync(readFileSync(join(dist, name)));
   const type = TYPES[extname(name)] ?? "text/plain";
+  sizes.set(name, body.length);
   site.put(name, body, type, { "content-encoding": "br" });
 }
 
@@ -56,7 +58,7 @@ async function phone(browser) {
     uploadThroughput: speed / 2,
   });
   await client.send("Emulation.setCPUThrottlingRate", { rate: 4 });
-  return { context, page, client };
+  return { context, page };
 }
 
 /** Crashes the leader on the first picture as soon as that is there. */
@@ -72,13 +74,11 @@ async function crashEarly(browser) {
 
 /** Opens the page once on a phone. Times are in milliseconds since the navigation began. */
 async function start(browser) {
-  const { context, page, client } = await phone(browser);
-  const [asked, files] = [[], []];
-  client.on("Network.requestWillBeSent", ({ timestamp }) => asked.push(timestamp));
-  client.on("Network.loadingFinished", (file) => files.push(file));
+  const { context, page } = await phone(browser);
+  let asked = 0;
+  context.on("request", (request) => (asked += sizes.get(request.url().replace(site.url, "").split("?")[0] || "index.html")));
   const own = await timeToStart(page, site.url);
-  const early = files.filter(({ timestamp }) => (timestamp - asked[0]) * 1000 <= own);
-  const loaded = early.reduce((sum, { encodedDataLength }) => sum + encodedDataLength, 0);
+  const loaded = asked;
   const clicked = await page.evaluate(() => performance.now());
   // The first run of the reader's own: a crash, and its verdict.
   await page.click(by("crash-leader"));
@@ -103,7 +103,7 @@ async function start(browser) {
     "phone: charts after that click, ms": charted - clicked,
     "phone: all files after that click, ms": whole - clicked,
     "phone: longest task after the first picture, ms (goal 200)": Math.max(0, ...after),
-    "phone: kB until the first own run (goal 350)": loaded / 1000,
+    "phone: kB requested until the first own run (goal 350)": loaded / 1000,
   };
 }
 

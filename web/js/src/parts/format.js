@@ -58,6 +58,9 @@ export function nextStream(stream, byte) {
   return stream === ALIGNMENT ? OFFSET : OPCODE;
 }
 
+/** The same as a table, which takes half the time. */
+const NEXT = Uint8Array.from({ length: STREAMS << 8 }, (_, i) => nextStream(i >> 8, i & 255));
+
 /** The new bytes in their order. */
 function merge(reader) {
   const places = new Uint32Array(STREAMS);
@@ -68,8 +71,7 @@ function merge(reader) {
   });
   const [sorted, bytes] = [reader.take(length), new Uint8Array(length)];
   for (let i = 0, stream = OPCODE; i < length; i += 1) {
-    bytes[i] = sorted[places[stream]++];
-    stream = nextStream(stream, bytes[i]);
+    stream = NEXT[(stream << 8) | (bytes[i] = sorted[places[stream]++])];
   }
   return bytes;
 }
