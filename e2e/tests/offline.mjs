@@ -43,12 +43,15 @@ test("once it has loaded, the page works offline, and stores nothing if the serv
 });
 
 test("once it has loaded, the page opens without its server", hosted(async (page, host) => {
+  host.put("site.js", "window.isSite = true", "text/javascript");
+  host.put("index.html", `${readFileSync(join(host.root, "index.html"), "utf8")}<script src="site.js"></script>`);
   await open(page, `${host.url}?lang=zh-CN`);
   await page.click(by("crash-leader"));
   await loaded(page);
   host.close();
   await page.reload();
   await ready(page);
+  assert.ok(await page.evaluate(() => window.isSite));
   assert.match(await script(page), /crash broker 1/);
   assert.match(await page.textContent(by("verdict")), /丢失了 10 条已确认的消息/);
   await useRareParts(page);

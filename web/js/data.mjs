@@ -1,6 +1,6 @@
 // Gives each part of a split module (web/js/parts.mjs) the data that it is the first to need. Each
 // constant is a segment of its own (web/build.rs). Numbers in the code, or in a needed segment, count as
-// addresses. If one were missed, its data would be zeros until their part has loaded: e2e/tests/loading.mjs
+// addresses. If one were missed, its data would be zeros until their part has loaded: e2e/tests/parts.mjs
 // compares what the page shows with and without later parts.
 import { isUtf8 } from "node:buffer";
 
@@ -47,11 +47,11 @@ function reach(segments, numbers, read) {
 
 /**
  * Shares out segments, `{ offset, data }` in the order of their addresses. `numbers` has those in the
- * code of each part, `reads` the addresses that the first parts have read. Returns the segments of each part.
+ * code of each part, `read` the addresses that the first has read, if known. Returns the segments of each part.
  */
-export function shareData(all, numbers, reads) {
+export function shareData(all, numbers, read) {
   const segments = all.map(({ offset, data }) => ({ offset, data, end: offset + data.length, isText: isText(data) }));
-  const needed = numbers.map((own, part) => reach(segments, own, reads[part]));
+  const needed = numbers.map((own, part) => reach(segments, own, part === 0 ? read : undefined));
   const memory = Buffer.alloc(segments.at(-1).end);
   const stretches = [];
   for (const segment of segments) {

@@ -139,14 +139,14 @@ function headOf(sections) {
 
 /**
  * The `files` of a module's `count` parts, and what web/js/src/parts/program.js has to know of the
- * `whole`. `partOf` gives the earliest part for a function and one of its pieces. Where a part has only
- * code that was recorded, `reads` has the addresses that it read.
+ * `whole`. `partOf` gives the earliest part for a function and one of its pieces. If the code of the first part
+ * was recorded, `read` has the addresses that it read.
  */
-export function divide({ sections, functions, data }, count, partOf, reads = []) {
+export function divide({ sections, functions, data }, count, partOf, read) {
   const bodies = functions.map((own) => [...chunksOf(own, own.pieces[0], 0, partOf), always([OP.end])]);
   const content = [always(leb(bodies.length)), ...bodies.flatMap((chunks) => withLength(chunks, count))];
   const chunks = [always([SECTION.code]), ...withLength(content, count)];
-  const shares = shareData(data, Array.from({ length: count }, (_, part) => numbersIn(bodies, part)), reads);
+  const shares = shareData(data, Array.from({ length: count }, (_, part) => numbersIn(bodies, part)), read);
   const head = headOf(sections);
   const contents = shares.map((share, part) => {
     const items = share.map(({ offset, data }) => concat([leb(offset), sized(data)]));

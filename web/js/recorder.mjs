@@ -3,7 +3,7 @@
 import { Reader } from "./src/parts/format.js";
 import { concat, instructions, isLoad, leb, OP, SECTION, sized, vector, write } from "./wasm.mjs";
 
-const [I32, FUNCTION, EMPTY] = [0x7f, 0x60, 0x40];
+const [INT, FUNCTION, EMPTY] = [0x7f, 0x60, 0x40];
 const constant = (number) => [OP.i32, ...leb(number, true)];
 const get = (local) => [OP.localGet, local];
 /** Sets the byte at the address on the stack plus `offset`. */
@@ -41,7 +41,7 @@ export function recorder({ sections, functions, imported, data }, pieces) {
   });
   const types = new Reader(sections.get(SECTION.type)).number();
   const all = new Map(sections)
-    .set(SECTION.type, extend(sections.get(SECTION.type), [[FUNCTION, 2, I32, I32, 1, I32], [FUNCTION, 3, I32, I32, I32, 0]]))
+    .set(SECTION.type, extend(sections.get(SECTION.type), [[FUNCTION, 2, INT, INT, 1, INT], [FUNCTION, 3, INT, INT, INT, 0]]))
     .set(SECTION.function, extend(sections.get(SECTION.function), [leb(types), leb(types + 1)]))
     .set(SECTION.code, vector([...bodies, load, copy].map(sized)));
 

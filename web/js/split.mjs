@@ -111,8 +111,7 @@ async function splitEngine(folder, program) {
     const stage = ran(own, piece);
     return stage >= 0 ? stage : stages.length + Number(!usual.has(own));
   };
-  const reads = stages.map(({ addresses }) => addresses);
-  const { lengths } = write(folder, program, () => "engine", stages.length + 2, partOf, reads);
+  const { lengths } = write(folder, program, () => "engine", stages.length + 2, partOf, stages[0]?.addresses);
   tell(folder, { parts: lengths });
 }
 

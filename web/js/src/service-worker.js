@@ -1,13 +1,13 @@
 // Answers with the files that the page has kept (start/offline.js), so that it opens without a connection.
 const { scope } = registration;
-/** How long the server may take with the document, in milliseconds, if there is a kept one. */
+/** How long the server may take, in milliseconds, if there is a kept response. */
 const PATIENCE_MS = 3000;
 
 const kept = (address) => caches.match(address, { cacheName: `highwater ${scope}`, ignoreVary: true });
 
-/** The document comes from the server if possible: it may name a newer build. */
-async function newestDocument(request) {
-  const [fresh, old] = [fetch(request), await kept(scope)];
+/** The server's response if possible, else the one kept under this address. */
+async function newest(request, address) {
+  const [fresh, old] = [fetch(request), await kept(address)];
   if (!old) return fresh;
   const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, old));
   return Promise.race([fresh.then((response) => (response.status < 500 ? response : old)).catch(() => old), late]);
@@ -20,7 +20,8 @@ addEventListener("fetch", (event) => {
   const name = address.startsWith(scope) ? address.slice(scope.length) : "/";
   // Other pages and their files can lie in folders beside this page.
   if (request.method !== "GET" || name.includes("/")) return;
-  if (name === "" || name === "index.html") event.respondWith(newestDocument(request));
+  if (name === "" || name === "index.html") return event.respondWith(newest(request, scope));
   // Each build has addresses of its own, so these are never out of date.
-  else event.respondWith(kept(request.url).then((response) => response ?? fetch(request)));
+  const isOfBuild = /\?v=|-[\da-f]{16}/.test(request.url.slice(scope.length));
+  event.respondWith(isOfBuild ? kept(request.url).then((old) => old ?? fetch(request)) : newest(request, request.url));
 });

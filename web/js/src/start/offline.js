@@ -7,6 +7,8 @@ function addresses() {
   const texts = ["en", "zh-Hans", "zh-Hant"].flatMap((language) => [language, `lessons-${language}`]);
   const all = [
     ...[".js", "_bg.wasm", "_1.wasm"].map((ending) => build.page + ending),
+    // The site adds one.
+    ...Array.from(document.querySelectorAll("script[src]:not([src*='/'])"), ({ src }) => src),
     ...build.parts.map((_, number) => engineFile(number)),
     ...["worker.js", "engine.js", "editor.js", ...texts.map((name) => `${name}.txt`)].map(versioned),
   ];
@@ -22,9 +24,9 @@ async function keep() {
   const there = (await cache.keys()).map(({ url }) => url);
   await cache.addAll(wanted.filter((address) => !there.includes(address)));
   // Only when its files are there, and only if the server still has this build.
-  const document = await fetch(scope);
-  if (!(await document.clone().text()).includes(build.version)) return;
-  await cache.put(scope, document);
+  const page = await fetch(scope);
+  if (!(await page.clone().text()).includes(build.version)) return;
+  await cache.put(scope, page);
   const old = there.filter((address) => ![scope, ...wanted].includes(address));
   await Promise.all(old.map((address) => cache.delete(address)));
   await navigator.serviceWorker.register(SCRIPT);
