@@ -70,7 +70,7 @@ fn presets_are_short() {
         assert!(preset.moment().is_none_or(|moment| moment.0 < end), "{}", preset.id);
     }
     // Its cluster fits on the first screen.
-    assert!(presets::all()[0].script.lines().count() <= 5);
+    assert!(presets::all()[0].script().lines().count() <= 5);
 }
 
 #[test]
