@@ -19,7 +19,7 @@ function reach(segments, numbers, read) {
   const found = new Set();
   const starts = new Set(segments.map(({ offset }) => offset));
   const follow = (address, slack) => {
-    // Loops can count backwards from the end of a segment.
+    // Without `read`, the end of a segment counts too: loops can run backwards from there.
     const least = read ? address + 1 : address;
     let [i, above] = [0, segments.length];
     while (i < above) {

@@ -3,7 +3,7 @@
 // - in the first part, all sections of the program before its code;
 // - the part's data: addresses, each with its bytes;
 // - edits of the code so far: how many bytes stay, how many go, and how many are new;
-// - the new bytes, sorted into streams. Like with like, they compress to a tenth less.
+// - the new bytes, sorted into streams. That makes the compressed file about 10% smaller.
 
 export const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
 
@@ -51,14 +51,14 @@ const AFTER_OPCODE = new Uint8Array(256)
   .fill(ALIGNMENT, 0x28, 0x3f)
   .fill(CONSTANT, 0x41, 0x43);
 
-/** The stream of the byte after this one. For rare instructions it is another, which does no harm. */
+/** The stream of the byte after this one. It is wrong for rare instructions, which only costs space. */
 export function nextStream(stream, byte) {
   if (stream === OPCODE) return AFTER_OPCODE[byte];
   if (byte & 128) return stream;
   return stream === ALIGNMENT ? OFFSET : OPCODE;
 }
 
-/** The same as a table, which takes half the time. */
+/** `nextStream` as a table, which decodes faster. */
 const NEXT = Uint8Array.from({ length: STREAMS << 8 }, (_, i) => nextStream(i >> 8, i & 255));
 
 /** The new bytes in their order. */

@@ -27,7 +27,7 @@ export class Program {
     return this.parts === this.whole.count;
   }
 
-  /** Takes the bytes of the next part. They count from the next `start` or `update` on. */
+  /** Takes the bytes of the next part. They take effect with the next `start` or `update`. */
   add(file) {
     const { build, head, data, code } = readPart(new Uint8Array(file), this.#code);
     // A server may change while the page loads.

@@ -54,7 +54,7 @@ function showProgress(number, length) {
   if (bar) bar.value = sum(arrived) / sum(build.parts);
 }
 
-/** For each part that was asked for, when the engine has it. */
+/** A promise for each requested part. It resolves once the part is sent to the engine. */
 const handed = [];
 
 /** Gives the engine its first `count` parts. They load side by side. */

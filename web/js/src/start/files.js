@@ -21,7 +21,7 @@ async function get(address, read) {
   } catch {}
 }
 
-/** The body of a response. `progress` is told how many bytes have come. */
+/** The body of a response. `progress` is called with the number of bytes received so far. */
 function readBytes({ body }, progress) {
   let length = 0;
   const transform = (chunk, stream) => {

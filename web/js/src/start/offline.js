@@ -7,7 +7,7 @@ function addresses() {
   const texts = ["en", "zh-Hans", "zh-Hant"].flatMap((language) => [language, `lessons-${language}`]);
   const all = [
     ...[".js", "_bg.wasm", "_1.wasm"].map((ending) => build.page + ending),
-    // The site adds one.
+    // The documentation site adds a script of its own.
     ...Array.from(document.querySelectorAll("script[src]:not([src*='/'])"), ({ src }) => src),
     ...build.parts.map((_, number) => engineFile(number)),
     ...["worker.js", "engine.js", "editor.js", ...texts.map((name) => `${name}.txt`)].map(versioned),
@@ -23,7 +23,7 @@ async function keep() {
   const [cache, wanted] = [await caches.open(`highwater ${scope}`), addresses()];
   const there = (await cache.keys()).map(({ url }) => url);
   await cache.addAll(wanted.filter((address) => !there.includes(address)));
-  // Only when its files are there, and only if the server still has this build.
+  // The document is stored last, and only if the server still has this build.
   const page = await fetch(scope);
   if (!(await page.clone().text()).includes(build.version)) return;
   await cache.put(scope, page);

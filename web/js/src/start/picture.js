@@ -5,7 +5,7 @@ import { text } from "./files.js";
 import { isComplete, need } from "./loading.js";
 import { classList, dataset, isFirstVisit, keep, language, parsed, started } from "./visit.js";
 
-/** The button that crashes the leader: once it was clicked, and until the picture shows what came of it. */
+/** The crash button: `crashed` once it was clicked, `crashing` until the picture shows the result. */
 let crashed, crashing;
 let carriedOut, focused;
 let actions = [];
