@@ -13,7 +13,10 @@ use std::collections::BTreeSet;
 use yew::AttrValue;
 
 /// The fragment of a lesson's address, before its number.
-pub const LESSON: &str = "lesson=";
+const LESSON: &str = "lesson=";
+/// What follows there once the reader has begun: the number of the step, and the answers given.
+const STEP: &str = "&step=";
+const ANSWERS: &str = "&answers=";
 /// Stands for an author's lesson among the finished ones.
 const AUTHORS: usize = usize::MAX;
 
@@ -26,6 +29,8 @@ pub struct Lessons {
     own: Option<(String, Option<ScriptId>)>,
     /// The lesson to open when the file is loaded; `None` within for the next unfinished one.
     wanted: Option<Option<usize>>,
+    /// The step of it that its address names, and the answers to its questions.
+    wanted_step: Option<(usize, Vec<Option<usize>>)>,
     /// The lesson and the step that the reader is in.
     pub place: Option<(usize, usize)>,
     pub bets: Vec<Bet>,
@@ -116,6 +121,7 @@ impl State {
                 // The browser leads back to what is shown now.
                 self.remember();
                 self.effects.push(Effect::NextEntry);
+                self.lessons.wanted_step = None;
                 self.open_lesson(lesson);
             }
             Learn::Loaded(file) => self.take_lessons(&file),
@@ -156,8 +162,26 @@ impl State {
         }
     }
 
+    /// Opens the lesson of an address that [`State::lesson_address`] wrote. False if it is none.
+    pub(super) fn open_lesson_address(&mut self, fragment: &str) -> bool {
+        let index = |number: &str| Some(number.parse::<usize>().ok()?.saturating_sub(1));
+        let Some(rest) = fragment.trim_start_matches('#').strip_prefix(LESSON) else {
+            return false;
+        };
+        let (rest, answers) = rest.split_once(ANSWERS).unwrap_or((rest, ""));
+        let (lesson, step) = rest.split_once(STEP).unwrap_or((rest, ""));
+        let Some(lesson) = index(lesson) else { return false };
+        if self.text.is_empty() {
+            self.load_preset(engine::first_preset().id);
+        }
+        let answers = answers.split(',').map(index).collect();
+        self.lessons.wanted_step = index(step).map(|step| (step, answers));
+        self.open_lesson(Some(lesson));
+        true
+    }
+
     /// Opens a lesson where the reader left it.
-    pub(super) fn open_lesson(&mut self, lesson: Option<usize>) {
+    fn open_lesson(&mut self, lesson: Option<usize>) {
         self.overlay = None;
         let lessons = &mut self.lessons;
         lessons.forget_own();
@@ -168,8 +192,18 @@ impl State {
         let count = lessons.all.len();
         let first = || (0..count).find(|lesson| lessons.unfinished(*lesson).is_some());
         let lesson = lesson.or_else(first).unwrap_or(0).min(count - 1);
-        let step = lessons.unfinished(lesson).unwrap_or(0);
+        let first = lessons.unfinished(lesson).unwrap_or(0);
+        let steps = lessons.all[lesson].steps.len();
+        let wanted = lessons.wanted_step.take().filter(|(step, _)| *step < steps);
+        let (step, answers) = wanted.unwrap_or((first, Vec::new()));
         self.go_to_lesson((lesson, step));
+        let Lessons { guesses, bets, .. } = &mut self.lessons;
+        for ((guess, bet), answer) in guesses.iter_mut().zip(&*bets).zip(answers) {
+            *guess = answer.filter(|choice| *choice < bet.choices.len());
+        }
+        if let Some(time) = self.answered() {
+            self.arrival = Arrival::At(time);
+        }
     }
 
     /// Opens an author's lesson, or shows what has become of it since.
@@ -251,6 +285,20 @@ impl State {
         }
     }
 
+    /// The same for the reader: a reload finds the step and the answers again.
+    pub(super) fn lesson_address(&self) -> Option<String> {
+        let (fragment, lessons) = (self.lesson_fragment()?, &self.lessons);
+        let (lesson, step) = lessons.place?;
+        let number = |guess: &Option<usize>| guess.map_or(String::new(), |it| (it + 1).to_string());
+        let answers = lessons.guesses.iter().map(number).collect::<Vec<_>>().join(",");
+        Some(match answers.trim_end_matches(',') {
+            _ if lessons.own.is_some() => fragment,
+            "" if step == 0 && lessons.unfinished(lesson).unwrap_or(0) == 0 => fragment,
+            "" => format!("{fragment}{STEP}{}", step + 1),
+            answers => format!("{fragment}{STEP}{}{ANSWERS}{answers}", step + 1),
+        })
+    }
+
     /// Shows what was there before the lessons; after a reload, the reader's last script.
     fn return_from_lessons(&mut self) {
         let last = self.library.scripts().first().map(|script| script.id);
@@ -301,15 +349,21 @@ impl State {
         if let Some(guess) = self.lessons.guesses.get_mut(bet) {
             guess.get_or_insert(choice);
         }
-        if self.lessons.is_guessing() {
-            return;
+        if let Some(time) = self.answered() {
+            self.seek(time);
         }
-        let end = self.done.as_ref().map_or(Time::ZERO, |done| done.end());
-        let time = self.lessons.bets.last().and_then(|bet| bet.time);
-        self.seek(time.unwrap_or(end));
-        if self.lessons.step().is_some_and(|step| step.goal.is_empty()) {
+    }
+
+    /// Once all questions have answers: the instant at which the run answers the last one. That
+    /// finishes a step without a goal.
+    fn answered(&mut self) -> Option<Time> {
+        let bet = self.lessons.bets.last().filter(|_| !self.lessons.is_guessing())?;
+        // The page goes no further than to the end of the run.
+        let time = bet.time.unwrap_or(Time(u64::MAX));
+        if self.lessons.step()?.goal.is_empty() {
             self.finish_step();
         }
+        Some(time)
     }
 
     /// What the reader's script must reach. Empty if there is only something to see.

@@ -1,7 +1,6 @@
 //! The script: typed, loaded, changed by controls, read and run.
 
 use super::keeping::Origin;
-use super::lessons::LESSON;
 use super::library::Library;
 use super::sharing::COMPARISON;
 use super::{Arrival, Stage, State, Work};
@@ -164,14 +163,7 @@ impl State {
     /// Loads the script of a link; a link that cannot be read leaves the page as it is, or shows an
     /// example if there is nothing yet.
     pub(super) fn load_fragment(&mut self, fragment: &str) {
-        let lesson = fragment.trim_start_matches('#').strip_prefix(LESSON);
-        if let Some(number) = lesson.and_then(|number| number.parse::<usize>().ok()) {
-            if self.text.is_empty() {
-                self.load_preset(engine::first_preset().id);
-            }
-            return self.open_lesson(Some(number.saturating_sub(1)));
-        }
-        if fragment.trim_start_matches('#').is_empty() {
+        if self.open_lesson_address(fragment) || fragment.trim_start_matches('#').is_empty() {
             return;
         }
         match link::decode(fragment) {

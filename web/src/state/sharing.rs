@@ -93,7 +93,8 @@ impl State {
             };
             let text = self.shared_text(form, frame, &fragment);
             if !self.embed {
-                self.effects.push(Effect::SetFragment(lesson.unwrap_or_else(|| self.fragment())));
+                let own = lesson.and(self.lesson_address()).unwrap_or_else(|| self.fragment());
+                self.effects.push(Effect::SetFragment(own));
             }
             self.copying = Some((form, text.clone()));
             self.effects.push(Effect::Copy(text));
@@ -191,7 +192,7 @@ impl State {
             // The instant shown changes with every frame: later.
             return self.remember_soon();
         }
-        if let Some(lesson) = self.lesson_fragment() {
+        if let Some(lesson) = self.lesson_address() {
             return self.effects.push(Effect::SetFragment(lesson));
         }
         let linked = !self.script.is_blank() && self.refresh_link().is_ok();
