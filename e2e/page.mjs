@@ -103,3 +103,16 @@ export async function fitsAcross(page) {
   });
   assert.deepEqual(widths, []);
 }
+
+/** Fails unless all that matches is in the window, with nothing over its upper or lower edge. */
+export async function uncovered(page, selector) {
+  await page.locator(selector).first().waitFor();
+  const covered = await page.locator(selector).evaluateAll((all) =>
+    all.flatMap((element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect();
+      const found = [top + 2, bottom - 2].map((y) => document.elementFromPoint((left + right) / 2, y));
+      return found.filter((it) => !element.contains(it)).map((it) => `at ${top}: ${it?.outerHTML.slice(0, 80)}`);
+    }),
+  );
+  assert.deepEqual(covered, [], selector);
+}

@@ -74,7 +74,7 @@ test("what would have helped is found by trying, and tried with a click", async 
   const changed = before.replace("one acks=1", "one acks=all").replace("15ms   #", "15ms  #");
   assert.equal(await script(page), changed);
   const note = page.locator(by("note"));
-  assert.match(await note.textContent(), /acks=1 → acks=all for producer one: 40 lost → 20 lost/);
+  assert.match(await note.textContent(), /With acks=all for producer one, 20 records were lost instead of 40\./);
   await page.click(by("undo"));
   await page.waitForSelector('[data-number="lost"][data-value="40"]');
   assert.equal(await script(page), before);

@@ -2,7 +2,7 @@
 // the third; on a desk and on a phone, without scrolling.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, open, script, stage } from "../page.mjs";
+import { by, editor, fitsAcross, open, script, stage, uncovered } from "../page.mjs";
 
 /** Fails unless the element is wholly in the window as it stands. */
 async function inSight(page, selector) {
@@ -31,6 +31,8 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     assert.match(await page.textContent(by("verdict")), /10 acknowledged records were lost\./);
     const after = await inSight(page, by("quick-1"));
     assert.ok(Math.abs(after.y - before.y) <= 1, `the brokers moved from ${before.y} to ${after.y}`);
+    await uncovered(page, ".note, .lane .strip, .verdict .sentence, .track .fault, .transport .play");
+    await uncovered(page, `${by("presets")} :text("(edited)")`);
     await inSight(page, by("why-worst"));
     await page.click(by("why-worst"));
     await inSight(page, by("why-reason"));
@@ -43,13 +45,10 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     await page.click(by("cure"));
     await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
     assert.match(await script(page), /^producer web acks=all rate=50\/s$/m);
-    assert.match(await page.textContent(by("note")), /acks=1 → acks=all: 10 lost → 0 lost/);
-    const note = await inSight(page, by("note"));
+    assert.match(await page.textContent(by("note")), /With acks=all, 0 records were lost instead of 10\./);
     const verdict = await inSight(page, by("verdict"));
     assert.equal(verdict.height, loss.height, "the verdict keeps its height");
-    const transport = await inSight(page, ".transport");
-    const apart = note.y + note.height <= (width < 820 ? transport.y : verdict.y) + 1;
-    assert.ok(apart && (width >= 820 || note.y > verdict.y + verdict.height), "it covers nothing needed");
+    await uncovered(page, ".note, .verdict .sentence, .verdict .wait, .why .reason, .track .fault");
   });
 }
 
@@ -67,14 +66,13 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await inSight(page, by("why-worst"));
     await page.click(by("why-worst"));
     await inSight(page, by("why-reason"));
+    await uncovered(page, `.note, .brand, .why .reason${width >= 640 ? ", .lane .strip" : ""}`);
     await inSight(page, by("cure"));
     await fitsAcross(page);
     await page.click(by("cure"));
     await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
     await page.waitForSelector(`${by("charts")} svg`);
-    const note = await inSight(page, by("note"));
-    const verdict = await inSight(page, by("verdict"));
-    assert.ok(note.y + note.height <= verdict.y + 1, "the note covers the title alone");
+    await uncovered(page, ".note, .brand, .verdict .sentence, .lane .strip");
   });
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, open, script, write } from "../page.mjs";
+import { by, editor, fitsAcross, open, script, uncovered, write } from "../page.mjs";
 
 test("a new reader finds the lessons and finishes the first one", async ({ page, url }) => {
   await open(page, url);
@@ -33,6 +33,35 @@ test("a new reader finds the lessons and finishes the first one", async ({ page,
   await lesson.getByRole("heading", { name: "Who becomes leader?" }).waitFor();
   assert.match(await page.locator(`${by("lessons")} option`).first().textContent(), /^✓ 1\./);
 });
+
+test("a reload after an answer shows the same step, with its result", async ({ page, url }) => {
+  await open(page, `${url}#lesson=3`);
+  await page.locator(by("bet")).getByRole("button").first().click();
+  const shown = () => Promise.all([page.textContent(by("lesson")), page.getAttribute(by("stage"), "data-time-us")]);
+  const before = await shown();
+  await page.reload();
+  await page.waitForSelector(`:root:not([data-busy]):has(${by("lesson")}) ${by("verdict")}[data-tone="bad"]`);
+  assert.deepEqual(await shown(), before);
+});
+
+for (const width of [688, 390]) {
+  test(`in a frame ${width} px wide, three logs are in sight below each lesson`, async ({ page, url }) => {
+    await page.setViewportSize({ width, height: 1100 });
+    await open(page, `${url}?bare#lesson=1`);
+    await page.waitForSelector(by("lessons"));
+    const count = await page.locator(`${by("lessons")} option`).count();
+    const choices = page.locator(`${by("bet")} button:enabled`);
+    for (let index = 0; index < count; index++) {
+      await page.selectOption(by("lessons"), { index });
+      await page.click(by("tab-cluster"));
+      while (await choices.count()) await choices.first().click();
+      await page.waitForSelector(`:root:not([data-busy], :has(.running)) ${by("verdict")}`);
+      await uncovered(page, ":nth-child(-n + 3 of .lane) > .strip");
+      const answer = `${by("bet")}:last-of-type [role="status"]`;
+      if (await page.locator(answer).count()) await uncovered(page, answer);
+    }
+  });
+}
 
 test("the line that counts the script's problems is in sight beside a lesson", async ({ page, url }) => {
   await open(page, `${url}#lesson=1`);

@@ -96,7 +96,7 @@ test("a click on the first picture is carried out once the page has started", as
   await page.click('[data-early="crash-leader"]');
   await page.click('[data-early="cure"]');
   start();
-  await page.locator(by("note")).getByText("10 lost → 0 lost").waitFor();
+  await page.locator(by("note")).getByText("0 records were lost instead of 10").waitFor();
 });
 
 test("without its engine the page says so, and works once it comes", async ({ page, url }) => {

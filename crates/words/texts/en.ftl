@@ -1558,27 +1558,41 @@ advice-not-safe = Not enough: other failures still lose records, found after { $
 advice-none-safe = No single setting prevents every loss that the search finds.
 advice-nothing = Nothing was lost, duplicated or refused, and no partition was without a leader.
 # $changes, $effects
-advice-effect = { $changes }: { $effects }
+advice-effect = With { $changes }, { $effects }.
+advice-effect-change = this change
+# Between two settings
+advice-effect-also = { " " }and{ " " }
+# Between two effects
+advice-effect-and = , and{ " " }
 # $before, $after
-advice-effect-lost = { $before } lost → { $after } lost
+advice-effect-lost = { $after ->
+        [one] { $after } record was lost
+       *[other] { $after } records were lost
+    } instead of { $before }
 # $before, $after
-advice-effect-refused = { $before } refused → { $after } refused
+advice-effect-refused = { $after ->
+        [one] { $after } record was refused
+       *[other] { $after } records were refused
+    } instead of { $before }
 # $before, $after
-advice-effect-timed-out = { $before } timed out → { $after } timed out
+advice-effect-timed-out = { $after ->
+        [one] { $after } record timed out
+       *[other] { $after } records timed out
+    } instead of { $before }
 # $before, $after
-advice-effect-pending = { $before } pending → { $after } pending
+advice-effect-pending = { $after ->
+        [one] { $after } record was pending
+       *[other] { $after } records were pending
+    } instead of { $before }
 # $before, $after
-advice-effect-duplicated = { $before ->
-        [one] { $before } duplicate
-       *[other] { $before } duplicates
-    } → { $after ->
-        [one] { $after } duplicate
-       *[other] { $after } duplicates
-    }
+advice-effect-duplicated = { $after ->
+        [one] { $after } record was duplicated
+       *[other] { $after } records were duplicated
+    } instead of { $before }
 # $before, $after
-advice-effect-waited = writes waited { $before } → { $after }
+advice-effect-waited = writes waited { $after } instead of { $before }
 # $before, $after
-advice-effect-leaderless = no leader for { $before } → { $after }
+advice-effect-leaderless = the time without a leader was { $after } instead of { $before }
 advice-list = ,{ " " }
 
 ## Search for schedules that lose data

@@ -1038,14 +1038,17 @@ advice-safe = 用此参数重新查找：尝试了 { $count } 种故障时序（
 advice-not-safe = 还不够：其他故障仍会丢失消息，尝试 { $count } 种故障时序（最多 { $faults }）后发现。
 advice-none-safe = 没有哪个参数能单独防止查找到的所有丢失。
 advice-nothing = 没有消息丢失、重复或被拒绝，也没有分区失去 leader。
-advice-effect = { $changes }：{ $effects }
-advice-effect-lost = 丢失 { $before } 条 → { $after } 条
-advice-effect-refused = 被拒绝 { $before } 条 → { $after } 条
-advice-effect-timed-out = 超时 { $before } 条 → { $after } 条
-advice-effect-pending = 等待响应 { $before } 条 → { $after } 条
-advice-effect-duplicated = 重复 { $before } 条 → { $after } 条
-advice-effect-waited = 写入最长等待 { $before } → { $after }
-advice-effect-leaderless = 没有 leader { $before } → { $after }
+advice-effect = { $changes } 时，{ $effects }。
+advice-effect-change = 采用这项修改
+advice-effect-also = 、
+advice-effect-and = ，
+advice-effect-lost = 丢失的消息从 { $before } 条变为 { $after } 条
+advice-effect-refused = 被拒绝的消息从 { $before } 条变为 { $after } 条
+advice-effect-timed-out = 超时的消息从 { $before } 条变为 { $after } 条
+advice-effect-pending = 等待响应的消息从 { $before } 条变为 { $after } 条
+advice-effect-duplicated = 重复的消息从 { $before } 条变为 { $after } 条
+advice-effect-waited = 写入的最长等待时间从 { $before } 变为 { $after }
+advice-effect-leaderless = 没有 leader 的时间从 { $before } 变为 { $after }
 advice-list = ，
 
 ## Search for schedules that lose data

@@ -1038,14 +1038,17 @@ advice-safe = 用此設定重新尋找：嘗試了 { $count } 種故障時序（
 advice-not-safe = 還不夠：其他故障仍會遺失訊息，嘗試 { $count } 種故障時序（最多 { $faults }）後發現。
 advice-none-safe = 沒有哪個設定能單獨防止找到的所有遺失。
 advice-nothing = 沒有訊息遺失、重複或被拒絕，也沒有 partition 失去 leader。
-advice-effect = { $changes }：{ $effects }
-advice-effect-lost = 遺失 { $before } 筆 → { $after } 筆
-advice-effect-refused = 被拒絕 { $before } 筆 → { $after } 筆
-advice-effect-timed-out = 逾時 { $before } 筆 → { $after } 筆
-advice-effect-pending = 等待回應 { $before } 筆 → { $after } 筆
-advice-effect-duplicated = 重複 { $before } 筆 → { $after } 筆
-advice-effect-waited = 寫入最長等待 { $before } → { $after }
-advice-effect-leaderless = 沒有 leader { $before } → { $after }
+advice-effect = { $changes } 時，{ $effects }。
+advice-effect-change = 採用這項修改
+advice-effect-also = 、
+advice-effect-and = ，
+advice-effect-lost = 遺失的訊息從 { $before } 筆變為 { $after } 筆
+advice-effect-refused = 被拒絕的訊息從 { $before } 筆變為 { $after } 筆
+advice-effect-timed-out = 逾時的訊息從 { $before } 筆變為 { $after } 筆
+advice-effect-pending = 等待回應的訊息從 { $before } 筆變為 { $after } 筆
+advice-effect-duplicated = 重複的訊息從 { $before } 筆變為 { $after } 筆
+advice-effect-waited = 寫入的最長等待時間從 { $before } 變為 { $after }
+advice-effect-leaderless = 沒有 leader 的時間從 { $before } 變為 { $after }
 advice-list = ，
 
 ## Search for schedules that lose data

@@ -158,7 +158,7 @@ fn picture_to_save(address: &str, x: &'static Texts) -> Html {
     }
 }
 
-/// A short note at the bottom; read out by screen readers when it comes.
+/// A short note; read out by screen readers when it comes.
 pub fn note_bar(ui: &Ui, note: Option<&Note>, x: &'static Texts) -> Html {
     let undo = ui.say(Msg::Undo);
     let next = ui.say(Msg::Learn(Learn::Next));

@@ -87,7 +87,9 @@ pub fn frame_header(title: &AttrValue, link: String, x: &'static Texts) -> Html 
             <h1 class="brand">{ brand() }<span>{ title }</span></h1>
             <span class="grow"></span>
             <a class="button" href={link} target="_blank" rel="noopener"
-                data-testid="open-playground">{ icon(Icon::Open) }{ x.open_playground }</a>
+                data-testid="open-playground">
+                { icon(Icon::Open) }<span>{ x.open_playground }</span>
+            </a>
         </header>
     }
 }

@@ -5,7 +5,7 @@ mod own;
 use super::icon::icon;
 use super::later::Later;
 use crate::browser::dom;
-use crate::i18n::Texts;
+use crate::i18n::{Texts, fill};
 use crate::msg::{Learn, Msg, Overlay, Own};
 use crate::store::{Ui, use_popup, use_ui, use_view};
 use crate::view::{self, Example, Icon, Query, Scripts, View};
@@ -27,12 +27,17 @@ pub struct PresetMenuProps {
 pub fn PresetMenu(props: &PresetMenuProps) -> Html {
     let (ui, x) = use_ui();
     let other = (!props.open).then_some(Overlay::Presets);
+    // A name that is too long loses its end, but not this mark.
+    let mark = fill(x.edited, &[""]);
+    let edited = props.name.strip_suffix(&mark);
     html! {
         <div class="presets">
             <button onclick={ui.say(Msg::Open(other))}
                 aria-expanded={props.open.to_string()} aria-haspopup="true" title={x.preset_menu}
                 data-testid="presets">
-                <span>{ props.name.clone() }</span>{ icon(Icon::Down) }
+                <span>{ edited.unwrap_or(&props.name).to_owned() }</span>
+                if edited.is_some() { <small>{ mark }</small> }
+                { icon(Icon::Down) }
             </button>
             if props.open { <Later<List> /> }
         </div>

@@ -1,10 +1,8 @@
 //! A setting, or what an operator did, as it might have been.
 
-use super::settings::{min_insync_replicas, topic_named, value};
-use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Acks, Micros};
+use super::settings::topic_named;
+use highwater_protocol::Acks;
 use highwater_scenario::edit;
-use highwater_scenario::literal::Duration;
 use highwater_sim::Schedule;
 use highwater_words::AdviceTexts;
 
@@ -50,11 +48,6 @@ pub enum Burden {
     Flushes,
     /// No replica may be missing for acks=all.
     NeedsAll,
-}
-
-/// A length of time as scripts write it.
-fn written(length: Micros) -> String {
-    Duration::from_micros(length.0).to_string()
 }
 
 impl Change {
@@ -137,46 +130,11 @@ impl Change {
         }
     }
 
-    /// Every setting that it changes, with the value before, if there was one, and after.
-    pub(super) fn settings(&self, of: &Schedule) -> Vec<(&'static str, Option<String>, String)> {
-        let producer = |name: &str| of.producers.iter().find(|own| own.name == name);
-        let producer = |name: &str| producer(name).map(|own| &own.config);
-        let topic = |name: &str| topic_named(of, name);
-        let of_topic = |name: &str, key| Some(value(of, topic(name)?, key));
-        let (key, after) = self.setting();
-        let old = match self {
-            Change::Acks { producer: name, .. } => producer(name).map(|own| own.acks.to_string()),
-            Change::Idempotence { producer: name, .. } => {
-                producer(name).map(|own| own.enable_idempotence.to_string())
-            }
-            Change::Retries { producer: name } => producer(name).map(|own| own.retries.to_string()),
-            Change::RequestTimeout { producer: name } => {
-                producer(name).map(|own| written(own.request_timeout_ms))
-            }
-            Change::ReplicaLag => {
-                of.brokers.first().map(|broker| written(broker.config.replica_lag_time_max_ms))
-            }
-            Change::MinInsyncReplicas { topic: name, .. } => {
-                topic(name).map(|own| min_insync_replicas(of, own).to_string())
-            }
-            Change::UncleanLeaderElection { topic: name, .. } => {
-                let enable = of_topic(name, ConfigKey::UncleanLeaderElectionEnable);
-                enable.map(|value| (value != 0).to_string())
-            }
-            // Never, by default: a number that nobody would recognise.
-            Change::FlushEveryRecord { topic: name } => of_topic(name, ConfigKey::FlushMessages)
-                .filter(|value| *value < i64::MAX)
-                .map(|value| value.to_string()),
-            Change::ReplicationFactor { topic: name, .. } => {
-                topic(name).map(|own| own.replication_factor().to_string())
-            }
-            Change::EligibleLeaderReplicas { on } => Some(u8::from(!on).to_string()),
-            Change::NoElectUnclean | Change::RestartInSync => None,
-        };
-        let mut all = vec![(key, old.filter(|old| *old != after), after)];
-        if let Change::Idempotence { producer, acks: true } = self {
-            let acks = Change::Acks { producer: producer.clone(), acks: Acks::All };
-            all.extend(acks.settings(of));
+    /// Every setting that it changes, with its new value.
+    pub(super) fn settings(&self) -> Vec<(&'static str, String)> {
+        let mut all = vec![self.setting()];
+        if let Change::Idempotence { acks: true, .. } = self {
+            all.push(("acks", Acks::All.to_string()));
         }
         all
     }

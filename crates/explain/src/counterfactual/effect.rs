@@ -1,4 +1,4 @@
-//! What a change had for effect: `acks=1 → acks=all: 10 lost → 0 lost`.
+//! The effect of a change: "With acks=all, 0 records were lost instead of 10."
 
 use super::writer::named;
 use super::{AdviceWriter, Change, Figures, Harm, HarmKind, Price, ProducerFigures};
@@ -7,9 +7,6 @@ use crate::message::fill;
 use highwater_protocol::Micros;
 use highwater_words::{AdviceTexts, texts};
 
-/// The name of a setting is repeated beside its new value if it is no longer than this.
-const NAME_REPEATED_MAX: usize = 8;
-
 /// Less time without a leader than this is not worth a word beside the harm itself.
 const LEADERLESS_MIN: Micros = Micros::from_secs(1);
 
@@ -17,7 +14,21 @@ impl AdviceWriter<'_> {
     /// Changes in as few words as a button has room for: `acks=all`. Whose setting it is stands
     /// there only if others have it too.
     pub fn label(&self, changes: &[Change]) -> String {
-        self.short(changes, |key, _, new| format!("{key}={new}"))
+        self.joined(changes, texts(self.lang).advice.list)
+    }
+
+    fn joined(&self, changes: &[Change], separator: &str) -> String {
+        let texts = texts(self.lang).advice;
+        let written = changes.iter().map(|change| {
+            let settings = change.settings().into_iter();
+            let settings: Vec<_> = settings.map(|(key, new)| format!("{key}={new}")).collect();
+            let settings = settings.join(separator);
+            match self.is_only_one(change) {
+                true => settings,
+                false => named(change, settings, texts),
+            }
+        });
+        written.collect::<Vec<_>>().join(separator)
     }
 
     /// What changes made with the schedule had for effect, by the figures of the runs before and
@@ -29,33 +40,12 @@ impl AdviceWriter<'_> {
         (before, after): (&Figures, &Figures),
     ) -> String {
         let texts = texts(self.lang).advice;
-        let changed = self.short(changes, |key, old, new| match old {
-            None => format!("{key}={new}"),
-            Some(old) if key.len() <= NAME_REPEATED_MAX => format!("{key}={old} → {key}={new}"),
-            Some(old) => format!("{key}={old} → {new}"),
-        });
-        let effects = effects(harm, before, after, texts).join(texts.list);
-        fill(texts.effect, &[&changed, &effects])
-    }
-
-    /// Every setting that is changed as `write` has it, from its name, old and new value.
-    fn short(
-        &self,
-        changes: &[Change],
-        write: impl Fn(&str, Option<String>, String) -> String,
-    ) -> String {
-        let texts = texts(self.lang).advice;
-        let written = changes.iter().map(|change| {
-            let settings = change.settings(self.schedule).into_iter();
-            let settings: Vec<String> =
-                settings.map(|(key, old, new)| write(key, old, new)).collect();
-            let settings = settings.join(texts.list);
-            match self.is_only_one(change) {
-                true => settings,
-                false => named(change, settings, texts),
-            }
-        });
-        written.collect::<Vec<_>>().join(texts.list)
+        let effects = effects(harm, before, after, texts).join(texts.effect_and);
+        // What an operator does is a sentence of its own.
+        match changes.iter().any(|change| change.conduct(texts).is_some()) {
+            true => fill(texts.effect, &[texts.effect_change, &effects]),
+            false => fill(texts.effect, &[&self.joined(changes, texts.effect_also), &effects]),
+        }
     }
 
     /// Whether no other topic or client has such a setting.
