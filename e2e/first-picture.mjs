@@ -5,6 +5,7 @@
 // Release builds call it (web/js/minify.mjs).
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { LANGUAGES } from "../web/js/languages.mjs";
 import { launch } from "./browser.mjs";
 import { by, open } from "./page.mjs";
 import { serve } from "./server.mjs";
@@ -79,8 +80,8 @@ export async function addFirstPicture(folder) {
     const path = join(folder, "index.html");
     const document = readFileSync(path, "utf8");
     if (!PLACE.test(document)) throw new Error("index.html has no place for the first picture");
-    for (const [locale, name] of [["zh-CN", "zh-Hans"], ["zh-TW", "zh-Hant"], ["en", "en"]]) {
-      const [first, crashed] = await draw(browser, site.url, locale);
+    for (const name of LANGUAGES) {
+      const [first, crashed] = await draw(browser, site.url, name);
       writeFileSync(join(folder, `crashed-${name}.txt`), crashed);
       if (name === "en") writeFileSync(path, document.replace(PLACE, () => first));
       else writeFileSync(join(folder, `first-${name}.txt`), first);

@@ -77,6 +77,19 @@ test("a new build takes the place of the kept one", hosted(async (page, host) =>
   assert.deepEqual(await visit(), ["newer"]);
 }));
 
+test("when the host turns to no-store, the service worker and its files go", hosted(async (page, host) => {
+  const kept = async () => {
+    await page.goto("about:blank");
+    await open(page, host.url);
+    await page.keyboard.press("Shift");
+    await loaded(page);
+    return [await workers(page), await page.evaluate(() => caches.keys())].map(({ length }) => length);
+  };
+  assert.deepEqual(await kept(), [1, 1]);
+  host.put("index.html", readFileSync(join(host.root, "index.html")), "text/html", { "cache-control": "no-store" });
+  assert.deepEqual(await kept(), [0, 0]);
+}));
+
 test("a site's own service worker stays", hosted(async (page, host) => {
   const own = host.put("own.js", "", "text/javascript");
   await open(page, host.url);

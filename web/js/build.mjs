@@ -5,11 +5,17 @@ import { build } from "esbuild";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { LANGUAGES } from "./languages.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const source = join(here, "src");
 const target = join(here, "dist");
 const scripts = readdirSync(source).filter((name) => name.endsWith(".js"));
+
+/** The constants that scripts get from the build. `KEYS` are those of the browser's storage. */
+const define = { LANGUAGES: JSON.stringify(LANGUAGES), CACHE: '"highwater "' };
+const storage = readFileSync(join(here, "../src/browser/storage.rs"), "utf8");
+for (const [, name, key] of storage.matchAll(/const (\w+): &str = (".*");/g)) define[`KEYS.${name}`] = key;
 
 async function bundle(path) {
   const { outputFiles } = await build({
@@ -17,6 +23,7 @@ async function bundle(path) {
     entryPoints: [path],
     outdir: target,
     bundle: true,
+    define,
     // start.js runs while the document loads: a module would wait for its end.
     format: basename(path) === "start.js" ? "iife" : "esm",
     minify: true,

@@ -6,16 +6,18 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
+import { LANGUAGES } from "./languages.mjs";
 
 const { TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: staging } = process.env;
 
 const texts = ["run", "--quiet", "-p", "highwater-words", "--example", "files"];
 execFileSync("cargo", [...texts, "--", staging], { stdio: "inherit" });
 
-/** The lessons in each language, by the endings of their files. `web/src/engine/lessons.rs` reads them. */
-const LESSONS = { en: ".md", "zh-Hans": ".zh-CN.md", "zh-Hant": ".zh-TW.md" };
+// `web/src/engine/lessons.rs` reads the lessons. Their translations end like `.zh-CN.md`.
 const lessons = readdirSync("docs/lessons").filter((name) => /^\d+-[\w-]+\.md$/.test(name)).sort();
-for (const [lang, ending] of Object.entries(LESSONS)) {
+for (const lang of LANGUAGES) {
+  const { language, region } = new Intl.Locale(lang).maximize();
+  const ending = lang === "en" ? ".md" : `.${language}-${region}.md`;
   const read = (name) => readFileSync(join("docs/lessons", name.replace(/\.md$/, ending)), "utf8");
   writeFileSync(join(staging, `lessons-${lang}.txt`), lessons.map(read).join("\f"));
 }

@@ -46,7 +46,9 @@ fn open(opening: &Opening) {
     send(&encode(opening));
     store.connect(Callback::from(move |requests| send(&encode(&requests))));
     keys::listen(&on);
-    keep_at_the_end(&store, &port);
+    let (own, editor) = (store.clone(), port.clone());
+    let unread = Closure::<dyn Fn() -> Option<String>>::new(move || leave(&own, &editor));
+    keep_at_the_end(&unread.into_js_value());
     if opening.embed {
         // Browsers stop a hidden page, but not always a hidden frame.
         let to = on.clone();
@@ -65,20 +67,15 @@ fn open(opening: &Opening) {
     }));
 }
 
-/// Stores what the reader has typed when the page goes. There is no time left to ask the engine.
-/// Phones end a hidden page without notice.
-fn keep_at_the_end(store: &Store, port: &Shared<Port>) {
-    for event in ["pagehide", "visibilitychange"] {
-        let (store, port) = (store.clone(), port.clone());
-        keys::hear(event, move |_| {
-            let Some(page) = store.page() else { return };
-            if let Some(script) = page.unsaved {
-                effects::store(Change::Keep(OwnScript { text: port.text().into(), ..script }));
-            } else if port.is_ahead(&store) && !page.learning {
-                storage::save(storage::SCRIPT, &port.text());
-            }
-        });
-    }
+/// Stores the reader's script when the page goes: there is no time left to ask the engine. Returns
+/// a text that belongs to no script yet.
+fn leave(store: &Store, port: &Port) -> Option<String> {
+    let page = store.page()?;
+    let Some(script) = page.unsaved else {
+        return (port.is_ahead(store) && !page.learning).then(|| port.text());
+    };
+    effects::store(Change::Keep(OwnScript { text: port.text().into(), ..script }));
+    None
 }
 
 // From `web/js/src/start.js`.
@@ -88,6 +85,10 @@ extern "C" {
     /// the picture shows, and can answer the next click.
     #[wasm_bindgen(js_namespace = highwaterStart, js_name = isBehindPicture)]
     fn is_behind_picture() -> bool;
+
+    /// Calls `unread` when the page goes, and stores its text under [`storage::SCRIPT`].
+    #[wasm_bindgen(js_namespace = highwaterStart, js_name = keepAtTheEnd)]
+    fn keep_at_the_end(unread: &JsValue);
 
     /// Calls `then` once the code of [`Later`](crate::components::later::Later) parts has loaded.
     #[wasm_bindgen(js_namespace = highwaterStart, js_name = whenComplete)]

@@ -3,7 +3,7 @@ const { scope } = registration;
 /** How long the server may take, in milliseconds, if there is a kept response. */
 const PATIENCE_MS = 3000;
 
-const kept = (address) => caches.match(address, { cacheName: `highwater ${scope}`, ignoreVary: true });
+const kept = (address) => caches.match(address, { cacheName: CACHE + scope, ignoreVary: true });
 
 /** The server's response if possible, else the one kept under this address. */
 async function newest(request, address) {

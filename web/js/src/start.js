@@ -3,5 +3,8 @@ import { connect } from "./start/engine.js";
 import { load, text } from "./start/files.js";
 import { editor, whenComplete } from "./start/loading.js";
 import { isBehindPicture } from "./start/picture.js";
+import { classList, keepAtTheEnd } from "./start/visit.js";
 
-window.highwaterStart = { connect, editor, isBehindPicture, load, text, whenComplete };
+window.highwaterStart = { connect, editor, isBehindPicture, keepAtTheEnd, load, text, whenComplete };
+// On a phone, the place of notes depends on it (web/style/layout.css).
+addEventListener("scroll", () => classList.toggle("scrolled", scrollY > 8));

@@ -36,7 +36,7 @@ pub fn listen(on: &Callback<Msg>) {
     });
 }
 
-pub fn hear(name: &'static str, then: impl FnMut(Event) + 'static) {
+fn hear(name: &'static str, then: impl FnMut(Event) + 'static) {
     let then: Closure<dyn FnMut(Event)> = Closure::new(then);
     let then = then.into_js_value();
     // Windows have listeners; it can't fail.

@@ -1,4 +1,5 @@
 //! What the browser keeps for this page between visits. In a sandboxed frame it keeps nothing.
+//! `web/js/build.mjs` gives the keys to the script in `index.html`, as `KEYS`.
 
 use web_sys::Storage;
 

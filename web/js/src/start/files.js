@@ -11,12 +11,13 @@ export const engineFile = (number) => versioned(`engine_${number || "bg"}.wasm`)
 
 /** False once the server has said that its files must not be stored, as `highwater open` does. */
 export let mayBeKept = true;
+export const forbidsStoring = ({ headers }) => headers.get("cache-control")?.includes("no-store");
 
 /** The response, unless the connection is gone or the server sent an error page. */
 async function get(address, read) {
   try {
     const response = await fetch(address);
-    if (response.headers.get("cache-control")?.includes("no-store")) mayBeKept = false;
+    if (forbidsStoring(response)) mayBeKept = false;
     if (response.ok && !response.headers.get("content-type")?.startsWith("text/html")) return await read(response);
   } catch {}
 }

@@ -1,10 +1,10 @@
 // Keeps the page's files in the browser for its service worker (web/js/src/service-worker.js).
-import { build, engineFile, mayBeKept, versioned } from "./files.js";
+import { build, engineFile, forbidsStoring, mayBeKept, versioned } from "./files.js";
 
 const SCRIPT = "service-worker.js";
 
 function addresses() {
-  const texts = ["en", "zh-Hans", "zh-Hant"].flatMap((language) => [language, `lessons-${language}`]);
+  const texts = LANGUAGES.flatMap((language) => [language, `lessons-${language}`]);
   const all = [
     ...[".js", "_bg.wasm", "_1.wasm"].map((ending) => build.page + ending),
     // The documentation site adds a script of its own.
@@ -20,11 +20,15 @@ async function keep() {
   // The site around the page may have a service worker of its own.
   const other = await navigator.serviceWorker.getRegistration();
   if (other && (other.active ?? other.waiting ?? other.installing).scriptURL !== scope + SCRIPT) return;
-  const [cache, wanted] = [await caches.open(`highwater ${scope}`), addresses()];
+  const remove = () => Promise.all([other?.unregister(), caches.delete(CACHE + scope)]);
+  if (!mayBeKept) return remove();
+  const [cache, wanted] = [await caches.open(CACHE + scope), addresses()];
   const there = (await cache.keys()).map(({ url }) => url);
   await cache.addAll(wanted.filter((address) => !there.includes(address)));
   // The document is stored last, and only if the server still has this build.
   const page = await fetch(scope);
+  // All other files can have come from the cache, with the headers that the server sent then.
+  if (forbidsStoring(page)) return remove();
   if (!(await page.clone().text()).includes(build.version)) return;
   await cache.put(scope, page);
   const old = there.filter((address) => ![scope, ...wanted].includes(address));
@@ -34,4 +38,4 @@ async function keep() {
 }
 
 /** Only for a release, and not in a frame. Browsers can refuse; the page then needs its server to open. */
-export const keepForOffline = () => build.page && mayBeKept && window === top && keep().catch(() => {});
+export const keepForOffline = () => build.page && window === top && keep().catch(() => {});

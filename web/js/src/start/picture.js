@@ -3,7 +3,7 @@
 // in order.
 import { text } from "./files.js";
 import { isComplete, need } from "./loading.js";
-import { classList, dataset, isFirstVisit, keep, language, parsed, started } from "./visit.js";
+import { classList, dataset, isFirstVisit, keepAtTheEnd, language, parsed, started } from "./visit.js";
 
 /** The crash button: `crashed` once it was clicked, `crashing` until the picture shows the result. */
 let crashed, crashing;
@@ -78,13 +78,7 @@ addEventListener("input", ({ target }) => {
   }
   note(target);
 });
-// The page takes this over at the next visit (web/src/browser/storage.rs).
-for (const type of ["pagehide", "visibilitychange"]) {
-  addEventListener(type, () => {
-    const field = inPicture("textarea.waiting");
-    if (field && (type === "pagehide" || document.hidden)) keep("script", field.value);
-  });
-}
+keepAtTheEnd(() => inPicture("textarea.waiting")?.value);
 addEventListener("click", ({ target }) => {
   const button = target.closest?.(".first-picture button");
   if (button?.closest(".tabs")) showTab(button);

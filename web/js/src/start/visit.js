@@ -2,25 +2,30 @@
 export const { classList, dataset } = document.documentElement;
 const query = new URLSearchParams(location.search);
 
-function kept(name) {
+function kept(key) {
   try {
-    return localStorage.getItem(`highwater.${name}`);
+    return localStorage.getItem(key);
   } catch {} // This throws if the browser allows no storage.
 }
 
-export function keep(name, value) {
-  try {
-    localStorage.setItem(`highwater.${name}`, value);
-  } catch {}
+/** Stores the text that `unread` returns when the page goes. Phones end a hidden page without notice. */
+export function keepAtTheEnd(unread) {
+  const keep = () => {
+    const text = unread();
+    try {
+      if (text) localStorage.setItem(KEYS.SCRIPT, text);
+    } catch {}
+  };
+  for (const type of ["pagehide", "visibilitychange"]) addEventListener(type, keep);
 }
 
-const tag = [query.get("lang"), kept("language"), ...navigator.languages].find((tag) => /^(en|zh)/i.test(tag)) ?? "en";
+const tag = [query.get("lang"), kept(KEYS.LANGUAGE), ...navigator.languages].find((tag) => /^(en|zh)/i.test(tag)) ?? "en";
 export const language = /^en/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "zh-Hant" : "zh-Hans";
 export const isEmbed = query.has("embed");
 /** Whether the page opens with the first example as the first picture shows it. */
-export const isFirstVisit = location.hash.length <= 1 && !["scripts.1", "script", "settings"].some(kept) && !isEmbed;
+export const isFirstVisit = location.hash.length <= 1 && ![KEYS.SCRIPTS, KEYS.SCRIPT, KEYS.SETTINGS].some(kept) && !isEmbed;
 
-const theme = query.get("theme") ?? kept("theme");
+const theme = query.get("theme") ?? kept(KEYS.THEME);
 if (theme === "light" || theme === "dark") dataset.theme = theme;
 if (isEmbed) classList.add("embed");
 if (query.has("bare")) dataset.bare = "";
