@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { test } from "../harness.mjs";
-import { by, editor, hold, open, ready, script, seek } from "../page.mjs";
+import { by, editor, hold, open, ready, script, seek, uncovered } from "../page.mjs";
 
 test("the document holds the first example, for readers without scripts too", async (tools) => {
   const context = await tools.context.browser().newContext({ javaScriptEnabled: false });
@@ -220,6 +220,13 @@ test("what the engine hasn't read when the page goes is there at the next visit"
   assert.match(await script(page), /^# Mine\nbrokers/);
 });
 
+/** The page writes the address after a timeout. From now on it never does. */
+const freezeAddress = (page) =>
+  page.evaluate(() => {
+    const set = setTimeout;
+    window.setTimeout = (then, millis) => set(then, millis === 600 ? 600_000 : millis);
+  });
+
 for (const [how, change] of Object.entries({
   typing: async (page) => (await editor(page)).fill("brokers 1..2\ntopic mine\nrun 5s\n"),
   "a click": (page) => page.click(by("crash-leader")),
@@ -228,11 +235,7 @@ for (const [how, change] of Object.entries({
     await open(page, url);
     await page.waitForFunction(() => location.hash);
     const [before, address] = [await script(page), page.url()];
-    // The page writes the address after a timeout.
-    await page.evaluate(() => {
-      const set = setTimeout;
-      window.setTimeout = (then, millis) => set(then, millis === 600 ? 600_000 : millis);
-    });
+    await freezeAddress(page);
     await change(page);
     await page.waitForSelector(":root:not([data-busy])");
     const changed = await script(page);
@@ -243,6 +246,48 @@ for (const [how, change] of Object.entries({
     assert.equal(await script(page), changed);
   });
 }
+
+/** Crashes the leader, and waits until the address has that. */
+async function crashWithAddress(page) {
+  await page.click(by("crash-leader"));
+  await page.waitForFunction(() => location.hash.includes("&why=") && !history.state);
+}
+
+test("a reload right after an undo without the editor opens the script as it was", async ({ page, url }) => {
+  await page.setViewportSize(PHONE);
+  await open(page, url);
+  await crashWithAddress(page);
+  const crashed = await script(page);
+  const address = page.url();
+  await page.click(by("cure"));
+  await page.waitForFunction((old) => location.href !== old && !history.state, address);
+  await freezeAddress(page);
+  await page.keyboard.press("ControlOrMeta+z");
+  assert.equal(await script(page), crashed);
+  await page.reload();
+  await ready(page);
+  assert.equal(await script(page), crashed);
+});
+
+test("a reload while a fault is dragged opens the script with its last place", async ({ page, url }) => {
+  await open(page, url);
+  await crashWithAddress(page);
+  const { x, y, width, height } = await page.locator("[data-grip]").boundingBox();
+  const move = (by) => page.mouse.move(x + width / 2 + by, y + height / 2);
+  const address = page.url();
+  await move(0);
+  await page.mouse.down();
+  await move(60);
+  await page.waitForFunction((old) => location.href !== old && !history.state, address);
+  await freezeAddress(page);
+  const first = await script(page);
+  await move(120);
+  await page.waitForFunction(([field, old]) => document.querySelector(field).value !== old, [by("plain-editor"), first]);
+  const last = await script(page);
+  await page.reload();
+  await ready(page);
+  assert.equal(await script(page), last);
+});
 
 test("the page says that a later part is missing, until it comes", async ({ page, url }) => {
   await page.route(/engine_3/, (route) => route.fulfill({ contentType: "text/html", body: "Not found" }));

@@ -99,7 +99,7 @@ extern "C" {
 /// themselves with their first frame, so that takes two.
 fn reveal(store: Store, drawn: bool) {
     clock::next_frame(move |_| {
-        let settled = store.is_settled() && dom::query("#app main").is_some();
+        let settled = store.is_settled();
         match settled && drawn {
             true if is_behind_picture() => reveal(store, false),
             true => dom::remove("#placeholder"),

@@ -1,7 +1,7 @@
 //! The page's side of the engine: sends the reader's messages, and redraws the parts of the page
 //! whose answers have changed.
 
-use crate::browser::{address, clock, dom};
+use crate::browser::dom;
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Effect, Msg};
 use crate::shared::Shared;
@@ -35,6 +35,10 @@ struct Held {
     /// How many messages were sent, and how many of them the engine has handled.
     sent: Cell<u32>,
     handled: Cell<u32>,
+    /// Whether Yew has drawn every answer. It can take some frames for that.
+    drawn: Cell<bool>,
+    /// Has the root of the page drawn again: see [`use_root`].
+    root: OnceCell<UseForceUpdateHandle>,
     busy: Cell<bool>,
     complete: Cell<bool>,
     /// The number of the last message that went to another instant, until the engine is there.
@@ -108,13 +112,6 @@ impl Store {
         });
     }
 
-    /// The reader has changed the script. Until the address follows, a reload opens the stored one.
-    pub fn outdate_address(&self) {
-        if self.page().is_some_and(|page| !page.learning && !page.appearance.embed) {
-            address::outdate();
-        }
-    }
-
     /// The code of every part has loaded.
     pub fn complete(&self) {
         self.0.complete.set(true);
@@ -147,10 +144,10 @@ impl Store {
 
     /// Whether the engine has handled every message, and every part shows the answer to its query.
     pub fn is_settled(&self) -> bool {
-        self.0.open.borrow().is_empty() && self.handled() == self.sent()
+        self.0.drawn.get() && self.0.open.borrow().is_empty() && self.handled() == self.sent()
     }
 
-    /// Marks the page as busy until the engine has answered. Tests wait for that.
+    /// Marks the page as busy until it shows the engine's answers. Tests wait for that.
     fn tell_whether_settled(&self) {
         let busy = !self.is_settled();
         if self.0.busy.replace(busy) != busy {
@@ -174,15 +171,15 @@ impl Store {
             held.sought.set(None);
             self.redraw_page();
         }
-        // Parts that are drawn now can have queries of their own.
-        let store = self.clone();
-        clock::soon(move || store.tell_whether_settled());
+        self.tell_whether_settled();
         response.effects
     }
 
     fn answer(&self, number: u32, view: Shared<View>) {
         let part = self.0.parts.borrow().iter().find(|(own, _)| *own == number).cloned();
         part.into_iter().for_each(|(_, part)| part.emit((number, view.clone())));
+        self.0.drawn.set(false);
+        self.0.root.get().into_iter().for_each(UseForceUpdateHandle::force_update);
     }
 
     fn redraw_page(&self) {
@@ -196,6 +193,18 @@ fn page(view: &View) -> Option<Page> {
         View::Page(page) => Some((**page).clone()),
         _ => None,
     }
+}
+
+/// Tells the store when its answers are drawn. Yew runs the effect of the root after it has drawn
+/// all parts, and after their effects, which make their queries.
+#[hook]
+pub fn use_root(store: &Store) {
+    let (store, redraw) = (store.clone(), use_force_update());
+    use_effect(move || {
+        store.0.root.get_or_init(|| redraw);
+        store.0.drawn.set(true);
+        store.tell_whether_settled();
+    });
 }
 
 /// The store of the page.

@@ -29,18 +29,18 @@ impl Browser {
     }
 
     fn carry_out(&self, effect: Effect) {
-        let on = self.on.clone();
+        let (on, store) = (self.on.clone(), &self.store);
         match effect {
             Effect::NextFrame => clock::next_frame(move |now| on.emit(Msg::Frame(now))),
             Effect::After(millis, msg) => remind(self.store.clone(), millis, msg),
             // What the reader has typed since counts: the engine is about to read it.
-            Effect::Replace(..) | Effect::Amend(..) | Effect::SetText(_)
+            Effect::Replace(..)
+            | Effect::Amend(..)
+            | Effect::SetText(_)
+            | Effect::SetFragment(_)
                 if self.port.is_ahead(&self.store) => {}
-            Effect::Replace(from, to, insert) => {
-                self.port.replace(from, to, &insert, false);
-                self.store.outdate_address();
-            }
-            Effect::Amend(from, to, insert) => self.port.replace(from, to, &insert, true),
+            Effect::Replace(from, to, text) => self.port.replace(from, to, &text, false, store),
+            Effect::Amend(from, to, text) => self.port.replace(from, to, &text, true, store),
             Effect::SetText(text) => self.port.set_text(&text),
             Effect::History(earlier) => self.port.set_history(&earlier),
             Effect::Undo => self.port.undo(),
@@ -59,7 +59,7 @@ impl Browser {
             Effect::Copy(text) => copy(text, on),
             Effect::SavePicture(form, name) => self.save_picture(form, name),
             Effect::Store(change) => {
-                if !store(change) {
+                if !self::store(change) {
                     on.emit(Msg::Own(Own::NotStored));
                 }
             }
@@ -67,12 +67,7 @@ impl Browser {
             Effect::SaveChoice(key, value) => {
                 storage::save(&key, &value);
             }
-            Effect::SetFragment(fragment) => {
-                address::replace_fragment(&fragment);
-                if self.port.is_ahead(&self.store) {
-                    self.store.outdate_address();
-                }
-            }
+            Effect::SetFragment(fragment) => address::replace_fragment(&fragment),
             Effect::NextEntry => address::next_entry(),
             Effect::Title(title) => document().set_title(&title),
             Effect::Dress(appearance) => dress(appearance),

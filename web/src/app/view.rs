@@ -11,7 +11,7 @@ use crate::components::{
 use crate::i18n::{self, Texts, fill};
 use crate::msg::{Msg, Overlay};
 use crate::shared::Shared;
-use crate::store::{Store, Ui, use_page};
+use crate::store::{Store, Ui, use_page, use_root};
 use crate::text::figures::coarse_instant;
 use crate::view::{Appearance, Page, ShownRun};
 use highwater_protocol::Time;
@@ -29,6 +29,7 @@ pub struct AppProps {
 
 #[component]
 pub fn App(props: &AppProps) -> Html {
+    use_root(&props.store);
     html! {
         <ContextProvider<Store> context={props.store.clone()}>
             <Whole ..props.clone() />

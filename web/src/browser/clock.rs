@@ -23,16 +23,3 @@ pub fn next_frame(then: impl FnOnce(f64) + 'static) {
 pub fn after(millis: i32, then: impl FnOnce() + 'static) -> i32 {
     set_timeout(Closure::once_into_js(then).unchecked_ref(), millis)
 }
-
-/// Calls `then` as soon as the browser has handled what waits: input, messages and frames come
-/// first, and unlike with a timeout of 0 there is no least delay.
-pub fn soon(then: impl FnOnce() + 'static) {
-    let Ok(channel) = web_sys::MessageChannel::new() else {
-        after(0, then);
-        return;
-    };
-    let port = channel.port1();
-    let then = Closure::once_into_js(move |_: JsValue| then());
-    port.set_onmessage(Some(then.unchecked_ref()));
-    let _ = channel.port2().post_message(&JsValue::NULL);
-}

@@ -4,7 +4,7 @@
 mod answers;
 mod js;
 
-use crate::browser::{document, dom};
+use crate::browser::{address, document, dom};
 use crate::i18n::{self, Lang};
 use crate::msg::Msg;
 use crate::shared::Shared;
@@ -34,8 +34,16 @@ impl Port {
     /// The reader has typed, and the last message tells the engine.
     fn typed(&self, text: &str, store: &Store) {
         self.typed.set(store.sent());
-        store.outdate_address();
+        self.changed(text, store);
+    }
+
+    /// The reader has changed the script, by typing or by a control. Until the address follows, a
+    /// reload opens the stored script.
+    fn changed(&self, text: &str, store: &Store) {
         self.know(text);
+        if store.page().is_some_and(|page| !page.learning && !page.appearance.embed) {
+            address::outdate();
+        }
     }
 
     /// Whether the engine has not read yet what the reader typed last.
@@ -65,10 +73,10 @@ impl Port {
     }
 
     /// Replaces a stretch, as one step or as part of the last.
-    pub fn replace(&self, from: u32, to: u32, insert: &str, joins: bool) {
+    pub fn replace(&self, from: u32, to: u32, insert: &str, joins: bool, store: &Store) {
         if let Some(field) = plain_field() {
             let _ = field.set_range_text_with_start_and_end(insert, from, to);
-            self.text.replace(field.value());
+            self.changed(&field.value(), store);
         }
         self.with(|editor| editor.replace(from, to, insert, joins));
     }

@@ -253,7 +253,8 @@ impl State {
         if self.editor {
             self.effects.push(Effect::Undo);
         } else if let Some(text) = self.undo.pop() {
-            self.effects.push(Effect::SetText(text.to_string()));
+            let edit = engine::edit_between(&self.text, &text, String::new());
+            self.effects.push(Effect::Replace(edit.from, edit.to, edit.insert));
             self.stepped(text.to_string());
         }
     }

@@ -96,9 +96,7 @@ export function isBehindPicture() {
     need();
     return true;
   }
-  // Yew can draw some frames after the engine has answered.
-  const result = inPage(`:is(.verdict, .lesson, .empty, [data-testid="no-run"])`);
-  if (!result || inPage(".running")) return true;
+  if (inPage(".running")) return true;
   if (tab !== inPage("main").dataset.tab) {
     twin(inPicture(".tabs [aria-current]")).click();
     return true;
