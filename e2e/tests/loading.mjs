@@ -115,6 +115,35 @@ test("without its engine the page says so, and works once it comes", async ({ pa
 
 const PHONE = { width: 390, height: 844 };
 
+test("the first picture answers \"Why?\" at once, before a later tap is carried out", async ({ page, url }) => {
+  const start = await hold(page);
+  await page.setViewportSize(PHONE);
+  await page.goto(url, { waitUntil: "commit" });
+  for (const button of ["crash-leader", "why-worst"]) await page.click(`[data-early="${button}"]`);
+  assert.match(await page.textContent('[data-early="why-reason"]'), /With acks=1 it acknowledged them/);
+  await uncovered(page, '[data-early="why-reason"]');
+  await page.click('[data-early="cure"]');
+  start();
+  await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
+});
+
+test("the page is busy until it is drawn, also if drawing takes several tasks", async ({ page, url }) => {
+  await page.addInitScript(() => {
+    // Yew pauses when it has worked for 16 ms.
+    let now = Date.now();
+    Date.now = () => (now += 20);
+  });
+  await open(page, url);
+  await page.waitForSelector(":root:not([data-busy])");
+  const listed = await page.evaluate((button) => new Promise((then) => {
+    const root = document.documentElement;
+    const look = () => "busy" in root.dataset || then(document.querySelectorAll("[data-preset]").length);
+    new MutationObserver(look).observe(root, { attributeFilter: ["data-busy"] });
+    document.querySelector(button).click();
+  }), by("presets"));
+  assert.ok(listed > 0);
+});
+
 test("all that was clicked and chosen in the first picture is carried out, in order", async ({ page, url }) => {
   const start = await hold(page);
   await page.goto(url, { waitUntil: "commit" });

@@ -1,6 +1,6 @@
-// What readers do in the first picture (e2e/first-picture.mjs). It answers the first click and its tabs by
-// itself; the page does the same before it takes the picture's place. All else is carried out after that,
-// in order.
+// What readers do in the first picture (e2e/first-picture.mjs). It answers the first click, "Why?" and its
+// tabs by itself; the page does the same before it takes the picture's place. All else is carried out after
+// that, in order.
 import { text } from "./files.js";
 import { isComplete, need } from "./loading.js";
 import { classList, dataset, isFirstVisit, keepAtTheEnd, language, parsed, started } from "./visit.js";
@@ -84,6 +84,10 @@ addEventListener("click", ({ target }) => {
   if (button?.closest(".tabs")) showTab(button);
   else if (button?.dataset.early === "crash-leader" && actions.length === 0) crash(button);
   else if (button) note(button);
+  if (button?.dataset.early !== "why-worst") return;
+  // The picture has the reason. The reader may tap on before the page could show it.
+  showTab(inPicture(`[data-early="tab-events"]`));
+  inPicture(".why").scrollIntoView({ block: "nearest" });
 });
 
 /** Whether the page can't take the picture's place yet, because it doesn't show what the picture shows. */
