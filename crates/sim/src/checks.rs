@@ -10,6 +10,7 @@ mod durability;
 mod guarantees;
 mod high_watermark;
 mod logs;
+mod per_partition;
 mod preconditions;
 mod proposals;
 mod quorum;
@@ -24,9 +25,10 @@ use crate::plan::Plan;
 use crate::recorder::is_routine;
 use crate::world::{Turn, World};
 use context::{CheckContext, Scene};
+use core::hint::cold_path;
 use highwater_protocol::config::Features;
 use highwater_protocol::log::UnifiedLog;
-use highwater_protocol::message::{Channel, Message};
+use highwater_protocol::message::{Channel, Connection, Envelope, Message};
 use highwater_protocol::{
     Acks, ChangeCause, Event, NodeId, Offset, Order, PartitionChange, PartitionId, Time,
 };
@@ -133,6 +135,7 @@ impl Checks {
         }
     }
 
+    #[inline(never)]
     fn read_step(&mut self, plan: &Plan, world: &World, machine: usize) {
         let (node, outbox) = (plan.nodes[machine], &world.outbox);
         if outbox.settings_read {
@@ -142,44 +145,60 @@ impl Checks {
             self.read_losses(plan, world, machine);
         }
         let scene = &mut Scene { plan, world, node, context: &mut self.context };
-        let mut changes = outbox.changes.iter();
+        let (own, mut changes) = (&world.machines[machine], outbox.changes.iter());
         for (_, event) in &outbox.events {
-            if let Some(partition) = touched::touched_by(event) {
-                scene.context.touched.add(partition);
-            }
-            match *event {
+            let touched = match *event {
+                Event::Appended { partition, .. } => partition,
                 Event::HighWatermark { partition, high_watermark } => {
                     self.high_watermarks.moved(scene, partition, high_watermark);
-                    self.committed.advance(scene, partition, high_watermark);
+                    if let Some(hosted) = own.partition(partition) {
+                        self.committed.advance(scene, hosted, high_watermark);
+                    }
+                    partition
                 }
                 Event::Acknowledged { partition, first, count, acks: Acks::All } => {
                     self.durability.acknowledged(node, partition, (first, count));
+                    partition
                 }
-                Event::Replicated { partition, .. } => proposals::check_epoch(scene, partition),
-                Event::PartitionChanged { .. } => {
-                    let change = changes.next().into_iter();
-                    change.for_each(|change| {
+                Event::Replicated { partition, .. } => {
+                    own.partition(partition).inspect(|own| proposals::check_epoch(scene, own));
+                    partition
+                }
+                _ if is_routine(event) => continue,
+                Event::PartitionChanged { partition, .. } => {
+                    cold_path();
+                    if let Some(change) = changes.next() {
                         self.registrations.read_change(scene, change);
                         self.proposals.read_change(scene, change);
-                    });
+                    }
+                    partition
                 }
-                _ if is_routine(event) => {}
                 _ => {
+                    cold_path();
                     self.registrations.read_event(scene, event);
                     self.high_watermarks.read_event(scene, event);
                     self.proposals.read_event(scene, event);
                     self.durability.read_event(scene, event, &mut self.committed);
+                    let Some(partition) = touched::touched_by(event) else { continue };
+                    partition
                 }
-            }
+            };
+            scene.context.touched.add(touched);
         }
-        self.read_messages(plan, world, node);
-        if let Some(Order::Exit(_)) = outbox.orders.last() {
-            self.ended = Some(machine);
+        for order in &outbox.orders {
+            match *order {
+                Order::Send(slot) => {
+                    self.read_message(plan, world, node, &outbox.messages.get(slot).envelope);
+                }
+                Order::Exit(_) => self.ended = Some(machine),
+                Order::Close(..) => {}
+            }
         }
     }
 
     /// Reads what the other checks depend on: where nothing is guaranteed any more, and which
     /// records logs have lost.
+    #[cold]
     fn read_losses(&mut self, plan: &Plan, world: &World, machine: usize) {
         let node = plan.nodes[machine];
         for (_, event) in &world.outbox.events {
@@ -208,26 +227,29 @@ impl Checks {
         }
     }
 
-    fn read_messages(&mut self, plan: &Plan, world: &World, node: NodeId) {
+    #[inline(always)]
+    fn read_message(&mut self, plan: &Plan, world: &World, node: NodeId, envelope: &Envelope) {
+        let Connection { client, channel, .. } = envelope.connection;
+        if channel == Channel::Fetcher {
+            return;
+        }
         let scene = &mut Scene { plan, world, node, context: &mut self.context };
-        for envelope in world.outbox.posted() {
-            let client = envelope.connection.client;
-            match &envelope.message {
-                Message::ProduceResponse(response) => {
-                    durability::check_answer(scene, client, response);
-                }
-                Message::FetchResponse(response)
-                    if envelope.connection.channel == Channel::Client =>
-                {
-                    consumers::check_answer(scene, response);
-                    self.committed.check_read(scene, response);
-                }
-                Message::AlterPartitionRequest(request) => self.proposals.sent(scene, request),
-                Message::AlterPartitionResponse(response) => {
-                    self.proposals.answered(client, response);
-                }
-                _ => {}
+        match &envelope.message {
+            Message::ProduceResponse(response) => durability::check_answer(scene, client, response),
+            Message::FetchResponse(response) if channel == Channel::Client => {
+                cold_path();
+                consumers::check_answer(scene, response);
+                self.committed.check_read(scene, response);
             }
+            Message::AlterPartitionRequest(request) => {
+                cold_path();
+                self.proposals.sent(scene, request);
+            }
+            Message::AlterPartitionResponse(response) => {
+                cold_path();
+                self.proposals.answered(client, response);
+            }
+            _ => {}
         }
     }
 
@@ -262,6 +284,7 @@ impl Checks {
     }
 
     /// Looks at what has changed since the last time.
+    #[inline(never)]
     pub(crate) fn inspect(&mut self, plan: &Plan, world: &World) {
         let (node, metadata) = (plan.schedule.controller, world.metadata());
         let touched = self.context.touched.take();

@@ -5,14 +5,16 @@
 
 use super::context::Scene;
 use super::logs::{overlaps, record};
+use super::per_partition::PerPartition;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::message::FetchResponse;
 use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::partition::Partition;
 use highwater_protocol::{NodeId, Offset, PartitionId, RecordBatch};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Committed {
-    pub(super) partitions: Vec<Prefix>,
+    pub(super) partitions: PerPartition<Prefix>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -27,11 +29,7 @@ pub(super) struct Prefix {
 
 impl Committed {
     pub(super) fn prefix(&mut self, partition: PartitionId) -> &mut Prefix {
-        let i = usize::from(partition.0);
-        if self.partitions.len() <= i {
-            self.partitions.resize_with(i + 1, Prefix::default);
-        }
-        &mut self.partitions[i]
+        self.partitions.of(partition)
     }
 
     /// A broker's log has lost everything from an offset on.
@@ -42,13 +40,13 @@ impl Committed {
     }
 
     /// The high watermark has moved at the broker that has stepped. I24 where it leads.
-    pub(super) fn advance(&mut self, scene: &mut Scene, partition: PartitionId, to: Offset) {
-        let Some(hosted) = scene.hosted(scene.node, partition) else { return };
+    pub(super) fn advance(&mut self, scene: &mut Scene, hosted: &Partition, to: Offset) {
+        let partition = hosted.id;
         if !hosted.is_leader() || !scene.is_trusted(partition) {
             return;
         }
         if scene.is_judged("I24", partition) {
-            check_quorum(scene, partition, to);
+            check_quorum(scene, hosted, to);
         }
         let prefix = self.prefix(partition);
         if to <= prefix.mark {
@@ -165,8 +163,8 @@ impl Prefix {
 }
 
 /// I24: a replica that counts and does not fetch holds the mark back, dead or alive.
-fn check_quorum(scene: &mut Scene, partition: PartitionId, to: Offset) {
-    let Some(hosted) = scene.hosted(scene.node, partition) else { return };
+fn check_quorum(scene: &mut Scene, hosted: &Partition, to: Offset) {
+    let partition = hosted.id;
     let Some(leading) = &hosted.leading else { return };
     // A replica that was just dropped is deleted, perhaps before the leader hears of it; it may be
     // back and empty by then, in a new leader epoch.
@@ -174,10 +172,10 @@ fn check_quorum(scene: &mut Scene, partition: PartitionId, to: Offset) {
     if hosted.leader_epoch < registered.leader_epoch {
         return;
     }
-    let mut members = registered.replicas.iter().filter(|id| leading.isr.is_in_maximal(**id));
     let lacks =
         |id: &&NodeId| scene.log(**id, partition).is_none_or(|log| log.log_end_offset() < to);
-    if let Some(member) = members.find(lacks) {
+    let counts = |id: &&NodeId| leading.isr.is_in_maximal(**id);
+    if let Some(member) = registered.replicas.iter().filter(lacks).find(counts) {
         scene.report("I24", partition, format!("committed up to {to} while {member} lacks it"));
     }
 }

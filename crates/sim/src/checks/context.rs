@@ -86,6 +86,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Reports a violated guarantee; one that stays violated is reported once.
+    #[cold]
     pub(super) fn report(&mut self, check: &'static str, partition: PartitionId, what: String) {
         let (time, node) = (self.world.now, self.node);
         if !is_guaranteed(check, &self.context.guaranteed) || self.is_broken(check, partition) {

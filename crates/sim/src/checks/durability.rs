@@ -3,16 +3,16 @@
 use super::committed::Committed;
 use super::context::Scene;
 use super::logs::record;
+use super::per_partition::PerPartition;
 use crate::value_runs::ValueRuns;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::message::ProduceResponse;
-use highwater_protocol::partition::LeaderState;
 use highwater_protocol::{Acks, Event, NodeId, Offset, PartitionId};
 
 /// Records acknowledged with acks=all, by partition.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Durability {
-    partitions: Vec<Vec<Acknowledged>>,
+    partitions: PerPartition<Vec<Acknowledged>>,
 }
 
 #[derive(Clone, Debug)]
@@ -31,11 +31,7 @@ impl Durability {
         partition: PartitionId,
         (first, count): (u64, u32),
     ) {
-        let i = usize::from(partition.0);
-        if self.partitions.len() <= i {
-            self.partitions.resize_with(i + 1, Vec::new);
-        }
-        let all = &mut self.partitions[i];
+        let all = self.partitions.of(partition);
         let known = all.iter().position(|own| own.producer == producer);
         let i = known.unwrap_or_else(|| {
             all.push(Acknowledged { producer, values: ValueRuns::default(), open: Vec::new() });
@@ -61,7 +57,7 @@ impl Durability {
     }
 
     pub(super) fn of(&mut self, partition: PartitionId) -> &mut [Acknowledged] {
-        self.partitions.get_mut(usize::from(partition.0)).map_or(&mut [], Vec::as_mut_slice)
+        self.partitions.of(partition)
     }
 
     /// I11: whatever was acknowledged is in the log of whoever the controller lets lead. Who has
@@ -126,10 +122,11 @@ pub(super) fn check_answer(scene: &mut Scene, client: NodeId, response: &Produce
         };
         // A replica that was just dropped is deleted, perhaps before the leader hears of it.
         let registered = scene.world.metadata().partition(partition);
-        for member in registered.iter().flat_map(|registration| &registration.replicas) {
-            let counts = |leading: &LeaderState| leading.isr.is_in_maximal(*member);
+        let (Some(registered), Some(leading)) = (registered, &hosted.leading) else { continue };
+        for member in &registered.replicas {
             let has = || scene.log(*member, partition).and_then(|log| record_at(log, offset));
-            if hosted.leading.as_ref().is_some_and(counts) && has() != Some(wanted) {
+            if *member != scene.node && has() != Some(wanted) && leading.isr.is_in_maximal(*member)
+            {
                 let what = format!("acknowledged {offset} while {member} lacks it");
                 scene.report("I10", partition, what);
             }

@@ -1,13 +1,13 @@
 //! How high watermarks may move: I7, I18.
 
 use super::context::Scene;
+use super::per_partition::PerPartition;
 use highwater_protocol::{Event, NodeId, Offset, PartitionId};
-use std::collections::BTreeMap;
 
 /// The high watermark of each replica that leads, or believes so.
 #[derive(Clone, Debug, Default)]
 pub(super) struct HighWatermarks {
-    leading: BTreeMap<(PartitionId, NodeId), Offset>,
+    leading: PerPartition<Vec<(NodeId, Offset)>>,
 }
 
 impl HighWatermarks {
@@ -17,23 +17,24 @@ impl HighWatermarks {
             Event::BecameLeader { partition, .. } => {
                 // A leader that is elected again leads on: what it had still binds it, unless its
                 // disk is another one, of which nothing was loaded.
-                let known = self.leading.entry((partition, node)).or_insert(0);
-                if scene.is_lossy(node) {
-                    *known = 0;
+                match self.last(partition, node) {
+                    None => self.leading.of(partition).push((node, 0)),
+                    Some(known) if scene.is_lossy(node) => *known = 0,
+                    Some(_) => {}
                 }
             }
             Event::BecameFollower { partition, .. }
             | Event::ReplicaDeleted { partition }
             | Event::ReplicaOffline { partition }
             | Event::LogLoaded { partition, .. } => {
-                self.leading.remove(&(partition, node));
+                self.leading.of(partition).retain(|(own, _)| *own != node);
             }
             _ => {}
         }
     }
 
     pub(super) fn moved(&mut self, scene: &mut Scene, partition: PartitionId, to: Offset) {
-        let Some(last) = self.leading.get_mut(&(partition, scene.node)) else { return };
+        let Some(last) = self.last(partition, scene.node) else { return };
         let before = core::mem::replace(last, to);
         if to < before {
             scene.report("I7", partition, format!("a leader's went from {before} to {to}"));
@@ -41,6 +42,11 @@ impl HighWatermarks {
         if to > before {
             check_min_isr(scene, partition, to);
         }
+    }
+
+    fn last(&mut self, partition: PartitionId, broker: NodeId) -> Option<&mut Offset> {
+        let mut leaders = self.leading.of(partition).iter_mut();
+        leaders.find(|(own, _)| *own == broker).map(|(_, last)| last)
     }
 }
 

@@ -4,6 +4,7 @@
 //! What was looked at is looked at again only after it was cut off.
 
 use super::context::Scene;
+use super::per_partition::PerPartition;
 use highwater_protocol::log::{Records, UnifiedLog};
 use highwater_protocol::{Event, NodeId, Offset, PartitionChange, PartitionId, RecordBatch};
 use std::collections::BTreeSet;
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 pub(super) struct Logs {
     /// Producers that took a new epoch after a loss: what they repeat may be there twice (R2.40).
     pub(super) bumped: BTreeSet<NodeId>,
-    replicas: Vec<Replicas>,
+    replicas: PerPartition<Replicas>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -42,11 +43,7 @@ impl Logs {
     }
 
     pub(super) fn read_change(&mut self, change: &PartitionChange) {
-        let i = usize::from(change.partition.0);
-        if self.replicas.len() <= i {
-            self.replicas.resize_with(i + 1, Replicas::default);
-        }
-        let Replicas { logs, pairs } = &mut self.replicas[i];
+        let Replicas { logs, pairs } = self.replicas.of(change.partition);
         for broker in &change.registration.replicas {
             if !logs.iter().any(|seen| seen.broker == *broker) {
                 pairs.resize(pairs.len() + logs.len(), Pair::default());
@@ -57,14 +54,14 @@ impl Logs {
 
     /// A broker's log has lost everything from an offset on.
     pub(super) fn cut(&mut self, partition: PartitionId, broker: NodeId, to: Offset) {
-        let Some(replicas) = self.replicas.get_mut(usize::from(partition.0)) else { return };
+        let replicas = self.replicas.of(partition);
         if let Some(i) = replicas.logs.iter().position(|seen| seen.broker == broker) {
             replicas.cut(i, to);
         }
     }
 
     pub(super) fn inspect(&mut self, scene: &mut Scene, partition: PartitionId) {
-        let Some(replicas) = self.replicas.get_mut(usize::from(partition.0)) else { return };
+        let replicas = self.replicas.of(partition);
         for i in 0..replicas.logs.len() {
             let broker = replicas.logs[i].broker;
             let Some(log) = scene.log(broker, partition) else { continue };

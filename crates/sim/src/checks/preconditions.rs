@@ -79,8 +79,8 @@ impl Preconditions {
             return false;
         }
         let elr = plan.schedule.features.eligible_leader_replicas;
-        let least = self.least_min_isr.get(&partition).copied().unwrap_or(0);
-        world.lossy.is_empty() || (elr && (world.lossy.len() as i64) < least)
+        let least = || self.least_min_isr.get(&partition).copied().unwrap_or(0);
+        world.lossy.is_empty() || (elr && (world.lossy.len() as i64) < least())
     }
 
     /// Whether a guarantee still applies to a partition, and can still be judged.

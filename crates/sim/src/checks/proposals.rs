@@ -151,9 +151,9 @@ pub(super) fn check_quorum(
 }
 
 /// I21: a follower takes no batch that is newer than the leader epoch it knows.
-pub(super) fn check_epoch(scene: &mut Scene, partition: PartitionId) {
-    if let Some(newest) = scene.hosted(scene.node, partition).and_then(newer_than_own) {
-        scene.report("I21", partition, format!("took a batch of epoch {newest}, which is newer"));
+pub(super) fn check_epoch(scene: &mut Scene, hosted: &Partition) {
+    if let Some(newest) = newer_than_own(hosted) {
+        scene.report("I21", hosted.id, format!("took a batch of epoch {newest}, which is newer"));
     }
 }
 

@@ -1,21 +1,19 @@
 //! Partitions that something has happened to.
 
-use highwater_protocol::{Acks, Event, PartitionId};
+use super::per_partition::PerPartition;
+use highwater_protocol::{Event, PartitionId};
 
 /// Partitions to be looked at next, each once.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Touched {
     list: Vec<PartitionId>,
-    marks: Vec<bool>,
+    marks: PerPartition<bool>,
 }
 
 impl Touched {
+    #[inline(always)]
     pub(super) fn add(&mut self, partition: PartitionId) {
-        let i = usize::from(partition.0);
-        if self.marks.len() <= i {
-            self.marks.resize(i + 1, false);
-        }
-        if !core::mem::replace(&mut self.marks[i], true) {
+        if !core::mem::replace(self.marks.of(partition), true) {
             self.list.push(partition);
         }
     }
@@ -26,25 +24,20 @@ impl Touched {
     }
 
     pub(super) fn take(&mut self) -> Vec<PartitionId> {
-        self.list.iter().for_each(|partition| self.marks[usize::from(partition.0)] = false);
+        self.list.iter().for_each(|partition| *self.marks.of(*partition) = false);
         core::mem::take(&mut self.list)
     }
 }
 
-/// The partition whose logs, or what they must hold, are not what they were before an event.
+/// The partition whose log or role has changed with an event that is not routine.
 pub(super) fn touched_by(event: &Event) -> Option<PartitionId> {
     match *event {
-        Event::Appended { partition, .. }
-        | Event::Replicated { partition, .. }
-        | Event::HighWatermark { partition, .. }
-        | Event::Truncated { partition, .. }
+        Event::Truncated { partition, .. }
         | Event::LogLoaded { partition, .. }
         | Event::ReplicaDeleted { partition }
         | Event::ReplicaOffline { partition }
         | Event::BecameLeader { partition, .. }
-        | Event::BecameFollower { partition, .. }
-        | Event::PartitionChanged { partition, .. }
-        | Event::Acknowledged { partition, acks: Acks::All, .. } => Some(partition),
+        | Event::BecameFollower { partition, .. } => Some(partition),
         _ => None,
     }
 }
