@@ -36,6 +36,7 @@ use crate::partition::{Context, Partition};
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
 use crate::types::{NO_BROKER_EPOCH, NodeId, PartitionId};
+use core::hint::cold_path;
 use std::rc::Rc;
 
 use alter_partition::AlterPartitionManager;
@@ -266,22 +267,31 @@ impl Broker {
             .collect()
     }
 
+    #[inline(never)]
     pub fn step(&mut self, input: &Input, out: &mut Outbox) {
         match input {
             Input::Message(envelope) => self.receive(envelope, out),
-            Input::Timeout => self.timeout(out),
-            Input::Disconnected(connection) => self.disconnected(*connection, out),
-            Input::Command(Command::Shutdown) => self.begin_shutdown(out),
-            Input::Command(_) => {}
-            Input::Start => self.start(out),
+            other => self.take_seldom(other, out),
         }
         self.serve_waiting(out);
         if self.zookeeper.is_some() {
+            cold_path();
             self.serve_itself(out);
         }
         self.end_if_halted(out);
         if cfg!(debug_assertions) {
             self.partitions.iter().for_each(Partition::assert_invariants);
+        }
+    }
+
+    #[cold]
+    fn take_seldom(&mut self, input: &Input, out: &mut Outbox) {
+        match input {
+            Input::Timeout => self.timeout(out),
+            Input::Disconnected(connection) => self.disconnected(*connection, out),
+            Input::Command(Command::Shutdown) => self.begin_shutdown(out),
+            Input::Command(_) | Input::Message(_) => {}
+            Input::Start => self.start(out),
         }
     }
 
@@ -367,7 +377,7 @@ impl Broker {
         }
         let channel = envelope.connection.channel;
         if self.handlers.is_some()
-            && matches!(channel, Channel::MetadataLog | Channel::Fetcher(_) | Channel::Forwarding)
+            && matches!(channel, Channel::MetadataLog | Channel::Fetcher | Channel::Forwarding)
             && self.works_on_answer(envelope, out)
         {
             return;
@@ -383,7 +393,7 @@ impl Broker {
             return self.disconnected(envelope.connection, out);
         }
         match envelope.connection.channel {
-            Channel::Fetcher(_) => self.fetch_answered(envelope, out),
+            Channel::Fetcher => self.fetch_answered(envelope, out),
             _ => self.use_controllers_response(envelope, out),
         }
     }
@@ -401,7 +411,7 @@ impl Broker {
             Channel::Control => self.with_controller(out, |controller, io| {
                 controller.broker_answered(envelope, io);
             }),
-            Channel::Fetcher(_) | Channel::Client | Channel::Admin | Channel::Raft => {
+            Channel::Fetcher | Channel::Client | Channel::Admin | Channel::Raft => {
                 unreachable!("brokers open no such connection to a controller")
             }
         }
@@ -425,7 +435,7 @@ impl Broker {
             Channel::Lifecycle => self.lifecycle_disconnected(now, connection),
             Channel::MetadataLog => self.observer_disconnected(now, connection),
             Channel::Forwarding => self.alter_partition_disconnected(now, connection),
-            Channel::Fetcher(_) => self.fetcher_disconnected(connection, out),
+            Channel::Fetcher => self.fetcher_disconnected(connection, out),
             Channel::ZooKeeper => self.zookeeper_disconnected(now, connection),
             Channel::Control => self.with_controller(out, |controller, io| {
                 controller.broker_disconnected(connection, io);

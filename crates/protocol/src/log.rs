@@ -2,6 +2,7 @@
 
 mod batch_store;
 mod leader_epoch_cache;
+mod newest;
 mod producer_state;
 mod records;
 mod unified;

@@ -19,11 +19,12 @@ use crate::types::NodeId;
 /// What a connection is used for. Kafka's nodes open separate connections for these, and a server
 /// works on one request of a connection at a time (R2.1), so they do not hold each other up.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[repr(u16)]
 pub enum Channel {
     /// Producer or consumer to a broker; also a client's metadata requests.
     Client,
     /// Follower to leader, one per fetcher thread (`num.replica.fetchers`).
-    Fetcher(u8),
+    Fetcher,
     /// Broker to controller: registration and heartbeats (`BrokerLifecycleManager`).
     Lifecycle,
     /// Broker to controller: AlterPartition and AssignReplicasToDirs.
@@ -43,12 +44,15 @@ pub enum Channel {
 /// A TCP connection. Both ends use the same name for it, and no name is used twice. `generation`
 /// counts the client's reconnections, to distinguish a response on a closed connection from one on
 /// the current connection. Each process of a broker counts from a different number.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, Eq, PartialOrd, Ord, Debug)]
+#[repr(C)] // `is_like` reads the first four fields as one number
 pub struct Connection {
     /// The end that opened it and sends requests.
     pub client: NodeId,
     pub server: NodeId,
     pub channel: Channel,
+    /// The number of a follower's fetcher thread; 0 on other channels.
+    pub thread: u16,
     /// How many connections of this client, server and channel came before, and which process of
     /// the client opens it: see [`Connection::first`].
     pub generation: u32,
@@ -58,7 +62,24 @@ impl Connection {
     /// The first connection that process number `incarnation` of the client opens for this. Each
     /// process can open 65,536 before their names could repeat those of the next process.
     pub fn first(client: NodeId, server: NodeId, channel: Channel, incarnation: u32) -> Connection {
-        Connection { client, server, channel, generation: incarnation << 16 }
+        Connection { client, server, channel, thread: 0, generation: incarnation << 16 }
+    }
+
+    /// Whether one takes the place of the other: they differ at most in their generation.
+    #[inline]
+    pub fn is_like(&self, other: &Connection) -> bool {
+        let number = |&Connection { client, server, channel, thread, .. }: &Connection| {
+            let ends = u64::from(client.0) | u64::from(server.0) << 16;
+            ends | (channel as u64) << 32 | u64::from(thread) << 48
+        };
+        number(self) == number(other)
+    }
+}
+
+impl PartialEq for Connection {
+    #[inline]
+    fn eq(&self, other: &Connection) -> bool {
+        self.is_like(other) && self.generation == other.generation
     }
 }
 

@@ -22,21 +22,33 @@ pub enum Node {
 impl Node {
     /// Handles one input; effects and facts go into `out`, which tells the time. Returns when
     /// [`Input::Timeout`] is due next.
+    #[inline(always)]
     pub fn step(&mut self, input: &Input, out: &mut Outbox) -> Time {
-        macro_rules! step {
-            ($node:ident, $input:expr) => {{
-                $node.step($input, out);
-                $node.next_timeout()
-            }};
-        }
         match self {
-            Node::Controller(node) => step!(node, input.clone()),
-            Node::ZooKeeper(node) => step!(node, input.clone()),
-            Node::Broker(node) => step!(node, input),
-            Node::Producer(node) => step!(node, input),
-            Node::Consumer(node) => step!(node, input),
-            Node::Admin(node) => step!(node, input.clone()),
+            Node::Broker(node) => {
+                node.step(input, out);
+                node.next_timeout()
+            }
+            Node::Producer(node) => {
+                node.step(input, out);
+                node.next_timeout()
+            }
+            _ => self.step_other(input, out),
         }
+    }
+
+    /// Most steps of a run are those of brokers and producers. Kept apart, the code of the others
+    /// takes no room in the processor's cache.
+    #[inline(never)]
+    fn step_other(&mut self, input: &Input, out: &mut Outbox) -> Time {
+        match self {
+            Node::Controller(node) => node.step(input.clone(), out),
+            Node::ZooKeeper(node) => node.step(input.clone(), out),
+            Node::Consumer(node) => node.step(input, out),
+            Node::Admin(node) => node.step(input.clone(), out),
+            Node::Broker(_) | Node::Producer(_) => unreachable!("they have made their step"),
+        }
+        self.next_timeout()
     }
 
     /// When [`Input::Timeout`] is due next; [`Time::NEVER`] if nothing is waited for.

@@ -111,6 +111,7 @@ impl Producer {
         self.next_value
     }
 
+    #[inline(never)]
     pub fn step(&mut self, input: &Input, out: &mut Outbox) {
         match input {
             Input::Start | Input::Timeout => {}
@@ -119,6 +120,14 @@ impl Producer {
                     self.handle_answer(answer, out);
                 }
             }
+            other => self.take_seldom(other, out),
+        }
+        self.run(out);
+    }
+
+    #[cold]
+    fn take_seldom(&mut self, input: &Input, out: &mut Outbox) {
+        match input {
             Input::Disconnected(connection) => self.network.disconnected(*connection, out),
             &Input::Command(Command::Produce { partition, count }) => {
                 let place = self.network.metadata.place_of(partition);
@@ -126,11 +135,10 @@ impl Producer {
                 self.send(place, count, out);
             }
             &Input::Command(Command::SetRate { interval, count }) => {
-                self.pace = Pace::new(out.now(), interval, count);
+                self.set_pace(Pace::new(out.now(), interval, count));
             }
-            Input::Command(command) => unreachable!("{command:?} is not for a producer"),
+            other => unreachable!("{other:?} is not for a producer"),
         }
-        self.run(out);
     }
 
     pub fn next_timeout(&self) -> Time {

@@ -144,7 +144,7 @@ impl RaftClient {
         self.held.clear();
         self.errands.clear();
         for peer in &mut self.peers {
-            let Connection { client, server, channel, generation } = peer.connection;
+            let Connection { client, server, channel, generation, .. } = peer.connection;
             let incarnation = (generation >> 16) + 1;
             *peer = Requester::new(Connection::first(client, server, channel, incarnation));
         }

@@ -52,7 +52,9 @@ impl<const N: usize> TimerTable<N> {
     }
 
     pub fn stop(&mut self, slot: usize) {
-        self.set(slot, Time::NEVER);
+        if self.expires[slot] != Time::NEVER {
+            self.set(slot, Time::NEVER);
+        }
     }
 
     /// When `slot` expires; [`Time::NEVER`] if it is not set.

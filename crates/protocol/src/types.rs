@@ -84,7 +84,7 @@ pub enum LeaderRecoveryState {
 /// and leader epoch that follow each other without a gap.
 ///
 /// Invariant: `count > 0`; offsets, sequences and values all count up by one through the run.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RecordBatch {
     pub base_offset: Offset,
     /// The producer's own number of the first record's value, counted from 0 over the whole run

@@ -5,7 +5,7 @@
 //! record here until nothing of it is left.
 
 use highwater_protocol::Time;
-use highwater_protocol::message::{Channel, Connection};
+use highwater_protocol::message::Connection;
 
 pub(crate) type ConnectionIndex = u32;
 
@@ -60,8 +60,6 @@ pub(crate) enum Arrival {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
-    /// What tells the names of one pair apart, as one number.
-    key: u64,
     pub(crate) name: Connection,
     /// The two machines, each by the direction in which it receives.
     machines: [u16; 2],
@@ -104,8 +102,8 @@ impl Connections {
         direction: Direction,
         incarnation: u32,
     ) -> Option<ConnectionIndex> {
-        let (key, own) = (key(name), direction.back());
-        let held = |record: &Record| record.key == key && record.is_open(own, incarnation);
+        let own = direction.back();
+        let held = |record: &Record| record.name == *name && record.is_open(own, incarnation);
         self.pair(client, server).find(|index| held(&self.records[*index as usize]))
     }
 
@@ -121,13 +119,12 @@ impl Connections {
         let mut floor = [Time::ZERO; 2];
         for index in self.pair(client, server) {
             let earlier = &self.records[index as usize];
-            if earlier.name.channel == name.channel {
+            if earlier.name.is_like(&name) {
                 floor = [floor[0].max(earlier.floor[0]), floor[1].max(earlier.floor[1])];
             }
         }
         let head = client * self.machines + server;
         let record = Record {
-            key: key(&name),
             name,
             machines: [server as u16, client as u16],
             halves: [Half::Unaccepted, Half::Open(incarnation)],
@@ -265,6 +262,7 @@ impl Connections {
         index
     }
 
+    #[cold]
     fn remove(&mut self, index: ConnectionIndex) {
         let record = &self.records[index as usize];
         let ((client, server), next) = (record.ends(Direction::Server), record.next);
@@ -316,22 +314,6 @@ impl Record {
     fn is_over(&self) -> bool {
         self.in_flight == 0 && !self.halves.iter().any(|half| matches!(half, Half::Open(_)))
     }
-}
-
-/// Channel and generation of a connection; its ends are those of the pair.
-fn key(name: &Connection) -> u64 {
-    let channel = match name.channel {
-        Channel::Client => 0,
-        Channel::Lifecycle => 1,
-        Channel::Forwarding => 2,
-        Channel::MetadataLog => 3,
-        Channel::Admin => 4,
-        Channel::ZooKeeper => 5,
-        Channel::Control => 6,
-        Channel::Raft => 7,
-        Channel::Fetcher(thread) => 8 | u64::from(thread) << 8,
-    };
-    channel << 32 | u64::from(name.generation)
 }
 
 #[cfg(test)]

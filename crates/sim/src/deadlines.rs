@@ -27,20 +27,20 @@ impl Deadlines {
 
     #[inline(always)]
     pub(crate) fn set(&mut self, machine: usize, time: Time) {
+        if self.get(machine) != time {
+            self.replace(machine, time);
+        }
+    }
+
+    fn replace(&mut self, machine: usize, time: Time) {
         let mut i = self.tree.len() / 2 + machine;
-        if self.tree[i].0 == time {
-            return;
-        }
-        self.tree[i].0 = time;
+        let mut winner = (time, machine as u16);
         while i > 1 {
-            let (left, right) = (self.tree[i & !1], self.tree[i | 1]);
-            i /= 2;
-            let winner = if right.0 < left.0 { right } else { left };
-            if self.tree[i] == winner {
-                return;
-            }
             self.tree[i] = winner;
+            winner = winner.min(self.tree[i ^ 1]);
+            i /= 2;
         }
+        self.tree[1] = winner;
     }
 
     pub(crate) fn get(&self, machine: usize) -> Time {

@@ -1,7 +1,7 @@
 //! The hash over all facts of a run: equal runs have equal hashes, natively and in wasm.
 
 use crate::trace::WorldEvent;
-use highwater_protocol::{ChangeCause, Event, FactId, LeaderRecoveryState, NodeId};
+use highwater_protocol::{ChangeCause, FactId, LeaderRecoveryState, NodeId};
 use highwater_protocol::{PartitionChange, Time};
 
 /// A running hash. Facts are folded in as numbers, so that it depends on no memory layout.
@@ -29,14 +29,8 @@ impl Digest {
         z ^ (z >> 29)
     }
 
-    #[inline(always)]
-    pub(crate) fn node(&mut self, time: Time, node: NodeId, cause: FactId, event: &Event) {
-        let (a, b) = event.numbers();
-        self.fold(time, node, cause, a, b);
-    }
-
     pub(crate) fn world(&mut self, time: Time, node: NodeId, cause: FactId, event: &WorldEvent) {
-        let (a, b) = match *event {
+        let numbers = match *event {
             WorldEvent::Action(index) => (128, u64::from(index)),
             WorldEvent::ActionIgnored(index) => (129, u64::from(index)),
             WorldEvent::ProcessDown => (130, 0),
@@ -49,7 +43,7 @@ impl Digest {
             }
             WorldEvent::ActionWaits(index) => (134, u64::from(index)),
         };
-        self.fold(time, node, cause, a, b);
+        self.fold(time, node, cause, numbers);
     }
 
     pub(crate) fn change(&mut self, change: &PartitionChange) {
@@ -77,8 +71,9 @@ impl Digest {
         self.mix(cause_word(change.cause));
     }
 
+    /// Folds in a fact, of which `(a, b)` are the numbers of its event.
     #[inline(always)]
-    fn fold(&mut self, time: Time, node: NodeId, cause: FactId, a: u64, b: u64) {
+    pub(crate) fn fold(&mut self, time: Time, node: NodeId, cause: FactId, (a, b): (u64, u64)) {
         let who = u64::from(node.0) << 32 | u64::from(cause.0);
         // The four products do not wait for each other; only the last step is a chain.
         let fact = time
@@ -118,12 +113,12 @@ fn cause_word(cause: ChangeCause) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use highwater_protocol::{ErrorCode, PartitionId};
+    use highwater_protocol::{ErrorCode, Event, PartitionId};
 
     fn hash(facts: &[(u64, u16, u32, Event)]) -> u64 {
         let mut digest = Digest::default();
         for (time, node, cause, event) in facts {
-            digest.node(Time(*time), NodeId(*node), FactId(*cause), event);
+            digest.fold(Time(*time), NodeId(*node), FactId(*cause), event.numbers());
         }
         digest.value()
     }

@@ -78,16 +78,7 @@ impl Queue {
     pub(crate) fn push(&mut self, entry: Entry) {
         debug_assert!(entry.sequence <= self.sequence, "the sequence is this queue's own");
         debug_assert!(entry.time < Time::NEVER, "what never comes is not queued");
-        if self.len == RING {
-            let last = self.at(RING - 1);
-            if self.ring[last].key() < entry.key() {
-                self.rest.push(entry);
-                return;
-            }
-            self.rest.push(self.ring[last]);
-            self.len -= 1;
-        } else if self.rest.peek().is_some_and(|earliest| earliest.key() < entry.key()) {
-            self.rest.push(entry);
+        if (self.len == RING || !self.rest.is_empty()) && self.overflow(entry) {
             return;
         }
         let mut i = self.len;
@@ -101,6 +92,22 @@ impl Queue {
         }
         self.ring[self.at(i)] = entry;
         self.len += 1;
+    }
+
+    /// Puts an entry on the heap if it belongs there, and returns whether it did. Otherwise makes
+    /// room for it in the ring.
+    #[inline(never)]
+    fn overflow(&mut self, entry: Entry) -> bool {
+        let is_full = self.len == RING;
+        let bound = if is_full { Some(&self.ring[self.at(RING - 1)]) } else { self.rest.peek() };
+        let is_late = bound.is_some_and(|bound| bound.key() < entry.key());
+        if is_late {
+            self.rest.push(entry);
+        } else if is_full {
+            self.len -= 1;
+            self.rest.push(self.ring[self.at(self.len)]);
+        }
+        is_late
     }
 
     pub(crate) fn first(&self) -> Option<&Entry> {
@@ -119,7 +126,7 @@ impl Queue {
         let entry = self.ring[self.at(0)];
         self.head += 1;
         self.len -= 1;
-        if self.len == 0 {
+        if self.len == 0 && !self.rest.is_empty() {
             self.refill();
         }
         Some(entry)

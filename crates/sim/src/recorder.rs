@@ -89,49 +89,58 @@ impl Recorder {
         let mut events = all.iter();
         let (mut rare, mut changes) = (false, 0);
         while let Some((cause, event)) = events.next() {
-            match *event {
+            // Asked for in each arm, the numbers take no second look at the kind of event.
+            let numbers = match *event {
                 Event::Appended { partition, end, .. }
                 | Event::Replicated { partition, end, .. } => {
-                    self.digest.node(time, node, *cause, event);
+                    let numbers = event.numbers();
                     if history {
                         self.historian.note_end(time, machine, partition, end);
                     }
+                    numbers
                 }
-                Event::HighWatermark { partition, high_watermark } => {
-                    self.digest.node(time, node, *cause, event);
+                Event::HighWatermark { partition, high_watermark: to } => {
+                    let numbers = event.numbers();
                     if history {
-                        self.historian.note_high_watermark(
-                            time,
-                            machine,
-                            partition,
-                            high_watermark,
-                        );
+                        self.historian.note_high_watermark(time, machine, partition, to);
                     }
+                    numbers
                 }
-                Event::Fetched { .. } | Event::Sent { .. } => {
-                    self.digest.node(time, node, *cause, event);
-                }
-                Event::Produced { .. } | Event::Acknowledged { .. } => {
-                    self.digest.node(time, node, *cause, event);
-                    let producer = machine - plan.producers().start;
-                    self.fates.note(producer, event);
-                    if history {
-                        self.notes.note(time, producer, event);
-                        self.historian.note_producer(time, producer, event);
-                    }
-                }
+                Event::Fetched { .. } => event.numbers(),
+                Event::Sent { .. } => event.numbers(),
+                Event::Produced { .. } => self.read_outcome(plan, time, machine, *event),
+                Event::Acknowledged { .. } => self.read_outcome(plan, time, machine, *event),
                 _ => {
                     let i = all.len() - events.len() - 1;
                     self.read_rare(plan, world, machine, i, &mut changes);
                     rare = true;
                     continue;
                 }
-            }
+            };
+            self.digest.fold(time, node, *cause, numbers);
             if self.recording == Recording::Everything {
                 self.trace.facts.push(fact(world, node, all.len() - events.len() - 1));
             }
         }
         rare
+    }
+
+    /// Reads what a producer has sent or heard. Returns the event's numbers for the hash.
+    #[inline(always)]
+    fn read_outcome(
+        &mut self,
+        plan: &Plan,
+        time: Time,
+        machine: usize,
+        event: Event,
+    ) -> (u64, u64) {
+        let producer = machine - plan.producers().start;
+        self.fates.note(producer, &event);
+        if self.recording >= Recording::History {
+            self.notes.note(time, producer, &event);
+            self.historian.note_producer(time, producer, &event);
+        }
+        event.numbers()
     }
 
     /// Reads event `i` of a step, of which so many `changes` of partitions have been read.
@@ -148,7 +157,7 @@ impl Recorder {
         let Fact { time, node, cause, event: TraceEvent::Node(event) } = &mut fact else {
             unreachable!("a node's facts are node events")
         };
-        self.digest.node(*time, *node, *cause, event);
+        self.digest.fold(*time, *node, *cause, event.numbers());
         self.course.note(*node, event);
         if plan.producers().contains(&machine) {
             self.fates.note(machine - plan.producers().start, event);
@@ -171,6 +180,7 @@ impl Recorder {
         }
     }
 
+    #[cold]
     fn read_state(&mut self, plan: &Plan, world: &World, machine: usize) {
         if plan.brokers().contains(&machine) {
             self.historian.note_process(plan, world, machine);
@@ -206,6 +216,7 @@ impl Recorder {
         }
     }
 
+    #[cold]
     fn read_news(&mut self, plan: &Plan, world: &World) {
         for (id, fact) in &world.news {
             let TraceEvent::World(event) = &fact.event else {

@@ -30,7 +30,7 @@ struct Block {
 
 impl Block {
     fn encode(&self, time: Time, value: i64) -> Option<(u32, i32)> {
-        let time = u32::try_from(time.0 - self.time.0).ok()?;
+        let time = u32::try_from(time.0.wrapping_sub(self.time.0)).ok()?;
         let value = i32::try_from(value.wrapping_sub(self.value)).ok()?;
         Some((time, value))
     }
@@ -45,24 +45,24 @@ impl Series {
     #[inline(never)] // copies of it in the loop of a run are no faster
     pub fn push(&mut self, time: Time, value: i64) {
         self.highest = self.highest.max(value);
-        if self.points.is_empty() {
-            self.append_block(time, value);
-        } else if self.last.1 == value {
-            // It holds on.
-        } else if self.last.0 < time {
-            match self.open.encode(time, value) {
-                Some(point) => {
-                    self.last = (time, value);
-                    self.points.push(point);
-                }
-                None => self.append_block(time, value),
+        match self.open.encode(time, value) {
+            Some(point) if self.last.0 < time && self.last.1 != value && !self.is_empty() => {
+                self.last = (time, value);
+                self.points.push(point);
             }
-        } else {
-            self.replace_last(time, value);
+            _ => self.push_unusual(time, value),
         }
     }
 
     #[cold]
+    fn push_unusual(&mut self, time: Time, value: i64) {
+        match self.last_point() {
+            Some((_, last)) if last == value => {}
+            Some((last, _)) if last >= time => self.replace_last(time, value),
+            _ => self.append_block(time, value),
+        }
+    }
+
     fn append_block(&mut self, time: Time, value: i64) {
         self.open = Block { first: self.points.len() as u32, time, value };
         self.blocks.push(self.open);
@@ -70,7 +70,6 @@ impl Series {
         self.last = (time, value);
     }
 
-    #[cold]
     fn replace_last(&mut self, time: Time, value: i64) {
         assert!(self.last.0 == time, "a series runs forward");
         self.points.pop();

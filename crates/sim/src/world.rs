@@ -145,6 +145,7 @@ impl World {
     }
 
     /// Carries out the action that is due: the schedule's next, or a restart that waited.
+    #[cold]
     fn act(&mut self, plan: &Plan) {
         if plan.action_due(self.next_action) == self.now {
             self.carry_out(plan, self.next_action as u32);
@@ -157,6 +158,7 @@ impl World {
 
     /// Updates when the next action is due, after a change of the schedule or of what a rolling
     /// restart waits for.
+    #[cold]
     pub(crate) fn expect_action(&mut self, plan: &Plan) {
         self.action_due = plan.action_due(self.next_action).min(self.roll_due(plan));
     }

@@ -16,6 +16,7 @@ use crate::one_or_many::OneOrMany;
 use crate::partition::{Partition, TruncationStep};
 use crate::time::Time;
 use crate::types::{LeaderEpoch, NodeId, Offset, PartitionId, UNKNOWN_EPOCH};
+use core::hint::cold_path;
 
 /// One fetcher thread: everything that this broker follows of one leader, with one request under
 /// way for all of it (R3.1).
@@ -54,11 +55,22 @@ impl Fetcher {
         self.partitions.iter_mut().find(|state| state.partition == partition)
     }
 
+    /// Where a partition is in the list. Answers come in its order, so that is mostly `expected`.
+    fn place(&self, partition: PartitionId, expected: usize) -> Option<usize> {
+        let is_it = |state: &FetchState| state.partition == partition;
+        if self.partitions.get(expected).is_some_and(is_it) {
+            return Some(expected);
+        }
+        cold_path();
+        self.partitions.iter().position(is_it)
+    }
+
     /// When there is something to do: a request overdue, or a pause over.
     fn next_timeout(&self) -> Time {
         if self.requester.in_flight {
             return self.requester.next_timeout();
         }
+        cold_path();
         let earliest = self.partitions.iter().map(|state| state.delayed_until).min();
         earliest.map_or(Time::NEVER, |at| at.max(self.requester.not_before))
     }
@@ -68,7 +80,7 @@ impl Broker {
     /// Follows `leader` from the log's end (R1.13).
     pub(super) fn start_fetching(&mut self, id: PartitionId, leader: NodeId, out: &mut Outbox) {
         let threads = self.known.config.num_replica_fetchers.max(1);
-        let thread = (id.0 % u16::from(threads)) as u8;
+        let thread = id.0 % u16::from(threads);
         let partition = self.partitions.get_mut(id).expect("hosted");
         let features = &self.known.features;
         let asks = !features.truncates_on_fetch && partition.log.latest_epoch().is_some();
@@ -76,15 +88,15 @@ impl Broker {
         if !at_end && !asks {
             cut(partition, out, |partition| partition.truncate(partition.log.high_watermark()));
         }
-        let channel = Channel::Fetcher(thread);
         let same = |f: &Fetcher| {
             let connection = f.requester.connection;
-            connection.server == leader && connection.channel == channel
+            connection.server == leader && connection.thread == thread
         };
         let i = self.fetchers.iter().position(same).unwrap_or_else(|| {
             let incarnation = self.lifecycle.incarnation;
-            let connection = Connection::first(self.known.id, leader, channel, incarnation);
-            let requester = Requester::new(connection);
+            let connection =
+                Connection::first(self.known.id, leader, Channel::Fetcher, incarnation);
+            let requester = Requester::new(Connection { thread, ..connection });
             self.fetchers.push(Fetcher { requester, partitions: Vec::new() });
             self.fetchers.len() - 1
         });
@@ -250,9 +262,12 @@ impl Broker {
         let cause = out.cause();
         match &envelope.message {
             Message::FetchResponse(response) => {
+                let mut next = 0;
                 for answer in &response.partitions {
                     out.resume(cause);
-                    self.partition_answered(i, answer, out);
+                    let Some(at) = self.fetchers[i].place(answer.partition, next) else { continue };
+                    next = at + 1;
+                    self.partition_answered(i, at, answer, out);
                 }
             }
             other => self.question_answered(i, other, out),
@@ -263,13 +278,15 @@ impl Broker {
     }
 
     /// Uses one partition's answer, if it is still wanted (R3.11).
-    fn partition_answered(&mut self, i: usize, answer: &FetchPartitionResponse, out: &mut Outbox) {
+    fn partition_answered(
+        &mut self,
+        i: usize,
+        at: usize,
+        answer: &FetchPartitionResponse,
+        out: &mut Outbox,
+    ) {
         let now = out.now();
-        let id = answer.partition;
-        let leader = self.fetchers[i].leader();
-        let states = &mut self.fetchers[i].partitions;
-        let Some(at) = states.iter().position(|state| state.partition == id) else { return };
-        let state = &mut states[at];
+        let state = &mut self.fetchers[i].partitions[at];
         let current = (state.fetch_offset, state.leader_epoch);
         if state.sent != Some(current) || state.delayed_until > now {
             return;
@@ -277,10 +294,12 @@ impl Broker {
         match answer.error {
             ErrorCode::None => self.use_answer(i, at, answer, out),
             ErrorCode::OffsetOutOfRange => {
+                cold_path();
                 state.asks = Some(Question::Offset(ListOffsetsTimestamp::Latest));
-                out.emit(Event::FetchFailed { partition: id, leader, error: answer.error });
+                let (partition, leader) = (answer.partition, self.fetchers[i].leader());
+                out.emit(Event::FetchFailed { partition, leader, error: answer.error });
             }
-            error => self.fetch_failed(i, id, error, out),
+            error => self.fetch_failed(i, answer.partition, error, out),
         }
     }
 
@@ -317,11 +336,7 @@ impl Broker {
         }
         let features = &self.known.features;
         let state = &mut self.fetchers[i].partitions[at];
-        assert_eq!(
-            state.fetch_offset,
-            partition.log.log_end_offset(),
-            "R3.12: we fetch at the end"
-        );
+        assert!(state.fetch_offset == partition.log.log_end_offset(), "R3.12: we fetch at the end");
         let epoch = state.leader_epoch;
         let count =
             partition.append_as_follower(&answer.records, epoch, features.ignores_newer_batches);

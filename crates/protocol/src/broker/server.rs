@@ -3,6 +3,7 @@
 use super::Broker;
 use crate::io::Outbox;
 use crate::message::{ApiVersionsResponse, Connection, Envelope, Message, RequestId};
+use core::hint::cold_path;
 use std::collections::VecDeque;
 
 /// Connections that clients and followers have opened.
@@ -23,30 +24,28 @@ struct Accepted {
 
 impl Server {
     /// The connection's state; a newer connection of the same client and channel replaces an
-    /// older one.
-    fn accepted(&mut self, connection: &Connection) -> &mut Accepted {
-        let same = |a: &Accepted| {
-            a.connection.client == connection.client && a.connection.channel == connection.channel
-        };
-        let known = self.connections.iter().position(same);
-        let is_new = |i: &usize| self.connections[*i].connection.generation < connection.generation;
-        let i = match known {
-            Some(i) if !is_new(&i) => i,
-            _ => self.accept(known, *connection),
-        };
-        &mut self.connections[i]
+    /// older one. `None` for one that was replaced.
+    #[inline(always)]
+    fn accepted(&mut self, connection: &Connection) -> Option<&mut Accepted> {
+        let known = self.connections.iter().position(|a| a.connection == *connection);
+        let i = known.or_else(|| self.accept(*connection))?;
+        Some(&mut self.connections[i])
     }
 
     /// Takes in a new connection, in the place of an older one if there is one. Returns its place.
     #[cold]
-    fn accept(&mut self, older: Option<usize>, connection: Connection) -> usize {
+    fn accept(&mut self, connection: Connection) -> Option<usize> {
         let accepted = Accepted { connection, muted: false, waiting: VecDeque::new() };
-        let Some(i) = older else {
+        let Some(i) = self.connections.iter().position(|a| a.connection.is_like(&connection))
+        else {
             self.connections.push(accepted);
-            return self.connections.len() - 1;
+            return Some(self.connections.len() - 1);
         };
-        self.connections[i] = accepted;
-        i
+        let is_newer = self.connections[i].connection.generation < connection.generation;
+        is_newer.then(|| {
+            self.connections[i] = accepted;
+            i
+        })
     }
 
     /// The connection was closed: what waits in it is never read.
@@ -58,6 +57,7 @@ impl Server {
         self.connections.clear();
     }
 
+    #[inline(never)]
     fn next(&mut self) -> Option<Envelope> {
         for accepted in &mut self.connections {
             if !accepted.muted
@@ -75,11 +75,11 @@ impl Broker {
     /// Serves a request now, or once those before it on its connection are answered.
     #[inline(always)]
     pub(super) fn receive_request(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        let accepted = self.server.accepted(&envelope.connection);
-        if accepted.connection.generation > envelope.connection.generation {
+        let Some(accepted) = self.server.accepted(&envelope.connection) else {
             return; // left over from a connection that the client has closed
-        }
+        };
         if accepted.muted {
+            cold_path();
             accepted.waiting.push_back(envelope.clone());
             return;
         }
@@ -97,8 +97,10 @@ impl Broker {
     }
 
     /// Serves what has been waiting behind requests answered in this step.
+    #[inline(always)]
     pub(super) fn serve_waiting(&mut self, out: &mut Outbox) {
         while self.server.ready {
+            cold_path();
             match self.server.next() {
                 Some(envelope) => self.handle(&envelope, out),
                 None => self.server.ready = false,

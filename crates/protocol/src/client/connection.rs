@@ -62,12 +62,8 @@ impl BrokerConnection {
     }
 
     pub fn name(&self, client: NodeId) -> Connection {
-        Connection {
-            client,
-            server: self.broker,
-            channel: Channel::Client,
-            generation: self.generation,
-        }
+        let first = Connection::first(client, self.broker, Channel::Client, 0);
+        Connection { generation: self.generation, ..first }
     }
 
     /// Whether `connection` is this one in its present generation.

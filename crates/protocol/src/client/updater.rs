@@ -9,8 +9,19 @@ use crate::time::Time;
 
 impl NetworkClient {
     /// Asks for metadata if they are due and somebody can be asked.
-    #[inline]
+    #[inline(always)]
     pub fn maybe_update_metadata(&mut self, out: &mut Outbox) {
+        // While the timer is set, only a request makes the metadata due at another time.
+        let is_planned = self.timers.get(Timer::Metadata as usize) != Time::NEVER;
+        if !is_planned || self.metadata.requested || out.now() >= self.timers.next_timeout() {
+            return self.plan_update(out);
+        }
+        debug_assert_eq!(self.timers.get(Timer::Metadata as usize), self.metadata.due());
+        debug_assert!(self.updating.is_none());
+    }
+
+    #[cold]
+    fn plan_update(&mut self, out: &mut Outbox) {
         let now = out.now();
         if now >= self.timers.get(Timer::Reconnect as usize) {
             self.timers.stop(Timer::Reconnect as usize);

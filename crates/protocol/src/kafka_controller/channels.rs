@@ -99,7 +99,8 @@ impl KafkaController {
     pub(super) fn open_channel(&mut self, broker: &BrokerRegistration) {
         let (client, server) = (self.broker, broker.broker);
         let generation = self.next_generation;
-        let connection = Connection { client, server, channel: Channel::Control, generation };
+        let first = Connection::first(client, server, Channel::Control, 0);
+        let connection = Connection { generation, ..first };
         let requester = Requester::new(connection);
         self.channels.push(BrokerChannel {
             broker: broker.broker,

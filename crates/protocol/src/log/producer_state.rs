@@ -1,6 +1,7 @@
 //! What a replica remembers of idempotent producers (classes `ProducerStateEntry`,
 //! `ProducerAppendInfo`; KIP-98).
 
+use super::newest::Newest;
 use crate::error_code::ErrorCode;
 use crate::types::{NodeId, Offset, RecordBatch, sequence_after};
 
@@ -12,35 +13,18 @@ pub struct ProducerStates {
     entries: Vec<ProducerStateEntry>,
 }
 
-/// Invariant: the first `count` batches are all of one producer epoch, oldest first; the others are
-/// empty.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct ProducerStateEntry {
     producer: NodeId,
     producer_epoch: i16,
-    count: u8,
-    batches: [BatchMetadata; BATCHES_TO_KEEP],
+    /// All of this producer epoch.
+    batches: Newest<BatchMetadata, BATCHES_TO_KEEP>,
 }
 
 impl ProducerStateEntry {
-    fn new(producer: NodeId, producer_epoch: i16) -> ProducerStateEntry {
-        ProducerStateEntry { producer, producer_epoch, count: 0, batches: Default::default() }
-    }
-
-    fn batches(&self) -> &[BatchMetadata] {
-        &self.batches[..usize::from(self.count)]
-    }
-
     fn push(&mut self, batch: &RecordBatch) {
         let RecordBatch { base_sequence, count, base_offset, .. } = *batch;
-        let batch = BatchMetadata { base_sequence, count, base_offset };
-        if usize::from(self.count) < BATCHES_TO_KEEP {
-            self.batches[usize::from(self.count)] = batch;
-            self.count += 1;
-            return;
-        }
-        let [_, second, third, fourth, fifth] = self.batches;
-        self.batches = [second, third, fourth, fifth, batch];
+        self.batches.push(BatchMetadata { base_sequence, count, base_offset }, |_| {});
     }
 }
 
@@ -90,7 +74,7 @@ impl ProducerStates {
         }
         let (first, last) = (batch.base_sequence, batch.last_sequence());
         let same_epoch = batch.producer_epoch == entry.producer_epoch;
-        let expected = match entry.batches().last() {
+        let expected = match entry.batches.last() {
             _ if !same_epoch => 0,
             Some(newest) => sequence_after(newest.last_sequence(), 1),
             None => return SequenceCheck::Append,
@@ -98,7 +82,7 @@ impl ProducerStates {
         if first == expected {
             return SequenceCheck::Append;
         }
-        match entry.batches().iter().find(|known| same_epoch && known.holds(first, last)) {
+        match entry.batches.iter().find(|known| same_epoch && known.holds(first, last)) {
             Some(known) => {
                 let base_offset = known.base_offset + Offset::from(first - known.base_sequence);
                 let next_offset = base_offset + Offset::from(batch.count);
@@ -125,7 +109,7 @@ impl ProducerStates {
     #[cold]
     fn begin_epoch(&mut self, first: &RecordBatch) {
         let RecordBatch { producer, producer_epoch, .. } = *first;
-        let mut entry = ProducerStateEntry::new(producer, producer_epoch);
+        let mut entry = ProducerStateEntry { producer, producer_epoch, batches: Newest::default() };
         entry.push(first);
         match self.entries.iter_mut().find(|known| known.producer == producer) {
             Some(known) => *known = entry,

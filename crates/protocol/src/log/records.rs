@@ -1,9 +1,10 @@
 //! The records of one log, run-length encoded.
 
 use super::batch_store::BatchStore;
+use super::newest::Newest;
 use crate::one_or_many::OneOrMany;
 use crate::types::{Offset, RecordBatch};
-use std::collections::VecDeque;
+use core::hint::cold_path;
 
 /// How many of the newest batches keep their boundaries. Duplicate detection looks at five
 /// batches of a producer (R2.20), so a follower must see those as they were sent.
@@ -18,7 +19,7 @@ const RECENT_BATCHES: usize = 8;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Records {
     batch_store: BatchStore,
-    recent: VecDeque<RecordBatch>,
+    recent: Newest<RecordBatch, RECENT_BATCHES>,
     start: Offset,
     end: Offset,
 }
@@ -40,23 +41,18 @@ impl Records {
 
     /// Leader epoch of the last record, `None` if there is none.
     pub fn last_epoch(&self) -> Option<i32> {
-        self.recent.back().or(self.batch_store.last()).map(|batch| batch.leader_epoch)
+        self.recent.last().or_else(|| self.batch_store.last()).map(|batch| batch.leader_epoch)
     }
 
     /// Appends a batch whose base offset is the log's end.
     pub fn append(&mut self, batch: RecordBatch) {
-        assert_eq!(batch.base_offset, self.end, "batches follow each other without a gap");
+        assert!(batch.base_offset == self.end, "batches follow each other without a gap");
         assert!(batch.count > 0, "a batch has records");
         self.end = batch.next_offset();
-        if self.recent.len() == RECENT_BATCHES {
-            let oldest = &self.recent[0];
-            match self.batch_store.last_mut() {
-                Some(last) if last.continues_with(oldest) => last.count += oldest.count,
-                _ => self.batch_store.push(*oldest),
-            }
-            self.recent.pop_front();
-        }
-        self.recent.push_back(batch);
+        self.recent.push(batch, |oldest| match self.batch_store.last_mut() {
+            Some(last) if last.continues_with(oldest) => last.count += oldest.count,
+            _ => self.batch_store.push(*oldest),
+        });
     }
 
     /// Removes everything from offset `to` on. Returns how many records went.
@@ -69,10 +65,10 @@ impl Records {
             *self = Records::starting_at(to.max(0));
             return removed;
         }
-        while self.recent.back().is_some_and(|batch| batch.base_offset >= to) {
-            self.recent.pop_back();
+        while self.recent.last().is_some_and(|batch| batch.base_offset >= to) {
+            self.recent.pop();
         }
-        if let Some(last) = self.recent.back_mut() {
+        if let Some(last) = self.recent.last_mut() {
             *last = last.slice(last.base_offset, last.next_offset().min(to));
         } else {
             self.batch_store.truncate(self.batch_store.count_before(to));
@@ -101,6 +97,7 @@ impl Records {
         let holds = |batch: &&RecordBatch| batch.base_offset <= offset;
         let recent = self.recent.iter().rev().find(holds);
         let older = || {
+            cold_path();
             let before = self.batch_store.count_before(offset + 1).checked_sub(1)?;
             self.batch_store.iter_from(before).next()
         };
@@ -108,7 +105,7 @@ impl Records {
     }
 
     pub fn since(&self, offset: Offset) -> impl Iterator<Item = RecordBatch> + '_ {
-        let is_recent = self.recent.front().is_some_and(|batch| batch.base_offset <= offset);
+        let is_recent = self.recent.first().is_some_and(|batch| batch.base_offset <= offset);
         let before = match is_recent {
             true => self.batch_store.len(),
             false => self.batch_store.count_before(offset + 1).saturating_sub(1),
@@ -124,7 +121,7 @@ impl Records {
     pub fn read(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
         let end = end.min(self.end);
         // Followers mostly ask for the newest batch.
-        if let Some(newest) = self.recent.back()
+        if let Some(newest) = self.recent.last()
             && (offset, end) == (newest.base_offset, self.end)
             && newest.bytes() <= max_bytes
         {
@@ -136,7 +133,7 @@ impl Records {
     #[inline(never)] // so that `read` stays small
     fn read_batches(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
         let (mut out, mut left) = (OneOrMany::default(), max_bytes);
-        let oldest_recent = self.recent.front().map_or(self.end, |batch| batch.base_offset);
+        let oldest_recent = self.recent.first().map_or(self.end, |batch| batch.base_offset);
         if offset < oldest_recent {
             let first = self.batch_store.count_before(offset + 1).saturating_sub(1);
             for batch in self.batch_store.iter_from(first) {
@@ -146,7 +143,7 @@ impl Records {
             }
         }
         let behind = self.recent.iter().rev().take_while(|b| b.next_offset() > offset).count();
-        for batch in self.recent.range(self.recent.len() - behind..) {
+        for batch in self.recent.iter_last(behind) {
             if !take(batch, offset, end, &mut left, &mut out) {
                 return out;
             }

@@ -6,6 +6,7 @@ use crate::error_code::ErrorCode;
 use crate::event::{Event, FactId};
 use crate::io::Outbox;
 use crate::time::{Micros, Time};
+use core::hint::cold_path;
 
 /// Bytes of a batch's header.
 const BATCH_OVERHEAD: u32 = 61;
@@ -85,6 +86,7 @@ impl Producer {
         if self.blocked.is_empty() {
             return;
         }
+        cold_path();
         let root = out.cause();
         while let Some(call) = self.blocked.front().copied() {
             let BlockedSend { place, first_value: first, count, deadline, cause, .. } = call;
@@ -164,9 +166,15 @@ impl Producer {
         let count = self.partitions.len();
         let after = usize::from(self.sticky) + 1;
         let metadata = &self.network.metadata;
-        let mut in_turn = (after..count).chain(0..after);
         let next = if after < count { after } else { 0 };
-        in_turn.find(|place| metadata.leader(*place).is_some()).unwrap_or(next)
+        if metadata.leader(next).is_some() {
+            return next;
+        }
+        cold_path();
+        (after..count)
+            .chain(0..after)
+            .find(|place| metadata.leader(*place).is_some())
+            .unwrap_or(next)
     }
 
     /// Memory that a batch takes, whether full or not.

@@ -8,6 +8,7 @@ use crate::event::Event;
 use crate::io::Outbox;
 use crate::message::{Message, ProducePartitionResponse};
 use crate::time::Time;
+use core::hint::cold_path;
 
 impl Producer {
     pub(super) fn handle_answer(&mut self, answer: Answer<'_>, out: &mut Outbox) {
@@ -122,6 +123,7 @@ impl Producer {
         if now < self.timers.get(Timer::Delivery as usize) {
             return;
         }
+        cold_path();
         self.timers.stop(Timer::Delivery as usize);
         let timeout = self.config.delivery_timeout_ms;
         for place in 0..self.partitions.len() {

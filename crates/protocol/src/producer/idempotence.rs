@@ -8,6 +8,7 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::order;
+use core::hint::cold_path;
 
 impl Partition {
     /// Batches that have a sequence and no outcome yet, sent or waiting to be sent again.
@@ -27,6 +28,7 @@ impl Partition {
     pub fn must_wait_for_sequences(&self, producer_epoch: i16) -> bool {
         let Some(first) = self.queue.front() else { return false };
         if first.has_sequence() {
+            cold_path();
             let lowest = self.tracked().map(|b| (b.producer_epoch, b.base_sequence)).min();
             return lowest.is_some_and(|(_, sequence)| sequence != first.base_sequence);
         }
@@ -152,6 +154,7 @@ impl Producer {
     pub(super) fn resolve_sequences(&mut self) {
         let mut i = 0;
         while i < self.unresolved.len() {
+            cold_path();
             let place = usize::from(self.unresolved[i]);
             let partition = &self.partitions[place];
             if partition.has_tracked() {
@@ -171,6 +174,7 @@ impl Producer {
         if !self.epoch_bump_required {
             return;
         }
+        cold_path();
         debug_assert!(self.idempotent());
         self.epoch_bump_required = false;
         // Kafka takes a new producer id when epochs run out; the model has one id a producer.

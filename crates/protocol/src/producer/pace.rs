@@ -46,7 +46,15 @@ impl Pace {
 }
 
 impl Producer {
+    pub(super) fn set_pace(&mut self, pace: Pace) {
+        self.pace = pace;
+        self.timers.set(Timer::Pace as usize, pace.next);
+    }
+
     pub(super) fn send_at_pace(&mut self, out: &mut Outbox) {
+        if out.now() < self.pace.next {
+            return;
+        }
         let cause = out.cause();
         while self.pace.take(out.now()) {
             let place = self.sticky_partition(out.now());

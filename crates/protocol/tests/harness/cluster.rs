@@ -315,7 +315,7 @@ impl Cluster {
         self.requests += 1;
         let (correlation, generation) = (self.requests, self.requests);
         let channel = Channel::Client;
-        let connection = Connection { client: CLIENT, server: to, channel, generation };
+        let connection = Connection { client: CLIENT, server: to, channel, thread: 0, generation };
         self.open.push(connection);
         self.post(CLIENT, to, Input::Message(Envelope { connection, correlation, message }));
     }

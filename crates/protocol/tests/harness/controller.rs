@@ -101,7 +101,7 @@ fn connection(client: NodeId, message: &Message) -> Connection {
         }
         _ => Channel::Lifecycle,
     };
-    Connection { client, server: CONTROLLER, channel, generation: 0 }
+    Connection { client, server: CONTROLLER, channel, thread: 0, generation: 0 }
 }
 
 impl World {

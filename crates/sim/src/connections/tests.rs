@@ -1,11 +1,12 @@
 use super::*;
 use highwater_protocol::NodeId;
+use highwater_protocol::message::Channel;
 
 const ENDS: (usize, usize) = (1, 2);
 
 fn name(generation: u32) -> Connection {
     let (client, server) = (NodeId(1), NodeId(2));
-    Connection { client, server, channel: Channel::Client, generation }
+    Connection { client, server, channel: Channel::Client, thread: 0, generation }
 }
 
 fn running(incarnation: u32) -> Host {

@@ -373,7 +373,7 @@ fn links(command: &Command) -> Vec<Link> {
             "metadata" => Some(Channel::MetadataLog),
             "control" => Some(Channel::Control),
             "zookeeper" => Some(Channel::ZooKeeper),
-            "fetches" => Some(Channel::Fetcher(0)),
+            "fetches" => Some(Channel::Fetcher),
             other => panic!("{other}: no such kind of connection"),
         };
         let (from, to) = link.split_once("->").unwrap_or_else(|| panic!("{word}: A->B"));
