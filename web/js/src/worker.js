@@ -42,7 +42,9 @@ class Runner {
     for (let [isBusy, responded] = [false, 0]; ; ) {
       await this.#until(() => isBusy || this.#parts.length || this.#messages.length);
       await this.#nextTask();
-      if (this.#addParts()) await this.#program.update();
+      // The browser optimises the engine while it works, and starts over with each new part. So parts wait
+      // for the end of the work, unless the reader wants something else meanwhile.
+      if ((!isBusy || this.#messages.length) && this.#addParts()) await this.#program.update();
       if (!isBusy && this.#messages.length === 0) continue;
       for (const bytes of this.#messages.splice(0)) await this.#call(() => engine.hear(bytes));
       isBusy = await this.#call(slice(engine));
