@@ -23,7 +23,7 @@ const RARE = [
   ...["highwater_compare", "highwater_lesson", "highwater_search", "pulldown_cmark", "unicase"],
   ...["highwater_protocol::zookeeper", "highwater_protocol::kafka_controller"],
   ...["highwater_chart::messages", "highwater_chart::comparison", "highwater_chart::legend"],
-  ...["compare", "decided", "lessons", "losses", "run::Done::messages"].map((name) => `highwater_web::engine::${name}`),
+  ...["compare", "lessons", "losses", "run::Done::messages"].map((name) => `highwater_web::engine::${name}`),
   ...["highwater_report::metrics", "highwater_web::state::State::compare"],
 ];
 

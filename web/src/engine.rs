@@ -4,7 +4,6 @@
 
 mod advice;
 mod compare;
-mod decided;
 mod drawing;
 mod faults;
 mod guarantees;
@@ -19,20 +18,18 @@ mod run;
 mod script;
 mod settings;
 mod story;
-mod task;
 mod title;
 mod why;
 
 pub use advice::{Advised, Variant, tried};
 pub use compare::{Compared, scheme_name};
-pub use decided::{Deciding, decide};
 pub use drawing::{Subject, drawing, picture};
 pub use faults::{Fault, faults, moved, read_action, words};
 pub use language::{complete, explain, highlight, hover};
 pub use lessons::{
     Bet, Block, Goal, Lesson, Step, Style, authors_lesson, bets, is_lesson, lessons,
 };
-pub use losses::{Preventing, Searched, Searching, find_losses, has_failures, with_remedy};
+pub use losses::{added, find_losses, has_failures, is_new, with_remedy};
 pub use messages::{WINDOWS, Wanted, window};
 pub use presets::{
     Preset, find_lessons, find_presets, first_preset, is_origin_of, matches, pages, preset,
@@ -43,12 +40,14 @@ pub use script::{
     Edit, Script, edit_between, in_common, insert_action, replaced, says_the_same, utf16_place,
 };
 pub use settings::{Written, set, settings};
-pub use task::carry_on;
 pub use title::{example_changed, gist, name, named, plot};
 
 pub use highwater_chart::{Theme as PictureTheme, svg::Heading};
 pub use highwater_compare::{Comparing, CopiesNeeded, Scheme};
 pub use highwater_explain::counterfactual::Advisor;
 pub use highwater_explain::message::join;
-pub use highwater_search::{Odds, Remedies, SCHEDULES};
+pub use highwater_search::{
+    Deciding, Odds, Preventing, Remedies, SCHEDULES, Searched, Searching, decide,
+};
 pub use highwater_sim::Limit;
+pub use highwater_sim::pause::carry_on;

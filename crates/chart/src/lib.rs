@@ -39,7 +39,7 @@ mod words;
 
 pub use comparison::SchemeRow;
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend};
-pub use messages::{Mark, SpaceTime, Traffic};
+pub use messages::{Mark, Selection, SpaceTime};
 pub use options::{Options, PanelKind};
 pub use panel::actions::{ActionSign, action_signs, is_recovery};
 pub use pyramid::Cache;

@@ -13,23 +13,28 @@ use crate::options::Options;
 use crate::pyramid::Cache;
 use crate::scene::Picture;
 use drawing::Drawing;
-use highwater_protocol::{FactId, NodeId, PartitionId};
-use highwater_sim::{Fact, History, Mail, Node, Schedule};
+use highwater_protocol::{FactId, NodeId, PartitionId, Time};
+use highwater_sim::{Fact, Mail, Node, Run};
 use subject::Subject;
 
-/// What a picture of messages is drawn from: all of it as `highwater_sim::Run` gives it.
+/// What a picture of messages is drawn from.
 #[derive(Clone, Copy, Debug)]
-pub struct Traffic<'a> {
-    /// Who is who: `Run::nodes`.
-    pub nodes: &'a [(NodeId, Node)],
-    /// `Run::mail_between` of the window.
-    pub mail: &'a [Mail],
-    /// `Run::facts_between` of the window.
-    pub facts: &'a [(FactId, Fact)],
+struct Traffic<'a> {
+    nodes: &'a [(NodeId, Node)],
+    mail: &'a [Mail],
+    facts: &'a [(FactId, Fact)],
+    routine: bool,
+}
+
+/// Which messages are drawn.
+#[derive(Clone, Copy, Debug)]
+pub struct Selection<'a> {
     /// Partitions that are drawn; only `Options::partition` if there are none.
     pub partitions: &'a [PartitionId],
     /// Whether heartbeats and fetches without news are drawn, faintly.
     pub routine: bool,
+    /// If the window has more messages than this, nothing is drawn.
+    pub most: usize,
 }
 
 /// A picture of messages, and where to point in it.
@@ -72,21 +77,27 @@ impl SpaceTime {
     /// Farthest that a pointer may be from what it means, in CSS pixels.
     pub const REACH: f64 = 6.0;
 
+    /// The most messages that a picture in a file has room for.
+    pub const MESSAGES_MAX: usize = 5_000;
+
     /// Lays out the messages of `options.window` (the whole run without one) that are about the
     /// partitions, with the controller's. A message about several is one arrow. Width, language and
-    /// id count too.
-    pub fn new(
-        traffic: Traffic<'_>,
-        history: &History,
-        schedule: &Schedule,
-        options: &Options,
-    ) -> SpaceTime {
-        let mut cache = Cache::default();
-        let frame = Frame::new(history, schedule, options, &mut cache);
-        let shown = [frame.partition.map_or(options.partition, |shown| shown.partition)];
-        let subject = if traffic.partitions.is_empty() { &shown } else { traffic.partitions };
-        let subject = Subject::new(frame.names, subject);
-        Drawing::new(frame, traffic, subject).draw()
+    /// id count too. Returns the number of messages in the window, and the picture unless they are
+    /// too many.
+    pub fn new(run: &Run, selection: Selection<'_>, options: &Options) -> (usize, Option<Self>) {
+        let Selection { partitions, routine, most } = selection;
+        let (from, to) = options.window.unwrap_or((Time::ZERO, run.now()));
+        let mail = &run.mail_between(from, to);
+        let picture = (mail.len() <= most).then(|| {
+            let (nodes, facts) = (&run.nodes(), &run.facts_between(from, to));
+            let mut cache = Cache::default();
+            let frame = Frame::new(run.history(), run.schedule(), options, &mut cache);
+            let shown = [frame.partition.map_or(options.partition, |shown| shown.partition)];
+            let subject = if partitions.is_empty() { &shown } else { partitions };
+            let subject = Subject::new(frame.names, subject);
+            Drawing::new(frame, Traffic { nodes, mail, facts, routine }, subject).draw()
+        });
+        (mail.len(), picture)
     }
 
     /// What is at a point, or nearest to it within [`SpaceTime::REACH`]; dots before messages.

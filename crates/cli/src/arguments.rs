@@ -7,7 +7,7 @@ use highwater_protocol::Time;
 use highwater_scenario::Lang;
 use highwater_scenario::link::PLAYGROUND;
 use highwater_scenario::literal::Duration;
-use highwater_search::{Budget, SCHEDULES};
+use highwater_search::{Budget, FAULTS, SCHEDULES};
 use std::path::PathBuf;
 
 /// How a script can be named.
@@ -222,7 +222,7 @@ pub struct Search {
     pub file: Option<String>,
     /// Failures that a schedule may add, e.g. crash=1,pause=2. Kinds: crash, power-loss, restart,
     /// pause, cut, slow, slow-disk. It may also add a burst of records, unless you write burst=0
-    #[arg(long, value_name = "KIND=N", default_value = "crash=1,pause=1")]
+    #[arg(long, value_name = "KIND=N", default_value = FAULTS)]
     pub faults: Budget,
     /// Leave out the script's own failures
     #[arg(long)]

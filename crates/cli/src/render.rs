@@ -3,7 +3,7 @@
 use crate::arguments::{Render, View};
 use crate::failure::Failure;
 use crate::{Answer, files, run, source};
-use highwater_chart::{Cache, Options, Picture, SpaceTime, Traffic, svg};
+use highwater_chart::{Cache, Options, Picture, Selection, SpaceTime, svg};
 use highwater_explain::message::figures::count;
 use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::{Lang, Names};
@@ -40,26 +40,18 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
     Ok(true)
 }
 
-/// Messages that a drawing has room for, with some patience.
-const MESSAGES_MAX: usize = 5_000;
-
 fn messages(
     run: &Run,
     options: &Options,
     partitions: &[PartitionId],
     routine: bool,
 ) -> Result<Picture, Failure> {
-    let (from, to) = options.window.unwrap_or((Time::ZERO, run.now()));
-    let mail = run.mail_between(from, to);
-    if mail.len() > MESSAGES_MAX {
-        let count = count(mail.len());
-        let message = format!("{count} messages are too many to draw");
-        let help = format!("use --from and --to to choose a time with at most {MESSAGES_MAX}");
-        return Err(Failure::new(message, help));
-    }
-    let (nodes, facts) = (run.nodes(), run.facts_between(from, to));
-    let traffic = Traffic { nodes: &nodes, mail: &mail, facts: &facts, partitions, routine };
-    Ok(SpaceTime::new(traffic, run.history(), run.schedule(), options).picture)
+    let most = SpaceTime::MESSAGES_MAX;
+    let (messages, drawn) = SpaceTime::new(run, Selection { partitions, routine, most }, options);
+    drawn.map(|drawn| drawn.picture).ok_or_else(|| {
+        let help = format!("use --from and --to to choose a time with at most {most}");
+        Failure::new(format!("{} messages are too many to draw", count(messages)), help)
+    })
 }
 
 pub fn save(drawing: &str, file: &Path, out: &mut impl Write) -> Result<(), Failure> {

@@ -17,6 +17,7 @@ mod random;
 mod remedy;
 mod shrink;
 mod slices;
+mod tasks;
 mod told;
 mod trying;
 
@@ -26,6 +27,7 @@ pub use judge::Harm;
 pub use odds::{FUTURES, Moment, Odds, odds, odds_in_slices};
 pub use remedy::Remedies;
 pub use shrink::shrink;
+pub use tasks::{Deciding, Preventing, Searched, Searching, decide};
 pub use trying::trying;
 
 use explorer::Explorer;
@@ -73,6 +75,9 @@ pub struct Search {
     /// Stop after this many findings.
     pub findings_max: usize,
 }
+
+/// The failures that a search adds by default, as a [`Budget`].
+pub const FAULTS: &str = "crash=1,pause=1";
 
 /// How many schedules a search tries by default.
 pub const SCHEDULES: u64 = 10_000;

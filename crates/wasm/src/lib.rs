@@ -10,17 +10,19 @@ pub mod options;
 #[cfg(not(feature = "schema"))]
 mod options;
 mod refusal;
+mod searching;
 mod simulation;
 
 pub use advising::Advising;
+pub use searching::{Deciding, Preventing, Searching};
 pub use simulation::Simulation;
 
 use highwater_protocol::Time;
 use highwater_report::{DiagnosticReport, PresetReport, reference};
 use highwater_scenario::{Lang, compile, edit, link, presets};
 use options::{
-    AdviseOptions, Codec, DecodedLink, LinkOptions, PartitionOptions, WhyOptions, Words, language,
-    read,
+    AdviseOptions, Codec, DecodedLink, LinkOptions, PartitionOptions, SearchOptions, WhyOptions,
+    Words, language, read,
 };
 use refusal::Refusal;
 use serde::Serialize;
@@ -97,6 +99,34 @@ pub fn compare(
 ) -> Result<JsValue, JsValue> {
     let options: PartitionOptions = read(options)?;
     Ok(Simulation::finished(text, language(options.lang.as_deref()))?.compared(options)?)
+}
+
+/// Adds failures to a script until they do harm, as `highwater search` does. `Simulation.search`
+/// does it in slices.
+///
+/// # Errors
+/// If the script has errors or can't run to its end, or an option is invalid.
+#[wasm_bindgen(unchecked_return_type = "SearchResult")]
+pub fn search(
+    text: &str,
+    #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue,
+) -> Result<JsValue, JsValue> {
+    let lang = read::<SearchOptions>(options.clone())?.lang();
+    let mut searching = Simulation::finished(text, lang)?.search(options)?;
+    while searching.advance(u32::MAX) {}
+    searching.report()
+}
+
+/// How likely the harm of a script's run was after each failure, as `highwater why --odds` shows.
+/// `Simulation.odds` does it in slices.
+///
+/// # Errors
+/// If the script has errors or can't run to its end.
+#[wasm_bindgen(unchecked_return_type = "Moment[]")]
+pub fn odds(text: &str) -> Result<JsValue, JsValue> {
+    let mut deciding = Simulation::finished(text, Lang::En)?.odds()?;
+    while deciding.advance(u32::MAX) {}
+    Ok(deciding.report())
 }
 
 /// The canonical form of a script; what is wrong with it stays as it is.

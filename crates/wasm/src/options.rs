@@ -1,5 +1,9 @@
 //! What JavaScript passes in, and what it gets that no report has.
 
+mod search;
+
+pub use search::{Moment, Remedy, SearchOptions, SearchProgress, SearchResult};
+
 use crate::refusal::Refusal;
 use highwater_chart::{Options, PanelKind, ReplicaReadout, Theme, band_name};
 use highwater_protocol::{PartitionId, Time};
@@ -225,11 +229,25 @@ pub enum Colours {
     Dark,
 }
 
+/// What a picture shows: the charts, or the messages between nodes.
+#[derive(Clone, Copy, Default, PartialEq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub enum View {
+    #[default]
+    Charts,
+    Messages,
+}
+
 /// Options of `Simulation.svg`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct SvgOptions {
+    /// By default `charts`.
+    pub(crate) view: View,
+    /// Among messages, leave out heartbeats and fetches without news.
+    pub(crate) no_routine: bool,
     /// In CSS pixels; by default 960.
     width: Option<u32>,
     /// By default `auto`.

@@ -37,6 +37,12 @@ impl Refusal {
         let message = "the run has not come that far".to_owned();
         Refusal { code: "not_reached", message, diagnostics: None }
     }
+
+    /// A search is asked for its result too early.
+    pub fn not_finished() -> Refusal {
+        let message = "the search hasn't finished: call advance until it returns false".to_owned();
+        Refusal { message, ..Refusal::not_reached() }
+    }
 }
 
 impl From<link::LinkError> for Refusal {

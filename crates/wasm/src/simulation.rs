@@ -2,19 +2,20 @@
 
 use crate::advising::Advising;
 use crate::options::{
-    AdviseOptions, FactsOptions, PartitionOptions, ProgressReport, Reading, SvgOptions, WhyOptions,
-    language, partition, read,
+    AdviseOptions, FactsOptions, PartitionOptions, ProgressReport, Reading, SvgOptions, View,
+    WhyOptions, language, partition, read,
 };
 use crate::refusal::Refusal;
+use crate::searching::{Deciding, Searching};
 use crate::to_js;
-use highwater_chart::{Cache, Picture, readout, svg};
+use highwater_chart::{Cache, Picture, Selection, SpaceTime, readout, svg};
 use highwater_compare::Comparison;
 use highwater_explain::why::{Subject, concerns};
 use highwater_explain::{Verdict, Why};
 use highwater_protocol::{FactId, PartitionId, Time};
 use highwater_report::{ComparisonReport, FactReport, Report, StateReport, WhyReport, trace_hash};
 use highwater_scenario::{Lang, Plan, compile};
-use highwater_sim::{Progress, Run};
+use highwater_sim::{Progress, Recording, Run};
 use wasm_bindgen::prelude::*;
 
 /// A run, carried out in slices so that a page stays responsive.
@@ -153,6 +154,29 @@ impl Simulation {
         Ok(self.advising(language(options.lang.as_deref())))
     }
 
+    /// Begins to look for failures that do harm to this cluster, as `highwater search` does.
+    ///
+    /// # Errors
+    /// If the run has not come to its end, or an option is invalid.
+    pub fn search(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue,
+    ) -> Result<Searching, JsValue> {
+        let options = read(options)?;
+        self.complete()?;
+        Ok(Searching::new(&self.text, &options)?)
+    }
+
+    /// Begins to find out from which moment on the harm was certain, as `highwater why --odds`
+    /// does.
+    ///
+    /// # Errors
+    /// If the run has not come to its end.
+    pub fn odds(&self) -> Result<Deciding, JsValue> {
+        self.complete()?;
+        Ok(Deciding::new(&self.text))
+    }
+
     /// The run beside other replication schemes under the same schedule.
     ///
     /// # Errors
@@ -182,7 +206,16 @@ impl Simulation {
         #[wasm_bindgen(unchecked_optional_param_type = "SvgOptions")] options: JsValue,
     ) -> Result<String, JsValue> {
         let options: SvgOptions = read(options)?;
+        let (view, routine) = (options.view, !options.no_routine);
         let (picture_options, theme) = options.resolve(&self.run)?;
+        if view == View::Messages {
+            let most = SpaceTime::MESSAGES_MAX;
+            let selection = Selection { partitions: &[], routine, most };
+            let (count, drawn) = SpaceTime::new(&self.run, selection, &picture_options);
+            let help = format!("use from_us and to_us to choose a time with at most {most}");
+            let too_many = || Refusal::option(format!("{count} messages are too many: {help}"));
+            return Ok(svg::render(&drawn.ok_or_else(too_many)?.picture, theme));
+        }
         let (history, schedule) = (self.run.history(), self.run.schedule());
         let picture = Picture::new(history, schedule, &picture_options, &mut self.cache);
         Ok(svg::render(&picture, theme))
@@ -195,7 +228,7 @@ impl Simulation {
         let Some(plan) = compiled.plan else {
             return Err(Refusal::script(&compiled.diagnostics, text, lang));
         };
-        let run = Run::new(plan.schedule.clone());
+        let run = Run::checking(plan.schedule.clone(), Recording::default());
         Ok(Simulation { text: text.to_owned(), plan, run, cache: Cache::default() })
     }
 
@@ -209,6 +242,11 @@ impl Simulation {
     fn ended(&self) -> Result<(), Refusal> {
         let over = self.run.now() == self.run.schedule().end || self.run.is_cut_short();
         if over { Ok(()) } else { Err(Refusal::not_reached()) }
+    }
+
+    /// A search would find nothing in a script whose runs are cut short.
+    fn complete(&self) -> Result<(), Refusal> {
+        if self.run.is_cut_short() { Err(Refusal::not_reached()) } else { self.ended() }
     }
 
     /// Explanations of everything, of what lies nearest to an instant, or of one fact.

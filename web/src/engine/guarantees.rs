@@ -16,6 +16,12 @@ impl Done {
         found.map(|violation| violation.check).collect::<BTreeSet<_>>().len()
     }
 
+    /// Whether the run did harm, as a search sees it. Nothing is known of one that was cut short.
+    pub fn is_harmful(&self) -> bool {
+        let is_unmet = self.verdicts.iter().any(|verdict| !verdict.held);
+        self.cut_short.is_none() && (self.totals.lost > 0 || self.violated() > 0 || is_unmet)
+    }
+
     /// Every guarantee that applies to the run: first those that did not hold, then by number.
     pub fn guarantees(&self, lang: Lang) -> Vec<view::Guarantee> {
         let texts = highwater_words::texts(lang).verdict;

@@ -2,7 +2,7 @@
 
 use super::run::Done;
 use crate::i18n::Lang;
-use highwater_chart::{Options, SpaceTime, Traffic};
+use highwater_chart::{Options, Selection, SpaceTime};
 use highwater_protocol::{Micros, PartitionId, Time};
 use std::rc::Rc;
 
@@ -42,22 +42,16 @@ impl Done {
             return Rc::clone(picture);
         }
         let (partitions, window, routine, width, language) = &wanted;
-        let run = &self.run;
-        let mail = run.mail_between(window.0, window.1);
-        let diagram = (mail.len() <= MESSAGES_MAX).then(|| {
-            let (nodes, facts) = (run.nodes(), run.facts_between(window.0, window.1));
-            let (nodes, mail, facts) = (&nodes[..], &mail[..], &facts[..]);
-            let traffic = Traffic { nodes, mail, facts, partitions, routine: *routine };
-            let options = Options {
-                width: *width,
-                partition: partitions.first().copied().unwrap_or(PartitionId(0)),
-                window: Some(*window),
-                language: *language,
-                id: "messages".to_owned(),
-                ..Options::default()
-            };
-            SpaceTime::new(traffic, run.history(), run.schedule(), &options)
-        });
-        Rc::clone(&drawn.insert((wanted, Rc::new((mail.len(), diagram)))).1)
+        let options = Options {
+            width: *width,
+            partition: partitions.first().copied().unwrap_or(PartitionId(0)),
+            window: Some(*window),
+            language: *language,
+            id: "messages".to_owned(),
+            ..Options::default()
+        };
+        let selection = Selection { partitions, routine: *routine, most: MESSAGES_MAX };
+        let picture = Rc::new(SpaceTime::new(&self.run, selection, &options));
+        Rc::clone(&drawn.insert((wanted, picture)).1)
     }
 }

@@ -3,7 +3,6 @@
 use super::drawing::Subject;
 use super::messages::{Drawn, Wanted};
 use super::script::Script;
-use super::task::Task;
 use super::why::Reasons;
 use crate::i18n::{self, Lang};
 use crate::text::facts::FactWriter;
@@ -17,7 +16,7 @@ use highwater_protocol::{FactId, PartitionId, Time};
 use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
 use highwater_scenario::Plan;
-use highwater_sim::pause::pause;
+use highwater_sim::pause::{Task, pause};
 use highwater_sim::{Fact, History, Ledger, Limit, Outcome, Progress, Recording, Run};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;

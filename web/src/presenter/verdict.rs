@@ -2,7 +2,7 @@
 //! harm was certain.
 
 use super::Snapshot;
-use crate::engine::{Advised, Odds, SCHEDULES, has_failures, join};
+use crate::engine::{self, Advised, Odds, SCHEDULES, has_failures, join};
 use crate::i18n::fill;
 use crate::state::{self, LossSearch, State};
 use crate::text::count;
@@ -112,8 +112,8 @@ impl State {
                 LossesStage::Done(found(vec![stopped]))
             }
             LossSearch::Done(searched) => LossesStage::Done(LossesFound {
-                added: searched.added(&self.script),
-                opens: searched.is_new(&self.script),
+                added: engine::added(searched, &self.script),
+                opens: engine::is_new(searched, &self.script),
                 prevention: match searched.script() {
                     Some(_) => self.remedies(prevention),
                     None => Prevention::Nothing,

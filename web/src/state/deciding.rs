@@ -22,7 +22,7 @@ impl State {
     pub(super) fn decide(&mut self) {
         let this = &mut self.decision;
         if this.open && this.known.is_none() && self.script.runs() {
-            this.work = Some(decide(&self.script));
+            this.work = Some(decide(self.script.text()));
             this.known = Some(Shared::default());
             self.soon(Work::Decide);
         }

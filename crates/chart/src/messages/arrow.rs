@@ -33,7 +33,7 @@ pub(crate) struct Arrow {
 }
 
 /// The arrows of the window about `subject`, in the order of sending.
-pub(crate) fn arrows(frame: &Frame, traffic: Traffic<'_>, subject: &Subject) -> Vec<Arrow> {
+pub(super) fn arrows(frame: &Frame, traffic: Traffic<'_>, subject: &Subject) -> Vec<Arrow> {
     let axis = frame.picture.axis;
     let mut arrows: Vec<Arrow> = Vec::new();
     for (mail, caption) in traffic.mail.iter().zip(captions(traffic.mail, subject)) {
@@ -122,7 +122,12 @@ impl Arrow {
     }
 
     /// Draws it; where it can be pointed at, if anything of it is seen.
-    pub fn draw(&self, frame: &mut Frame, traffic: Traffic<'_>, ends: (f64, f64)) -> Option<Mark> {
+    pub(super) fn draw(
+        &self,
+        frame: &mut Frame,
+        traffic: Traffic<'_>,
+        ends: (f64, f64),
+    ) -> Option<Mark> {
         let points = self.points(frame, ends);
         let note = self.note(frame, traffic);
         let lost = matches!(self.mail.fate, MailFate::Lost(_));

@@ -71,7 +71,7 @@ pub(super) struct Drawing<'a> {
 }
 
 impl<'a> Drawing<'a> {
-    pub fn new(frame: Frame<'a>, traffic: Traffic<'a>, subject: Subject) -> Drawing<'a> {
+    pub(super) fn new(frame: Frame<'a>, traffic: Traffic<'a>, subject: Subject) -> Drawing<'a> {
         let (lanes, captions, marks) = (Vec::new(), Vec::new(), Vec::new());
         let occupied = Occupied::default();
         Drawing { frame, traffic, subject, lanes, occupied, captions, marks }

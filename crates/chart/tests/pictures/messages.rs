@@ -2,7 +2,7 @@
 //! inside the picture; method: real runs with faults, as the page draws them.
 
 use crate::{LANGUAGES, assert_readable, check_picture, options, script};
-use highwater_chart::{Class, Lang, Options, PanelKind, Shape, SpaceTime, Theme, Traffic};
+use highwater_chart::{Class, Lang, Options, PanelKind, Selection, Shape, SpaceTime, Theme};
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_sim::Run;
 
@@ -33,12 +33,9 @@ fn drawn_of(
     routine: bool,
     partitions: &[PartitionId],
 ) -> SpaceTime {
-    let (from, to) = (ms(window.0), ms(window.1));
-    let (nodes, mail) = (run.nodes(), run.mail_between(from, to));
-    let facts = run.facts_between(from, to);
-    let traffic = Traffic { nodes: &nodes, mail: &mail, facts: &facts, partitions, routine };
-    let options = Options { window: Some((from, to)), ..options };
-    SpaceTime::new(traffic, run.history(), run.schedule(), &options)
+    let options = Options { window: Some((ms(window.0), ms(window.1))), ..options };
+    let selection = Selection { partitions, routine, most: usize::MAX };
+    SpaceTime::new(run, selection, &options).1.expect("there is no limit")
 }
 
 /// A link is cut, and a leader dies.

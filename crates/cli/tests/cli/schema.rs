@@ -8,8 +8,9 @@ use highwater_report::{
     AdviceReport, ComparisonReport, DiagnosticReport, PresetReport, Report, WhyReport,
 };
 use highwater_wasm::options::{
-    AdviseOptions, AdvisingProgress, DecodedLink, FactsOptions, LinkOptions, PartitionOptions,
-    ProgressReport, Reading, SvgOptions, WhyOptions, Words,
+    AdviseOptions, AdvisingProgress, DecodedLink, FactsOptions, LinkOptions, Moment,
+    PartitionOptions, ProgressReport, Reading, Remedy, SearchOptions, SearchProgress, SearchResult,
+    SvgOptions, WhyOptions, Words,
 };
 use schemars::generate::{SchemaGenerator, SchemaSettings};
 use schemars::transform::RecursiveTransform;
@@ -108,6 +109,10 @@ fn typescript_types_are_those_of_the_structs() {
     generator.subschema_for::<DecodedLink>();
     generator.subschema_for::<ProgressReport>();
     generator.subschema_for::<Reading>();
+    generator.subschema_for::<SearchProgress>();
+    generator.subschema_for::<SearchResult>();
+    generator.subschema_for::<Remedy>();
+    generator.subschema_for::<Moment>();
     generator.subschema_for::<Words>();
     generator.subschema_for::<SettingInfo>();
     generator.subschema_for::<ErrorInfo>();
@@ -117,6 +122,7 @@ fn typescript_types_are_those_of_the_structs() {
     options.subschema_for::<FactsOptions>();
     options.subschema_for::<LinkOptions>();
     options.subschema_for::<PartitionOptions>();
+    options.subschema_for::<SearchOptions>();
     options.subschema_for::<SvgOptions>();
     options.subschema_for::<WhyOptions>();
     let all = generator.take_definitions(true).into_iter().chain(options.take_definitions(true));
