@@ -9,6 +9,8 @@ import { parseArgs } from "node:util";
 import { serve } from "../../e2e/server.mjs";
 
 const TARGET = "wasm32-unknown-unknown";
+/** wasm-bindgen's command, if `cargo xtask` has found it in the right version. */
+const { WASM_BINDGEN } = process.env;
 const SIZE = "web/size.toml";
 /** Reloads the page after a change. */
 const RELOAD = `<script>new EventSource("changes").onmessage = () => location.reload();</script>`;
@@ -60,6 +62,12 @@ async function compile(manifest, profile) {
   return new Map(made.map(({ executable, target }) => [target.name, executable]));
 }
 
+/** Writes the JavaScript around a module. */
+function bind(module, name) {
+  if (!WASM_BINDGEN) return run("cargo", "run", "--quiet", "--package", "highwater-bindgen", "--", module, stage, name, "page");
+  return run(WASM_BINDGEN, module, "--target", "web", "--no-typescript", "--out-dir", stage, "--out-name", name);
+}
+
 /** The modules of this build, once they are asked for. */
 let modules;
 
@@ -79,12 +87,11 @@ const marks = {
     // At the same time as the page, whose last crates leave a core free.
     modules ??= Promise.all([
       compile(mark.href, mark[`data-cargo-profile-${profile}`]),
-      run("cargo", "build", "--quiet", "--package", "highwater-bindgen"),
+      WASM_BINDGEN || run("cargo", "build", "--quiet", "--package", "highwater-bindgen"),
     ]);
     const bin = mark["data-bin"];
     const module = (await modules)[0].get(bin);
-    const bind = ["run", "--quiet", "--package", "highwater-bindgen", "--"];
-    await run("cargo", ...bind, module, stage, bin, "page");
+    await bind(module, bin);
     // Workers are started by name, as with Trunk.
     if (mark["data-type"] === "worker") return [""];
     // A new name for new content: caches may keep both files for ever.

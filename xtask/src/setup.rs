@@ -45,6 +45,9 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
         step(&name, || tools::set_up(context, &mut workshop))?;
         step("chromium and chromedriver", || browser::set_up(context, &mut workshop))?;
     }
+    if needs.contains(&Need::Wasm) {
+        tools::offer_bindgen(context, &mut workshop);
+    }
     if needs.contains(&Need::Release) {
         if let Err(error) = step("source of std", || rustup::add_source(context)) {
             say(&format!("{error:#}\nThe page gets 50 kB larger without it."));

@@ -32,7 +32,9 @@ impl Workshop {
 
     /// Programs in `folder` are found before the user's own of the same name.
     pub fn prefer(&mut self, folder: PathBuf) {
-        self.path.push(folder);
+        if !self.path.contains(&folder) {
+            self.path.push(folder);
+        }
     }
 
     /// A command at the root of the checkout that sees the tools.

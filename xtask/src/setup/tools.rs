@@ -1,50 +1,74 @@
-//! wasm-bindgen's test runner. If the one on PATH has the right version, it is used. Otherwise one
-//! is installed into a separate folder, so the user's own tools don't change.
+//! wasm-bindgen's programs. If those on PATH have the right version, they are used. Otherwise they
+//! are installed into a separate folder, so the user's own tools don't change.
 
 use super::say;
 use crate::context::Context;
 use crate::process;
 use crate::workshop::Workshop;
 use anyhow::{Result, ensure};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
+const BINDGEN: &str = "wasm-bindgen";
 const RUNNER: &str = "wasm-bindgen-test-runner";
 
-/// Finds or installs the runner, and has cargo use it.
+/// Has the page's build use a ready `wasm-bindgen`, if there is one. Without it, the build compiles
+/// `xtask/bindgen` beside the page.
+pub fn offer_bindgen(context: &Context, workshop: &mut Workshop) {
+    if find(context, workshop, BINDGEN) || (download(context) && find(context, workshop, BINDGEN)) {
+        workshop.set("WASM_BINDGEN", BINDGEN);
+    }
+}
+
+/// Finds or installs the test runner, and has cargo use it.
 pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     workshop.set("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", RUNNER);
-    let version = &context.wasm_bindgen;
-    if is_right(Path::new(""), version) {
+    if find(context, workshop, RUNNER) {
         return Ok(true);
     }
-    let root = context.cache.join("tools").join(format!("wasm-bindgen-{version}"));
-    let programs = root.join("bin");
-    let there = is_right(&programs, version);
-    if !there {
-        install(&root, version)?;
-        ensure!(is_right(&programs, version), "{} is not version {version}", programs.display());
+    if !download(context) {
+        compile(context)?;
     }
-    workshop.prefer(programs);
-    Ok(there)
+    let (root, version) = (root(context), &context.wasm_bindgen);
+    ensure!(find(context, workshop, RUNNER), "{} is not version {version}", root.display());
+    Ok(false)
 }
 
-/// Whether the runner in `folder` (on PATH if that is empty) has this version.
-fn is_right(folder: &Path, version: &str) -> bool {
-    process::output(Command::new(folder.join(RUNNER)).arg("--version"))
-        .is_ok_and(|said| said.split_whitespace().nth(1) == Some(version))
+fn root(context: &Context) -> PathBuf {
+    context.cache.join("tools").join(format!("wasm-bindgen-{}", context.wasm_bindgen))
 }
 
-/// Downloads a binary if `cargo binstall` is installed and finds one, and otherwise compiles it. It
-/// only handles local files, so little optimisation and no TLS are enough, and halve the time to
-/// compile.
-fn install(root: &Path, version: &str) -> Result<()> {
-    let package = format!("wasm-bindgen-cli@{version}");
+fn package(context: &Context) -> String {
+    format!("wasm-bindgen-cli@{}", context.wasm_bindgen)
+}
+
+/// Whether a program is on PATH or in our folder, in the right version. Commands then find it.
+fn find(context: &Context, workshop: &mut Workshop, program: &str) -> bool {
+    let is_right = |path: &Path| {
+        let said = process::output(Command::new(path).arg("--version"));
+        said.is_ok_and(|said| said.split_whitespace().nth(1) == Some(&context.wasm_bindgen))
+    };
+    if is_right(Path::new(program)) {
+        return true;
+    }
+    let folder = root(context).join("bin");
+    let is_there = is_right(&folder.join(program));
+    if is_there {
+        workshop.prefer(folder);
+    }
+    is_there
+}
+
+/// False unless `cargo binstall` is installed and finds the programs.
+fn download(context: &Context) -> bool {
     let mut fetch = Command::new("cargo");
     fetch.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
-    if process::output(fetch.arg(root).arg(&package)).is_ok() {
-        return Ok(());
-    }
+    process::output(fetch.arg(root(context)).arg(package(context))).is_ok()
+}
+
+/// The programs only handle local files, so little optimisation and no TLS are enough, and halve
+/// the time to compile.
+fn compile(context: &Context) -> Result<()> {
     say("compiling wasm-bindgen's test runner, once (two to five minutes)");
     let mut cargo = Command::new("cargo");
     for (setting, value) in
@@ -56,5 +80,5 @@ fn install(root: &Path, version: &str) -> Result<()> {
         cargo.env_remove(variable);
     }
     cargo.args(["install", "--locked", "--force", "--no-default-features", "--root"]);
-    process::run(cargo.arg(root).arg(&package))
+    process::run(cargo.arg(root(context)).arg(package(context)))
 }
