@@ -385,6 +385,16 @@ export interface Metric {
   points: [number, number][];
 }
 
+/** How likely the harm of a run was at an instant. */
+export interface Moment {
+  /** Everything at this instant has already happened. */
+  time_us: number;
+  /** The script's failures at this instant. */
+  faults: string[];
+  /** The share of runs with other later failures that end in the same harm. */
+  percent: number;
+}
+
 /** A partition at one instant. */
 export interface Partition {
   /** Name of the topic. */
@@ -597,6 +607,18 @@ export interface Records {
   copies: Copy[];
 }
 
+/** A setting that prevents the loss that a search has found. */
+export interface Remedy {
+  /** The setting, and what it costs. */
+  text: string;
+  /** What the same search found with this setting. */
+  result: string;
+  /** True if that search found nothing. */
+  enough: boolean;
+  /** Your script with this setting. */
+  script: string;
+}
+
 /** A replica at one instant. */
 export interface Replica {
   /** Id of the broker. */
@@ -703,6 +725,26 @@ export interface Scheme {
   copies_needed: string;
   /** Copies that have a record for certain when it is acknowledged. */
   copies_at_least: number | null;
+}
+
+/** The progress of a search. */
+export interface SearchProgress {
+  /** Schedules tried so far. */
+  tried: number;
+  /** The most that it will try; 0 until that is known. */
+  schedules: number;
+}
+
+/** The result of a search for failures that do harm. */
+export interface SearchResult {
+  /** What was found and why, or what was tried without a finding. */
+  text: string[];
+  /** How many schedules were tried. */
+  schedules: number;
+  /** The shortest script found that does harm. */
+  script: string | null;
+  /** The part of a link from `#` on that opens this script. */
+  link: string | null;
 }
 
 /** How a session ended. */
@@ -885,6 +927,20 @@ export interface PartitionOptions {
   partition?: string;
 }
 
+/** Options of `search`. */
+export interface SearchOptions {
+  /** Failures that a schedule may add, as for `highwater search`; by default `crash=1,pause=1`. */
+  faults?: string;
+  /** BCP 47: `en`, `zh-Hans`, `zh-Hant`. */
+  lang?: string;
+  /** Leave out the script's own failures. */
+  no_own_faults?: boolean;
+  /** How many schedules to try; by default 10,000. */
+  schedules?: number;
+  /** Another number tries other schedules. */
+  seed?: number;
+}
+
 /** Options of `Simulation.svg`. */
 export interface SvgOptions {
   /** By default the start of the run. */
@@ -893,6 +949,8 @@ export interface SvgOptions {
   id?: string;
   /** BCP 47: `en`, `zh-Hans`, `zh-Hant`. */
   lang?: string;
+  /** Among messages, leave out heartbeats and fetches without news. */
+  no_routine?: boolean;
   /** Which charts; by default those that suit the run. */
   panels?: Panel[];
   /** Such as `orders/0`; by default the first partition. */
@@ -901,12 +959,17 @@ export interface SvgOptions {
   theme?: Theme;
   /** By default the current end of the run. */
   to_us?: number;
+  /** By default `charts`. */
+  view?: View;
   /** In CSS pixels; by default 960. */
   width?: number;
 }
 
 /** The colours of a picture: `auto` follows the reader's system. */
 export type Theme = "auto" | "light" | "dark";
+
+/** What a picture shows: the charts, or the messages between nodes. */
+export type View = "charts" | "messages";
 
 /** Options of `why`. Without any, it explains everything. */
 export interface WhyOptions {
