@@ -71,8 +71,9 @@ impl Cluster {
                     if let Input::Message(envelope) = &message.input
                         && let Message::FetchRequest(_) = &envelope.message
                     {
-                        let (to, by) = (envelope.connection.server, envelope.connection.channel);
-                        self.text += &format!("to {to}, {by:?}: {}\n", plain(&envelope.message));
+                        let Connection { server: to, channel, thread, .. } = envelope.connection;
+                        let request = plain(&envelope.message);
+                        self.text += &format!("to {to}, {channel:?}({thread}): {request}\n");
                     }
                 }
             }
