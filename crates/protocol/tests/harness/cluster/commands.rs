@@ -29,7 +29,7 @@ use highwater_protocol::broker::{Broker, Pace, Storage};
 use highwater_protocol::config::{BrokerConfig, ControllerConfig};
 use highwater_protocol::controller::Controller;
 use highwater_protocol::message::{
-    Channel, FetchPartition, FetchRequest, IsolationLevel, ListOffsetsRequest,
+    Channel, Connection, FetchPartition, FetchRequest, IsolationLevel, ListOffsetsRequest,
     ListOffsetsTimestamp, Message, NewTopic, OffsetsForLeaderEpochRequest, ProducePartition,
     ProduceRequest, ReplicaState, SessionId,
 };
