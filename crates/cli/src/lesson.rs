@@ -5,7 +5,7 @@ use crate::check::count;
 use crate::excerpt::{self, Entry};
 use crate::paint::Paint;
 use crate::source::{self, Source};
-use highwater_lesson::{Fault, Lesson, Problem, bets, check, parse};
+use highwater_lesson::{Fault, Lesson, Problem, bets, play};
 use highwater_scenario::Lang;
 use highwater_scenario::span::Position;
 use std::io::{self, Write};
@@ -16,13 +16,9 @@ pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let mut errors = 0;
     for file in files {
         let source = source::read(file, lang)?;
-        let played = parse(&source.text).and_then(|lesson| match check(&lesson) {
-            faults if faults.is_empty() => Ok(lesson),
-            faults => Err(faults),
-        });
-        match played {
-            Ok(lesson) => show(&lesson, lang, paint, out)?,
-            Err(faults) => {
+        match play(&source.text) {
+            (Some(lesson), faults) if faults.is_empty() => show(&lesson, lang, paint, out)?,
+            (_, faults) => {
                 errors += faults.len();
                 for fault in faults {
                     writeln!(out, "{}", render(&fault, &source, paint))?;

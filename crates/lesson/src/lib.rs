@@ -8,7 +8,7 @@ mod goal;
 mod markdown;
 mod problem;
 
-pub use check::check;
+pub use check::{check, play};
 pub use choices::{Bet, bets};
 pub use goal::Goal;
 pub use markdown::parse;

@@ -41,7 +41,7 @@ pub use ast::Script;
 pub use diagnostic::{Diagnostic, Lang, Severity, has_errors};
 pub use lower::{Expectation, Plan, Question, Subject};
 pub use names::Names;
-pub use parse::parse;
+pub use parse::{nearest, parse};
 pub use print::{print, print_compact};
 
 /// A script, what is wrong with it, and what it asks for.

@@ -128,8 +128,8 @@ pub(crate) fn era_at(text: &str, tokens: &[Token]) -> Option<usize> {
     tokens.windows(2).position(begins)
 }
 
-/// The word of `candidates` nearest to `word`, if near enough to be meant.
-pub(crate) fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<String> {
+/// The word of `known` nearest to `word`, if near enough to be meant.
+pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<String> {
     if word.len() > 80 {
         return None;
     }

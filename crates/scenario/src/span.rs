@@ -94,6 +94,20 @@ pub fn utf16_offset(text: &str, offset: usize) -> usize {
     text[..floor_char_boundary(text, offset)].encode_utf16().count()
 }
 
+/// The same for ranges of bytes that are in order and don't overlap. It reads the text only once.
+pub fn utf16_ranges<T>(
+    text: &str,
+    ranges: Vec<(Range<usize>, T)>,
+) -> impl Iterator<Item = (Range<usize>, T)> {
+    let (mut bytes, mut units) = (0, 0);
+    let mut place = move |byte: usize| {
+        units += text[bytes..byte].encode_utf16().count();
+        bytes = byte;
+        units
+    };
+    ranges.into_iter().map(move |(range, of)| (place(range.start)..place(range.end), of))
+}
+
 /// An offset in UTF-16 code units as a byte offset.
 pub fn byte_offset(text: &str, utf16: usize) -> usize {
     let mut units = 0;

@@ -24,6 +24,8 @@ pub struct Odds {
     pub futures: u32,
     /// In order of time, up to the first moment after which every run ends in the harm.
     pub moments: Vec<Moment>,
+    /// How many moments the run has, with those after that one.
+    pub moments_max: usize,
 }
 
 impl Odds {
@@ -72,7 +74,7 @@ pub async fn odds_in_slices(script: &str, futures: u32, progress: impl Fn(&Odds)
     times.sort_unstable();
     times.dedup();
 
-    let mut odds = Odds { harm, futures, moments: Vec::new() };
+    let mut odds = Odds { harm, futures, moments: Vec::new(), moments_max: times.len() };
     let mut past = explorer.start();
     for time in times {
         let now: Vec<&(Kind, Fault)> = faults.iter().filter(|(_, f)| f.at == time).collect();

@@ -64,12 +64,13 @@ impl Searched {
         sentences
     }
 
-    /// Looks for single settings that prevent what was found, and repeats the search with each. To
-    /// keep that short, it tries ten times as many schedules as it took to find the loss.
-    pub fn prevent(&self) -> Option<Preventing> {
+    /// Looks for single settings that prevent what was found, and repeats the search with each. By
+    /// default it tries ten times as many schedules as it took to find the loss, to keep that short.
+    pub fn prevent(&self, schedules: Option<u64>) -> Option<Preventing> {
         let finding = self.finding()?.clone();
         let first = self.search.numbers.start;
-        let numbers = first..first + (10 * self.report.schedules).clamp(500, SCHEDULES);
+        let numbers =
+            first..first + schedules.unwrap_or((10 * self.report.schedules).clamp(500, SCHEDULES));
         let search = Search { numbers, ..self.search.clone() };
         let look = |tried: Rc<Cell<(u64, u64)>>| async move {
             search.remedies_in_slices(&finding, |now, all| tried.set((now, all))).await

@@ -130,9 +130,9 @@ class HighWater extends HTMLElement {
   }
 
   /** Gives a producer or topic another setting, and runs the script again. */
-  async set(of, key, value) {
+  async set(name, key, value) {
     const { setSetting } = await engine();
-    return this.load(setSetting(this.#script ?? this.#written(), of, key, value), this.#time);
+    return this.load(setSetting(this.#script ?? this.#written(), name, key, value), this.#time);
   }
 
   play() {

@@ -1,11 +1,12 @@
 //! Finding out what would have helped, in slices.
 
 use crate::options::AdvisingProgress;
-use crate::to_js;
+use crate::{argument, to_js};
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work};
 use highwater_report::AdviceReport;
 use highwater_scenario::{Lang, Plan};
 use highwater_sim::{History, Run, Schedule};
+use js_sys::Number;
 use wasm_bindgen::prelude::*;
 
 /// The search for what would have helped, carried out in slices so that a page stays responsive.
@@ -20,8 +21,12 @@ pub struct Advising {
 #[wasm_bindgen]
 impl Advising {
     /// Does the work of about `max_events` simulated events. Whether there is more to do.
-    pub fn advance(&mut self, #[wasm_bindgen(js_name = maxEvents)] max_events: u32) -> bool {
-        self.advisor.advance(max_events.into()) == Work::More
+    pub fn advance(
+        &mut self,
+        #[wasm_bindgen(js_name = maxEvents)] max_events: Number,
+    ) -> Result<bool, JsValue> {
+        Ok(self.advisor.advance(argument::read::<u32>("maxEvents", max_events)?.into())
+            == Work::More)
     }
 
     /// How far it has come.

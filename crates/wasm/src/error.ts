@@ -2,8 +2,8 @@
 export interface HighwaterError extends Error {
   name: "HighwaterError";
   /**
-   * What is wrong: the `script`, an `option` or a `link`. `not_reached`: the run hasn't reached the
-   * instant yet.
+   * What is wrong: the `script`, an `option` or other argument, or a `link`. `not_reached`: the run
+   * or the search hasn't come that far.
    */
   code: "script" | "option" | "link" | "not_reached";
   /** Only with `script`: all its errors and warnings. */

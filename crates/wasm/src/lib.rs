@@ -5,6 +5,9 @@
 //! Every error thrown has a `code`: see `HighwaterError` in `error.ts`.
 
 mod advising;
+mod argument;
+mod editor;
+mod lesson;
 #[cfg(feature = "schema")]
 pub mod options;
 #[cfg(not(feature = "schema"))]
@@ -14,15 +17,18 @@ mod searching;
 mod simulation;
 
 pub use advising::Advising;
+pub use editor::{Completion, Hover, Token};
+pub use lesson::Lesson;
 pub use searching::{Deciding, Preventing, Searching};
 pub use simulation::Simulation;
 
 use highwater_protocol::Time;
 use highwater_report::{DiagnosticReport, PresetReport, reference};
 use highwater_scenario::{Lang, compile, edit, link, presets};
+use js_sys::JsString;
 use options::{
     AdviseOptions, Codec, DecodedLink, LinkOptions, PartitionOptions, SearchOptions, WhyOptions,
-    Words, language, read,
+    Words, language,
 };
 use refusal::Refusal;
 use serde::Serialize;
@@ -42,11 +48,11 @@ pub fn version() -> String {
 
 /// What is wrong with a script, in the language of a BCP 47 tag; English if there is none.
 #[wasm_bindgen(unchecked_return_type = "Diagnostic[]")]
-pub fn check(text: &str, lang: Option<String>) -> JsValue {
-    let diagnostics = compile(text).diagnostics;
-    let lang = language(lang.as_deref());
-    let reports = diagnostics.iter().map(|each| DiagnosticReport::new(each, text, lang));
-    to_js(&reports.collect::<Vec<_>>())
+pub fn check(text: JsString, lang: Option<JsString>) -> Result<JsValue, JsValue> {
+    let (text, lang) = (argument::text(text)?, argument::lang(lang)?);
+    let diagnostics = compile(&text).diagnostics;
+    let reports = diagnostics.iter().map(|each| DiagnosticReport::new(each, &text, lang));
+    Ok(to_js(&reports.collect::<Vec<_>>()))
 }
 
 /// Runs a script to its end.
@@ -54,8 +60,10 @@ pub fn check(text: &str, lang: Option<String>) -> JsValue {
 /// # Errors
 /// If the script has errors. The message is about the first.
 #[wasm_bindgen(unchecked_return_type = "Report")]
-pub fn run(text: &str) -> Result<JsValue, JsValue> {
-    Ok(Simulation::finished(text, Lang::En)?.report(None))
+pub fn run(text: JsString) -> Result<JsValue, JsValue> {
+    let mut simulation = Simulation::new(text)?;
+    simulation.finish();
+    simulation.report(None)
 }
 
 /// Runs a script to its end and explains what happened, as `highwater why --json` does.
@@ -64,10 +72,10 @@ pub fn run(text: &str) -> Result<JsValue, JsValue> {
 /// If the script has errors, or an option is invalid.
 #[wasm_bindgen(unchecked_return_type = "WhyReport")]
 pub fn why(
-    text: &str,
+    text: JsString,
     #[wasm_bindgen(unchecked_optional_param_type = "WhyOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    let options: WhyOptions = read(options)?;
+    let options: WhyOptions = argument::options(options)?;
     Ok(Simulation::finished(text, language(options.lang.as_deref()))?.explained(options)?)
 }
 
@@ -78,10 +86,10 @@ pub fn why(
 /// If the script has errors, or an option is invalid.
 #[wasm_bindgen(unchecked_return_type = "AdviceReport")]
 pub fn advise(
-    text: &str,
+    text: JsString,
     #[wasm_bindgen(unchecked_optional_param_type = "AdviseOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    let options: AdviseOptions = read(options)?;
+    let options: AdviseOptions = argument::options(options)?;
     let lang = language(options.lang.as_deref());
     let mut advising = Simulation::finished(text, lang)?.advising(lang);
     advising.finish();
@@ -94,10 +102,10 @@ pub fn advise(
 /// If the script has errors, or an option is invalid.
 #[wasm_bindgen(unchecked_return_type = "ComparisonReport")]
 pub fn compare(
-    text: &str,
+    text: JsString,
     #[wasm_bindgen(unchecked_optional_param_type = "PartitionOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    let options: PartitionOptions = read(options)?;
+    let options: PartitionOptions = argument::options(options)?;
     Ok(Simulation::finished(text, language(options.lang.as_deref()))?.compared(options)?)
 }
 
@@ -108,12 +116,12 @@ pub fn compare(
 /// If the script has errors or can't run to its end, or an option is invalid.
 #[wasm_bindgen(unchecked_return_type = "SearchResult")]
 pub fn search(
-    text: &str,
+    text: JsString,
     #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    let lang = read::<SearchOptions>(options.clone())?.lang();
-    let mut searching = Simulation::finished(text, lang)?.search(options)?;
-    while searching.advance(u32::MAX) {}
+    let options: SearchOptions = argument::options(options)?;
+    let mut searching = Simulation::finished(text, options.lang())?.searching(&options)?;
+    searching.finish();
     searching.report()
 }
 
@@ -123,24 +131,37 @@ pub fn search(
 /// # Errors
 /// If the script has errors or can't run to its end.
 #[wasm_bindgen(unchecked_return_type = "Moment[]")]
-pub fn odds(text: &str) -> Result<JsValue, JsValue> {
+pub fn odds(text: JsString) -> Result<JsValue, JsValue> {
     let mut deciding = Simulation::finished(text, Lang::En)?.odds()?;
-    while deciding.advance(u32::MAX) {}
+    deciding.finish();
     Ok(deciding.report())
 }
 
 /// The canonical form of a script; what is wrong with it stays as it is.
 #[wasm_bindgen]
-pub fn format(text: &str) -> String {
-    highwater_scenario::format(text)
+pub fn format(text: JsString) -> Result<String, JsValue> {
+    Ok(highwater_scenario::format(&argument::text(text)?))
 }
 
-/// The script with another value for a setting of a producer or topic. [`advise`] uses the same
-/// names.
+/// The script with another value for a setting of the producer or topic of this name.
+///
+/// # Errors
+/// If the script has no such producer or topic.
 #[wasm_bindgen(js_name = setSetting)]
-pub fn set_setting(text: &str, of: &str, key: &str, value: &str) -> String {
-    let changed = edit::set_on_producer(text, of, key, value);
-    if changed == text { edit::set_on_topic(text, of, key, value) } else { changed }
+pub fn set_setting(
+    text: JsString,
+    name: JsString,
+    key: JsString,
+    #[wasm_bindgen(unchecked_param_type = "string | number | boolean")] value: JsValue,
+) -> Result<String, JsValue> {
+    let text = argument::text(text)?;
+    let (name, key): (String, String) =
+        (argument::read("name", name)?, argument::read("key", key)?);
+    let is_plain = value.as_f64().is_some() || value.as_bool().is_some();
+    let value =
+        if is_plain { argument::string_of(&value) } else { argument::read("value", value)? };
+    let unknown = || Refusal::option(format!("the script has no producer or topic `{name}`"));
+    Ok(edit::set_on(&text, &name, &key, &value).ok_or_else(unknown)?)
 }
 
 /// The hash over every fact of a script's run: equal here and from `highwater run`.
@@ -148,34 +169,34 @@ pub fn set_setting(text: &str, of: &str, key: &str, value: &str) -> String {
 /// # Errors
 /// If the script has errors.
 #[wasm_bindgen(js_name = traceHash)]
-pub fn trace_hash_of(text: &str) -> Result<String, JsValue> {
+pub fn trace_hash_of(text: JsString) -> Result<String, JsValue> {
     Ok(Simulation::finished(text, Lang::En)?.trace_hash())
 }
 
 /// The worked examples, in the order of the menu.
 #[wasm_bindgen(js_name = presets, unchecked_return_type = "Preset[]")]
-pub fn all_presets(lang: Option<String>) -> JsValue {
-    let lang = language(lang.as_deref());
+pub fn all_presets(lang: Option<JsString>) -> Result<JsValue, JsValue> {
+    let lang = argument::lang(lang)?;
     let reports = presets::all().iter().map(|preset| PresetReport::new(preset, lang));
-    to_js(&reports.collect::<Vec<_>>())
+    Ok(to_js(&reports.collect::<Vec<_>>()))
 }
 
 /// Every setting that scripts can use, in the language of a BCP 47 tag.
 #[wasm_bindgen(unchecked_return_type = "SettingInfo[]")]
-pub fn settings(lang: Option<String>) -> JsValue {
-    to_js(&reference::settings(language(lang.as_deref())))
+pub fn settings(lang: Option<JsString>) -> Result<JsValue, JsValue> {
+    Ok(to_js(&reference::settings(argument::lang(lang)?)))
 }
 
 /// Kafka's errors and what they mean, in the language of a BCP 47 tag.
 #[wasm_bindgen(unchecked_return_type = "ErrorInfo[]")]
-pub fn errors(lang: Option<String>) -> JsValue {
-    to_js(&reference::errors(language(lang.as_deref())))
+pub fn errors(lang: Option<JsString>) -> Result<JsValue, JsValue> {
+    Ok(to_js(&reference::errors(argument::lang(lang)?)))
 }
 
 /// The labels of a figure's controls, in the language of a BCP 47 tag.
 #[wasm_bindgen(unchecked_return_type = "Words")]
-pub fn words(lang: Option<String>) -> JsValue {
-    to_js(&Words::new(language(lang.as_deref())))
+pub fn words(lang: Option<JsString>) -> Result<JsValue, JsValue> {
+    Ok(to_js(&Words::new(argument::lang(lang)?)))
 }
 
 /// The fragment of a link, with its `#`, that opens a script in the page.
@@ -184,10 +205,11 @@ pub fn words(lang: Option<String>) -> JsValue {
 /// If the script is too long for a link, or an option is invalid.
 #[wasm_bindgen(js_name = encodeLink)]
 pub fn encode_link(
-    text: &str,
+    text: JsString,
     #[wasm_bindgen(unchecked_optional_param_type = "LinkOptions")] options: JsValue,
 ) -> Result<String, JsValue> {
-    let LinkOptions { codec, time_us } = read(options)?;
+    let text = &argument::text(text)?;
+    let LinkOptions { codec, time_us } = argument::options(options)?;
     let view = link::View { time: time_us.map(Time), ..link::View::default() };
     let made = match codec {
         None | Some(Codec::D1) => link::encode(text, &view),
@@ -201,8 +223,9 @@ pub fn encode_link(
 /// # Errors
 /// If the link is no link, damaged, or too long; the message says which.
 #[wasm_bindgen(js_name = decodeLink, unchecked_return_type = "DecodedLink")]
-pub fn decode_link(text: &str) -> Result<JsValue, JsValue> {
-    let link::Link { text, view } = link::decode(text).map_err(Refusal::from)?;
+pub fn decode_link(link: JsString) -> Result<JsValue, JsValue> {
+    let link: String = argument::read("link", link)?;
+    let link::Link { text, view } = link::decode(&link).map_err(Refusal::from)?;
     Ok(to_js(&DecodedLink { text, time_us: view.time.map(|time| time.0) }))
 }
 

@@ -2,7 +2,9 @@
 
 mod search;
 
-pub use search::{Moment, Remedy, SearchOptions, SearchProgress, SearchResult};
+pub use search::{
+    DecidingProgress, Moment, PreventOptions, Remedy, SearchOptions, SearchProgress, SearchResult,
+};
 
 use crate::refusal::Refusal;
 use highwater_chart::{Options, PanelKind, ReplicaReadout, Theme, band_name};
@@ -11,23 +13,26 @@ use highwater_scenario::Lang;
 use highwater_scenario::Names;
 use highwater_sim::Run;
 use highwater_words::{fill, texts};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use wasm_bindgen::JsValue;
 
-/// Reads an object of options; `undefined` and `null` are none.
-pub fn read<T: DeserializeOwned + Default>(options: JsValue) -> Result<T, Refusal> {
-    if options.is_undefined() || options.is_null() {
-        return Ok(T::default());
+/// The time between two options; by default from the start of a run to its current end.
+pub fn window(
+    run: &Run,
+    from_us: Option<u64>,
+    to_us: Option<u64>,
+) -> Result<(Time, Time), Refusal> {
+    let (from, to) = (Time(from_us.unwrap_or(0)), to_us.map_or(Time(u64::MAX), Time));
+    if from > to {
+        return Err(Refusal::option("`from_us` must not be after `to_us`"));
     }
-    serde_wasm_bindgen::from_value(options).map_err(|error| Refusal::option(error.to_string()))
+    if from > run.now() { Err(Refusal::not_reached()) } else { Ok((from, to.min(run.now()))) }
 }
 
 /// The partition that `orders/0` or `orders` names, if one is named.
 pub fn partition(run: &Run, name: Option<&str>) -> Result<Option<PartitionId>, Refusal> {
     let Some(name) = name else { return Ok(None) };
     let found = Names::new(run.schedule()).find_partition(run.history(), name);
-    found.map(Some).ok_or_else(|| Refusal::option(format!("there is no partition {name}")))
+    found.map(Some).ok_or_else(|| Refusal::option(format!("there is no partition `{name}`")))
 }
 
 /// The language of a BCP 47 tag; English if it is none that is known.
@@ -276,9 +281,11 @@ impl SvgOptions {
             Some(Colours::Dark) => Theme::Dark,
         };
         let partition = partition(run, self.partition.as_deref())?.unwrap_or(defaults.partition);
-        let from = Time(self.from_us.unwrap_or(0));
-        let to = self.to_us.map_or(run.now(), Time).min(run.now());
-        let window = (self.from_us.is_some() || self.to_us.is_some()) && from < to;
+        let (from, to) = window(run, self.from_us, self.to_us)?;
+        let window = self.from_us.is_some() || self.to_us.is_some();
+        if window && from == to {
+            return Err(Refusal::option("there is no time to draw between `from_us` and `to_us`"));
+        }
         let options = Options {
             width: self.width.unwrap_or(defaults.width),
             partition,

@@ -27,20 +27,26 @@ impl Refusal {
         }
     }
 
-    /// An option is invalid.
+    /// An argument or an option is invalid.
     pub fn option(message: impl Into<String>) -> Refusal {
         Refusal { code: "option", message: message.into(), diagnostics: None }
     }
 
     /// The run has not come to that instant.
     pub fn not_reached() -> Refusal {
-        let message = "the run has not come that far".to_owned();
+        let message = "the run hasn't come that far".to_owned();
         Refusal { code: "not_reached", message, diagnostics: None }
     }
 
-    /// A search is asked for its result too early.
-    pub fn not_finished() -> Refusal {
-        let message = "the search hasn't finished: call advance until it returns false".to_owned();
+    /// The `run` or `search` is asked too early for something that needs its end.
+    pub fn not_finished(what: &str) -> Refusal {
+        let message = format!("the {what} hasn't finished: call `advance` until it returns false");
+        Refusal { message, ..Refusal::not_reached() }
+    }
+
+    /// The run has stopped before its end.
+    pub fn cut_short() -> Refusal {
+        let message = "the run was cut short: use a shorter run or a lower rate".to_owned();
         Refusal { message, ..Refusal::not_reached() }
     }
 }

@@ -1,12 +1,15 @@
 //! The page's searches, in slices: for failures that do harm, for settings that prevent it, and for
 //! the moment from which it was certain.
 
-use crate::options::{Moment, Remedy, SearchOptions, SearchProgress, SearchResult};
+use crate::options::{
+    DecidingProgress, Moment, PreventOptions, Remedy, SearchOptions, SearchProgress, SearchResult,
+};
 use crate::refusal::Refusal;
-use crate::to_js;
+use crate::{argument, to_js};
 use highwater_scenario::Lang;
 use highwater_search::{Odds, Remedies, Searched};
 use highwater_sim::pause::Task;
+use js_sys::Number;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
 
@@ -21,18 +24,25 @@ impl<T, S> Work<T, S> {
         Work { task, result: None }
     }
 
-    fn advance(&mut self, mut steps: u32) -> bool {
+    fn advance(&mut self, steps: Number) -> Result<bool, JsValue> {
+        let mut steps: u32 = argument::read("steps", steps)?;
         if self.result.is_none() && steps > 0 {
             self.result = self.task.carry_on(&mut || {
                 steps -= 1;
                 steps > 0
             });
         }
-        self.result.is_none()
+        Ok(self.result.is_none())
+    }
+
+    fn finish(&mut self) {
+        while self.result.is_none() {
+            self.result = self.task.carry_on(&mut || true);
+        }
     }
 
     fn result(&self) -> Result<&T, Refusal> {
-        self.result.as_ref().ok_or_else(Refusal::not_finished)
+        self.result.as_ref().ok_or_else(|| Refusal::not_finished("search"))
     }
 }
 
@@ -48,7 +58,7 @@ pub struct Searching {
 #[wasm_bindgen]
 impl Searching {
     /// Takes at most this many steps. Whether there is more to do.
-    pub fn advance(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: Number) -> Result<bool, JsValue> {
         self.work.advance(steps)
     }
 
@@ -70,10 +80,14 @@ impl Searching {
     /// Begins to look for settings that prevent what it has found; `undefined` without a finding.
     ///
     /// # Errors
-    /// If it hasn't finished.
-    pub fn prevent(&self) -> Result<Option<Preventing>, JsValue> {
+    /// If it hasn't finished, or an option is invalid.
+    pub fn prevent(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "PreventOptions")] options: JsValue,
+    ) -> Result<Option<Preventing>, JsValue> {
+        let schedules = argument::options::<PreventOptions>(options)?.schedules()?;
         let (text, lang) = (self.text.clone(), self.lang);
-        let task = self.work.result()?.prevent();
+        let task = self.work.result()?.prevent(schedules);
         Ok(task.map(|task| Preventing { work: Work::new(task), text, lang }))
     }
 }
@@ -84,6 +98,10 @@ impl Searching {
         let schedules = search.numbers.end - search.numbers.start;
         let (work, lang) = (Work::new(search.begin()), options.lang());
         Ok(Searching { work, schedules, text: text.to_owned(), lang })
+    }
+
+    pub(crate) fn finish(&mut self) {
+        self.work.finish();
     }
 }
 
@@ -98,7 +116,7 @@ pub struct Preventing {
 #[wasm_bindgen]
 impl Preventing {
     /// Takes at most this many steps. Whether there is more to do.
-    pub fn advance(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: Number) -> Result<bool, JsValue> {
         self.work.advance(steps)
     }
 
@@ -127,8 +145,17 @@ pub struct Deciding(Work<Option<Odds>, RefCell<Option<Odds>>>);
 #[wasm_bindgen]
 impl Deciding {
     /// Takes at most this many steps. Whether there is more to do.
-    pub fn advance(&mut self, steps: u32) -> bool {
+    pub fn advance(&mut self, steps: Number) -> Result<bool, JsValue> {
         self.0.advance(steps)
+    }
+
+    /// How far it has come.
+    #[wasm_bindgen(getter, unchecked_return_type = "DecidingProgress")]
+    pub fn progress(&self) -> JsValue {
+        let odds = self.0.task.shared.borrow();
+        let (known, moments) =
+            odds.as_ref().map_or((0, 0), |it| (it.moments.len(), it.moments_max));
+        to_js(&DecidingProgress { known, moments })
     }
 
     /// The moments known so far; none if the run does no harm.
@@ -141,5 +168,9 @@ impl Deciding {
 impl Deciding {
     pub(crate) fn new(text: &str) -> Deciding {
         Deciding(Work::new(highwater_search::decide(text)))
+    }
+
+    pub(crate) fn finish(&mut self) {
+        self.0.finish();
     }
 }

@@ -2,12 +2,12 @@
 
 use crate::advising::Advising;
 use crate::options::{
-    AdviseOptions, FactsOptions, PartitionOptions, ProgressReport, Reading, SvgOptions, View,
-    WhyOptions, language, partition, read,
+    AdviseOptions, FactsOptions, PartitionOptions, ProgressReport, Reading, SearchOptions,
+    SvgOptions, View, WhyOptions, language, partition, window,
 };
 use crate::refusal::Refusal;
 use crate::searching::{Deciding, Searching};
-use crate::to_js;
+use crate::{argument, to_js};
 use highwater_chart::{Cache, Picture, Selection, SpaceTime, readout, svg};
 use highwater_compare::Comparison;
 use highwater_explain::why::{Subject, concerns};
@@ -15,7 +15,8 @@ use highwater_explain::{Verdict, Why};
 use highwater_protocol::{FactId, PartitionId, Time};
 use highwater_report::{ComparisonReport, FactReport, Report, StateReport, WhyReport, trace_hash};
 use highwater_scenario::{Lang, Plan, compile};
-use highwater_sim::{Progress, Recording, Run};
+use highwater_sim::{Progress, Recording, Run, Schedule};
+use js_sys::{JsString, Number};
 use wasm_bindgen::prelude::*;
 
 /// A run, carried out in slices so that a page stays responsive.
@@ -34,13 +35,18 @@ impl Simulation {
     /// # Errors
     /// If the script has errors. The message is about the first.
     #[wasm_bindgen(constructor)]
-    pub fn new(text: &str) -> Result<Simulation, JsValue> {
-        Ok(Simulation::staged(text, Lang::En)?)
+    pub fn new(text: JsString) -> Result<Simulation, JsValue> {
+        let checking = |schedule| Run::checking(schedule, Recording::default());
+        Ok(Simulation::staged(text, Lang::En, checking)?)
     }
 
     /// Carries out at most `max_events` events. Whether there is more to do.
-    pub fn advance(&mut self, #[wasm_bindgen(js_name = maxEvents)] max_events: u32) -> bool {
-        self.run.advance(max_events.into()) == Progress::More
+    pub fn advance(
+        &mut self,
+        #[wasm_bindgen(js_name = maxEvents)] max_events: Number,
+    ) -> Result<bool, JsValue> {
+        Ok(self.run.advance(argument::read::<u32>("maxEvents", max_events)?.into())
+            == Progress::More)
     }
 
     /// How far it has come.
@@ -52,9 +58,9 @@ impl Simulation {
 
     /// The results so far, with the verdict in the language of a BCP 47 tag.
     #[wasm_bindgen(unchecked_return_type = "Report")]
-    pub fn report(&self, lang: Option<String>) -> JsValue {
-        let verdict = Verdict::new(&self.run, language(lang.as_deref()));
-        to_js(&Report::new(&self.plan, &self.run, &verdict))
+    pub fn report(&self, lang: Option<JsString>) -> Result<JsValue, JsValue> {
+        let verdict = Verdict::new(&self.run, argument::lang(lang)?);
+        Ok(to_js(&Report::new(&self.plan, &self.run, &verdict)))
     }
 
     /// The cluster at an instant that the run has reached.
@@ -64,10 +70,9 @@ impl Simulation {
     #[wasm_bindgen(js_name = stateAt, unchecked_return_type = "State")]
     pub fn state_at(
         &self,
-        #[wasm_bindgen(js_name = timeUs)] time_us: f64,
+        #[wasm_bindgen(js_name = timeUs)] time_us: Number,
     ) -> Result<JsValue, JsValue> {
-        // A negative or broken number becomes 0, one too large the last instant there could be.
-        let state = StateReport::new(&self.run, Time(time_us as u64));
+        let state = StateReport::new(&self.run, argument::time(time_us)?);
         Ok(to_js(&state.ok_or_else(Refusal::not_reached)?))
     }
 
@@ -78,12 +83,12 @@ impl Simulation {
     #[wasm_bindgen(unchecked_return_type = "Reading[]")]
     pub fn readings(
         &self,
-        #[wasm_bindgen(js_name = timeUs)] time_us: f64,
+        #[wasm_bindgen(js_name = timeUs)] time_us: Number,
         #[wasm_bindgen(unchecked_optional_param_type = "PartitionOptions")] options: JsValue,
     ) -> Result<JsValue, JsValue> {
-        let PartitionOptions { partition: name, lang } = read(options)?;
+        let PartitionOptions { partition: name, lang } = argument::options(options)?;
         let partition = partition(&self.run, name.as_deref())?.unwrap_or(PartitionId(0));
-        let readout = readout(self.run.history(), partition, Time(time_us as u64));
+        let readout = readout(self.run.history(), partition, argument::time(time_us)?);
         let replicas = readout.map_or_else(Vec::new, |readout| readout.replicas);
         let lang = language(lang.as_deref());
         let readings = replicas.iter().map(|replica| Reading::new(replica, lang));
@@ -95,8 +100,8 @@ impl Simulation {
     /// # Errors
     /// If the run has fewer facts so far.
     #[wasm_bindgen(unchecked_return_type = "Fact")]
-    pub fn fact(&self, id: u32) -> Result<JsValue, JsValue> {
-        let fact = FactReport::new(&self.run, FactId(id));
+    pub fn fact(&self, id: Number) -> Result<JsValue, JsValue> {
+        let fact = FactReport::new(&self.run, FactId(argument::read("id", id)?));
         Ok(to_js(&fact.ok_or_else(Refusal::not_reached)?))
     }
 
@@ -108,9 +113,9 @@ impl Simulation {
     #[wasm_bindgen(js_name = factsUntil)]
     pub fn facts_until(
         &self,
-        #[wasm_bindgen(js_name = timeUs)] time_us: f64,
+        #[wasm_bindgen(js_name = timeUs)] time_us: Number,
     ) -> Result<u32, JsValue> {
-        Ok(self.run.facts_until(Time(time_us as u64)).ok_or_else(Refusal::not_reached)?)
+        Ok(self.run.facts_until(argument::time(time_us)?).ok_or_else(Refusal::not_reached)?)
     }
 
     /// Every fact in a time window; by default all facts so far.
@@ -122,9 +127,8 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FactsOptions")] options: JsValue,
     ) -> Result<JsValue, JsValue> {
-        let FactsOptions { from_us, to_us } = read(options)?;
-        let from = Time(from_us.unwrap_or(0));
-        let to = to_us.map_or(self.run.now(), Time);
+        let FactsOptions { from_us, to_us } = argument::options(options)?;
+        let (from, to) = window(&self.run, from_us, to_us)?;
         Ok(to_js(&FactReport::between(&self.run, from, to)))
     }
 
@@ -137,7 +141,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "WhyOptions")] options: JsValue,
     ) -> Result<JsValue, JsValue> {
-        Ok(self.explained(read(options)?)?)
+        Ok(self.explained(argument::options(options)?)?)
     }
 
     /// Begins to find out what would have helped; its own `advance` does the work.
@@ -149,7 +153,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "AdviseOptions")] options: JsValue,
     ) -> Result<Advising, JsValue> {
-        let options: AdviseOptions = read(options)?;
+        let options: AdviseOptions = argument::options(options)?;
         self.ended()?;
         Ok(self.advising(language(options.lang.as_deref())))
     }
@@ -162,9 +166,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "SearchOptions")] options: JsValue,
     ) -> Result<Searching, JsValue> {
-        let options = read(options)?;
-        self.complete()?;
-        Ok(Searching::new(&self.text, &options)?)
+        Ok(self.searching(&argument::options(options)?)?)
     }
 
     /// Begins to find out from which moment on the harm was certain, as `highwater why --odds`
@@ -186,7 +188,7 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "PartitionOptions")] options: JsValue,
     ) -> Result<JsValue, JsValue> {
-        let options: PartitionOptions = read(options)?;
+        let options: PartitionOptions = argument::options(options)?;
         self.ended()?;
         Ok(self.compared(options)?)
     }
@@ -205,14 +207,14 @@ impl Simulation {
         &mut self,
         #[wasm_bindgen(unchecked_optional_param_type = "SvgOptions")] options: JsValue,
     ) -> Result<String, JsValue> {
-        let options: SvgOptions = read(options)?;
+        let options: SvgOptions = argument::options(options)?;
         let (view, routine) = (options.view, !options.no_routine);
         let (picture_options, theme) = options.resolve(&self.run)?;
         if view == View::Messages {
             let most = SpaceTime::MESSAGES_MAX;
             let selection = Selection { partitions: &[], routine, most };
             let (count, drawn) = SpaceTime::new(&self.run, selection, &picture_options);
-            let help = format!("use from_us and to_us to choose a time with at most {most}");
+            let help = format!("use `from_us` and `to_us` to choose a time with at most {most}");
             let too_many = || Refusal::option(format!("{count} messages are too many: {help}"));
             return Ok(svg::render(&drawn.ok_or_else(too_many)?.picture, theme));
         }
@@ -223,30 +225,40 @@ impl Simulation {
 }
 
 impl Simulation {
-    fn staged(text: &str, lang: Lang) -> Result<Simulation, Refusal> {
-        let compiled = compile(text);
+    fn staged(
+        text: JsString,
+        lang: Lang,
+        start: fn(Schedule) -> Run,
+    ) -> Result<Simulation, Refusal> {
+        let text = argument::text(text)?;
+        let compiled = compile(&text);
         let Some(plan) = compiled.plan else {
-            return Err(Refusal::script(&compiled.diagnostics, text, lang));
+            return Err(Refusal::script(&compiled.diagnostics, &text, lang));
         };
-        let run = Run::checking(plan.schedule.clone(), Recording::default());
-        Ok(Simulation { text: text.to_owned(), plan, run, cache: Cache::default() })
+        let run = start(plan.schedule.clone());
+        Ok(Simulation { text, plan, run, cache: Cache::default() })
     }
 
-    /// A finished run. Errors of the script are reported in this language.
-    pub(crate) fn finished(text: &str, lang: Lang) -> Result<Simulation, Refusal> {
-        let mut simulation = Simulation::staged(text, lang)?;
-        simulation.run.finish();
+    /// A finished run whose guarantees aren't checked: only a report shows them. Errors of the script
+    /// are reported in this language.
+    pub(crate) fn finished(text: JsString, lang: Lang) -> Result<Simulation, Refusal> {
+        let mut simulation = Simulation::staged(text, lang, Run::new)?;
+        simulation.finish();
         Ok(simulation)
+    }
+
+    pub(crate) fn finish(&mut self) {
+        self.run.finish();
     }
 
     fn ended(&self) -> Result<(), Refusal> {
         let over = self.run.now() == self.run.schedule().end || self.run.is_cut_short();
-        if over { Ok(()) } else { Err(Refusal::not_reached()) }
+        if over { Ok(()) } else { Err(Refusal::not_finished("run")) }
     }
 
     /// A search would find nothing in a script whose runs are cut short.
     fn complete(&self) -> Result<(), Refusal> {
-        if self.run.is_cut_short() { Err(Refusal::not_reached()) } else { self.ended() }
+        if self.run.is_cut_short() { Err(Refusal::cut_short()) } else { self.ended() }
     }
 
     /// Explanations of everything, of what lies nearest to an instant, or of one fact.
@@ -260,7 +272,9 @@ impl Simulation {
         let why = Why::new(&self.run);
         let all = why.subjects().iter();
         let subjects: Vec<&Subject> = match (options.fact.map(FactId), at) {
-            (Some(_), Some(_)) => return Err(Refusal::option("either fact or at_us, not both")),
+            (Some(_), Some(_)) => {
+                return Err(Refusal::option("use either `fact` or `at_us`, not both"));
+            }
             (Some(fact), None) => {
                 if u64::from(fact.0) >= self.run.trace().count {
                     return Err(Refusal::not_reached());
@@ -271,6 +285,11 @@ impl Simulation {
             (None, None) => all.filter(|subject| concerns(subject, partition)).collect(),
         };
         Ok(to_js(&WhyReport::new(&self.run, &why, &subjects, lang)))
+    }
+
+    pub(crate) fn searching(&self, options: &SearchOptions) -> Result<Searching, Refusal> {
+        self.complete()?;
+        Searching::new(&self.text, options)
     }
 
     pub(crate) fn advising(&self, lang: Lang) -> Advising {

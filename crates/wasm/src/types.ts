@@ -83,6 +83,14 @@ export interface Availability {
   stalled: [number, number][];
 }
 
+/** A paragraph or a list. */
+export interface Block {
+  /** True for a list. */
+  list: boolean;
+  /** The items of a list, or a paragraph as the only one. */
+  items: Span[][];
+}
+
 /** A broker at one instant. */
 export interface Broker {
   /** Id of the broker. */
@@ -157,6 +165,20 @@ export interface ComparisonReport {
   notes: string[];
 }
 
+/** Something that may stand at the cursor. */
+export interface Completion {
+  /** Its name in a list. */
+  label: string;
+  /** What it does, in a line; may be empty. */
+  detail: string;
+  /** The text to put in place of what stands between `from` and `to`. */
+  insert: string;
+  /** Offset of the word before the cursor. */
+  from: number;
+  /** Offset of the cursor. */
+  to: number;
+}
+
 /** A consumer at the end. */
 export interface Consumer {
   /** Name in the script. */
@@ -200,6 +222,14 @@ export interface Cut {
   kind: CutKind;
   /** Number of the fact. */
   fact: number;
+}
+
+/** The progress of `Simulation.odds`. */
+export interface DecidingProgress {
+  /** Moments whose odds are known. */
+  known: number;
+  /** The most that there will be; 0 until the first is known. */
+  moments: number;
 }
 
 /** The contents of a link. */
@@ -330,6 +360,20 @@ export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless
 /** How much a change helps. */
 export type Helps = "fully" | "partly" | "not";
 
+/** Help on a setting, a statement or an action. */
+export interface Hover {
+  /** Offset where the word begins. */
+  from: number;
+  /** Offset after its end. */
+  to: number;
+  /** The word. */
+  title: string;
+  /** What it does. */
+  text: string;
+  /** For a setting: its default, and the values that it takes. */
+  detail: string | null;
+}
+
 /** One of Kafka's guarantees. */
 export interface KafkaPromise {
   /** `I1` to `I25`. */
@@ -361,6 +405,48 @@ export interface Latency {
 
 /** Whether the leader has recovered from an unclean election. */
 export type LeaderRecoveryState = "recovered" | "recovering";
+
+/** A lesson that was read and played. */
+export interface Lesson {
+  /** Its first heading. */
+  title: string;
+  /** None if the lesson can't be read. */
+  steps: LessonStep[];
+  /** What is wrong with it, such as a goal that its solution misses. */
+  errors: LessonError[];
+}
+
+/** An error in a lesson. */
+export interface LessonError {
+  /** Line of the lesson, from 1. */
+  line: number;
+  /** What is wrong. */
+  message: string;
+  /** How to fix it. */
+  help: string | null;
+}
+
+/** One step of a lesson. */
+export interface LessonStep {
+  /** Its heading. */
+  title: string;
+  /** The instant that its heading names. */
+  time_us: number | null;
+  /** What the reader reads first. */
+  text: Block[];
+  /** The script to start from. Its last `expect` lines are the goals. */
+  script: string;
+  /** What the reader guesses before the script runs. */
+  questions: Question[];
+  /** What the reader must reach, as sentences. */
+  goals: string[];
+  /** In the order in which to give them. */
+  hints: Span[][];
+  /** A script that reaches the goals. */
+  solution: string | null;
+  /** The explanation, for when the reader has guessed or has reached the goals. */
+  after: Block[];
+}
 
 /** A page to read. */
 export interface Link {
@@ -525,6 +611,18 @@ export interface Progress {
   end_us: number;
   /** Simulated events so far. */
   events: number;
+}
+
+/** A question with answers to choose from. */
+export interface Question {
+  /** The question. */
+  text: string;
+  /** The answers. */
+  choices: string[];
+  /** The index of the right one. */
+  right: number;
+  /** When the run shows the answer; by default at its end. */
+  time_us: number | null;
 }
 
 /** A consumer that read the records. */
@@ -815,6 +913,18 @@ export interface Source {
   url: string | null;
 }
 
+/** A stretch of text in one style. */
+export interface Span {
+  /** Plain text, not HTML. */
+  text: string;
+  /** How to show it. */
+  style: SpanStyle;
+  /** The address that it leads to. */
+  link: string | null;
+}
+
+export type SpanStyle = "plain" | "emphasis" | "strong" | "code";
+
 /** The cluster at one instant. */
 export interface State {
   /** The instant; everything that happened at that instant is included. */
@@ -828,6 +938,18 @@ export interface State {
   /** ZooKeeper's view, in versions that use it: the `controller`, the `controller_epoch`, the brokers that act as controller (`controlling`), and the open `sessions`. */
   zookeeper?: ZooKeeperState;
 }
+
+/** A piece of a script that is not space. */
+export interface Token {
+  /** Offset where it begins. */
+  from: number;
+  /** Offset after its end. */
+  to: number;
+  /** What it is, for the choice of a colour. */
+  kind: TokenKind;
+}
+
+export type TokenKind = "keyword" | "action" | "node" | "key" | "number" | "name" | "text" | "operator" | "punctuation" | "comment";
 
 /** The same failures with other settings. */
 export interface Trial {
@@ -925,6 +1047,12 @@ export interface PartitionOptions {
   lang?: string;
   /** Such as `orders/0`; by default the first partition. */
   partition?: string;
+}
+
+/** Options of `Searching.prevent`. */
+export interface PreventOptions {
+  /** How many schedules to try with each setting; by default ten times as many as it took to find the loss, from 500 to 10,000. */
+  schedules?: number;
 }
 
 /** Options of `search`. */

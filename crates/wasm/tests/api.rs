@@ -16,9 +16,10 @@ fn runs_are_as_they_are_natively() {
     let text = |value: &JsValue, key: &str| {
         Reflect::get(value, &key.into()).ok().and_then(|text| text.as_string()).expect("a text")
     };
-    let presets = js_sys::Array::from(&all_presets(None)).to_vec().into_iter();
+    let presets =
+        js_sys::Array::from(&all_presets(None).expect("no argument is wrong")).to_vec().into_iter();
     let hash = |preset: JsValue| {
-        let hash = trace_hash_of(&text(&preset, "script")).expect("it runs");
+        let hash = trace_hash_of(text(&preset, "script").into()).expect("it runs");
         format!("{} {hash}\n", text(&preset, "id"))
     };
     assert_eq!(presets.map(hash).collect::<String>(), HASHES);

@@ -5,20 +5,14 @@ use super::Script;
 use crate::i18n::Lang;
 use crate::view::{Completions, Hover};
 use highwater_scenario::editor;
-use highwater_scenario::span::{byte_offset, utf16_offset};
+use highwater_scenario::span::{byte_offset, utf16_offset, utf16_ranges};
 
 /// The tokens of a text as triples: from, to, kind (the order of [`editor::TokenClass`] is that of
 /// `KINDS` in `editor.js`).
 pub fn highlight(text: &str) -> Vec<u32> {
-    let (mut bytes, mut units) = (0, 0);
-    let mut place = |byte: usize| {
-        units += text[bytes..byte].encode_utf16().count() as u32;
-        bytes = byte;
-        units
-    };
     let mut out = Vec::new();
-    for (range, class) in editor::highlight(text) {
-        out.extend([place(range.start), place(range.end), class as u32]);
+    for (range, class) in utf16_ranges(text, editor::highlight(text)) {
+        out.extend([range.start as u32, range.end as u32, class as u32]);
     }
     out
 }

@@ -1,7 +1,7 @@
 //! The lessons of `docs/lessons`.
 
 use crate::i18n::{self, Lang, fill};
-use highwater_lesson::{Fault, Inline, check, parse};
+use highwater_lesson::{Fault, Inline, parse, play};
 
 pub use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
 
@@ -16,16 +16,9 @@ pub fn lessons(file: &str) -> Vec<Lesson> {
 /// Reads and plays an author's lesson. It begins with its errors, if it has any.
 pub fn authors_lesson(text: &str, lang: Lang) -> Lesson {
     let title = || i18n::texts(lang).lesson_faults.to_owned();
-    let (mut lesson, faults) = match parse(text) {
-        Ok(lesson) => {
-            let faults = check(&lesson);
-            (lesson, faults)
-        }
-        Err(faults) => {
-            let step = Step { title: title(), ..Step::default() };
-            (Lesson { title: title(), steps: vec![step] }, faults)
-        }
-    };
+    let (lesson, faults) = play(text);
+    let empty = || Step { title: title(), ..Step::default() };
+    let mut lesson = lesson.unwrap_or_else(|| Lesson { title: title(), steps: vec![empty()] });
     if !faults.is_empty() {
         let faults = faults.iter().map(|fault| vec![plain(told(fault, lang))]);
         let errors = [Block::Paragraph(vec![plain(title())]), Block::List(faults.collect())];

@@ -82,7 +82,7 @@ impl State {
     /// Looks for settings that prevent the loss that was found.
     pub(super) fn prevent_losses(&mut self) {
         let LossSearch::Done(searched) = &self.losses.stage else { return };
-        self.losses.preventing = searched.prevent();
+        self.losses.preventing = searched.prevent(None);
         self.losses.prevention = Prevention::Running(0, 0);
         self.soon(Work::FindLosses);
     }

@@ -8,10 +8,11 @@ use highwater_report::{
     AdviceReport, ComparisonReport, DiagnosticReport, PresetReport, Report, WhyReport,
 };
 use highwater_wasm::options::{
-    AdviseOptions, AdvisingProgress, DecodedLink, FactsOptions, LinkOptions, Moment,
-    PartitionOptions, ProgressReport, Reading, Remedy, SearchOptions, SearchProgress, SearchResult,
-    SvgOptions, WhyOptions, Words,
+    AdviseOptions, AdvisingProgress, DecidingProgress, DecodedLink, FactsOptions, LinkOptions,
+    Moment, PartitionOptions, PreventOptions, ProgressReport, Reading, Remedy, SearchOptions,
+    SearchProgress, SearchResult, SvgOptions, WhyOptions, Words,
 };
+use highwater_wasm::{Completion, Hover, Lesson, Token};
 use schemars::generate::{SchemaGenerator, SchemaSettings};
 use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema};
@@ -114,6 +115,11 @@ fn typescript_types_are_those_of_the_structs() {
     generator.subschema_for::<Remedy>();
     generator.subschema_for::<Moment>();
     generator.subschema_for::<Words>();
+    generator.subschema_for::<Token>();
+    generator.subschema_for::<Completion>();
+    generator.subschema_for::<Hover>();
+    generator.subschema_for::<Lesson>();
+    generator.subschema_for::<DecidingProgress>();
     generator.subschema_for::<SettingInfo>();
     generator.subschema_for::<ErrorInfo>();
     // Options can be left out, since there are defaults.
@@ -122,6 +128,7 @@ fn typescript_types_are_those_of_the_structs() {
     options.subschema_for::<FactsOptions>();
     options.subschema_for::<LinkOptions>();
     options.subschema_for::<PartitionOptions>();
+    options.subschema_for::<PreventOptions>();
     options.subschema_for::<SearchOptions>();
     options.subschema_for::<SvgOptions>();
     options.subschema_for::<WhyOptions>();

@@ -8,6 +8,16 @@ use crate::parse::parse;
 use crate::span::Span;
 use crate::{Compiled, compile};
 
+/// Gives the producer or else the topic of this name a setting. `None` if the script has neither.
+pub fn set_on(text: &str, name: &str, key: &str, value: &str) -> Option<String> {
+    let (script, _) = parse(text);
+    if places(script.statements(), Place::of_producer, name).next().is_some() {
+        return Some(set_on_producer(text, name, key, value));
+    }
+    let topic = places(script.statements(), Place::of_topic, name).next();
+    topic.map(|_| set_on_topic(text, name, key, value))
+}
+
 /// Gives a producer a setting, whatever it said before.
 pub fn set_on_producer(text: &str, name: &str, key: &str, value: &str) -> String {
     edit(text, |script| {

@@ -37,15 +37,45 @@ impl SearchOptions {
     /// If the failures can't be read, or there is no schedule to try.
     pub fn resolve(&self, script: &str) -> Result<Search, Refusal> {
         let budget = self.faults.as_deref().unwrap_or(FAULTS).parse().map_err(Refusal::option)?;
-        let schedules = self.schedules.map_or(SCHEDULES, u64::from);
-        if schedules == 0 {
-            return Err(Refusal::option("schedules must be at least 1"));
-        }
+        let schedules = schedules(self.schedules)?.unwrap_or(SCHEDULES);
         let script = if self.no_own_faults { &without_faults(script) } else { script };
         let broken = || Refusal::option("the script doesn't run without its own failures");
         let space = Space::around(script, budget).ok_or_else(broken)?;
         Ok(Search { space, numbers: numbers(self.seed, schedules), findings_max: 1 })
     }
+}
+
+/// Options of `Searching.prevent`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct PreventOptions {
+    /// How many schedules to try with each setting; by default ten times as many as it took to find
+    /// the loss, from 500 to 10,000.
+    schedules: Option<u32>,
+}
+
+impl PreventOptions {
+    pub fn schedules(&self) -> Result<Option<u64>, Refusal> {
+        schedules(self.schedules)
+    }
+}
+
+fn schedules(given: Option<u32>) -> Result<Option<u64>, Refusal> {
+    match given {
+        Some(0) => Err(Refusal::option("`schedules` must be at least 1")),
+        _ => Ok(given.map(u64::from)),
+    }
+}
+
+/// The progress of `Simulation.odds`.
+#[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct DecidingProgress {
+    /// Moments whose odds are known.
+    pub known: usize,
+    /// The most that there will be; 0 until the first is known.
+    pub moments: usize,
 }
 
 /// The progress of a search.
