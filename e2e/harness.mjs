@@ -19,8 +19,11 @@ export const tests = [];
 
 /** Adds a test to the run. */
 export function test(name, body) {
-  tests.push({ name, body, file: callingFile() });
+  tests.push({ name, body, file: callingFile(), long: false });
 }
+
+/** Adds a test that goes through every example, lesson or theme. `cargo xtask test long` runs those. */
+test.long = (name, body) => tests.push({ name, body, file: callingFile(), long: true });
 
 /** The file that called `test`: the first in the stack that is in a folder of e2e. */
 function callingFile() {

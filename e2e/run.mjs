@@ -1,13 +1,14 @@
 // Runs the end to end tests: every module of e2e/tests, one page a test, in headless Chromium, as many at
 // a time as there are processors.
-//   node e2e/run.mjs [FILTER]     only tests whose name or file holds FILTER
+//   node e2e/run.mjs [--long]     the usual tests, or the long ones
+//   node e2e/run.mjs FILTER       all tests whose name or file holds FILTER
 // dist/ must hold the page (`cargo xtask build`). `cargo xtask test e2e [FILTER]` does all of it.
 // With `--tests element --site FOLDER` it runs those of e2e/element on the files in FOLDER.
 import { mkdirSync, readdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { launch, watch } from "./browser.mjs";
+import { launch, SHORT_VISITS, watch } from "./browser.mjs";
 import { tests } from "./harness.mjs";
 import { serve } from "./server.mjs";
 
@@ -74,21 +75,22 @@ async function runTest({ name, body }, browser, site) {
 const { values: from, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    long: { type: "boolean", default: false },
     tests: { type: "string", default: "tests" },
     site: { type: "string", default: join(here, "../dist") },
   },
 });
-const filter = positionals[0] ?? "";
+const [filter] = positionals;
 for (const file of readdirSync(join(here, from.tests)).sort()) {
   if (file.endsWith(".mjs")) await import(`./${from.tests}/${file}`);
 }
-const chosen = tests.filter(({ name, file }) => name.includes(filter) || file.includes(filter));
+const chosen = tests.filter(({ name, file, long }) => (filter ? name.includes(filter) || file.includes(filter) : long === from.long));
 let [next, failed] = [0, 0];
 
 /** Takes one test after another, with a browser and a server of its own. */
 async function work() {
   const site = await serve(from.site);
-  let browser = await launch();
+  let browser = await launch(SHORT_VISITS);
   while (next < chosen.length) {
     const test = chosen[next++];
     const start = performance.now();
@@ -100,7 +102,7 @@ async function work() {
       console.log(`FAILED ${test.file}: ${test.name}\n${error.stack ?? error}`);
       // Its page may never answer again, nor let its browser close.
       browser.close().catch(() => {});
-      browser = await launch();
+      browser = await launch(SHORT_VISITS);
     }
   }
 }

@@ -3,7 +3,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { promisify } from "node:util";
+import { brotliCompress, constants, gzipSync } from "node:zlib";
 
 const sysroot = execFileSync("rustc", ["--print", "sysroot"], { encoding: "utf8" }).trim();
 /** Without the source of the standard library, a release has the usual one, which is larger. */
@@ -18,17 +19,17 @@ function files(folder) {
   });
 }
 
-function brotli(bytes) {
+async function brotli(bytes) {
   const params = {
     [constants.BROTLI_PARAM_QUALITY]: 11,
     [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
   };
-  return brotliCompressSync(bytes, { params }).length;
+  return (await promisify(brotliCompress)(bytes, { params })).length;
 }
 
 /** What the page loads until a reader of English can run something on a phone. */
 const FIRST = /^(index\.html|en\.txt|highwater-web-\w+(\.js|_bg\.wasm)|worker\.js|engine(\.js|_bg\.wasm))$/;
-const rows = files(root).map((path) => {
+async function measure(path) {
   const name = relative(root, path).replaceAll("\\", "/");
   const bytes = readFileSync(path);
   return {
@@ -36,9 +37,10 @@ const rows = files(root).map((path) => {
     first: FIRST.test(name),
     raw: bytes.length,
     gzip: gzipSync(bytes, { level: 9 }).length,
-    brotli: brotli(bytes),
+    brotli: await brotli(bytes),
   };
-});
+}
+const rows = await Promise.all(files(root).map(measure));
 rows.sort((a, b) => b.first - a.first || b.brotli - a.brotli);
 
 function total(name, some) {

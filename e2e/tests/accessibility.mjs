@@ -24,7 +24,7 @@ async function look(page, state, found) {
 }
 
 for (const colorScheme of ["light", "dark"]) {
-  test(`no violation on a desk, ${colorScheme}`, async ({ page, url }) => {
+  (colorScheme === "light" ? test : test.long)(`no violation on a desk, ${colorScheme}`, async ({ page, url }) => {
     const found = [];
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await open(page, url);
@@ -67,7 +67,7 @@ const OPENS = [["legend", null], ["charts-table", "charts-table"]];
 const IN_A_PAGE = [["add-fault", null], ["share-menu", null], ["presets", null]];
 const SHAPES = [["a desk", 1280, 680, ""], ["a phone", 390, 844, ""], ["a frame", 640, 360, "?embed"]];
 for (const [shape, width, height, query] of SHAPES) {
-  test(`no violation in what opens on ${shape}, light and dark`, async ({ page, url }) => {
+  test.long(`no violation in what opens on ${shape}, light and dark`, async ({ page, url }) => {
     const found = [];
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: "reduce" });

@@ -87,7 +87,7 @@ test("when the engine lacks code, it waits for it and goes on with all that was 
   assert.deepEqual(await shown(page), await shown(whole));
 });
 
-test("every example of Kafka 4 is shown without the engine's last part, as with it", async (tools) => {
+test.long("every example of Kafka 4 is shown without the engine's last part, as with it", async (tools) => {
   const { page, url } = tools;
   await watchEngine(page);
   await hold(page, /engine_3/);

@@ -28,7 +28,7 @@ test("an example is on screen where it gets interesting, with charts", async ({ 
 });
 
 for (const part of [0, 1, 2]) {
-  test(`every example runs, and its expectations hold: part ${part}`, async ({ page, url }) => {
+  test.long(`every example runs, and its expectations hold: part ${part}`, async ({ page, url }) => {
     await open(page, url);
     const { stdout } = await highwater(["presets", "--json"]);
     const ids = JSON.parse(stdout).map((preset) => preset.id);

@@ -69,7 +69,7 @@ test("what must not be shown is recognised", async () => {
 
 const PARTS = 3;
 for (const [lang, part] of ["en", "zh-Hans"].flatMap((lang) => [0, 1, 2].map((part) => [lang, part]))) {
-  test(`examples show nothing that is not for readers: ${lang}, part ${part}`, async ({ page, url }) => {
+  test.long(`examples show nothing that is not for readers: ${lang}, part ${part}`, async ({ page, url }) => {
     await open(page, `${url}?lang=${lang}`);
     await page.click(by("metrics-toggle"));
     const found = new Map();

@@ -2,8 +2,9 @@
 // web/js/src/start.js loads them.
 import { buildSync } from "esbuild";
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { createHash } from "node:crypto";
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { firstVisit } from "../../e2e/first-visit.mjs";
 import { divide, findPieces, reachable } from "./parts.mjs";
@@ -11,6 +12,7 @@ import { recorder } from "./recorder.mjs";
 import { read, renameImports } from "./wasm.mjs";
 
 const WASM_OPT = join(import.meta.dirname, "../../node_modules/binaryen/bin/wasm-opt");
+const KEPT = join(import.meta.dirname, "../../target/wasm-opt");
 const OPTIMISE = [
   // Splitting needs the functions' names, the data as the linker has divided them, and `Later`.
   ...["-g", "--skip-pass=memory-packing", "--no-inline=*later::draw*", "--one-caller-inline-max-function-size=400"],
@@ -43,11 +45,25 @@ function replace(text, old, now) {
   return changed;
 }
 
+/** Optimises a module. That takes minutes, so the last result for each program is kept. */
+async function optimise(path) {
+  const hash = createHash("sha256").update(readFileSync(path)).update(readFileSync(WASM_OPT)).update(OPTIMISE.join());
+  const folder = join(KEPT, basename(path).replace(/-\w{16}/, ""));
+  const kept = join(folder, hash.digest("hex"));
+  if (!existsSync(kept)) {
+    await promisify(execFile)(process.execPath, [WASM_OPT, path, ...OPTIMISE, "-o", path]);
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(folder, { recursive: true });
+    // An interrupted build must not leave half a file.
+    copyFileSync(path, `${kept}.new`);
+    renameSync(`${kept}.new`, kept);
+  }
+  return readFileSync(kept);
+}
+
 /** A program in `folder`: its optimised module, and wasm-bindgen's JavaScript for it. */
 async function open(folder, name) {
-  const path = join(folder, `${name}_bg.wasm`);
-  await promisify(execFile)(process.execPath, [WASM_OPT, path, ...OPTIMISE, "-o", path]);
-  const module = read(readFileSync(path));
+  const module = read(await optimise(join(folder, `${name}_bg.wasm`)));
   return { module, pieces: findPieces(module), script: readFileSync(join(folder, `${name}.js`), "utf8") };
 }
 

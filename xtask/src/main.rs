@@ -31,7 +31,7 @@ enum Command {
         #[arg(long)]
         open: bool,
     },
-    /// Set up what is missing and run every test, or one part of them
+    /// Set up what is missing and run the tests, or one part of them
     Test {
         /// Only this part
         #[arg(value_enum)]

@@ -1,4 +1,4 @@
-//! Every test: native, wasm in the browser, end to end.
+//! The tests: native, wasm in the browser, end to end, and those that are only run if asked for.
 
 mod tally;
 
@@ -23,6 +23,9 @@ pub enum Part {
     Wasm,
     /// The page, built for release, in headless Chromium
     E2e,
+    /// 10,000 random schedules, and the page with every example, lesson and theme; only if asked
+    /// for, as CI does
+    Long,
     /// The site with all documents, in headless Chromium; only if asked for
     Site,
     /// Figures in sites that other documentation tools make; only if asked for, needs Python
@@ -32,7 +35,7 @@ pub enum Part {
     Machines,
 }
 
-/// Runs all parts, or one; `filter` chooses among the end to end tests. False if a test failed.
+/// Runs the usual parts, or one; `filter` chooses among the end to end tests. False if a test failed.
 ///
 /// # Errors
 /// If something cannot be set up, or a runner cannot be started.
@@ -56,6 +59,15 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
     }
     if wants(Part::E2e) {
         end_to_end(context, &workshop, filter, &mut tally)?;
+    }
+    if part == Some(Part::Long) {
+        let mut cargo = Command::new("cargo");
+        cargo.current_dir(&context.root).env("SCHEDULES", "10000");
+        tally.tests(
+            "random schedules",
+            cargo.args(["test", "--test", "guarantees", "guarantees_hold"]),
+        )?;
+        end_to_end(context, &workshop, Some("--long"), &mut tally)?;
     }
     Ok(tally.close())
 }
@@ -146,10 +158,11 @@ fn wasm(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     tally.tests("<high-water> in other pages", &mut node)
 }
 
+/// `choice` is an argument of `e2e/run.mjs`.
 fn end_to_end(
     context: &Context,
     workshop: &Workshop,
-    filter: Option<&str>,
+    choice: Option<&str>,
     tally: &mut Tally,
 ) -> Result<()> {
     let mut build = workshop.command("node");
@@ -164,5 +177,5 @@ fn end_to_end(
     cargo.current_dir(&context.root).args(["build", "--package", "highwater-cli"]);
     tally.command("command line tool", cargo.args(["--features", "page"]))?;
     let mut node = workshop.command("node");
-    tally.tests("end to end tests", node.arg("e2e/run.mjs").args(filter))
+    tally.tests("end to end tests", node.arg("e2e/run.mjs").args(choice))
 }
