@@ -32,6 +32,13 @@ test("a crash is dropped on the time line, dragged to 5 s, and taken back", asyn
   const dropped = await script(page);
   const grip = page.locator("[data-grip]").first();
   const { x, y, width, height } = await grip.boundingBox();
+  // A drag that ends where it began leaves no tooltip behind.
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  for (const by of [8, 0]) await page.mouse.move(x + width / 2 + by, y + height / 2);
+  await page.mouse.up();
+  await page.mouse.move(0, 0);
+  await grip.locator(".said").waitFor({ state: "hidden" });
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2 - second / 2, y + height / 2, { steps: 3 });

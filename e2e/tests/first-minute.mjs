@@ -40,12 +40,15 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     const acks = "Broker 1 was the leader. With acks=1 it acknowledged them without waiting for its followers.";
     const links = "The links between broker 1 and brokers 2 and 3 have a latency of 200 ms";
     assert.equal(reason, `${acks} ${links}, so only broker 1 had them when it crashed at 4 s.`);
+    await uncovered(page, ".note, .why .reason, .transport .play, .transport output");
+    assert.match(await page.getAttribute(`${by("broker-1")} .seg.lost`, "title"), /^190 – 199: epoch 0 \(acknowledged, but lost/);
     await inSight(page, by("cure"));
     const loss = await inSight(page, by("verdict"));
     await page.click(by("cure"));
     await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
     assert.match(await script(page), /^producer web acks=all rate=50\/s$/m);
-    assert.match(await page.textContent(by("note")), /With acks=all, 0 records were lost instead of 10\./);
+    assert.match(await page.textContent(by("note")), /With acks=all, 0 records were lost instead of 10\. Trade-off: median latency rises/);
+    assert.equal(await page.locator(".seg.lost").count(), 0);
     const verdict = await inSight(page, by("verdict"));
     assert.equal(verdict.height, loss.height, "the verdict keeps its height");
     await uncovered(page, ".note, .verdict .sentence, .verdict .wait, .why .reason, .track .fault");

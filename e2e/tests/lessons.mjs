@@ -44,8 +44,23 @@ test("a reload after an answer shows the same step, with its result", async ({ p
   assert.deepEqual(await shown(), before);
 });
 
+test("a reload keeps what the reader wrote in a step, until it is reset", async ({ page, url }) => {
+  await open(page, `${url}#lesson=1&step=2`);
+  await page.waitForSelector(by("hint"));
+  const start = await script(page);
+  const again = async () => {
+    await page.reload();
+    await page.waitForSelector(`:root:not([data-busy]) ${by("reset")}`);
+    return script(page);
+  };
+  await write(page, `# Mine.\n${start}`);
+  assert.equal(await again(), `# Mine.\n${start}`);
+  await page.click(by("reset"));
+  assert.equal(await again(), start);
+});
+
 for (const width of [688, 390]) {
-  test(`in a frame ${width} px wide, three logs are in sight below each lesson`, async ({ page, url }) => {
+  test.long(`in a frame ${width} px wide, three logs are in sight below each lesson`, async ({ page, url }) => {
     await page.setViewportSize({ width, height: 1100 });
     await open(page, `${url}?bare#lesson=1`);
     await page.waitForSelector(by("lessons"));

@@ -58,7 +58,12 @@ test("a reload finds script and instant again", async ({ page, url }) => {
 test("another link in the same page is followed", async ({ page, url }) => {
   await open(page, url);
   const { stdout } = await highwater(["link", "-"], SCRIPT);
-  await page.evaluate((hash) => (location.hash = hash), stdout.slice(stdout.indexOf("#")).trim());
+  const follow = (hash) => {
+    location.hash = hash;
+    // The page can write its own address before it hears of the change.
+    history.replaceState(null, "", "#");
+  };
+  await page.evaluate(follow, stdout.slice(stdout.indexOf("#")).trim());
   await page.waitForSelector(`${by("stage")}[data-partition="shared/0"]`);
 });
 

@@ -89,7 +89,7 @@ impl Recorder {
         let mut events = all.iter();
         let (mut rare, mut changes) = (false, 0);
         while let Some((cause, event)) = events.next() {
-            // Asked for in each arm, the numbers take no second look at the kind of event.
+            // Each arm calls `numbers` itself, so that the compiler matches the event only once.
             let numbers = match *event {
                 Event::Appended { partition, end, .. }
                 | Event::Replicated { partition, end, .. } => {

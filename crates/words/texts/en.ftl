@@ -72,7 +72,7 @@ page-lessons-missing = The lessons didn't load. Check your connection, then open
 # $number, $count
 page-lesson-step = Step { $number } of { $count }
 page-lesson-right = Right.
-page-lesson-wrong = Not quite. The answer is: { $answer }
+page-lesson-wrong = Not quite. The right answer is “{ $answer }”.
 page-lesson-found = now: { $found }
 page-lesson-reached = Goal reached.
 page-lesson-over = That was the last step.
@@ -411,7 +411,7 @@ page-state-said-of = { $broker }: { $state }.
 
 page-events = Events
 # $shown, $all
-page-events-count = { $shown } of { $all }
+page-events-count = { $shown } of { $all } shown
 page-filter = Show
 page-filter-key = Key events
 page-filter-faults = Faults and actions
@@ -647,8 +647,9 @@ page-legend-title = What do the marks mean?
 page-legend-logs = Logs of the brokers
 page-legend-committed = committed
 page-legend-uncommitted = not committed
+page-legend-lost = acknowledged, but lost later in this run
 page-legend-cut = differs from the leader's log: will be truncated
-page-legend-epoch = a new leader epoch begins
+page-legend-epoch = a new leader epoch begins; e1 is short for epoch 1
 page-legend-down = log of a broker that is down
 page-legend-paused = log of a broker that is paused
 page-legend-hw = high watermark: all records below it are committed
@@ -1689,7 +1690,7 @@ verdict-head-not-guaranteed = No acknowledged record was lost this time, but ack
 verdict-head-good = No acknowledged record was lost.
 verdict-head-empty = No records were sent.
 # $from, $to
-verdict-no-acks = no acks at { $from }–{ $to }
+verdict-no-acks = no acks from { $from } to { $to }
 # $longest, $times
 verdict-no-acks-often = no acks for up to { $longest }, { $times } times
 verdict-kept = { $count } of Kafka's replication guarantees held.
@@ -2125,7 +2126,7 @@ legend-other = the leader isn't the preferred leader
 legend-no-leader = no leader
 legend-leader-count = how many partitions a broker leads
 legend-messages-heading = Messages, and other schemes
-legend-message = a request or response, from its sender to its receiver
+legend-message = a request or response, from its sender to its receiver; @101 is offset 101, e0 is epoch 0
 legend-message-key = one that changes leader or ISR
 legend-message-faint = routine, such as a heartbeat
 legend-message-held = held back by a cut link or a paused process

@@ -1,9 +1,9 @@
 //! Keys that work anywhere on the page, and changes of the address.
 
-use crate::browser::{address, dom, storage, window};
+use crate::browser::{dom, storage, window};
 use crate::msg::{Msg, Overlay, Own, Step};
 use wasm_bindgen::prelude::*;
-use web_sys::{Event, KeyboardEvent, StorageEvent};
+use web_sys::{Event, HashChangeEvent, KeyboardEvent, StorageEvent};
 use yew::Callback;
 
 /// Listens to the window for as long as there is a page.
@@ -25,7 +25,11 @@ pub fn listen(on: &Callback<Msg>) {
         }
     });
     let to = on.clone();
-    hear("hashchange", move |_| to.emit(Msg::Fragment(address::fragment())));
+    hear("hashchange", move |event: Event| {
+        // The page may have written its own address again since.
+        let address = event.unchecked_into::<HashChangeEvent>().new_url();
+        to.emit(Msg::Fragment(address[address.find('#').unwrap_or(address.len())..].to_owned()));
+    });
     let to = on.clone();
     hear("storage", move |event: Event| {
         // Another page of this browser has written.

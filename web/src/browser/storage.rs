@@ -13,7 +13,7 @@ pub const LANGUAGE: &str = "highwater.language";
 pub const SHORTCUTS: &str = "highwater.shortcuts";
 /// Where it is kept that the controls of the settings are folded.
 pub const SETTINGS: &str = "highwater.settings";
-/// Where it is kept which steps of the lessons are finished.
+/// Where it is kept which steps of the lessons are finished, and what the reader wrote in them.
 pub const LESSONS: &str = "highwater.lessons";
 pub const THEME: &str = "highwater.theme";
 

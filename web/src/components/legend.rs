@@ -54,6 +54,7 @@ fn logs(legend: &Legend, x: &'static Texts) -> Vec<Row> {
     let mut rows = vec![
         bar(None, &["committed"], x.legend_committed),
         bar(None, &["above"], x.legend_uncommitted),
+        bar(None, &["lost"], x.legend_lost),
         bar(None, &["differs"], x.legend_cut),
         bar(None, &["committed half", "committed half next"], x.legend_epoch),
         bar(Some("Down"), &["committed"], x.legend_down),

@@ -12,13 +12,15 @@ use highwater_explain::counterfactual::Figures;
 use highwater_explain::headline::{Totals, Waits};
 use highwater_explain::message::{self, Sentences};
 use highwater_explain::{Headline, Rolling};
-use highwater_protocol::{FactId, PartitionId, Time};
+use highwater_protocol::{FactId, LeaderEpoch, Offset, PartitionId, Time};
 use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
 use highwater_scenario::Plan;
+use highwater_sim::ledger::LogPosition;
 use highwater_sim::pause::{Task, pause};
 use highwater_sim::{Fact, History, Ledger, Limit, Outcome, Progress, Recording, Run};
 use std::cell::{Cell, OnceCell, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// Events between two looks at the clock in a small cluster: a fraction of a millisecond.
@@ -99,6 +101,9 @@ async fn carry_out(
     }
     let reader = (end < plan.schedule.end).then_some(CutShort::Reader);
     let totals = Totals::of(&outcome);
+    let records = ledger.producers.iter().flat_map(|producer| &producer.runs);
+    let lost =
+        records.filter_map(|it| Some((it.place.filter(|_| it.is_lost())?, it.count))).collect();
     Done {
         roster: Rc::new(Roster::new(&run)),
         headline: Headline::new(&run, &totals, &ledger),
@@ -112,6 +117,7 @@ async fn carry_out(
         plan,
         run,
         reasons,
+        lost,
         ledger,
         charts: RefCell::new(charts),
         drawn: RefCell::default(),
@@ -135,6 +141,8 @@ pub struct Done {
     pub(super) reasons: Reasons,
     /// The fate of each record.
     pub ledger: Ledger,
+    /// Where records were that got lost, and how many.
+    lost: Vec<(LogPosition, u64)>,
     /// Speeds up drawing the charts.
     pub(super) charts: RefCell<Cache>,
     /// The last drawing of the charts.
@@ -162,6 +170,18 @@ impl Done {
     /// Whether it takes a moment only to run it again, to look for advice.
     pub fn is_short(&self) -> bool {
         self.run.events() <= UNASKED_EVENTS_MAX
+    }
+
+    /// From the first to the last offset of a leader epoch whose record is lost in this run.
+    pub fn lost_offsets(&self, partition: PartitionId, epoch: LeaderEpoch) -> Range<Offset> {
+        let mut offsets = Range { start: Offset::MAX, end: 0 };
+        for (place, count) in &self.lost {
+            if (place.partition, place.leader_epoch) == (partition, epoch) {
+                offsets.start = offsets.start.min(place.offset);
+                offsets.end = offsets.end.max(place.offset + *count as Offset);
+            }
+        }
+        offsets
     }
 
     /// What rolling restarts did to writes, a line each.

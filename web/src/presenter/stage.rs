@@ -20,7 +20,7 @@ impl Snapshot<'_> {
         let committed = committed.min(end);
         let registration = view.metadata.partition(partition);
         let isr = registration.map_or(&[][..], |r| &r.isr).iter().map(NodeId::to_string);
-        let lanes = lanes(view, self.done.run.history(), partition, committed);
+        let lanes = lanes(view, self.done, partition, committed);
         let scale = match zoom {
             // From the start to the end of the longest log in the whole run.
             Zoom::Whole => {
@@ -156,6 +156,7 @@ impl Snapshot<'_> {
             let (part, words) = match segment.part {
                 Part::Committed => ("committed", x.legend_committed),
                 Part::Above => ("above", x.legend_uncommitted),
+                Part::Lost => ("lost", x.legend_lost),
                 Part::Differs => ("differs", x.legend_cut),
             };
             let (first, last) = (count(segment.from), count(segment.to - 1));

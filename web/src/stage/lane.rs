@@ -2,11 +2,12 @@
 
 use super::log::{Part, Segment, agree_up_to, segments};
 use super::status::Status;
+use crate::engine::Done;
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::{Offset, PartitionId, Time};
 use highwater_sim::history::PartitionHistory;
 use highwater_sim::view::BrokerView;
-use highwater_sim::{ClusterView, History, Process, ReplicaState, Role};
+use highwater_sim::{ClusterView, Process, ReplicaState, Role};
 
 /// One broker's row.
 pub struct Lane<'a> {
@@ -34,10 +35,11 @@ impl Lane<'_> {
 /// The rows of a partition with this high watermark, ascending by the brokers' ids.
 pub fn lanes<'a>(
     view: &'a ClusterView,
-    history: &History,
+    done: &Done,
     partition: PartitionId,
     high_watermark: Offset,
 ) -> Vec<Lane<'a>> {
+    let (history, lost) = (done.run.history(), |epoch| done.lost_offsets(partition, epoch));
     let reference = leaders_log(view, partition);
     let read = highwater_chart::readout(history, partition, view.time);
     let lane = |broker: &'a BrokerView| {
@@ -54,7 +56,8 @@ pub fn lanes<'a>(
         Lane {
             broker,
             log,
-            segments: log.map_or_else(Vec::new, |log| segments(log, high_watermark, agrees_to)),
+            segments: log
+                .map_or_else(Vec::new, |log| segments(log, high_watermark, agrees_to, &lost)),
             status: match is_offline(broker, partition) && state.role != Role::Unassigned {
                 true => Status::Offline,
                 false => Status::new(state, band, believes),

@@ -3,6 +3,7 @@
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::order;
 use highwater_protocol::{LeaderEpoch, Offset, RecordBatch};
+use std::ops::Range;
 
 /// What is to be said of a stretch of a log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -10,6 +11,8 @@ pub enum Part {
     Committed,
     /// Written, not committed yet.
     Above,
+    /// Acknowledged, and missing from the leader's log later in the run.
+    Lost,
     /// Not what the leader's log holds at these offsets: it will be cut.
     Differs,
 }
@@ -24,23 +27,26 @@ pub struct Segment {
     pub part: Part,
 }
 
-/// Cuts a replica's log where the epoch changes, at the high watermark and where it departs from
-/// the leader's log (`agrees_to`).
+/// Cuts a replica's log where the epoch changes, at the high watermark, where it departs from the
+/// leader's log (`agrees_to`), and around the `lost` offsets of each epoch.
 pub fn segments(
     replica: &ReplicaView,
     high_watermark: Offset,
     agrees_to: Option<Offset>,
+    lost: &dyn Fn(LeaderEpoch) -> Range<Offset>,
 ) -> Vec<Segment> {
     let (start, end) = (replica.log_start_offset, replica.log_end_offset);
     let differs_from = agrees_to.unwrap_or(end).clamp(start, end);
     let mut out = Vec::new();
     for (epoch, from, to) in epochs(replica) {
-        let bounds = [from, high_watermark.clamp(from, to), differs_from.clamp(from, to), to];
-        let mut bounds = bounds.to_vec();
+        let lost = lost(epoch);
+        let bounds = [from, high_watermark, differs_from, lost.start, lost.end, to];
+        let mut bounds = bounds.map(|at| at.clamp(from, to)).to_vec();
         order::sort(&mut bounds);
         for pair in bounds.windows(2).filter(|pair| pair[0] < pair[1]) {
             let part = match pair[0] {
                 at if at >= differs_from => Part::Differs,
+                at if lost.contains(&at) => Part::Lost,
                 at if at >= high_watermark => Part::Above,
                 _ => Part::Committed,
             };

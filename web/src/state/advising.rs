@@ -146,9 +146,8 @@ impl State {
         let Some(before) = self.done.clone().filter(|_| self.script.text() == &*self.text) else {
             return;
         };
-        let edit = engine::edit_between(self.script.text(), &script, String::new());
+        self.change_to(&script);
         self.trying = Some(AppliedFix { text: AttrValue::from(script), variant, before });
-        self.change(edit);
     }
 
     /// A run is done: if it is that of a change that the reader tries, says what it brought.

@@ -16,7 +16,7 @@ pub enum Origin {
     New,
     Example,
     Link,
-    /// What the reader changes in a lesson is only an answer to it, and isn't kept.
+    /// What the reader changes in a lesson is only an answer to it, and is kept with its step.
     Lesson,
     Own(ScriptId),
 }

@@ -19,6 +19,8 @@ const STEP: &str = "&step=";
 const ANSWERS: &str = "&answers=";
 /// Stands for an author's lesson among the finished ones.
 const AUTHORS: usize = usize::MAX;
+/// What [`Lessons::save`] writes before each of the reader's scripts.
+const DRAFT: char = '\u{c}';
 
 #[derive(Default)]
 pub struct Lessons {
@@ -42,6 +44,8 @@ pub struct Lessons {
     is_solved: bool,
     /// The lesson and the number of each finished step.
     finished: BTreeSet<(usize, usize)>,
+    /// The script of each step that the reader has changed.
+    drafts: Vec<((usize, usize), AttrValue)>,
     /// What the page showed before the lessons.
     before: Option<(AttrValue, Origin, Time)>,
     /// Grows with each change, so that the page knows when to draw anew.
@@ -49,21 +53,30 @@ pub struct Lessons {
 }
 
 impl Lessons {
-    /// Takes up what [`Lessons::progress`] wrote. Steps that are no more are left out later.
+    /// Takes up what [`Lessons::save`] wrote. Steps that are no more are left out later.
     pub fn new(progress: &str) -> Lessons {
         let step = |text: &str| {
             let (lesson, step) = text.split_once('.')?;
             Some((lesson.parse().ok()?, step.parse().ok()?))
         };
-        let finished = progress.split(' ').filter_map(step).collect();
-        Lessons { finished, ..Lessons::default() }
+        let draft = |text: &str| {
+            let (place, script) = text.split_once(' ')?;
+            Some((step(place)?, script.to_owned().into()))
+        };
+        let mut parts = progress.split(DRAFT);
+        let finished = parts.next().unwrap_or_default().split(' ').filter_map(step).collect();
+        Lessons { finished, drafts: parts.filter_map(draft).collect(), ..Lessons::default() }
     }
 
-    /// The finished steps, to be kept by the browser: `0.0 0.1 3.0`.
-    fn progress(&self) -> String {
+    /// Has the browser keep the finished steps, as `0.0 0.1 3.0`, and then the reader's scripts.
+    fn save(&self) -> Effect {
         let steps = self.finished.iter().filter(|(lesson, _)| *lesson != AUTHORS);
         let steps = steps.map(|(lesson, step)| format!("{lesson}.{step}"));
-        steps.collect::<Vec<_>>().join(" ")
+        let mut progress = steps.collect::<Vec<_>>().join(" ");
+        for ((lesson, step), script) in &self.drafts {
+            progress += &format!("{DRAFT}{lesson}.{step} {script}");
+        }
+        Effect::SaveChoice(storage::LESSONS.to_owned(), progress)
     }
 
     pub fn step(&self) -> Option<&Step> {
@@ -135,12 +148,13 @@ impl State {
             Learn::Hint => self.lessons.hints += 1,
             Learn::Reset => {
                 if let Some(place) = self.lessons.place {
+                    self.keep_draft(None);
                     self.go_to_lesson(place);
                 }
             }
             Learn::Solve => {
                 self.lessons.is_solved = true;
-                self.set_lesson_script(Step::solved);
+                self.set_lesson_script(self.lessons.step().map(Step::solved));
             }
             Learn::Next => {
                 if let Some(place) = self.lessons.next() {
@@ -285,7 +299,7 @@ impl State {
         }
     }
 
-    /// The same for the reader: a reload finds the step and the answers again.
+    /// That address with the reader's step and answers, so that a reload finds them again.
     pub(super) fn lesson_address(&self) -> Option<String> {
         let (fragment, lessons) = (self.lesson_fragment()?, &self.lessons);
         let (lesson, step) = lessons.place?;
@@ -331,14 +345,28 @@ impl State {
         self.lessons.bets = bets;
         (self.lessons.hints, self.lessons.is_solved) = (0, false);
         self.tab = if has_goal { Tab::Script } else { Tab::Cluster };
-        self.set_lesson_script(Step::start);
+        let mut drafts = self.lessons.drafts.iter();
+        let draft = drafts.find(|(of, _)| *of == self.lessons.kept(place));
+        let start = || self.lessons.step().map(Step::start);
+        self.set_lesson_script(draft.map(|(_, script)| script.to_string()).or_else(start));
         // Before the reader has guessed, the cluster is as it was at first.
         let guesses = self.lessons.is_guessing();
         self.arrival = if guesses { Arrival::At(Time::ZERO) } else { Arrival::Interesting };
     }
 
-    fn set_lesson_script(&mut self, text: fn(&Step) -> String) {
-        if let Some(text) = self.lessons.step().map(text) {
+    /// Keeps what the reader has made of the script of this step. `None` is the script as it was.
+    pub(super) fn keep_draft(&mut self, script: Option<AttrValue>) {
+        let lessons = &mut self.lessons;
+        // An author's lesson has no number to find it by.
+        let Some(place) = lessons.place.filter(|_| lessons.own.is_none()) else { return };
+        let start = lessons.step().map(Step::start).unwrap_or_default();
+        lessons.drafts.retain(|(of, _)| *of != place);
+        lessons.drafts.extend(script.filter(|it| **it != *start).map(|it| (place, it)));
+        self.effects.push(lessons.save());
+    }
+
+    fn set_lesson_script(&mut self, text: Option<String>) {
+        if let Some(text) = text {
             self.bad_link = None;
             self.bring(text, Origin::Lesson);
         }
@@ -409,8 +437,7 @@ impl State {
         let Some(place) = self.lessons.place else { return };
         if self.lessons.finished.insert(self.lessons.kept(place)) {
             self.lessons.version += 1;
-            let progress = self.lessons.progress();
-            self.effects.push(Effect::SaveChoice(storage::LESSONS.to_owned(), progress));
+            self.effects.push(self.lessons.save());
         }
     }
 }

@@ -31,6 +31,9 @@ impl State {
 
     fn take(&mut self, text: String) {
         self.text = AttrValue::from(text);
+        if self.keeping.origin == Origin::Lesson {
+            self.keep_draft(Some(self.text.clone()));
+        }
         self.lose_hold();
         self.bad_link = None;
         self.outdate_note();
@@ -209,12 +212,16 @@ impl State {
         self.playing = None;
         self.read_now();
         if eras::release(self.script.lines_read()) != version {
-            let text = edit::set_release(&self.text, version);
-            let edit = engine::edit_between(&self.text, &text, String::new());
-            let words = (edit.from, edit.from + edit.insert.encode_utf16().count() as u32);
-            self.change(edit);
-            self.effects.push(Effect::Point(vec![words]));
+            self.change_to(&edit::set_release(&self.text, version));
         }
+    }
+
+    /// Changes the script to `text`, and marks the changed words in the editor.
+    pub(super) fn change_to(&mut self, text: &str) {
+        let edit = engine::edit_between(&self.text, text, String::new());
+        let words = (edit.from, edit.from + edit.insert.encode_utf16().count() as u32);
+        self.change(edit);
+        self.effects.push(Effect::Point(vec![words]));
     }
 
     /// Reads what was typed a moment ago: a change must fit the text as it stands.

@@ -1,6 +1,6 @@
 //! The effect of a change: "With acks=all, 0 records were lost instead of 10."
 
-use super::writer::named;
+use super::writer::{named, price_of};
 use super::{AdviceWriter, Change, Figures, Harm, HarmKind, Price, ProducerFigures};
 use crate::message::figures::{count, rough_duration};
 use crate::message::fill;
@@ -42,10 +42,13 @@ impl AdviceWriter<'_> {
         let texts = texts(self.lang).advice;
         let effects = effects(harm, before, after, texts).join(texts.effect_and);
         // What an operator does is a sentence of its own.
-        match changes.iter().any(|change| change.conduct(texts).is_some()) {
-            true => fill(texts.effect, &[texts.effect_change, &effects]),
-            false => fill(texts.effect, &[&self.joined(changes, texts.effect_also), &effects]),
-        }
+        let what = match changes.iter().any(|change| change.conduct(texts).is_some()) {
+            true => texts.effect_change.to_owned(),
+            false => self.joined(changes, texts.effect_also),
+        };
+        // The effects have the rest of the price.
+        let price = Price { latency: Price::new(harm, before, after).latency, ..Price::default() };
+        fill(texts.effect, &[&what, &effects]) + &price_of(&price, false, texts)
     }
 
     /// Whether no other topic or client has such a setting.

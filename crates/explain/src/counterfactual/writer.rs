@@ -1,7 +1,7 @@
 //! Advice in sentences.
 
 use super::{Advice, Burden, Change, Harm, HarmKind, Helps, Price, Trial};
-use crate::message::figures::{count, duration, rough_duration};
+use crate::message::figures::{count, rough_duration};
 use crate::message::fill;
 use highwater_protocol::{Micros, PartitionId};
 use highwater_scenario::{Lang, Names};
@@ -140,7 +140,7 @@ pub(super) fn named(change: &Change, setting: String, texts: &AdviceTexts) -> St
 }
 
 /// What was worse with a change; empty if nothing was. With `several` partitions, times are sums.
-fn price_of(price: &Price, several: bool, texts: &AdviceTexts) -> String {
+pub(super) fn price_of(price: &Price, several: bool, texts: &AdviceTexts) -> String {
     let mut parts = Vec::new();
     let records = [
         (price.lost, texts.price_lost),
@@ -156,7 +156,7 @@ fn price_of(price: &Price, several: bool, texts: &AdviceTexts) -> String {
         parts.push(if several { fill(texts.price_of_all, &[&part]) } else { part });
     }
     if let Some((before, after)) = price.latency {
-        parts.push(fill(texts.price_latency, &[&duration(before), &duration(after)]));
+        parts.push(fill(texts.price_latency, &[&rough_duration(before), &rough_duration(after)]));
     }
     match parts.is_empty() {
         true => String::new(),

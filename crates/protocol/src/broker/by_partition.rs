@@ -77,7 +77,7 @@ impl<T: Clone> ByPartition<T> {
         ByPartition { items: items.collect(), places: self.places }
     }
 
-    /// Beyond the items if the partition isn't hosted.
+    /// The index of a partition's item. It is out of range if the partition isn't hosted.
     #[inline]
     fn place(&self, id: PartitionId) -> Option<usize> {
         self.places.get(usize::from(id.0)).copied().map(usize::from)

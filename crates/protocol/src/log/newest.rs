@@ -1,7 +1,7 @@
 //! The newest few items of a sequence.
 
 /// Up to `N` items, oldest first, in a fixed array. Every append to a log pushes to two of these,
-/// and a `VecDeque` takes three times the instructions.
+/// and takes a fifth fewer instructions than with a `VecDeque`.
 #[derive(Clone, Debug)]
 pub(super) struct Newest<T, const N: usize> {
     items: [T; N],

@@ -91,7 +91,8 @@ impl Track {
             false => look.words.clone(),
         };
         let said = fill(x.fault_at, &[&whose, &short_instant(time)]);
-        let held = self.held.is_some_and(|held| held.grip.line == grip.line).then_some("held");
+        let held =
+            self.held.filter(|held| !held.free && held.grip.line == grip.line).map(|_| "held");
         let kind = if grip.end { "end" } else { "start" };
         let millis = |time: Time| (time.0 / 1_000).to_string();
         let width = if grip.end { String::new() } else { format!("width:{}px", Num(width(look))) };

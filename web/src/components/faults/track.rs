@@ -80,7 +80,7 @@ pub(super) struct Held {
     /// The axis as it was: a run without a length of its own ends later with its last fault.
     axis: Axis,
     /// Let go, and the script not read yet.
-    free: bool,
+    pub free: bool,
 }
 
 /// A pointer that is down on a handle.
