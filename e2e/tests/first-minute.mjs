@@ -75,6 +75,7 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await page.click(by("cure"));
     await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
     await page.waitForSelector(`${by("charts")} svg`);
+    if (width >= 640) await inSight(page, `${by("charts")} .canvas`);
     await uncovered(page, ".note, .brand, .verdict .sentence, .lane .strip");
   });
 }

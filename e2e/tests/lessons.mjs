@@ -56,6 +56,9 @@ test("a reload keeps what the reader wrote in a step, until it is reset", async 
   await write(page, `# Mine.\n${start}`);
   assert.equal(await again(), `# Mine.\n${start}`);
   await page.click(by("reset"));
+  await page.click(by("undo"));
+  assert.equal(await again(), `# Mine.\n${start}`);
+  await page.click(by("reset"));
   assert.equal(await again(), start);
 });
 

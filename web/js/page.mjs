@@ -88,6 +88,8 @@ const marks = {
     modules ??= Promise.all([
       compile(mark.href, mark[`data-cargo-profile-${profile}`]),
       WASM_BINDGEN || run("cargo", "build", "--quiet", "--package", "highwater-bindgen"),
+      // web/js/minify.mjs runs it.
+      run("cargo", "build", "--quiet", "--package", "highwater-words", "--example", "files"),
     ]);
     const bin = mark["data-bin"];
     const module = (await modules)[0].get(bin);
@@ -111,10 +113,12 @@ const marks = {
 
 /** The page's text, with every mark replaced. */
 async function fill(page) {
-  for (const [mark] of page.matchAll(/<link\s+data-trunk\b[^>]*>/g)) {
+  const replace = async (mark) => {
     const pairs = mark.matchAll(/([\w-]+)="([^"]*)"/g);
     const attributes = Object.fromEntries(Array.from(pairs, ([, name, value]) => [name, value]));
-    const [here, head = ""] = await marks[attributes.rel](attributes);
+    return [mark, ...(await marks[attributes.rel](attributes))];
+  };
+  for (const [mark, here, head = ""] of await Promise.all(page.match(/<link\s+data-trunk\b[^>]*>/g).map(replace))) {
     page = page.replace(mark, () => here).replace("</head>", () => `${head}</head>`);
   }
   return page;

@@ -56,8 +56,12 @@ fn open(opening: &Opening) {
     }
     let root = document().get_element_by_id("app").expect("index.html has a place for the page");
     let props = AppProps { store: store.clone(), port, on, appearance: opening.appearance() };
-    yew::Renderer::<App>::with_root_and_props(root, props).render();
-    reveal(store.clone(), false);
+    // The browser compiles each function at its first call, so drawing gets a task of its own.
+    let shown = store.clone();
+    clock::after(0, move || {
+        yew::Renderer::<App>::with_root_and_props(root, props).render();
+        reveal(shown, false);
+    });
     when_complete(&Closure::once_into_js(move || {
         store.complete();
         // In every language, English words find examples and name saved pictures.

@@ -55,15 +55,15 @@ pub fn check(text: JsString, lang: Option<JsString>) -> Result<JsValue, JsValue>
     Ok(to_js(&reports.collect::<Vec<_>>()))
 }
 
-/// Runs a script to its end.
+/// Runs a script to its end. The verdict is in the language of a BCP 47 tag.
 ///
 /// # Errors
 /// If the script has errors. The message is about the first.
 #[wasm_bindgen(unchecked_return_type = "Report")]
-pub fn run(text: JsString) -> Result<JsValue, JsValue> {
+pub fn run(text: JsString, lang: Option<JsString>) -> Result<JsValue, JsValue> {
     let mut simulation = Simulation::new(text)?;
     simulation.finish();
-    simulation.report(None)
+    simulation.report(lang)
 }
 
 /// Runs a script to its end and explains what happened, as `highwater why --json` does.
@@ -146,7 +146,7 @@ pub fn format(text: JsString) -> Result<String, JsValue> {
 /// The script with another value for a setting of the producer or topic of this name.
 ///
 /// # Errors
-/// If the script has no such producer or topic.
+/// If the script has no such producer or topic, or the setting gives it an error.
 #[wasm_bindgen(js_name = setSetting)]
 pub fn set_setting(
     text: JsString,
@@ -161,7 +161,15 @@ pub fn set_setting(
     let value =
         if is_plain { argument::string_of(&value) } else { argument::read("value", value)? };
     let unknown = || Refusal::option(format!("the script has no producer or topic `{name}`"));
-    Ok(edit::set_on(&text, &name, &key, &value).ok_or_else(unknown)?)
+    if key.contains('\n') || value.contains('\n') {
+        return Err(Refusal::option("a setting must not contain a line break").into());
+    }
+    let changed = edit::set_on(&text, &name, &key, &value).ok_or_else(unknown)?;
+    let compiled = compile(&changed);
+    if compiled.plan.is_none() && compile(&text).plan.is_some() {
+        return Err(Refusal::script(&compiled.diagnostics, &changed, Lang::En).into());
+    }
+    Ok(changed)
 }
 
 /// The hash over every fact of a script's run: equal here and from `highwater run`.

@@ -25,7 +25,7 @@ pub fn window(
     if from > to {
         return Err(Refusal::option("`from_us` must not be after `to_us`"));
     }
-    if from > run.now() { Err(Refusal::not_reached()) } else { Ok((from, to.min(run.now()))) }
+    if from > run.now() { Err(Refusal::not_reached(run)) } else { Ok((from, to.min(run.now()))) }
 }
 
 /// The partition that `orders/0` or `orders` names, if one is named.
@@ -285,6 +285,12 @@ impl SvgOptions {
         let window = self.from_us.is_some() || self.to_us.is_some();
         if window && from == to {
             return Err(Refusal::option("there is no time to draw between `from_us` and `to_us`"));
+        }
+        // It stands in attributes and in CSS selectors.
+        let is_plain = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+        let is_name = |id: &str| id.starts_with(char::is_alphabetic) && id.chars().all(is_plain);
+        if !self.id.as_deref().is_none_or(is_name) {
+            return Err(Refusal::option("`id` must be a letter, then letters, digits, `-` or `_`"));
         }
         let options = Options {
             width: self.width.unwrap_or(defaults.width),

@@ -1,8 +1,11 @@
 //! What is wrong with what JavaScript passed in: an `Error` that code can tell apart.
 
 use crate::to_js;
+use highwater_explain::message::figures::duration;
+use highwater_protocol::Time;
 use highwater_report::DiagnosticReport;
 use highwater_scenario::{Diagnostic, Lang, Severity, link};
+use highwater_sim::Run;
 use js_sys::{Error, Reflect};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
@@ -32,22 +35,29 @@ impl Refusal {
         Refusal { code: "option", message: message.into(), diagnostics: None }
     }
 
-    /// The run has not come to that instant.
-    pub fn not_reached() -> Refusal {
-        let message = "the run hasn't come that far".to_owned();
+    /// The run has not come to an instant or a fact.
+    pub fn not_reached(run: &Run) -> Refusal {
+        let now = duration(run.now().since(Time::ZERO));
+        Refusal::too_early(match run.now() < run.schedule().end {
+            true => format!("the run hasn't come that far: it is at {now}"),
+            false => format!("that is after the end of the run at {now}"),
+        })
+    }
+
+    fn too_early(message: String) -> Refusal {
         Refusal { code: "not_reached", message, diagnostics: None }
     }
 
     /// The `run` or `search` is asked too early for something that needs its end.
     pub fn not_finished(what: &str) -> Refusal {
         let message = format!("the {what} hasn't finished: call `advance` until it returns false");
-        Refusal { message, ..Refusal::not_reached() }
+        Refusal::too_early(message)
     }
 
     /// The run has stopped before its end.
     pub fn cut_short() -> Refusal {
         let message = "the run was cut short: use a shorter run or a lower rate".to_owned();
-        Refusal { message, ..Refusal::not_reached() }
+        Refusal::too_early(message)
     }
 }
 

@@ -73,7 +73,7 @@ impl Simulation {
         #[wasm_bindgen(js_name = timeUs)] time_us: Number,
     ) -> Result<JsValue, JsValue> {
         let state = StateReport::new(&self.run, argument::time(time_us)?);
-        Ok(to_js(&state.ok_or_else(Refusal::not_reached)?))
+        Ok(to_js(&state.ok_or_else(|| Refusal::not_reached(&self.run))?))
     }
 
     /// Describes each replica of a partition at an instant, as in the charts.
@@ -102,7 +102,7 @@ impl Simulation {
     #[wasm_bindgen(unchecked_return_type = "Fact")]
     pub fn fact(&self, id: Number) -> Result<JsValue, JsValue> {
         let fact = FactReport::new(&self.run, FactId(argument::read("id", id)?));
-        Ok(to_js(&fact.ok_or_else(Refusal::not_reached)?))
+        Ok(to_js(&fact.ok_or_else(|| Refusal::not_reached(&self.run))?))
     }
 
     /// How many facts there are until an instant that the run has reached, that instant included:
@@ -115,7 +115,10 @@ impl Simulation {
         &self,
         #[wasm_bindgen(js_name = timeUs)] time_us: Number,
     ) -> Result<u32, JsValue> {
-        Ok(self.run.facts_until(argument::time(time_us)?).ok_or_else(Refusal::not_reached)?)
+        Ok(self
+            .run
+            .facts_until(argument::time(time_us)?)
+            .ok_or_else(|| Refusal::not_reached(&self.run))?)
     }
 
     /// Every fact in a time window; by default all facts so far.
@@ -267,7 +270,7 @@ impl Simulation {
         let partition = partition(&self.run, options.partition.as_deref())?;
         let at = options.at_us.map(Time);
         if at.is_some_and(|at| at > self.run.now()) {
-            return Err(Refusal::not_reached());
+            return Err(Refusal::not_reached(&self.run));
         }
         let why = Why::new(&self.run);
         let all = why.subjects().iter();
@@ -277,7 +280,7 @@ impl Simulation {
             }
             (Some(fact), None) => {
                 if u64::from(fact.0) >= self.run.trace().count {
-                    return Err(Refusal::not_reached());
+                    return Err(Refusal::not_reached(&self.run));
                 }
                 why.of_fact(fact).into_iter().collect()
             }

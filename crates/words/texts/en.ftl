@@ -79,6 +79,7 @@ page-lesson-over = That was the last step.
 page-lesson-code = In the script language
 page-lesson-hint = Hint
 page-lesson-solve = Show me
+page-lesson-replaced = Your script was replaced.
 page-lesson-reset = Start again
 page-lesson-reset-help = Brings back the script that this step starts from
 page-lesson-other-script = The question is about the lesson's script, which you have changed.
@@ -504,7 +505,7 @@ page-records = What happened to the records
 page-records-help = lost, late, refused, timed out or duplicated; availability and latency
 page-records-none = No producer has sent a record in this run.
 page-fate-filter = Records to show
-page-fate-notable = all problems
+page-fate-notable = with a problem
 page-fate-notable-help = Records with any of the problems below
 page-fate-lost-help = Acknowledged, but missing from the leader's log at the end
 page-fate-read-and-gone = read, then lost
@@ -518,7 +519,7 @@ page-fate-duplicated-help = In the leader's log more than once
 page-fate-reordered = out of order
 page-fate-reordered-help = In the log after records that were sent later
 page-fate-pending-help = No response by the end of the run
-page-fate-any = all
+page-fate-any = in total
 page-fate-any-help = Every record of every producer
 page-fate-notable-none = No problems: every record with a response was acknowledged within 1 s, and is in the log once and in order.
 page-fate-none = There are no such records.
@@ -1690,9 +1691,9 @@ verdict-head-not-guaranteed = No acknowledged record was lost this time, but ack
 verdict-head-good = No acknowledged record was lost.
 verdict-head-empty = No records were sent.
 # $from, $to
-verdict-no-acks = no acks from { $from } to { $to }
+verdict-no-acks = no write succeeded from { $from } to { $to }
 # $longest, $times
-verdict-no-acks-often = no acks for up to { $longest }, { $times } times
+verdict-no-acks-often = no write succeeded for up to { $longest }, { $times } times
 verdict-kept = { $count } of Kafka's replication guarantees held.
 # $guarantee, $times
 verdict-broken = Kafka guarantee violated: { $guarantee } ({ $times }).
@@ -2073,8 +2074,8 @@ legend-leader = takes writes and serves reads
 legend-in-sync = a follower that keeps up with the leader
 legend-catching-up = not in the ISR, copies what it is missing
 legend-out-of-sync = also called OSR; its log does not grow
-legend-down-leader = the controller has not noticed yet: nobody can write
-legend-down-in-sync = the controller has not noticed yet: acks=all waits
+legend-down-leader = the controller has not noticed yet, so nobody can write
+legend-down-in-sync = the controller has not noticed yet, so acks=all waits
 legend-down = the broker's process is not running
 legend-paused-leader = frozen, as in a long garbage collection: nobody can write
 legend-paused-in-sync = frozen: acks=all waits

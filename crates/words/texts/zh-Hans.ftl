@@ -69,6 +69,7 @@ page-lesson-over = 这是最后一步。
 page-lesson-code = 脚本写法
 page-lesson-hint = 提示
 page-lesson-solve = 看解答
+page-lesson-replaced = 你的脚本已被替换。
 page-lesson-reset = 重新开始
 page-lesson-reset-help = 恢复这一步的起始脚本
 page-lesson-other-script = 这个问题针对的是课程原来的脚本，而你已经修改过它。
@@ -421,7 +422,7 @@ page-records = 消息的去向
 page-records-help = 丢失、过慢、被拒绝、结果未知、重复；可用性与延迟
 page-records-none = 这次运行中没有生产者发送消息。
 page-fate-filter = 显示哪些消息
-page-fate-notable = 所有问题
+page-fate-notable = 有问题
 page-fate-notable-help = 有以下任何一种问题的消息
 page-fate-lost-help = 已确认，但结束时不在 leader 的日志中
 page-fate-read-and-gone = 读过后丢失
@@ -1093,8 +1094,8 @@ verdict-head-waited = 没有丢失任何已确认的消息，但写入最长等�
 verdict-head-not-guaranteed = 这次没有丢失已确认的消息，但 acks={ $acks } 并不保证这一点。
 verdict-head-good = 没有丢失任何已确认的消息。
 verdict-head-empty = 没有发送任何消息。
-verdict-no-acks = { $from }–{ $to } 期间没有收到确认
-verdict-no-acks-often = 最长 { $longest } 没有收到确认，共 { $times } 次
+verdict-no-acks = { $from }–{ $to } 期间没有写入成功
+verdict-no-acks-often = 最长 { $longest } 没有写入成功，共 { $times } 次
 verdict-kept = Kafka 的 { $count } 项复制保证成立。
 verdict-broken = Kafka 的保证被违反：{ $guarantee }（{ $times }）。
 verdict-not-promised = Kafka 此时不保证这一点，这次也被违反：{ $guarantee }（{ $times }）。
@@ -1401,8 +1402,8 @@ legend-leader = 处理写入和读取
 legend-in-sync = 跟得上 leader 的 follower
 legend-catching-up = 不在 ISR 中，正在复制缺少的消息
 legend-out-of-sync = 也叫 OSR，日志没有增长
-legend-down-leader = 控制器尚未发现：无法写入
-legend-down-in-sync = 控制器尚未发现：acks=all 需要等待
+legend-down-leader = 控制器尚未发现，所以无法写入
+legend-down-in-sync = 控制器尚未发现，所以 acks=all 需要等待
 legend-down = broker 进程没有运行
 legend-paused-leader = 进程暂停，例如长时间的垃圾回收：无法写入
 legend-paused-in-sync = 进程暂停：acks=all 需要等待

@@ -69,6 +69,7 @@ page-lesson-over = 這是最後一步。
 page-lesson-code = 腳本寫法
 page-lesson-hint = 提示
 page-lesson-solve = 看解答
+page-lesson-replaced = 你的腳本已被取代。
 page-lesson-reset = 重新開始
 page-lesson-reset-help = 恢復這一步的起始腳本
 page-lesson-other-script = 這個問題針對的是課程原來的腳本，而你已經修改過它。
@@ -421,7 +422,7 @@ page-records = 訊息的去向
 page-records-help = 遺失、過慢、被拒絕、結果未知、重複；可用性與延遲
 page-records-none = 這次執行中沒有生產者傳送訊息。
 page-fate-filter = 顯示哪些訊息
-page-fate-notable = 所有問題
+page-fate-notable = 有問題
 page-fate-notable-help = 有以下任何一種問題的訊息
 page-fate-lost-help = 已確認，但結束時不在 leader 的日誌中
 page-fate-read-and-gone = 讀過後遺失
@@ -1093,8 +1094,8 @@ verdict-head-waited = 沒有遺失任何已確認的訊息，但寫入最長等�
 verdict-head-not-guaranteed = 這次沒有遺失已確認的訊息，但 acks={ $acks } 並不保證這一點。
 verdict-head-good = 沒有遺失任何已確認的訊息。
 verdict-head-empty = 沒有傳送任何訊息。
-verdict-no-acks = { $from }–{ $to } 期間沒有收到確認
-verdict-no-acks-often = 最長 { $longest } 沒有收到確認，共 { $times } 次
+verdict-no-acks = { $from }–{ $to } 期間沒有寫入成功
+verdict-no-acks-often = 最長 { $longest } 沒有寫入成功，共 { $times } 次
 verdict-kept = Kafka 的 { $count } 項複製保證成立。
 verdict-broken = Kafka 的保證遭違反：{ $guarantee }（{ $times }）。
 verdict-not-promised = Kafka 此時不保證這一點，這次也遭違反：{ $guarantee }（{ $times }）。
@@ -1401,8 +1402,8 @@ legend-leader = 處理寫入和讀取
 legend-in-sync = 跟得上 leader 的 follower
 legend-catching-up = 不在 ISR 中，正在複製缺少的訊息
 legend-out-of-sync = 也叫 OSR，日誌沒有增長
-legend-down-leader = 控制器尚未發現：無法寫入
-legend-down-in-sync = 控制器尚未發現：acks=all 需要等待
+legend-down-leader = 控制器尚未發現，所以無法寫入
+legend-down-in-sync = 控制器尚未發現，所以 acks=all 需要等待
 legend-down = broker process 沒有執行
 legend-paused-leader = process 暫停，例如長時間的垃圾回收：無法寫入
 legend-paused-in-sync = process 暫停：acks=all 需要等待

@@ -16,8 +16,8 @@ pub fn LegendDialog() -> Html {
     html! {
         <Dialog class="help legend" title={x.legend_title} id="legend-dialog">
             <div class="sections">
-                <div id={LEGEND}>{ charts(legend, x) }</div>
                 { section(x.legend_logs, logs(legend, x)) }
+                <div id={LEGEND}>{ charts(legend, x) }</div>
                 { section(x.legend_slider, slider(legend, x)) }
             </div>
         </Dialog>

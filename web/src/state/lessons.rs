@@ -129,6 +129,7 @@ impl Lessons {
 impl State {
     pub(super) fn take_lesson(&mut self, msg: Learn) {
         self.lessons.version += 1;
+        let replaces = matches!(msg, Learn::Reset | Learn::Solve) && self.has_own_answer();
         match msg {
             Learn::Open(lesson) => {
                 // The browser leads back to what is shown now.
@@ -166,7 +167,17 @@ impl State {
             }
             Learn::Close => self.return_from_lessons(),
         }
+        if replaces {
+            self.changed = self.text.clone();
+            self.say(self.texts().lesson_replaced.to_owned(), true);
+        }
         self.remember();
+    }
+
+    /// Whether the script is neither the start nor the solution of the step.
+    fn has_own_answer(&self) -> bool {
+        let step = self.lessons.step();
+        step.is_some_and(|step| *self.text != step.start() && *self.text != step.solved())
     }
 
     /// Loads the lessons, unless they are there.

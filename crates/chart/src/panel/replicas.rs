@@ -220,7 +220,7 @@ pub(crate) fn texts(frame: &Frame, segment: Segment) -> Vec<String> {
         (Class::Leader, Some(epoch), [long, letter]) => {
             let in_epoch = fill(words.epoch, epoch);
             let texts = [long, letter].map(|name| listed(words, name, &in_epoch));
-            texts.into_iter().chain([format!("{letter} e{epoch}"), letter.to_string()]).collect()
+            texts.into_iter().chain([long, letter].map(ToString::to_string)).collect()
         }
         _ => named.into_iter().map(|text| fill(text, segment.changes)).collect(),
     }

@@ -46,9 +46,13 @@ impl AdviceWriter<'_> {
             true => texts.effect_change.to_owned(),
             false => self.joined(changes, texts.effect_also),
         };
-        // The effects have the rest of the price.
+        fill(texts.effect, &[&what, &effects])
+    }
+
+    /// The price that [`AdviceWriter::effect`] leaves out, as a sentence to append; may be empty.
+    pub fn latency_price(&self, harm: Harm, (before, after): (&Figures, &Figures)) -> String {
         let price = Price { latency: Price::new(harm, before, after).latency, ..Price::default() };
-        fill(texts.effect, &[&what, &effects]) + &price_of(&price, false, texts)
+        price_of(&price, false, texts(self.lang).advice)
     }
 
     /// Whether no other topic or client has such a setting.
