@@ -14,7 +14,7 @@ use crate::msg::{Msg, Theme};
 use crate::shared::Shared;
 use crate::state::Opening;
 use crate::state::library::{Change, OwnScript};
-use crate::store::Store;
+use crate::store::{Code, Store};
 use crate::wire::{decode, encode};
 use effects::Browser;
 use wasm_bindgen::prelude::*;
@@ -62,13 +62,16 @@ fn open(opening: &Opening) {
         yew::Renderer::<App>::with_root_and_props(root, props).render();
         reveal(shown, false);
     });
-    when_complete(&Closure::once_into_js(move || {
-        store.complete();
+    let patched = store.clone();
+    let patched = Closure::once_into_js(move || patched.set_code(Code::Patched));
+    let complete = Closure::once_into_js(move || {
+        store.set_code(Code::Complete);
         // In every language, English words find examples and name saved pictures.
         if !i18n::is_loaded(Lang::En) {
             effects::load_texts(store, Lang::En, |_| None);
         }
-    }));
+    });
+    when_complete(&patched, &complete);
 }
 
 /// Stores the reader's script when the page goes: there is no time left to ask the engine. Returns
@@ -95,8 +98,9 @@ extern "C" {
     fn keep_at_the_end(unread: &JsValue);
 
     /// Calls `then` once the code of [`Later`](crate::components::later::Later) parts has loaded.
+    /// On a phone, it calls `patched` a task earlier.
     #[wasm_bindgen(js_namespace = highwaterStart, js_name = whenComplete)]
-    fn when_complete(then: &JsValue);
+    fn when_complete(patched: &JsValue, then: &JsValue);
 }
 
 /// Shows the page in place of the first picture once every part of it is drawn. Some measure

@@ -35,7 +35,8 @@ pub enum Part {
     Machines,
 }
 
-/// Runs the usual parts, or one; `filter` chooses among the end to end tests. False if a test failed.
+/// Runs the usual parts, or one; `filter` chooses among the end to end tests. False if a test
+/// failed.
 ///
 /// # Errors
 /// If something cannot be set up, or a runner cannot be started.

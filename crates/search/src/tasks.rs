@@ -65,7 +65,7 @@ impl Searched {
     }
 
     /// Looks for single settings that prevent what was found, and repeats the search with each. By
-    /// default it tries ten times as many schedules as it took to find the loss, to keep that short.
+    /// default it tries ten times as many schedules as it took to find the loss.
     pub fn prevent(&self, schedules: Option<u64>) -> Option<Preventing> {
         let finding = self.finding()?.clone();
         let first = self.search.numbers.start;

@@ -242,8 +242,8 @@ impl Simulation {
         Ok(Simulation { text, plan, run, cache: Cache::default() })
     }
 
-    /// A finished run whose guarantees aren't checked: only a report shows them. Errors of the script
-    /// are reported in this language.
+    /// A finished run whose guarantees aren't checked: only a report shows them. Errors of the
+    /// script are reported in this language.
     pub(crate) fn finished(text: JsString, lang: Lang) -> Result<Simulation, Refusal> {
         let mut simulation = Simulation::staged(text, lang, Run::new)?;
         simulation.finish();

@@ -47,8 +47,8 @@ fn Whole(props: &AppProps) -> Html {
         run.time = sought.min(run.end);
     }
     let (lang, embed) = (page.appearance.lang, page.appearance.embed);
-    let complete = props.store.is_complete();
-    let ui = Ui { lang, embed, stale: page.stale, complete, on: props.on.clone() };
+    let code = props.store.code();
+    let ui = Ui { lang, embed, stale: page.stale, code, on: props.on.clone() };
     let layout = Layout { port: &props.port, page: &page, ui: &ui, x: i18n::texts(lang) };
     html! { <ContextProvider<Ui> context={ui.clone()}>{ layout.draw() }</ContextProvider<Ui>> }
 }

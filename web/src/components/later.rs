@@ -1,7 +1,7 @@
 //! Parts of the page that a phone's first screen doesn't have. A release loads their code after
 //! that screen, as a file of its own (`web/js/split.mjs`).
 
-use crate::store::use_ui;
+use crate::store::{Code, use_ui};
 use yew::functional::{FunctionProvider, Hook, HookContext};
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ pub fn Later<C: FunctionProvider + 'static>(props: &C::Properties) -> HtmlResult
     let (ui, _) = use_ui();
     // The hooks of `C` are added behind this one's, and stay. Yew's debug build rejects a changing
     // number of hooks; debug builds aren't split, so they draw at once.
-    use_body::<C>((ui.complete || cfg!(debug_assertions)).then_some(props))
+    use_body::<C>((ui.code == Code::Complete || cfg!(debug_assertions)).then_some(props))
 }
 
 /// Runs a function component as part of this one, if it gets properties. A component of its own

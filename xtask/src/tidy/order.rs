@@ -19,7 +19,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("lesson", "words protocol sim scenario explain report"),
     ("chart", "words protocol sim"),
     ("conformance", "protocol sim scenario"),
-    ("wasm", "words protocol sim scenario search compare explain report chart"),
+    ("wasm", "words protocol sim scenario search compare explain report lesson chart"),
     // The tests of `cli` write the TypeScript types of `wasm`.
     (
         "cli",

@@ -24,13 +24,17 @@ const rest = wanted.then(() => Promise.all([build.page && load(`./${build.page}_
 dataset.loading = "";
 wanted.then(() => (dataset.incomplete = ""));
 
-/** Calls `then` once the page has the code of all its components. */
-export async function whenComplete(then) {
+/** Calls `then` once the page has the code of all its components. On a phone, `patched` comes first. */
+export async function whenComplete(patched, then) {
   const [bytes] = await rest;
   if (bytes) {
     const { program } = await import(new URL(`${build.page}.js`, location.href));
     program.add(bytes);
     await program.update();
+    if (FIRST === PHONE) {
+      patched();
+      await new Promise((resolve) => setTimeout(resolve));
+    }
   }
   then();
   isComplete = true;
