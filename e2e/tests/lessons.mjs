@@ -62,6 +62,19 @@ test("a reload keeps what the reader wrote in a step, until it is reset", async 
   assert.equal(await again(), start);
 });
 
+test("two pages keep each other's scripts of lessons", async ({ newPage, page, url }) => {
+  const other = await newPage();
+  await Promise.all([open(page, `${url}#lesson=1&step=2`), open(other, `${url}#lesson=2&step=2`)]);
+  for (const it of [page, other]) await it.waitForSelector(by("hint"));
+  const heard = other.evaluate(
+    () => new Promise((resolve) => addEventListener("storage", ({ newValue }) => newValue?.includes("# One.") && resolve())),
+  );
+  await write(page, `# One.\n${await script(page)}`);
+  await heard;
+  await write(other, `# Two.\n${await script(other)}`);
+  assert.match(await other.evaluate(() => localStorage.getItem("highwater.lessons")), /# One\..*# Two\./s);
+});
+
 for (const width of [688, 390]) {
   test.long(`in a frame ${width} px wide, three logs are in sight below each lesson`, async ({ page, url }) => {
     await page.setViewportSize({ width, height: 1100 });

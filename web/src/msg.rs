@@ -154,6 +154,8 @@ pub enum Learn {
     Solve,
     Next,
     Close,
+    /// Another page of this browser has stored this progress.
+    Stored(String),
 }
 
 /// A form in which what is shown leaves the page.

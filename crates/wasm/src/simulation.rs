@@ -45,8 +45,7 @@ impl Simulation {
         &mut self,
         #[wasm_bindgen(js_name = maxEvents)] max_events: Number,
     ) -> Result<bool, JsValue> {
-        Ok(self.run.advance(argument::read::<u32>("maxEvents", max_events)?.into())
-            == Progress::More)
+        Ok(self.run.advance(argument::read("maxEvents", max_events)?) == Progress::More)
     }
 
     /// How far it has come.
@@ -115,10 +114,8 @@ impl Simulation {
         &self,
         #[wasm_bindgen(js_name = timeUs)] time_us: Number,
     ) -> Result<u32, JsValue> {
-        Ok(self
-            .run
-            .facts_until(argument::time(time_us)?)
-            .ok_or_else(|| Refusal::not_reached(&self.run))?)
+        let count = self.run.facts_until(argument::time(time_us)?);
+        Ok(count.ok_or_else(|| Refusal::not_reached(&self.run))?)
     }
 
     /// Every fact in a time window; by default all facts so far.

@@ -1,7 +1,7 @@
 //! Keys that work anywhere on the page, and changes of the address.
 
 use crate::browser::{dom, storage, window};
-use crate::msg::{Msg, Overlay, Own, Step};
+use crate::msg::{Learn, Msg, Overlay, Own, Step};
 use wasm_bindgen::prelude::*;
 use web_sys::{Event, HashChangeEvent, KeyboardEvent, StorageEvent};
 use yew::Callback;
@@ -34,8 +34,11 @@ pub fn listen(on: &Callback<Msg>) {
     hear("storage", move |event: Event| {
         // Another page of this browser has written.
         let event: StorageEvent = event.unchecked_into();
-        if event.key().as_deref() == Some(storage::SCRIPTS) {
-            to.emit(Msg::Own(Own::Stored(event.new_value().unwrap_or_default())));
+        let stored = || event.new_value().unwrap_or_default();
+        match event.key().as_deref() {
+            Some(storage::SCRIPTS) => to.emit(Msg::Own(Own::Stored(stored()))),
+            Some(storage::LESSONS) => to.emit(Msg::Learn(Learn::Stored(stored()))),
+            _ => {}
         }
     });
 }

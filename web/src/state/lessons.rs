@@ -166,6 +166,11 @@ impl State {
                 }
             }
             Learn::Close => self.return_from_lessons(),
+            Learn::Stored(progress) => {
+                let Lessons { finished, drafts, .. } = Lessons::new(&progress);
+                self.lessons.finished.extend(finished);
+                self.lessons.drafts = drafts;
+            }
         }
         if replaces {
             self.changed = self.text.clone();
