@@ -201,6 +201,8 @@ impl State {
         }
         self.overlay = None;
         self.playing = None;
+        // Otherwise a run that is nearly over would take the instant meant for this script.
+        self.job = None;
         self.text = AttrValue::from(text);
         self.outdate_note();
         self.effects.push(Effect::SetText(self.text.to_string()));
