@@ -58,6 +58,23 @@ struct Page {
 }
 
 #[wasm_bindgen_test(unsupported = test)]
+fn a_link_opens_at_its_instant_however_far_the_run_before_has_come() {
+    for slices in 0.. {
+        let (mut state, _) = State::open(Opening::default());
+        (0..slices).for_each(|_| drop(state.work(&mut || false)));
+        let was_shown = state.done.is_some();
+        state.update(Msg::Fragment("#p:topic%20a%0Arun%2030s&t=25s".to_owned()));
+        while state.is_busy() {
+            state.work(&mut || false);
+        }
+        assert_eq!(state.time, Time(25_000_000), "after {slices} slices");
+        if was_shown {
+            break;
+        }
+    }
+}
+
+#[wasm_bindgen_test(unsupported = test)]
 fn advice() {
     check("advice", include_str!("../../tests/pages/advice.txt"));
 }
