@@ -14,7 +14,8 @@ mod tools;
 
 use crate::context::Context;
 use crate::workshop::Workshop;
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, bail};
+use std::fs;
 use std::time::Instant;
 
 /// What a command needs.
@@ -67,6 +68,27 @@ fn step(name: &str, work: impl FnOnce() -> Result<bool>) -> Result<()> {
     let word = if there { "there" } else { "set up" };
     eprintln!("[setup] {name}: {word} ({:.1} s)", start.elapsed().as_secs_f64());
     Ok(())
+}
+
+/// Tries a download, unless it has failed within the last hour: a second try would wait again.
+fn unless_failed_lately(
+    context: &Context,
+    name: &str,
+    download: impl FnOnce() -> Result<()>,
+) -> Result<()> {
+    let note = context.cache.join(format!("{name}-failed"));
+    let age = fs::metadata(&note).and_then(|file| file.modified()).map(|time| time.elapsed());
+    if let Ok(Ok(age)) = age
+        && let minutes @ ..60 = age.as_secs() / 60
+    {
+        bail!("it failed {minutes} min ago (to try again, delete {})", note.display());
+    }
+    let result = download();
+    if result.is_err() {
+        fs::create_dir_all(&context.cache)?;
+        fs::write(&note, "")?;
+    }
+    result
 }
 
 /// Says what is about to take a while.

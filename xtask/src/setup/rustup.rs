@@ -1,10 +1,10 @@
 //! Adds targets and components with rustup. Stops a stalled download, and remembers the failure.
 
-use super::say;
+use super::{say, unless_failed_lately};
 use crate::context::Context;
 use crate::process;
 use crate::workshop::TARGET;
-use anyhow::{Result, bail};
+use anyhow::Result;
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
@@ -12,8 +12,6 @@ use std::{env, fs};
 
 /// rustup is given up when nothing arrives for this long.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// After a failure it is not asked again for this long, so that a second try does not wait again.
-const MEMORY: Duration = Duration::from_secs(3600);
 
 /// Adds the wasm target to the pinned toolchain.
 ///
@@ -38,26 +36,12 @@ pub fn add_source(context: &Context) -> Result<bool> {
 }
 
 fn add(context: &Context, kind: &str, name: &str) -> Result<()> {
-    let note = context.cache.join(format!("rustup-{kind}-failed"));
-    let age = fs::metadata(&note).and_then(|file| file.modified()).map(|time| time.elapsed());
-    if let Ok(Ok(age)) = age
-        && age < MEMORY
-    {
-        bail!(
-            "it could not {} min ago (to try again, delete {})",
-            age.as_secs() / 60,
-            note.display()
-        );
-    }
-    say(&format!("rustup {kind} add {name}"));
-    let mut rustup = Command::new("rustup");
-    rustup.current_dir(&context.root).args([kind, "add", name]).env("RUST_BACKTRACE", "0");
-    let added = process::run_patiently(&mut rustup, PATIENCE, downloaded);
-    if added.is_err() {
-        fs::create_dir_all(&context.cache)?;
-        fs::write(&note, "")?;
-    }
-    added
+    unless_failed_lately(context, &format!("rustup-{kind}"), || {
+        say(&format!("rustup {kind} add {name}"));
+        let mut rustup = Command::new("rustup");
+        rustup.current_dir(&context.root).args([kind, "add", name]).env("RUST_BACKTRACE", "0");
+        process::run_patiently(&mut rustup, PATIENCE, downloaded)
+    })
 }
 
 /// Bytes in the folders to which rustup downloads: as long as they change, it is at work.

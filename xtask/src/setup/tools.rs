@@ -1,7 +1,7 @@
 //! wasm-bindgen's programs. If those on PATH have the right version, they are used. Otherwise they
 //! are installed into a separate folder, so the user's own tools don't change.
 
-use super::say;
+use super::{say, unless_failed_lately};
 use crate::context::Context;
 use crate::process;
 use crate::workshop::Workshop;
@@ -61,9 +61,14 @@ fn find(context: &Context, workshop: &mut Workshop, program: &str) -> bool {
 
 /// False unless `cargo binstall` is installed and finds the programs.
 fn download(context: &Context) -> bool {
-    let mut fetch = Command::new("cargo");
-    fetch.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
-    process::output(fetch.arg(root(context)).arg(package(context))).is_ok()
+    let fetch = || {
+        say("cargo binstall wasm-bindgen-cli");
+        let mut cargo = Command::new("cargo");
+        cargo.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
+        process::output(cargo.arg(root(context)).arg(package(context))).map(drop)
+    };
+    process::output(Command::new("cargo").args(["binstall", "-V"])).is_ok()
+        && unless_failed_lately(context, "binstall", fetch).is_ok()
 }
 
 /// The programs only handle local files, so little optimisation and no TLS are enough, and halve
