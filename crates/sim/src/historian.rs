@@ -170,10 +170,11 @@ impl Historian {
         partition: PartitionId,
         high_watermark: Offset,
     ) {
-        let Some(at) = self.slot(partition, machine) else { return };
-        let ReplicaSlot { index, leads, .. } = self.slots[at];
+        let slot = self.slots.get(self.place(partition, machine));
+        let Some(&ReplicaSlot { index, leads, .. }) = slot else { return };
         let history = &mut self.history.partitions[usize::from(partition.0)];
-        history.replicas[usize::from(index)].high_watermark.push(time, high_watermark);
+        let Some(replica) = history.replicas.get_mut(usize::from(index)) else { return };
+        replica.high_watermark.push(time, high_watermark);
         if leads {
             history.high_watermark.push(time, high_watermark);
         }
@@ -194,14 +195,19 @@ impl Historian {
     }
 
     fn slot(&self, partition: PartitionId, machine: usize) -> Option<usize> {
-        let broker = machine.checked_sub(FIRST_BROKER).filter(|b| *b < self.brokers)?;
-        let at = usize::from(partition.0) * self.brokers + broker;
+        let is_broker = (FIRST_BROKER..FIRST_BROKER + self.brokers).contains(&machine);
+        let at = is_broker.then(|| self.place(partition, machine))?;
         (self.slots.get(at)?.index != u16::MAX).then_some(at)
     }
 
+    /// Where the slot of a partition is on the broker at `machine`.
+    fn place(&self, partition: PartitionId, machine: usize) -> usize {
+        debug_assert!(machine - FIRST_BROKER < self.brokers, "only brokers have logs");
+        usize::from(partition.0) * self.brokers + machine - FIRST_BROKER
+    }
+
     fn replica(&mut self, partition: PartitionId, machine: usize) -> Option<&mut ReplicaHistory> {
-        let at = self.slot(partition, machine)?;
-        let index = usize::from(self.slots[at].index);
-        Some(&mut self.history.partitions[usize::from(partition.0)].replicas[index])
+        let index = self.slots.get(self.place(partition, machine))?.index;
+        self.history.partitions[usize::from(partition.0)].replicas.get_mut(usize::from(index))
     }
 }

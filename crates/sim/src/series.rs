@@ -9,16 +9,27 @@ use highwater_protocol::Time;
 ///
 /// Points are kept as differences to the start of their block; a block ends only where a
 /// difference no longer fits (after 71 minutes, or 2^31 offsets).
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Series {
     blocks: Vec<Block>,
     /// Invariant: `points[blocks[i].first..blocks[i + 1].first]` belong to block `i`, which starts
     /// with a point of no difference.
     points: Chunks<(u32, i32)>,
     open: Block,
-    /// The last point; means nothing while there is none.
+    /// The last point, or [`NO_POINT`].
     last: (Time, i64),
+    /// The highest value before the last point's.
     highest: i64,
+}
+
+/// No point is later.
+const NO_POINT: (Time, i64) = (Time::NEVER, 0);
+
+impl Default for Series {
+    fn default() -> Series {
+        let (points, open) = Default::default();
+        Series { blocks: Vec::new(), points, open, last: NO_POINT, highest: 0 }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -44,11 +55,9 @@ impl Series {
     /// Adds a value at `time` (not before the last point), replacing one of the same time.
     #[inline(never)] // copies of it in the loop of a run are no faster
     pub fn push(&mut self, time: Time, value: i64) {
-        self.highest = self.highest.max(value);
         match self.open.encode(time, value) {
-            Some(point) if self.last.0 < time && self.last.1 != value && !self.is_empty() => {
-                self.last = (time, value);
-                self.points.push(point);
+            Some(point) if self.last.0 < time && self.last.1 < value => {
+                self.append(time, value, point);
             }
             _ => self.push_unusual(time, value),
         }
@@ -56,18 +65,25 @@ impl Series {
 
     #[cold]
     fn push_unusual(&mut self, time: Time, value: i64) {
-        match self.last_point() {
-            Some((_, last)) if last == value => {}
-            Some((last, _)) if last >= time => self.replace_last(time, value),
+        self.highest = self.highest();
+        match (self.last_point(), self.open.encode(time, value)) {
+            (Some((_, last)), _) if last == value => {}
+            (Some((last, _)), _) if last >= time => self.replace_last(time, value),
+            (Some(_), Some(point)) => self.append(time, value, point),
             _ => self.append_block(time, value),
         }
+    }
+
+    #[inline(always)]
+    fn append(&mut self, time: Time, value: i64, point: (u32, i32)) {
+        self.last = (time, value);
+        self.points.push(point);
     }
 
     fn append_block(&mut self, time: Time, value: i64) {
         self.open = Block { first: self.points.len() as u32, time, value };
         self.blocks.push(self.open);
-        self.points.push((0, 0));
-        self.last = (time, value);
+        self.append(time, value, (0, 0));
     }
 
     fn replace_last(&mut self, time: Time, value: i64) {
@@ -77,9 +93,7 @@ impl Series {
             self.blocks.pop();
             self.open = self.blocks.last().copied().unwrap_or_default();
         }
-        if let Some(i) = self.points.len().checked_sub(1) {
-            self.last = self.get(i);
-        }
+        self.last = self.points.len().checked_sub(1).map_or(NO_POINT, |i| self.get(i));
         self.push(time, value);
     }
 
@@ -135,7 +149,7 @@ impl Series {
 
     /// The highest value so far, even if only for an instant; at least 0.
     pub fn highest(&self) -> i64 {
-        self.highest
+        self.highest.max(self.last.1)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (Time, i64)> + '_ {
@@ -228,6 +242,16 @@ mod tests {
         assert_eq!(points(&series(&[(1, 7), (2, 8), (2, 9)])), [(1, 7), (2, 9)]);
         assert_eq!(points(&series(&[(1, 7), (2, 8), (2, 7)])), [(1, 7)]);
         assert_eq!(points(&series(&[(1, 7), (1, 8)])), [(1, 8)]);
+    }
+
+    #[test]
+    fn the_highest_value_counts_even_if_it_was_replaced() {
+        let highest = |points| series(points).highest();
+        assert_eq!([highest(&[]), highest(&[(1, -3)]), highest(&[(1, 2), (2, 5)])], [0, 0, 5]);
+        assert_eq!(
+            [highest(&[(1, 9), (1, 2)]), highest(&[(1, 2), (2, 9), (3, 4), (4, 6)])],
+            [9, 9]
+        );
     }
 
     #[test]

@@ -17,7 +17,9 @@ impl World {
         let World { outbox, connections, machines, .. } = self;
         // Read in place: copying a message right after it was written is slow.
         let name = &outbox.messages.get(slot).envelope.connection;
-        match connection_of(connections, plan, machine, machines[machine].incarnation, name) {
+        let incarnation = machines[machine].incarnation;
+        let recent = connections.recall(name, machine, incarnation);
+        match recent.or_else(|| connection_of(connections, plan, machine, incarnation, name)) {
             Some((index, direction)) => self.dispatch(index, direction, Payload::Message(slot)),
             // What is said on a connection that is closed goes nowhere.
             None => drop(self.outbox.messages.remove(slot)),
@@ -227,7 +229,7 @@ impl World {
 
 /// The connection on which a process sends under this name, opened if it is the client's first use
 /// of it, and the direction.
-#[inline(always)]
+#[inline(never)]
 fn connection_of(
     connections: &mut Connections,
     plan: &Plan,
@@ -240,6 +242,7 @@ fn connection_of(
         None if direction == Direction::Server => connections.open(ends, *name, incarnation),
         held => held?,
     };
+    connections.remember(index);
     Some((index, direction))
 }
 

@@ -36,6 +36,19 @@ fn the_first_message_opens_the_connection() {
 }
 
 #[test]
+fn a_connection_is_recalled_only_by_an_end_that_holds_it() {
+    let (mut all, index) = accepted();
+    assert_eq!(all.recall(&name(0), 1, 7), None, "not remembered");
+    all.remember(index);
+    assert_eq!(all.recall(&name(0), 1, 7), Some((index, Direction::Server)));
+    assert_eq!(all.recall(&name(0), 2, 4), Some((index, Direction::Client)));
+    assert_eq!(all.recall(&name(1), 1, 7), None, "another generation");
+    assert_eq!(all.recall(&name(0), 1, 8), None, "another incarnation");
+    all.close(index, Direction::Server);
+    assert_eq!(all.recall(&name(0), 1, 7), None, "closed");
+}
+
+#[test]
 fn a_node_that_is_down_or_not_listening_refuses() {
     let down = Host { incarnation: None, ..running(0) };
     let deaf = Host { listening: false, ..running(4) };
