@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { shareData } from "./data.mjs";
-import { HEADER, nextStream, Reader, readPart, STREAMS } from "./src/parts/format.js";
+import { HEADER, nextKind, Reader, readPart, STREAMS } from "./src/parts/format.js";
 import { concat, instructions, isAccess, leb, OP, SECTION, section, sized, vector, write } from "./wasm.mjs";
 
 /** A shorter piece stays where it is: saying where it belongs would take more than it saves. */
@@ -105,15 +105,15 @@ const always = (bytes) => ({ bytes, first: 0, last: Infinity });
 function changes(chunks, part) {
   const edits = [[0, 0, 0]];
   const streams = Array.from({ length: STREAMS }, () => []);
-  let stream = 0;
+  let kind = 0;
   for (const { bytes, first, last } of chunks) {
     if (first > part || last < part - 1 || bytes.length === 0) continue;
     const [stays, isNew] = [first < part && last >= part, first === part];
     if (stays && edits.at(-1).slice(1).some(Boolean)) edits.push([0, 0, 0]);
     edits.at(-1)[stays ? 0 : isNew ? 2 : 1] += bytes.length;
     for (const byte of isNew ? bytes : []) {
-      streams[stream].push(byte);
-      stream = nextStream(stream, byte);
+      streams[kind % STREAMS].push(byte);
+      kind = nextKind(kind, byte);
     }
   }
   const lengths = vector(streams.map(({ length }) => leb(length)));

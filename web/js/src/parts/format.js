@@ -3,7 +3,7 @@
 // - in the first part, all sections of the program before its code;
 // - the part's data: addresses, each with its bytes;
 // - edits of the code so far: how many bytes stay, how many go, and how many are new;
-// - the new bytes, sorted into streams. That makes the compressed file about 10% smaller.
+// - the new bytes, sorted into streams. That makes the compressed file about 12% smaller.
 
 export const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
 
@@ -42,24 +42,30 @@ export class Reader {
   }
 }
 
-export const STREAMS = 7;
-const [OPCODE, LABEL, FUNCTION, LOCAL, ALIGNMENT, OFFSET, CONSTANT] = Array(STREAMS).keys();
+/** What a byte of code is. The stream of a kind is its remainder by `STREAMS`. */
+export const STREAMS = 8;
+const [OPCODE, LABEL, GET, SET, LOAD, STORE, I32, I64] = Array(STREAMS).keys();
+// These compress better right after their opcode.
+const [FUNCTION, LOAD_ALIGNMENT, STORE_ALIGNMENT] = [1, 2, 3].map((i) => i * STREAMS);
 const AFTER_OPCODE = new Uint8Array(256)
   .fill(LABEL, 0x0c, 0x0e)
   .fill(FUNCTION, 0x10, 0x11)
-  .fill(LOCAL, 0x20, 0x23)
-  .fill(ALIGNMENT, 0x28, 0x3f)
-  .fill(CONSTANT, 0x41, 0x43);
+  .fill(GET, 0x20, 0x21)
+  .fill(SET, 0x21, 0x23)
+  .fill(LOAD_ALIGNMENT, 0x28, 0x36)
+  .fill(STORE_ALIGNMENT, 0x36, 0x3f)
+  .fill(I32, 0x41, 0x42)
+  .fill(I64, 0x42, 0x43);
 
-/** The stream of the byte after this one. It is wrong for rare instructions, which only costs space. */
-export function nextStream(stream, byte) {
-  if (stream === OPCODE) return AFTER_OPCODE[byte];
-  if (byte & 128) return stream;
-  return stream === ALIGNMENT ? OFFSET : OPCODE;
+/** The kind of the byte after this one. It is wrong for rare instructions, which only costs space. */
+export function nextKind(kind, byte) {
+  if (kind === OPCODE) return AFTER_OPCODE[byte];
+  if (byte & 128) return kind;
+  return kind === LOAD_ALIGNMENT ? LOAD : kind === STORE_ALIGNMENT ? STORE : OPCODE;
 }
 
-/** `nextStream` as a table, which decodes faster. */
-const NEXT = Uint8Array.from({ length: STREAMS << 8 }, (_, i) => nextStream(i >> 8, i & 255));
+/** `nextKind` as a table, which decodes faster. */
+const NEXT = new Uint8Array((STORE_ALIGNMENT + 1) << 8).map((_, i) => nextKind(i >> 8, i & 255));
 
 /** The new bytes in their order. */
 function merge(reader) {
@@ -70,8 +76,8 @@ function merge(reader) {
     length += reader.number();
   });
   const [sorted, bytes] = [reader.take(length), new Uint8Array(length)];
-  for (let i = 0, stream = OPCODE; i < length; i += 1) {
-    stream = NEXT[(stream << 8) | (bytes[i] = sorted[places[stream]++])];
+  for (let i = 0, kind = OPCODE; i < length; i += 1) {
+    kind = NEXT[(kind << 8) | (bytes[i] = sorted[places[kind % STREAMS]++])];
   }
   return bytes;
 }
