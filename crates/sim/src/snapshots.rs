@@ -1,6 +1,7 @@
 //! Snapshots of the world, so that any instant is a short replay away.
 
 use crate::world::World;
+use core::ops::RangeInclusive;
 use highwater_protocol::{FactId, Time};
 
 /// A world now and then. Cloning a world is cheap because logs are runs of batches.
@@ -20,13 +21,12 @@ struct Snapshot {
     world: World,
 }
 
-/// Short runs get snapshots this close, for smooth scrubbing.
-const INTERVAL_LEAST: u64 = 8_192;
-/// Long runs get them this far apart: a few milliseconds of replay, in wasm too (P8).
-const INTERVAL_USUAL: u64 = 16_384;
-/// As many as this before they are thinned to the usual interval.
-const COUNT_FINE: usize = 64;
-/// As many as this, some four million turns, before they are thinned further, to bound memory.
+/// Turns between snapshots at first. A small world gets them closer, for smooth scrubbing.
+const INTERVAL_FIRST: RangeInclusive<u64> = 2_048..=8_192;
+/// Within that range, a turn for so many bytes of the world.
+const BYTES_PER_TURN: u64 = 32;
+/// As many as this before every other one is dropped. After four million turns, a replay then takes
+/// a few milliseconds, in wasm too (P8).
 const COUNT_MAX: usize = 256;
 /// All snapshots together take at most this many bytes, unless only `COUNT_LEAST` are left.
 const BYTES_MAX: u64 = 150_000_000;
@@ -35,7 +35,9 @@ const COUNT_LEAST: usize = 4;
 impl Snapshots {
     pub(crate) fn new(stage: World) -> Snapshots {
         let first = Snapshot { turns: 0, bytes: stage.bytes(), world: stage };
-        Snapshots { interval: INTERVAL_LEAST, taken: vec![first] }
+        let (least, most) = INTERVAL_FIRST.into_inner();
+        let interval = (first.bytes / BYTES_PER_TURN).next_power_of_two().clamp(least, most);
+        Snapshots { interval, taken: vec![first] }
     }
 
     pub(crate) fn bytes(&self) -> u64 {
@@ -50,9 +52,8 @@ impl Snapshots {
     pub(crate) fn take(&mut self, turns: u64, world: &World) {
         debug_assert!(turns >= self.due(), "not due");
         self.taken.push(Snapshot { turns, bytes: world.bytes(), world: world.clone() });
-        let count = if self.interval < INTERVAL_USUAL { COUNT_FINE } else { COUNT_MAX };
         let large = self.taken.len() > COUNT_LEAST && self.bytes() > BYTES_MAX;
-        if large || self.taken.len() > count {
+        if large || self.taken.len() > COUNT_MAX {
             self.interval *= 2;
             let mut odd = true;
             self.taken.retain(|_| {

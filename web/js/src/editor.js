@@ -229,8 +229,12 @@ class Editor {
     this.view.dispatch(setDiagnostics(this.view.state, within));
   }
 
+  // Called for every frame of playing. A transaction would have the editor measure itself each time.
   setNow(line) {
-    this.view.dispatch({ effects: setNow.of(line) });
+    const { state } = this.view;
+    const { value, from } = state.field(nowField).iter();
+    const isMarked = value ? line >= 1 && line <= state.doc.lines && state.doc.line(line).from === from : line === 0;
+    if (!isMarked) this.view.dispatch({ effects: setNow.of(line) });
   }
 
   // Puts the cursor there and shows it.
