@@ -25,8 +25,7 @@ impl Advising {
         &mut self,
         #[wasm_bindgen(js_name = maxEvents)] max_events: Number,
     ) -> Result<bool, JsValue> {
-        Ok(self.advisor.advance(argument::read::<u32>("maxEvents", max_events)?.into())
-            == Work::More)
+        Ok(self.advisor.advance(argument::max_events(max_events)?) == Work::More)
     }
 
     /// How far it has come.

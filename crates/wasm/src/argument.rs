@@ -36,6 +36,11 @@ pub fn time(value: Number) -> Result<highwater_protocol::Time, Refusal> {
     read("timeUs", value).map(highwater_protocol::Time)
 }
 
+/// Reads the argument `maxEvents`.
+pub fn max_events(value: Number) -> Result<u64, Refusal> {
+    read("maxEvents", value)
+}
+
 struct Argument {
     name: &'static str,
     value: JsValue,
@@ -53,7 +58,7 @@ impl Argument {
         Error::custom(format!("`{}` must be {wanted}, not {found}", self.name))
     }
 
-    /// Sums such as `4.1 * 1e6` are rarely whole, so every number is rounded.
+    /// Rounds it: in JavaScript, `4.1 * 1e6` isn't a whole number.
     fn number(&self) -> Result<f64, Error> {
         let number = self.value.as_f64().filter(|number| *number >= 0.0);
         number.map(f64::round).ok_or_else(|| self.must_be("a number of at least 0"))

@@ -25,20 +25,22 @@ impl<T, S> Work<T, S> {
     }
 
     fn advance(&mut self, steps: Number) -> Result<bool, JsValue> {
-        let mut steps: u32 = argument::read("steps", steps)?;
+        Ok(self.take(argument::read("steps", steps)?))
+    }
+
+    /// Takes at most this many steps. Returns whether there is more to do.
+    fn take(&mut self, mut steps: u32) -> bool {
         if self.result.is_none() && steps > 0 {
             self.result = self.task.carry_on(&mut || {
                 steps -= 1;
                 steps > 0
             });
         }
-        Ok(self.result.is_none())
+        self.result.is_none()
     }
 
     fn finish(&mut self) {
-        while self.result.is_none() {
-            self.result = self.task.carry_on(&mut || true);
-        }
+        while self.take(u32::MAX) {}
     }
 
     fn result(&self) -> Result<&T, Refusal> {

@@ -45,7 +45,7 @@ impl Simulation {
         &mut self,
         #[wasm_bindgen(js_name = maxEvents)] max_events: Number,
     ) -> Result<bool, JsValue> {
-        Ok(self.run.advance(argument::read("maxEvents", max_events)?) == Progress::More)
+        Ok(self.run.advance(argument::max_events(max_events)?) == Progress::More)
     }
 
     /// How far it has come.
