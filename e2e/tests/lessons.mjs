@@ -211,4 +211,12 @@ test("an author opens a lesson, and hands it out as a link", async ({ page, newP
   const other = await newPage();
   await open(other, page.url());
   await other.getByRole("heading", { name: "Who takes over?" }).waitFor();
+  // What its reader writes is kept.
+  await other.locator(by("bet")).getByRole("button").first().click();
+  await other.click(by("next-step"));
+  await write(other, `# Mine.\n${await script(other)}`);
+  await other.reload();
+  await other.locator(by("bet")).getByRole("button").first().click();
+  await other.click(by("next-step"));
+  assert.match(await script(other), /^# Mine/);
 });

@@ -2813,7 +2813,7 @@ goal-cluster = the cluster
 goal-on-broker = { $subject } on broker { $broker }
 # $sentence, $time
 goal-at = { $sentence } at { $time }
-goal-at-end = { $sentence } at the end
+goal-at-end = { $sentence } when the run ends
 goal-none = No records
 goal-some = One or more records
 goal-exactly =
@@ -2880,7 +2880,7 @@ goal-elr = The ELR of { $subject }
 goal-replicas = The list of replicas of { $subject }
 goal-isr-size = The number of replicas in the ISR of { $subject }
 goal-high-watermark = The high watermark of { $subject }
-goal-log-end = The log end of { $subject }
+goal-log-end = The log end offset of { $subject }
 goal-truncated = The number of records truncated from { $subject }
 goal-leaderless = The time that { $subject } had no leader
 goal-leaders = The number of leaders of { $subject }

@@ -9,6 +9,7 @@ use crate::msg::{Effect, Learn, Tab};
 use crate::view::Goal;
 use highwater_protocol::Time;
 use highwater_scenario::link;
+use highwater_scenario::presets::fingerprint;
 use std::collections::BTreeSet;
 use yew::AttrValue;
 
@@ -44,7 +45,7 @@ pub struct Lessons {
     is_solved: bool,
     /// The lesson and the number of each finished step.
     finished: BTreeSet<(usize, usize)>,
-    /// The script of each step that the reader has changed.
+    /// The script of each step that the reader has changed, by [`Lessons::draft_key`].
     drafts: Vec<((usize, usize), AttrValue)>,
     /// What the page showed before the lessons.
     before: Option<(AttrValue, Origin, Time)>,
@@ -91,6 +92,14 @@ impl Lessons {
     /// The key of a step in `finished`.
     fn kept(&self, (lesson, step): (usize, usize)) -> (usize, usize) {
         (if self.own.is_some() { AUTHORS } else { lesson }, step)
+    }
+
+    /// The key of the present step in `drafts`. An author's lesson has no number, so the title and
+    /// the script of its step stand for it.
+    fn draft_key(&self) -> Option<(usize, usize)> {
+        let ((lesson, number), step) = self.place.zip(self.step())?;
+        let own = || fingerprint(&format!("{}\n{}", step.title, step.start())) as usize;
+        Some((if self.own.is_some() { own() } else { lesson }, number))
     }
 
     /// The file that an author's lesson comes from.
@@ -362,7 +371,7 @@ impl State {
         (self.lessons.hints, self.lessons.is_solved) = (0, false);
         self.tab = if has_goal { Tab::Script } else { Tab::Cluster };
         let mut drafts = self.lessons.drafts.iter();
-        let draft = drafts.find(|(of, _)| *of == self.lessons.kept(place));
+        let draft = drafts.find(|(of, _)| Some(*of) == self.lessons.draft_key());
         let start = || self.lessons.step().map(Step::start);
         self.set_lesson_script(draft.map(|(_, script)| script.to_string()).or_else(start));
         // Before the reader has guessed, the cluster is as it was at first.
@@ -373,8 +382,7 @@ impl State {
     /// Keeps what the reader has made of the script of this step. `None` is the script as it was.
     pub(super) fn keep_draft(&mut self, script: Option<AttrValue>) {
         let lessons = &mut self.lessons;
-        // An author's lesson has no number to find it by.
-        let Some(place) = lessons.place.filter(|_| lessons.own.is_none()) else { return };
+        let Some(place) = lessons.draft_key() else { return };
         let start = lessons.step().map(Step::start).unwrap_or_default();
         lessons.drafts.retain(|(of, _)| *of != place);
         lessons.drafts.extend(script.filter(|it| **it != *start).map(|it| (place, it)));
