@@ -32,6 +32,8 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     const after = await inSight(page, by("quick-1"));
     assert.ok(Math.abs(after.y - before.y) <= 1, `the brokers moved from ${before.y} to ${after.y}`);
     await uncovered(page, ".note, .lane .strip, .verdict .sentence, .track .fault, .transport .play");
+    // The crash causes the outage. Shown only after the fix, it would look like its price.
+    await inSight(page, ".verdict .wait");
     await uncovered(page, `${by("presets")} :text("(edited)")`);
     await inSight(page, by("why-worst"));
     await page.click(by("why-worst"));
@@ -79,6 +81,36 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await uncovered(page, ".note, .brand, .verdict .sentence, .lane .strip");
   });
 }
+
+for (const [query, width] of [["", 1280], ["?embed", 640], ["?embed", 400]]) {
+  test(`the high watermark's line stands at the end of a log that ends there: ${width}${query}`, async ({ page, url }) => {
+    await page.setViewportSize({ width, height: 680 });
+    await open(page, url + query);
+    const { replicas, highWatermark } = await stage(page);
+    assert.equal(replicas[2].logEnd, highWatermark);
+    const [line, log] = await Promise.all([".hwline", `${by("broker-2")} .seg`].map((it) => page.locator(`#app ${it}`).last().boundingBox()));
+    const apart = line.x + line.width / 2 - (log.x + log.width);
+    assert.ok(Math.abs(apart) <= 1, `${apart} px apart`);
+  });
+}
+
+test("a small phone shows the reason and the lost records, and a note leaves the buttons free", async ({ page, url }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await open(page, url);
+  const [play, add] = [await inSight(page, by("play")), await inSight(page, by("add-fault"))];
+  assert.ok(add.y < play.y + play.height, "the buttons are in one row");
+  await page.click(by("crash-leader"));
+  await page.click(by("why-worst"));
+  await page.waitForFunction(() => scrollY > 0);
+  await uncovered(page, ".note, .why .reason, .transport .play");
+  await page.click(by("tab-cluster"));
+  await page.click(`${by("verdict")} [data-number="lost"] button`);
+  await page.waitForSelector(`${by("records-toggle")}:focus`);
+  await uncovered(page, `${by("records")} [data-fate="lost"]`);
+  await page.click(by("tab-charts"));
+  await inSight(page, ".verdict .sentence");
+  await uncovered(page, ".transport .play");
+});
 
 test("the longest verdict fits on a phone", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });

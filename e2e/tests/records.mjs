@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, open, preset, script, write } from "../page.mjs";
+import { by, fitsAcross, open, preset, script, uncovered, write } from "../page.mjs";
 
 const rows = (page) => page.locator(`${by("records")} ol li button[data-first]`);
 const chip = (page, fate) => page.locator(`${by("records")} [data-fate="${fate}"]`);
@@ -28,6 +28,15 @@ test("lost records are listed, and lead to when and why they were lost", async (
   const why = await page.textContent(by("why"));
   assert.match(why, /lost/);
   assert.match(why, new RegExp(`${lost[0].first}`));
+});
+
+test("on a phone the verdict stays in sight above the lost records", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, url);
+  await page.click(by("crash-leader"));
+  await page.click(`${by("verdict")} [data-number="lost"] button`);
+  await page.waitForSelector(`${by("records-toggle")}:focus`);
+  await uncovered(page, `.verdict .sentence, ${by("records")} [data-fate="lost"]`);
 });
 
 test("every fate is counted as the tool counts, and filters the list", async ({ page, url }) => {
