@@ -8,7 +8,7 @@ import { brotliCompress, constants, gzipSync } from "node:zlib";
 
 const sysroot = execFileSync("rustc", ["--print", "sysroot"], { encoding: "utf8" }).trim();
 /** Without the source of the standard library, a release has the usual one, which is larger. */
-const LIMIT = existsSync(join(sysroot, "lib/rustlib/src/rust/library")) ? 355_000 : 420_000;
+const LIMIT = existsSync(join(sysroot, "lib/rustlib/src/rust/library")) ? 350_000 : 420_000;
 
 const root = process.argv[2] ?? "dist";
 

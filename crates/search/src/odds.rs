@@ -24,7 +24,7 @@ pub struct Odds {
     pub futures: u32,
     /// In order of time, up to the first moment after which every run ends in the harm.
     pub moments: Vec<Moment>,
-    /// How many moments the run has, with those after that one.
+    /// How many moments the whole run has. `moments` can end earlier.
     pub moments_max: usize,
 }
 

@@ -141,7 +141,7 @@ pub struct Done {
     pub(super) reasons: Reasons,
     /// The fate of each record.
     pub ledger: Ledger,
-    /// Where records were that got lost, and how many.
+    /// The positions of lost records in the logs, and how many were lost at each.
     lost: Vec<(LogPosition, u64)>,
     /// Speeds up drawing the charts.
     pub(super) charts: RefCell<Cache>,
