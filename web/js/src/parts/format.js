@@ -42,10 +42,10 @@ export class Reader {
   }
 }
 
-/** What a byte of code is. The stream of a kind is its remainder by `STREAMS`. */
 export const STREAMS = 8;
-const [OPCODE, LABEL, GET, SET, LOAD, STORE, I32, I64] = Array(STREAMS).keys();
-// These compress better right after their opcode.
+// The kinds of bytes in code. A byte goes into the stream `kind % STREAMS`.
+const [OPCODE, LABEL, GET, SET, LOAD, STORE, INT, LONG] = Array(STREAMS).keys();
+// These go into the opcodes' stream, where they compress better.
 const [FUNCTION, LOAD_ALIGNMENT, STORE_ALIGNMENT] = [1, 2, 3].map((i) => i * STREAMS);
 const AFTER_OPCODE = new Uint8Array(256)
   .fill(LABEL, 0x0c, 0x0e)
@@ -54,8 +54,8 @@ const AFTER_OPCODE = new Uint8Array(256)
   .fill(SET, 0x21, 0x23)
   .fill(LOAD_ALIGNMENT, 0x28, 0x36)
   .fill(STORE_ALIGNMENT, 0x36, 0x3f)
-  .fill(I32, 0x41, 0x42)
-  .fill(I64, 0x42, 0x43);
+  .fill(INT, 0x41, 0x42)
+  .fill(LONG, 0x42, 0x43);
 
 /** The kind of the byte after this one. It is wrong for rare instructions, which only costs space. */
 export function nextKind(kind, byte) {
