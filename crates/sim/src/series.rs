@@ -18,7 +18,7 @@ pub struct Series {
     open: Block,
     /// The last point, or [`NO_POINT`].
     last: (Time, i64),
-    /// The highest value before the last point's.
+    /// The highest value, unless the last point has a higher one.
     highest: i64,
 }
 
