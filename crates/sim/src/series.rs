@@ -1,4 +1,4 @@
-//! Step lines: values over time, eight bytes a point.
+//! Step lines: values over time, about four bytes a point.
 
 use crate::chunks::Chunks;
 use core::ops::Range;
@@ -7,14 +7,14 @@ use highwater_protocol::Time;
 /// A step line: each value holds until the next point. Times ascend strictly; equal values are not
 /// repeated.
 ///
-/// Points are kept as differences to the start of their block; a block ends only where a
-/// difference no longer fits (after 71 minutes, or 2^31 offsets).
+/// Points are kept as differences to the start of their block, time and value together in 32 bits.
+/// A block ends where they no longer fit: at 1,000 records a second, after about two seconds.
 #[derive(Clone, Debug)]
 pub struct Series {
     blocks: Vec<Block>,
     /// Invariant: `points[blocks[i].first..blocks[i + 1].first]` belong to block `i`, which starts
     /// with a point of no difference.
-    points: Chunks<(u32, i32)>,
+    points: Chunks<u32>,
     open: Block,
     /// The last point, or [`NO_POINT`].
     last: (Time, i64),
@@ -22,7 +22,7 @@ pub struct Series {
     highest: i64,
 }
 
-/// No point is later.
+/// Its time is so late that [`Series::push`] takes the unusual way for the first point.
 const NO_POINT: (Time, i64) = (Time::NEVER, 0);
 
 impl Default for Series {
@@ -35,19 +35,24 @@ impl Default for Series {
 #[derive(Clone, Copy, Debug, Default)]
 struct Block {
     first: u32,
+    /// How many of a point's low bits hold the value. The others hold the time.
+    value_bits: u32,
     time: Time,
     value: i64,
 }
 
 impl Block {
-    fn encode(&self, time: Time, value: i64) -> Option<(u32, i32)> {
+    fn encode(&self, time: Time, value: i64) -> Option<u32> {
         let time = u32::try_from(time.0.wrapping_sub(self.time.0)).ok()?;
-        let value = i32::try_from(value.wrapping_sub(self.value)).ok()?;
-        Some((time, value))
+        let value = value.wrapping_sub(self.value) as u64;
+        let point = u32::try_from(u64::from(time) << self.value_bits | value).ok()?;
+        (value >> self.value_bits == 0).then_some(point)
     }
 
-    fn decode(&self, (time, value): (u32, i32)) -> (Time, i64) {
-        (Time(self.time.0 + u64::from(time)), self.value.wrapping_add(value.into()))
+    fn decode(&self, point: u32) -> (Time, i64) {
+        let time = u64::from(point) >> self.value_bits;
+        let value = u64::from(point) - (time << self.value_bits);
+        (Time(self.time.0 + time), self.value.wrapping_add(value as i64))
     }
 }
 
@@ -75,15 +80,19 @@ impl Series {
     }
 
     #[inline(always)]
-    fn append(&mut self, time: Time, value: i64, point: (u32, i32)) {
+    fn append(&mut self, time: Time, value: i64, point: u32) {
         self.last = (time, value);
         self.points.push(point);
     }
 
     fn append_block(&mut self, time: Time, value: i64) {
-        self.open = Block { first: self.points.len() as u32, time, value };
+        // If the series goes on as in the last block, time and value run out of bits together.
+        let bits = |difference: u64| u64::BITS - difference.leading_zeros();
+        let (rise, length) = (value.abs_diff(self.open.value), time.0.abs_diff(self.open.time.0));
+        let value_bits = ((u32::BITS + bits(rise)).saturating_sub(bits(length)) / 2).min(u32::BITS);
+        self.open = Block { first: self.points.len() as u32, value_bits, time, value };
         self.blocks.push(self.open);
-        self.append(time, value, (0, 0));
+        self.append(time, value, 0);
     }
 
     fn replace_last(&mut self, time: Time, value: i64) {
@@ -110,7 +119,7 @@ impl Series {
     /// # Panics
     /// If there are not that many.
     pub fn get(&self, index: usize) -> (Time, i64) {
-        self.block_of(index).decode(self.points.get(index))
+        self.blocks[self.block_of(index)].decode(self.points.get(index))
     }
 
     /// The value in force at `time`; `None` before the first point.
@@ -124,15 +133,18 @@ impl Series {
         let after = self.blocks.partition_point(|block| block.time <= time);
         let Some(i) = after.checked_sub(1) else { return 0 };
         let block = &self.blocks[i];
-        let difference = (time - block.time).0;
-        let is_later = |index| u64::from(self.points.get(index).0) > difference;
-        first_of(self.range_of(i), is_later)
+        let is_later = |index| block.decode(self.points.get(index)).0 > time;
+        first_of(self.part_of(i, &(0..self.len())), is_later)
     }
 
     /// Index of the first point above `value` among those of `indices`, where values only rise; the
     /// end of `indices` if there is none.
     pub(crate) fn index_above(&self, value: i64, indices: Range<usize>) -> usize {
-        first_of(indices, |index| self.get(index).1 > value)
+        let blocks = self.blocks_of(&indices);
+        let later = blocks.start + 1..blocks.end;
+        let i = first_of(later, |i| self.blocks[i].value > value) - 1;
+        let is_above = |index| self.blocks[i].decode(self.points.get(index)).1 > value;
+        if blocks.is_empty() { indices.end } else { first_of(self.part_of(i, &indices), is_above) }
     }
 
     pub fn first_point(&self) -> Option<(Time, i64)> {
@@ -157,28 +169,31 @@ impl Series {
     }
 
     pub fn range(&self, indices: Range<usize>) -> impl Iterator<Item = (Time, i64)> + '_ {
-        let blocks = (0..self.blocks.len()).map(move |i| {
-            let own = self.range_of(i);
-            let start = own.start.max(indices.start);
-            let end = own.end.min(indices.end).max(start);
-            (&self.blocks[i], start..end)
-        });
-        blocks.flat_map(|(block, own)| own.map(|i| block.decode(self.points.get(i))))
+        self.blocks_of(&indices).flat_map(move |i| {
+            let block = &self.blocks[i];
+            self.part_of(i, &indices).map(|index| block.decode(self.points.get(index)))
+        })
     }
 
     pub fn bytes(&self) -> u64 {
-        (self.points.len() * size_of::<(u32, i32)>() + self.blocks.len() * size_of::<Block>())
-            as u64
+        (self.points.len() * size_of::<u32>() + self.blocks.len() * size_of::<Block>()) as u64
     }
 
-    fn range_of(&self, block: usize) -> Range<usize> {
-        let end = self.blocks.get(block + 1).map_or(self.points.len(), |next| next.first as usize);
-        self.blocks[block].first as usize..end
+    /// Those of `indices` that belong to a block.
+    fn part_of(&self, block: usize, indices: &Range<usize>) -> Range<usize> {
+        let end = self.blocks.get(block + 1).map_or(self.len(), |next| next.first as usize);
+        indices.start.max(self.blocks[block].first as usize)..indices.end.min(end)
     }
 
-    fn block_of(&self, index: usize) -> &Block {
-        let after = self.blocks.partition_point(|block| block.first as usize <= index);
-        &self.blocks[after - 1]
+    fn block_of(&self, index: usize) -> usize {
+        self.blocks.partition_point(|block| block.first as usize <= index) - 1
+    }
+
+    fn blocks_of(&self, indices: &Range<usize>) -> Range<usize> {
+        match indices.is_empty() || self.is_empty() {
+            true => 0..0,
+            false => self.block_of(indices.start)..self.block_of(indices.end - 1) + 1,
+        }
     }
 }
 
@@ -216,6 +231,7 @@ impl FromIterator<(Time, i64)> for Series {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use proptest::prelude::*;
 
     fn series(points: &[(u64, i64)]) -> Series {
         points.iter().map(|(time, value)| (Time(*time), *value)).collect()
@@ -271,9 +287,39 @@ mod tests {
     }
 
     #[test]
-    fn a_point_takes_eight_bytes() {
-        let s: Series = (0..10_000).map(|i| (Time(i * 1_000), i as i64)).collect();
-        assert_eq!((s.len(), s.blocks.len()), (10_000, 1));
-        assert_eq!(size_of::<(u32, i32)>(), 8);
+    fn a_point_takes_less_than_six_bytes_at_any_steady_rate() {
+        for (micros, records) in [(1, 1), (1_000, 1), (5_000, 500), (5_000_000, 1), (100, 160)] {
+            let s: Series = (0..10_000).map(|i| (Time(i * micros), i as i64 * records)).collect();
+            assert!(s.bytes() < 60_000, "{records} each {micros} µs: {} bytes", s.bytes());
+        }
+    }
+
+    proptest! {
+        /// Steps of all sizes, so that blocks end anywhere.
+        #[test]
+        fn it_answers_like_a_list_of_points(
+            steps in prop::collection::vec((0..36_u32, 0..36_u32, any::<bool>()), 1..60),
+            falls: bool,
+            (from, to) in (0..60_usize, 0..60_usize),
+        ) {
+            let mut last = (Time::ZERO, 0);
+            let next = |&(time, value, down): &(u32, u32, bool)| {
+                let sign = if down && falls { -1 } else { 1 };
+                last = (Time(last.0.0 + (1 << time)), last.1 + (sign << value));
+                last
+            };
+            let plain: Vec<(Time, i64)> = steps.iter().map(next).collect();
+            let s: Series = plain.iter().copied().collect();
+            let indices = from.min(to).min(plain.len())..to.min(plain.len());
+            prop_assert!(s.range(indices.clone()).eq(plain[indices.clone()].iter().copied()));
+            for (i, &(time, value)) in plain.iter().enumerate() {
+                prop_assert_eq!(s.get(i), (time, value));
+                prop_assert_eq!([time.0 - 1, time.0].map(|at| s.count_until(Time(at))), [i, i + 1]);
+                if !falls {
+                    let above = (i + 1).clamp(indices.start, indices.end);
+                    prop_assert_eq!(s.index_above(value, indices.clone()), above);
+                }
+            }
+        }
     }
 }
