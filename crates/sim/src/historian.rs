@@ -10,6 +10,7 @@ use crate::history::{
 };
 use crate::plan::{CONTROLLER, Plan};
 use crate::series::Series;
+use core::ops::Range;
 use highwater_protocol::{Event, LeaderEpoch, NodeId, Offset, PartitionId, Time, UNKNOWN_EPOCH};
 
 /// The history and what it takes to write it fast.
@@ -203,7 +204,13 @@ impl Historian {
     /// Where the slot of a partition is on the broker at `machine`.
     fn place(&self, partition: PartitionId, machine: usize) -> usize {
         debug_assert!(machine - FIRST_BROKER < self.brokers, "only brokers have logs");
-        usize::from(partition.0) * self.brokers + machine - FIRST_BROKER
+        self.slots_of(partition).start + machine - FIRST_BROKER
+    }
+
+    /// Where the slots of a partition are, in the order of the brokers.
+    fn slots_of(&self, partition: PartitionId) -> Range<usize> {
+        let first = usize::from(partition.0) * self.brokers;
+        first..first + self.brokers
     }
 
     fn replica(&mut self, partition: PartitionId, machine: usize) -> Option<&mut ReplicaHistory> {

@@ -23,7 +23,7 @@ struct Snapshot {
 
 /// Turns between snapshots at first. A small world gets them closer, for smooth scrubbing.
 const INTERVAL_FIRST: RangeInclusive<u64> = 2_048..=8_192;
-/// Within that range, a turn for so many bytes of the world.
+/// Within that range, the interval is the size of the world divided by this.
 const BYTES_PER_TURN: u64 = 32;
 /// As many as this before every other one is dropped. After four million turns, a replay then takes
 /// a few milliseconds, in wasm too (P8).

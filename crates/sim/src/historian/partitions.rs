@@ -55,8 +55,8 @@ impl Historian {
                 truncations: Vec::new(),
             },
         );
-        let first = usize::from(partition.0) * self.brokers;
-        let slots = &mut self.slots[first..first + self.brokers];
+        let own = self.slots_of(partition);
+        let slots = &mut self.slots[own];
         let later =
             slots.iter_mut().filter(|s| s.index != u16::MAX && usize::from(s.index) >= index);
         later.for_each(|slot| slot.index += 1);
@@ -100,14 +100,15 @@ impl Historian {
         let history = &self.history.partitions[usize::from(partition.0)];
         let Some((_, _, change)) = history.changes.last() else { return };
         let PartitionRegistration { leader, leader_epoch, .. } = *change.registration;
-        let first = usize::from(partition.0) * self.brokers;
-        for (slot, broker) in self.slots[first..].iter_mut().zip(&self.history.brokers) {
+        let own = self.slots_of(partition);
+        for (slot, broker) in self.slots[own].iter_mut().zip(&self.history.brokers) {
             slot.leads = slot.leads_in == leader_epoch && leader == Some(broker.broker);
         }
     }
 
     /// Writes the states of a partition's replicas, where they have changed.
     pub(super) fn note_roles(&mut self, time: Time, partition: PartitionId) {
+        let slots = &self.slots[self.slots_of(partition)];
         let history = &mut self.history.partitions[usize::from(partition.0)];
         let Some((_, _, change)) = history.changes.last() else { return };
         for replica in &mut history.replicas {
@@ -119,8 +120,7 @@ impl Historian {
                 unreachable!("a broker has a state from the start")
             };
             let role = role(&change.registration, replica.broker);
-            let slot = &self.slots[usize::from(partition.0) * self.brokers + index];
-            let state = ReplicaState { process, fenced, offline: slot.offline, role };
+            let state = ReplicaState { process, fenced, offline: slots[index].offline, role };
             if replica.states.last().is_some_and(|(_, last)| *last == state) {
                 continue;
             }

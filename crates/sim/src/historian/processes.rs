@@ -1,6 +1,6 @@
 //! What the world does to processes and disks, and which brokers are fenced.
 
-use super::Historian;
+use super::{FIRST_BROKER, Historian};
 use crate::history::Process;
 use crate::plan::Plan;
 use crate::recorder::action_of;
@@ -25,9 +25,9 @@ impl Historian {
         }
         states.pop_if(|(at, ..)| *at == time);
         states.push((time, process, fenced));
-        for at in 0..self.history.partitions.len() {
-            if self.slots[at * self.brokers + index].index != u16::MAX {
-                self.note_roles(time, PartitionId(at as u16));
+        for partition in (0..self.history.partitions.len() as u16).map(PartitionId) {
+            if self.slot(partition, FIRST_BROKER + index).is_some() {
+                self.note_roles(time, partition);
             }
         }
     }
