@@ -29,6 +29,7 @@ pub use view::ReplicaView;
 use crate::config::{BrokerConfig, Features};
 use crate::controller::is_not_controller;
 use crate::event::FactId;
+use crate::hint::unlikely;
 use crate::io::{Command, Input, Outbox};
 use crate::message::{Channel, Connection, Envelope, LeaderAndEpoch};
 use crate::metadata::MetadataImage;
@@ -36,7 +37,6 @@ use crate::partition::{Context, Partition};
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
 use crate::types::{NO_BROKER_EPOCH, NodeId, PartitionId};
-use core::hint::cold_path;
 use std::rc::Rc;
 
 use alter_partition::AlterPartitionManager;
@@ -268,14 +268,13 @@ impl Broker {
     }
 
     #[inline(never)]
-    pub fn step(&mut self, input: &Input, out: &mut Outbox) {
+    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Message(envelope) => self.receive(envelope, out),
             other => self.take_seldom(other, out),
         }
         self.serve_waiting(out);
         if self.zookeeper.is_some() {
-            cold_path();
             self.serve_itself(out);
         }
         self.end_if_halted(out);
@@ -285,7 +284,7 @@ impl Broker {
     }
 
     #[cold]
-    fn take_seldom(&mut self, input: &Input, out: &mut Outbox) {
+    fn take_seldom(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Timeout => self.timeout(out),
             Input::Disconnected(connection) => self.disconnected(*connection, out),
@@ -376,7 +375,7 @@ impl Broker {
             return self.receive_request(envelope, out);
         }
         let channel = envelope.connection.channel;
-        if self.handlers.is_some()
+        if unlikely(self.handlers.is_some())
             && matches!(channel, Channel::MetadataLog | Channel::Fetcher | Channel::Forwarding)
             && self.works_on_answer(envelope, out)
         {
@@ -386,7 +385,7 @@ impl Broker {
     }
 
     fn use_response(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        if self.quorum.is_some() && is_not_controller(&envelope.message) {
+        if unlikely(self.quorum.is_some()) && is_not_controller(&envelope.message) {
             // It sends the request again once it knows which one is active
             // (class `NodeToControllerRequestThread`).
             out.close(envelope.connection);

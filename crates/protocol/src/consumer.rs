@@ -10,6 +10,7 @@ mod validation;
 use crate::client::{Answer, LostRequest, NetworkClient};
 use crate::config::{ConsumerConfig, Features};
 use crate::io::{Command, Input, Outbox};
+use crate::message::Envelope;
 use crate::message::Message;
 use crate::time::Time;
 use crate::timer::TimerTable;
@@ -78,7 +79,7 @@ impl Consumer {
         self.partitions.iter().map(|p| (p.id, p.position.offset)).collect()
     }
 
-    pub fn step(&mut self, input: &Input, out: &mut Outbox) {
+    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Start | Input::Timeout => {}
             Input::Message(envelope) => {

@@ -5,19 +5,32 @@ use crate::message::{AdminRequest, Connection, Envelope};
 use crate::slab::{Slab, Slot};
 use crate::time::{Micros, Time};
 use crate::types::{PartitionId, RecordBatch};
-use std::collections::VecDeque;
 
+/// What a node makes a step for. `M` is a message, or a reference to one.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Input {
+pub enum Input<M = Envelope> {
     /// The process starts now (it was built from what its disk holds).
     Start,
-    Message(Envelope),
+    Message(M),
     /// [`crate::Node::next_timeout`] has come.
     Timeout,
     /// The connection was closed by the other side or by the network, or could not be opened.
     Disconnected(Connection),
     /// The operator or the script asks for something.
     Command(Command),
+}
+
+impl<M> Input<M> {
+    /// The same input, with its message in another form.
+    pub fn map<'a, N>(&'a self, convert: impl FnOnce(&'a M) -> N) -> Input<N> {
+        match self {
+            Input::Start => Input::Start,
+            Input::Message(message) => Input::Message(convert(message)),
+            Input::Timeout => Input::Timeout,
+            Input::Disconnected(connection) => Input::Disconnected(*connection),
+            Input::Command(command) => Input::Command(command.clone()),
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -82,8 +95,6 @@ pub struct Outbox {
     pub told: Vec<FactId>,
     /// Whether the broker of this step has read the settings of its partitions anew.
     pub settings_read: bool,
-    /// What a node sends to itself, which crosses no network.
-    local: VecDeque<OutgoingMessage>,
     now: Time,
     /// The cause of what is emitted next: at first the cause of the step itself.
     cause: FactId,
@@ -143,20 +154,9 @@ impl Outbox {
     /// Sends `envelope`. A node that sends to itself takes it back with [`Outbox::take_local`].
     #[inline(always)] // the message is made where it is to lie
     pub fn send(&mut self, envelope: Envelope) {
-        let is_local = envelope.connection.client == envelope.connection.server;
         let Outbox { now: sent, cause, .. } = *self;
-        // Every message goes to the slab first. If it could be passed to a function instead, it
-        // would be made on the stack and copied.
         let slot = self.messages.insert(OutgoingMessage { sent, cause, envelope });
-        if is_local {
-            return self.keep(slot);
-        }
         self.orders.push(Order::Send(slot));
-    }
-
-    #[cold]
-    fn keep(&mut self, slot: Slot) {
-        self.local.push_back(self.messages.remove(slot));
     }
 
     pub fn close(&mut self, connection: Connection) {
@@ -170,7 +170,15 @@ impl Outbox {
     /// Takes the next message that the node of this step has sent to itself; what caused it is the
     /// cause of what follows.
     pub fn take_local(&mut self) -> Option<Envelope> {
-        let OutgoingMessage { cause, envelope, .. } = self.local.pop_front()?;
+        let is_local = |Connection { client, server, .. }| client == server;
+        let (at, slot) = self.orders.iter().enumerate().find_map(|(at, order)| match *order {
+            Order::Send(slot) if is_local(self.messages.get(slot).envelope.connection) => {
+                Some((at, slot))
+            }
+            _ => None,
+        })?;
+        self.orders.remove(at);
+        let OutgoingMessage { cause, envelope, .. } = self.messages.remove(slot);
         self.cause = cause;
         Some(envelope)
     }

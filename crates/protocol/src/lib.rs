@@ -14,6 +14,7 @@ pub mod consumer;
 pub mod controller;
 pub mod error_code;
 pub mod event;
+pub mod hint;
 pub mod io;
 mod kafka_controller;
 pub mod log;

@@ -85,6 +85,7 @@ impl PartialEq for Connection {
 
 /// What tells a request from all others, and names it in the response.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[repr(C)] // as in `Envelope`
 pub struct RequestId {
     pub connection: Connection,
     pub correlation: u32,
@@ -100,6 +101,7 @@ impl RequestId {
 
 /// One message on a connection. A response carries the correlation id of its request.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[repr(C)] // `connection` is read eight bytes at a time, so it must be aligned
 pub struct Envelope {
     pub connection: Connection,
     pub correlation: u32,
@@ -116,7 +118,9 @@ macro_rules! messages {
     ) => {
         /// A request or a response. Its content turns into it by `From`.
         #[derive(Clone, PartialEq, Eq, Debug)]
-        #[repr(u8)] // a tag of its own is faster to read
+        // A tag of its own is faster to read. A shorter one makes the compiler copy the fields in
+        // unaligned pieces, and reading them right afterwards stalls the processor.
+        #[repr(u64)]
         pub enum Message {
             $($request($question),)*
             $($response($answer),)*

@@ -5,6 +5,7 @@ use crate::broker::Broker;
 use crate::consumer::Consumer;
 use crate::controller::Controller;
 use crate::io::{Input, Outbox};
+use crate::message::Envelope;
 use crate::producer::Producer;
 use crate::time::Time;
 use crate::zookeeper::ZooKeeper;
@@ -23,7 +24,7 @@ impl Node {
     /// Handles one input; effects and facts go into `out`, which tells the time. Returns when
     /// [`Input::Timeout`] is due next.
     #[inline(always)]
-    pub fn step(&mut self, input: &Input, out: &mut Outbox) -> Time {
+    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) -> Time {
         match self {
             Node::Broker(node) => {
                 node.step(input, out);
@@ -40,12 +41,13 @@ impl Node {
     /// Most steps of a run are those of brokers and producers. Kept apart, the code of the others
     /// takes no room in the processor's cache.
     #[inline(never)]
-    fn step_other(&mut self, input: &Input, out: &mut Outbox) -> Time {
+    fn step_other(&mut self, input: &Input<&Envelope>, out: &mut Outbox) -> Time {
+        let owned = || input.map(|&envelope| envelope.clone());
         match self {
-            Node::Controller(node) => node.step(input.clone(), out),
-            Node::ZooKeeper(node) => node.step(input.clone(), out),
+            Node::Controller(node) => node.step(owned(), out),
+            Node::ZooKeeper(node) => node.step(owned(), out),
             Node::Consumer(node) => node.step(input, out),
-            Node::Admin(node) => node.step(input.clone(), out),
+            Node::Admin(node) => node.step(owned(), out),
             Node::Broker(_) | Node::Producer(_) => unreachable!("they have made their step"),
         }
         self.next_timeout()

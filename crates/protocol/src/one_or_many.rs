@@ -45,7 +45,10 @@ impl<T> Deref for OneOrMany<T> {
     fn deref(&self) -> &[T] {
         match self {
             OneOrMany::One(element) => core::slice::from_ref(element),
-            OneOrMany::Many(elements) => elements,
+            OneOrMany::Many(elements) => {
+                cold_path();
+                elements
+            }
         }
     }
 }
@@ -54,7 +57,10 @@ impl<T> DerefMut for OneOrMany<T> {
     fn deref_mut(&mut self) -> &mut [T] {
         match self {
             OneOrMany::One(element) => core::slice::from_mut(element),
-            OneOrMany::Many(elements) => elements,
+            OneOrMany::Many(elements) => {
+                cold_path();
+                elements
+            }
         }
     }
 }

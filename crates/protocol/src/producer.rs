@@ -15,6 +15,7 @@ mod sender;
 use crate::client::{BrokerIndex, NetworkClient};
 use crate::config::{Features, ProducerConfig};
 use crate::io::{Command, Input, Outbox};
+use crate::message::Envelope;
 use crate::time::Time;
 use crate::timer::TimerTable;
 use crate::types::{Acks, NodeId, PartitionId};
@@ -112,7 +113,7 @@ impl Producer {
     }
 
     #[inline(never)]
-    pub fn step(&mut self, input: &Input, out: &mut Outbox) {
+    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Start | Input::Timeout => {}
             Input::Message(envelope) => {
@@ -126,7 +127,7 @@ impl Producer {
     }
 
     #[cold]
-    fn take_seldom(&mut self, input: &Input, out: &mut Outbox) {
+    fn take_seldom(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Disconnected(connection) => self.network.disconnected(*connection, out),
             &Input::Command(Command::Produce { partition, count }) => {

@@ -1,5 +1,6 @@
 //! Timers: one slot per purpose in a fixed table, so that nothing stale is ever queued.
 
+use crate::hint::unlikely;
 use crate::time::Time;
 
 /// Declares the timers of a node as an enum `Timer`, and all of them as `TIMERS`, by their slots.
@@ -46,7 +47,7 @@ impl<const N: usize> TimerTable<N> {
 
     /// Sets `slot` to expire at `at` unless it expires earlier already.
     pub fn set_earliest(&mut self, slot: usize, at: Time) {
-        if at < self.expires[slot] {
+        if unlikely(at < self.expires[slot]) {
             self.set(slot, at);
         }
     }

@@ -5,6 +5,7 @@
 //! record here until nothing of it is left.
 
 use highwater_protocol::Time;
+use highwater_protocol::hint::unlikely;
 use highwater_protocol::message::Connection;
 
 pub(crate) type ConnectionIndex = u32;
@@ -79,19 +80,12 @@ pub(crate) struct Connections {
     heads: Vec<ConnectionIndex>,
     records: Vec<Record>,
     free: ConnectionIndex,
-    /// By [`hash`] of a name, the connection that was last used under such a name.
-    recent: [ConnectionIndex; 256],
-}
-
-fn hash(name: &Connection) -> usize {
-    usize::from((name.client.0 ^ name.server.0 << 4) as u8)
 }
 
 impl Connections {
     pub(crate) fn new(machines: usize) -> Connections {
         let heads = vec![NO_CONNECTION; machines * machines];
-        let (free, recent) = (NO_CONNECTION, [NO_CONNECTION; _]);
-        Connections { machines, heads, records: Vec::new(), free, recent }
+        Connections { machines, heads, records: Vec::new(), free: NO_CONNECTION }
     }
 
     /// The largest number of connections that were open at the same time.
@@ -99,28 +93,9 @@ impl Connections {
         self.records.len()
     }
 
-    /// Like [`Connections::held`], with the direction in which `machine` sends. It finds only a
-    /// connection that was [remembered](Connections::remember), and not always that.
-    #[inline(always)]
-    pub(crate) fn recall(
-        &self,
-        name: &Connection,
-        machine: usize,
-        incarnation: u32,
-    ) -> Option<(ConnectionIndex, Direction)> {
-        let index = self.recent[hash(name)];
-        let record = self.records.get(index as usize).filter(|record| record.name == *name)?;
-        let is_client = record.ends(Direction::Server).0 == machine;
-        let direction = if is_client { Direction::Server } else { Direction::Client };
-        record.is_open(direction.back(), incarnation).then_some((index, direction))
-    }
-
-    pub(crate) fn remember(&mut self, index: ConnectionIndex) {
-        self.recent[hash(&self.get(index).name)] = index;
-    }
-
     /// The connection on which `incarnation` of an end, which sends in this direction, has its half
     /// open under this name.
+    #[inline(always)]
     pub(crate) fn held(
         &self,
         (client, server): (usize, usize),
@@ -307,10 +282,9 @@ impl Connections {
 }
 
 impl Record {
-    /// Notes that a message is on its way. Returns the machines of its sender and receiver.
-    pub(crate) fn depart(&mut self, direction: Direction) -> (usize, usize) {
+    /// Notes that something is on its way.
+    pub(crate) fn depart(&mut self) {
         self.in_flight += 1;
-        self.ends(direction)
     }
 
     /// Moves an arrival behind everything sent before it on this connection.
@@ -338,7 +312,8 @@ impl Record {
     }
 
     fn is_over(&self) -> bool {
-        self.in_flight == 0 && !self.halves.iter().any(|half| matches!(half, Half::Open(_)))
+        unlikely(!self.halves.iter().any(|half| matches!(half, Half::Open(_))))
+            && self.in_flight == 0
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::connections::Direction;
 use crate::rng::{Purpose, Rng};
 use crate::schedule::{Environment, LinkSettings};
+use highwater_protocol::hint::unlikely;
 use highwater_protocol::{Micros, Time};
 use std::rc::Rc;
 
@@ -116,7 +117,7 @@ impl Network {
 
     /// Whether what travels this way on connections over this link waits.
     pub fn is_cut(&self, link: LinkIndex, direction: Direction) -> bool {
-        self.has_cuts && self.links[link as usize].cut[direction as usize]
+        unlikely(self.has_cuts) && self.links[link as usize].cut[direction as usize]
     }
 
     pub fn cut(&mut self, from: usize, to: usize) {

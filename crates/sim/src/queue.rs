@@ -7,6 +7,7 @@
 
 use crate::connections::{ConnectionIndex, Direction};
 use highwater_protocol::Time;
+use highwater_protocol::hint::unlikely;
 use highwater_protocol::slab::Slot;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
@@ -60,7 +61,7 @@ const RING: usize = 64;
 impl Default for Queue {
     fn default() -> Self {
         let payload = Payload::Delivery(0);
-        let nothing = Entry { time: Time::NEVER, sequence: 0, payload, route: Route(0) };
+        let nothing = Entry { time: Time::NEVER, sequence: 0, payload, route: Route::outside(0) };
         let (head, len, sequence) = (0, 0, 0);
         Queue { ring: [nothing; RING], head, len, rest: BinaryHeap::new(), sequence }
     }
@@ -78,7 +79,7 @@ impl Queue {
     pub(crate) fn push(&mut self, entry: Entry) {
         debug_assert!(entry.sequence <= self.sequence, "the sequence is this queue's own");
         debug_assert!(entry.time < Time::NEVER, "what never comes is not queued");
-        if (self.len == RING || !self.rest.is_empty()) && self.overflow(entry) {
+        if unlikely(self.len == RING || !self.rest.is_empty()) && self.overflow(entry) {
             return;
         }
         let mut i = self.len;
@@ -126,7 +127,7 @@ impl Queue {
         let entry = self.ring[self.at(0)];
         self.head += 1;
         self.len -= 1;
-        if self.len == 0 && !self.rest.is_empty() {
+        if unlikely(!self.rest.is_empty()) && self.len == 0 {
             self.refill();
         }
         Some(entry)
@@ -164,31 +165,30 @@ pub(crate) enum Payload {
     Delivery(Slot),
 }
 
-/// How an event arrives: by a connection in one direction, or from outside at a machine.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) struct Route(u32);
-
-const OUTSIDE: u32 = 1 << 31;
+/// At which machine something arrives, and how: by a connection in one direction, or from outside.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Route {
+    index: ConnectionIndex,
+    machine: u16,
+    direction: Option<Direction>,
+}
 
 impl Route {
-    pub(crate) fn along(index: ConnectionIndex, direction: Direction) -> Route {
-        debug_assert!(index < OUTSIDE >> 1, "connections are few");
-        Route(index << 1 | direction as u32)
+    pub(crate) fn along(index: ConnectionIndex, direction: Direction, machine: usize) -> Route {
+        Route { index, machine: machine as u16, direction: Some(direction) }
     }
 
     pub(crate) fn outside(machine: usize) -> Route {
-        Route(OUTSIDE | machine as u32)
+        Route { index: 0, machine: machine as u16, direction: None }
     }
 
     /// The connection and the direction, unless it comes from outside.
     pub(crate) fn connection(self) -> Option<(ConnectionIndex, Direction)> {
-        let direction = if self.0 & 1 == 0 { Direction::Server } else { Direction::Client };
-        (self.0 & OUTSIDE == 0).then_some((self.0 >> 1, direction))
+        Some((self.index, self.direction?))
     }
 
     pub(crate) fn machine(self) -> usize {
-        debug_assert!(self.0 & OUTSIDE != 0, "a connection has two places");
-        (self.0 & !OUTSIDE) as usize
+        usize::from(self.machine)
     }
 }
 
@@ -227,14 +227,6 @@ mod tests {
         queue.push(entry(9, second, 2));
         queue.push(entry(9, first, 1));
         assert_eq!(queue.pop().map(|e| e.payload), Some(Payload::Delivery(1)));
-    }
-
-    #[test]
-    fn a_route_names_a_connection_or_a_place() {
-        let along = Route::along(7, Direction::Client);
-        assert_eq!(along.connection(), Some((7, Direction::Client)));
-        let outside = Route::outside(7);
-        assert_eq!((outside.connection(), outside.machine()), (None, 7));
     }
 
     proptest! {

@@ -9,6 +9,7 @@ use crate::ledger::{Notes, Removal};
 use crate::plan::Plan;
 use crate::trace::{Fact, Trace, TraceEvent, WorldEvent};
 use crate::world::{Turn, World};
+use highwater_protocol::hint::unlikely;
 use highwater_protocol::{Event, FactId, NodeId, PartitionChange, PartitionId, RecordBatch, Time};
 
 /// How much of a run is kept. None of it changes the run, its hash or its outcome.
@@ -118,7 +119,7 @@ impl Recorder {
                 }
             };
             self.digest.fold(time, node, *cause, numbers);
-            if self.recording == Recording::Everything {
+            if unlikely(self.recording == Recording::Everything) {
                 self.trace.facts.push(fact(world, node, all.len() - events.len() - 1));
             }
         }

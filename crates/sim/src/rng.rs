@@ -1,5 +1,6 @@
 //! Random numbers: one stream per purpose, so that what one part draws moves no other part.
 
+use core::hint::cold_path;
 use highwater_protocol::random::{GAMMA, SplitMix64, mix};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -39,7 +40,10 @@ impl Rng {
         let drawn = self.draw();
         match u32::try_from(limit) {
             Ok(limit) => ((drawn >> 32) * u64::from(limit)) >> 32,
-            Err(_) => drawn % limit,
+            Err(_) => {
+                cold_path();
+                drawn % limit
+            }
         }
     }
 }

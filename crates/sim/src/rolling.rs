@@ -4,6 +4,7 @@ use crate::plan::Plan;
 use crate::process::Phase;
 use crate::schedule::{Action, RollWait};
 use crate::world::World;
+use highwater_protocol::hint::unlikely;
 use highwater_protocol::{Event, FactId, Micros, NodeId, Order, Time};
 
 /// How often whoever restarts the brokers looks whether the last one is in sync.
@@ -24,7 +25,7 @@ impl World {
         let outbox = &self.outbox;
         let starts = |(_, event): &(FactId, Event)| *event == Event::BrokerRunning;
         let ends = |order: &Order| matches!(order, Order::Exit(_));
-        !self.rolling.is_empty()
+        unlikely(!self.rolling.is_empty())
             && (!outbox.changes.is_empty()
                 || outbox.events.iter().any(starts)
                 || outbox.orders.iter().any(ends))

@@ -1,13 +1,13 @@
 //! Messages on their way: from an outbox onto a link, and from a link to a process.
 
-use crate::connections::{Arrival, ConnectionIndex, Connections, Direction};
+use crate::connections::{Arrival, ConnectionIndex, Direction};
 use crate::plan::Plan;
 use crate::process::Phase;
 use crate::queue::{Entry, Payload, Route};
 use crate::world::{Content, Delivery, Turn, World};
 use highwater_protocol::message::Connection;
 use highwater_protocol::slab::Slot;
-use highwater_protocol::{Command, FactId, Input, OutgoingMessage, Time};
+use highwater_protocol::{Command, FactId, Input, Time};
 
 impl World {
     /// Sends a message of the node at `machine`, and opens the connection if necessary. The message
@@ -18,9 +18,17 @@ impl World {
         // Read in place: copying a message right after it was written is slow.
         let name = &outbox.messages.get(slot).envelope.connection;
         let incarnation = machines[machine].incarnation;
-        let recent = connections.recall(name, machine, incarnation);
-        match recent.or_else(|| connection_of(connections, plan, machine, incarnation, name)) {
-            Some((index, direction)) => self.dispatch(index, direction, Payload::Message(slot)),
+        let opened = ends(plan, machine, name).and_then(|(ends, direction)| {
+            let index = match connections.held(ends, name, direction, incarnation) {
+                None if direction == Direction::Server => {
+                    connections.open(ends, *name, incarnation)
+                }
+                held => held?,
+            };
+            Some(Route::along(index, direction, ends.0 + ends.1 - machine))
+        });
+        match opened {
+            Some(route) => self.dispatch(machine, route, Payload::Message(slot)),
             // What is said on a connection that is closed goes nowhere.
             None => drop(self.outbox.messages.remove(slot)),
         }
@@ -45,17 +53,18 @@ impl World {
         cause: FactId,
     ) {
         let delivery = self.deliveries.insert(Delivery { cause, content: Content::Closed });
-        self.dispatch(index, direction, Payload::Delivery(delivery));
+        let (from, to) = self.connections.get(index).ends(direction);
+        self.dispatch(from, Route::along(index, direction, to), Payload::Delivery(delivery));
     }
 
     /// Sends something on its way along a connection.
     #[inline(always)] // once for messages, which is what a run is made of
-    fn dispatch(&mut self, index: ConnectionIndex, direction: Direction, payload: Payload) {
+    fn dispatch(&mut self, from: usize, route: Route, payload: Payload) {
+        let Some((index, direction)) = route.connection() else { unreachable!("it is along one") };
         let connection = self.connections.get_mut(index);
-        let (from, to) = connection.depart(direction);
-        let link = self.network.link(from, to);
+        connection.depart();
+        let link = self.network.link(from, route.machine());
         let sequence = self.queue.next_sequence();
-        let route = Route::along(index, direction);
         if self.network.is_cut(link, direction) {
             self.held.push(Entry { time: Time::NEVER, sequence, payload, route });
             return;
@@ -106,6 +115,7 @@ impl World {
         }
     }
 
+    #[inline(always)]
     pub(crate) fn arrive(&mut self, plan: &Plan) -> Turn {
         let Some(entry) = self.queue.pop() else { unreachable!("something is due") };
         let (index, direction) = match (entry.route.connection(), entry.payload) {
@@ -114,7 +124,7 @@ impl World {
             (None, Payload::Message(_)) => unreachable!("messages travel on connections"),
         };
         let connection = self.connections.get(index);
-        let (from, to) = connection.ends(direction);
+        let (from, to) = (connection.ends(direction).0, entry.route.machine());
         if self.network.is_cut(self.network.link(from, to), direction) {
             let at = self.held.partition_point(|earlier| earlier.sequence < entry.sequence);
             self.held.insert(at, Entry { time: Time::NEVER, ..entry });
@@ -133,16 +143,12 @@ impl World {
     #[inline(always)]
     fn deliver(&mut self, machine: usize, index: ConnectionIndex, slot: Slot) -> Turn {
         self.connections.landed(index);
-        let OutgoingMessage { cause, envelope, .. } = self.outbox.messages.remove(slot);
-        let input = Input::Message(envelope);
-        let turn = self.step(machine, cause, &input);
-        if let Input::Message(envelope) = input {
-            drop(envelope); // faster than dropping `input`, of which the variant isn't known
-        }
-        turn
+        let message = self.outbox.messages.remove(slot);
+        self.step(machine, message.cause, &Input::Message(&message.envelope))
     }
 
     /// The news arrives that the other half of a connection is closed.
+    #[cold]
     fn arrive_closed(
         &mut self,
         machine: usize,
@@ -169,7 +175,7 @@ impl World {
         index: ConnectionIndex,
         direction: Direction,
     ) -> Turn {
-        let (_, to) = self.connections.get(index).ends(direction);
+        let to = entry.route.machine();
         let host = self.machines[to].host();
         let arrival = match entry.payload {
             Payload::Delivery(_) => Arrival::Deliver,
@@ -225,25 +231,6 @@ impl World {
             Content::Closed => unreachable!("connections are closed along connections"),
         }
     }
-}
-
-/// The connection on which a process sends under this name, opened if it is the client's first use
-/// of it, and the direction.
-#[inline(never)]
-fn connection_of(
-    connections: &mut Connections,
-    plan: &Plan,
-    machine: usize,
-    incarnation: u32,
-    name: &Connection,
-) -> Option<(ConnectionIndex, Direction)> {
-    let (ends, direction) = ends(plan, machine, name)?;
-    let index = match connections.held(ends, name, direction, incarnation) {
-        None if direction == Direction::Server => connections.open(ends, *name, incarnation),
-        held => held?,
-    };
-    connections.remember(index);
-    Some((index, direction))
 }
 
 /// Client and server of a connection, and the direction in which `machine` sends on it.

@@ -1,5 +1,6 @@
 //! Sets of a producer's values, as runs.
 
+use highwater_protocol::hint::likely;
 use highwater_protocol::order;
 
 /// A set of numbers as ascending runs `(first, end)`, end exclusive.
@@ -18,7 +19,7 @@ impl ValueRuns {
         let end = first + count;
         // Values come nearly in order: the last run is extended, or another follows.
         match self.runs.last_mut() {
-            Some(last) if last.1 == first => return last.1 = end,
+            Some(last) if likely(last.1 == first) => return last.1 = end,
             Some(last) if last.1 > first => {}
             _ => return self.runs.push((first, end)),
         }

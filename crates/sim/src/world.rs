@@ -15,6 +15,8 @@ use crate::rng::Rng;
 use crate::schedule::Action;
 use crate::trace::{Fact, TraceEvent, WorldEvent};
 use highwater_protocol::controller::Controller;
+use highwater_protocol::hint::{likely, unlikely};
+use highwater_protocol::message::Envelope;
 use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::slab::Slab;
 use highwater_protocol::zookeeper::ZooKeeper;
@@ -130,7 +132,7 @@ impl World {
         let arrival = self.queue.next_time();
         let (timer, machine) = self.deadlines.earliest();
         let time = self.action_due.min(arrival).min(timer);
-        if time > end || time == Time::NEVER {
+        if unlikely(time > end || time == Time::NEVER) {
             return Turn::Over;
         }
         self.pass_to(time);
@@ -165,7 +167,7 @@ impl World {
 
     fn pass_to(&mut self, time: Time) {
         debug_assert!(time >= self.now, "time runs forward");
-        if time > self.now {
+        if likely(time > self.now) {
             self.now = time;
             self.turns_at_now = 1;
         } else {
@@ -175,7 +177,7 @@ impl World {
     }
 
     #[inline(always)]
-    pub(crate) fn step(&mut self, machine: usize, cause: FactId, input: &Input) -> Turn {
+    pub(crate) fn step(&mut self, machine: usize, cause: FactId, input: &Input<&Envelope>) -> Turn {
         self.outbox.begin(self.now, cause);
         let Some(node) = &mut self.machines[machine].node else {
             unreachable!("only a process that runs makes a step")
@@ -188,7 +190,7 @@ impl World {
     /// Carries out what the node that has stepped wants done, and empties the outbox.
     #[inline(always)]
     pub(crate) fn settle(&mut self, plan: &Plan, machine: usize) {
-        if self.machines[machine].phase == Phase::Starting && self.has_opened() {
+        if unlikely(self.machines[machine].phase == Phase::Starting) && self.has_opened() {
             self.machines[machine].phase = Phase::Running;
         }
         let may_roll_on = self.may_roll_on();

@@ -5,6 +5,7 @@ use super::Broker;
 use super::purgatory::DelayedFetch;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
+use crate::hint::likely;
 use crate::io::Outbox;
 use crate::message::{
     FetchPartition, FetchPartitionResponse, FetchRequest, LeaderAndEpoch, ReplicaState, RequestId,
@@ -73,6 +74,7 @@ impl Broker {
 
     /// Reads every partition of a request. `counts`: whether a follower's fetch moves the leader's
     /// view of it.
+    #[inline(never)]
     fn read_partitions(
         &mut self,
         request: &FetchRequest,
@@ -162,7 +164,7 @@ impl Broker {
             let (partition, offset) = (fetch.partition, fetch.fetch_offset);
             out.emit(Event::Fetched { partition, replica: follower.replica_id, offset });
         }
-        let proposal = match noted.is_member {
+        let proposal = match likely(noted.is_member) {
             true => None,
             false => partition.propose_expand(follower.replica_id, own_epoch, &context),
         };
@@ -209,7 +211,7 @@ impl Broker {
             // Mostly there are records, so they are looked for first.
             if fetch.fetch_offset < end {
                 bytes += log.records().bytes_between(fetch.fetch_offset, end, enough);
-                if bytes >= enough {
+                if likely(bytes >= enough) {
                     return true;
                 }
             }

@@ -6,6 +6,7 @@ use super::requester::Requester;
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
+use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::message::{
     Channel, Connection, Envelope, EpochEndOffset, FetchPartition, FetchPartitionResponse,
@@ -161,11 +162,12 @@ impl Broker {
     fn poll_fetcher(&mut self, i: usize, out: &mut Outbox) {
         let now = out.now();
         let fetcher = &self.fetchers[i];
-        if !fetcher.requester.is_ready(now) {
+        if unlikely(!fetcher.requester.is_ready(now)) {
             return;
         }
         let timeout = self.known.config.request_timeout_ms;
-        let asks = |state: &FetchState| state.asks.is_some() && state.delayed_until <= now;
+        let asks =
+            |state: &FetchState| unlikely(state.asks.is_some()) && state.delayed_until <= now;
         if let Some(at) = fetcher.partitions.iter().position(asks) {
             self.ask(i, at, out);
         } else {
@@ -209,7 +211,7 @@ impl Broker {
         let hosted = &self.partitions;
         let mut partitions = OneOrMany::default();
         for state in &mut self.fetchers[i].partitions {
-            if state.delayed_until > now || state.asks.is_some() {
+            if unlikely(state.delayed_until > now || state.asks.is_some()) {
                 state.sent = None;
                 continue;
             }
@@ -226,7 +228,7 @@ impl Broker {
                 max_bytes: config.replica_fetch_max_bytes,
             });
         }
-        if partitions.is_empty() {
+        if unlikely(partitions.is_empty()) {
             return None;
         }
         let (replica_id, replica_epoch) = (self.known.id, self.lifecycle.broker_epoch);
@@ -288,7 +290,7 @@ impl Broker {
         let now = out.now();
         let state = &mut self.fetchers[i].partitions[at];
         let current = (state.fetch_offset, state.leader_epoch);
-        if state.sent != Some(current) || state.delayed_until > now {
+        if unlikely(state.sent != Some(current) || state.delayed_until > now) {
             return;
         }
         match answer.error {

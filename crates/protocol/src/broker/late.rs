@@ -2,6 +2,7 @@
 //! log is read from the file only then (KAFKA-18723, S16).
 
 use super::{Broker, Timer};
+use crate::hint::likely;
 use crate::io::Outbox;
 use crate::message::{FetchPartitionResponse, FetchResponse, RequestId};
 use crate::one_or_many::OneOrMany;
@@ -26,7 +27,7 @@ impl Broker {
         out: &mut Outbox,
     ) {
         let wait = self.known.config.fetch_send_time;
-        if wait == Micros::ZERO {
+        if likely(wait == Micros::ZERO) {
             return self.respond(to, FetchResponse { partitions }, out);
         }
         let due = out.now() + wait;

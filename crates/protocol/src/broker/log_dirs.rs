@@ -6,10 +6,12 @@
 
 use super::{Broker, Timer};
 use crate::event::Event;
+use crate::hint::likely;
 use crate::io::Outbox;
 use crate::metadata::{Directories, UNASSIGNED_DIRECTORY};
 use crate::partition::Partition;
 use crate::types::PartitionId;
+use core::hint::cold_path;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum State {
@@ -34,7 +36,7 @@ impl LogDir {
     }
 
     pub fn works(&self) -> bool {
-        self.state == State::Online
+        likely(self.state == State::Online)
     }
 
     pub fn is_online(&self) -> bool {
@@ -183,6 +185,7 @@ impl Broker {
 
     pub(super) fn end_if_halted(&mut self, out: &mut Outbox) {
         if let Some(fact) = self.halted {
+            cold_path();
             self.timers = Default::default();
             out.resume(fact);
             out.exit();

@@ -3,6 +3,7 @@
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
+use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::message::{FetchRequest, ProducePartitionResponse, ProduceResponse, RequestId};
 use crate::one_or_many::OneOrMany;
@@ -51,7 +52,7 @@ impl DelayedProduce {
 impl Broker {
     /// Parks a produce request unless it is done already.
     pub(super) fn park_produce(&mut self, mut produce: DelayedProduce, out: &mut Outbox) {
-        if self.try_complete_produce(&mut produce) {
+        if unlikely(self.try_complete_produce(&mut produce)) {
             self.answer_produce(&produce, out);
             return;
         }
@@ -63,7 +64,7 @@ impl Broker {
     fn answer_produce(&mut self, produce: &DelayedProduce, out: &mut Outbox) {
         for DelayedPartition { response, .. } in produce.partitions.iter() {
             let ProducePartitionResponse { partition, error, base_offset: base, .. } = *response;
-            if !error.is_none() && base != UNKNOWN_OFFSET {
+            if unlikely(!error.is_none() && base != UNKNOWN_OFFSET) {
                 out.emit(Event::AppendUnconfirmed { partition, base, error });
             }
         }

@@ -1,6 +1,7 @@
 //! Serving requests: one at a time a connection (R2.1, class `SocketServer`'s muting).
 
 use super::Broker;
+use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::message::{ApiVersionsResponse, Connection, Envelope, Message, RequestId};
 use core::hint::cold_path;
@@ -10,6 +11,8 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Server {
     connections: Vec<Accepted>,
+    /// For each client id modulo 32, where its connection was found last. Only a guess.
+    places: [u8; 32],
     /// Whether some connection may have a request to be served next.
     ready: bool,
 }
@@ -23,12 +26,21 @@ struct Accepted {
 }
 
 impl Server {
+    #[inline(always)]
+    fn place(&mut self, connection: &Connection) -> Option<usize> {
+        let is_it = |accepted: &Accepted| accepted.connection == *connection;
+        let guess = &mut self.places[usize::from(connection.client.0) % self.places.len()];
+        if likely(self.connections.get(usize::from(*guess)).is_some_and(is_it)) {
+            return Some(usize::from(*guess));
+        }
+        self.connections.iter().position(is_it).inspect(|place| *guess = *place as u8)
+    }
+
     /// The connection's state; a newer connection of the same client and channel replaces an
     /// older one. `None` for one that was replaced.
     #[inline(always)]
     fn accepted(&mut self, connection: &Connection) -> Option<&mut Accepted> {
-        let known = self.connections.iter().position(|a| a.connection == *connection);
-        let i = known.or_else(|| self.accept(*connection))?;
+        let i = self.place(connection).or_else(|| self.accept(*connection))?;
         Some(&mut self.connections[i])
     }
 
@@ -90,9 +102,9 @@ impl Broker {
     /// Serves a request at once, unless that takes time.
     #[inline(always)]
     fn handle(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        match self.handlers {
-            None => self.serve(envelope, out),
-            Some(_) => self.queue_request(envelope.clone(), out),
+        match unlikely(self.handlers.is_some()) {
+            false => self.serve(envelope, out),
+            true => self.queue_request(envelope.clone(), out),
         }
     }
 
@@ -110,7 +122,7 @@ impl Broker {
 
     /// Works on a request.
     pub(super) fn serve(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        if self.is_locked(envelope) {
+        if unlikely(self.zookeeper.is_some()) && self.is_locked(envelope) {
             return self.block(envelope.clone());
         }
         let to = envelope.id();
@@ -153,8 +165,8 @@ impl Broker {
 
     /// The request under way on `connection` is done: the next may be read.
     pub(super) fn unmute(&mut self, connection: Connection) {
-        let connections = &mut self.server.connections;
-        if let Some(accepted) = connections.iter_mut().find(|a| a.connection == connection) {
+        if let Some(place) = self.server.place(&connection) {
+            let accepted = &mut self.server.connections[place];
             accepted.muted = false;
             self.server.ready |= !accepted.waiting.is_empty();
         }

@@ -6,6 +6,7 @@ use super::connection::{BrokerConnection, InFlight, Purpose, State};
 use super::metadata::Metadata;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
+use crate::hint::likely;
 use crate::io::Outbox;
 use crate::message::{ApiVersionsRequest, Connection, Envelope, LeaderAndEpoch, Message};
 use crate::random::SplitMix64;
@@ -196,7 +197,7 @@ impl NetworkClient {
     /// Metadata that are due go first.
     pub fn ready(&mut self, broker: BrokerIndex, out: &mut Outbox) -> bool {
         let now = out.now();
-        if self.can_send(broker) {
+        if likely(self.can_send(broker)) {
             return self.updating.is_some() || now < self.metadata.due();
         }
         match self.connections[broker.position()].state {

@@ -1,5 +1,7 @@
 //! The newest few items of a sequence.
 
+use crate::hint::likely;
+
 /// Up to `N` items, oldest first, in a fixed array. Every append to a log pushes to two of these,
 /// and takes a fifth fewer instructions than with a `VecDeque`.
 #[derive(Clone, Debug)]
@@ -26,7 +28,7 @@ impl<T, const N: usize> Newest<T, N> {
     pub fn push(&mut self, item: T, evict: impl FnOnce(&T)) {
         let at = usize::from(self.last) + 1;
         let at = if at < N { at } else { 0 };
-        match self.len() == N {
+        match likely(self.len() == N) {
             true => evict(&self.items[at]),
             false => self.len += 1,
         }

@@ -2,6 +2,7 @@
 
 use super::batch_store::BatchStore;
 use super::newest::Newest;
+use crate::hint::likely;
 use crate::one_or_many::OneOrMany;
 use crate::types::{Offset, RecordBatch};
 use core::hint::cold_path;
@@ -50,7 +51,7 @@ impl Records {
         assert!(batch.count > 0, "a batch has records");
         self.end = batch.next_offset();
         self.recent.push(batch, |oldest| match self.batch_store.last_mut() {
-            Some(last) if last.continues_with(oldest) => last.count += oldest.count,
+            Some(last) if likely(last.continues_with(oldest)) => last.count += oldest.count,
             _ => self.batch_store.push(*oldest),
         });
     }
@@ -130,7 +131,7 @@ impl Records {
         self.read_batches(offset, end, max_bytes)
     }
 
-    #[inline(never)] // so that `read` stays small
+    #[cold]
     fn read_batches(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
         let (mut out, mut left) = (OneOrMany::default(), max_bytes);
         let oldest_recent = self.recent.first().map_or(self.end, |batch| batch.base_offset);
@@ -161,7 +162,7 @@ impl Records {
         self.count_bytes(offset, end, enough)
     }
 
-    #[inline(never)] // so that `bytes_between` stays small
+    #[cold]
     fn count_bytes(&self, offset: Offset, end: Offset, enough: u64) -> u64 {
         let mut sum = 0;
         for batch in self.recent.iter().rev().chain(self.batch_store.iter().rev()) {

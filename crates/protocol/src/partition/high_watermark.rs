@@ -2,6 +2,7 @@
 
 use super::{Context, Partition, RemoteReplica};
 use crate::config::Features;
+use crate::hint::{likely, unlikely};
 use crate::types::NodeId;
 
 impl Partition {
@@ -12,8 +13,8 @@ impl Partition {
         let Some(leading) = &self.leading else { return false };
         let features = context.features;
         // R4.2: below min.insync.replicas it stands still (3.7 and later).
-        if features.high_watermark_frozen_below_min_isr
-            && leading.isr.committed.len() < self.effective_min_isr(features)
+        if unlikely(leading.isr.committed.len() < self.effective_min_isr(features))
+            && features.high_watermark_frozen_below_min_isr
         {
             return false;
         }
@@ -50,8 +51,11 @@ impl Partition {
     /// R4.3: the maximal ISR counts. R4.6: whoever is to leave counts as well, until the controller
     /// has agreed.
     fn counts(&self, remote: &RemoteReplica, features: &Features) -> bool {
-        let member =
-            if features.maximal_isr { remote.in_maximal_isr } else { remote.in_committed_isr };
+        let member = if likely(features.maximal_isr) {
+            remote.in_maximal_isr
+        } else {
+            remote.in_committed_isr
+        };
         let leaving = || self.leading.as_ref().is_some_and(|l| l.isr.is_leaving(remote.broker));
         member && (features.pending_shrink_counts_old_isr || !leaving())
     }

@@ -3,10 +3,12 @@
 use super::{Context, IsrState, Partition, RemoteReplica};
 use crate::config::Features;
 use crate::error_code::ErrorCode;
+use crate::hint::{likely, unlikely};
 use crate::log::SequenceCheck;
 use crate::message::AlterPartition;
 use crate::metadata::PartitionRegistration;
 use crate::types::{Acks, LeaderRecoveryState, NodeId, Offset, RecordBatch};
+use core::hint::cold_path;
 
 /// A leader's state, from its election to its deposition.
 ///
@@ -92,7 +94,9 @@ impl Partition {
     pub fn check_append(&self, acks: Acks, features: &Features) -> Result<(), ErrorCode> {
         let leading = self.leading.as_ref().ok_or(ErrorCode::NotLeaderOrFollower)?;
         // R2.4: the committed ISR counts here, never the maximal one.
-        if acks == Acks::All && leading.isr.committed.len() < self.effective_min_isr(features) {
+        if unlikely(leading.isr.committed.len() < self.effective_min_isr(features))
+            && acks == Acks::All
+        {
             return Err(ErrorCode::NotEnoughReplicas);
         }
         Ok(())
@@ -135,16 +139,17 @@ impl Partition {
         let Some(leading) = &self.leading else { return Some(ErrorCode::NotLeaderOrFollower) };
         let all = leading.isr.committed.len();
         if let Some(wanted) = acks.count() {
+            cold_path();
             return (leading.with_records(required_offset) >= wanted).then_some(ErrorCode::None);
         }
-        if !features.acks_all_waits_for_high_watermark {
+        if unlikely(!features.acks_all_waits_for_high_watermark) {
             return (leading.with_records(required_offset) >= all).then_some(ErrorCode::None);
         }
         if self.log.high_watermark() < required_offset {
             return None;
         }
         let maximal_isr = leading.remotes.iter().filter(|remote| remote.in_maximal_isr).count() + 1;
-        match self.effective_min_isr(features) <= maximal_isr {
+        match likely(self.effective_min_isr(features) <= maximal_isr) {
             true => Some(ErrorCode::None),
             false => Some(ErrorCode::NotEnoughReplicasAfterAppend),
         }

@@ -4,6 +4,7 @@ use super::{Producer, Timer};
 use crate::config::ProducerConfig;
 use crate::error_code::ErrorCode;
 use crate::event::{Event, FactId};
+use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::time::{Micros, Time};
 use core::hint::cold_path;
@@ -128,7 +129,7 @@ impl Producer {
             if fit > 0 {
                 continue;
             }
-            if self.free_memory < memory {
+            if unlikely(self.free_memory < memory) {
                 break;
             }
             self.free_memory -= memory;
@@ -149,7 +150,8 @@ impl Producer {
     /// filled here too: in Kafka, those that wait take records of several turns.
     pub(super) fn sticky_partition(&mut self, now: Time) -> usize {
         let runs_short = self.free_memory < self.config.buffer_memory / 2;
-        let open = if self.blocked.is_empty() && self.network.metadata.known && !runs_short {
+        let open = if likely(self.blocked.is_empty() && self.network.metadata.known && !runs_short)
+        {
             self.partitions[usize::from(self.sticky)].is_batching(now, self.config.linger_ms)
         } else {
             self.sticky_count < self.batch_capacity

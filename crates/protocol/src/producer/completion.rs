@@ -5,6 +5,7 @@ use super::{Producer, Timer};
 use crate::client::{Answer, LostRequest};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
+use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::message::{Message, ProducePartitionResponse};
 use crate::time::Time;
@@ -49,10 +50,10 @@ impl Producer {
         if success && self.idempotent() {
             self.partitions[place].acked(batch.last_sequence());
         }
-        if sent.done {
+        if unlikely(sent.done) {
             // The application got the error long ago (R2.34), but the memory is only free now.
             self.release_memory();
-        } else if success {
+        } else if likely(success) {
             self.acknowledge(place, &batch, out);
         } else if self.may_retry(out.now(), place, &batch, error) {
             self.retry(place, batch, error, out);
@@ -64,7 +65,7 @@ impl Producer {
                 self.sequence_lost(place, error, !exhausted);
             }
         }
-        if error.is_invalid_metadata() {
+        if unlikely(!success) && error.is_invalid_metadata() {
             self.network.metadata.requested = true;
         }
     }

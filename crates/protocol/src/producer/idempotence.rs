@@ -6,6 +6,7 @@ use super::batch::{Batch, NO_SEQUENCE};
 use super::partition::Partition;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
+use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::order;
 use core::hint::cold_path;
@@ -32,7 +33,8 @@ impl Partition {
             let lowest = self.tracked().map(|b| (b.producer_epoch, b.base_sequence)).min();
             return lowest.is_some_and(|(_, sequence)| sequence != first.base_sequence);
         }
-        self.unresolved.is_some() || (self.producer_epoch != producer_epoch && self.has_tracked())
+        unlikely(self.unresolved.is_some())
+            || (unlikely(self.producer_epoch != producer_epoch) && self.has_tracked())
     }
 
     /// Gives a new batch the next sequence numbers.

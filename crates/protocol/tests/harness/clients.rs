@@ -214,7 +214,7 @@ impl World {
     fn step(&mut self, input: Input) {
         let client = self.client.as_mut().expect("a script begins with its client");
         self.outbox.begin(self.now, FactId::NONE);
-        client.step(&input, &mut self.outbox);
+        client.step(&input.map(|envelope| envelope), &mut self.outbox);
         for (_, event) in take(&mut self.outbox.events) {
             self.line(&print::plain(&event));
             self.events.push(event);

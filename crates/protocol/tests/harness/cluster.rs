@@ -150,7 +150,7 @@ impl Cluster {
     fn step(&mut self, id: NodeId, input: Input) {
         self.outbox.begin(self.now, FactId::NONE);
         if let Some(Process::Up(node)) = self.nodes.get_mut(&id) {
-            node.step(&input, &mut self.outbox);
+            node.step(&input.map(|envelope| envelope), &mut self.outbox);
         }
         self.carry_out(id);
     }

@@ -36,19 +36,6 @@ fn the_first_message_opens_the_connection() {
 }
 
 #[test]
-fn a_connection_is_recalled_only_by_an_end_that_holds_it() {
-    let (mut all, index) = accepted();
-    assert_eq!(all.recall(&name(0), 1, 7), None, "not remembered");
-    all.remember(index);
-    assert_eq!(all.recall(&name(0), 1, 7), Some((index, Direction::Server)));
-    assert_eq!(all.recall(&name(0), 2, 4), Some((index, Direction::Client)));
-    assert_eq!(all.recall(&name(1), 1, 7), None, "another generation");
-    assert_eq!(all.recall(&name(0), 1, 8), None, "another incarnation");
-    all.close(index, Direction::Server);
-    assert_eq!(all.recall(&name(0), 1, 7), None, "closed");
-}
-
-#[test]
 fn a_node_that_is_down_or_not_listening_refuses() {
     let down = Host { incarnation: None, ..running(0) };
     let deaf = Host { listening: false, ..running(4) };
@@ -91,7 +78,7 @@ fn a_machine_without_power_says_nothing_until_it_is_back() {
 #[test]
 fn a_request_on_its_way_arrives_although_its_client_has_closed() {
     let (mut all, index) = accepted();
-    all.get_mut(index).depart(Direction::Server);
+    all.get_mut(index).depart();
     assert!(all.close(index, Direction::Server));
     assert_eq!(all.message_arrives(index, Direction::Server, running(4)), Arrival::Deliver);
     assert_eq!(all.message_arrives(index, Direction::Client, running(7)), Arrival::Drop);
@@ -128,7 +115,7 @@ fn records_are_used_again() {
     let mut all = Connections::new(3);
     for generation in 0..100 {
         let index = all.open(ENDS, name(generation), 7);
-        all.get_mut(index).depart(Direction::Server);
+        all.get_mut(index).depart();
         assert!(all.close(index, Direction::Server));
         all.close_arrives(index, Direction::Server, running(4));
         all.landed(index);
