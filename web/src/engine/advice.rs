@@ -68,12 +68,10 @@ impl Done {
         advised.advice.iter().enumerate().map(told).collect()
     }
 
-    /// What a change of this run's script had for effect, by the run with it. A `brief` text leaves
-    /// out the latency.
-    pub fn effect(&self, variant: &Variant, after: &Done, brief: bool, lang: Lang) -> String {
-        let (figures, writer) = ((self.figures(), after.figures()), self.advice_writer(lang));
-        let effect = writer.effect(&variant.changes, variant.harm, figures);
-        if brief { effect } else { effect + &writer.latency_price(variant.harm, figures) }
+    /// What a change of this run's script had for effect, by the run with it.
+    pub fn effect(&self, variant: &Variant, after: &Done, lang: Lang) -> String {
+        let figures = (self.figures(), after.figures());
+        self.advice_writer(lang).effect(&variant.changes, variant.harm, figures)
     }
 
     fn suggestion(&self, harm: usize, advice: &Advice, trial: &Trial, lang: Lang) -> Suggestion {

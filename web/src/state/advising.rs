@@ -154,8 +154,7 @@ impl State {
     pub(super) fn tell_effect(&mut self) {
         let Some(AppliedFix { text, variant, before }) = self.trying.take() else { return };
         if let Some(done) = self.done.clone().filter(|_| text == self.text) {
-            // A frame has room for two lines.
-            self.say(before.effect(&variant, &done, self.embed, self.lang), true);
+            self.say(before.effect(&variant, &done, self.lang), true);
         }
     }
 }

@@ -32,7 +32,7 @@ impl AdviceWriter<'_> {
     }
 
     /// What changes made with the schedule had for effect, by the figures of the runs before and
-    /// after. The harm that they are against comes first, then what got worse.
+    /// after. The harm that they are against comes first, then what got worse, then the latency.
     pub fn effect(
         &self,
         changes: &[Change],
@@ -46,13 +46,9 @@ impl AdviceWriter<'_> {
             true => texts.effect_change.to_owned(),
             false => self.joined(changes, texts.effect_also),
         };
-        fill(texts.effect, &[&what, &effects])
-    }
-
-    /// The price that [`AdviceWriter::effect`] leaves out, as a sentence to append; may be empty.
-    pub fn latency_price(&self, harm: Harm, (before, after): (&Figures, &Figures)) -> String {
+        // The effects include every other price.
         let price = Price { latency: Price::new(harm, before, after).latency, ..Price::default() };
-        price_of(&price, false, texts(self.lang).advice)
+        fill(texts.effect, &[&what, &effects]) + &price_of(&price, false, texts)
     }
 
     /// Whether no other topic or client has such a setting.
