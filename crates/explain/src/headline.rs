@@ -165,7 +165,7 @@ impl Waits {
             times => fill(texts.no_acks_often, &[&rough_duration(to.since(from)), &count(times)]),
         };
         match &self.of {
-            Some(producer) => format!("{producer}{}{clause}", words.page.colon),
+            Some(name) => fill(words.why.producer, &[name]) + words.page.colon + &clause,
             None => clause,
         }
     }

@@ -133,7 +133,9 @@ impl<'a> Why<'a> {
             }
             What::ShuttingDown { .. } => self.shutdown(fact),
             What::RegistrationRefused { broker, .. } => self.refused_registration(broker, subject),
-            What::HighWatermarkHeld { .. } => self.held(subject),
+            What::HighWatermarkHeld { leader, .. } => {
+                self.held(subject).into_iter().chain(self.others_waited(subject, leader)).collect()
+            }
             What::Truncated { .. } | What::PowerLost { .. } => self.cut(subject),
             What::Refused { .. } | What::Retried { .. } => self.failed_produce(subject),
             What::PositionReset { .. } | What::ConsumerFailed { .. } => self.position(subject),

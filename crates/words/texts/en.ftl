@@ -51,7 +51,7 @@ page-list-separator = ,{ " " }
 page-colon = :{ " " }
 # $first, $last, $epoch, $state
 page-segment = { $first } – { $last }: { $epoch } ({ $state })
-page-find-script = Find a script, a word or a setting
+page-find-script = Find a script or a setting
 page-no-example = No example matches. Try a shorter word.
 # For the search of examples: words in them = what people may type instead
 page-synonyms = ISR = under replicated UnderReplicatedPartitions UnderMinIsrPartitionCount AtMinIsr | lose = data loss lost messages | lost = data loss lost messages | crash = down died | can't I write = unavailable outage | write again = unavailable outage down | writes = unavailable | refused = failed unavailable | elect = failover | reach the controller = split brain | cut off from the controller = split brain | twice = duplicate consumed | slow disk = latency | the leader again = skew imbalance | how long until = failover time | All replicas crash = OfflinePartitionsCount | in-sync replicas = ISR | high watermark = HW
@@ -990,6 +990,7 @@ why-outsider-holds = { $replica } was not in the ISR, but had caught up with { $
 why-fenced-member = { $replica } had already been fenced at { $time }, so only its leader can remove it from the ISR, once it has lagged for replica.lag.time.max.ms ({ $limit }).
 # $isr, $minimum
 why-below-min-isr = The ISR was { $isr }, fewer than min.insync.replicas ({ $minimum }). Then the high watermark can't advance.
+why-others-waited = Writes to other partitions that { $leader } leads waited too, because a broker handles one request per connection at a time.
 # $isr, $time
 why-moved-on-with-isr = The high watermark advanced when the ISR became { $isr } at { $time }.
 # $replica, $leader, $offset, $epoch, $end

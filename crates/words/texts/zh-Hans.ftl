@@ -710,6 +710,7 @@ why-not-fetched-yet = { $replica } 在 ISR 中，但在 leader epoch { $epoch } 
 why-outsider-holds = { $replica } 不在 ISR 中，但在 { $time } 曾追上 { $leader }，距此不到 replica.lag.time.max.ms（{ $limit }）。它随时可能加入，因此 leader 也要等待它：就 { $leader } 所知，它的 LEO 为 { $offset }。
 why-fenced-member = { $replica } 早在 { $time } 已被隔离，因此只有 leader 能把它移出 ISR，而且要等它落后达到 replica.lag.time.max.ms（{ $limit }）。
 why-below-min-isr = ISR 为 { $isr }，少于 min.insync.replicas（{ $minimum }）：此时高水位不移动。
+why-others-waited = { $leader } 担任 leader 的其他分区，写入也在等待，因为 broker 在每个连接上一次只处理一个请求。
 why-moved-on-with-isr = ISR 在 { $time } 变为 { $isr }，高水位随之前进。
 why-diverged = { $replica } 从偏移量 { $offset } 起向 { $leader } 拉取。在 { $leader } 的日志中，leader epoch { $epoch } 到 { $end } 就结束了，因此 { $replica } 截断了之后的消息。
 why-cut-at-high-watermark = { $replica } 改为跟随 { $leader }。0.11 之前（KIP-101），follower 换了 leader 后不向它询问，直接把日志截断到自己的高水位 { $high-watermark }，因为还不知道后面的消息是否已提交。

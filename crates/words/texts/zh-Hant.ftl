@@ -710,6 +710,7 @@ why-not-fetched-yet = { $replica } 在 ISR 中，但在 leader epoch { $epoch } 
 why-outsider-holds = { $replica } 不在 ISR 中，但在 { $time } 曾追上 { $leader }，距此不到 replica.lag.time.max.ms（{ $limit }）。它隨時可能加入，所以 leader 也要等它：就 { $leader } 所知，它的 LEO 是 { $offset }。
 why-fenced-member = { $replica } 早在 { $time } 已被隔離，所以只有 leader 能把它移出 ISR，而且要等它落後達到 replica.lag.time.max.ms（{ $limit }）。
 why-below-min-isr = ISR 為 { $isr }，少於 min.insync.replicas（{ $minimum }）：此時高水位不移動。
+why-others-waited = { $leader } 擔任 leader 的其他 partition，寫入也在等待，因為 broker 在每個連線上一次只處理一個請求。
 why-moved-on-with-isr = ISR 在 { $time } 變為 { $isr }，高水位隨之前進。
 why-diverged = { $replica } 從 offset { $offset } 開始向 { $leader } 拉取。在 { $leader } 的日誌裡，leader epoch { $epoch } 到 { $end } 就結束了，所以 { $replica } 截斷了之後的訊息。
 why-cut-at-high-watermark = { $replica } 改為跟隨 { $leader }。0.11 之前（KIP-101），follower 換了 leader 之後不會先詢問，而是直接把日誌截斷到自己的高水位 { $high-watermark }，因為還不知道後面的訊息是否已提交。
