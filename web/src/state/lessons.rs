@@ -370,8 +370,8 @@ impl State {
         self.lessons.bets = bets;
         (self.lessons.hints, self.lessons.is_solved) = (0, false);
         self.tab = if has_goal { Tab::Script } else { Tab::Cluster };
-        let mut drafts = self.lessons.drafts.iter();
-        let draft = drafts.find(|(of, _)| Some(*of) == self.lessons.draft_key());
+        let key = self.lessons.draft_key();
+        let draft = self.lessons.drafts.iter().find(|(of, _)| Some(*of) == key);
         let start = || self.lessons.step().map(Step::start);
         self.set_lesson_script(draft.map(|(_, script)| script.to_string()).or_else(start));
         // Before the reader has guessed, the cluster is as it was at first.
