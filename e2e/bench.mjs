@@ -166,12 +166,15 @@ async function deskPage(browser) {
   return context.newPage();
 }
 
-/** Drags the slider through ten minutes, a move a frame, and waits after each for the whole page. */
+/**
+ * Drags the slider through ten minutes, a move a frame, and waits after each for the whole page. It does so
+ * twice: during the first drag, the browser still compiles and optimises the code.
+ */
 async function scrub(browser) {
   const page = await deskPage(browser);
   await open(page, `${site.url}#p:${encodeURIComponent(LONG)}`);
   await page.waitForSelector(`${by("charts")} svg`);
-  const slider = await page.evaluate(`(${(follow) => {
+  const drag = () => page.evaluate(`(${(follow) => {
     const [field, stage] = ["scrub", "stage"].map((id) => document.querySelector(`[data-testid="${id}"]`));
     const move = (at) => {
       field.value = String(at * 5_990);
@@ -179,8 +182,9 @@ async function scrub(browser) {
     };
     return follow(move, (at) => stage.dataset.timeUs === String(at * 5_990_000));
   }})(${follow})`);
+  const [first, second, goals] = [await drag(), await drag(), [" (goal 1)", " (goal 17)"]];
   await page.context().close();
-  return figures("slider", slider, [" (goal 1)", " (goal 17)"]);
+  return { ...figures("slider, first drag", first, goals), ...figures("slider, second drag", second, goals) };
 }
 
 /** Drags uPlot's cursor through eight series of a million points: what a fast chart library takes. */
