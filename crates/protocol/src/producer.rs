@@ -51,6 +51,8 @@ pub struct Producer {
     /// The partition that unaddressed records stick to, and how many it got (KIP-794).
     sticky: u16,
     sticky_count: u32,
+    /// A partition's queue grew from one request to the next, and batches have waited since.
+    has_backlog: bool,
     pace: Pace,
     /// Calls of `send` that wait for metadata or memory, oldest first.
     blocked: VecDeque<BlockedSend>,
@@ -90,6 +92,7 @@ impl Producer {
             next_value: 0,
             sticky: 0,
             sticky_count: 0,
+            has_backlog: false,
             pace: Pace::default(),
             blocked: VecDeque::new(),
             free_memory: config.buffer_memory,

@@ -146,12 +146,12 @@ impl Producer {
     /// The partition for a record that names none. The producer sticks to one while a batch for it
     /// lingers, then goes to the next one that has a leader: all get the same share, those too
     /// whose leader doesn't answer (KIP-794; Kafka counts `batch.size` bytes, draws the next one by
-    /// chance, and gives less to those with long queues). When memory runs short, batches are
-    /// filled here too: in Kafka, those that wait take records of several turns.
+    /// chance, and gives less to those with long queues). With a backlog, or when memory runs
+    /// short, batches are filled here too: in Kafka, those that wait take records of several turns.
     pub(super) fn sticky_partition(&mut self, now: Time) -> usize {
-        let runs_short = self.free_memory < self.config.buffer_memory / 2;
-        let open = if likely(self.blocked.is_empty() && self.network.metadata.known && !runs_short)
-        {
+        self.has_backlog &= !self.active.is_empty();
+        let fills = self.has_backlog || self.free_memory < self.config.buffer_memory / 2;
+        let open = if likely(self.blocked.is_empty() && self.network.metadata.known && !fills) {
             self.partitions[usize::from(self.sticky)].is_batching(now, self.config.linger_ms)
         } else {
             self.sticky_count < self.batch_capacity

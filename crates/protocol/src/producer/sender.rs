@@ -10,6 +10,7 @@ use crate::message::{Message, ProducePartition, ProduceRequest};
 use crate::one_or_many::OneOrMany;
 use crate::time::Time;
 use crate::types::{Acks, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
+use core::mem::replace;
 
 /// Whether a partition's first batch can be sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -123,6 +124,8 @@ impl Producer {
         let partition = &mut self.partitions[place];
         let mut batch = partition.queue.pop_front().expect("it was just looked at");
         batch.closed = true;
+        let before = replace(&mut partition.left_waiting, partition.queue.len());
+        self.has_backlog |= batch.attempts == 0 && (1..partition.left_waiting).contains(&before);
         if idempotent && !batch.has_sequence() {
             partition.assign_sequence(&mut batch, self.producer_epoch);
         }
