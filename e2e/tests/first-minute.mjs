@@ -2,7 +2,7 @@
 // the third; on a desk and on a phone, without scrolling.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, open, script, stage, uncovered } from "../page.mjs";
+import { by, editor, fitsAcross, open, script, seek, stage, uncovered } from "../page.mjs";
 
 /** Fails unless the element is wholly in the window as it stands. */
 async function inSight(page, selector) {
@@ -132,6 +132,10 @@ test("on a phone a note leaves the tabs free, and the tab Script begins with the
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url);
   await page.click(by("crash-leader"));
+  // The second half of a double click on "Crash the leader".
+  await page.dispatchEvent(by("cure"), "click", { detail: 2 });
+  await seek(page, 1_000);
+  assert.match(await script(page), /acks=1/);
   await page.click(by("cure"));
   await page.waitForSelector(by("note"));
   await page.evaluate(() => scrollTo(0, 400));

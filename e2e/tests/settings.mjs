@@ -56,6 +56,12 @@ test("numbers are typed, stepped by button and by key, and checked", async ({ pa
   assert.equal(await page.evaluate(() => document.activeElement.id), "set-brokers");
   await page.click('[aria-label="Brokers: one less"]');
   await line(page, 1, "brokers 1..5");
+  // Both clicks count, although the engine hasn't answered the first.
+  const twice = (name) => page.$eval(`[aria-label="Brokers: ${name}"]`, (button) => [button.click(), button.click()]);
+  await twice("one more");
+  await line(page, 1, "brokers 1..7");
+  await twice("one less");
+  await line(page, 1, "brokers 1..5");
 
   const before = await script(page);
   await brokers.fill("2");

@@ -37,9 +37,12 @@ pub fn fix_button(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
 /// The callback that makes a tried change.
 fn make(ui: &Ui, suggestion: &Suggestion) -> Callback<MouseEvent> {
     let (harm, script) = (suggestion.harm, suggestion.script.clone());
-    ui.on.reform(move |_: MouseEvent| {
-        dom::focus(AFTERWARDS);
-        Msg::Try(harm, script.clone())
+    ui.maybe(move |event: MouseEvent| {
+        // The button can appear under the pointer in the middle of a double click.
+        (event.detail() < 2).then(|| {
+            dom::focus(AFTERWARDS);
+            Msg::Try(harm, script.clone())
+        })
     })
 }
 

@@ -19,10 +19,14 @@ pub struct Number {
 impl Number {
     pub fn draw(&self, set: &Callback<String>, x: &'static Texts) -> Html {
         let Number { id, label, value, range: (min, max), disabled, .. } = *self;
-        let step = |sign: i64, template, words: &'static str| {
+        let field = NodeRef::default();
+        let button = |sign: i64, template, words: &'static str| {
             let next = value.and_then(|now| now.checked_add_signed(sign));
             let next = next.filter(|next| (min..=max).contains(next));
-            let step = set.reform(move |_: MouseEvent| next.unwrap_or(min).to_string());
+            let (field, set) = (field.clone(), set.clone());
+            let step = Callback::from(move |_: MouseEvent| {
+                field.cast().iter().for_each(|field| step(field, sign as f64, &set));
+            });
             html! {
                 <button onclick={step} disabled={disabled || next.is_none()} tabindex="-1"
                     aria-label={fill(template, &[label])}>{ words }</button>
@@ -31,12 +35,12 @@ impl Number {
         let change = set.reform(|event: Event| dom::value(&event));
         html! {
             <span class="count">
-                { step(-1, x.set_less, "−") }
-                <input {id} type="number" min={min.to_string()} max={max.to_string()}
+                { button(-1, x.set_less, "−") }
+                <input {id} ref={&field} type="number" min={min.to_string()} max={max.to_string()}
                     value={value.map(|value| value.to_string())} onchange={change}
                     onkeydown={stepped_by_key(set)} {disabled}
                     aria-describedby={self.described.clone()} data-testid={id} />
-                { step(1, x.set_more, "+") }
+                { button(1, x.set_more, "+") }
             </span>
         }
     }
@@ -46,18 +50,22 @@ impl Number {
 pub fn stepped_by_key(set: &Callback<String>) -> Callback<KeyboardEvent> {
     let set = set.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let step = match event.key().as_str() {
+        let by = match event.key().as_str() {
             "ArrowUp" => 1.0,
             "ArrowDown" => -1.0,
             _ => return,
         };
         event.prevent_default();
-        // The browser reads and writes the number: it can, without the code for that.
-        let field: HtmlInputElement = event.target_unchecked_into();
-        let next = field.value_as_number() + step;
-        if next >= 0.0 {
-            field.set_value_as_number(next);
-            set.emit(field.value());
-        }
+        step(&event.target_unchecked_into(), by, &set);
     })
+}
+
+/// Changes the number in the field, so that a second step counts before the engine has answered the
+/// first. The browser reads and writes the number: that saves the code for it.
+fn step(field: &HtmlInputElement, by: f64, set: &Callback<String>) {
+    let next = field.value_as_number() + by;
+    if next >= 0.0 {
+        field.set_value_as_number(next);
+        set.emit(field.value());
+    }
 }
