@@ -54,7 +54,7 @@ page-segment = { $first } – { $last }: { $epoch } ({ $state })
 page-find-script = Find a script or a setting
 page-no-example = No example matches. Try a shorter word.
 # For the search of examples: words in them = what people may type instead
-page-synonyms = ISR = under replicated UnderReplicatedPartitions UnderMinIsrPartitionCount AtMinIsr | lose = data loss lost messages | lost = data loss lost messages | crash = down died | can't I write = unavailable outage | write again = unavailable outage down | writes = unavailable | refused = failed unavailable | elect = failover | reach the controller = split brain | cut off from the controller = split brain | twice = duplicate consumed | slow disk = latency | the leader again = skew imbalance | how long until = failover time | All replicas crash = OfflinePartitionsCount | in-sync replicas = ISR | high watermark = HW
+page-synonyms = ISR = under replicated UnderReplicatedPartitions UnderMinIsrPartitionCount AtMinIsr | lose = data loss lost messages | lost = data loss lost messages | crash = down died | can't I write = unavailable outage | write again = unavailable outage down | writes = unavailable | refused = failed unavailable | elect = failover | reach the controller = split brain | cut off from the controller = split brain | twice = duplicate consumed | slow disk = latency | the leader again = skew imbalance | how long until = failover time | All replicas crash = OfflinePartitionsCount | in-sync replicas = ISR | high watermark = HW | acks=0 compared = synchronous asynchronous replication
 page-rename = Rename
 page-rename-script = Rename “{ $script }”
 page-script-name = Name of the script
@@ -781,11 +781,11 @@ why-late =
         [one] { $count } record of { $producer } in { $partition } was acknowledged late, { $wait } after sending: number { $records }
        *[other] { $count } records of { $producer } in { $partition } were acknowledged late, up to { $wait } after sending: { $records }
     }
-# $partition, $producer, $count, $records
+# $producer, $count, $records
 why-pending =
     { $count ->
-        [one] { $count } record of { $producer } for { $partition } still had no response when the run ended: number { $records }
-       *[other] { $count } records of { $producer } for { $partition } still had no response when the run ended: { $records }
+        [one] { $count } record of { $producer } still had no response when the run ended: number { $records }
+       *[other] { $count } records of { $producer } still had no response when the run ended: { $records }
     }
 
 ## Explanations: what happened to nodes and links

@@ -130,7 +130,8 @@ impl Sentences {
                 say(t.late, &[partition, producer, &many, &runs(values, 3), &longest])
             }
             What::Pending { producer, values } => {
-                say(t.pending, &[partition, producer, &many(values), &runs(values, 3)])
+                // No partition is named: that of a record which hasn't been sent is a guess.
+                say(t.pending, &[producer, &many(values), &runs(values, 3)])
             }
         };
         let isr = match &subject.what {
