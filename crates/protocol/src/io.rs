@@ -6,7 +6,7 @@ use crate::slab::{Slab, Slot};
 use crate::time::{Micros, Time};
 use crate::types::{PartitionId, RecordBatch};
 
-/// What a node makes a step for. `M` is a message, or a reference to one.
+/// The input of one step. `M` is a message, or a reference to one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Input<M = Envelope> {
     /// The process starts now (it was built from what its disk holds).
