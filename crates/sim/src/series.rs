@@ -9,6 +9,7 @@ use highwater_protocol::Time;
 ///
 /// Points are kept as differences to the start of their block, time and value together in 32 bits.
 /// A block ends where they no longer fit: at 1,000 records a second, after about two seconds.
+/// Steps of seconds and of thousands of records each need a block of their own, 28 bytes a point.
 #[derive(Clone, Debug)]
 pub struct Series {
     blocks: Vec<Block>,
@@ -22,7 +23,7 @@ pub struct Series {
     highest: i64,
 }
 
-/// Its time is so late that [`Series::push`] takes the unusual way for the first point.
+/// No time is later than this one, so the first point always goes to [`Series::push_unusual`].
 const NO_POINT: (Time, i64) = (Time::NEVER, 0);
 
 impl Default for Series {
@@ -86,7 +87,7 @@ impl Series {
     }
 
     fn append_block(&mut self, time: Time, value: i64) {
-        // If the series goes on as in the last block, time and value run out of bits together.
+        // Divides the bits so that, at the last block's rate, time and value overflow together.
         let bits = |difference: u64| u64::BITS - difference.leading_zeros();
         let (rise, length) = (value.abs_diff(self.open.value), time.0.abs_diff(self.open.time.0));
         let value_bits = ((u32::BITS + bits(rise)).saturating_sub(bits(length)) / 2).min(u32::BITS);
@@ -141,10 +142,13 @@ impl Series {
     /// end of `indices` if there is none.
     pub(crate) fn index_above(&self, value: i64, indices: Range<usize>) -> usize {
         let blocks = self.blocks_of(&indices);
+        if blocks.is_empty() {
+            return indices.end;
+        }
         let later = blocks.start + 1..blocks.end;
         let i = first_of(later, |i| self.blocks[i].value > value) - 1;
         let is_above = |index| self.blocks[i].decode(self.points.get(index)).1 > value;
-        if blocks.is_empty() { indices.end } else { first_of(self.part_of(i, &indices), is_above) }
+        first_of(self.part_of(i, &indices), is_above)
     }
 
     pub fn first_point(&self) -> Option<(Time, i64)> {
@@ -179,7 +183,7 @@ impl Series {
         (self.points.len() * size_of::<u32>() + self.blocks.len() * size_of::<Block>()) as u64
     }
 
-    /// Those of `indices` that belong to a block.
+    /// The part of `indices` that lies in this block.
     fn part_of(&self, block: usize, indices: &Range<usize>) -> Range<usize> {
         let end = self.blocks.get(block + 1).map_or(self.len(), |next| next.first as usize);
         indices.start.max(self.blocks[block].first as usize)..indices.end.min(end)
@@ -287,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn a_point_takes_less_than_six_bytes_at_any_steady_rate() {
+    fn a_point_takes_less_than_six_bytes_at_usual_rates() {
         for (micros, records) in [(1, 1), (1_000, 1), (5_000, 500), (5_000_000, 1), (100, 160)] {
             let s: Series = (0..10_000).map(|i| (Time(i * micros), i as i64 * records)).collect();
             assert!(s.bytes() < 60_000, "{records} each {micros} µs: {} bytes", s.bytes());

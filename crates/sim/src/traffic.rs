@@ -18,16 +18,17 @@ impl World {
         // Read in place: copying a message right after it was written is slow.
         let name = &outbox.messages.get(slot).envelope.connection;
         let incarnation = machines[machine].incarnation;
-        let opened = ends(plan, machine, name).and_then(|(ends, direction)| {
+        let route = ends(plan, machine, name).and_then(|(ends, direction)| {
             let index = match connections.held(ends, name, direction, incarnation) {
                 None if direction == Direction::Server => {
                     connections.open(ends, *name, incarnation)
                 }
                 held => held?,
             };
-            Some(Route::along(index, direction, ends.0 + ends.1 - machine))
+            let receiver = ends.0 + ends.1 - machine;
+            Some(Route::along(index, direction, receiver))
         });
-        match opened {
+        match route {
             Some(route) => self.dispatch(machine, route, Payload::Message(slot)),
             // What is said on a connection that is closed goes nowhere.
             None => drop(self.outbox.messages.remove(slot)),
@@ -60,7 +61,7 @@ impl World {
     /// Sends something on its way along a connection.
     #[inline(always)] // once for messages, which is what a run is made of
     fn dispatch(&mut self, from: usize, route: Route, payload: Payload) {
-        let Some((index, direction)) = route.connection() else { unreachable!("it is along one") };
+        let Some((index, direction)) = route.connection() else { unreachable!("no connection") };
         let connection = self.connections.get_mut(index);
         connection.depart();
         let link = self.network.link(from, route.machine());

@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Server {
     connections: Vec<Accepted>,
-    /// For each client id modulo 32, where its connection was found last. Only a guess.
+    /// Where to look first in `connections`, by client id modulo 32.
     places: [u8; 32],
     /// Whether some connection may have a request to be served next.
     ready: bool,
@@ -102,10 +102,10 @@ impl Broker {
     /// Serves a request at once, unless that takes time.
     #[inline(always)]
     fn handle(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        match unlikely(self.handlers.is_some()) {
-            false => self.serve(envelope, out),
-            true => self.queue_request(envelope.clone(), out),
+        if unlikely(self.handlers.is_some()) {
+            return self.queue_request(envelope.clone(), out);
         }
+        self.serve(envelope, out);
     }
 
     /// Serves what has been waiting behind requests answered in this step.
@@ -122,7 +122,7 @@ impl Broker {
 
     /// Works on a request.
     pub(super) fn serve(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        if unlikely(self.zookeeper.is_some()) && self.is_locked(envelope) {
+        if self.is_locked(envelope) {
             return self.block(envelope.clone());
         }
         let to = envelope.id();

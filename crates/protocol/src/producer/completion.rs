@@ -65,7 +65,7 @@ impl Producer {
                 self.sequence_lost(place, error, !exhausted);
             }
         }
-        if unlikely(!success) && error.is_invalid_metadata() {
+        if unlikely(error.is_invalid_metadata()) {
             self.network.metadata.requested = true;
         }
     }

@@ -64,6 +64,7 @@ impl Broker {
     /// Whether a request wants a locked partition, so that it cannot be served yet.
     pub(in super::super) fn is_locked(&self, envelope: &Envelope) -> bool {
         let Some(member) = &self.zookeeper else { return false };
+        core::hint::cold_path();
         !member.isr.locked.is_empty() && member.isr.locks(&envelope.message)
     }
 
