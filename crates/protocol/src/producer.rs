@@ -51,7 +51,7 @@ pub struct Producer {
     /// The partition that unaddressed records stick to, and how many it got (KIP-794).
     sticky: u16,
     sticky_count: u32,
-    /// A partition's queue grew from one request to the next, and batches have waited since.
+    /// Set when a partition's queue grows between two requests, cleared when all queues are empty.
     has_backlog: bool,
     pace: Pace,
     /// Calls of `send` that wait for metadata or memory, oldest first.

@@ -165,7 +165,7 @@ pub(crate) enum Payload {
     Delivery(Slot),
 }
 
-/// At which machine something arrives, and how: by a connection in one direction, or from outside.
+/// Where something arrives, and how: by a connection in one direction, or from outside.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Route {
     index: ConnectionIndex,

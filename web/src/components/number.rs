@@ -60,8 +60,8 @@ pub fn stepped_by_key(set: &Callback<String>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Changes the number in the field, so that a second step counts before the engine has answered the
-/// first. The browser reads and writes the number: that saves the code for it.
+/// Starts from the field's value, so that a second step counts even before the engine has answered
+/// the first. The browser parses and formats the number, which keeps the page smaller.
 fn step(field: &HtmlInputElement, by: f64, set: &Callback<String>) {
     let next = field.value_as_number() + by;
     if next >= 0.0 {

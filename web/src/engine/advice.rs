@@ -68,7 +68,7 @@ impl Done {
         advised.advice.iter().enumerate().map(told).collect()
     }
 
-    /// What a change of this run's script had for effect, by the run with it.
+    /// Describes the effect of a change to this run's script. `after` is the run with the change.
     pub fn effect(&self, variant: &Variant, after: &Done, lang: Lang) -> String {
         let figures = (self.figures(), after.figures());
         self.advice_writer(lang).effect(&variant.changes, variant.harm, figures)

@@ -46,7 +46,7 @@ impl AdviceWriter<'_> {
             true => texts.effect_change.to_owned(),
             false => self.joined(changes, texts.effect_also),
         };
-        // The effects include every other price.
+        // `effects` has already named every trade-off except the latency.
         let price = Price { latency: Price::new(harm, before, after).latency, ..Price::default() };
         fill(texts.effect, &[&what, &effects]) + &price_of(&price, false, texts)
     }

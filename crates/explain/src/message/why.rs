@@ -130,7 +130,7 @@ impl Sentences {
                 say(t.late, &[partition, producer, &many, &runs(values, 3), &longest])
             }
             What::Pending { producer, values } => {
-                // No partition is named: that of a record which hasn't been sent is a guess.
+                // This names no partition, because it isn't known for unsent records.
                 say(t.pending, &[producer, &many(values), &runs(values, 3)])
             }
         };

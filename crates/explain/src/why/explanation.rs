@@ -378,7 +378,7 @@ named! {
         OutsiderHolds { replica: NodeId, leader: NodeId, caught_up: Time, offset: Offset },
         /// The ISR was smaller than the minimum, so the high watermark did not move (R4.2).
         BelowMinIsr { isr: Vec<NodeId> },
-        /// Writes to the leader's other partitions waited behind the one that it held (R2.1).
+        /// Writes to the leader's other partitions waited on the same connection (R2.1).
         OthersWaited { leader: NodeId },
         /// It moved on when the ISR changed.
         MovedOnWithIsr { isr: Vec<NodeId>, time: Time },

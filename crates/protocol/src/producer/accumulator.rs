@@ -147,7 +147,7 @@ impl Producer {
     /// lingers, then goes to the next one that has a leader: all get the same share, those too
     /// whose leader doesn't answer (KIP-794; Kafka counts `batch.size` bytes, draws the next one by
     /// chance, and gives less to those with long queues). With a backlog, or when memory runs
-    /// short, batches are filled here too: in Kafka, those that wait take records of several turns.
+    /// short, it stays for a whole batch, as Kafka's producer always does.
     pub(super) fn sticky_partition(&mut self, now: Time) -> usize {
         self.has_backlog &= !self.active.is_empty();
         let fills = self.has_backlog || self.free_memory < self.config.buffer_memory / 2;

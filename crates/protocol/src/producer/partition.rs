@@ -14,7 +14,7 @@ pub(super) struct Partition {
     /// Batches to be sent, the next one first. Invariant: those with a sequence come first, in
     /// the order of their sequences; only the last may be open.
     pub queue: VecDeque<Batch>,
-    /// How many were left in `queue` when the last one was sent.
+    /// The length of `queue` right after a batch was last sent.
     pub left_waiting: usize,
     /// Batches that were sent and not answered, in the order they were sent.
     pub in_flight: VecDeque<InFlightBatch>,
