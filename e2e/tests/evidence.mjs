@@ -70,11 +70,10 @@ test("what would have helped is found by trying, and tried with a click", async 
   await first.getByRole("button").press("Enter");
   await page.waitForSelector('[data-number="lost"][data-value="20"]');
   assert.equal(await list.count(), 0);
-  // The comment stays in its column as far as there is room.
-  const changed = before.replace("one acks=1", "one acks=all").replace("15ms   #", "15ms  #");
+  const changed = before.replace("acks-1 acks=1", "acks-1 acks=all");
   assert.equal(await script(page), changed);
   const note = page.locator(by("note"));
-  assert.match(await note.textContent(), /With acks=all for producer one, 20 records were lost instead of 40\./);
+  assert.match(await note.textContent(), /With acks=all for producer acks-1, 20 records were lost instead of 40\./);
   await page.click(by("undo"));
   await page.waitForSelector('[data-number="lost"][data-value="40"]');
   assert.equal(await script(page), before);

@@ -89,6 +89,17 @@ test("a long list is shown in parts", async ({ page, url }) => {
   await rows(page).nth(25).waitFor();
 });
 
+
+test("late records alone get a figure and a reason", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const text = "brokers 1..5\ntopic orders partitions=10 replication.factor=3\nproducer web rate=50/s\n" +
+    "at 4s crash broker 2\nrun 20s\n";
+  await open(page, `${url}#p:${encodeURIComponent(text)}`);
+  assert.match(await page.textContent(by("verdict")), /349 acknowledged late, after up to 10\.1 s/);
+  await page.getByRole("button", { name: "Why were records late?" }).click();
+  await page.locator(by("why"), { hasText: "acknowledged late, up to 10.1 s" }).waitFor();
+});
+
 test("on a phone the records have a tab, in Chinese too", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, `${url}?lang=zh-Hant`);

@@ -2,7 +2,7 @@
 
 use crate::view::Fate;
 use highwater_protocol::{Offset, order};
-use highwater_sim::ledger::{Answer, Ledger, Presence, RecordRun, Span};
+use highwater_sim::ledger::{Answer, LateRecord, Ledger, Presence, RecordRun, Span};
 
 /// Whether records had this fate.
 pub fn occurred(fate: Fate, records: &RecordRun) -> bool {
@@ -11,7 +11,7 @@ pub fn occurred(fate: Fate, records: &RecordRun) -> bool {
         Fate::Notable => !records.is_ordinary(),
         Fate::Lost => records.is_lost(),
         Fate::ReadAndGone => records.is_read_and_gone(),
-        Fate::Late => records.late,
+        Fate::Late => records.late.is_some(),
         Fate::Refused => matches!(records.answer, Answer::Refused(_)),
         Fate::InDoubt => records.answer == Answer::TimedOut,
         Fate::FailedButPresent => {
@@ -57,6 +57,7 @@ impl Listed {
         all.count += next.count;
         all.produced = joined(all.produced, next.produced);
         all.answered = all.answered.zip(next.answered).map(|(a, b)| joined(a, b));
+        all.late = LateRecord::slower(all.late, next.late);
         all.committed = all.committed.zip(next.committed).map(|(a, b)| joined(a, b));
         for ((_, all), (_, next)) in all.read.iter_mut().zip(&next.read) {
             *all = joined(*all, *next);
@@ -72,7 +73,7 @@ fn joined(one: Span, other: Span) -> Span {
 
 fn similar(a: &RecordRun, b: &RecordRun) -> bool {
     let log = |run: &RecordRun| run.place.map(|place| (place.partition, place.leader_epoch));
-    let told = |run: &RecordRun| (run.partition, run.answer, run.late, run.presence);
+    let told = |run: &RecordRun| (run.partition, run.answer, run.late.is_some(), run.presence);
     let readers = |run: &RecordRun| run.read.iter().map(|(who, _)| *who).collect::<Vec<u16>>();
     log(a) == log(b)
         && told(a) == told(b)

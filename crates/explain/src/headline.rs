@@ -83,7 +83,7 @@ const PATIENCE_IN_QUEUE: Micros = Micros::from_millis(5_000);
 
 impl Headline {
     pub fn new(run: &Run, totals: &Totals, ledger: &Ledger) -> Headline {
-        let longest = ledger.producers.iter().map(|own| own.latency.max).max().unwrap_or_default();
+        let longest = longest_latency(ledger);
         let pending = if is_unanswered(run) { totals.pending } else { 0 };
         let failed = totals.refused + totals.timed_out + pending;
         match totals {
@@ -169,6 +169,29 @@ impl Waits {
             None => clause,
         }
     }
+}
+
+/// The records of all producers that were acknowledged late.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Late {
+    pub records: u64,
+    pub longest: Micros,
+}
+
+impl Late {
+    pub fn of(ledger: &Ledger) -> Option<Late> {
+        let records = ledger.producers.iter().map(|own| own.count(|run| run.late.is_some())).sum();
+        (records > 0).then(|| Late { records, longest: longest_latency(ledger) })
+    }
+
+    pub fn clause(&self, lang: Lang) -> String {
+        let text = highwater_words::texts(lang).verdict.late;
+        fill(text, &[&count(self.records), &rough_duration(self.longest)])
+    }
+}
+
+fn longest_latency(ledger: &Ledger) -> Micros {
+    ledger.producers.iter().map(|own| own.latency.max).max().unwrap_or_default()
 }
 
 /// What a failover takes at most after the crashed broker's session has ended.

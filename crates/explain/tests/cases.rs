@@ -6,7 +6,7 @@
 //! questions with their answers:
 //!
 //! - `--- lost` (`pending`, `late`, `held`): why; with `zh-Hans` in that language
-//! - `--- verdict`, `--- waits`, `--- restarts`: what the headline and the result say
+//! - `--- verdict`, `--- waits`, `--- latency`, `--- restarts`: what headline and result say
 //! - `--- facts appended ..`: when that happened, and what led to it
 //! - `--- replica 1`: states and truncations of this broker's replica of the first partition
 //! - `--- around 9s`, `--- of broker_fenced`: what lies nearest to that time, and what the first
@@ -18,7 +18,7 @@
 
 use expect_test::expect_file;
 use highwater_explain::Rolling;
-use highwater_explain::headline::{Headline, Totals, Waits};
+use highwater_explain::headline::{Headline, Late, Totals, Waits};
 use highwater_explain::message::facts::FactWriter;
 use highwater_explain::message::{Names, Sentences, rolling};
 use highwater_explain::why::{Subject, What, Why};
@@ -127,6 +127,7 @@ fn answer(run: &Run, question: &str) -> Vec<String> {
             vec![Headline::new(run, &totals, &run.ledger()).sentence(lang)]
         }
         "waits" => Waits::of(run).iter().map(|waits| waits.clause(lang)).collect(),
+        "latency" => Late::of(&run.ledger()).iter().map(|late| late.clause(lang)).collect(),
         "facts" => facts(run, rest),
         "replica" => replica(run, rest),
         "controllers" => controllers(run),

@@ -314,7 +314,7 @@ fn fates(records: &RecordRun) -> Vec<Fate> {
     let there = matches!(records.presence, Presence::InLog | Presence::Possible);
     let fates = [
         (records.is_lost(), Fate::Lost),
-        (records.late, Fate::Late),
+        (records.late.is_some(), Fate::Late),
         (records.unanswered, Fate::Unanswered),
         (matches!(records.answer, ledger::Answer::Refused(_)), Fate::Refused),
         (records.answer == ledger::Answer::TimedOut, Fate::InDoubt),

@@ -62,8 +62,8 @@ pub struct RecordRun {
     pub answer: Answer,
     pub answered: Option<Span>,
     pub refusal: Option<FactId>,
-    /// Whether the acknowledgement took longer than [`DELAY`].
-    pub late: bool,
+    /// The one that waited longest, if their acknowledgements took longer than [`DELAY`].
+    pub late: Option<LateRecord>,
     /// Whether some of them have waited for longer than that, and got no response by the end.
     pub unanswered: bool,
     /// Where they are or were; of several copies the first in the log, or else the latest lost.
@@ -77,6 +77,24 @@ pub struct RecordRun {
     pub copies: Vec<Copy>,
     /// Whether they stand in the log after a record that was produced later.
     pub out_of_order: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LateRecord {
+    pub produced: Time,
+    /// When it was appended at the run's `place`.
+    pub appended: Option<Time>,
+    pub acknowledged: Time,
+}
+
+impl LateRecord {
+    pub fn latency(&self) -> Micros {
+        self.acknowledged.since(self.produced)
+    }
+
+    pub fn slower(one: Option<LateRecord>, other: Option<LateRecord>) -> Option<LateRecord> {
+        one.into_iter().chain(other).max_by_key(LateRecord::latency)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -164,7 +182,7 @@ impl RecordRun {
     pub fn is_ordinary(&self) -> bool {
         let failed = matches!(self.answer, Answer::Refused(_) | Answer::TimedOut);
         let gone = self.is_lost() || self.is_read_and_gone();
-        let late = self.late || self.unanswered;
+        let late = self.late.is_some() || self.unanswered;
         !failed && !gone && !late && self.copies.is_empty() && !self.out_of_order
     }
 }
@@ -203,7 +221,7 @@ impl Ledger {
             let pieces = pieces::pieces(locations, &responses, total);
             let mut runs = Vec::with_capacity(pieces.len());
             for piece in &pieces {
-                builder.add_runs(index, piece, &responses, &mut runs);
+                builder.add_runs(index, piece, &responses, &mut runs).await;
                 pause().await;
             }
             let latency = latency::latency(produced, &notes.acknowledgements[index]).await;

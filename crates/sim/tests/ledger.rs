@@ -6,7 +6,7 @@ mod random;
 
 use common::finished;
 use highwater_protocol::{Acks, Event, Micros, NodeId, Time};
-use highwater_sim::ledger::{Answer, Presence, ProducerLedger, RecordRun};
+use highwater_sim::ledger::{Answer, DELAY, Presence, ProducerLedger, RecordRun};
 use highwater_sim::{ClusterView, ProducerOutcome, Recording, Run, Schedule, TraceEvent};
 use proptest::prelude::*;
 use random::{Weather, schedules};
@@ -163,6 +163,8 @@ proptest! {
                 let rank = (waits.len() * hundredths).div_ceil(100).max(1);
                 Micros(waits.get(rank - 1).copied().unwrap_or(0))
             };
+            let slowest = own.runs.iter().filter_map(|fate| Some(fate.late?.latency())).max();
+            prop_assert_eq!(slowest, Some(rank(100)).filter(|longest| *longest > DELAY));
             let own = own.latency;
             prop_assert_eq!(own.records, waits.len() as u64);
             prop_assert_eq!([own.p50, own.p95, own.p99, own.max], [50, 95, 99, 100].map(rank));

@@ -162,6 +162,7 @@ page-whole-run = In the whole run
 page-try-this = Try this:
 page-crash-leader = Crash the leader
 page-why-ask = Why?
+page-why-late = Why were records late?
 # $now, $end
 page-stopped = Stopped at { $now } of { $end }. The results end there.
 page-run-again = Run to the end
@@ -573,8 +574,8 @@ page-availability-progress-help = A leader is running, at least min.insync.repli
 page-availability-without = interrupted for { $length }:
 page-availability-full =
     { $count ->
-        [one] { $count } partition was available all the time.
-       *[other] { $count } partitions were available all the time.
+        [one] { $count } partition always had a leader and enough in-sync replicas, and no record was stuck in its log. Writes may still have waited on their way there.
+       *[other] { $count } partitions always had a leader and enough in-sync replicas, and no record was stuck in their logs. Writes may still have waited on their way there.
     }
 page-availability-always = always
 page-latency = Latency, from send to acknowledgement
@@ -991,6 +992,8 @@ why-fenced-member = { $replica } had already been fenced at { $time }, so only i
 # $isr, $minimum
 why-below-min-isr = The ISR was { $isr }, fewer than min.insync.replicas ({ $minimum }). Then the high watermark can't advance.
 why-others-waited = Writes to other partitions that { $leader } leads waited too, because a broker handles one request per connection at a time.
+# $partition, $leader
+why-queued-behind = A write to { $partition } couldn't be committed. Later writes waited behind it, because { $leader } handles one request per connection at a time.
 # $isr, $time
 why-moved-on-with-isr = The high watermark advanced when the ISR became { $isr } at { $time }.
 # $replica, $leader, $offset, $epoch, $end
@@ -1089,7 +1092,7 @@ why-appended-twice = The same records were appended more than once: { $times }.
 why-appended-once-more = offset { $offset } at { $time }
 why-not-idempotent = enable.idempotence is false for { $producer }, so the broker could not recognise the duplicate.
 # $before, $after
-why-waited = From sending to the leader's log it took up to { $before }, and from there to the acknowledgement up to { $after }.
+why-waited = The slowest record took { $before } to reach the leader's log, and { $after } more to be acknowledged.
 # $producer, $count, $error
 why-tried-again =
     { $count ->
@@ -1695,6 +1698,12 @@ verdict-head-empty = No records were sent.
 verdict-no-acks = no write succeeded from { $from } to { $to }
 # $longest, $times
 verdict-no-acks-often = no write succeeded for up to { $longest }, { $times } times
+# $count, $longest
+verdict-late =
+    { $count ->
+        [one] { $count } acknowledged late, after { $longest }
+       *[other] { $count } acknowledged late, after up to { $longest }
+    }
 verdict-kept = { $count } of Kafka's replication guarantees held.
 # $guarantee, $times
 verdict-broken = Kafka guarantee violated: { $guarantee } ({ $times }).

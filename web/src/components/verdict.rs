@@ -32,6 +32,8 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         "bad" => "✖",
         _ => "–",
     };
+    // A bare "Why?" would seem to ask why nothing was lost.
+    let why = if matches!(&**tone, "good" | "neutral") { x.why_late } else { x.why_ask };
     let stale = ui.stale.then_some("stale");
     html! {
         <section class={classes!("panel", "verdict", tone.to_string(), stale)}
@@ -40,7 +42,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                 <span class="sign" aria-hidden="true">{ sign }</span>
                 <span><small>{ x.whole_run }{ x.colon }</small>{ &verdict.sentence }</span>
             </p>
-            <div class="next">{ next(&ui, &verdict.next, x) }</div>
+            <div class="next">{ next(&ui, &verdict.next, why, x) }</div>
             <div class="figures">
                 <dl>
                     { number(&ui, None, verdict.acknowledged, x) }
@@ -57,7 +59,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
 }
 
 /// The next step, as buttons with words.
-fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
+fn next(ui: &Ui, next: &Next, why: &'static str, x: &'static Texts) -> Html {
     match next {
         Next::Nothing => Html::default(),
         Next::Crash(msg) => {
@@ -72,12 +74,12 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
             }
         }
         Next::Learn | Next::Ask | Next::Prevent(_) => {
-            let why = ui.say(Msg::WhyWorst);
+            let ask = ui.say(Msg::WhyWorst);
             html! {
                 <>
                     // What is found later comes at the left: nothing moves under the pointer.
                     { fix_button(ui, next, x) }
-                    <button onclick={why} data-testid="why-worst">{ x.why_ask }</button>
+                    <button onclick={ask} data-testid="why-worst">{ why }</button>
                 </>
             }
         }

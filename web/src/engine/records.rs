@@ -21,7 +21,7 @@ impl Done {
             (Some(first), Some(itself))
         } else if matches!(records.answer, Answer::Refused(_) | Answer::TimedOut) {
             (answered, records.refusal.map(Asked::Fact))
-        } else if records.late {
+        } else if records.late.is_some() {
             let producer = self.run.producer_node(producer);
             (answered, Some(Asked::Delay(producer, records.first)))
         } else {

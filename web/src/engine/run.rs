@@ -9,7 +9,7 @@ use crate::text::facts::FactWriter;
 use crate::text::{Names, Roster, fates};
 use highwater_chart::{Cache, Picture};
 use highwater_explain::counterfactual::Figures;
-use highwater_explain::headline::{Totals, Waits};
+use highwater_explain::headline::{Late, Totals, Waits};
 use highwater_explain::message::{self, Sentences};
 use highwater_explain::{Headline, Rolling};
 use highwater_protocol::{FactId, LeaderEpoch, Offset, PartitionId, Time};
@@ -82,7 +82,7 @@ async fn carry_out(
     pause().await;
     let outcome = run.outcome();
     let ledger = run.ledger_in_slices().await;
-    let waits = Waits::of(&run);
+    let (waits, late) = (Waits::of(&run), Late::of(&ledger));
     pause().await;
     let interesting = interesting(run.history(), end);
     // Expectations only apply if the run reached its planned end.
@@ -112,6 +112,7 @@ async fn carry_out(
         interesting,
         written,
         waits,
+        late,
         cut_short: run.cut_short().map(CutShort::Limit).or(reader),
         outcome,
         plan,
@@ -162,6 +163,7 @@ pub struct Done {
     /// The partition to show first.
     pub written: PartitionId,
     pub waits: Option<Waits>,
+    pub late: Option<Late>,
     /// Why the run did not come to its planned end, if so.
     pub cut_short: Option<CutShort>,
 }

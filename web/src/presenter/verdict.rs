@@ -41,6 +41,7 @@ impl Snapshot<'_> {
             text: checked.text.to_string(),
             observed: (!checked.held).then(|| checked.found.clone()),
         };
+        let waits = done.waits.as_ref().map(|waits| waits.clause(self.lang));
         View::Verdict(Verdict {
             tone: match done.headline.tone() {
                 Tone::Good => "good",
@@ -58,7 +59,7 @@ impl Snapshot<'_> {
                 (Fate::InDoubt, totals.timed_out),
                 (Fate::Duplicated, totals.duplicated),
             ],
-            waiting: done.waits.as_ref().map(|waits| waits.clause(self.lang)),
+            waiting: waits.or_else(|| done.late.map(|late| late.clause(self.lang))),
             restarts: done.restarts(self.lang),
             violated: done.violated(),
             lost: done.outcome.producers.iter().enumerate().filter_map(lost).collect(),

@@ -46,6 +46,8 @@ impl State {
                 let crash = |leader| Msg::Act(words(&done.plan, &Action::Crash(leader)));
                 leader.map_or(Next::Nothing, |leader| Next::Crash(crash(leader)))
             }
+            // A frame needs the room for the note on the fix.
+            _ if done.late.is_some() && !self.embed => Next::Learn,
             Tone::Good | Tone::Neutral => Next::Nothing,
         }
     }

@@ -4,7 +4,7 @@ use super::figures::{rough_duration, short_instant};
 use super::{Names, numbers};
 use crate::fates::Listed;
 use crate::i18n::{Texts, fill};
-use highwater_protocol::{Event, Micros, Offset, Time, order};
+use highwater_protocol::{Event, Offset, Time, order};
 use highwater_sim::ledger::{Answer, Copy, Loss, Presence, RecordRun, Span};
 use highwater_sim::{Run, TraceEvent};
 
@@ -73,11 +73,12 @@ impl FateWriter<'_> {
         let x = self.texts;
         let at = records.answered.map(span).unwrap_or_default();
         match records.answer {
-            Answer::Acknowledged if records.late => {
-                let wait = rough_duration(longest_wait(records));
-                fill(x.fate_acknowledged_late, &[&at, &wait])
-            }
-            Answer::Acknowledged => fill(x.fate_acknowledged, &[&at]),
+            Answer::Acknowledged => match records.late {
+                Some(late) => {
+                    fill(x.fate_acknowledged_late, &[&at, &rough_duration(late.latency())])
+                }
+                None => fill(x.fate_acknowledged, &[&at]),
+            },
             Answer::Refused(error) => fill(x.fate_refused, &[&at, error.name()]),
             Answer::TimedOut => fill(x.fate_given_up, &[&at]),
             Answer::Pending => x.fate_unanswered.to_owned(),
@@ -147,11 +148,4 @@ impl FateWriter<'_> {
         }
         sentences
     }
-}
-
-/// The longest that one of some records waited, by the first and the last of them.
-fn longest_wait(records: &RecordRun) -> Micros {
-    let Some((first, last)) = records.answered else { return Micros::ZERO };
-    let (sent_first, sent_last) = records.produced;
-    first.since(sent_first.min(first)).max(last.since(sent_last.min(last)))
 }

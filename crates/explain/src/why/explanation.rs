@@ -380,6 +380,8 @@ named! {
         BelowMinIsr { isr: Vec<NodeId> },
         /// Writes to the leader's other partitions waited on the same connection (R2.1).
         OthersWaited { leader: NodeId },
+        /// The same, seen from such a write: it waited behind one to this partition.
+        QueuedBehind { partition: PartitionId, leader: NodeId },
         /// It moved on when the ISR changed.
         MovedOnWithIsr { isr: Vec<NodeId>, time: Time },
         /// The leader told where its own epoch ended, and the follower cuts what lies beyond
@@ -487,8 +489,8 @@ named! {
         AppendedTwice { times: Vec<(Time, Offset)> },
         /// Without idempotence a broker does not recognise a batch (R2.20).
         NotIdempotent { producer: NodeId },
-        /// How long the longest way into the leader's log took, and how long the longest from there
-        /// to the acknowledgement.
+        /// How long the slowest record took to reach the leader's log, and to be acknowledged from
+        /// there.
         Waited { before: Micros, after: Micros },
         /// Attempts failed, and the producer tried again.
         TriedAgain { producer: NodeId, error: ErrorCode, batches: u64 },

@@ -503,5 +503,6 @@ fn says_it_all(because: &Because) -> bool {
             | Because::Recovered(_)
             | Because::ReassignmentComplete { .. }
             | Because::DeliveryTimeout { .. }
+            | Because::QueuedBehind { .. }
     )
 }

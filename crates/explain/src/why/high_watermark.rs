@@ -4,9 +4,8 @@ use super::look::Change;
 use super::setting::{Setting, Value};
 use super::{Because, Reason, Subject, What, Why};
 use highwater_protocol::metadata::{ConfigKey, PartitionRegistration};
-use highwater_protocol::{Acks, FactId, Micros, NodeId, Offset, PartitionId, Time};
+use highwater_protocol::{FactId, Micros, NodeId, Offset, PartitionId, Time};
 use highwater_sim::history::Interval;
-use highwater_sim::schedule::ProducerSpec;
 use highwater_sim::{PartitionHistory, Process};
 
 /// Replication takes a fetch or two, of `replica.fetch.wait.max.ms` at most. What takes longer
@@ -115,27 +114,6 @@ impl Why<'_> {
         }
         reasons.extend(self.what_moved_it(&stall));
         reasons
-    }
-
-    /// Whether a producer's writes to another partition of the leader waited too: its log stopped
-    /// growing, and grew again as soon as this high watermark advanced.
-    pub(super) fn others_waited(&self, subject: &Subject, leader: NodeId) -> Option<Reason> {
-        let (stuck, (from, until)) = (self.partition(subject.partition?)?, subject.interval());
-        let writes_to_all = |spec: &ProducerSpec| {
-            spec.topic == stuck.topic.0 && spec.partition.is_none() && spec.config.acks == Acks::All
-        };
-        self.run.schedule().producers.iter().find(|spec| writes_to_all(spec))?;
-        let middle = from + until.since(from) / 2;
-        let waited = |other: &PartitionHistory| {
-            let is_led = self.registration(other.partition, middle)?.leader == Some(leader);
-            let ends = &other.replica(leader).filter(|_| is_led)?.log_end_offset;
-            let appended = super::look::reached(ends, ends.at(middle)? + 1, middle)?;
-            Some(appended >= until && appended.since(until) < CATCH_UP)
-        };
-        let others = self.run.history().partitions.iter();
-        let mut others = others.filter(|it| it.topic == stuck.topic && it.index != stuck.index);
-        let because = Because::OthersWaited { leader };
-        others.any(|other| waited(other) == Some(true)).then(|| Reason::new(because))
     }
 
     /// A change of leader or ISR that let it advance; `None` if there was none.
@@ -309,9 +287,6 @@ impl Why<'_> {
         shrank.iter().flat_map(|change| self.faults_behind(change)).collect()
     }
 }
-
-/// Requests that have waited on a connection are handled within this time once it is free.
-const CATCH_UP: Micros = Micros::from_millis(50);
 
 /// A change of the ISR this much after the high watermark moved is what moved it: the leader moves
 /// it with the controller's answer.

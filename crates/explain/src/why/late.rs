@@ -6,7 +6,10 @@ use super::setting::{Setting, Value};
 use super::{Because, Reason, Subject, What, Why};
 use highwater_protocol::{Acks, Micros, NodeId, PartitionId, Time};
 use highwater_sim::Run;
-use highwater_sim::ledger::{Answer, DELAY, Ledger, RecordRun, Span};
+use highwater_sim::ledger::{Answer, DELAY, LateRecord, Ledger, RecordRun, Span};
+
+/// Requests that have waited on a connection are handled within this time once it is free.
+const CATCH_UP: Micros = Micros::from_millis(50);
 
 /// Late records of one producer in one partition, acknowledged one soon after the other; or those
 /// that still waited when the run ended.
@@ -20,6 +23,7 @@ pub(super) struct LateRun {
     /// The end of the run, for those that still waited then.
     answered: Span,
     pending: bool,
+    slowest: Option<LateRecord>,
 }
 
 pub(super) fn intervals(run: &Run, ledger: &Ledger) -> Vec<LateRun> {
@@ -29,7 +33,7 @@ pub(super) fn intervals(run: &Run, ledger: &Ledger) -> Vec<LateRun> {
         let own = all.len();
         for records in &entry.runs {
             let pending = records.answer == Answer::Pending;
-            let late = records.late && records.answer == Answer::Acknowledged;
+            let late = records.late.is_some();
             let answered = if pending { Some((now, now)) } else { records.answered };
             let (Some(answered), true) = (answered, pending || late) else { continue };
             let partition = records.partition.or_else(|| destination(run, ledger, producer));
@@ -47,6 +51,7 @@ pub(super) fn intervals(run: &Run, ledger: &Ledger) -> Vec<LateRun> {
                     sent: records.produced,
                     answered,
                     pending,
+                    slowest: records.late,
                 }),
             }
         }
@@ -75,6 +80,7 @@ impl LateRun {
     fn add(&mut self, run: &RecordRun, answered: Span) {
         self.sent = both(self.sent, run.produced);
         self.answered = both(self.answered, answered);
+        self.slowest = LateRecord::slower(self.slowest, run.late);
         self.runs.push(run.clone());
     }
 
@@ -87,24 +93,13 @@ impl LateRun {
                 _ => values.push((run.first, run.count)),
             }
         }
-        let longest = self.longest(|run| Some((run.produced, run.answered?))).unwrap_or_default();
+        let longest = self.slowest.map_or(Micros::ZERO, |record| record.latency());
         let (time, what) = match self.pending {
             true => (self.sent.0, What::Pending { producer, values }),
             false => (self.answered.0, What::Late { producer, values, longest }),
         };
         let (until, partition) = (Some(self.answered.1), Some(self.partition));
         Subject { time, until, fact: None, partition, what }
-    }
-
-    /// The longest that a record took from one to the other, by the first and the last of each
-    /// run.
-    fn longest(&self, way: impl Fn(&RecordRun) -> Option<(Span, Span)>) -> Option<Micros> {
-        let ways = self.runs.iter().filter_map(way);
-        let lengths = ways.map(|(from, to)| {
-            let length = |from: Time, to: Time| Micros(to.0.saturating_sub(from.0));
-            length(from.0, to.0).max(length(from.1, to.1))
-        });
-        lengths.max()
     }
 
     fn appended(&self) -> Option<Reason> {
@@ -148,12 +143,16 @@ impl Why<'_> {
         if acks == Acks::All {
             reasons.extend(self.standstills(interval.partition, when));
         }
-        // Faults after the first late record can't be the reason for its delay.
-        let first = interval.answered.0;
+        if reasons.len() == entry {
+            reasons.extend(self.queued(interval).unwrap_or_default());
+        }
+        // A fault can't be the reason why a record was late before it.
         let faults = reasons.iter().filter(|reason| matches!(reason.because, Because::Fault(_)));
-        let is_later = faults.filter_map(|fault| fault.time).min().is_some_and(|at| at > first);
+        let is_later =
+            faults.filter_map(|fault| fault.time).min().is_some_and(|at| at > from + DELAY);
         let is_nothing = reasons.len() == entry;
         if is_nothing || is_later {
+            let first = if is_later { from + DELAY } else { interval.answered.0 };
             let registration = self.registration(interval.partition, first);
             if let Some((leader, isr)) = registration.and_then(|it| Some((it.leader?, &it.isr))) {
                 let fault = self.fault_between(*producer, leader, (from, first));
@@ -173,8 +172,8 @@ impl Why<'_> {
         reasons
     }
 
-    /// How long the way into the log took, and how long the acknowledgement from there; with
-    /// acks=0 there is no such way, since what is sent counts as acknowledged.
+    /// How long the slowest record took to reach the log, and to be acknowledged from there. With
+    /// acks=0 a record counts as acknowledged once it is sent.
     fn parts(&self, interval: &LateRun, acks: Acks, producer: NodeId) -> Option<Reason> {
         if acks == Acks::None {
             let (time, until) = interval.answered;
@@ -184,10 +183,45 @@ impl Why<'_> {
             let setting = Setting::of_producer(self.run, producer, "acks", |_| Value::Number(0))?;
             return Some(Reason::new(entry).by(setting));
         }
-        let appended = |run: &RecordRun| run.place.as_ref().and_then(|place| place.appended);
-        let before = interval.longest(|run| Some((run.produced, appended(run)?)))?;
-        let after = interval.longest(|run| Some((appended(run)?, run.answered?)))?;
+        let LateRecord { produced, appended, acknowledged } = interval.slowest?;
+        let appended = appended.filter(|time| (produced..=acknowledged).contains(time))?;
+        let (before, after) = (appended.since(produced), acknowledged.since(appended));
         Some(Reason::new(Because::Waited { before, after }))
+    }
+
+    /// Whether the slowest record waited on its connection, behind a write to the other partition
+    /// whose high watermark was stuck: it was appended as soon as that advanced.
+    fn is_behind(&self, interval: &LateRun, stall: &Subject) -> Option<bool> {
+        let What::HighWatermarkHeld { leader, .. } = stall.what else { return None };
+        let spec = &self.run.schedule().producers[interval.producer];
+        let (stuck, (from, until)) = (self.partition(stall.partition?)?, stall.interval());
+        let shares = spec.topic == stuck.topic.0 && spec.partition.is_none();
+        if !shares || spec.config.acks != Acks::All || stuck.partition == interval.partition {
+            return None;
+        }
+        let LateRecord { produced, appended, .. } = interval.slowest?;
+        let appended = appended.filter(|time| (until..until + CATCH_UP).contains(time))?;
+        let is_led = self.registration(interval.partition, produced)?.leader == Some(leader);
+        Some(is_led && from.max(produced) + DELAY < appended)
+    }
+
+    /// The write that late records waited behind, and the faults that held it up.
+    fn queued(&self, interval: &LateRun) -> Option<Vec<Reason>> {
+        let mut stalls = self.subjects().iter();
+        let stall = stalls.find(|stall| self.is_behind(interval, stall) == Some(true))?;
+        let What::HighWatermarkHeld { leader, .. } = stall.what else { return None };
+        let because = Because::QueuedBehind { partition: stall.partition?, leader };
+        let mut reasons = self.held(stall);
+        reasons.retain(|reason| matches!(reason.because, Because::Fault(_)));
+        reasons.push(Reason::new(because).when(interval.sent.0.max(stall.time)));
+        Some(reasons)
+    }
+
+    /// That writes to the leader's other partitions waited behind this stuck high watermark.
+    pub(super) fn others_waited(&self, stall: &Subject, leader: NodeId) -> Option<Reason> {
+        let mut late = self.reading.late.iter();
+        let waited = late.any(|interval| self.is_behind(interval, stall) == Some(true));
+        waited.then(|| Reason::new(Because::OthersWaited { leader }))
     }
 
     /// That the leader had changed, if the producer had no answer from the new one until then.

@@ -7,7 +7,7 @@ use crate::pause::{self, pause};
 use crate::series::Series;
 use crate::trace::TraceEvent;
 use highwater_protocol::order;
-use highwater_protocol::{ErrorCode, Event, FactId, PartitionId};
+use highwater_protocol::{ErrorCode, Event, FactId, PartitionId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Piece {
@@ -48,10 +48,22 @@ impl Response {
         (first, end): (u64, u64),
         acknowledgements: &Acknowledgements,
     ) -> Option<Span> {
-        let Some(notes) = self.notes else { return self.times };
-        let own = acknowledgements.iter_from(notes).take_while(|batch| batch.first < end);
-        let own = own.filter(|batch| batch.first + batch.count > first).map(|batch| batch.time);
-        own.fold(None, |span, time| Some((span.map_or(time, |(from, _)| from), time)))
+        let batches = self.batches((first, end), acknowledgements);
+        let span = batches.map(|(_, time)| (time, time)).reduce(|a, b| (a.0, b.1));
+        span.or(self.times)
+    }
+
+    /// Of each acknowledged batch with some of the values `(first, end)`: the first of those, and
+    /// the time.
+    pub(super) fn batches(
+        &self,
+        (first, end): (u64, u64),
+        acknowledgements: &Acknowledgements,
+    ) -> impl Iterator<Item = (u64, Time)> {
+        let all = self.notes.into_iter().flat_map(|notes| acknowledgements.iter_from(notes));
+        let own = all.take_while(move |batch| batch.first < end);
+        let own = own.filter(move |batch| batch.first + batch.count > first);
+        own.map(move |batch| (batch.first.max(first), batch.time))
     }
 }
 

@@ -4,7 +4,10 @@ use super::locations::LogRange;
 use super::notes::Acknowledgements;
 use super::pieces::{AnsweredRange, Piece};
 use super::times::RisingSeries;
-use super::{Answer, Copy, DELAY, LogPosition, Presence, RecordRun, Sources, Span, losses};
+use super::{
+    Answer, Copy, DELAY, LateRecord, LogPosition, Presence, RecordRun, Sources, Span, losses,
+};
+use crate::pause::pause;
 use crate::trace::TraceEvent;
 use highwater_protocol::order;
 use highwater_protocol::{Event, FactId, PartitionId, Time};
@@ -52,7 +55,7 @@ impl<'a> RunBuilder<'a> {
     }
 
     /// Adds the fate of a piece: one run, or several if only a part was committed or read.
-    pub(super) fn add_runs(
+    pub(super) async fn add_runs(
         &self,
         producer: usize,
         piece: &Piece,
@@ -69,9 +72,44 @@ impl<'a> RunBuilder<'a> {
             let acknowledgements = &self.sources.notes.acknowledgements[producer];
             (run.answered, run.refusal) = answered(responses, acknowledgements, (first, end));
             run.loss = loss.clone();
+            if piece.response.late {
+                run.late = self.slowest(producer, piece, responses, (first, end)).await;
+            }
             runs.push(run);
             first = end;
         }
+    }
+
+    /// The record that waited longest for its acknowledgement, of the values `(first, end)`.
+    async fn slowest(
+        &self,
+        producer: usize,
+        piece: &Piece,
+        responses: &[AnsweredRange],
+        values: (u64, u64),
+    ) -> Option<LateRecord> {
+        let acknowledgements = &self.sources.notes.acknowledgements[producer];
+        let mut slowest: Option<(u64, LateRecord)> = None;
+        for (count, (part, (_, _, response))) in parts(responses, values).enumerate() {
+            if count > 0 {
+                pause().await;
+            }
+            for (value, acknowledged) in response.batches(part, acknowledgements) {
+                let produced = self.sent(producer, value);
+                let record = LateRecord { produced, appended: None, acknowledged };
+                if slowest.is_none_or(|(_, known)| known.latency() < record.latency()) {
+                    slowest = Some((value, record));
+                }
+            }
+        }
+        let (value, record) = slowest?;
+        let appended = piece.place.and_then(|range| self.place(range.from(value), 1).appended);
+        Some(LateRecord { appended: appended.map(|(time, _)| time), ..record })
+    }
+
+    fn sent(&self, producer: usize, value: u64) -> Time {
+        let sent = self.produced[producer].first_above(value as i64, Time::ZERO);
+        sent.unwrap_or(self.sources.history.now)
     }
 
     /// The values where the high watermark or a consumer stopped, and the end of the piece.
@@ -114,7 +152,6 @@ impl<'a> RunBuilder<'a> {
     ) -> RecordRun {
         let count = end - first;
         let range = piece.place.map(|range| range.from(first));
-        let sent = |value: u64| self.produced[producer].first_above(value as i64, Time::ZERO);
         let now = self.sources.history.now;
         let place = range.map(|range| self.place(range, count));
         let appended = place.and_then(|place| place.appended);
@@ -129,7 +166,7 @@ impl<'a> RunBuilder<'a> {
                 }
             }
         }
-        let produced = (sent(first).unwrap_or(now), sent(end - 1).unwrap_or(now));
+        let produced = (self.sent(producer, first), self.sent(producer, end - 1));
         let is_pending = piece.response.answer == Answer::Pending;
         let copies = piece.copies.iter().map(|copy| copy.from(first));
         RecordRun {
@@ -140,7 +177,7 @@ impl<'a> RunBuilder<'a> {
             answer: piece.response.answer,
             answered: None,
             refusal: None,
-            late: piece.response.late,
+            late: None,
             unanswered: is_pending && now.since(produced.0) > DELAY,
             place,
             presence: piece.presence,
@@ -195,22 +232,27 @@ fn passed(rising: &RisingSeries, range: LogRange, count: u64, within: Span) -> O
     (last <= within.1).then_some((first, last))
 }
 
-/// When the producer got responses for the values `(first, end)`, and the fact of the first
-/// refusal.
+/// The responses to some of the values `(first, end)`, each with its share of them.
+fn parts(
+    responses: &[AnsweredRange],
+    (first, end): (u64, u64),
+) -> impl Iterator<Item = ((u64, u64), &AnsweredRange)> + Clone {
+    let start = responses.partition_point(|(_, to, _)| *to <= first);
+    let own = responses[start..].iter().take_while(move |(from, _, _)| *from < end);
+    own.map(move |range @ (from, to, _)| ((first.max(*from), end.min(*to)), range))
+}
+
+/// When the producer got responses for some values, and the fact of the first refusal.
 fn answered(
     responses: &[AnsweredRange],
     acknowledgements: &Acknowledgements,
-    (first, end): (u64, u64),
+    values: (u64, u64),
 ) -> (Option<Span>, Option<FactId>) {
-    let start = responses.partition_point(|(_, response_end, _)| *response_end <= first);
-    let own = responses[start..].iter().take_while(|(response_first, _, _)| *response_first < end);
-    let spans = own.clone().filter_map(|(from, to, response)| {
-        let part = (first.max(*from), end.min(*to));
-        match part == (*from, *to) {
-            true => response.times,
-            false => response.times_of(part, acknowledgements),
-        }
+    let own = parts(responses, values);
+    let spans = own.clone().filter_map(|(part, (from, to, response))| match part == (*from, *to) {
+        true => response.times,
+        false => response.times_of(part, acknowledgements),
     });
     let span = spans.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)));
-    (span, own.filter_map(|(_, _, response)| response.refusal).min())
+    (span, own.filter_map(|(_, (_, _, response))| response.refusal).min())
 }

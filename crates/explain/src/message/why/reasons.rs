@@ -110,6 +110,7 @@ impl Sentences {
             LeaderStarting { leader } => say(t.leader_starting, &[leader]),
             BelowMinIsr { isr } => say(t.below_min_isr, &[isr, setting]),
             OthersWaited { leader } => say(t.others_waited, &[leader]),
+            QueuedBehind { partition, leader } => say(t.queued_behind, &[partition, leader]),
             MovedOnWithIsr { isr, time } => say(t.moved_on_with_isr, &[isr, time]),
             IsrSince { isr, time } => say(t.isr_since, &[isr, time]),
             Unflushed { replica } => {
