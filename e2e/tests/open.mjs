@@ -63,11 +63,11 @@ test("the page saves to the file that it was opened with", async ({ page }) =>
 
 test("a file that has changed meanwhile stays, and a new one gets the script", async ({ page, context }) =>
   withFile(page, SCRIPT, async ({ url, file, folder }) => {
-    await open(page, url);
-    // The page doesn't hear of the change.
+    // The page doesn't hear of the change, not even by a request that is already on its way.
     await context.route("**/file/0", (route) =>
       route.request().method() === "GET" ? route.fulfill({ body: SCRIPT }) : route.continue(),
     );
+    await open(page, url);
     writeFileSync(file, "# theirs\n");
     const mine = `${SCRIPT}# more\n`;
     await write(page, mine);
