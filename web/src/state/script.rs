@@ -130,6 +130,8 @@ impl State {
         self.examine_lesson();
         self.show(first);
         self.asked = lost.or(linked).map(|asked| (self.time, asked));
+        // The address may have been written during the run.
+        self.remember_soon();
         if self.is_moving() && self.script.text() != &*self.text {
             return self.soon(Work::Compile);
         }

@@ -75,6 +75,26 @@ fn a_link_opens_at_its_instant_however_far_the_run_before_has_come() {
 }
 
 #[wasm_bindgen_test(unsupported = test)]
+fn the_address_has_the_instant_of_a_run_that_outlasts_the_reminder() {
+    let fragment = "#p:topic%20a%0Arun%2030s&t=25s".to_owned();
+    let (mut state, _) = State::open(Opening { fragment, ..Opening::default() });
+    state.work(&mut || false);
+    assert!(state.done.is_none());
+    let mut effects = state.update(Msg::Remember);
+    while state.is_busy() {
+        effects.extend(state.work(&mut || false));
+    }
+    if effects.iter().any(|effect| matches!(effect, Effect::After(_, Msg::Remember))) {
+        effects.extend(state.update(Msg::Remember));
+    }
+    let address = effects.iter().rfind(|effect| matches!(effect, Effect::SetFragment(_)));
+    assert!(
+        matches!(address, Some(Effect::SetFragment(it)) if it.ends_with("&t=25s")),
+        "{address:?}"
+    );
+}
+
+#[wasm_bindgen_test(unsupported = test)]
 fn advice() {
     check("advice", include_str!("../../tests/pages/advice.txt"));
 }
