@@ -27,6 +27,9 @@ export function launch(...more) {
   });
 }
 
+/** Whether this error says that there is no browser to start. */
+export const isMissing = (error) => error.message.startsWith("browserType.launch:");
+
 /** A list that grows by every console error or warning, exception, and failed request. */
 export function watch(context) {
   const complaints = [];

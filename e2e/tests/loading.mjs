@@ -378,9 +378,10 @@ test("without any texts the page waits, and starts once they come", async ({ pag
 
 test("without a browser, the steps of a release that need one fail instead of waiting", async () => {
   for (const [file, step] of [["first-visit", "firstVisit"], ["first-picture", "addFirstPicture"]]) {
-    const code = `import("./e2e/${file}.mjs").then((it) => it.${step}("dist")).catch(console.log)`;
+    const code = `import("./e2e/${file}.mjs").then((it) => it.${step}("dist"))
+      .catch(async (error) => console.log((await import("./e2e/browser.mjs")).isMissing(error)))`;
     const options = { cwd: new URL("../..", import.meta.url), env: { CHROMIUM: "none" } };
-    assert.match((await promisify(execFile)(process.execPath, ["-e", code], options)).stdout, /Failed to launch/);
+    assert.match((await promisify(execFile)(process.execPath, ["-e", code], options)).stdout, /true/);
   }
 });
 

@@ -89,7 +89,6 @@ test("a long list is shown in parts", async ({ page, url }) => {
   await rows(page).nth(25).waitFor();
 });
 
-
 test("late records alone get a figure and a reason", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const text = "brokers 1..5\ntopic orders partitions=10 replication.factor=3\nproducer web rate=50/s\n" +

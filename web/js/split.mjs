@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
+import { isMissing } from "../../e2e/browser.mjs";
 import { firstVisit } from "../../e2e/first-visit.mjs";
 import { divide, findPieces, reachable } from "./parts.mjs";
 import { recorder } from "./recorder.mjs";
@@ -115,6 +116,8 @@ function splitPage(folder, program, old) {
 async function splitEngine(folder, program) {
   const recording = recorder(program.module, program.pieces);
   const notes = await firstVisit(folder, recording).catch((error) => {
+    // A release can do without a browser, but not with a page that fails in one.
+    if (!isMissing(error)) throw error;
     console.error(`[build] the page starts with most of its engine: ${error.message.split("\n")[0]}`);
     return [];
   });
