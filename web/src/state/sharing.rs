@@ -1,6 +1,6 @@
 //! Links to what is shown, and what a reload finds again.
 
-use super::State;
+use super::{Arrival, State};
 use crate::engine::{self, Heading, PictureTheme, join};
 use crate::i18n::{Lang, fill};
 use crate::msg::{Effect, Overlay, Saved, Share, Theme};
@@ -40,17 +40,23 @@ impl State {
 
     /// A link to a script, and to the instant shown in it.
     fn fragment_to(&self, script: &str) -> String {
-        let roster = self.done.as_ref().map(|done| &done.roster);
-        let partition =
-            roster.filter(|_| self.partition.0 > 0).map(|n| n.partition(self.partition));
+        let (time, partition, why) = match self.arrival {
+            // The run on screen, if any, is that of another script.
+            Arrival::At(time) => (Some(time), self.wanted.as_deref(), self.wanted_reason),
+            Arrival::Interesting => (None, self.wanted.as_deref(), self.wanted_reason),
+            Arrival::Stay => {
+                let done = self.done.as_ref();
+                let roster = done.map(|done| &done.roster).filter(|_| self.partition.0 > 0);
+                let place = |asked| done?.place_asked(self.time, self.partition, asked);
+                let partition = roster.map(|roster| roster.partition(self.partition));
+                (done.map(|_| self.time), partition, self.asked().and_then(place))
+            }
+        };
         let selection = partition.and_then(|name| {
             let (topic, number) = name.rsplit_once('/')?;
             let (topic, partition) = (topic.to_owned(), number.parse().ok()?);
             Some(Selection { topic, partition, broker: None })
         });
-        let time = self.done.is_some().then_some(self.time);
-        let place = |asked| self.done.as_ref()?.place_asked(self.time, self.partition, asked);
-        let why = self.asked().and_then(place);
         let compared = self.comparison.open && !self.embed;
         let charts = compared.then(|| COMPARISON.to_owned()).into_iter().collect();
         format!("{script}{}", View { time, selection, why, charts, ..View::default() })

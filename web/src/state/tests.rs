@@ -75,23 +75,25 @@ fn a_link_opens_at_its_instant_however_far_the_run_before_has_come() {
 }
 
 #[wasm_bindgen_test(unsupported = test)]
-fn the_address_has_the_instant_of_a_run_that_outlasts_the_reminder() {
-    let fragment = "#p:topic%20a%0Arun%2030s&t=25s".to_owned();
-    let (mut state, _) = State::open(Opening { fragment, ..Opening::default() });
-    state.work(&mut || false);
-    assert!(state.done.is_none());
-    let mut effects = state.update(Msg::Remember);
-    while state.is_busy() {
-        effects.extend(state.work(&mut || false));
+fn the_address_says_what_to_look_at_during_a_run_and_after_it() {
+    let script = "#p:topic%20a%20partitions=2%0Aat%205s%20crash%20broker%201%0Arun%2030s";
+    let written = |state: &mut State| match state.update(Msg::Remember).pop() {
+        Some(Effect::SetFragment(it)) => it[it.find('&').unwrap_or(it.len())..].to_owned(),
+        other => panic!("{other:?}"),
+    };
+    for view in ["", "&t=25s&r=a/1&why=1"] {
+        let fragment = format!("{script}{view}");
+        let (mut state, _) = State::open(Opening { fragment, ..Opening::default() });
+        state.work(&mut || false);
+        assert!(state.done.is_none());
+        assert_eq!(written(&mut state), view);
+        let mut effects = Vec::new();
+        while state.is_busy() {
+            effects.extend(state.work(&mut || false));
+        }
+        assert!(effects.iter().any(|effect| matches!(effect, Effect::After(_, Msg::Remember))));
+        assert!(written(&mut state).starts_with("&t="));
     }
-    if effects.iter().any(|effect| matches!(effect, Effect::After(_, Msg::Remember))) {
-        effects.extend(state.update(Msg::Remember));
-    }
-    let address = effects.iter().rfind(|effect| matches!(effect, Effect::SetFragment(_)));
-    assert!(
-        matches!(address, Some(Effect::SetFragment(it)) if it.ends_with("&t=25s")),
-        "{address:?}"
-    );
 }
 
 #[wasm_bindgen_test(unsupported = test)]
