@@ -2,10 +2,13 @@
 
 pub type Slot = u32;
 
+/// Room for an item. It can change hands without the item being copied.
+pub type Place<T> = Box<Option<T>>;
+
 /// Items under numbers that are used again once free, so that a run allocates only while it grows.
 #[derive(Clone, Debug)]
 pub struct Slab<T> {
-    items: Vec<Option<T>>,
+    items: Vec<Place<T>>,
     /// Places of no item; what was freed last is used first.
     free: Vec<Slot>,
 }
@@ -20,7 +23,7 @@ impl<T> Slab<T> {
     #[inline(always)]
     pub fn insert(&mut self, item: T) -> Slot {
         let slot = self.free.pop().unwrap_or_else(|| self.grow());
-        match &mut self.items[slot as usize] {
+        match &mut *self.items[slot as usize] {
             Some(_) => unreachable!("the slot is free"),
             place => *place = Some(item),
         }
@@ -29,7 +32,7 @@ impl<T> Slab<T> {
 
     #[cold]
     fn grow(&mut self) -> Slot {
-        self.items.push(None);
+        self.items.push(Box::new(None));
         self.items.len() as Slot - 1
     }
 
@@ -39,9 +42,16 @@ impl<T> Slab<T> {
     /// If there is none.
     #[inline]
     pub fn remove(&mut self, slot: Slot) -> T {
-        // The item is taken last, so that it is copied only once.
         self.free.push(slot);
         self.items[slot as usize].take().expect("the slot is in use")
+    }
+
+    /// Takes an item out together with its place, in exchange for an `empty` place.
+    #[inline]
+    pub fn swap_out(&mut self, slot: Slot, empty: &mut Place<T>) {
+        debug_assert!(empty.is_none(), "the place is empty");
+        core::mem::swap(&mut self.items[slot as usize], empty);
+        self.free.push(slot);
     }
 
     /// An item.
@@ -50,7 +60,7 @@ impl<T> Slab<T> {
     /// If there is none.
     #[inline]
     pub fn get(&self, slot: Slot) -> &T {
-        self.items[slot as usize].as_ref().expect("the slot is in use")
+        Option::as_ref(&self.items[slot as usize]).expect("the slot is in use")
     }
 
     pub fn len(&self) -> usize {
@@ -63,7 +73,7 @@ impl<T> Slab<T> {
 
     pub fn iter(&self) -> impl Iterator<Item = (Slot, &T)> {
         let items = self.items.iter().enumerate();
-        items.filter_map(|(slot, item)| Some((slot as Slot, item.as_ref()?)))
+        items.filter_map(|(slot, item)| Some((slot as Slot, Option::as_ref(item)?)))
     }
 }
 
@@ -81,5 +91,8 @@ mod tests {
         let all: Vec<(Slot, i32)> = slab.iter().map(|(slot, item)| (slot, *item)).collect();
         assert_eq!(all, [(0, 0), (1, 60), (2, 50), (3, 30), (4, 70)]);
         assert_eq!(*slab.get(2), 50);
+        let mut place = Place::default();
+        slab.swap_out(2, &mut place);
+        assert_eq!((*place, slab.len(), slab.insert(80)), (Some(50), 4, 2));
     }
 }

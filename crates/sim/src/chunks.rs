@@ -1,5 +1,7 @@
 //! A list that grows without moving what it holds.
 
+use highwater_protocol::hint::unlikely;
+
 /// Elements of a chunk.
 const CHUNK: usize = 4_096;
 
@@ -23,7 +25,7 @@ impl<T: Copy> Chunks<T> {
     #[inline]
     pub(crate) fn push(&mut self, element: T) {
         // Nothing follows the call, so the usual case need not save any registers.
-        if self.open.len() == CHUNK || self.open.len() == self.open.capacity() {
+        if unlikely(self.open.len() == CHUNK) || self.open.len() == self.open.capacity() {
             return self.grow_and_push(element);
         }
         self.open.push(element);

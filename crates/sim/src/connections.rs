@@ -5,13 +5,13 @@
 //! record here until nothing of it is left.
 
 use highwater_protocol::Time;
-use highwater_protocol::hint::unlikely;
+use highwater_protocol::hint::likely;
 use highwater_protocol::message::Connection;
 
 pub(crate) type ConnectionIndex = u32;
 
 /// No connection: the end of a list of them.
-const NO_CONNECTION: ConnectionIndex = ConnectionIndex::MAX;
+pub(crate) const NO_CONNECTION: ConnectionIndex = ConnectionIndex::MAX;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Direction {
@@ -105,7 +105,12 @@ impl Connections {
     ) -> Option<ConnectionIndex> {
         let own = direction.back();
         let held = |record: &Record| record.name == *name && record.is_open(own, incarnation);
-        self.pair(client, server).find(|index| held(&self.records[*index as usize]))
+        // Brokers and clients mostly have one connection with each other.
+        let first = self.heads[client * self.machines + server];
+        if likely(self.records.get(first as usize).is_some_and(held)) {
+            return Some(first);
+        }
+        self.pair(client, server).find(|index| held(self.get(*index)))
     }
 
     /// Opens a connection. What it carries is heard of after what earlier ones of this channel
@@ -312,8 +317,8 @@ impl Record {
     }
 
     fn is_over(&self) -> bool {
-        unlikely(!self.halves.iter().any(|half| matches!(half, Half::Open(_))))
-            && self.in_flight == 0
+        let is_open = |half: Half| likely(matches!(half, Half::Open(_)));
+        !is_open(self.halves[0]) && !is_open(self.halves[1]) && self.in_flight == 0
     }
 }
 

@@ -1,40 +1,57 @@
 //! The timers of all nodes: one deadline a node, the earliest always at hand.
 
 use highwater_protocol::Time;
+use highwater_protocol::hint::unlikely;
 
-/// A winner tree over the nodes' next timeouts. A deadline that moves is overwritten, so that
-/// there is never a stale one. Among equal deadlines the lower machine wins.
+/// A time and its machine. Among equal times the lower machine comes first.
+type Deadline = (Time, u16);
+
+/// The nodes' next timeouts. A deadline that moves is overwritten, so that there is never a stale
+/// one.
 #[derive(Clone, Debug)]
 pub(crate) struct Deadlines {
-    /// Invariant: `tree[i]` is the winner of `tree[2 i]` and `tree[2 i + 1]`; the leaves are the
-    /// second half, by machine; `tree[0]` is not used.
-    tree: Vec<(Time, u16)>,
+    /// By machine.
+    times: Vec<Time>,
+    /// It isn't in the tree: a busy producer's deadline moves all the time, and stays the earliest.
+    earliest: Deadline,
+    /// A winner tree of the others. Invariant: `tree[i]` is the winner of `tree[2 i]` and
+    /// `tree[2 i + 1]`; the leaves are the second half, by machine; `tree[0]` is not used.
+    tree: Vec<Deadline>,
 }
+
+/// In the tree, in place of the earliest deadline and of machines that don't exist.
+const ABSENT: Deadline = (Time::NEVER, u16::MAX);
 
 impl Deadlines {
     /// For this number of machines, none of them with a deadline.
     pub(crate) fn new(machines: usize) -> Deadlines {
-        let leaves = machines.next_power_of_two().max(1);
-        let mut tree = vec![(Time::NEVER, u16::MAX); 2 * leaves];
-        for (machine, leaf) in tree[leaves..].iter_mut().enumerate() {
-            leaf.1 = machine as u16;
-        }
-        for i in (1..leaves).rev() {
-            tree[i] = tree[2 * i];
-        }
-        Deadlines { tree }
+        let (times, earliest) = (vec![Time::NEVER; machines], (Time::NEVER, 0));
+        let tree = vec![ABSENT; 2 * machines.next_power_of_two()];
+        let mut deadlines = Deadlines { times, earliest, tree };
+        (1..machines as u16).for_each(|machine| deadlines.put(machine, (Time::NEVER, machine)));
+        deadlines
     }
 
     #[inline(always)]
     pub(crate) fn set(&mut self, machine: usize, time: Time) {
-        if self.get(machine) != time {
-            self.replace(machine, time);
+        if core::mem::replace(&mut self.times[machine], time) == time {
+            return;
+        }
+        let deadline = (time, machine as u16);
+        match deadline.1 == self.earliest.1 {
+            true => self.earliest = deadline,
+            false => self.put(deadline.1, deadline),
+        }
+        if unlikely(self.tree[1] < self.earliest) {
+            let before = core::mem::replace(&mut self.earliest, self.tree[1]);
+            self.put(self.earliest.1, ABSENT);
+            self.put(before.1, before);
         }
     }
 
-    fn replace(&mut self, machine: usize, time: Time) {
-        let mut i = self.tree.len() / 2 + machine;
-        let mut winner = (time, machine as u16);
+    #[inline(never)]
+    fn put(&mut self, machine: u16, mut winner: Deadline) {
+        let mut i = self.tree.len() / 2 + usize::from(machine);
         while i > 1 {
             self.tree[i] = winner;
             winner = winner.min(self.tree[i ^ 1]);
@@ -44,12 +61,11 @@ impl Deadlines {
     }
 
     pub(crate) fn get(&self, machine: usize) -> Time {
-        self.tree[self.tree.len() / 2 + machine].0
+        self.times[machine]
     }
 
     pub(crate) fn earliest(&self) -> (Time, usize) {
-        let (time, machine) = self.tree[1];
-        (time, usize::from(machine))
+        (self.earliest.0, usize::from(self.earliest.1))
     }
 }
 

@@ -3,8 +3,9 @@
 use crate::connections::Direction;
 use crate::rng::{Purpose, Rng};
 use crate::schedule::{Environment, LinkSettings};
-use highwater_protocol::hint::unlikely;
+use highwater_protocol::hint::{likely, unlikely};
 use highwater_protocol::{Micros, Time};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// Bytes of a message beside its records: headers of Kafka, TCP and IP, roughly.
@@ -12,6 +13,9 @@ const OVERHEAD_BYTES: u64 = 100;
 
 /// Nothing arrives at the very instant at which it was sent.
 const DELAY_MIN: Micros = Micros(1);
+
+/// Latencies and jitters, in microseconds, for which an arrival needs no special case.
+const USUAL: Range<u64> = 1..1 << 30;
 
 pub type LinkIndex = u32;
 
@@ -101,6 +105,12 @@ impl Network {
     #[inline(always)] // once for messages
     pub fn arrival(&mut self, link: LinkIndex, now: Time, payload: impl FnOnce() -> u64) -> Time {
         let (link, line) = (&self.links[link as usize], &mut self.lines[link as usize]);
+        let (latency, jitter_max) = (link.latency.0, link.jitter_max.0);
+        if likely(link.bandwidth.is_none() && USUAL.contains(&latency))
+            && likely(USUAL.contains(&jitter_max))
+        {
+            return Time(now.0 + latency + line.jitter.below(jitter_max + 1));
+        }
         let sent = match link.bandwidth {
             None => now,
             Some(bandwidth) => line.put(now, bandwidth, payload()),

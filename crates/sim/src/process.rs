@@ -6,9 +6,10 @@ use crate::queue::Entry;
 use highwater_protocol::broker::{Pace, ReplicaView, Storage};
 use highwater_protocol::controller::Controller;
 use highwater_protocol::log::UnifiedLog;
+use highwater_protocol::message::Envelope;
 use highwater_protocol::partition::Partition;
 use highwater_protocol::zookeeper::ZooKeeper;
-use highwater_protocol::{FactId, Node, PartitionId, Time};
+use highwater_protocol::{FactId, Input, Node, Outbox, PartitionId, Time};
 use std::collections::VecDeque;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,6 +65,13 @@ impl Machine {
             wipes: 0,
             waiting: VecDeque::new(),
         }
+    }
+
+    /// Lets the node make a step. Returns its next timeout.
+    #[inline(always)]
+    pub(crate) fn step(&mut self, input: &Input<&Envelope>, outbox: &mut Outbox) -> Time {
+        let node = self.node.as_mut().expect("only a process that runs makes a step");
+        node.step(input, outbox)
     }
 
     /// Whether there is a process, paused or not.

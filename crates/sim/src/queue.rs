@@ -5,7 +5,7 @@
 //! does not fit goes to a heap. Timers are not in here (see [`crate::deadlines`]), so nothing in
 //! the queue is ever stale.
 
-use crate::connections::{ConnectionIndex, Direction};
+use crate::connections::{ConnectionIndex, Direction, NO_CONNECTION};
 use highwater_protocol::Time;
 use highwater_protocol::hint::unlikely;
 use highwater_protocol::slab::Slot;
@@ -48,6 +48,7 @@ pub(crate) struct Queue {
     /// The earliest entries: `len` of them, ascending, from `head` on and around the end.
     ///
     /// Invariant: none is later than anything in `rest`; not empty unless `rest` is empty too.
+    /// The other places have the time [`Time::NEVER`].
     ring: [Entry; RING],
     head: usize,
     len: usize,
@@ -117,7 +118,7 @@ impl Queue {
 
     /// When the next item is due; [`Time::NEVER`] if none is.
     pub(crate) fn next_time(&self) -> Time {
-        if self.len > 0 { self.ring[self.at(0)].time } else { Time::NEVER }
+        self.ring[self.at(0)].time
     }
 
     pub(crate) fn pop(&mut self) -> Option<Entry> {
@@ -125,6 +126,7 @@ impl Queue {
             return None;
         }
         let entry = self.ring[self.at(0)];
+        self.ring[self.at(0)].time = Time::NEVER;
         self.head += 1;
         self.len -= 1;
         if unlikely(!self.rest.is_empty()) && self.len == 0 {
@@ -168,23 +170,24 @@ pub(crate) enum Payload {
 /// Where something arrives, and how: by a connection in one direction, or from outside.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Route {
+    /// [`NO_CONNECTION`] from outside.
     index: ConnectionIndex,
     machine: u16,
-    direction: Option<Direction>,
+    direction: Direction,
 }
 
 impl Route {
     pub(crate) fn along(index: ConnectionIndex, direction: Direction, machine: usize) -> Route {
-        Route { index, machine: machine as u16, direction: Some(direction) }
+        Route { index, machine: machine as u16, direction }
     }
 
     pub(crate) fn outside(machine: usize) -> Route {
-        Route { index: 0, machine: machine as u16, direction: None }
+        Route::along(NO_CONNECTION, Direction::Server, machine)
     }
 
     /// The connection and the direction, unless it comes from outside.
     pub(crate) fn connection(self) -> Option<(ConnectionIndex, Direction)> {
-        Some((self.index, self.direction?))
+        (self.index != NO_CONNECTION).then_some((self.index, self.direction))
     }
 
     pub(crate) fn machine(self) -> usize {

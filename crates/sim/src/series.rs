@@ -2,7 +2,8 @@
 
 use crate::chunks::Chunks;
 use core::ops::Range;
-use highwater_protocol::Time;
+use highwater_protocol::hint::likely;
+use highwater_protocol::{Micros, Time};
 
 /// A step line: each value holds until the next point. Times ascend strictly; equal values are not
 /// repeated.
@@ -17,6 +18,8 @@ pub struct Series {
     /// with a point of no difference.
     points: Chunks<u32>,
     open: Block,
+    /// The latest time and the highest value that fit into the open block.
+    limit: (Time, i64),
     /// The last point, or [`NO_POINT`].
     last: (Time, i64),
     /// The highest value, unless the last point has a higher one.
@@ -28,8 +31,8 @@ const NO_POINT: (Time, i64) = (Time::NEVER, 0);
 
 impl Default for Series {
     fn default() -> Series {
-        let (points, open) = Default::default();
-        Series { blocks: Vec::new(), points, open, last: NO_POINT, highest: 0 }
+        let (points, open, limit) = Default::default();
+        Series { blocks: Vec::new(), points, open, limit, last: NO_POINT, highest: 0 }
     }
 }
 
@@ -43,11 +46,14 @@ struct Block {
 }
 
 impl Block {
-    fn encode(&self, time: Time, value: i64) -> Option<u32> {
-        let time = u32::try_from(time.0.wrapping_sub(self.time.0)).ok()?;
-        let value = value.wrapping_sub(self.value) as u64;
-        let point = u32::try_from(u64::from(time) << self.value_bits | value).ok()?;
-        (value >> self.value_bits == 0).then_some(point)
+    /// The latest time and the highest value that fit.
+    fn limit(&self) -> (Time, i64) {
+        let length = Micros(u64::from(u32::MAX) >> self.value_bits);
+        (self.time + length, self.value.saturating_add((1 << self.value_bits) - 1))
+    }
+
+    fn encode(&self, time: Time, value: i64) -> u32 {
+        ((time.0 - self.time.0) << self.value_bits | (value - self.value) as u64) as u32
     }
 
     fn decode(&self, point: u32) -> (Time, i64) {
@@ -61,29 +67,33 @@ impl Series {
     /// Adds a value at `time` (not before the last point), replacing one of the same time.
     #[inline(never)] // copies of it in the loop of a run are no faster
     pub fn push(&mut self, time: Time, value: i64) {
-        match self.open.encode(time, value) {
-            Some(point) if self.last.0 < time && self.last.1 < value => {
-                self.append(time, value, point);
-            }
-            _ => self.push_unusual(time, value),
+        match likely(self.last.0 < time) && likely(self.last.1 < value) && self.fits(time, value) {
+            true => self.append(time, value),
+            false => self.push_unusual(time, value),
         }
+    }
+
+    fn fits(&self, time: Time, value: i64) -> bool {
+        likely(time <= self.limit.0) && likely(value <= self.limit.1)
     }
 
     #[cold]
     fn push_unusual(&mut self, time: Time, value: i64) {
         self.highest = self.highest();
-        match (self.last_point(), self.open.encode(time, value)) {
-            (Some((_, last)), _) if last == value => {}
-            (Some((last, _)), _) if last >= time => self.replace_last(time, value),
-            (Some(_), Some(point)) => self.append(time, value, point),
+        match self.last_point() {
+            Some((_, last)) if last == value => {}
+            Some((last, _)) if last >= time => self.replace_last(time, value),
+            Some(_) if value >= self.open.value && self.fits(time, value) => {
+                self.append(time, value);
+            }
             _ => self.append_block(time, value),
         }
     }
 
     #[inline(always)]
-    fn append(&mut self, time: Time, value: i64, point: u32) {
+    fn append(&mut self, time: Time, value: i64) {
         self.last = (time, value);
-        self.points.push(point);
+        self.points.push(self.open.encode(time, value));
     }
 
     fn append_block(&mut self, time: Time, value: i64) {
@@ -91,9 +101,14 @@ impl Series {
         let bits = |difference: u64| u64::BITS - difference.leading_zeros();
         let (rise, length) = (value.abs_diff(self.open.value), time.0.abs_diff(self.open.time.0));
         let value_bits = ((u32::BITS + bits(rise)).saturating_sub(bits(length)) / 2).min(u32::BITS);
-        self.open = Block { first: self.points.len() as u32, value_bits, time, value };
-        self.blocks.push(self.open);
-        self.append(time, value, 0);
+        self.blocks.push(Block { first: self.points.len() as u32, value_bits, time, value });
+        self.open_last_block();
+        self.append(time, value);
+    }
+
+    fn open_last_block(&mut self) {
+        self.open = self.blocks.last().copied().unwrap_or_default();
+        self.limit = self.open.limit();
     }
 
     fn replace_last(&mut self, time: Time, value: i64) {
@@ -101,7 +116,7 @@ impl Series {
         self.points.pop();
         if self.open.first as usize == self.points.len() {
             self.blocks.pop();
-            self.open = self.blocks.last().copied().unwrap_or_default();
+            self.open_last_block();
         }
         self.last = self.points.len().checked_sub(1).map_or(NO_POINT, |i| self.get(i));
         self.push(time, value);

@@ -18,18 +18,17 @@ impl World {
         // Read in place: copying a message right after it was written is slow.
         let name = &outbox.messages.get(slot).envelope.connection;
         let incarnation = machines[machine].incarnation;
-        let route = ends(plan, machine, name).and_then(|(ends, direction)| {
+        let way = ends(plan, machine, name).and_then(|(ends, direction)| {
             let index = match connections.held(ends, name, direction, incarnation) {
                 None if direction == Direction::Server => {
                     connections.open(ends, *name, incarnation)
                 }
                 held => held?,
             };
-            let receiver = ends.0 + ends.1 - machine;
-            Some(Route::along(index, direction, receiver))
+            Some((index, direction))
         });
-        match route {
-            Some(route) => self.dispatch(machine, route, Payload::Message(slot)),
+        match way {
+            Some((index, direction)) => self.dispatch(index, direction, Payload::Message(slot)),
             // What is said on a connection that is closed goes nowhere.
             None => drop(self.outbox.messages.remove(slot)),
         }
@@ -54,17 +53,16 @@ impl World {
         cause: FactId,
     ) {
         let delivery = self.deliveries.insert(Delivery { cause, content: Content::Closed });
-        let (from, to) = self.connections.get(index).ends(direction);
-        self.dispatch(from, Route::along(index, direction, to), Payload::Delivery(delivery));
+        self.dispatch(index, direction, Payload::Delivery(delivery));
     }
 
     /// Sends something on its way along a connection.
     #[inline(always)] // once for messages, which is what a run is made of
-    fn dispatch(&mut self, from: usize, route: Route, payload: Payload) {
-        let Some((index, direction)) = route.connection() else { unreachable!("no connection") };
+    fn dispatch(&mut self, index: ConnectionIndex, direction: Direction, payload: Payload) {
         let connection = self.connections.get_mut(index);
         connection.depart();
-        let link = self.network.link(from, route.machine());
+        let (from, to) = connection.ends(direction);
+        let (link, route) = (self.network.link(from, to), Route::along(index, direction, to));
         let sequence = self.queue.next_sequence();
         if self.network.is_cut(link, direction) {
             self.held.push(Entry { time: Time::NEVER, sequence, payload, route });
@@ -144,8 +142,13 @@ impl World {
     #[inline(always)]
     fn deliver(&mut self, machine: usize, index: ConnectionIndex, slot: Slot) -> Turn {
         self.connections.landed(index);
-        let message = self.outbox.messages.remove(slot);
-        self.step(machine, message.cause, &Input::Message(&message.envelope))
+        let World { outbox, delivered, machines, now, .. } = self;
+        outbox.messages.swap_out(slot, delivered);
+        let Some(message) = &**delivered else { unreachable!("the slot was in use") };
+        outbox.begin(*now, message.cause);
+        let timeout = machines[machine].step(&Input::Message(&message.envelope), outbox);
+        **delivered = None;
+        self.stepped(machine, timeout)
     }
 
     /// The news arrives that the other half of a connection is closed.

@@ -18,9 +18,11 @@ use highwater_protocol::controller::Controller;
 use highwater_protocol::hint::{likely, unlikely};
 use highwater_protocol::message::Envelope;
 use highwater_protocol::metadata::MetadataImage;
-use highwater_protocol::slab::Slab;
+use highwater_protocol::slab::{Place, Slab};
 use highwater_protocol::zookeeper::ZooKeeper;
-use highwater_protocol::{Command, Event, FactId, Input, Node, NodeId, Order, Outbox, Time};
+use highwater_protocol::{
+    Command, Event, FactId, Input, Node, NodeId, Order, Outbox, OutgoingMessage, Time,
+};
 use std::collections::BTreeSet;
 
 /// Something on its way that is not a message; messages lie in the outbox.
@@ -78,6 +80,8 @@ pub(crate) struct World {
     pub(crate) lossy: BTreeSet<usize>,
     /// What the node that stepped told and wants done.
     pub(crate) outbox: Outbox,
+    /// The message that a node is reading; empty between steps.
+    pub(crate) delivered: Place<OutgoingMessage>,
     pub(crate) news: Vec<(FactId, Fact)>,
     deadlines: Deadlines,
     /// Turns at this very instant, to find a node that does not move on.
@@ -104,6 +108,7 @@ impl World {
             turns: vec![0; plan.schedule.producers.len()],
             lossy: BTreeSet::new(),
             outbox: Outbox::default(),
+            delivered: Place::default(),
             news: Vec::new(),
             deadlines: Deadlines::new(machines.len()),
             turns_at_now: 0,
@@ -131,24 +136,29 @@ impl World {
         debug_assert!(self.outbox.orders.is_empty() && self.news.is_empty(), "not settled");
         let arrival = self.queue.next_time();
         let (timer, machine) = self.deadlines.earliest();
-        let time = self.action_due.min(arrival).min(timer);
-        if unlikely(time > end || time == Time::NEVER) {
+        let time = arrival.min(timer);
+        if unlikely(time >= self.action_due) {
+            return self.act(plan, end);
+        }
+        if unlikely(time > end) {
             return Turn::Over;
         }
         self.pass_to(time);
-        if self.action_due == time {
-            self.act(plan);
-            Turn::Quiet
-        } else if arrival == time {
+        if arrival == time {
             self.arrive(plan)
         } else {
             self.step(machine, FactId::NONE, &Input::Timeout)
         }
     }
 
-    /// Carries out the action that is due: the schedule's next, or a restart that waited.
+    /// Carries out the action that is due until `end`: the schedule's next, or a restart that
+    /// waited.
     #[cold]
-    fn act(&mut self, plan: &Plan) {
+    fn act(&mut self, plan: &Plan, end: Time) -> Turn {
+        if self.action_due > end || self.action_due == Time::NEVER {
+            return Turn::Over;
+        }
+        self.pass_to(self.action_due);
         if plan.action_due(self.next_action) == self.now {
             self.carry_out(plan, self.next_action as u32);
             self.next_action += 1;
@@ -156,6 +166,7 @@ impl World {
             self.roll_on(plan);
         }
         self.expect_action(plan);
+        Turn::Quiet
     }
 
     /// Updates when the next action is due, after a change of the schedule or of what a rolling
@@ -179,10 +190,13 @@ impl World {
     #[inline(always)]
     pub(crate) fn step(&mut self, machine: usize, cause: FactId, input: &Input<&Envelope>) -> Turn {
         self.outbox.begin(self.now, cause);
-        let Some(node) = &mut self.machines[machine].node else {
-            unreachable!("only a process that runs makes a step")
-        };
-        let timeout = node.step(input, &mut self.outbox);
+        let timeout = self.machines[machine].step(input, &mut self.outbox);
+        self.stepped(machine, timeout)
+    }
+
+    /// Notes the next timeout of a node that has made a step.
+    #[inline(always)]
+    pub(crate) fn stepped(&mut self, machine: usize, timeout: Time) -> Turn {
         self.deadlines.set(machine, timeout.max(self.now));
         Turn::Stepped(machine)
     }

@@ -18,11 +18,11 @@ pub struct FollowerFetch {
 impl Partition {
     /// Checks a client's or follower's view of the leadership (R3.6 steps 2 and 3).
     pub fn check_leader_epoch(&self, requested: i32, must_lead: bool) -> Result<(), ErrorCode> {
-        if unlikely(requested > self.leader_epoch) {
-            return Err(ErrorCode::UnknownLeaderEpoch);
-        }
-        if unlikely(requested != self.leader_epoch && requested != UNKNOWN_EPOCH) {
-            return Err(ErrorCode::FencedLeaderEpoch);
+        if unlikely(requested != self.leader_epoch) && requested != UNKNOWN_EPOCH {
+            return Err(match requested > self.leader_epoch {
+                true => ErrorCode::UnknownLeaderEpoch,
+                false => ErrorCode::FencedLeaderEpoch,
+            });
         }
         if unlikely(must_lead && !self.is_leader()) {
             return Err(ErrorCode::NotLeaderOrFollower);
