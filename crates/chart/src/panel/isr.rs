@@ -100,6 +100,12 @@ impl Labels<'_, '_> {
             let places = [y + 3.0, y - 15.0].map(|y| Rect { x: x0 + 4.0, y, width, height: 13.0 });
             let mut inside = places.to_vec();
             inside.retain(|place| place.bottom() <= self.scale.bottom + 1.0);
+            // Above the line, if the line of `min.insync.replicas` would cross it below.
+            let min = self.partition.min_insync_replicas.at(*from).unwrap_or(0);
+            let is_crossed = (y + 3.0..y + 16.0).contains(&self.scale.y_of(min));
+            if is_crossed && y > self.scale.top {
+                inside.reverse();
+            }
             self.write(Class::IsrLabel, &inside, &text);
         }
     }
