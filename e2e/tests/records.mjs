@@ -94,7 +94,7 @@ test("late records alone get a figure and a reason", async ({ page, url }) => {
   const text = "brokers 1..5\ntopic orders partitions=10 replication.factor=3\nproducer web rate=50/s\n" +
     "at 4s crash broker 2\nrun 20s\n";
   await open(page, `${url}#p:${encodeURIComponent(text)}`);
-  assert.match(await page.textContent(by("verdict")), /349 acknowledged late, after up to 10\.1 s/);
+  assert.match(await page.textContent(by("verdict")), /349 records acknowledged late, after up to 10\.1 s/);
   await page.getByRole("button", { name: "Why were records late?" }).click();
   await page.locator(by("why"), { hasText: "acknowledged late, up to 10.1 s" }).waitFor();
 });

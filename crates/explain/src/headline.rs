@@ -5,7 +5,7 @@ use crate::message::fill;
 use highwater_protocol::{Acks, Micros, Time};
 use highwater_scenario::Lang;
 use highwater_sim::history::{Interval, ProducerHistory};
-use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::{Ledger, ProducerLedger};
 use highwater_sim::schedule::{Action, ProducerSpec};
 use highwater_sim::{Outcome, Run, Schedule};
 use std::cmp::Reverse;
@@ -180,7 +180,7 @@ pub struct Late {
 
 impl Late {
     pub fn of(ledger: &Ledger) -> Option<Late> {
-        let records = ledger.producers.iter().map(|own| own.count(|run| run.late.is_some())).sum();
+        let records = ledger.producers.iter().map(ProducerLedger::late).sum();
         (records > 0).then(|| Late { records, longest: longest_latency(ledger) })
     }
 

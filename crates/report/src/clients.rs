@@ -33,7 +33,7 @@ pub(super) fn producers(
             duplicated: outcome.duplicated,
             duplicated_values: pairs(&outcome.duplicated_values),
             failed_but_present: outcome.failed_but_present,
-            late: own.count(|records| records.late.is_some()),
+            late: own.late(),
             reordered: own.count(|records| records.out_of_order),
             read_and_gone: own.count(RecordRun::is_read_and_gone),
             latency: own.latency.into(),

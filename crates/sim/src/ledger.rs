@@ -191,6 +191,11 @@ impl ProducerLedger {
     pub fn count(&self, selected: impl Fn(&RecordRun) -> bool) -> u64 {
         self.runs.iter().filter(|run| selected(run)).map(|run| run.count).sum()
     }
+
+    /// How many records were acknowledged late.
+    pub fn late(&self) -> u64 {
+        self.count(|run| run.late.is_some())
+    }
 }
 
 struct Sources<'a> {

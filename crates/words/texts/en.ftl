@@ -574,8 +574,8 @@ page-availability-progress-help = A leader is running, at least min.insync.repli
 page-availability-without = interrupted for { $length }:
 page-availability-full =
     { $count ->
-        [one] { $count } partition always had a leader and enough in-sync replicas, and no record was stuck in its log. Writes may still have waited on their way there.
-       *[other] { $count } partitions always had a leader and enough in-sync replicas, and no record was stuck in their logs. Writes may still have waited on their way there.
+        [one] { $count } partition always had a leader and enough in-sync replicas, and no record was stuck in its log. Writes may still have waited before they reached the log.
+       *[other] { $count } partitions always had a leader and enough in-sync replicas, and no record was stuck in their logs. Writes may still have waited before they reached a log.
     }
 page-availability-always = always
 page-latency = Latency, from send to acknowledgement
@@ -1451,7 +1451,7 @@ gist-caught-up-since-start = { $replica } was started at { $time }, and has now 
 gist-too-far-behind = { $replica } was { $count } records behind the leader, and replica.lag.max.messages is { $limit }
 gist-last-known-leader = no in-sync replica was left, and { $leader } was the last known leader
 # $broker, $length
-gist-silent = no heartbeat of { $broker } arrived for { $length }
+gist-silent = no heartbeat arrived from { $broker } for { $length }
 gist-old-session = { $broker } still had an earlier session, which had not expired
 gist-truncates-to-high-watermark = before Kafka 0.11 a follower of a new leader truncates its log to its own high watermark
 # $position, $end
@@ -1701,8 +1701,8 @@ verdict-no-acks-often = no write succeeded for up to { $longest }, { $times } ti
 # $count, $longest
 verdict-late =
     { $count ->
-        [one] { $count } acknowledged late, after { $longest }
-       *[other] { $count } acknowledged late, after up to { $longest }
+        [one] { $count } record acknowledged late, after { $longest }
+       *[other] { $count } records acknowledged late, after up to { $longest }
     }
 verdict-kept = { $count } of Kafka's replication guarantees held.
 # $guarantee, $times

@@ -189,9 +189,9 @@ impl Why<'_> {
         Some(Reason::new(Because::Waited { before, after }))
     }
 
-    /// Whether the slowest record waited on its connection, behind a write to the other partition
-    /// whose high watermark was stuck: it was appended as soon as that advanced.
-    fn is_behind(&self, interval: &LateRun, stall: &Subject) -> Option<bool> {
+    /// The leader, if the slowest record waited on its connection to it, behind a write to the
+    /// other partition whose high watermark was stuck: it was appended as soon as that advanced.
+    fn queued_at(&self, interval: &LateRun, stall: &Subject) -> Option<NodeId> {
         let What::HighWatermarkHeld { leader, .. } = stall.what else { return None };
         let spec = &self.run.schedule().producers[interval.producer];
         let (stuck, (from, until)) = (self.partition(stall.partition?)?, stall.interval());
@@ -202,14 +202,13 @@ impl Why<'_> {
         let LateRecord { produced, appended, .. } = interval.slowest?;
         let appended = appended.filter(|time| (until..until + CATCH_UP).contains(time))?;
         let is_led = self.registration(interval.partition, produced)?.leader == Some(leader);
-        Some(is_led && from.max(produced) + DELAY < appended)
+        (is_led && from.max(produced) + DELAY < appended).then_some(leader)
     }
 
     /// The write that late records waited behind, and the faults that held it up.
     fn queued(&self, interval: &LateRun) -> Option<Vec<Reason>> {
         let mut stalls = self.subjects().iter();
-        let stall = stalls.find(|stall| self.is_behind(interval, stall) == Some(true))?;
-        let What::HighWatermarkHeld { leader, .. } = stall.what else { return None };
+        let (stall, leader) = stalls.find_map(|it| Some((it, self.queued_at(interval, it)?)))?;
         let because = Because::QueuedBehind { partition: stall.partition?, leader };
         let mut reasons = self.held(stall);
         reasons.retain(|reason| matches!(reason.because, Because::Fault(_)));
@@ -220,7 +219,7 @@ impl Why<'_> {
     /// That writes to the leader's other partitions waited behind this stuck high watermark.
     pub(super) fn others_waited(&self, stall: &Subject, leader: NodeId) -> Option<Reason> {
         let mut late = self.reading.late.iter();
-        let waited = late.any(|interval| self.is_behind(interval, stall) == Some(true));
+        let waited = late.any(|interval| self.queued_at(interval, stall).is_some());
         waited.then(|| Reason::new(Because::OthersWaited { leader }))
     }
 
