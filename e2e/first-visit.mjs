@@ -56,6 +56,8 @@ export async function firstVisit(folder, recorder) {
       const isPhone = width < 820;
       const bringRest = isPhone ? await hold(page, "**/*_1.wasm*") : () => {};
       await open(page, site.url);
+      // Most readers click only after the page has written its address.
+      if (!isPhone && !before) await page.waitForFunction(() => location.hash);
       await page.click(by("crash-leader"));
       await page.waitForSelector(by("cure"));
       if (isPhone) await note(0);

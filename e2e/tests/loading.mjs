@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
+import { withoutBrowser } from "../browser.mjs";
 import { test } from "../harness.mjs";
 import { by, editor, hold, open, ready, script, seek, uncovered } from "../page.mjs";
 
@@ -376,13 +377,19 @@ test("without any texts the page waits, and starts once they come", async ({ pag
   assert.match(await page.textContent(by("verdict")), /acknowledged/);
 });
 
-test("without a browser, the steps of a release that need one fail instead of waiting", async () => {
+test("without a browser, the steps of a release that need one say so instead of waiting", async () => {
   for (const [file, step] of [["first-visit", "firstVisit"], ["first-picture", "addFirstPicture"]]) {
     const code = `import("./e2e/${file}.mjs").then((it) => it.${step}("dist"))
-      .catch(async (error) => console.log((await import("./e2e/browser.mjs")).isMissing(error)))`;
+      .catch(async (error) => (await import("./e2e/browser.mjs")).withoutBrowser("no ${step}")(error))`;
     const options = { cwd: new URL("../..", import.meta.url), env: { CHROMIUM: "none" } };
-    assert.match((await promisify(execFile)(process.execPath, ["-e", code], options)).stdout, /true/);
+    const { stderr } = await promisify(execFile)(process.execPath, ["-e", code], options);
+    assert.match(stderr, new RegExp(`^\\[build\\] no ${step}: .*Failed to launch`));
   }
+});
+
+test("a release fails if its page fails in the browser", async ({ page }) => {
+  const step = page.evaluate(() => Promise.reject(new Error("a broken page")));
+  await assert.rejects(step.catch(withoutBrowser("no first picture")), /a broken page/);
 });
 
 /** Browsers that have no worker for the page, or none that runs modules. */

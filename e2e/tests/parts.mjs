@@ -64,6 +64,16 @@ for (const [size, later] of [[PHONE, /_[123]\.wasm/], [DESK, /engine_[23]/]]) {
   });
 }
 
+test("a reader who waits before the first click needs no more files than a quick one", async ({ page, url }) => {
+  await watchEngine(page);
+  await hold(page, /engine_[23]/);
+  await open(page, url);
+  await page.waitForFunction(() => location.hash);
+  await page.click(by("crash-leader"));
+  await page.waitForFunction(() => location.hash.includes("&why=") || asked.length);
+  assert.deepEqual(await asked(page), []);
+});
+
 test("when the engine lacks code, it waits for it and goes on with all that was done before", async (tools) => {
   const { page, url } = tools;
   await watchEngine(page);

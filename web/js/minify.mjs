@@ -44,9 +44,6 @@ if (profile === "release") {
   for (const name of readdirSync(staging).sort()) hash.update(readFileSync(join(staging, name)));
   tell(staging, { version: hash.digest("hex").slice(0, 16) });
   const { addFirstPicture } = await import("../../e2e/first-picture.mjs");
-  const { isMissing } = await import("../../e2e/browser.mjs");
-  await addFirstPicture(staging).catch((error) => {
-    if (!isMissing(error)) throw error;
-    console.error(`[build] index.html has no first picture: ${error.message.split("\n")[0]}`);
-  });
+  const { withoutBrowser } = await import("../../e2e/browser.mjs");
+  await addFirstPicture(staging).catch(withoutBrowser("index.html has no first picture"));
 }

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { isMissing } from "../../e2e/browser.mjs";
+import { withoutBrowser } from "../../e2e/browser.mjs";
 import { firstVisit } from "../../e2e/first-visit.mjs";
 import { divide, findPieces, reachable } from "./parts.mjs";
 import { recorder } from "./recorder.mjs";
@@ -34,7 +34,7 @@ const RARE = [
  * For each stage of a first visit, the functions that go another way each time: by what is in memory, and
  * later by what the reader does. If one has run at all, it is whole from that stage on.
  */
-const FICKLE = [/dlmalloc|raw_vec|vec_deque|hashbrown/, /collections::btree|slice::sort|::link::(?!decode)/];
+const FICKLE = [/dlmalloc|raw_vec|vec_deque|hashbrown/, /collections::btree|slice::sort|::link::(?!decode)|State>::(remember|refresh_link|fragment)/];
 
 /** A function's path in Rust: `a::B::new` for the name `<a[1f]::B>::new`. */
 const pathOf = ({ name }) => name.replaceAll(/[<>]|(\[|\\5b)\w+(\]|\\5d)/g, "");
@@ -115,13 +115,8 @@ function splitPage(folder, program, old) {
  */
 async function splitEngine(folder, program) {
   const recording = recorder(program.module, program.pieces);
-  const notes = await firstVisit(folder, recording).catch((error) => {
-    // A release can do without a browser, but not with a page that fails in one.
-    if (!isMissing(error)) throw error;
-    console.error(`[build] the page starts with most of its engine: ${error.message.split("\n")[0]}`);
-    return [];
-  });
-  const stages = notes.map(recording.read);
+  const notes = await firstVisit(folder, recording).catch(withoutBrowser("the page starts with most of its engine"));
+  const stages = (notes ?? []).map(recording.read);
   const ran = (own, piece) =>
     stages.findIndex(({ ran }, i) => ran[piece.number] || (FICKLE[i].test(own.name) && ran[own.pieces[0].number]));
   const isRare = (own) => ran(own, own.pieces[0]) < 0 && RARE.some((path) => pathOf(own).startsWith(path));
