@@ -63,12 +63,8 @@ pub struct State {
     /// The last finished run. It stays on screen while the script has errors.
     pub done: Option<Shared<Done>>,
     pub time: Time,
-    /// Where to go when the next run is done, instead of staying where the page is.
-    arrival: Arrival,
-    /// The partition that a link names, until the run shows which one that is.
-    wanted: Option<String>,
-    /// The event that a link wants explained, by its place among all that can be.
-    wanted_reason: Option<usize>,
+    /// What to show when the next run is done, instead of staying where the page is.
+    arrival: Option<Arrival>,
     /// The link to the script as it was when last asked for, without anything to look at.
     link: Option<(AttrValue, String)>,
     /// The cluster at that instant. During a long replay, the cluster shown before.
@@ -137,13 +133,20 @@ enum Work {
     Decide,
 }
 
-/// Where to go when a run is done.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-enum Arrival {
-    Stay,
-    #[default]
-    Interesting,
-    At(Time),
+/// What to show of a run. By default, its most interesting instant and partition.
+#[derive(Clone, Debug, Default)]
+struct Arrival {
+    time: Option<Time>,
+    /// A partition's name.
+    partition: Option<String>,
+    /// The event to explain, by its place among all that can be explained.
+    why: Option<usize>,
+}
+
+impl Arrival {
+    fn at(time: Option<Time>) -> Arrival {
+        Arrival { time, ..Arrival::default() }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -191,6 +194,7 @@ impl State {
             shortcuts,
             keeping: keeping::Keeping::new(opening.page),
             lessons: Lessons::new(&opening.lessons),
+            arrival: Some(Arrival::default()),
             speed: SPEED_ONE,
             settings_folded: opening.settings_folded,
             address: opening.address.clone(),

@@ -32,8 +32,6 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         "bad" => "✖",
         _ => "–",
     };
-    // A bare "Why?" would seem to ask why nothing was lost.
-    let why = if matches!(&**tone, "good" | "neutral") { x.why_late } else { x.why_ask };
     let stale = ui.stale.then_some("stale");
     html! {
         <section class={classes!("panel", "verdict", tone.to_string(), stale)}
@@ -42,7 +40,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                 <span class="sign" aria-hidden="true">{ sign }</span>
                 <span><small>{ x.whole_run }{ x.colon }</small>{ &verdict.sentence }</span>
             </p>
-            <div class="next">{ next(&ui, &verdict.next, why, x) }</div>
+            <div class="next">{ next(&ui, &verdict.next, x) }</div>
             <div class="figures">
                 <dl>
                     { number(&ui, None, verdict.acknowledged, x) }
@@ -59,7 +57,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
 }
 
 /// The next step, as buttons with words.
-fn next(ui: &Ui, next: &Next, why: &'static str, x: &'static Texts) -> Html {
+fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
     match next {
         Next::Nothing => Html::default(),
         Next::Crash(msg) => {
@@ -73,7 +71,9 @@ fn next(ui: &Ui, next: &Next, why: &'static str, x: &'static Texts) -> Html {
                 </>
             }
         }
-        Next::Learn | Next::Ask | Next::Prevent(_) => {
+        Next::Late | Next::Learn | Next::Ask | Next::Prevent(_) => {
+            // A bare "Why?" would seem to ask why nothing was lost.
+            let why = if matches!(next, Next::Late) { x.why_late } else { x.why_ask };
             let ask = ui.say(Msg::WhyWorst);
             html! {
                 <>

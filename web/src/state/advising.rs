@@ -47,7 +47,7 @@ impl State {
                 leader.map_or(Next::Nothing, |leader| Next::Crash(crash(leader)))
             }
             // A frame needs the room for the note on the fix.
-            _ if done.late.is_some() && !self.embed => Next::Learn,
+            _ if done.late.is_some() && !self.embed => Next::Late,
             Tone::Good | Tone::Neutral => Next::Nothing,
         }
     }

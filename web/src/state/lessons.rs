@@ -241,7 +241,7 @@ impl State {
             *guess = answer.filter(|choice| *choice < bet.choices.len());
         }
         if let Some(time) = self.answered() {
-            self.arrival = Arrival::At(time);
+            self.arrival = Some(Arrival::at(Some(time)));
         }
     }
 
@@ -352,7 +352,7 @@ impl State {
             (None, None) => self.load_preset(engine::first_preset().id),
         }
         if let Some(time) = time {
-            self.arrival = Arrival::At(time);
+            self.arrival = Some(Arrival::at(Some(time)));
         }
     }
 
@@ -376,7 +376,7 @@ impl State {
         self.set_lesson_script(draft.map(|(_, script)| script.to_string()).or_else(start));
         // Before the reader has guessed, the cluster is as it was at first.
         let guesses = self.lessons.is_guessing();
-        self.arrival = if guesses { Arrival::At(Time::ZERO) } else { Arrival::Interesting };
+        self.arrival = Some(Arrival::at(guesses.then_some(Time::ZERO)));
     }
 
     /// Keeps what the reader has made of the script of this step. `None` is the script as it was.

@@ -116,7 +116,7 @@ impl State {
     pub(super) fn open_loss(&mut self) {
         let LossSearch::Done(searched) = self.losses.stage.clone() else { return };
         let Some(script) = searched.script() else { return };
-        self.arrival = Arrival::Interesting;
+        self.arrival = Some(Arrival::default());
         // The page then explains what this script loses.
         self.acted = true;
         self.add_own(script.to_owned());

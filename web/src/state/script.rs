@@ -85,11 +85,7 @@ impl State {
     }
 
     fn begin_run(&mut self) {
-        let first = match self.arrival {
-            Arrival::Stay => Some(self.time),
-            Arrival::Interesting => None,
-            Arrival::At(time) => Some(time),
-        };
+        let first = self.arrival.as_ref().map_or(Some(self.time), |arrival| arrival.time);
         self.job = engine::begin_run(&self.script, first, self.embed);
     }
 
@@ -112,19 +108,16 @@ impl State {
         // Whoever changed something by a control sees what is lost by it, wherever the page stands.
         let before = self.done.as_ref().filter(|_| std::mem::take(&mut self.acted));
         let lost = before.and_then(|before| done.newly_lost(before));
-        let wanted = self.wanted.take().and_then(|name| done.roster.find_partition(&name));
+        let stays = self.arrival.is_none();
+        let arrival = self.arrival.take().unwrap_or(Arrival::at(Some(self.time)));
         let is_missing = done.run.history().partition(self.partition).is_none();
-        if is_missing || self.arrival != Arrival::Stay {
+        if is_missing || !stays {
+            let wanted = arrival.partition.and_then(|name| done.roster.find_partition(&name));
             self.partition = wanted.unwrap_or(done.written);
             self.comparison.chosen = None;
         }
-        let first = match self.arrival {
-            Arrival::Stay => self.time,
-            Arrival::Interesting => done.interesting,
-            Arrival::At(time) => time,
-        };
-        self.arrival = Arrival::Stay;
-        let linked = self.wanted_reason.take().and_then(|place| done.asked_at(place));
+        let first = arrival.time.unwrap_or(done.interesting);
+        let linked = arrival.why.and_then(|place| done.asked_at(place));
         self.done = Some(done);
         self.list_events();
         self.examine_lesson();
@@ -158,7 +151,7 @@ impl State {
 
     pub(super) fn load_preset(&mut self, id: &str) {
         let Some(preset) = engine::preset(id) else { return };
-        self.arrival = preset.moment().map_or(Arrival::Interesting, Arrival::At);
+        self.arrival = Some(Arrival::at(preset.moment()));
         self.bad_link = None;
         // On a phone, its answer stands there.
         self.tab = Tab::Cluster;
@@ -174,9 +167,8 @@ impl State {
         match link::decode(fragment) {
             Ok(Link { text, view }) => {
                 self.bad_link = None;
-                self.arrival = view.time.map_or(Arrival::Interesting, Arrival::At);
-                self.wanted = view.selection.map(|it| format!("{}/{}", it.topic, it.partition));
-                self.wanted_reason = view.why;
+                let partition = view.selection.map(|it| format!("{}/{}", it.topic, it.partition));
+                self.arrival = Some(Arrival { time: view.time, partition, why: view.why });
                 if !self.embed && view.charts.iter().any(|chart| chart == COMPARISON) {
                     (self.comparison.open, self.comparison.is_wanted) = (true, true);
                 }

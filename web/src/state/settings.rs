@@ -20,7 +20,7 @@ impl State {
         };
         self.playing = None;
         if self.script.is_blank() {
-            self.arrival = Arrival::Interesting;
+            self.arrival = Some(Arrival::default());
         }
         let note = match &written.removed[..] {
             [] => fill(self.texts().line_changed, &[&written.edit.line]),

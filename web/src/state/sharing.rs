@@ -40,18 +40,8 @@ impl State {
 
     /// A link to a script, and to the instant shown in it.
     fn fragment_to(&self, script: &str) -> String {
-        let (time, partition, why) = match self.arrival {
-            // The run on screen, if any, is that of another script.
-            Arrival::At(time) => (Some(time), self.wanted.as_deref(), self.wanted_reason),
-            Arrival::Interesting => (None, self.wanted.as_deref(), self.wanted_reason),
-            Arrival::Stay => {
-                let done = self.done.as_ref();
-                let roster = done.map(|done| &done.roster).filter(|_| self.partition.0 > 0);
-                let place = |asked| done?.place_asked(self.time, self.partition, asked);
-                let partition = roster.map(|roster| roster.partition(self.partition));
-                (done.map(|_| self.time), partition, self.asked().and_then(place))
-            }
-        };
+        // Until its run is done, the page shows another script's, or nothing.
+        let Arrival { time, partition, why } = self.arrival.clone().unwrap_or_else(|| self.shown());
         let selection = partition.and_then(|name| {
             let (topic, number) = name.rsplit_once('/')?;
             let (topic, partition) = (topic.to_owned(), number.parse().ok()?);
@@ -60,6 +50,13 @@ impl State {
         let compared = self.comparison.open && !self.embed;
         let charts = compared.then(|| COMPARISON.to_owned()).into_iter().collect();
         format!("{script}{}", View { time, selection, why, charts, ..View::default() })
+    }
+
+    fn shown(&self) -> Arrival {
+        let Some(done) = &self.done else { return Arrival::default() };
+        let partition = (self.partition.0 > 0).then(|| done.roster.partition(self.partition));
+        let why = self.asked().and_then(|asked| done.place_asked(self.time, self.partition, asked));
+        Arrival { time: Some(self.time), partition: partition.map(str::to_owned), why }
     }
 
     /// Makes the link to the script anew, if the script has changed.

@@ -81,7 +81,8 @@ fn the_address_says_what_to_look_at_during_a_run_and_after_it() {
         Some(Effect::SetFragment(it)) => it[it.find('&').unwrap_or(it.len())..].to_owned(),
         other => panic!("{other:?}"),
     };
-    for view in ["", "&t=25s&r=a/1&why=1"] {
+    let linked = "&t=25s&r=a/1&why=1";
+    for (view, after) in [("", "&t=13.525s"), (linked, linked)] {
         let fragment = format!("{script}{view}");
         let (mut state, _) = State::open(Opening { fragment, ..Opening::default() });
         state.work(&mut || false);
@@ -92,7 +93,7 @@ fn the_address_says_what_to_look_at_during_a_run_and_after_it() {
             effects.extend(state.work(&mut || false));
         }
         assert!(effects.iter().any(|effect| matches!(effect, Effect::After(_, Msg::Remember))));
-        assert!(written(&mut state).starts_with("&t="));
+        assert_eq!(written(&mut state), after);
     }
 }
 

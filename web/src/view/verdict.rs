@@ -31,7 +31,11 @@ pub enum Next {
     Nothing,
     /// The script has no faults yet: offer to crash the leader.
     Crash(Msg),
+    /// Nothing is lost: offer to explain why records were late.
+    Late,
+    /// Offer to explain the harm.
     Learn,
+    /// Offer to look for a fix.
     Ask,
     /// Offer this change, which prevents the harm.
     Prevent(Suggestion),
