@@ -31,6 +31,7 @@ pub struct Memo(Option<Box<dyn Any>>);
 
 impl Memo {
     /// Makes a view from `sources`; `None` if they are the same as last time.
+    #[inline(never)] // one function for all views takes the browser 350 ms to optimise
     fn view<S: PartialEq + 'static>(
         &mut self,
         sources: S,

@@ -176,12 +176,8 @@ impl Store {
         let held = &self.0;
         held.handled.set(response.handled);
         for (number, view) in response.views {
-            let view = Shared::new(view);
-            if matches!(*view, View::Page(_)) {
-                held.page.replace(Some((number, view.clone())));
-            }
             held.open.borrow_mut().retain(|own| *own != number);
-            self.answer(number, view);
+            self.answer(number, Shared::new(view));
         }
         if held.sought.get().is_some_and(|(number, _)| number <= response.handled) {
             held.sought.set(None);
@@ -193,7 +189,11 @@ impl Store {
 
     fn answer(&self, number: u32, view: Shared<View>) {
         let part = self.0.parts.borrow().iter().find(|(own, _)| *own == number).cloned();
-        part.into_iter().for_each(|(_, part)| part.emit((number, view.clone())));
+        let Some((_, part)) = part else { return };
+        if matches!(*view, View::Page(_)) {
+            self.0.page.replace(Some((number, view.clone())));
+        }
+        part.emit((number, view));
         self.0.drawn.set(false);
         self.0.root.get().into_iter().for_each(UseForceUpdateHandle::force_update);
     }

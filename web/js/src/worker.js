@@ -8,6 +8,8 @@ const SLICE_MS = 8;
 const FRAME_MS = 15;
 /** After so much work the engine asks for all parts: it would take too long to repeat. */
 const REPEAT_MS = 1000;
+/** How long the engine rehearses moves of the slider, at most. */
+const REHEARSAL_MS = 400;
 
 const script = import.meta.url.replace("worker.js", "engine.js");
 const bindings = import(script).catch(() => null);
@@ -21,6 +23,8 @@ class Runner {
   /** All calls so far while parts are missing, and how long they took. */
   #calls = [];
   #spent = 0;
+  /** How many moves of the slider it has rehearsed, and how long that took. */
+  #rehearsed = [0, 0];
   #channel = new MessageChannel();
 
   constructor(send) {
@@ -40,6 +44,7 @@ class Runner {
     // Only a release has parts.
     this.#program = engine.program;
     for (let [isBusy, responded] = [false, 0]; ; ) {
+      if (!isBusy && responded) await this.#rehearse(engine);
       await this.#until(() => isBusy || this.#parts.length || this.#messages.length);
       await this.#nextTask();
       // The browser optimises the engine while it works, and starts over with each new part. So parts wait
@@ -74,6 +79,21 @@ class Runner {
     await program.start();
     for (const earlier of this.#calls) earlier();
     return this.#call(call);
+  }
+
+  /**
+   * The browser compiles code at its first use, and optimises it later. So an idle engine with all its parts
+   * goes through the run once, and the reader's first drag of the slider doesn't stutter.
+   */
+  async #rehearse(engine) {
+    while (this.#program?.isComplete && !this.#messages.length) {
+      const [start, [moves, spent]] = [performance.now(), this.#rehearsed];
+      const response = moves <= 33 && spent < REHEARSAL_MS && engine.rehearse(3 * moves);
+      if (!response) return;
+      this.#send(response);
+      this.#rehearsed = [moves + 1, spent + performance.now() - start];
+      await this.#nextTask();
+    }
   }
 
   #note(call) {

@@ -38,6 +38,12 @@ pub fn respond() -> Vec<u8> {
     encode(&opened(Backend::respond))
 }
 
+/// The bytes of a response that changes nothing: see [`Backend::rehearse`].
+#[wasm_bindgen]
+pub fn rehearse(percent: u8) -> Option<Vec<u8>> {
+    opened(|backend| backend.rehearse(percent)).as_ref().map(encode)
+}
+
 fn opened<T>(call: impl FnOnce(&mut Backend) -> T) -> T {
     BACKEND.with_borrow_mut(|backend| call(backend.as_mut().expect("the page was opened")))
 }
