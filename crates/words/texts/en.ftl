@@ -768,25 +768,25 @@ why-consumer-failed = { $consumer } stopped reading { $partition }: { $error }
 why-lost =
     { $count ->
         [one] { $count } acknowledged record of { $producer } in { $partition } is lost: number { $records }
-       *[other] { $count } acknowledged records of { $producer } in { $partition } are lost: { $records }
+       *[other] { $count } acknowledged records of { $producer } in { $partition } are lost: numbers { $records }
     }
 # $partition, $producer, $count, $records
 why-duplicated =
     { $count ->
         [one] { $count } record of { $producer } is in { $partition } more than once: number { $records }
-       *[other] { $count } records of { $producer } are in { $partition } more than once: { $records }
+       *[other] { $count } records of { $producer } are in { $partition } more than once: numbers { $records }
     }
 # $partition, $producer, $count, $records, $wait
 why-late =
     { $count ->
         [one] { $count } record of { $producer } in { $partition } was acknowledged late, { $wait } after sending: number { $records }
-       *[other] { $count } records of { $producer } in { $partition } were acknowledged late, up to { $wait } after sending: { $records }
+       *[other] { $count } records of { $producer } in { $partition } were acknowledged late, up to { $wait } after sending: numbers { $records }
     }
 # $producer, $count, $records
 why-pending =
     { $count ->
         [one] { $count } record of { $producer } still had no response when the run ended: number { $records }
-       *[other] { $count } records of { $producer } still had no response when the run ended: { $records }
+       *[other] { $count } records of { $producer } still had no response when the run ended: numbers { $records }
     }
 
 ## Explanations: what happened to nodes and links
@@ -1697,7 +1697,7 @@ verdict-head-empty = No records were sent.
 # $from, $to
 verdict-no-acks = no write succeeded from { $from } to { $to }
 # $longest, $times
-verdict-no-acks-often = no write succeeded for up to { $longest }, { $times } times
+verdict-no-acks-often = writes stopped { $times } times, for up to { $longest }
 # $count, $longest
 verdict-late =
     { $count ->

@@ -206,7 +206,10 @@ impl<'a> Causes<'a> {
         match selected.or(self.reasons.first()) {
             Some(reason) if selected.is_some() || all.faults.is_empty() && all.slow.is_empty() => {
                 let point = Point::Reason(Box::new(reason.clone()));
-                Gist { earlier: None, faults: Vec::new(), slow: Vec::new(), point }
+                // That reason names only the healthy leader, not the fault behind it.
+                let is_queued = matches!(reason.because, Because::QueuedBehind { .. });
+                let earlier = (is_queued && !all.faults.is_empty()).then(|| Box::new(all));
+                Gist { earlier, faults: Vec::new(), slow: Vec::new(), point }
             }
             _ => all,
         }
@@ -233,17 +236,11 @@ impl Why<'_> {
                 let others = replicas.iter().copied().filter(is_other).collect();
                 causes.gist(down, Point::NobodyInSync { others })
             }),
-            What::IsrShrunk { left, .. } => gist_of_lag(left, &causes),
-            What::IsrExpanded { joined, .. } => gist_of_return(joined, &causes),
-            What::Fenced { broker } | What::NodeDeleted { broker } => {
-                causes.find(|reason| match reason.because {
-                    Because::SessionEnded { .. } | Because::SessionExpired { .. } => {
-                        let timeout = reason.duration()?;
-                        Some(causes.all(Point::Silent { broker: *broker, timeout }))
-                    }
-                    _ => None,
-                })
+            What::IsrShrunk { left, .. } => {
+                gist_of_lag(left, &causes).or_else(|| gist_of_silence(&causes))
             }
+            What::IsrExpanded { joined, .. } => gist_of_return(joined, &causes),
+            What::Fenced { .. } | What::NodeDeleted { .. } => gist_of_silence(&causes),
             What::RegistrationRefused { broker, .. } => {
                 Some(causes.all(Point::OldSession { broker: *broker }))
             }
@@ -479,6 +476,16 @@ fn gist_of_lag(left: &[NodeId], causes: &Causes<'_>) -> Option<Gist> {
         })
     };
     too_far.or_else(fell_behind).map(|point| causes.all(point))
+}
+
+/// That a broker's session ran out.
+fn gist_of_silence(causes: &Causes<'_>) -> Option<Gist> {
+    causes.find(|reason| match reason.because {
+        Because::SessionEnded { broker, .. } | Because::SessionExpired { broker, .. } => {
+            Some(causes.all(Point::Silent { broker, timeout: reason.duration()? }))
+        }
+        _ => None,
+    })
 }
 
 fn gist_of_truncation(causes: &Causes<'_>) -> Option<Gist> {
