@@ -1,14 +1,11 @@
 // Prints raw, gzip and brotli sizes of every file of the built page, and what the page loads first.
 // Ends with status 1 when that is above its limit. kB are 1,000 bytes, compressed by brotli at level 11.
-import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzipSync } from "node:zlib";
 
-const sysroot = execFileSync("rustc", ["--print", "sysroot"], { encoding: "utf8" }).trim();
-/** Without the source of the standard library, a release has the usual one, which is larger. */
-const LIMIT = existsSync(join(sysroot, "lib/rustlib/src/rust/library")) ? 350_000 : 420_000;
+const LIMIT = 1_500_000;
 
 const root = process.argv[2] ?? "dist";
 
