@@ -33,7 +33,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     assert.ok(Math.abs(after.y - before.y) <= 1, `the brokers moved from ${before.y} to ${after.y}`);
     await uncovered(page, ".note, .lane .strip, .verdict .sentence, .track .fault, .transport .play");
     // The crash causes the outage. Shown only after the fix, it would look like its price.
-    await inSight(page, ".verdict .wait");
+    await inSight(page, ".verdict .parts");
     await uncovered(page, `${by("presets")} :text("(edited)")`);
     await inSight(page, by("why-worst"));
     await page.click(by("why-worst"));
@@ -53,7 +53,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     assert.equal(await page.locator(".seg.lost").count(), 0);
     const verdict = await inSight(page, by("verdict"));
     assert.equal(verdict.height, loss.height, "the verdict keeps its height");
-    await uncovered(page, ".note, .verdict .sentence, .verdict .wait, .why .reason, .track .fault");
+    await uncovered(page, ".note, .verdict .sentence, .verdict .parts, .why .reason, .track .fault");
   });
 }
 

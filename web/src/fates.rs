@@ -2,21 +2,19 @@
 
 use crate::view::Fate;
 use highwater_protocol::{Offset, order};
-use highwater_sim::ledger::{Answer, LateRecord, Ledger, Presence, RecordRun, Span};
+use highwater_sim::ledger::{Answer, LateRecord, Ledger, RecordRun, Span};
 
 /// Whether records had this fate.
 pub fn occurred(fate: Fate, records: &RecordRun) -> bool {
-    let failed = matches!(records.answer, Answer::Refused(_) | Answer::TimedOut);
     match fate {
         Fate::Notable => !records.is_ordinary(),
         Fate::Lost => records.is_lost(),
+        Fate::AtRisk => records.risk.is_some(),
         Fate::ReadAndGone => records.is_read_and_gone(),
         Fate::Late => records.late.is_some(),
         Fate::Refused => matches!(records.answer, Answer::Refused(_)),
         Fate::InDoubt => records.answer == Answer::TimedOut,
-        Fate::FailedButPresent => {
-            failed && matches!(records.presence, Presence::InLog | Presence::Possible)
-        }
+        Fate::FailedButPresent => records.answer.is_failure() && records.presence.is_kept(),
         Fate::Duplicated => !records.copies.is_empty(),
         Fate::Reordered => records.out_of_order,
         Fate::Pending => records.answer == Answer::Pending,
@@ -78,6 +76,7 @@ fn similar(a: &RecordRun, b: &RecordRun) -> bool {
     log(a) == log(b)
         && told(a) == told(b)
         && a.loss == b.loss
+        && a.risk == b.risk
         && a.out_of_order == b.out_of_order
         && (a.copies.is_empty() && b.copies.is_empty())
         && readers(a) == readers(b)

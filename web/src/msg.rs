@@ -28,6 +28,8 @@ pub enum Msg {
     /// Replace the script by this one, which was tried against the harm at this index. A note then
     /// says what has changed.
     Try(usize, String),
+    /// Make a run that ends in the middle of a failure longer, and repair what it waits for.
+    RunOn,
     /// Open the comparison with other replication schemes, or close it.
     ShowComparison(bool),
     /// Compare the partition of this name, whichever one the page shows.

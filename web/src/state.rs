@@ -258,6 +258,7 @@ impl State {
             Msg::Own(msg) => self.own(msg),
             Msg::Learn(msg) => self.take_lesson(msg),
             Msg::Try(harm, script) => self.try_variant(harm, script),
+            Msg::RunOn => self.run_on(),
             Msg::Advise => self.advise(),
             Msg::ShowComparison(open) => self.show_comparison(open),
             Msg::ChooseCompared(name) => self.comparison.chosen = self.find_partition(&name),

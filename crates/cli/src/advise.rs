@@ -4,7 +4,7 @@ use crate::arguments::Advise;
 use crate::run::{Checks, Ran, ran};
 use crate::search::{self, Scope};
 use crate::{Answer, json, source};
-use highwater_explain::counterfactual::{AdviceWriter, Advisor};
+use highwater_explain::counterfactual::{AdviceWriter, Advisor, grouped};
 use highwater_report::AdviceReport;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
@@ -29,11 +29,12 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     if advice.is_empty() {
         writeln!(out, "{}", highwater_words::texts(lang).advice.nothing)?;
     }
-    for (i, advice) in advice.iter().enumerate() {
+    for (i, (index, others)) in grouped(advice).into_iter().enumerate() {
         if i > 0 {
             writeln!(out)?;
         }
-        for (i, line) in writer.advice(advice).iter().enumerate() {
+        let advice = &advice[index];
+        for (i, line) in writer.advice_for(advice, others).iter().enumerate() {
             writeln!(out, "{}{line}", if i == 0 { "" } else { "  " })?;
         }
         if options.scripts {

@@ -33,6 +33,10 @@ impl Entry {
 
 /// A diagnostic as it is printed.
 pub fn render(diagnostic: &Diagnostic, source: &Source, paint: Paint) -> String {
+    if diagnostic.is_quiet() {
+        let line = format!("{}: {}", source.name, diagnostic.message(source.lang));
+        return paint.dim(&line) + "\n";
+    }
     let severity = match diagnostic.severity() {
         Severity::Error => paint.red("error"),
         Severity::Warning => paint.yellow("warning"),

@@ -40,7 +40,7 @@ pub fn write(
     if let Some((headline, cause)) = report.verdict.split_first() {
         writeln!(out, "{}", style.paint.bold(headline))?;
         cause.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
-        if !cause.is_empty() {
+        if report.tone.is_harmful() {
             writeln!(out, "  {}", fill(x.advise, &[extras.advise]))?;
         }
     }
@@ -54,7 +54,7 @@ pub fn write(
     }
     clients::write(report, style, out)?;
     writeln!(out)?;
-    guarantees(report, style).iter().try_for_each(|line| writeln!(out, "{line}"))?;
+    guarantees(report, run, style).iter().try_for_each(|line| writeln!(out, "{line}"))?;
     writeln!(out, "{}", fill(x.simulated, &[&duration(Micros(report.end_us)), &report.seed]))?;
     style.heading(x.partitions, out)?;
     for (partition, served) in report.partitions.iter().zip(&report.availability) {
@@ -75,7 +75,7 @@ pub fn write(
 }
 
 /// Which of Kafka's guarantees did not hold, and how many did.
-fn guarantees(report: &Report, style: Style) -> Vec<String> {
+fn guarantees(report: &Report, run: &Run, style: Style) -> Vec<String> {
     let texts = style.texts().verdict;
     let lines = |guarantee: &&GuaranteeReport, template| {
         let first = guarantee.first_us.map(Time);
@@ -86,7 +86,7 @@ fn guarantees(report: &Report, style: Style) -> Vec<String> {
     let broken = with(GuaranteeState::Broken).map(|guarantee| lines(&guarantee, texts.broken));
     // The verdict already reports records that were lost without a guarantee (I12).
     let others = with(GuaranteeState::NotGuaranteed).filter(|guarantee| guarantee.id != "I12");
-    let others = others.map(|guarantee| lines(&guarantee, texts.not_promised));
+    let others = others.map(|guarantee| guarantee.not_guaranteed(run, style.lang));
     let held = with(GuaranteeState::Kept).count();
     let held = (held > 0).then(|| fill(texts.kept, &[&held.to_string()]));
     broken.chain(others).chain(held).collect()
@@ -95,7 +95,13 @@ fn guarantees(report: &Report, style: Style) -> Vec<String> {
 /// How long a partition was unavailable; nothing if it never was.
 fn availability(served: &AvailabilityReport, style: Style, out: &mut impl Write) -> io::Result<()> {
     let x = style.texts().summary;
-    let times = [(served.no_working_leader_us, x.leaderless), (served.stalled_us, x.stalled)];
+    let stopped =
+        if served.writes_stopped == served.stalled { 0 } else { served.writes_stopped_us };
+    let times = [
+        (served.no_working_leader_us, x.leaderless),
+        (served.stalled_us, x.stalled),
+        (stopped, x.writes_stopped),
+    ];
     let times = times.into_iter().filter(|(time, _)| *time > 0);
     let said = times.map(|(time, text)| fill(text, &[&rough_duration(Micros(time))]));
     let said = said.collect::<Vec<_>>().join(style.texts().verdict.list);

@@ -171,7 +171,10 @@ fn compile(lines: &[Line]) -> Result<(Schedule, Vec<Doing>)> {
     let text: String = lines.iter().map(|(_, line)| format!("{line}\n")).collect();
     let compiled = highwater_scenario::compile(&text);
     let line = |number: u32| &lines[number as usize - 1];
-    let refused = |found: &Diagnostic| script::refusal(line(found.start.line), found);
+    let refused = |found: &Diagnostic| {
+        script::refusal(line(found.start.line), found)
+            .or_else(|| script::refusal_of_harmless(lines, found))
+    };
     if let Some(error) = compiled.diagnostics.iter().find_map(refused) {
         return Err(error);
     }

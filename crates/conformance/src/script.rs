@@ -195,6 +195,18 @@ pub fn refusal((step, line): &Line, diagnostic: &Diagnostic) -> Option<CaseError
     (!decides_nothing).then(|| CaseError(format!("{place}{line}: {message}")))
 }
 
+/// The same for each line with one of the settings that a diagnostic calls harmless. They don't
+/// change a verdict, but some change details that a recording has.
+pub fn refusal_of_harmless(lines: &[Line], diagnostic: &Diagnostic) -> Option<CaseError> {
+    let Problem::HarmlessKeys { keys } = &diagnostic.problem else { return None };
+    keys.split(", ").map(|key| key.trim_matches('`')).find_map(|key| {
+        let problem = Problem::IgnoredKey { key: key.to_owned() };
+        let ignored = Diagnostic { problem, ..diagnostic.clone() };
+        let mut own = lines.iter().filter(|(_, line)| line.contains(&format!(" {key}=")));
+        own.find_map(|line| refusal(line, &ignored))
+    })
+}
+
 /// Whether a setting that Highwater does not simulate decides nothing of what is recorded: sizes of
 /// pools and buffers, what is kept for longer than a recording takes, and parts of Kafka that no
 /// step uses.

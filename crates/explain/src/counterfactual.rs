@@ -1,20 +1,22 @@
-//! What if: which single setting, set otherwise, would have kept what was lost, found by running
+//! What if: which single change of a setting or of the cluster would have helped, found by running
 //! the same schedule with it, from the same seed; and what it would have cost.
 //!
 //! [`Advisor`] works in slices: a page can go on with it between two frames. The order of what it
 //! tries depends on the script alone. Where no single change helps, it tries pairs.
 
 mod advisor;
+mod blame;
 mod candidates;
 mod change;
 mod effect;
 mod figures;
 mod price;
 mod settings;
+mod shape;
 mod writer;
 
 pub use advisor::{Advisor, Work};
-pub use change::{Burden, Change};
+pub use change::{Burden, Change, Owner};
 pub use figures::{Figures, PartitionFigures, ProducerFigures};
 pub use price::Price;
 pub use writer::AdviceWriter;
@@ -25,7 +27,7 @@ use highwater_protocol::order;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Harm {
     pub kind: HarmKind,
-    /// Whose it is: the index of a producer in the schedule, or the id of the leaderless partition.
+    /// Whose it is: the index of a producer or consumer in the schedule, or the id of a partition.
     pub of: u16,
 }
 
@@ -37,16 +39,25 @@ pub enum HarmKind {
     Duplicated,
     /// Records were refused or timed out, or had no response until the run ended.
     Failed,
-    /// Writes waited for longer than a failover takes.
+    /// Writes stopped for a while, or were slow.
     Waited,
-    /// A partition had no leader for a while.
+    /// A partition had no working leader for a while.
     Leaderless,
+    /// Acknowledged records are neither safe nor lost at the end.
+    AtRisk,
+    /// A consumer got nothing for a while, although there were committed records.
+    Unread,
 }
 
 impl HarmKind {
     /// Whether it is measured in time, not in records.
     pub fn is_time(self) -> bool {
-        matches!(self, HarmKind::Waited | HarmKind::Leaderless)
+        matches!(self, HarmKind::Waited | HarmKind::Leaderless | HarmKind::Unread)
+    }
+
+    /// Whether it is about the records in the log, not about getting them in or out.
+    fn is_of_data(self) -> bool {
+        matches!(self, HarmKind::Lost | HarmKind::AtRisk | HarmKind::Duplicated)
     }
 }
 
@@ -103,11 +114,15 @@ impl Advice {
         all.into_iter()
     }
 
-    /// The single change to recommend: of those that help fully, weaken no durability and lose no
-    /// other records, the one with the least burden, then with the lowest price in records, then in
-    /// time without a leader.
+    /// The single change to recommend: of those that help fully, weaken no durability, lose no
+    /// other records and don't depend on this run's timing, the one with the least burden, then
+    /// with the lowest price in records, then in time without a leader.
     pub fn fix(&self) -> Option<&Trial> {
-        let good = |trial: &&Trial| trial.helps == Helps::Fully && !trial.weakens_durability;
+        let good = |trial: &&Trial| {
+            trial.helps == Helps::Fully
+                && !trial.weakens_durability
+                && trial.burden != Burden::Timing
+        };
         let priced = self.singles.iter().filter(good).filter_map(|trial| {
             let price = trial.price(self)?;
             (price.lost == 0).then_some((trial, price))
@@ -117,4 +132,30 @@ impl Advice {
         });
         best.map(|(trial, _)| trial)
     }
+}
+
+/// The advice to show, by index, each with the number of others that it stands for. Partitions
+/// without a leader are one entry, that of the worst, if the same changes help them as much.
+pub fn grouped(all: &[Advice]) -> Vec<(usize, usize)> {
+    let results = |advice: &Advice| -> Vec<(Vec<Change>, Helps)> {
+        let trials = advice.singles.iter().chain(&advice.pairs);
+        trials.map(|trial| (trial.changes.clone(), trial.helps)).collect()
+    };
+    let mut groups: Vec<(usize, usize)> = Vec::new();
+    for (index, advice) in all.iter().enumerate() {
+        let is_alike = |(first, _): &&mut (usize, usize)| {
+            [advice, &all[*first]].iter().all(|it| it.harm.kind == HarmKind::Leaderless)
+                && results(&all[*first]) == results(advice)
+        };
+        match groups.iter_mut().find(is_alike) {
+            Some((worst, others)) => {
+                *others += 1;
+                if advice.amount > all[*worst].amount {
+                    *worst = index;
+                }
+            }
+            None => groups.push((index, 0)),
+        }
+    }
+    groups
 }

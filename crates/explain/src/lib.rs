@@ -1,14 +1,18 @@
 //! Why: from what happened in a run, backwards along its causes, to the faults and settings that
 //! explain it; as data first, as sentences in three languages last.
 
+pub mod assessment;
 pub mod counterfactual;
 pub mod headline;
 pub mod message;
 pub mod rolling;
+pub mod unfinished;
 pub mod verdict;
 pub mod why;
 
+pub use assessment::{Assessment, Part};
 pub use headline::Headline;
 pub use rolling::Rolling;
+pub use unfinished::Unfinished;
 pub use verdict::Verdict;
 pub use why::{Explanation, Reading, Why};

@@ -1,62 +1,115 @@
-//! The verdict on a run, for every place that shows one: what happened to the data, why, and why
-//! expectations failed.
+//! The verdict on a run, for every place that shows one: what happened to data, writes and reads,
+//! why, what is left open, and why expectations failed.
 
-use crate::headline::{Headline, Tone, Totals};
-use crate::message::Sentences;
-use crate::why::{self, What, Why};
+use crate::assessment::{Assessment, Part};
+use crate::headline::{Headline, Totals};
+use crate::message::figures::count;
+use crate::message::{Sentences, fill, headline};
+use crate::why::{self, Explanation, What, Why};
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Subject};
 use highwater_sim::Run;
 use highwater_sim::ledger::Ledger;
-use std::cell::OnceCell;
+use std::collections::BTreeSet;
 
 #[derive(Debug)]
 pub struct Verdict<'a> {
     pub headline: Headline,
+    pub assessment: Assessment,
     run: &'a Run,
     ledger: Ledger,
-    /// Built only when something has to be explained.
-    why: OnceCell<Why<'a>>,
+    why: Why<'a>,
     sentences: Sentences,
 }
 
 impl<'a> Verdict<'a> {
     pub fn new(run: &'a Run, lang: Lang) -> Verdict<'a> {
         let ledger = run.ledger();
-        let headline = Headline::new(run, &Totals::of(&run.outcome()), &ledger);
-        let sentences = Sentences::new(run, lang);
-        Verdict { headline, run, ledger, why: OnceCell::new(), sentences }
+        let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
+        let (headline, why) = (assessment.headline().clone(), Why::with(run, &ledger));
+        Verdict { headline, assessment, run, ledger, why, sentences: Sentences::new(run, lang) }
     }
 
     pub fn ledger(&self) -> &Ledger {
         &self.ledger
     }
 
-    fn why(&self) -> &Why<'a> {
-        self.why.get_or_init(|| Why::with(self.run, self.ledger()))
+    pub fn why(&self) -> &Why<'a> {
+        &self.why
     }
 
-    /// What happened to the data, then the causes of the worst harm in order of time. One sentence
-    /// each.
+    /// The worst that happened, its causes in order of time, the rest about data, writes and reads,
+    /// and the remarks. One or two sentences each.
     pub fn lines(&self) -> Vec<String> {
-        let mut sentences = vec![self.headline.sentence(self.sentences.lang())];
-        if let Some(worst) = self.worst() {
-            sentences.extend(self.sentences.cause(&self.why().explain(worst)));
+        let (lang, assessment) = (self.sentences.lang(), &self.assessment);
+        let mut lines = vec![self.headline.sentence(lang)];
+        let worst = self.worst().map(|worst| self.why.explain(worst));
+        lines.extend(worst.iter().flat_map(|worst| self.cause(worst)));
+        for part in Part::ALL {
+            let rest = assessment.about(part).filter(|statement| **statement != self.headline);
+            lines.extend(rest.map(|statement| headline::sentence(statement, lang)));
+            // The first sentence always says what became of the data.
+            if part != Part::Data && assessment.about(part).next().is_none() {
+                lines.push(self.part(part));
+            }
         }
-        sentences
+        let is_said = worst.is_some_and(|worst| worst.gist.later.is_some());
+        let remarks = remarks(&self.why, assessment, &self.sentences);
+        let remarks =
+            remarks.into_iter().filter(|it| !is_said || it.kind != RemarkKind::Controllers);
+        lines.extend(remarks.map(|remark| remark.text));
+        let run_on = |open| headline::run_on(open, self.run.schedule(), self.sentences.names());
+        lines.extend(assessment.unfinished.as_ref().map(run_on));
+        lines
     }
 
-    /// What happened to the data, and the most important reason: one sentence each.
+    /// The causes of the worst event, and how much of the headline that is if it isn't all.
+    fn cause(&self, worst: &Explanation) -> Vec<String> {
+        let texts = highwater_words::texts(self.sentences.lang()).verdict;
+        let mut lines = self.sentences.cause(worst);
+        match &self.headline {
+            Headline::WriteOutage(outage) | Headline::ReadOutage(outage)
+                if outage.intervals.len() > 1 =>
+            {
+                lines.iter_mut().take(1).for_each(|line| *line = fill(texts.longest, &[line]));
+            }
+            Headline::Lost(all) => {
+                let alike = self.lost_alike(worst);
+                lines.extend((alike < *all).then(|| fill(texts.explains, &[&count(alike)])));
+            }
+            _ => {}
+        }
+        lines
+    }
+
+    /// How many records were lost by the same faults as these.
+    fn lost_alike(&self, worst: &Explanation) -> u64 {
+        let blamed = |of: &Explanation| of.gist.blamed().map(|it| it.fact).collect::<BTreeSet<_>>();
+        let alike = |subject: &why::Subject| match subject.what {
+            What::Lost { count, .. } => {
+                let (own, worst) = (blamed(&self.why.explain(subject)), blamed(worst));
+                (own == worst || !own.is_disjoint(&worst)).then_some(count)
+            }
+            _ => None,
+        };
+        self.why.subjects().iter().filter_map(alike).sum()
+    }
+
+    /// All that there is to say about data, writes or reads.
+    pub fn part(&self, part: Part) -> String {
+        headline::part(&self.assessment, part, self.sentences.lang())
+    }
+
+    /// The worst that happened, and the most important reason: one sentence each.
     pub fn in_short(&self) -> Vec<String> {
-        let reason = self.worst().map(|worst| self.sentences.gist(&self.why().explain(worst)));
+        let reason = self.worst().map(|worst| self.sentences.gist(&self.why.explain(worst)));
         [self.headline.sentence(self.sentences.lang())].into_iter().chain(reason).collect()
     }
 
     /// The harm that the headline is about, if there is any.
-    fn worst(&self) -> Option<&why::Subject> {
-        let is_bad = matches!(self.headline.tone(), Tone::Bad | Tone::Fair);
-        if is_bad { self.why().worst() } else { None }
+    pub fn worst(&self) -> Option<&why::Subject> {
+        self.why.about(&self.headline)
     }
 
     /// Why an expectation failed, by the fact that decided it: what happened, then why, in one
@@ -84,4 +137,42 @@ impl<'a> Verdict<'a> {
         let explained = subject.map(|subject| self.why().explain(subject));
         explained.map_or_else(Vec::new, |explained| self.sentences.explanation(&explained))
     }
+}
+
+/// Something that a reader must know without asking for it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Remark {
+    pub kind: RemarkKind,
+    pub text: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RemarkKind {
+    Controllers,
+    StoppedItself,
+    Diverged,
+    NotSimulated,
+    Unfinished,
+}
+
+/// The remarks on a run. Of several events of a kind, they name the longest or else the first.
+pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) -> Vec<Remark> {
+    let event = |kind, is_it: fn(&What) -> bool| {
+        let all = why.subjects().iter().rev().filter(|subject| is_it(&subject.what));
+        let subject = all.max_by_key(|subject| subject.length())?;
+        let is_headline = why.about(assessment.headline()) == Some(subject);
+        let text = sentences.subject(subject) + sentences.full_stop();
+        (!is_headline).then_some(Remark { kind, text })
+    };
+    let events = [
+        event(RemarkKind::Controllers, |what| matches!(what, What::NoController { .. })),
+        event(RemarkKind::Diverged, |what| matches!(what, What::Diverged { .. })),
+        event(RemarkKind::StoppedItself, |what| matches!(what, What::StoppedItself { .. })),
+    ];
+    let names = sentences.names();
+    let omitted = headline::not_simulated(why.run().schedule(), names).into_iter();
+    let omitted = omitted.map(|text| Remark { kind: RemarkKind::NotSimulated, text });
+    let open = assessment.unfinished.iter().map(|open| headline::unfinished(open, names));
+    let open = open.map(|text| Remark { kind: RemarkKind::Unfinished, text });
+    events.into_iter().flatten().chain(omitted).chain(open).collect()
 }

@@ -6,6 +6,8 @@
 
 mod broker;
 mod consumer;
+mod controllers;
+mod divergence;
 mod election;
 mod explanation;
 mod fault;
@@ -18,23 +20,23 @@ mod look;
 mod loss;
 mod produce;
 mod reference;
+mod risk;
 mod rules;
 mod setting;
+mod subject;
 mod truncation;
 mod worst;
 
-pub use explanation::{
-    Because, Eligibility, Explanation, JoinRule, Reason, Subject, Unclean, What,
-};
+pub use explanation::{Because, Eligibility, Explanation, JoinRule, Reason, Unclean};
 pub use fault::{Fault, FaultKind};
 pub use gist::{Gist, Point, Slow};
 pub use reference::Reference;
 pub use setting::{Setting, Source, Value};
+pub use subject::{Subject, What};
 
 use fault::Faults;
 use highwater_protocol::{FactId, Micros, PartitionId, Time};
-use highwater_sim::history::Interval;
-use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::{Availability, Ledger};
 use highwater_sim::{Fact, Run};
 use std::rc::Rc;
 
@@ -57,8 +59,12 @@ pub struct Reading {
     registrations: Vec<(FactId, Fact)>,
     /// Facts about brokers that lead or follow from then on.
     roles: Vec<look::Role>,
-    /// When each partition had no working leader.
-    outages: Vec<(PartitionId, Vec<Interval>)>,
+    /// When each partition could not be used, ascending by id.
+    availability: Vec<Availability>,
+    /// When the high watermark of each partition was stuck, by id.
+    stalls: Vec<Vec<Subject>>,
+    /// When no controller could act.
+    no_controller: Vec<Subject>,
     fates: loss::Fates,
     late: Vec<late::LateRun>,
     subjects: Vec<Subject>,
@@ -78,13 +84,13 @@ impl<'a> Why<'a> {
 
     /// The same, of a run whose ledger is there already.
     pub fn with(run: &'a Run, ledger: &Ledger) -> Why<'a> {
-        let partitions = ledger.partitions.iter();
-        let outages = partitions.map(|own| (own.partition, own.no_working_leader.clone()));
         let reading = Reading {
             faults: Faults::of(run),
             registrations: look::registrations(run),
             roles: look::roles(run),
-            outages: outages.collect(),
+            availability: ledger.partitions.clone(),
+            stalls: Vec::new(),
+            no_controller: Vec::new(),
             fates: loss::Fates::default(),
             late: late::intervals(run, ledger),
             subjects: Vec::new(),
@@ -92,7 +98,11 @@ impl<'a> Why<'a> {
         let mut why = Why { run, reading: Rc::new(reading) };
         let fates = loss::Fates::of(&why, ledger);
         why.reading_mut().fates = fates;
-        let subjects = gather::subjects(&why);
+        let stalls = run.history().partitions.iter().map(|known| why.stalls(known)).collect();
+        why.reading_mut().stalls = stalls;
+        let no_controller = why.times_without_controller();
+        why.reading_mut().no_controller = no_controller;
+        let subjects = gather::subjects(&why, ledger);
         why.reading_mut().subjects = subjects;
         why
     }
@@ -100,6 +110,10 @@ impl<'a> Why<'a> {
     /// Goes on with what was read of this run before.
     pub fn again(run: &'a Run, reading: Rc<Reading>) -> Why<'a> {
         Why { run, reading }
+    }
+
+    pub fn run(&self) -> &'a Run {
+        self.run
     }
 
     pub fn reading(&self) -> Rc<Reading> {
@@ -123,15 +137,18 @@ impl<'a> Why<'a> {
             | What::IsrShrunk { .. }
             | What::IsrExpanded { .. }
             | What::Reassigned { .. } => self.change_reasons(subject),
-            What::ProposalRefused { error, .. } => {
+            What::ProposalRefused { error, .. } if self.features().alter_partition => {
                 vec![Reason::new(Because::RefusedBecause { error })]
+            }
+            What::ProposalRefused { leader, .. } => {
+                vec![Reason::new(Because::NewerInZooKeeper { leader })]
             }
             What::Fenced { broker } => self.fencing(broker, fact),
             What::NodeDeleted { broker } => self.gone(broker, fact),
             What::Unfenced { broker } | What::NodeCreated { broker } => {
                 self.coming_back(broker, time)
             }
-            What::ShuttingDown { .. } => self.shutdown(fact),
+            What::ShuttingDown { broker } => self.stopping(broker, fact),
             What::RegistrationRefused { broker, .. } => self.refused_registration(broker, subject),
             What::HighWatermarkHeld { leader, .. } => {
                 self.held(subject).into_iter().chain(self.others_waited(subject, leader)).collect()
@@ -141,9 +158,28 @@ impl<'a> Why<'a> {
             What::PositionReset { .. } | What::ConsumerFailed { .. } => self.position(subject),
             What::Lost { .. } | What::Duplicated { .. } => self.way_of_records(subject),
             What::Late { .. } | What::Pending { .. } => self.delay(subject),
+            What::AtRisk { .. } => self.risk(subject),
+            What::NoController { .. } => self.without_controller(subject),
+            What::StoppedItself { broker } => self.stopped_itself(broker, subject.time),
+            What::Diverged { .. } => self.divergence(),
+            What::ReadsStopped { consumer } => self.unread(consumer, subject),
+            What::Missed { consumer, .. } => self.passed_over(consumer, subject),
+            What::Unavailable => self.unavailable(subject),
         };
-        let reasons = distinct(reasons);
+        let mut reasons = distinct(reasons);
         let gist = self.gist(subject, &reasons);
+        // The story has every fault that the one sentence blames.
+        let blamed = gist.blamed().filter_map(|fault| self.reading.faults.told_by(fault.fact));
+        let is_told = |fault: &Fault| reasons.iter().any(|it| it.fact == Some(fault.fact));
+        let missing: Vec<Fault> = blamed.filter(|fault| !is_told(fault)).collect();
+        reasons.extend(missing.into_iter().map(Reason::from));
+        let omitted = &self.run.schedule().environment.omitted;
+        for settings in reasons.iter_mut().map(|reason| &mut reason.settings) {
+            settings.retain(|setting| !omitted.not_in_release.contains(&setting.key));
+            let defaults =
+                settings.iter_mut().filter(|it| omitted.older_defaults.contains(&it.key));
+            defaults.for_each(|setting| setting.source = Source::Default);
+        }
         Explanation { subject: subject.clone(), gist, reasons, features: *self.features() }
     }
 

@@ -102,7 +102,7 @@ fn no_effect_begins_before_its_cause() {
             let gist = why.explain(subject).gist;
             let first = gist.earlier.as_deref().unwrap_or(&gist);
             let began = match first.point {
-                Point::NoLeader { since } => Some(since),
+                Point::NoLeader { since, .. } => Some(since),
                 _ => first.faults.first().map(|fault| fault.time),
             };
             assert!(

@@ -74,7 +74,10 @@ fn weaker_durability_is_never_free() {
                 assert!(singles.is_sorted(), "{}: {output:#?}", preset.id);
                 for trial in advice.singles.iter().chain(&advice.pairs) {
                     let words = writer.trial(advice, trial);
-                    let is_weaker = trial.changes.iter().any(is_weaker);
+                    let lost = |it: &Figures| it.producers.iter().map(|own| own.lost).sum::<u64>();
+                    let loses_more =
+                        trial.figures.as_ref().is_some_and(|it| lost(it) > lost(&advice.before));
+                    let is_weaker = loses_more || trial.changes.iter().any(is_weaker);
                     assert_eq!(words.contains(texts.weaker.trim()), is_weaker, "{words}");
                     assert!(!(is_weaker && words.contains(texts.at_no_price.trim())), "{words}");
                     assert_eq!(trial.weakens_durability, is_weaker, "{words}");

@@ -255,6 +255,15 @@ impl Broker {
         self.partitions.iter()
     }
 
+    /// Requests and responses that have arrived and have had no effect yet.
+    pub fn backlog(&self) -> impl Iterator<Item = &Envelope> {
+        let blocked = self.zookeeper.iter().flat_map(|member| member.blocked());
+        self.server
+            .waiting()
+            .chain(blocked)
+            .chain(self.handlers.iter().flat_map(|handlers| handlers.jobs()))
+    }
+
     pub fn replicas(&self) -> Vec<ReplicaView> {
         self.partitions
             .iter()

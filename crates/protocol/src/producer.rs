@@ -115,6 +115,19 @@ impl Producer {
         self.next_value
     }
 
+    /// The records without a response so far, in no order: partition, first value and count.
+    pub fn unanswered(&self) -> impl Iterator<Item = (PartitionId, u64, u32)> {
+        let batches = self.partitions.iter().flat_map(|partition| {
+            let sent = partition.in_flight.iter().filter(|sent| !sent.done);
+            let all = sent.map(|sent| &sent.batch).chain(&partition.queue);
+            all.map(|batch| (partition.id, batch.first_value, batch.count))
+        });
+        let blocked = self.blocked.iter().map(|call| {
+            (self.partitions[usize::from(call.place)].id, call.first_value, call.count)
+        });
+        batches.chain(blocked)
+    }
+
     #[inline(never)]
     pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {

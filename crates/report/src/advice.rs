@@ -30,12 +30,12 @@ pub struct AdviceReport {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Advice"))]
 pub struct HarmReport {
-    /// `lost`, `duplicated`, `failed`, `waited` or `leaderless`.
+    /// `lost`, `at_risk`, `duplicated`, `failed`, `waited`, `unread` or `leaderless`.
     #[serde(with = "HarmWord")]
     pub harm: HarmKind,
-    /// The producer, or the partition without a leader.
+    /// The producer, the consumer, or the partition without a working leader.
     pub subject: String,
-    /// Number of records, or microseconds of waiting or without a leader.
+    /// Number of records, or microseconds of waiting or without a working leader.
     pub amount: u64,
     /// The problem in words.
     pub text: String,
@@ -75,7 +75,7 @@ pub struct TrialReport {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ChangedSettingReport {
-    /// Kafka's name of it.
+    /// Kafka's name of it, or the script's word for another change, such as `controllers`.
     pub key: &'static str,
     /// The value that was tried.
     pub value: String,
@@ -93,7 +93,7 @@ pub struct PriceReport {
     pub lost: u64,
     /// More extra copies.
     pub duplicated: u64,
-    /// More time without a leader.
+    /// More time without a working leader.
     pub leaderless_us: u64,
     /// More time without progress for `acks=all`.
     pub stalled_us: u64,
@@ -123,7 +123,7 @@ impl HarmReport {
             harm: advice.harm.kind,
             subject: writer.subject(advice.harm),
             amount: advice.amount,
-            text: writer.harm(advice.harm, advice.amount),
+            text: writer.heading(advice, 0),
             singles: trials(&advice.singles),
             pairs: trials(&advice.pairs),
             incomplete: advice.is_incomplete,
@@ -141,7 +141,7 @@ impl TrialReport {
             changes: trial.changes.iter().map(change).collect(),
             helps: trial.helps,
             weakens_durability: trial.weakens_durability,
-            left: trial.figures.as_ref().map(|figures| figures.amount(advice.harm)),
+            left: trial.figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before)),
             price: trial.price(advice).map(PriceReport::from),
             text: writer.trial(advice, trial),
             script: trial.script.clone(),

@@ -1,6 +1,6 @@
 //! The results of producers, and the positions of consumers.
 
-use super::{ConsumerReport, Names, PositionReport, ProducerReport};
+use super::{ConsumerReport, Names, OutagesReport, PositionReport, ProducerReport};
 use highwater_protocol::{Event, NodeId, PartitionId};
 use highwater_sim::ledger::{Ledger, RecordRun};
 use highwater_sim::schedule::ProducerSpec;
@@ -30,6 +30,8 @@ pub(super) fn producers(
             pending: outcome.pending,
             lost: outcome.lost,
             lost_values: pairs(&outcome.lost_values),
+            at_risk: outcome.at_risk,
+            at_risk_values: pairs(&outcome.at_risk_values),
             duplicated: outcome.duplicated,
             duplicated_values: pairs(&outcome.duplicated_values),
             failed_but_present: outcome.failed_but_present,
@@ -38,6 +40,7 @@ pub(super) fn producers(
             read_and_gone: own.count(RecordRun::is_read_and_gone),
             latency: own.latency.into(),
             errors: errors(run, run.producer_node(index)),
+            outages: OutagesReport::new(run, &own.outages, names),
         }
     };
     each.map(report).collect()
@@ -59,7 +62,7 @@ fn errors(run: &Run, producer: NodeId) -> BTreeMap<String, u64> {
 }
 
 /// Every consumer, in the order of the schedule.
-pub(super) fn consumers(run: &Run, names: &Names) -> Vec<ConsumerReport> {
+pub(super) fn consumers(run: &Run, ledger: &Ledger, names: &Names) -> Vec<ConsumerReport> {
     let history = run.history();
     let position = |partition: PartitionId, position: i64| {
         let partition = &history.partitions[usize::from(partition.0)];
@@ -71,12 +74,15 @@ pub(super) fn consumers(run: &Run, names: &Names) -> Vec<ConsumerReport> {
             behind: (high_watermark - position).max(0),
         }
     };
-    let each = run.schedule().consumers.iter().zip(&history.consumers);
-    let report = |(spec, consumer): (&highwater_sim::schedule::ConsumerSpec, &_)| {
-        let highwater_sim::history::ConsumerHistory { positions, .. } = consumer;
-        let positions =
-            positions.iter().map(|(id, series)| position(*id, series.last().unwrap_or(0)));
-        ConsumerReport { name: spec.name.clone(), positions: positions.collect() }
-    };
-    each.map(report).collect()
+    let each = run.schedule().consumers.iter().zip(&history.consumers).zip(&ledger.consumers);
+    let reports = each.map(|((spec, consumer), own)| {
+        let positions = consumer.positions.iter();
+        ConsumerReport {
+            name: spec.name.clone(),
+            positions: positions.map(|(id, at)| position(*id, at.last().unwrap_or(0))).collect(),
+            outages: OutagesReport::new(run, &own.outages, names),
+            missed: own.missed.iter().map(|(_, records)| records).sum(),
+        }
+    });
+    reports.collect()
 }

@@ -1,6 +1,8 @@
 //! Whether the guarantees of `docs/protocol/guarantees.md` held in a run.
 
+use highwater_explain::message::verdict::not_guaranteed;
 use highwater_protocol::{Acks, Event, LeaderRecoveryState, Time, order};
+use highwater_scenario::Lang;
 use highwater_sim::checks::{self, GUARANTEES, is_guaranteed};
 use highwater_sim::ledger::{Ledger, RecordRun};
 use highwater_sim::schedule::ProducerSpec;
@@ -27,6 +29,12 @@ impl GuaranteeReport {
     fn new(id: &'static str, state: GuaranteeState, count: u64, first: Option<Time>) -> Self {
         let first_us = first.map(|time| time.0);
         GuaranteeReport { id, name: checks::name(id), state, count, first_us }
+    }
+
+    /// In a sentence, that it did not hold where Kafka doesn't guarantee it.
+    pub fn not_guaranteed(&self, run: &Run, lang: Lang) -> String {
+        let is_idempotent = run.schedule().producers.iter().all(is_idempotent);
+        not_guaranteed(self.id, self.count, self.first_us.map(Time), is_idempotent, lang)
     }
 }
 
@@ -78,6 +86,11 @@ pub fn guarantees(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Vec<Guarante
             result.state != GuaranteeState::Kept || !run.is_suspended(result.id)
         };
         guarantees.extend(result.filter(is_judged));
+    }
+    // Where it is checked, the checks have found that already.
+    if !is_guaranteed("I5", &run.schedule().features) {
+        let lasting = run.divergences().into_iter().filter(|found| found.is_lasting);
+        guarantees.extend(never_guaranteed("I5", (lasting.count() as u64, None)));
     }
     order::sort_by_key(&mut guarantees, |guarantee| number(guarantee.id));
     guarantees

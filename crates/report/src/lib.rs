@@ -26,6 +26,7 @@ pub mod guarantee;
 pub mod metrics;
 mod records;
 pub mod reference;
+mod verdict;
 mod why;
 mod words;
 mod zookeeper;
@@ -38,6 +39,10 @@ pub use records::{
     Answer, AvailabilityReport, CopyReport, CutKind, CutReport, ElectionReport, Fate,
     LatencyReport, ReadReport, RecordsReport,
 };
+pub use verdict::{
+    DivergenceReport, OutagesReport, PartReport, PartitionOutagesReport, PartsReport, RiskReport,
+    UnfinishedReport,
+};
 pub use why::{
     ExplanationKind, ExplanationReport, LinkReport, ReasonReport, SettingReport, WhyReport,
 };
@@ -47,13 +52,14 @@ pub use zookeeper::{
 };
 
 pub use guarantee::GuaranteeReport;
+use highwater_explain::headline::Tone;
 use highwater_protocol::{LeaderRecoveryState, Time};
 use highwater_scenario::{Lang, Names, Plan};
 use highwater_sim::ledger::Ledger;
 use highwater_sim::{Process, Run};
 use serde::Serialize;
 use std::collections::BTreeMap;
-use words::{ProcessWord, Recovery};
+use words::{ProcessWord, Recovery, ToneWord};
 
 /// Number of the format. It changes only when programs that read the old format would fail.
 pub const FORMAT: u32 = 1;
@@ -62,8 +68,22 @@ pub const FORMAT: u32 = 1;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Report {
-    /// What happened to the data, in one sentence; then the causes, in order of time.
+    /// What happened to the data, in one sentence; then the causes in order of time, the rest about
+    /// writes and reads, and what is left open.
     pub verdict: Vec<String>,
+    /// `good` if data, writes and reads were well; `bad` if acknowledged records were lost; `fair`
+    /// for other harm; `neutral` if there was none, but the run doesn't show that all is well.
+    #[serde(with = "ToneWord")]
+    pub tone: Tone,
+    /// The verdict on `data`, `writes` and `reads`, each with its `tone` and `text`.
+    pub parts: PartsReport,
+    /// If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`.
+    pub unfinished: Option<UnfinishedReport>,
+    /// Settings of the script that aren't simulated, although they could decide the result.
+    pub not_simulated: Vec<String>,
+    /// Replicas that hold different committed records for good: `topic`, `partition`, `brokers` and
+    /// `offsets`.
+    pub diverged: Vec<DivergenceReport>,
     /// Number of the format, 1: within it, fields are never removed or redefined.
     pub format: u32,
     /// Version of Highwater; another version can give another run.
@@ -238,10 +258,14 @@ pub struct ProducerReport {
     pub timed_out: u64,
     /// Records without a response at the end.
     pub pending: u64,
-    /// Acknowledged records that are missing from the leader's log at the end.
+    /// Acknowledged records that no replica has that can still become leader.
     pub lost: u64,
     /// Which records were lost.
     pub lost_values: Vec<[u64; 2]>,
+    /// Acknowledged records that are kept or lost depending on what happens after the run.
+    pub at_risk: u64,
+    /// Which records are at risk.
+    pub at_risk_values: Vec<[u64; 2]>,
     /// Extra copies in the leader's log.
     pub duplicated: u64,
     /// Which records have extra copies.
@@ -258,6 +282,8 @@ pub struct ProducerReport {
     pub latency: LatencyReport,
     /// Number of failed records for each of Kafka's errors.
     pub errors: BTreeMap<String, u64>,
+    /// When no write succeeded: `total_us`, `times`, and the same by `partitions`.
+    pub outages: OutagesReport,
 }
 
 /// A consumer at the end.
@@ -268,6 +294,10 @@ pub struct ConsumerReport {
     pub name: String,
     /// Its position in each partition: `topic`, `partition`, `position` and `behind`.
     pub positions: Vec<PositionReport>,
+    /// When it got nothing although there were committed records, as for a producer.
+    pub outages: OutagesReport,
+    /// Committed records that it went past without reading them.
+    pub missed: u64,
 }
 
 /// Where a consumer is in one partition.
@@ -358,8 +388,14 @@ impl Report {
         let expects = expect::check_with(&plan.expectations, run, &outcome, ledger);
         let promises = guarantee::guarantees(run, &outcome, ledger);
         let StateReport { partitions, brokers, .. } = StateReport::of(run, &run.view());
+        let unfinished = verdict.assessment.unfinished.as_ref();
         Report {
             verdict: verdict.lines(),
+            tone: verdict.assessment.tone(),
+            parts: PartsReport::new(verdict),
+            unfinished: unfinished.map(|open| UnfinishedReport::new(open, &names)),
+            not_simulated: run.schedule().environment.omitted.not_simulated.clone(),
+            diverged: verdict::divergences(run, &names),
             format: FORMAT,
             version: env!("CARGO_PKG_VERSION").to_owned(),
             seed: run.schedule().seed.to_string(),
@@ -371,7 +407,7 @@ impl Report {
             changes: changes::changes(run, &names),
             actions: changes::actions(run, &plan.action_lines, &names),
             producers: clients::producers(run, outcome, ledger, &names),
-            consumers: clients::consumers(run, &names),
+            consumers: clients::consumers(run, ledger, &names),
             records: records::records(run, ledger, &names, false),
             availability: records::availability(run, ledger, &names),
             restarts: changes::restarts(run, ledger, &names),

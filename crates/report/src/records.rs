@@ -1,7 +1,7 @@
 //! The fate of records, and how partitions served.
 
-use super::Names;
 use super::words::PresenceWord;
+use super::{Names, RiskReport};
 use highwater_protocol::{FactId, PartitionId};
 use highwater_sim::ledger::{
     self, Availability, Copy, Election, Latency, Ledger, LogPosition, Loss, Presence, RecordRun,
@@ -20,8 +20,9 @@ pub struct RecordsReport {
     pub first: u64,
     /// Number of successive records with the same result.
     pub count: u64,
-    /// What is unusual: `lost`, `late`, `unanswered` (for more than 1 s at the end), `refused`,
-    /// `in_doubt` (timed out), `duplicated`, `reordered`, `read_and_gone` or `failed_but_present`.
+    /// What is unusual: `lost`, `at_risk`, `late`, `unanswered` (for more than 1 s at the end),
+    /// `refused`, `in_doubt` (timed out), `duplicated`, `reordered`, `read_and_gone` or
+    /// `failed_but_present`.
     pub fates: Vec<Fate>,
     /// Name of the topic.
     pub topic: Option<String>,
@@ -47,10 +48,12 @@ pub struct RecordsReport {
     pub committed_us: Option<[u64; 2]>,
     /// Which `consumer` read them, and when (`read_us`).
     pub read: Vec<ReadReport>,
-    /// `in_log`, `gone`, `never_appended`, or `possible` if there is no leader but an eligible
-    /// replica has them.
+    /// `in_log`, `gone`, `never_appended`, or `possible` if they are in transit or only in a
+    /// replica that can still become leader.
     #[serde(with = "PresenceWord")]
     pub presence: Presence,
+    /// If they are at risk: what that `depends_on`, the `holders`, and the brokers `lacking` them.
+    pub risk: Option<RiskReport>,
     /// Election that lost them: `time_us`, `leader`, `leader_epoch`, `unclean`, `fact`.
     pub lost_at: Option<ElectionReport>,
     /// Logs that they were removed from: `time_us`, `broker`, `fact` and `kind` (`truncated`,
@@ -76,6 +79,7 @@ pub enum Fate {
     Reordered,
     ReadAndGone,
     FailedButPresent,
+    AtRisk,
 }
 
 /// The response to a producer's records.
@@ -183,7 +187,7 @@ pub struct AvailabilityReport {
     pub leaderless_us: u64,
     /// How long it had no running leader.
     pub no_working_leader_us: u64,
-    /// How long writes with `acks=all` made no progress.
+    /// How long writes with `acks=all` made no progress, whether or not a producer tried.
     pub stalled_us: u64,
     /// Share of its time with a leader, in millionths.
     pub led_ppm: u64,
@@ -193,6 +197,10 @@ pub struct AvailabilityReport {
     pub leaderless: Vec<[u64; 2]>,
     /// Each time without progress: from, to.
     pub stalled: Vec<[u64; 2]>,
+    /// How long at least one producer had an outage there.
+    pub writes_stopped_us: u64,
+    /// Each such time: from, to.
+    pub writes_stopped: Vec<[u64; 2]>,
 }
 
 fn span((from, to): Span) -> [u64; 2] {
@@ -221,6 +229,8 @@ pub(super) fn availability(run: &Run, ledger: &Ledger, names: &Names) -> Vec<Ava
             progress_ppm: availability.progress_ppm(),
             leaderless: availability.leaderless.iter().copied().map(span).collect(),
             stalled: availability.stalled.iter().copied().map(span).collect(),
+            writes_stopped_us: ledger::total(&availability.writes_stopped).0,
+            writes_stopped: availability.writes_stopped.iter().copied().map(span).collect(),
         }
     };
     ledger.partitions.iter().map(report).collect()
@@ -269,6 +279,7 @@ impl RecordContext<'_> {
             committed_us: records.committed.map(span),
             read: records.read.iter().map(|(consumer, at)| self.read(*consumer, *at)).collect(),
             presence: records.presence,
+            risk: records.risk.as_ref().map(RiskReport::from),
             lost_at: loss.and_then(|loss| loss.election).map(election),
             cuts: loss.into_iter().flat_map(|loss| self.cuts(loss)).collect(),
             stranded: loss.map_or(Vec::new(), |l| l.stranded.iter().map(|node| node.0).collect()),
@@ -310,10 +321,9 @@ impl RecordContext<'_> {
 }
 
 fn fates(records: &RecordRun) -> Vec<Fate> {
-    let failed = matches!(records.answer, ledger::Answer::Refused(_) | ledger::Answer::TimedOut);
-    let there = matches!(records.presence, Presence::InLog | Presence::Possible);
     let fates = [
         (records.is_lost(), Fate::Lost),
+        (records.risk.is_some(), Fate::AtRisk),
         (records.late.is_some(), Fate::Late),
         (records.unanswered, Fate::Unanswered),
         (matches!(records.answer, ledger::Answer::Refused(_)), Fate::Refused),
@@ -321,7 +331,7 @@ fn fates(records: &RecordRun) -> Vec<Fate> {
         (!records.copies.is_empty(), Fate::Duplicated),
         (records.out_of_order, Fate::Reordered),
         (records.is_read_and_gone(), Fate::ReadAndGone),
-        (failed && there, Fate::FailedButPresent),
+        (records.answer.is_failure() && records.presence.is_kept(), Fate::FailedButPresent),
     ];
     fates.into_iter().filter(|(is_so, _)| *is_so).map(|(_, fate)| fate).collect()
 }

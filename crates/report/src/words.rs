@@ -81,6 +81,8 @@ pub enum HarmWord {
     Failed,
     Waited,
     Leaderless,
+    AtRisk,
+    Unread,
 }
 
 /// How much a change helps.
@@ -91,4 +93,25 @@ pub enum HelpsWord {
     Fully,
     Partly,
     Not,
+}
+
+/// How good a run or a part of it was.
+#[derive(Serialize)]
+#[serde(remote = "highwater_explain::headline::Tone", rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub enum ToneWord {
+    Good,
+    Fair,
+    Bad,
+    Neutral,
+}
+
+/// What decides whether records at risk are kept.
+#[derive(Serialize)]
+#[serde(remote = "highwater_sim::ledger::DependsOn", rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub enum DependsOnWord {
+    Election,
+    Operator,
+    Delivery,
 }

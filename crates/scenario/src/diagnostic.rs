@@ -34,6 +34,11 @@ impl Diagnostic {
         if self.code().starts_with('W') { Severity::Warning } else { Severity::Error }
     }
 
+    /// Whether it needs no action, so that one line without emphasis is enough.
+    pub fn is_quiet(&self) -> bool {
+        matches!(self.problem, Problem::HarmlessKeys { .. })
+    }
+
     /// A stable code: `E` or `W` and four digits.
     pub fn code(&self) -> &'static str {
         self.problem.code()
@@ -144,12 +149,15 @@ problems! {
     TooManyRecords { wanted: u64, limit: u64 }: "E0310", t.too_many_records(wanted, limit);
     // Settings
     UnknownKey { key: String, suggestion: Option<String> }: "E0401", t.unknown_key(key);
+    OtherName { key: String, java: String }: "E0401", t.other_name(key, java);
+    OfOtherClient { key: String }: "E0401", t.of_other_client(key);
     KeyNotHere { key: String, here: Levels, belongs: Levels }: "E0402", t.key_not_here(key, here);
     BadValue { key: String, value: String, kind: Kind }: "E0403", t.bad_value(key, kind, value);
     DuplicateKey { key: String }: "E0404", t.duplicate_key(key);
     NotDynamic { key: String }: "E0405", t.not_dynamic(key);
     RemovedKey { key: String, until: &'static str }: "E0406", t.removed_key(key, until);
     IgnoredKey { key: String }: "W0407", t.ignored_key(key);
+    HarmlessKeys { keys: String }: "W0407", t.harmless_keys(keys);
     KeySince { kafka: String, key: String, since: String, instead: Option<&'static str> }:
         "W0408", t.key_since(kafka, key, since);
     KeyUntil { kafka: String, key: String, until: String, instead: Option<&'static str> }:
@@ -179,6 +187,7 @@ problems! {
     SameRack { partition: usize, partitions: usize, factor: usize }:
         "W0512", t.same_rack(partition);
     MinIsrOfBrokers { min: String }: "W0513", t.min_isr_of_brokers;
+    TwoControllers: "W0514", t.two_controllers;
     // Versions
     LanguageVersion { found: u64 }: "E0601", t.language_version(found);
     NoControllerHere { kafka: String }: "E0602", t.no_controller_here(kafka);
@@ -204,6 +213,7 @@ impl Problem {
             | Problem::UnknownMeasure { suggestion, .. }
             | Problem::UnknownName { suggestion, .. }
             | Problem::UnknownKey { suggestion, .. } => suggestion.as_deref(),
+            Problem::OtherName { java, .. } => Some(java),
             Problem::LoneBroker { all, .. } => Some(all),
             Problem::FullWidth { meant, .. } | Problem::CurlyQuote { meant, .. } => Some(meant),
             _ => None,

@@ -8,8 +8,9 @@ mod timing;
 pub use control::{Change, Control, Refusal, Source};
 pub use replacement::{Replacement, replace};
 pub use settings::{
-    add_replica, drop_unclean_elections, restart_in_sync, set_feature, set_on, set_on_producer,
-    set_on_topic, set_replica_lag, unset_on_producer,
+    add_broker, add_replica, drop_unclean_elections, restart_in_sync, set_controllers, set_end,
+    set_feature, set_on, set_on_cluster, set_on_consumer, set_on_producer, set_on_topic,
+    set_replica_lag, unset_on_producer,
 };
 pub use timing::{set_length, set_time, set_verb};
 

@@ -5,7 +5,8 @@
 mod foreign;
 mod value;
 
-pub use foreign::{is_known_to_kafka, removed_until};
+pub use foreign::{Unsimulated, is_known_to_kafka, removed_until};
+pub(crate) use foreign::{last_release_with, of_librdkafka};
 pub use value::{Typed, read_value};
 
 use crate::generation::{LAST_PATCH, Version};

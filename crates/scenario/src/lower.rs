@@ -27,6 +27,7 @@ use highwater_protocol::config::Features;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{BrokerSpec, Environment, TopicSpec};
+use std::collections::BTreeSet;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
@@ -70,6 +71,7 @@ pub(crate) fn lower(script: &Script, sink: &mut Sink) -> Plan {
     let expectations = lowering.expectations();
     let questions = lowering.questions();
     lowering.check_records(&actions, end);
+    lowering.note_omitted_settings();
     if lowering.topics.is_empty() && !lowering.sink.has_errors() {
         lowering.report(Span::default(), Problem::NoTopic);
     }
@@ -124,6 +126,10 @@ struct Lowering<'a> {
     consumers: Vec<highwater_sim::schedule::ConsumerSpec>,
     environment: Environment,
     racks: Vec<String>,
+    /// Settings that aren't simulated and can't decide the result.
+    harmless: Vec<Spanned<String>>,
+    /// Simulated settings that the script sets anywhere.
+    written: BTreeSet<&'static str>,
 }
 
 impl<'a> Lowering<'a> {
@@ -137,6 +143,8 @@ impl<'a> Lowering<'a> {
             features: Features::default(),
             controller: NodeId(100),
             voters: Vec::new(),
+            harmless: Vec::new(),
+            written: BTreeSet::new(),
             controller_config: Default::default(),
             num_partitions: 1,
             brokers: Vec::new(),

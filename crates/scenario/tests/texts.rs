@@ -216,7 +216,8 @@ fn schedule_lines(schedule: &Schedule) -> Vec<String> {
         lines.push(std::format!("broker {} {}", broker.id, changed(&broker.config)));
     }
     lines.extend(schedule.topics.iter().map(|topic| std::format!("{topic:?}")));
-    let environment = Environment { links: Vec::new(), ..schedule.environment.clone() };
+    let (links, omitted) = Default::default();
+    let environment = Environment { links, omitted, ..schedule.environment.clone() };
     lines.push(std::format!("environment {}", changed(&environment)));
     lines.extend(schedule.environment.links.iter().map(|link| std::format!("{link:?}")));
     lines

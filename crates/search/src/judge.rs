@@ -68,10 +68,7 @@ impl Looks {
         let unmet =
             || expectations.iter().find(|expectation| !expect::holds(expectation, run, &outcome));
         let unmet = || unmet().map(|expectation| Harm::Unmet(expectation.text.clone()));
-        (lost > 0 && run.has_working_leaders())
-            .then_some(Harm::Lost(lost))
-            .or_else(violated)
-            .or_else(unmet)
+        (lost > 0).then_some(Harm::Lost(lost)).or_else(violated).or_else(unmet)
     }
 }
 

@@ -22,7 +22,7 @@ pub enum Direction {
 }
 
 impl Direction {
-    const BOTH: [Direction; 2] = [Direction::Server, Direction::Client];
+    pub(crate) const BOTH: [Direction; 2] = [Direction::Server, Direction::Client];
 
     pub(crate) fn back(self) -> Direction {
         match self {

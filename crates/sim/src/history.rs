@@ -4,6 +4,7 @@ mod intervals;
 
 pub use intervals::{Interval, merged};
 
+use crate::schedule::{Action, Schedule};
 use crate::series::Series;
 use highwater_protocol::{FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId};
 
@@ -34,6 +35,25 @@ impl History {
 
     pub fn broker(&self, id: NodeId) -> Option<&BrokerHistory> {
         self.brokers.iter().find(|broker| broker.broker == id)
+    }
+
+    /// Whether the last process of a broker before a time was asked to stop. Otherwise it crashed,
+    /// stopped by itself, or still runs.
+    pub fn was_asked_to_stop(&self, schedule: &Schedule, id: NodeId, time: Time) -> bool {
+        let states = self.broker(id).map_or(&[][..], |broker| &broker.states);
+        let is_start = |pair: &&[(Time, Process, bool)]| {
+            let [(_, before, _), (at, process, _)] = pair else { return false };
+            *at < time
+                && *process == Process::Starting
+                && !matches!(before, Process::Starting | Process::Paused)
+        };
+        let started = states.windows(2).rfind(is_start).map_or(Time::ZERO, |pair| pair[1].0);
+        self.actions.iter().any(|(at, index, _)| match schedule.actions[*index as usize].action {
+            Action::Stop(node) | Action::Restart { node, .. } => {
+                node == id && (started..=time).contains(at)
+            }
+            _ => false,
+        })
     }
 }
 

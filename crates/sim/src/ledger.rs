@@ -1,22 +1,33 @@
-//! The fate of each record, as runs of records with the same fate: when it was produced, where and
-//! when it was appended, when it was committed, the response to the producer, the consumers that
-//! read it, and how it was lost, duplicated or reordered.
+//! The one account of a run: what became of each record, and what each client lived through.
+//! Verdict, reasons, advice, searches, charts and JSON read it, and none counts for itself.
+//!
+//! Records are listed as runs with the same fate: when they were produced, where and when they were
+//! appended, when they were committed, the response to the producer, the consumers that read them,
+//! and whether they are lost, at risk, duplicated or reordered.
 //!
 //! During a run there are only short notes; see [`notes`]. The fates are worked out afterwards.
 
 mod availability;
+mod candidates;
 mod latency;
 mod locations;
 mod losses;
 mod notes;
+mod outages;
 mod pieces;
+mod reads;
 mod run_builder;
+mod sums;
 mod times;
+mod writes;
 
 pub use crate::history::{Interval, merged};
 pub use availability::{Availability, total};
 pub use latency::Latency;
 pub(crate) use notes::{Notes, Removal};
+pub use outages::{Outages, UsualWait, clipped};
+pub use reads::ConsumerLedger;
+pub(crate) use sums::{Answers, outcome};
 
 use crate::history::History;
 use crate::pause::pause;
@@ -24,7 +35,7 @@ use crate::plan::Plan;
 use crate::trace::Trace;
 use crate::world::World;
 use highwater_protocol::{
-    ErrorCode, FactId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, Time,
+    Acks, ErrorCode, FactId, LeaderEpoch, Micros, Node, NodeId, Offset, PartitionId, Time,
 };
 
 /// A record acknowledged after more than this is late. A high watermark that doesn't advance for
@@ -35,6 +46,8 @@ pub const DELAY: Micros = Micros::from_secs(1);
 pub struct Ledger {
     /// In the order of the schedule.
     pub producers: Vec<ProducerLedger>,
+    /// In the order of the schedule.
+    pub consumers: Vec<ConsumerLedger>,
     /// Every partition, by id.
     pub partitions: Vec<Availability>,
 }
@@ -44,6 +57,8 @@ pub struct ProducerLedger {
     /// Every record in exactly one run, ascending by value.
     pub runs: Vec<RecordRun>,
     pub latency: Latency,
+    pub outages: Outages,
+    pub usual_wait: UsualWait,
 }
 
 /// The first and the last instant of something that happened to each record of a run.
@@ -69,6 +84,8 @@ pub struct RecordRun {
     /// Where they are or were; of several copies the first in the log, or else the latest lost.
     pub place: Option<LogPosition>,
     pub presence: Presence,
+    /// What their fate depends on, if they were acknowledged and are neither safe nor lost.
+    pub risk: Option<Risk>,
     pub committed: Option<Span>,
     /// Consumers, by their index in the schedule, that read them there, and when.
     pub read: Vec<(u16, Span)>,
@@ -107,14 +124,59 @@ pub enum Answer {
     Pending,
 }
 
+impl Answer {
+    fn of_error(error: ErrorCode) -> Answer {
+        if error == ErrorCode::RequestTimedOut { Answer::TimedOut } else { Answer::Refused(error) }
+    }
+
+    /// Whether the producer gave up.
+    pub fn is_failure(self) -> bool {
+        matches!(self, Answer::Refused(_) | Answer::TimedOut)
+    }
+
+    /// Whether a record with this answer is lost. The presences are listed because not every
+    /// absence is a loss: a record that retention removes would get a presence of its own.
+    fn is_lost_with(self, presence: Presence) -> bool {
+        self == Answer::Acknowledged && matches!(presence, Presence::Gone | Presence::NeverAppended)
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Presence {
+    /// In the log of the leader that the controller has registered.
     InLog,
-    /// Nobody leads; a replica that may lead has it. Or it is on its way to a leader.
+    /// Not there, but in a replica that can still become leader, or in transit to one.
     Possible,
-    /// It was in a leader's log and is in none that counts.
+    /// It was in a leader's log, and no replica that can still become leader has it.
     Gone,
     NeverAppended,
+}
+
+impl Presence {
+    /// Whether the record is in the partition, or may yet turn out to be.
+    pub fn is_kept(self) -> bool {
+        matches!(self, Presence::InLog | Presence::Possible)
+    }
+}
+
+/// Why acknowledged records are neither safe nor lost.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Risk {
+    pub depends_on: DependsOn,
+    /// The replicas that have them and can still become leader, ascending.
+    pub holders: Vec<NodeId>,
+    /// The replicas without them that the controller may elect, ascending.
+    pub lacking: Vec<NodeId>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DependsOn {
+    /// Which replica leads next.
+    Election,
+    /// Whether an operator elects an out-of-sync replica before an eligible one returns.
+    Operator,
+    /// Whether a request or response that is in transit arrives. No log that counts has them.
+    Delivery,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -160,10 +222,9 @@ impl RecordRun {
         self.first + self.count
     }
 
-    /// Whether they were acknowledged and are in no log that counts.
+    /// Whether they were acknowledged, and no replica that can still become leader has them.
     pub fn is_lost(&self) -> bool {
-        self.answer == Answer::Acknowledged
-            && matches!(self.presence, Presence::Gone | Presence::NeverAppended)
+        self.answer.is_lost_with(self.presence)
     }
 
     /// Since when they have been acknowledged, and no leader has had them.
@@ -180,8 +241,8 @@ impl RecordRun {
     /// Whether there is nothing to tell: acknowledged in time, or only just sent, there once and in
     /// order.
     pub fn is_ordinary(&self) -> bool {
-        let failed = matches!(self.answer, Answer::Refused(_) | Answer::TimedOut);
-        let gone = self.is_lost() || self.is_read_and_gone();
+        let failed = self.answer.is_failure();
+        let gone = self.is_lost() || self.risk.is_some() || self.is_read_and_gone();
         let late = self.late.is_some() || self.unanswered;
         !failed && !gone && !late && self.copies.is_empty() && !self.out_of_order
     }
@@ -206,6 +267,16 @@ struct Sources<'a> {
     notes: &'a Notes,
 }
 
+impl Sources<'_> {
+    /// The records of a producer that have no response yet: partition, first value and count.
+    fn unanswered(&self, producer: usize) -> Vec<(PartitionId, u64, u32)> {
+        match &self.world.machines[self.plan.producers().start + producer].node {
+            Some(Node::Producer(node)) => node.unanswered().collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
 impl Ledger {
     /// The fates as things are. Without a history there are none.
     pub(crate) async fn new(
@@ -216,22 +287,36 @@ impl Ledger {
         notes: &Notes,
     ) -> Ledger {
         let sources = Sources { plan, world, history, trace, notes };
-        let locations = locations::Locations::of(&sources);
+        let locations = locations::Locations::of(plan, world, &notes.removals);
         let builder = run_builder::RunBuilder::new(&sources).await;
+        let mut partitions = Availability::of(history, &builder.log_ends).await;
+        let mut unavailable = vec![Vec::new(); history.partitions.len()];
+        for own in &partitions {
+            let index = usize::from(own.partition.0);
+            let too_few = history.partitions[index].below_min_isr(history.now);
+            unavailable[index] = merged([&own.no_working_leader[..], &too_few].concat());
+        }
         let mut producers = Vec::new();
-        for (index, locations) in locations.producers.iter().enumerate() {
+        for (index, spec) in plan.schedule.producers.iter().enumerate() {
             let produced = &history.producers[index].produced;
             let responses = pieces::responses(&sources, index, produced).await;
             let total = produced.last().unwrap_or(0).unsigned_abs();
-            let pieces = pieces::pieces(locations, &responses, total);
+            let pieces = pieces::pieces(&locations, index, &responses, total);
             let mut runs = Vec::with_capacity(pieces.len());
             for piece in &pieces {
                 builder.add_runs(index, piece, &responses, &mut runs).await;
                 pause().await;
             }
             let latency = latency::latency(produced, &notes.acknowledgements[index]).await;
-            producers.push(ProducerLedger { runs, latency });
+            let outages = writes::outages(&sources, index, &responses, &unavailable).await;
+            Availability::add(&mut partitions, &outages, spec.config.acks == Acks::All);
+            let usual_wait = writes::usual_wait(&sources, index);
+            producers.push(ProducerLedger { runs, latency, outages, usual_wait });
         }
-        Ledger { producers, partitions: Availability::of(history, &builder.log_ends).await }
+        let mut consumers = Vec::new();
+        for index in 0..history.consumers.len() {
+            consumers.push(reads::ledger(&sources, index, &unavailable).await);
+        }
+        Ledger { producers, consumers, partitions }
     }
 }

@@ -1,4 +1,4 @@
-//! What became of the records.
+//! What became of the records, in numbers. [`crate::ledger`] decides it.
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Outcome {
@@ -20,10 +20,14 @@ pub struct ProducerOutcome {
     pub timed_out: u64,
     /// Neither acknowledged nor failed yet.
     pub pending: u64,
-    /// Acknowledged, and in no log that counts any more.
+    /// Acknowledged and beyond return: no replica that can still become leader has them.
     pub lost: u64,
     /// Which, as runs.
     pub lost_values: Vec<(u64, u64)>,
+    /// Acknowledged, and kept or lost depending on what happens next; see [`crate::ledger::Risk`].
+    pub at_risk: u64,
+    /// Which, as runs.
+    pub at_risk_values: Vec<(u64, u64)>,
     /// More than once in the leader's log: copies beyond the first.
     pub duplicated: u64,
     /// Which, as runs.

@@ -128,6 +128,17 @@ impl Machine {
         }
     }
 
+    /// Every log of a broker, up or down.
+    pub(crate) fn logs(&self) -> Vec<(PartitionId, &UnifiedLog)> {
+        match (&self.node, &self.disk) {
+            (Some(Node::Broker(broker)), _) => {
+                broker.partitions().map(|hosted| (hosted.id, &hosted.log)).collect()
+            }
+            (_, Some(Disk::Broker(disk))) => disk.partitions().collect(),
+            _ => Vec::new(),
+        }
+    }
+
     /// Runs of batches in all logs of a broker, whether it is running or not.
     pub(crate) fn log_runs(&self) -> usize {
         match (&self.node, &self.disk) {

@@ -2,10 +2,9 @@
 
 use crate::course::Course;
 use crate::digest::Digest;
-use crate::fate::Fates;
 use crate::historian::Historian;
 use crate::history::History;
-use crate::ledger::{Notes, Removal};
+use crate::ledger::{Answers, Notes, Removal};
 use crate::plan::Plan;
 use crate::trace::{Fact, Trace, TraceEvent, WorldEvent};
 use crate::world::{Turn, World};
@@ -27,7 +26,8 @@ pub(crate) struct Recorder {
     recording: Recording,
     digest: Digest,
     pub(crate) trace: Trace,
-    pub(crate) fates: Fates,
+    /// The responses to each producer, in the order of the schedule.
+    pub(crate) answers: Vec<Answers>,
     /// What is needed for the fate of each record, besides history and facts.
     pub(crate) notes: Notes,
     pub(crate) course: Course,
@@ -41,7 +41,7 @@ impl Recorder {
             recording,
             digest: Digest::default(),
             trace: Trace::default(),
-            fates: Fates::new(plan.schedule.producers.len()),
+            answers: vec![Answers::default(); plan.schedule.producers.len()],
             notes: Notes::new(plan.schedule.producers.len()),
             course: Course::default(),
             historian: Historian::new(plan),
@@ -136,7 +136,7 @@ impl Recorder {
         event: Event,
     ) -> (u64, u64) {
         let producer = machine - plan.producers().start;
-        self.fates.note(producer, &event);
+        self.answers[producer].note(&event);
         if self.recording >= Recording::History {
             self.notes.note(time, producer, &event);
             self.historian.note_producer(time, producer, &event);
@@ -161,7 +161,7 @@ impl Recorder {
         self.digest.fold(*time, *node, *cause, event.numbers());
         self.course.note(*node, event);
         if plan.producers().contains(&machine) {
-            self.fates.note(machine - plan.producers().start, event);
+            self.answers[machine - plan.producers().start].note(event);
         }
         if let Event::PartitionChanged { change, .. } = event {
             let registered = &world.outbox.changes[*changes];

@@ -2,9 +2,8 @@
 
 use crate::checks::{Checks, Violation};
 use crate::course::Course;
-use crate::fate::Survivors;
 use crate::history::History;
-use crate::ledger::Ledger;
+use crate::ledger::{self, Ledger};
 use crate::outcome::Outcome;
 use crate::pause::at_once;
 use crate::plan::{CONTROLLER, Plan};
@@ -336,8 +335,9 @@ impl Run {
         &self.recorder.trace
     }
 
+    /// The sums of the [ledger](Run::ledger). They need no history, and are quicker to get.
     pub fn outcome(&self) -> Outcome {
-        self.recorder.fates.outcome(Survivors::of(&self.plan, &self.world))
+        ledger::outcome(&self.plan, &self.world, &self.recorder.answers)
     }
 
     /// The fate of every record so far, and how available partitions were; nothing without a

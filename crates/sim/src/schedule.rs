@@ -149,6 +149,19 @@ pub struct Environment {
     pub admin: AdminConfig,
     /// Links that differ from the others; where two speak of the same link the later one holds.
     pub links: Vec<LinkSettings>,
+    pub omitted: OmittedSettings,
+}
+
+/// Settings that a schedule has no value of the script for, by Kafka's names. The simulator doesn't
+/// read these lists; verdicts and reasons do.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct OmittedSettings {
+    /// Set by the script and not simulated, although they could decide the result.
+    pub not_simulated: Vec<String>,
+    /// Simulated settings that this release of Kafka doesn't have.
+    pub not_in_release: Vec<&'static str>,
+    /// Not set by the script, and with another default in this release than in the newest.
+    pub older_defaults: Vec<&'static str>,
 }
 
 /// How a link differs from the others, as long as nothing happens to it.
@@ -171,6 +184,7 @@ impl Default for Environment {
             startup: Micros::from_millis(2_000),
             admin: AdminConfig::default(),
             links: Vec::new(),
+            omitted: OmittedSettings::default(),
         }
     }
 }

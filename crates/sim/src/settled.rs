@@ -22,7 +22,7 @@ impl Run {
         self.world.is_settled(&self.plan)
     }
 
-    /// Whether every leader is running. Otherwise it isn't known yet which records are lost.
+    /// Whether every leader is running.
     pub fn has_working_leaders(&self) -> bool {
         let works = |leader: NodeId| {
             let machine = self.plan.machine(leader);

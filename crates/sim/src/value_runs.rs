@@ -1,7 +1,6 @@
 //! Sets of a producer's values, as runs.
 
 use highwater_protocol::hint::likely;
-use highwater_protocol::order;
 
 /// A set of numbers as ascending runs `(first, end)`, end exclusive.
 ///
@@ -56,23 +55,6 @@ impl ValueRuns {
         }
         left
     }
-
-    /// Tells the numbers that several runs cover from those that only one does: returns all that
-    /// are covered, those covered more than once, and how often they are beyond the first.
-    pub(crate) fn overlaps(mut runs: Vec<(u64, u64)>) -> (ValueRuns, ValueRuns, u64) {
-        order::sort(&mut runs);
-        let total: u64 = runs.iter().map(|(_, count)| count).sum();
-        let (mut all, mut twice) = (ValueRuns::default(), ValueRuns::default());
-        let mut covered_to = 0;
-        for (first, count) in runs {
-            let end = first + count;
-            twice.insert(first, end.min(covered_to).saturating_sub(first));
-            all.insert(first, count);
-            covered_to = covered_to.max(end);
-        }
-        let beyond = total - all.len();
-        (all, twice, beyond)
-    }
 }
 
 #[cfg(test)]
@@ -97,14 +79,6 @@ mod tests {
         assert_eq!(runs(&[(8, 2), (0, 1), (4, 1)]).to_runs(), [(0, 1), (4, 1), (8, 2)]);
     }
 
-    #[test]
-    fn copies_beyond_the_first_are_counted() {
-        let (all, twice, beyond) = ValueRuns::overlaps(vec![(0, 10), (4, 2), (5, 1), (12, 1)]);
-        assert_eq!(all.to_runs(), [(0, 10), (12, 1)]);
-        assert_eq!(twice.to_runs(), [(4, 2)]);
-        assert_eq!(beyond, 3);
-    }
-
     fn some_runs() -> impl Strategy<Value = Vec<(u64, u64)>> {
         prop::collection::vec((0..60_u64, 0..6_u64), 0..20)
     }
@@ -121,13 +95,6 @@ mod tests {
             prop_assert!(apart, "runs do not touch");
             let left = set(&runs_a.without(&runs_b).to_runs());
             prop_assert_eq!(left, plain_a.difference(&plain_b).copied().collect::<BTreeSet<_>>());
-            let (all, twice, beyond) = ValueRuns::overlaps(a.clone());
-            prop_assert_eq!(set(&all.to_runs()), plain_a.clone());
-            let count = |n: u64| a.iter().filter(|(f, c)| (*f..f + c).contains(&n)).count();
-            let more: BTreeSet<u64> = plain_a.iter().copied().filter(|n| count(*n) > 1).collect();
-            prop_assert_eq!(set(&twice.to_runs()), more);
-            let copies: usize = plain_a.iter().map(|n| count(*n) - 1).sum();
-            prop_assert_eq!(beyond, copies as u64);
         }
     }
 }

@@ -16,11 +16,11 @@ export interface Action {
 
 /** A problem of the run, and what would have helped. */
 export interface Advice {
-  /** `lost`, `duplicated`, `failed`, `waited` or `leaderless`. */
+  /** `lost`, `at_risk`, `duplicated`, `failed`, `waited`, `unread` or `leaderless`. */
   harm: HarmKind;
-  /** The producer, or the partition without a leader. */
+  /** The producer, the consumer, or the partition without a working leader. */
   subject: string;
-  /** Number of records, or microseconds of waiting or without a leader. */
+  /** Number of records, or microseconds of waiting or without a working leader. */
   amount: number;
   /** The problem in words. */
   text: string;
@@ -71,7 +71,7 @@ export interface Availability {
   leaderless_us: number;
   /** How long it had no running leader. */
   no_working_leader_us: number;
-  /** How long writes with `acks=all` made no progress. */
+  /** How long writes with `acks=all` made no progress, whether or not a producer tried. */
   stalled_us: number;
   /** Share of its time with a leader, in millionths. */
   led_ppm: number;
@@ -81,6 +81,10 @@ export interface Availability {
   leaderless: [number, number][];
   /** Each time without progress: from, to. */
   stalled: [number, number][];
+  /** How long at least one producer had an outage there. */
+  writes_stopped_us: number;
+  /** Each such time: from, to. */
+  writes_stopped: [number, number][];
 }
 
 /** A paragraph or a list. */
@@ -135,7 +139,7 @@ export interface Change {
 
 /** A setting that was changed. */
 export interface ChangedSetting {
-  /** Kafka's name of it. */
+  /** Kafka's name of it, or the script's word for another change, such as `controllers`. */
   key: string;
   /** The value that was tried. */
   value: string;
@@ -185,6 +189,10 @@ export interface Consumer {
   name: string;
   /** Its position in each partition: `topic`, `partition`, `position` and `behind`. */
   positions: Position[];
+  /** When it got nothing although there were committed records, as for a producer. */
+  outages: Outages;
+  /** Committed records that it went past without reading them. */
+  missed: number;
 }
 
 /** A controller. */
@@ -240,6 +248,9 @@ export interface DecodedLink {
   time_us: number | null;
 }
 
+/** What decides whether records at risk are kept. */
+export type DependsOn = "election" | "operator" | "delivery";
+
 /** An error or a warning about a script. */
 export interface Diagnostic {
   /** `error` or `warning`. */
@@ -262,6 +273,18 @@ export interface Diagnostic {
   from: number;
   /** Offset after its end. */
   to: number;
+}
+
+/** Two replicas that hold different committed records. */
+export interface Divergence {
+  /** Name of the topic. */
+  topic: string;
+  /** Number within the topic. */
+  partition: number;
+  /** Ids of the two brokers. */
+  brokers: [number, number];
+  /** The first and the last offset of each range in which they differ. */
+  offsets: [number, number][];
 }
 
 /** An election that lost records. */
@@ -301,7 +324,7 @@ export interface Expect {
 }
 
 /** The kind of an explained event. */
-export type ExplanationKind = "elected" | "leader_lost" | "isr_shrunk" | "isr_expanded" | "elr_shrunk" | "reassigned" | "proposal_refused" | "fenced" | "unfenced" | "node_deleted" | "node_created" | "shutting_down" | "registration_refused" | "high_watermark_held" | "truncated" | "power_lost" | "refused" | "retried" | "position_reset" | "consumer_failed" | "lost" | "duplicated" | "late" | "pending";
+export type ExplanationKind = "elected" | "leader_lost" | "isr_shrunk" | "isr_expanded" | "elr_shrunk" | "reassigned" | "proposal_refused" | "fenced" | "unfenced" | "node_deleted" | "node_created" | "shutting_down" | "registration_refused" | "high_watermark_held" | "truncated" | "power_lost" | "refused" | "retried" | "position_reset" | "consumer_failed" | "lost" | "duplicated" | "late" | "pending" | "at_risk" | "no_controller" | "stopped_itself" | "diverged" | "reads_stopped" | "missed" | "unavailable";
 
 /** Something that happened, and why. */
 export interface Explanation {
@@ -346,7 +369,7 @@ export interface Fact {
 }
 
 /** What is unusual about records. */
-export type Fate = "lost" | "late" | "unanswered" | "refused" | "in_doubt" | "duplicated" | "reordered" | "read_and_gone" | "failed_but_present";
+export type Fate = "lost" | "late" | "unanswered" | "refused" | "in_doubt" | "duplicated" | "reordered" | "read_and_gone" | "failed_but_present" | "at_risk";
 
 /** A heading in the menu of examples. */
 export type Group = "start" | "lost" | "stopped" | "leaders" | "slow" | "history";
@@ -355,7 +378,7 @@ export type Group = "start" | "lost" | "stopped" | "leaders" | "slow" | "history
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
-export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless";
+export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread";
 
 /** How much a change helps. */
 export type Helps = "fully" | "partly" | "not";
@@ -481,6 +504,36 @@ export interface Moment {
   percent: number;
 }
 
+/** When a client had something to write or read, and nothing got through for more than 1 s. */
+export interface Outages {
+  /** How long nothing got through in any partition. */
+  total_us: number;
+  /** Each such time: from, to. */
+  times: [number, number][];
+  /** The same for each partition with an outage: `topic`, `partition`, `total_us` and `times`. */
+  partitions: PartitionOutages[];
+}
+
+/** A part of the verdict. */
+export interface Part {
+  /** `good`, `fair`, `bad`, or `neutral` if the run doesn't test it. */
+  tone: Tone;
+  /** In words; they can change between versions. */
+  text: string;
+}
+
+/** A client's outages in one partition. */
+export interface PartitionOutages {
+  /** Name of the topic. */
+  topic: string;
+  /** Number within the topic. */
+  partition: number;
+  /** How long nothing got through. */
+  total_us: number;
+  /** Each such time: from, to. */
+  times: [number, number][];
+}
+
 /** A partition at one instant. */
 export interface Partition {
   /** Name of the topic. */
@@ -505,6 +558,16 @@ export interface Partition {
   high_watermark: number;
   /** Replicas in the order of the assignment: the first is the preferred leader. */
   replicas: Replica[];
+}
+
+/** The three parts of the verdict. */
+export interface Parts {
+  /** What became of acknowledged records. */
+  data: Part;
+  /** What producers lived through. */
+  writes: Part;
+  /** What consumers lived through. */
+  reads: Part;
 }
 
 /** Where a consumer is in one partition. */
@@ -552,7 +615,7 @@ export interface Price {
   lost: number;
   /** More extra copies. */
   duplicated: number;
-  /** More time without a leader. */
+  /** More time without a working leader. */
   leaderless_us: number;
   /** More time without progress for `acks=all`. */
   stalled_us: number;
@@ -581,10 +644,14 @@ export interface Producer {
   timed_out: number;
   /** Records without a response at the end. */
   pending: number;
-  /** Acknowledged records that are missing from the leader's log at the end. */
+  /** Acknowledged records that no replica has that can still become leader. */
   lost: number;
   /** Which records were lost. */
   lost_values: [number, number][];
+  /** Acknowledged records that are kept or lost depending on what happens after the run. */
+  at_risk: number;
+  /** Which records are at risk. */
+  at_risk_values: [number, number][];
   /** Extra copies in the leader's log. */
   duplicated: number;
   /** Which records have extra copies. */
@@ -601,6 +668,8 @@ export interface Producer {
   latency: Latency;
   /** Number of failed records for each of Kafka's errors. */
   errors: Record<string, number>;
+  /** When no write succeeded: `total_us`, `times`, and the same by `partitions`. */
+  outages: Outages;
 }
 
 /** The progress of a run. */
@@ -667,7 +736,7 @@ export interface Records {
   first: number;
   /** Number of successive records with the same result. */
   count: number;
-  /** What is unusual: `lost`, `late`, `unanswered` (for more than 1 s at the end), `refused`, `in_doubt` (timed out), `duplicated`, `reordered`, `read_and_gone` or `failed_but_present`. */
+  /** What is unusual: `lost`, `at_risk`, `late`, `unanswered` (for more than 1 s at the end), `refused`, `in_doubt` (timed out), `duplicated`, `reordered`, `read_and_gone` or `failed_but_present`. */
   fates: Fate[];
   /** Name of the topic. */
   topic: string | null;
@@ -693,8 +762,10 @@ export interface Records {
   committed_us: [number, number] | null;
   /** Which `consumer` read them, and when (`read_us`). */
   read: Read[];
-  /** `in_log`, `gone`, `never_appended`, or `possible` if there is no leader but an eligible replica has them. */
+  /** `in_log`, `gone`, `never_appended`, or `possible` if they are in transit or only in a replica that can still become leader. */
   presence: Presence;
+  /** If they are at risk: what that `depends_on`, the `holders`, and the brokers `lacking` them. */
+  risk: Risk | null;
   /** Election that lost them: `time_us`, `leader`, `leader_epoch`, `unclean`, `fact`. */
   lost_at: Election | null;
   /** Logs that they were removed from: `time_us`, `broker`, `fact` and `kind` (`truncated`, `power_lost`, `wiped`, `replica_deleted` or `log_dir_failed`). */
@@ -729,8 +800,18 @@ export interface Replica {
 
 /** What `highwater run --json` prints. */
 export interface Report {
-  /** What happened to the data, in one sentence; then the causes, in order of time. */
+  /** What happened to the data, in one sentence; then the causes in order of time, the rest about writes and reads, and what is left open. */
   verdict: string[];
+  /** `good` if data, writes and reads were well; `bad` if acknowledged records were lost; `fair` for other harm; `neutral` if there was none, but the run doesn't show that all is well. */
+  tone: Tone;
+  /** The verdict on `data`, `writes` and `reads`, each with its `tone` and `text`. */
+  parts: Parts;
+  /** If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`. */
+  unfinished: Unfinished | null;
+  /** Settings of the script that aren't simulated, although they could decide the result. */
+  not_simulated: string[];
+  /** Replicas that hold different committed records for good: `topic`, `partition`, `brokers` and `offsets`. */
+  diverged: Divergence[];
   /** Number of the format, 1: within it, fields are never removed or redefined. */
   format: number;
   /** Version of Highwater; another version can give another run. */
@@ -789,6 +870,16 @@ export interface Restart {
   stalled_us: number;
   /** These partitions. */
   stalled: string[];
+}
+
+/** What the fate of records at risk depends on. */
+export interface Risk {
+  /** `election`, `operator` (an unclean election), or `delivery` of a message in transit. */
+  depends_on: DependsOn;
+  /** Brokers that have them and can still become leader. */
+  holders: number[];
+  /** Brokers without them that the controller may elect. */
+  lacking: number[];
 }
 
 /** A replication scheme under the same failures. */
@@ -951,6 +1042,9 @@ export interface Token {
 
 export type TokenKind = "keyword" | "action" | "node" | "key" | "number" | "name" | "text" | "operator" | "punctuation" | "comment";
 
+/** How good a run or a part of it was. */
+export type Tone = "good" | "fair" | "bad" | "neutral";
+
 /** The same failures with other settings. */
 export interface Trial {
   /** What was changed: `key`, `value`, and the topic or client it is `of`. */
@@ -969,6 +1063,16 @@ export interface Trial {
   script: string;
   /** The part of a link after `#` that opens it. */
   link: string | null;
+}
+
+/** A failure that is not over when the run ends. */
+export interface Unfinished {
+  /** Actions that would end the failures that still last, in the words of the script. */
+  repairs: string[];
+  /** True if the cluster stays as it is without them. */
+  stuck: boolean;
+  /** An end of the run that leaves time to recover. */
+  run_until_us: number;
 }
 
 /** What `highwater why --json` prints. */

@@ -172,6 +172,13 @@ page-cut-short = Stopped at { $now }: the run reached its limit of { $events } e
 page-too-large = Stopped at { $now }: the run used { $size } MB of memory. Shorten the run, lower the producers' rates or use fewer partitions.
 page-acknowledged = acknowledged
 page-lost = lost
+page-at-risk = at risk
+page-part-data = Data
+page-part-writes = Writes
+page-part-reads = Reads
+page-part-untested = not tested
+page-run-on = Run on
+page-repair-and-run-on = Repair and run on
 page-refused = refused
 page-in-doubt = timed out
 page-duplicated = duplicated
@@ -206,8 +213,18 @@ page-expect-failed =
        *[other] { $failed } of { $all } expectations failed
     }
 page-details = Details
-# $producer, $values
-page-lost-values = Lost records of { $producer }: { $values }
+# $producer, $values, $count
+page-lost-values =
+    { $count ->
+        [one] Lost record of { $producer }: number { $values }
+       *[other] Lost records of { $producer }: numbers { $values }
+    }
+# $producer, $values, $count
+page-at-risk-values =
+    { $count ->
+        [one] Record of { $producer } at risk: number { $values }
+       *[other] Records of { $producer } at risk: numbers { $values }
+    }
 
 ## Page: settings
 
@@ -461,7 +478,6 @@ page-advice-done =
         [one] { $count } run with the same failures
        *[other] { $count } runs with the same failures
     }
-page-advice-none = No single setting prevents it.
 page-advice-useless =
     { $count ->
         [one] { $count } change has no effect
@@ -508,7 +524,8 @@ page-records-none = No producer has sent a record in this run.
 page-fate-filter = Records to show
 page-fate-notable = with a problem
 page-fate-notable-help = Records with any of the problems below
-page-fate-lost-help = Acknowledged, but missing from the leader's log at the end
+page-fate-lost-help = Acknowledged, and no replica that can still become leader has it
+page-fate-at-risk-help = Acknowledged, and kept or lost depending on what happens next
 page-fate-read-and-gone = read, then lost
 page-fate-read-and-gone-help = Read by a consumer, but missing from the leader's log at the end
 page-fate-late = acknowledged late
@@ -549,6 +566,7 @@ page-fate-after-later = in the log after records that were sent later
 page-fate-in-log = in the log at the end
 page-fate-possible = may still be written: an eligible replica has it, or the request is on its way
 page-fate-kept = not in the leader's log yet: an eligible replica has it, or the request is on its way
+page-fate-at-risk = at risk when the run ends
 page-fate-never-appended = never written to a log
 page-fate-gone = no longer in the leader's log
 # $time, $leader, $epoch
@@ -569,13 +587,15 @@ page-fate-stranded = still on { $nodes }, but not in the leader's log
 page-fate-separator = ;{ " " }
 page-availability = Availability of partitions
 page-availability-led = with a leader
-page-availability-progress = acks=all writes succeed
+page-availability-progress = ready for acks=all
 page-availability-progress-help = A leader is running, at least min.insync.replicas are in sync, and no record waits for more than 1 s
+page-availability-writes = producers got through
+page-availability-writes-help = No producer went without a successful write for more than 1 s
 page-availability-without = interrupted for { $length }:
 page-availability-full =
     { $count ->
-        [one] { $count } partition always had a leader and enough in-sync replicas, and no record was stuck in its log. Writes may still have waited before they reached the log.
-       *[other] { $count } partitions always had a leader and enough in-sync replicas, and no record was stuck in their logs. Writes may still have waited before they reached a log.
+        [one] { $count } partition always had a leader and enough in-sync replicas, and no producer had an outage there.
+       *[other] { $count } partitions always had a leader and enough in-sync replicas, and no producer had an outage there.
     }
 page-availability-always = always
 page-latency = Latency, from send to acknowledgement
@@ -704,7 +724,7 @@ why-elected-first = { $leader } became the leader of { $partition }, which had n
 # $partition, $leader, $before, $epoch
 why-elected-unclean = { $leader } became the leader of { $partition } by an unclean election, in leader epoch { $epoch }
 # $partition, $before, $epoch
-why-leader-lost = { $partition } lost its leader, { $before }, and has none since (leader epoch { $epoch })
+why-leader-lost = { $partition } lost its leader, { $before } (leader epoch { $epoch })
 # $change, $before, $after
 why-with-isr = { $change }; ISR { $before } → { $after }
 # $partition, $members, $before, $after
@@ -782,12 +802,42 @@ why-late =
         [one] { $count } record of { $producer } in { $partition } was acknowledged late, { $wait } after sending: number { $records }
        *[other] { $count } records of { $producer } in { $partition } were acknowledged late, up to { $wait } after sending: numbers { $records }
     }
-# $producer, $count, $records
+# $producer, $count, $records, $partition
 why-pending =
     { $count ->
-        [one] { $count } record of { $producer } still had no response when the run ended: number { $records }
-       *[other] { $count } records of { $producer } still had no response when the run ended: numbers { $records }
+        [one] { $count } record of { $producer } for { $partition } still had no response when the run ended: number { $records }
+       *[other] { $count } records of { $producer } for { $partition } still had no response when the run ended: numbers { $records }
     }
+# $partition, $producer, $count, $records
+why-at-risk =
+    { $count ->
+        [one] { $count } acknowledged record of { $producer } in { $partition } is at risk: number { $records }
+       *[other] { $count } acknowledged records of { $producer } in { $partition } are at risk: numbers { $records }
+    }
+# $nodes, $time, $length
+why-no-controller = { $nodes } was not running for { $length } from { $time }, so no leader could be elected then
+# $nodes, $time, $length
+why-no-majority = Without { $nodes } the controllers lost their majority at { $time }. For { $length } no leader could be elected
+# $nodes, $time, $length
+why-no-active-controller = No controller had a majority for { $length } from { $time }, so no leader could be elected then
+# $broker, $time
+why-stopped-itself = { $broker } stopped itself at { $time }
+# $partition, $replicas, $first, $last
+why-logs-differ = { $replicas } have different records of { $partition } at offsets { $first } to { $last }
+# $partition, $replicas, $offset
+why-log-differs = { $replicas } have different records of { $partition } at offset { $offset }
+# $partition, $consumer, $length
+why-reads-stopped = { $consumer } got nothing from { $partition } for { $length }, although there were committed records
+# $partition, $consumer, $count
+why-missed =
+    { $count ->
+        [one] { $consumer } missed { $count } committed record of { $partition }
+       *[other] { $consumer } missed { $count } committed records of { $partition }
+    }
+# $partition, $length
+why-unavailable = { $partition } had no working leader for { $length }
+# $partition, $leader
+why-isr-write-failed = { $leader } could not write a new ISR of { $partition } to ZooKeeper
 
 ## Explanations: what happened to nodes and links
 
@@ -911,10 +961,11 @@ why-log-dir-lost = A log directory of { $broker } has failed. The broker is remo
 # $broker, $time
 why-shutdown-asked = { $broker } asked for a controlled shutdown at { $time }. Before it stops, the controller removes it from every ISR and gives the partitions that it leads to others.
 why-unclean-restart = { $broker } registered again after an unclean shutdown. Records that it had not flushed may be missing, so it is removed from the ISR and the ELR.
-# $broker, $last-heard, $timeout
-why-session-lives = { $broker } restarted before its old session expired (last heartbeat before { $last-heard }, broker.session.timeout.ms { $timeout }). Until then, the controller rejects it as a second broker with the same ID.
-# $broker, $last-heard, $timeout
-why-session-lives-unknown = { $broker } restarted before its old session expired (broker.session.timeout.ms { $timeout }). Until then, the controller rejects it as a second broker with the same ID.
+why-registered-again = { $broker } registered again after a restart, so it is removed from the ISR.
+# $broker, $last-heard, $timeout, $setting
+why-session-lives = { $broker } restarted before its old session expired (last heartbeat before { $last-heard }, { $setting } { $timeout }). Until then, it is rejected as a second broker with the same ID.
+# $broker, $last-heard, $timeout, $setting
+why-session-lives-unknown = { $broker } restarted before its old session expired ({ $setting } { $timeout }). Until then, it is rejected as a second broker with the same ID.
 why-candidates = Candidates in assignment order: { $replicas }.
 why-candidates-by-isr = Candidates in ISR order: { $replicas }.
 why-chosen = Elected: { $leader }, the first eligible replica.
@@ -932,6 +983,7 @@ why-st-shutting-down = { $replica } is shutting down
 why-st-restarted = { $replica } restarted after an unclean shutdown
 why-st-log-dir = { $replica } has lost the log directory of its replica
 why-unclean-setting = unclean.leader.election.enable is true, so { $leader } can become leader although it is not in the ISR. Committed records that it doesn't have are lost.
+why-unclean-always = Before 0.8.2 { $leader } can become leader although it is not in the ISR. Committed records that it doesn't have are lost.
 why-unclean-administrator = The administrator asked for an unclean election, so { $leader } can become leader although it is not in the ISR. Committed records that it doesn't have are lost.
 why-unclean-last-known = ISR and ELR are empty, and { $leader }, the last known leader, is back. It becomes leader again, whatever unclean.leader.election.enable says. What it lost in the meantime stays lost.
 # $replicas, $value
@@ -939,7 +991,8 @@ why-waits-for = unclean.leader.election.enable is { $value }, so the partition w
 # $replicas, $value
 why-waits-for-nobody = unclean.leader.election.enable is { $value }, and no eligible replica is left to wait for.
 why-waits-for-anybody = unclean.leader.election.enable is true, so the first replica that comes back becomes leader, even if it lacks records.
-why-last-member-stays = Without ELR the last member stays in the ISR although it is down: { $replica }. This shows whose log is complete.
+why-waits-for-first = Before 0.8.2 the first replica that comes back becomes leader, even if it lacks records.
+why-last-member-stays = The last member stays in the ISR although it can't be leader now: { $replica }. This shows whose log is complete.
 # $replicas, $minimum
 why-enters-elr = The ISR is now smaller than min.insync.replicas ({ $minimum }), so nothing more can be committed, and { $replicas } moved to the eligible leader replicas (ELR). ELR members have every committed record, so one can become leader without data loss if the ISR is empty.
 why-preferred-asked = The administrator asked for the preferred leader, the first of the assignment: { $leader }.
@@ -1021,6 +1074,8 @@ why-isr-too-small = { $leader } refuses acks=all while the ISR is smaller than m
 # $isr, $time
 why-isr-since = The ISR became { $isr } at { $time }.
 why-no-leader = From { $time } on, no replica could become leader.
+# $time, $end
+why-no-leader-until = From { $time } to { $end }, no replica could become leader.
 # $leader, $time
 why-leader-gone = The controller has not replaced { $leader } as leader.
 # $leader, $time
@@ -1031,11 +1086,17 @@ why-leader-moved = { $leader } became leader at { $time }.
 why-connection-lost = The connection to { $broker } was lost.
 # $broker, $timeout
 why-unanswered = { $broker } did not respond within request.timeout.ms ({ $timeout }).
+# $broker, $timeout
+why-unanswered-in-time = { $broker } did not respond in time.
 # $leader, $offset
 why-not-committed-in-time = { $leader } has the batch, at offset { $offset }, but the high watermark did not reach its end in time. It may still be committed.
 why-sequence-gap = { $leader } doesn't have the producer's earlier batches, so this one would leave a gap in the sequence. The producer starts again with another producer epoch.
 # $producer, $timeout
 why-delivery-timeout = { $producer } gives up on records after delivery.timeout.ms ({ $timeout }), whatever the state of its attempts.
+# $producer, $timeout
+why-expired = { $producer } gives up on records that have waited for too long.
+# $producer, $timeout
+why-send-blocked = { $producer } had no metadata or no free buffer for the records, and gave up after max.block.ms ({ $timeout }).
 # $producer, $error
 why-no-retry = { $error } is not retriable, so { $producer } gave up.
 # $producer, $error
@@ -1059,7 +1120,7 @@ why-appended-by =
     }
 # $leader, $time
 why-deposed = Another broker had become leader at { $time }, and { $leader } did not know it.
-why-leader-starting = { $leader } was the leader, but still starting: it serves no requests until it learns that it was unfenced.
+why-leader-starting = { $leader } was the leader, but still starting: it serves no requests until the controller has taken it back.
 # $acks, $when, $isr
 why-acknowledged-by = Acknowledged { $when }, with acks={ $acks }; the ISR was { $isr }.
 # $acks, $when, $isr
@@ -1068,6 +1129,8 @@ why-acknowledged-by-leader = Acknowledged { $when } by the leader alone, without
 why-nobody-asked = With acks=0 the producer waits for no replica. The records counted as acknowledged when they were sent, { $when }.
 # $isr, $minimum
 why-small-isr-is-enough = acks=all waits only for the ISR, { $isr }, and min.insync.replicas ({ $minimum }) asks for no more.
+# $isr, $minimum
+why-any-isr-is-enough = acks=all waits only for the ISR, { $isr }. Before 0.8.2 there is no minimum for its size.
 # $replica, $leader, $time
 why-not-counted = The controller had added { $replica } to the ISR at { $time }, but { $leader } did not know yet. Before 2.7 (KIP-497) a leader doesn't count members that it has only proposed, so its high watermark did not wait for { $replica }.
 # $replica, $leader, $time, $epoch
@@ -1082,6 +1145,7 @@ why-had-by-all = At { $time } all replicas had a copy: { $replicas }.
 # $leader, $time, $end, $epoch
 why-elected-without = { $leader } became leader at { $time } (leader epoch { $epoch }). Its log ended at offset { $end }.
 why-no-elr = Without ELR (eligible.leader.replicas.version is { $value }) only ISR members can become leader, even if others have everything that is committed.
+why-only-isr-members = Before 4.0 only ISR members can become leader, even if others have everything that is committed.
 # $replica, $time, $offset
 why-cut-at = { $replica } truncated its copy at { $time } to match the new leader's log.
 why-still-at = { $replica } still has a copy, but is not the leader.
@@ -1091,6 +1155,7 @@ why-appended-twice = The same records were appended more than once: { $times }.
 # $time, $offset
 why-appended-once-more = offset { $offset } at { $time }
 why-not-idempotent = enable.idempotence is false for { $producer }, so the broker could not recognise the duplicate.
+why-no-idempotence = Before 0.11 a broker can't recognise that { $producer } has sent a batch before.
 # $before, $after
 why-waited = The slowest record took { $before } to reach the leader's log, and { $after } more to be acknowledged.
 # $producer, $count, $error
@@ -1102,6 +1167,18 @@ why-tried-again =
 why-asked = The administrator asked for it.
 why-reassignment-complete = With { $replicas } in the ISR the reassignment is complete.
 why-refused-because = The controller's state was newer than the proposal, or a member can't join ({ $error }).
+why-newer-in-zookeeper = Before 2.7 a leader writes the ISR to ZooKeeper itself. The state there was newer than the one that { $leader } knew, so the write failed.
+why-election-follows = The controller first removed the leader from the ISR, which left { $isr }. Electing the next leader is a second step.
+# $acks, $isr
+why-too-few-for-acks = acks={ $acks } waits for { $acks } replicas, but the ISR was { $isr }.
+# $replica, $leader
+why-ahead-of-leader = The log of { $replica } was longer than that of its leader, { $leader }. From 0.8.2 to 2.0.0 such a follower stops itself rather than truncate, unless unclean.leader.election.enable is true.
+why-needs-log-dir = { $broker } can't run without the log directory that has failed.
+why-difference-unnoticed = Before 0.11 (KIP-101) a follower truncates its log by offsets alone, so it doesn't notice that the leader has other records there.
+why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference (KIP-101, KIP-279).
+# $position, $high-watermark
+why-unread = The consumer stayed at offset { $position }, and the high watermark had reached { $high-watermark }.
+why-position-kept = The consumer went on from offset { $position }, and never read the records that the new leader had written below that.
 
 ## Explanations: facts: who did what
 
@@ -1163,6 +1240,7 @@ why-ev-admin-refused = The administrator's request is refused: { $error }
 why-ev-broker-running = { $node } is running and accepts requests
 why-ev-shutdown-started = { $node } asks the controller for a controlled shutdown
 why-ev-broker-stopped = { $node } has shut down cleanly
+why-ev-stopped-itself = { $broker } has stopped itself
 why-ev-session-created = { $node } opens a session with ZooKeeper
 why-ev-session-closed = { $node } closes its session
 why-ev-session-lost = { $node } learns that its session has expired
@@ -1422,8 +1500,41 @@ gist-too-few =
 gist-none-in-sync = no replica was in sync
 # $partition, $time
 gist-no-leader = { $partition } had no working leader from { $time }
+# $partition, $time, $end
+gist-no-leader-until = { $partition } had no working leader from { $time } to { $end }
+# $replicas, $acks, $count
+gist-too-few-for-acks =
+    { $count ->
+        [one] only { $replicas } was in sync, and acks={ $acks } waits for { $acks } replicas
+       *[other] only { $replicas } were in sync, and acks={ $acks } waits for { $acks } replicas
+    }
+# $holders, $lacking, $count
+gist-depends-on-election =
+    { $count ->
+        [one] the record is kept if the next leader is { $holders }, but can be lost if it is { $lacking }
+       *[other] the records are kept if the next leader is { $holders }, but can be lost if it is { $lacking }
+    }
+# $holders, $lacking, $count
+gist-depends-on-operator =
+    { $count ->
+        [one] the record is kept only if an operator elects { $holders }, which is out of sync, before { $lacking } is back
+       *[other] the records are kept only if an operator elects { $holders }, which is out of sync, before { $lacking } is back
+    }
+# $holders, $lacking, $count
+gist-depends-on-delivery =
+    { $count ->
+        [one] the record is still in transit, and is lost unless it reaches a leader
+       *[other] the records are still in transit, and are lost unless they reach a leader
+    }
+gist-no-controller = no leader could be elected and no ISR changed
+# $count, $all
+gist-no-majority = the controllers lost their majority ({ $count } of { $all } left) and could not elect a leader or change an ISR
+gist-no-active-controller = no controller had a majority to elect a leader or change an ISR
+gist-cut-off = { $client } could not reach the leader
 # $broker, $timeout, $count
 gist-unanswered = the producer waited { $timeout } for a response from { $broker } (request.timeout.ms)
+# $broker, $timeout, $count
+gist-waited-for-response = the producer waited { $timeout } for a response from { $broker }
 gist-leader-gone = there was no working leader until the run ended
 gist-leader-gone-until = there was no working leader until { $time }
 gist-waited-for = records could only be committed once { $replicas } had caught up or left the ISR
@@ -1450,8 +1561,8 @@ gist-caught-up-since-start = { $replica } was started at { $time }, and has now 
 # $replica, $count, $limit
 gist-too-far-behind = { $replica } was { $count } records behind the leader, and replica.lag.max.messages is { $limit }
 gist-last-known-leader = no in-sync replica was left, and { $leader } was the last known leader
-# $broker, $length
-gist-silent = no heartbeat arrived from { $broker } for { $length }
+# $broker, $time, $length
+gist-silent = the session of { $broker } ended, { $length } after its last heartbeat at { $time }
 gist-old-session = { $broker } still had an earlier session, which had not expired
 gist-truncates-to-high-watermark = before Kafka 0.11 a follower of a new leader truncates its log to its own high watermark
 # $position, $end
@@ -1488,6 +1599,12 @@ advice-lost =
        *[other] { $count } acknowledged records of { $subject } were lost.
     }
 # $count, $subject
+advice-at-risk =
+    { $count ->
+        [one] { $count } acknowledged record of { $subject } is at risk.
+       *[other] { $count } acknowledged records of { $subject } are at risk.
+    }
+# $count, $subject
 advice-duplicated =
     { $count ->
         [one] { $count } record of { $subject } is in the log more than once.
@@ -1501,17 +1618,38 @@ advice-failed =
     }
 # $length, $producer
 advice-waited = Writes of { $producer } waited for up to { $length }.
+# $length, $producer
+advice-stopped = Writes of { $producer } stopped for { $length }.
+# $length, $name
+advice-unread = Consumer { $name } got nothing for { $length }, although there were committed records.
 # $length, $partition
-advice-leaderless = No replica of { $partition } could become leader for { $length }.
+advice-leaderless = { $partition } had no working leader for { $length }.
+advice-more-partitions =
+    { $count ->
+        [one] The same advice applies to { $count } more partition.
+       *[other] The same advice applies to { $count } more partitions.
+    }
 # $setting, $producer
 advice-of-producer = { $setting } for producer { $producer }
 # $setting, $producer
 advice-of-idempotence = { $setting }, which needs acks=all, for producer { $producer }
 # $setting, $topic
 advice-of-topic = { $setting } for topic { $topic }
+# $setting, $name
+advice-of-consumer = { $setting } for consumer { $name }
 advice-of-cluster = { $setting }
 advice-no-elect-unclean = no unclean leader election by the administrator
 advice-restart-in-sync = restart each broker only when the last one is back in sync
+advice-three-controllers = three controllers
+# $topic, $factor
+advice-another-broker = one more broker, and { $factor } replicas of { $topic }
+advice-spread = put the replicas of { $topic } into different racks
+# $ids, $count
+advice-reassign =
+    { $count ->
+        [one] reassign the replicas of broker { $ids } when it is removed
+       *[other] reassign the replicas of brokers { $ids } when they are removed
+    }
 # $first, $second
 advice-both = { $first } together with { $second }
 advice-helps = Prevents it: { $change }.
@@ -1525,13 +1663,19 @@ advice-partly-records =
 advice-partly-time = Reduces it to { $length }: { $change }.
 advice-no-use = No effect on its own: { $change }.
 advice-cut-short = Not tested, because the run takes too long: { $change }.
-advice-no-single = No single setting prevents it.
-advice-no-pair = No two of them together prevent it either.
-advice-nothing-to-try = Highwater knows no setting that could prevent this.
-advice-incomplete = Not everything was tried: there are too many combinations.
+advice-no-single =
+    { $count ->
+        [one] The one change that was tried doesn't prevent it.
+       *[other] None of the { $count } changes tried prevents it on its own.
+    }
+advice-no-pair = No pair of them that was tried prevents it either.
+advice-nothing-to-try = Highwater knows no change to try against this.
+advice-incomplete = Not every pair was tried: there are too many.
 advice-at-no-price = { " " }No trade-off in this run.
 advice-weaker = { " " }Weaker durability: a later failure can lose records.
 advice-copies-cost = { " " }Another copy of each record needs more disk space and network traffic.
+advice-machines-cost = { " " }It takes more machines.
+advice-timing = { " " }Whether it helps depends on how long a failure lasts.
 advice-needs-all = { " " }One offline broker then stops writes with acks=all.
 advice-disks-cost = { " " }On a real disk each record waits for the flush, which takes no time here.
 advice-price = { " " }Trade-off: { $prices }.
@@ -1550,7 +1694,7 @@ advice-price-duplicated =
         [one] { $count } more duplicate
        *[other] { $count } more duplicates
     }
-advice-price-leaderless = { $length } more without a leader
+advice-price-leaderless = { $length } more without a working leader
 advice-price-stalled = acks=all writes stalled for { $length } more
 # $price
 advice-price-of-all = { $price }, over all partitions
@@ -1561,8 +1705,8 @@ advice-separator = ;{ " " }
 advice-safe = The same search with it: nothing found in { $count } schedules with up to { $faults }.
 # $count, $faults
 advice-not-safe = Not enough: other failures still lose records, found after { $count } schedules with up to { $faults }.
-advice-none-safe = No single setting prevents every loss that the search finds.
-advice-nothing = Nothing was lost, duplicated or refused, and no partition was without a leader.
+advice-none-safe = None of these changes prevents every loss that the search finds.
+advice-nothing = Nothing to prevent: no record was lost, duplicated or refused, and neither a client nor a leader was out for more than 1 s.
 # $changes, $effects
 advice-effect = With { $changes }, { $effects }.
 advice-effect-change = this change
@@ -1598,7 +1742,11 @@ advice-effect-duplicated = { $after ->
 # $before, $after
 advice-effect-waited = writes waited { $after } instead of { $before }
 # $before, $after
-advice-effect-leaderless = the time without a leader was { $after } instead of { $before }
+advice-effect-unread = reads stopped for { $after } instead of { $before }
+# $before, $after
+advice-effect-at-risk = the number of records at risk was { $after } instead of { $before }
+# $before, $after
+advice-effect-leaderless = the time without a working leader was { $after } instead of { $before }
 advice-list = ,{ " " }
 
 ## Search for schedules that lose data
@@ -1669,31 +1817,126 @@ search-odds-nothing-help = `highwater search FILE` looks for failures that lose 
 
 ## Verdict of a run
 
-verdict-head-lost =
-    { $count ->
-        [one] { $count } acknowledged record was lost.
-       *[other] { $count } acknowledged records were lost.
-    }
-verdict-head-stopped = No acknowledged record was lost, but no write has succeeded since { $time }.
-# $time, $partition
-verdict-head-stopped-of = No acknowledged record was lost, but no write of { $partition } has succeeded since { $time }.
-verdict-head-no-writes = No write succeeded.
 verdict-head-duplicated =
     { $count ->
         [one] No acknowledged record was lost, but { $count } was written more than once.
        *[other] No acknowledged record was lost, but { $count } were written more than once.
     }
-verdict-head-failed =
-    { $count ->
-        [one] No acknowledged record was lost, but { $count } write did not succeed.
-       *[other] No acknowledged record was lost, but { $count } writes did not succeed.
-    }
-# $length
-verdict-head-waited = No acknowledged record was lost, but writes waited for up to { $length }.
 # $acks
 verdict-head-not-guaranteed = No acknowledged record was lost this time, but acks={ $acks } doesn't guarantee it.
-verdict-head-good = No acknowledged record was lost.
-verdict-head-empty = No records were sent.
+verdict-head-but = No acknowledged record was lost, but { $problem }.
+verdict-lost =
+    { $count ->
+        [one] { $count } acknowledged record was lost
+       *[other] { $count } acknowledged records were lost
+    }
+verdict-at-risk =
+    { $count ->
+        [one] { $count } acknowledged record is at risk
+       *[other] { $count } acknowledged records are at risk
+    }
+verdict-good = no acknowledged record was lost
+verdict-empty = no records were sent
+verdict-not-guaranteed = with acks={ $acks }, such a failure can lose acknowledged records
+verdict-duplicated =
+    { $count ->
+        [one] { $count } record was written more than once
+       *[other] { $count } records were written more than once
+    }
+verdict-reordered =
+    { $count ->
+        [one] { $count } record is out of order
+       *[other] { $count } records are out of order
+    }
+verdict-diverged = the replicas of { $partitions } have diverged
+# $partition, $count
+verdict-more-partitions =
+    { $count ->
+        [one] { $partition } and { $count } more partition
+       *[other] { $partition } and { $count } more partitions
+    }
+verdict-partitions = { $count } partitions
+verdict-no-writes = no write succeeded
+verdict-stopped = no write has succeeded since { $time }
+# $time, $producers
+verdict-stopped-of = no write of { $producers } has succeeded since { $time }
+verdict-failed =
+    { $count ->
+        [one] { $count } write failed
+       *[other] { $count } writes failed
+    }
+verdict-waited = writes waited for up to { $length }
+# $name, $partitions, $length
+verdict-write-outage = writes stopped { $length }
+# $name, $partitions, $length
+verdict-write-outage-of = writes of { $name } stopped { $length }
+# $name, $partitions, $length
+verdict-write-outage-in = writes to { $partitions } stopped { $length }
+# $name, $partitions, $length
+verdict-write-outage-of-in = writes of { $name } to { $partitions } stopped { $length }
+# $name, $partitions, $length
+verdict-read-outage = consumer { $name } got nothing { $length }, although there were committed records
+# $name, $partitions, $length
+verdict-read-outage-in = consumer { $name } got nothing from { $partitions } { $length }, although there were committed records
+# $length, $from, $to
+verdict-for-once = for { $length }, from { $from } to { $to }
+# $length, $from
+verdict-for-the-rest = for { $length }, from { $from } to the end of the run
+# $length, $run, $count
+verdict-for-often = for { $length } of { $run }, in { $count } outages
+verdict-for-up-to = for up to { $length }
+verdict-longest = The longest outage: { $cause }
+verdict-explains = That explains { $count } of them. The others have another cause.
+# $outage, $count
+verdict-more-producers =
+    { $count ->
+        [one] { $outage }; { $count } more producer had an outage
+       *[other] { $outage }; { $count } more producers had outages
+    }
+# $outage, $count
+verdict-more-consumers =
+    { $count ->
+        [one] { $outage }; { $count } more consumer had an outage
+       *[other] { $outage }; { $count } more consumers had outages
+    }
+# $partition, $length
+verdict-no-leader = { $partition } had no working leader for { $length }
+# $count, $length
+verdict-no-leaders = { $count } partitions had no working leader for up to { $length }
+# $name, $count
+verdict-missed =
+    { $count ->
+        [one] consumer { $name } missed { $count } committed record
+       *[other] consumer { $name } missed { $count } committed records
+    }
+verdict-read-and-gone =
+    { $count ->
+        [one] { $count } record was read by a consumer and is no longer in the log
+       *[other] { $count } records were read by a consumer and are no longer in the log
+    }
+verdict-writes-well = Writes were not interrupted.
+verdict-writes-untested = Writes were not tested.
+verdict-reads-well = Reads were not interrupted.
+verdict-reads-untested = Reads were not tested: there is no consumer.
+# $keys, $consequence
+verdict-not-simulated = Highwater doesn't simulate { $keys }: { $consequence }.
+verdict-unfinished = The run ends in the middle of a failure: { $states }.
+verdict-unrecovered = The run ends in the middle of a failure: not everything has recovered yet.
+# $nodes, $count
+verdict-is-down =
+    { $count ->
+        [one] { $nodes } is down
+       *[other] { $nodes } are down
+    }
+# $nodes, $count
+verdict-is-paused =
+    { $count ->
+        [one] { $nodes } is paused
+       *[other] { $nodes } are paused
+    }
+verdict-link-fails = a link is cut or slow
+verdict-run-on = To see how it ends, run on with { $lines }.
+verdict-repair-and-run-on = It won't end by itself. To repair it and run on, write { $lines }.
 # $from, $to
 verdict-no-acks = no write succeeded from { $from } to { $to }
 # $longest, $times
@@ -1711,6 +1954,7 @@ verdict-broken = Kafka guarantee violated: { $guarantee } ({ $times }).
 verdict-not-promised = Not guaranteed by Kafka here, and violated: { $guarantee } ({ $times }).
 # $times
 verdict-weak-acks = With acks=0 or acks=1, Kafka doesn't guarantee that acknowledged records are kept. Lost here: { $times }.
+verdict-without-idempotence = Without idempotence, Kafka doesn't guarantee that records are written once and in order. Affected here: { $times }.
 verdict-of-records =
     { $count ->
         [one] { $count } record
@@ -1723,6 +1967,12 @@ verdict-of-times =
     }
 verdict-first-at = , first at { $time }
 verdict-list = ,{ " " }
+verdict-without-groups = a real consumer group can stall without its coordinator, or read records twice
+verdict-without-roles = if a real broker is also a controller, both fail together and the controllers can lose their majority
+verdict-without-transactions = a real transaction can be aborted, or stall without its coordinator
+verdict-without-retention = a real cluster can delete old records before a consumer has read them
+verdict-without-limits = a real cluster can refuse large records, or replicate more slowly
+verdict-without-formats = a real cluster can follow the rules of an older version
 verdict-roll = Rolling restart
 # $brokers, $time, $length, $count
 verdict-roll-back =
@@ -1771,8 +2021,12 @@ summary-answered = { $sent }: { $answers }
 # $count, $what
 summary-of = { $count } { $what }
 summary-errors = Errors: { $errors }
-# $producer, $values
-summary-duplicated = Duplicated records of { $producer }: { $values }
+# $producer, $values, $count
+summary-duplicated =
+    { $count ->
+        [one] Duplicated record of { $producer }: number { $values }
+       *[other] Duplicated records of { $producer }: numbers { $values }
+    }
 # $half, $most, $nearly-all, $all
 summary-latency = Latency: p50 { $half }, p95 { $most }, p99 { $nearly-all }, max { $all }
 summary-consumers = Consumers
@@ -1792,6 +2046,7 @@ summary-high-watermark = high watermark { $offset }
 summary-recovering = recovering after an unclean election
 summary-leaderless = no working leader for { $length }
 summary-stalled = no progress for acks=all for { $length }
+summary-writes-stopped = writes stopped for { $length }
 summary-metrics = Metrics that changed
 # $changes, $most, $last
 summary-many-values = { $changes } changes, at most { $most }, { $last } at the end
@@ -2589,6 +2844,9 @@ problem-too-many-records = there are too many records ({ $wanted }): the limit i
 # $limit, $thing
 problem-too-many = there are too many { $thing }s: the limit is { $limit }
 problem-unknown-key = there is no setting `{ $key }`
+# $key, $java
+problem-other-name = `{ $key }` is librdkafka's name for `{ $java }`
+problem-of-other-client = `{ $key }` is a setting of librdkafka, and Highwater simulates Kafka's Java clients
 # $key, $statements
 problem-key-not-here = `{ $key }` is not a setting of { $statements }
 # $key, $wanted, $value
@@ -2598,6 +2856,7 @@ problem-not-dynamic = `{ $key }` can't be changed while the cluster is running
 # $key, $until
 problem-removed-key = Kafka no longer has `{ $key }`: { $until } was the last version with it
 problem-ignored-key = Kafka has `{ $key }`, but Highwater doesn't simulate it
+problem-harmless-keys = not simulated, and not needed for the result: { $keys }
 # $kafka, $key, $since
 problem-key-since = Kafka { $kafka } has no `{ $key }`: it was added in Kafka { $since }
 # $kafka, $key, $until
@@ -2625,6 +2884,7 @@ problem-lone-broker = this is a single broker, number { $broker }
 # $partition
 problem-same-rack = replicas of partition { $partition } share a rack, and another rack has none
 problem-min-isr-of-brokers = with ELR, Kafka ignores min.insync.replicas of brokers
+problem-two-controllers = two controllers tolerate no failure: without either one there is no majority
 problem-language-version = version { $found } of the script language doesn't exist, only version 1
 problem-no-controller-here = Kafka { $kafka } has no separate controller: one of the brokers is the controller
 problem-one-log-dir-here = Highwater simulates one log directory per broker for Kafka { $kafka }
@@ -2663,6 +2923,8 @@ fix-idempotence-off = to have more, add `enable.idempotence=false`
 fix-idempotence-left-out = without `enable.idempotence`, Kafka turns it off by itself
 fix-names = use letters, digits, `.`, `_` and `-`, at most 249 characters
 fix-instead = use `{ $instead }` instead
+fix-of-other-client = remove it
+fix-three-controllers = use three, such as `controllers 101..103`
 fix-topic-name = `topic=NAME`
 fix-topic-line = `topic orders replicas=[1,2,3]`
 fix-add-rate = add a rate, such as `rate=50/s`, or have it send with `produce`

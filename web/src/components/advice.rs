@@ -7,7 +7,7 @@ use crate::browser::dom;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Advice, Helps, Next, Query, Suggestion, View};
+use crate::view::{Advice, Harm, Helps, Next, Query, Suggestion, View};
 use yew::prelude::*;
 
 /// What has the focus once a change is made: the button for it goes.
@@ -57,10 +57,10 @@ fn List() -> Html {
     html! {
         <Popup id="advice" button="advise" title={x.advice} {status} finished={*finished}>
             if !finished { <progress aria-label={x.advice}></progress> }
-            { for harms.iter().map(|(harm, suggestions)| html! {
+            { for harms.iter().map(|harm| html! {
                 <div class="harm">
-                    <h3>{ harm }</h3>
-                    { tried_against(&ui, suggestions, *finished, x) }
+                    <h3>{ &harm.words }</h3>
+                    { tried_against(&ui, harm, x) }
                 </div>
             }) }
         </Popup>
@@ -68,15 +68,14 @@ fn List() -> Html {
 }
 
 /// What helps, and behind a click what does not.
-fn tried_against(ui: &Ui, all: &[Suggestion], finished: bool, x: &'static Texts) -> Html {
+fn tried_against(ui: &Ui, harm: &Harm, x: &'static Texts) -> Html {
     let (useless, useful): (Vec<_>, Vec<_>) =
-        all.iter().partition(|suggestion| suggestion.helps == Helps::Not);
-    let none = finished && useful.iter().all(|suggestion| suggestion.helps != Helps::Fully);
+        harm.tried.iter().partition(|suggestion| suggestion.helps == Helps::Not);
     html! {
         <>
             <ul>
                 { for useful.into_iter().map(|suggestion| item(ui, suggestion, x)) }
-                if none { <li class="none">{ x.advice_none }</li> }
+                if let Some(conclusion) = &harm.conclusion { <li class="none">{ conclusion }</li> }
             </ul>
             if !useless.is_empty() {
                 <details>

@@ -1,5 +1,5 @@
-//! The verdict: one sentence about the data, the next step beside it, and the figures below. It
-//! keeps its height whatever it says; details open over what stands below it.
+//! The verdict: one sentence, the next step beside it, and below it the figures and the parts for
+//! data, writes and reads. Only remarks and long parts make it taller; details open over the page.
 
 mod details;
 
@@ -8,7 +8,7 @@ use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::count;
-use crate::view::{Fate, Next, Query, View};
+use crate::view::{Fate, Next, Query, VerdictPart, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -26,18 +26,12 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     let View::Verdict(verdict) = &*view else { return Html::default() };
     let tone = &verdict.tone;
     let is_long = verdict.sentence.chars().count() > 60;
-    let sign = match &**tone {
-        "good" => "✔",
-        "fair" => "!",
-        "bad" => "✖",
-        _ => "–",
-    };
     let stale = ui.stale.then_some("stale");
     html! {
         <section class={classes!("panel", "verdict", tone.to_string(), stale)}
             aria-label={x.verdict} data-testid="verdict" data-tone={tone.clone()}>
             <p class={classes!("sentence", is_long.then_some("long"))} role="status">
-                <span class="sign" aria-hidden="true">{ sign }</span>
+                <span class="sign" aria-hidden="true">{ sign(tone) }</span>
                 <span><small>{ x.whole_run }{ x.colon }</small>{ &verdict.sentence }</span>
             </p>
             <div class="next">{ next(&ui, &verdict.next, x) }</div>
@@ -46,13 +40,42 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                     { number(&ui, None, verdict.acknowledged, x) }
                     { for verdict.figures.iter().map(|(fate, n)| number(&ui, Some(*fate), *n, x)) }
                 </dl>
-                if let Some(waiting) = &verdict.waiting {
-                    <span class="wait" title={waiting.clone()}>{ waiting }</span>
-                }
                 if !ui.embed { { details::details(&ui, verdict, x, &opened) } }
                 { props.children.clone() }
             </div>
+            <ul class="parts">{ for verdict.parts.iter().map(part) }</ul>
+            if !verdict.remarks.is_empty() {
+                <p class="remarks" data-testid="remarks">
+                    { for verdict.remarks.iter().map(|text| html! {
+                        <span>{ text }{ " " }</span>
+                    }) }
+                    if let Some([words, lines]) = &verdict.run_on {
+                        <button class="quiet" onclick={ui.say(Msg::RunOn)} title={lines.clone()}
+                            data-testid="run-on">{ words }</button>
+                    }
+                </p>
+            }
         </section>
+    }
+}
+
+fn sign(tone: &str) -> &'static str {
+    match tone {
+        "good" => "✔",
+        "fair" => "!",
+        "bad" => "✖",
+        _ => "–",
+    }
+}
+
+/// Screen readers get the whole text, which says what the sign shows.
+fn part(VerdictPart { name, tone, short, whole }: &VerdictPart) -> Html {
+    html! {
+        <li class={tone.to_string()} data-part={name.clone()} data-tone={tone.clone()}
+            title={whole.clone()}>
+            <span class="sign" role="img" aria-label={whole.clone()}>{ sign(tone) }</span>
+            <span aria-hidden="true">{ short }</span>
+        </li>
     }
 }
 

@@ -5,7 +5,7 @@ use super::script::Script;
 use crate::i18n::Lang;
 use crate::view::{self, Suggestion};
 use highwater_explain::counterfactual::{
-    Advice, AdviceWriter, Advisor, Change, Figures, Harm, Helps, Trial,
+    Advice, AdviceWriter, Advisor, Change, Figures, Harm, Helps, Trial, grouped,
 };
 
 #[derive(Default)]
@@ -49,7 +49,7 @@ impl Done {
     }
 
     pub fn advise(&self, script: &Script) -> Advisor {
-        Advisor::from_figures(script.text(), &self.plan, self.figures().clone())
+        Advisor::from_reasons(script.text(), &self.plan, self.figures().clone(), &self.analysis())
     }
 
     /// The single change to recommend against the worst harm.
@@ -59,13 +59,18 @@ impl Done {
     }
 
     /// Each harm as text, with the changes tried against it, the best first.
-    pub fn harms(&self, advised: &Advised, lang: Lang) -> Vec<(String, Vec<Suggestion>)> {
-        let told = |(place, advice): (usize, &Advice)| {
-            let suggestions = advice.ranked().chain(&advice.pairs);
-            let suggestions = suggestions.map(|trial| self.suggestion(place, advice, trial, lang));
-            (self.advice_writer(lang).harm(advice.harm, advice.amount), suggestions.collect())
+    pub fn harms(&self, advised: &Advised, lang: Lang) -> Vec<view::Harm> {
+        let writer = self.advice_writer(lang);
+        let harm = |(place, others): (usize, usize)| {
+            let advice = &advised.advice[place];
+            let trials = advice.ranked().chain(&advice.pairs);
+            view::Harm {
+                words: writer.heading(advice, others),
+                tried: trials.map(|trial| self.suggestion(place, advice, trial, lang)).collect(),
+                conclusion: writer.conclusion(advice).filter(|_| advised.finished),
+            }
         };
-        advised.advice.iter().enumerate().map(told).collect()
+        grouped(&advised.advice).into_iter().map(harm).collect()
     }
 
     /// Describes the effect of a change to this run's script. `after` is the run with the change.

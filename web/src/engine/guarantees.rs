@@ -1,7 +1,7 @@
 //! Kafka's guarantees, and whether they held in the run shown.
 
 use super::run::Done;
-use crate::i18n::{Lang, fill};
+use crate::i18n::Lang;
 use crate::view;
 use highwater_explain::message::verdict::{counted, guarantee_texts};
 use highwater_protocol::{Time, order};
@@ -32,11 +32,8 @@ impl Done {
             let (kept, says, counted) = match guarantee.state {
                 GuaranteeState::Kept => (Some(true), says.to_owned(), None),
                 GuaranteeState::Broken => (Some(false), says.to_owned(), Some(counted())),
-                GuaranteeState::NotGuaranteed if guarantee.id == "I12" => {
-                    (None, fill(texts.weak_acks, &[&counted()]), None)
-                }
                 GuaranteeState::NotGuaranteed => {
-                    (None, fill(texts.not_promised, &[says, &counted()]), None)
+                    (None, guarantee.not_guaranteed(&self.run, lang), None)
                 }
             };
             let (id, name, says) = (guarantee.id.into(), name.into(), says.into());

@@ -2,7 +2,7 @@
 
 use super::run::Done;
 use crate::view::{Asked, Place};
-use highwater_sim::ledger::{Answer, RecordRun};
+use highwater_sim::ledger::RecordRun;
 
 impl Done {
     /// Where the fate of some records of a producer (by its index in the schedule) was decided.
@@ -14,12 +14,14 @@ impl Done {
         let again = records.copies.first().and_then(|copy| copy.place.appended);
         let (time, asked) = if records.is_lost() {
             (records.lost_at().or(answered), Some(itself))
+        } else if records.risk.is_some() {
+            (Some(self.end()), Some(itself))
         } else if records.is_read_and_gone() {
             let fact = election.map(|election| Asked::Fact(election.fact));
             (election.map(|election| election.time), fact)
         } else if let Some((first, _)) = again {
             (Some(first), Some(itself))
-        } else if matches!(records.answer, Answer::Refused(_) | Answer::TimedOut) {
+        } else if records.answer.is_failure() {
             (answered, records.refusal.map(Asked::Fact))
         } else if records.late.is_some() {
             let producer = self.run.producer_node(producer);

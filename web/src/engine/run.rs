@@ -9,9 +9,9 @@ use crate::text::facts::FactWriter;
 use crate::text::{Names, Roster, fates};
 use highwater_chart::{Cache, Picture};
 use highwater_explain::counterfactual::Figures;
-use highwater_explain::headline::{Late, Totals, Waits};
+use highwater_explain::headline::{Late, Totals};
 use highwater_explain::message::{self, Sentences};
-use highwater_explain::{Headline, Rolling};
+use highwater_explain::{Assessment, Rolling};
 use highwater_protocol::{FactId, LeaderEpoch, Offset, PartitionId, Time};
 use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
@@ -82,7 +82,7 @@ async fn carry_out(
     pause().await;
     let outcome = run.outcome();
     let ledger = run.ledger_in_slices().await;
-    let (waits, late) = (Waits::of(&run), Late::of(&ledger));
+    let late = Late::of(&ledger);
     pause().await;
     let interesting = interesting(run.history(), end);
     // Expectations only apply if the run reached its planned end.
@@ -106,12 +106,11 @@ async fn carry_out(
         records.filter_map(|it| Some((it.place.filter(|_| it.is_lost())?, it.count))).collect();
     Done {
         roster: Rc::new(Roster::new(&run)),
-        headline: Headline::new(&run, &totals, &ledger),
+        assessment: Assessment::new(&run, &totals, &ledger),
         totals,
         verdicts,
         interesting,
         written,
-        waits,
         late,
         cut_short: run.cut_short().map(CutShort::Limit).or(reader),
         outcome,
@@ -155,14 +154,13 @@ pub struct Done {
     pub(super) figures: OnceCell<Figures>,
     pub roster: Rc<Roster>,
     pub outcome: Outcome,
-    pub headline: Headline,
+    pub assessment: Assessment,
     pub totals: Totals,
     pub verdicts: Vec<ExpectReport>,
     /// An interesting instant to show first.
     pub interesting: Time,
     /// The partition to show first.
     pub written: PartitionId,
-    pub waits: Option<Waits>,
     pub late: Option<Late>,
     /// Why the run did not come to its planned end, if so.
     pub cut_short: Option<CutShort>,

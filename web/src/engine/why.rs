@@ -2,7 +2,9 @@
 //! shown.
 
 use super::run::Done;
+use crate::i18n::Lang;
 use crate::view::{Asked, Place};
+use highwater_explain::verdict::{Remark, remarks};
 use highwater_explain::why::{Explanation, Reading, Subject, What, Why, concerns};
 use highwater_protocol::{FactId, NodeId, PartitionId, Time};
 use highwater_sim::Run;
@@ -45,7 +47,7 @@ impl Done {
         self.reasons.reading.subjects()
     }
 
-    fn analysis(&self) -> Why<'_> {
+    pub(super) fn analysis(&self) -> Why<'_> {
         Why::again(&self.run, Rc::clone(&self.reasons.reading))
     }
 
@@ -78,10 +80,11 @@ impl Done {
         })
     }
 
-    /// What tells the way of a producer's record, if it was lost or came twice.
+    /// The explanation of a producer's record, if it was lost, is at risk or was duplicated.
     fn of_record(&self, own: &[usize], producer: NodeId, number: u64) -> Option<usize> {
         own.iter().position(|place| match self.subjects()[*place].what {
             What::Lost { producer: of, first, count }
+            | What::AtRisk { producer: of, first, count }
             | What::Duplicated { producer: of, first, count } => {
                 of == producer && (first..first + count).contains(&number)
             }
@@ -109,11 +112,16 @@ impl Done {
         together.unwrap_or(last)
     }
 
-    /// What a reader asks about first: the largest loss; else why writes failed at the end; else
-    /// the longest time without acknowledgements; else what came twice.
+    /// What a reader must know without asking for it.
+    pub fn remarks(&self, lang: Lang) -> Vec<Remark> {
+        remarks(&self.analysis(), &self.assessment, &self.sentences(lang))
+    }
+
+    /// What a reader asks about first: what the verdict's first sentence is about, or else the
+    /// worst there is.
     pub fn worst(&self) -> Option<Place> {
         let why = self.analysis();
-        let worst = why.worst()?;
+        let worst = why.about(self.assessment.headline()).or_else(|| why.worst())?;
         let place = self.subjects().iter().position(|subject| subject == worst)?;
         let time = self.explanation(place).seen_from();
         Some(Place { partition: worst.partition, time, asked: Some(Asked::Place(place)) })
@@ -122,7 +130,8 @@ impl Done {
     /// The partition that took most harm, or this one if it took harm of the same kind.
     pub fn harmed_or_worst(&self, partition: PartitionId) -> PartitionId {
         let why = self.analysis();
-        let Some(worst) = why.worst() else { return partition };
+        let worst = why.about(self.assessment.headline()).or_else(|| why.worst());
+        let Some(worst) = worst else { return partition };
         let kind = |subject: &Subject| why.harm(subject).map(|harm| discriminant(&harm));
         let as_bad = |it: &Subject| it.partition == Some(partition) && kind(it) == kind(worst);
         let is_harmed = self.subjects().iter().any(as_bad);
@@ -151,15 +160,29 @@ impl Done {
         lost.max_by_key(|(count, _)| *count).map(|(_, place)| place)
     }
 
-    /// The place of the event asked about, among all that can be explained.
+    /// The number that a link has for the event asked about.
     pub fn place_asked(&self, time: Time, partition: PartitionId, asked: Asked) -> Option<usize> {
         let (own, place) = self.find(time, partition, Some(asked));
-        own.get(place).copied()
+        let place = own.get(place)?;
+        self.linked().position(|linked| linked == *place)
     }
 
-    /// The event at this place; `None` if there are fewer.
-    pub fn asked_at(&self, place: usize) -> Option<Asked> {
-        (place < self.subjects().len()).then_some(Asked::Place(place))
+    /// The event with this number in a link; `None` if there are fewer.
+    pub fn asked_at(&self, number: usize) -> Option<Asked> {
+        self.linked().nth(number).map(Asked::Place)
+    }
+
+    /// The places of all events, in the order in which links number them. The kinds that version
+    /// 0.1 didn't have come last, so that its links open the same event.
+    fn linked(&self) -> impl Iterator<Item = usize> {
+        let is_newer = |place: &usize| {
+            use What::*;
+            let what = &self.subjects()[*place].what;
+            matches!(what, AtRisk { .. } | NoController { .. } | StoppedItself { .. } | Unavailable)
+                || matches!(what, Diverged { .. } | ReadsStopped { .. } | Missed { .. })
+        };
+        let all = 0..self.subjects().len();
+        all.clone().filter(move |place| !is_newer(place)).chain(all.filter(is_newer))
     }
 
     /// The places of what concerns a partition, and which of them to show: that of the fact asked

@@ -7,7 +7,6 @@ use crate::state::Records;
 use crate::text::figures::{rough_duration, short_instant};
 use crate::text::share;
 use crate::view::{self, Availability, Fate, Latency, RecordRow, Served, View};
-use highwater_protocol::Micros;
 use highwater_sim::ledger::{self, Interval, ProducerLedger};
 
 const INTERVALS_MAX: usize = 6;
@@ -37,12 +36,15 @@ impl Snapshot<'_> {
         };
         // If there are few partitions, each has a row.
         let all = &ledger.partitions;
-        let told = |known: &&ledger::Availability| all.len() <= 3 || !known.stalled.is_empty();
+        let told = |known: &&ledger::Availability| {
+            all.len() <= 3 || !known.stalled.is_empty() || !known.writes_stopped.is_empty()
+        };
         let availability = all.iter().filter(told).map(|known| Availability {
             partition: known.partition,
             name: done.roster.partition(known.partition).to_owned(),
             led: self.served(known.working_leader_ppm(), &known.no_working_leader),
             progress: self.served(known.progress_ppm(), &known.stalled),
+            writes: self.served(known.writes_ppm(), &known.writes_stopped),
         });
         let availability: Vec<Availability> = availability.collect();
         let latency = |(i, own): (usize, &ProducerLedger)| {
@@ -69,8 +71,8 @@ impl Snapshot<'_> {
 
     /// A share of the run, and the intervals that are missing.
     fn served(&self, ppm: u64, intervals: &[Interval]) -> Served {
-        let without = Micros(intervals.iter().map(|(from, to)| to.since(*from).0).sum());
-        let without = fill(self.x.availability_without, &[&rough_duration(without)]);
+        let without =
+            fill(self.x.availability_without, &[&rough_duration(ledger::total(intervals))]);
         let stretch = |(from, to): &Interval| {
             let first = short_instant(*from);
             (*from, format!("{}–{}", first.trim_end_matches(" s"), short_instant(*to)))

@@ -9,9 +9,11 @@ use crate::text::count;
 use crate::text::figures::{runs, short_instant};
 use crate::view::{
     Advice, Decided, Expectation, Fate, Losses, LossesFound, LossesStage, Moment, Next, Prevention,
-    Remedy, Verdict, View,
+    Remedy, Verdict, VerdictPart, View,
 };
 use highwater_explain::headline::Tone;
+use highwater_explain::message::headline;
+use highwater_explain::{Part, Unfinished};
 use highwater_report::ExpectReport;
 use highwater_search::Moment as Repeated;
 use highwater_sim::ProducerOutcome;
@@ -32,43 +34,75 @@ impl Snapshot<'_> {
         let (x, done, totals) = (self.x, self.done, &self.done.totals);
         let lost = |(i, own): (usize, &ProducerOutcome)| {
             let name = done.names(self.lang).producer(i as u16);
-            let acks = &done.plan.schedule.producers[i].config.acks;
-            let words = fill(x.lost_values, &[&name, &runs(&own.lost_values, 8)]);
-            (own.lost > 0).then(|| format!("{words} (acks={acks})"))
+            let acks = done.plan.schedule.producers[i].config.acks;
+            let all = [
+                (x.lost_values, own.lost, &own.lost_values),
+                (x.at_risk_values, own.at_risk, &own.at_risk_values),
+            ];
+            let any = all.into_iter().filter(|(_, records, _)| *records > 0);
+            let words = any.map(|(text, records, values)| {
+                format!("{} (acks={acks})", fill(text, &[&name, &runs(values, 8), &count(records)]))
+            });
+            words.collect::<Vec<String>>()
         };
         let expectation = |checked: &ExpectReport| Expectation {
             line: checked.line,
             text: checked.text.to_string(),
             observed: (!checked.held).then(|| checked.found.clone()),
         };
-        let waits = done.waits.as_ref().map(|waits| waits.clause(self.lang));
+        let run_on = |open: &Unfinished| {
+            let words = if open.is_stuck { x.repair_and_run_on } else { x.run_on };
+            [words.to_owned(), open.lines(&done.plan.schedule).join("\n")]
+        };
         View::Verdict(Verdict {
-            tone: match done.headline.tone() {
-                Tone::Good => "good",
-                Tone::Fair => "fair",
-                Tone::Bad => "bad",
-                Tone::Neutral => "neutral",
-            }
-            .into(),
-            sentence: done.headline.sentence(self.lang),
+            tone: done.assessment.tone().word().into(),
+            sentence: done.assessment.headline().sentence(self.lang),
             next,
             acknowledged: totals.acknowledged,
             figures: vec![
                 (Fate::Lost, totals.lost),
+                (Fate::AtRisk, totals.at_risk),
                 (Fate::Refused, totals.refused),
                 (Fate::InDoubt, totals.timed_out),
                 (Fate::Duplicated, totals.duplicated),
             ],
-            waiting: waits.or_else(|| done.late.map(|late| late.clause(self.lang))),
+            parts: Part::ALL.map(|part| self.part(part)).into(),
+            remarks: done.remarks(self.lang).into_iter().map(|remark| remark.text).collect(),
+            run_on: done.assessment.unfinished.as_ref().filter(|_| !in_lesson).map(run_on),
             restarts: done.restarts(self.lang),
             violated: done.violated(),
-            lost: done.outcome.producers.iter().enumerate().filter_map(lost).collect(),
+            lost: done.outcome.producers.iter().enumerate().flat_map(lost).collect(),
             expectations: match in_lesson {
                 true => Vec::new(),
                 false => done.verdicts.iter().map(expectation).collect(),
             },
             edited,
         })
+    }
+
+    fn part(&self, part: Part) -> VerdictPart {
+        let (x, lang, assessment) = (self.x, self.lang, &self.done.assessment);
+        let (name, label) = match part {
+            Part::Data => ("data", x.part_data),
+            Part::Writes => ("writes", x.part_writes),
+            Part::Reads => ("reads", x.part_reads),
+        };
+        let tone = assessment.tone_of(part);
+        let rest = assessment.about(part).filter(|statement| *statement != assessment.headline());
+        let rest = rest.map(|statement| headline::sentence(statement, lang));
+        let late = self.done.late.filter(|_| part == Part::Writes && tone == Tone::Good);
+        let note = match late {
+            Some(late) => Some(late.clause(lang)),
+            None if assessment.about(part).next().is_some() => None,
+            None => (tone == Tone::Neutral).then(|| x.part_untested.to_owned()),
+        };
+        let label = note.map_or_else(|| label.to_owned(), |note| [label, x.colon, &note].concat());
+        VerdictPart {
+            name: name.into(),
+            tone: tone.word().into(),
+            short: rest.reduce(|all, next| join(&all, &next)).unwrap_or(label),
+            whole: headline::part(assessment, part, lang),
+        }
     }
 
     /// What is known so far; nothing if the run did no harm.

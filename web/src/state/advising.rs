@@ -35,7 +35,7 @@ impl State {
         let Some(done) = self.done.as_ref().filter(|_| !self.is_stale()) else {
             return Next::Nothing;
         };
-        match done.headline.tone() {
+        match done.assessment.tone() {
             Tone::Bad | Tone::Fair => self.prevention(),
             // The lesson says what to do.
             _ if self.is_learning() => Next::Nothing,
@@ -150,6 +150,15 @@ impl State {
         };
         self.change_to(&script);
         self.trying = Some(AppliedFix { text: AttrValue::from(script), variant, before });
+    }
+
+    /// Makes the script's run long enough to show how its failure ends.
+    pub(super) fn run_on(&mut self) {
+        let Some(done) = self.done.clone().filter(|_| !self.is_stale()) else { return };
+        if let Some(open) = &done.assessment.unfinished {
+            self.playing = None;
+            self.change_to(&open.run_on(&self.text, &done.plan.schedule));
+        }
     }
 
     /// A run is done: if it is that of a change that the reader tries, says what it brought.

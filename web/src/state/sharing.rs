@@ -150,7 +150,7 @@ impl State {
 
     fn sentence(&self) -> String {
         let done = self.done.as_ref();
-        done.map_or_else(String::new, |done| done.headline.sentence(self.lang))
+        done.map_or_else(String::new, |done| done.assessment.headline().sentence(self.lang))
     }
 
     /// The charts under the script's title and its verdict, as an SVG document.

@@ -157,6 +157,11 @@ fn time() {
     check("time", include_str!("../../tests/pages/time.txt"));
 }
 
+#[wasm_bindgen_test(unsupported = test)]
+fn verdict() {
+    check("verdict", include_str!("../../tests/pages/verdict.txt"));
+}
+
 /// Plays a text of `web/tests/pages`.
 fn check(name: &str, text: &str) {
     let played = play(text);
@@ -270,6 +275,11 @@ impl Browser {
                 self.page().due.push_front(read(rest, &text));
                 self.work(1, false)
             }
+            // A command, where only what is asked afterwards matters.
+            "quietly" => {
+                self.run(rest, text);
+                Vec::new()
+            }
             "slices" => self.work(read(rest, ""), false),
             "rest" => self.work(usize::MAX, true),
             _ => {
@@ -301,7 +311,7 @@ impl Browser {
             "try" => {
                 let advice = answer(state, &Query::Advice);
                 let harms = advice["harms"].as_array().into_iter().flatten();
-                let mut all = harms.flat_map(|harm| harm[1].as_array().into_iter().flatten());
+                let mut all = harms.flat_map(|harm| harm["tried"].as_array().into_iter().flatten());
                 let found = all
                     .find(|change| change["label"] == rest)
                     .unwrap_or_else(|| panic!("{advice}"));

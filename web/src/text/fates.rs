@@ -98,6 +98,7 @@ impl FateWriter<'_> {
         let x = self.texts;
         let expected = matches!(records.answer, Answer::Acknowledged);
         match (records.presence, &records.loss) {
+            _ if records.risk.is_some() => vec![x.fate_at_risk.to_owned()],
             (Presence::InLog, _) if expected => Vec::new(),
             (Presence::InLog, _) => vec![x.fate_in_log.to_owned()],
             (Presence::Possible, _) if expected => vec![x.fate_kept.to_owned()],

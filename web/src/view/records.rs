@@ -12,6 +12,7 @@ highwater_words::words! {
         #[default]
         Notable = "notable",
         Lost = "lost",
+        AtRisk = "at-risk",
         ReadAndGone = "read-and-gone",
         Late = "late",
         Refused = "refused",
@@ -34,6 +35,7 @@ impl Fate {
         match self {
             Fate::Notable => [x.fate_notable, x.fate_notable_help],
             Fate::Lost => [x.lost, x.fate_lost_help],
+            Fate::AtRisk => [x.at_risk, x.fate_at_risk_help],
             Fate::ReadAndGone => [x.fate_read_and_gone, x.fate_read_and_gone_help],
             Fate::Late => [x.fate_late, x.fate_late_help],
             Fate::Refused => [x.refused, x.fate_refused_help],
@@ -88,6 +90,8 @@ pub struct Availability {
     pub name: String,
     pub led: Served,
     pub progress: Served,
+    /// When no producer had an outage there.
+    pub writes: Served,
 }
 
 /// The share of a partition's time in which something worked.

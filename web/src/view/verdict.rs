@@ -16,14 +16,29 @@ pub struct Verdict {
     pub acknowledged: u64,
     /// The number of records with each bad fate.
     pub figures: Vec<(Fate, u64)>,
-    /// The longest time in which records waited and none was acknowledged.
-    pub waiting: Option<String>,
+    /// Data, writes and reads.
+    pub parts: Vec<VerdictPart>,
+    /// What a reader must know besides, one sentence each.
+    pub remarks: Vec<String>,
+    /// If the run ends in the middle of a failure: the words of the button that runs on, and what
+    /// it writes.
+    pub run_on: Option<[String; 2]>,
     /// What rolling restarts did to writes, a line each.
     pub restarts: Vec<String>,
     pub violated: usize,
     pub lost: Vec<String>,
     pub expectations: Vec<Expectation>,
     pub edited: bool,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct VerdictPart {
+    /// `data`, `writes` or `reads`.
+    pub name: AttrValue,
+    pub tone: AttrValue,
+    /// What the first sentence leaves out, or else only the part's name.
+    pub short: String,
+    pub whole: String,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -66,8 +81,16 @@ pub struct Guarantee {
 pub struct Advice {
     pub tried: usize,
     pub finished: bool,
-    /// Each harm, with the changes tried against it, the best first.
-    pub harms: Vec<(String, Vec<Suggestion>)>,
+    pub harms: Vec<Harm>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Harm {
+    pub words: String,
+    /// The changes tried against it, the best first.
+    pub tried: Vec<Suggestion>,
+    /// How much was tried in vain, once that is known.
+    pub conclusion: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -51,11 +51,13 @@ fn fate_lines(producer: &ProducerReport, style: Style) -> Vec<String> {
     }
     let values = [
         (x.lost_values, &producer.lost_values),
+        (x.at_risk_values, &producer.at_risk_values),
         (texts.summary.duplicated, &producer.duplicated_values),
     ];
     for (template, values) in values.into_iter().filter(|(_, values)| !values.is_empty()) {
         let values: Vec<_> = values.iter().map(|[first, length]| (*first, *length)).collect();
-        lines.push(fill(template, &[name, &runs(&values, RUNS_MAX)]));
+        let records = count(values.iter().map(|(_, length)| length).sum::<u64>());
+        lines.push(fill(template, &[name, &runs(&values, RUNS_MAX), &records]));
     }
     let others = [
         (producer.read_and_gone, x.fate_read_and_gone),

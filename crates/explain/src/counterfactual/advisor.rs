@@ -1,15 +1,15 @@
 //! Tries one change after the other, in slices.
 
-use super::candidates::candidates;
 use super::settings::weakens_durability;
-use super::{Advice, Burden, Change, Figures, Harm, Helps, Price, Trial};
+use super::{Advice, Burden, Change, Figures, Harm, Helps, Price, Trial, blame, candidates};
+use crate::why::Why;
 use highwater_protocol::order;
 use highwater_scenario::{Plan, compile};
 use highwater_sim::{Progress, Recording, Run};
 use std::collections::BTreeMap;
 
-/// As many runs are made at most, whatever there is to try.
-const RUNS_MAX: usize = 96;
+/// As many pairs of changes are run at most. Single changes are always run.
+const PAIRS_MAX: usize = 64;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Work {
@@ -23,11 +23,14 @@ pub struct Advisor {
     text: String,
     schedule: highwater_sim::Schedule,
     advice: Vec<Advice>,
+    /// The single changes to try against each of them.
+    candidates: Vec<Vec<Change>>,
     /// The harm that is looked at, by its place in `advice`.
     current: usize,
     /// What is still to be tried for it, the next one last.
     waiting: Vec<Vec<Change>>,
     in_pairs: bool,
+    pairs_run: usize,
     run: Option<Box<Run>>,
     /// What scripts came to that were tried already.
     known: BTreeMap<String, Known>,
@@ -44,11 +47,23 @@ impl Advisor {
     /// Begins to look for advice on a finished run of `plan`, made from the script `text`. The run
     /// is made anew with other settings, from the run's own seed.
     pub fn new(text: &str, plan: &Plan, run: &Run) -> Advisor {
-        Advisor::from_figures(text, plan, Figures::of(run))
+        let ledger = run.ledger();
+        let before = Figures::new(run, &run.outcome(), &ledger);
+        Advisor::from_reasons(text, plan, before, &Why::with(run, &ledger))
     }
 
-    /// The same, if the run's figures are known.
+    /// The same, if the run's figures and reasons are known.
+    pub fn from_reasons(text: &str, plan: &Plan, before: Figures, why: &Why<'_>) -> Advisor {
+        Advisor::trying(text, plan, before, &blame::changes(why))
+    }
+
+    /// The same without the reasons: it tries only what usually helps against each harm.
     pub fn from_figures(text: &str, plan: &Plan, before: Figures) -> Advisor {
+        Advisor::trying(text, plan, before, &[])
+    }
+
+    fn trying(text: &str, plan: &Plan, before: Figures, blamed: &[Change]) -> Advisor {
+        let harms = before.harms();
         let advice = |harm: Harm| Advice {
             harm,
             amount: before.amount(harm),
@@ -60,10 +75,12 @@ impl Advisor {
         let mut advisor = Advisor {
             text: text.to_owned(),
             schedule: plan.schedule.clone(),
-            advice: before.harms().into_iter().map(advice).collect(),
+            candidates: candidates::all(&plan.schedule, &harms, blamed),
+            advice: harms.into_iter().map(advice).collect(),
             current: 0,
             waiting: Vec::new(),
             in_pairs: false,
+            pairs_run: 0,
             run: None,
             known: BTreeMap::new(),
         };
@@ -107,10 +124,9 @@ impl Advisor {
     }
 
     fn begin_singles(&mut self) {
-        let Some(advice) = self.advice.get(self.current) else { return };
+        let Some(all) = self.candidates.get(self.current) else { return };
         self.in_pairs = false;
-        let all = candidates(&self.schedule, advice.harm);
-        self.waiting = all.into_iter().rev().map(|change| vec![change]).collect();
+        self.waiting = all.iter().rev().map(|change| vec![change.clone()]).collect();
     }
 
     fn next(&mut self) {
@@ -119,10 +135,13 @@ impl Advisor {
             self.current += 1;
             return self.begin_singles();
         }
-        let singles: Vec<&Change> = advice.singles.iter().flat_map(|t| &t.changes).collect();
+        // A timeout that has no effect by itself has none in a pair.
+        let is_idle = |trial: &Trial| trial.burden == Burden::Timing && trial.helps == Helps::Not;
+        let singles = advice.singles.iter().filter(|trial| !is_idle(trial));
+        let singles: Vec<&Change> = singles.flat_map(|trial| &trial.changes).collect();
         let mut pairs = Vec::new();
         for (i, first) in singles.iter().enumerate() {
-            for second in &singles[i + 1..] {
+            for second in singles[i + 1..].iter().filter(|it| !it.is_of_same_setting(first)) {
                 pairs.push(vec![(*first).clone(), (*second).clone()]);
             }
         }
@@ -165,7 +184,7 @@ impl Advisor {
 
     /// The run of a changed script; none if it makes no sense so, or there were enough.
     fn begin(&mut self, text: &str) -> Option<Run> {
-        if self.known.len() >= RUNS_MAX {
+        if self.in_pairs && self.pairs_run == PAIRS_MAX {
             self.advice[self.current].is_incomplete = true;
             return None;
         }
@@ -176,6 +195,7 @@ impl Advisor {
         if plan.schedule == self.schedule {
             return None;
         }
+        self.pairs_run += usize::from(self.in_pairs);
         Some(Run::recording(plan.schedule, Recording::History))
     }
 
@@ -183,7 +203,7 @@ impl Advisor {
         let Known { figures, weakens_durability } = known;
         self.waiting.pop();
         let advice = &mut self.advice[self.current];
-        let after = figures.as_ref().map(|figures| figures.amount(advice.harm));
+        let after = figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before));
         let helps = match after {
             Some(0) => Helps::Fully,
             Some(after) if after <= advice.amount - advice.amount.div_ceil(10) => Helps::Partly,

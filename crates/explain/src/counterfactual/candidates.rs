@@ -1,24 +1,66 @@
 //! What might have helped: the settings that bear on a harm, as far as they are otherwise.
 
-use super::settings::{min_insync_replicas, topic_of, topic_with, value};
-use super::{Change, Harm, HarmKind};
+use super::settings::{is_timeout, min_insync_replicas, topic_of, topic_with, value};
+use super::{Change, Harm, HarmKind, shape};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, Micros, PartitionId};
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{Action, RollWait, TopicSpec};
+use highwater_words::Thing;
 
 /// What [`Change::RequestTimeout`] sets.
 const REQUEST_TIMEOUT: Micros = Micros::from_secs(5);
 /// What [`Change::ReplicaLag`] sets.
 const REPLICA_LAG: Micros = Micros::from_secs(10);
 
-/// The changes worth a try, in the order of trying.
-pub(super) fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
+/// For each harm the changes to try, in the order of trying. Every `blamed` setting is among them:
+/// a timeout for each harm that takes time, any other for the first harm unless one has it already.
+pub(super) fn all(schedule: &Schedule, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Change>> {
+    let has = |all: &[Change], change| all.iter().any(|own| own.is_of_same_setting(change));
+    let mut all: Vec<Vec<Change>> = harms.iter().map(|harm| candidates(schedule, *harm)).collect();
+    for (harm, own) in harms.iter().zip(&mut all).filter(|(harm, _)| !harm.kind.is_of_data()) {
+        for change in blamed.iter().filter(|change| is_timeout(change.setting().0)) {
+            if may_affect(schedule, change, *harm) && !has(own, change) {
+                own.push(change.clone());
+            }
+        }
+    }
+    for change in blamed {
+        if !all.iter().any(|own| has(own, change)) {
+            let first = harms.iter().position(|harm| may_affect(schedule, change, *harm));
+            all.get_mut(first.unwrap_or(0)).into_iter().for_each(|own| own.push(change.clone()));
+        }
+    }
+    all
+}
+
+/// A client's setting affects only that client's harms.
+fn may_affect(schedule: &Schedule, change: &Change, harm: Harm) -> bool {
+    let index = usize::from(harm.of);
+    match (change.whose(), harm.kind) {
+        (Some((Thing::Producer | Thing::Consumer, _)), HarmKind::Leaderless) => false,
+        (Some((Thing::Consumer, name)), HarmKind::Unread) => schedule.consumers[index].name == name,
+        (Some((Thing::Consumer, _)), _) | (Some((Thing::Producer, _)), HarmKind::Unread) => false,
+        (Some((Thing::Producer, name)), _) => schedule.producers[index].name == name,
+        _ => true,
+    }
+}
+
+/// The changes that can help against a kind of harm, whatever its reasons are.
+fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
     let available = |topic: Option<&TopicSpec>| {
         topic.map(|topic| for_availability(schedule, topic)).unwrap_or_default()
     };
-    if harm.kind == HarmKind::Leaderless {
-        let mut found = available(topic_with(schedule, PartitionId(harm.of)));
+    let topic = match harm.kind {
+        HarmKind::Leaderless => topic_with(schedule, PartitionId(harm.of)),
+        HarmKind::Unread => {
+            let own = schedule.consumers.get(usize::from(harm.of));
+            own.and_then(|own| schedule.topic_specs().nth(usize::from(own.topic)))
+        }
+        _ => None,
+    };
+    if topic.is_some() {
+        let mut found = available(topic);
         found.extend(restart_in_sync(schedule));
         return found;
     }
@@ -28,14 +70,14 @@ pub(super) fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
     let acks = |acks| Change::Acks { producer: producer(), acks };
     let mut found = Vec::new();
     match harm.kind {
-        HarmKind::Lost => {
+        HarmKind::Lost | HarmKind::AtRisk => {
             found.extend((!by_all).then(|| acks(Acks::All)));
             let Some(topic) = topic else { return found };
             found.extend(more_in_sync(schedule, topic));
             found.extend(unclean(schedule, topic, false));
             found.extend(no_elect_unclean(schedule));
             found.extend(restart_in_sync(schedule));
-            found.extend(more_replicas(schedule, topic));
+            found.extend(shape::changes(schedule, topic));
             found.push(elr(schedule));
             found.extend(flush(schedule, topic));
         }
@@ -45,7 +87,7 @@ pub(super) fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
             }
             found.extend((!by_all).then(|| acks(Acks::All)));
         }
-        HarmKind::Failed | HarmKind::Waited | HarmKind::Leaderless => {
+        HarmKind::Failed | HarmKind::Waited | HarmKind::Leaderless | HarmKind::Unread => {
             found.extend(restart_in_sync(schedule));
             if own.config.retries < i32::MAX as u32 && harm.kind == HarmKind::Failed {
                 found.push(Change::Retries { producer: producer() });
@@ -62,7 +104,9 @@ pub(super) fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
                     found.push(Change::ReplicaLag);
                 }
             }
-            found.extend(by_all.then(|| acks(Acks::Leader)));
+            let waits_for_others = own.config.acks.count().is_none_or(|count| count > 1);
+            found.extend((waits_for_others && !by_all).then(|| acks(Acks::All)));
+            found.extend(waits_for_others.then(|| acks(Acks::Leader)));
             found.extend(available(topic));
         }
     }
@@ -71,8 +115,9 @@ pub(super) fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
 
 /// Whether a request may get no response though its connection stays.
 fn leaves_unanswered(schedule: &Schedule) -> bool {
-    use Action::{Cut, CutConnections, Pause, Slow};
-    let silences = |it: &Action| matches!(it, Cut(_) | CutConnections(_) | Pause(_) | Slow(..));
+    use Action::{Cut, CutConnections, Pause, PowerLoss, Slow};
+    let silences =
+        |it: &Action| matches!(it, Cut(_) | CutConnections(_) | Pause(_) | PowerLoss(_) | Slow(..));
     schedule.actions.iter().any(|timed| silences(&timed.action))
 }
 
@@ -86,7 +131,7 @@ fn for_availability(schedule: &Schedule, topic: &TopicSpec) -> Vec<Change> {
         found.push(Change::MinInsyncReplicas { topic: topic.name.clone(), value });
     }
     found.extend(unclean(schedule, topic, true));
-    found.extend(more_replicas(schedule, topic));
+    found.extend(shape::changes(schedule, topic));
     found.push(elr(schedule));
     found
 }
@@ -127,16 +172,6 @@ fn no_elect_unclean(schedule: &Schedule) -> Option<Change> {
         |action: &Action| matches!(action, Action::ElectLeaders { election_type: Unclean, .. });
     let mut actions = schedule.actions.iter();
     actions.any(|timed| is_one(&timed.action)).then_some(Change::NoElectUnclean)
-}
-
-fn more_replicas(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
-    let now = topic.replication_factor();
-    let brokers: Vec<u16> = schedule.brokers.iter().map(|broker| broker.id.0).collect();
-    (usize::from(now) < brokers.len()).then(|| Change::ReplicationFactor {
-        topic: topic.name.clone(),
-        factor: now + 1,
-        brokers,
-    })
 }
 
 fn elr(schedule: &Schedule) -> Change {

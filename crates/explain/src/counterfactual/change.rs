@@ -1,10 +1,12 @@
 //! A setting, or what an operator did, as it might have been.
 
-use super::settings::topic_named;
-use highwater_protocol::Acks;
+use super::settings::{is_timeout, topic_named};
+use crate::message::fill;
+use highwater_protocol::{Acks, Time};
+use highwater_scenario::ast::Ids;
 use highwater_scenario::edit;
 use highwater_sim::Schedule;
-use highwater_words::AdviceTexts;
+use highwater_words::{AdviceTexts, Thing};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
@@ -16,7 +18,7 @@ pub enum Change {
         /// Whether `acks=all` has to come with it.
         acks: bool,
     },
-    /// `retries` of a producer left at its default.
+    /// `retries` of a producer without a limit, which is the default since 2.1.
     Retries { producer: String },
     /// `request.timeout.ms=5s` for a producer: it asks elsewhere sooner if there is no response.
     RequestTimeout { producer: String },
@@ -36,6 +38,26 @@ pub enum Change {
     NoElectUnclean,
     /// A `roll` that waits until the last broker is in sync, not for a time.
     RestartInSync,
+    /// Another value of a setting that a reason names.
+    Setting { key: &'static str, value: String, of: Owner },
+    /// A quorum of three controllers, with these ids.
+    ThreeControllers { ids: Vec<u16> },
+    /// One more broker, with one more replica of each partition of a topic.
+    AnotherBroker { topic: String, factor: u16, broker: u16 },
+    /// A topic's replicas on as many different racks as possible.
+    SpreadOverRacks { topic: String, replicas: Vec<Vec<u16>> },
+    /// The replicas of brokers that are stopped for good move to those that stay. Each move is an
+    /// action in the words of the script, with its time.
+    Reassign { brokers: Vec<u16>, moves: Vec<(Time, String)> },
+}
+
+/// Whose setting it is.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Owner {
+    Cluster,
+    Topic(String),
+    Producer(String),
+    Consumer(String),
 }
 
 /// What a change always costs, though a run doesn't show it. The highest cost comes last.
@@ -44,10 +66,14 @@ pub enum Burden {
     Nothing,
     /// There is one more copy of everything.
     Copies,
+    /// The cluster needs more machines.
+    Machines,
     /// Each record waits for a disk.
     Flushes,
     /// No replica may be missing for acks=all.
     NeedsAll,
+    /// It helps only against failures of a certain length.
+    Timing,
 }
 
 impl Change {
@@ -56,6 +82,8 @@ impl Change {
         match self {
             Change::FlushEveryRecord { .. } => Burden::Flushes,
             Change::ReplicationFactor { .. } => Burden::Copies,
+            Change::ThreeControllers { .. } | Change::AnotherBroker { .. } => Burden::Machines,
+            Change::Setting { key, .. } if is_timeout(key) => Burden::Timing,
             Change::MinInsyncReplicas { topic, value } => {
                 let topic = topic_named(schedule, topic);
                 match topic.is_some_and(|topic| *value >= topic.replication_factor()) {
@@ -78,14 +106,15 @@ impl Change {
         match self {
             Change::Acks { producer, .. }
             | Change::Idempotence { producer, acks: false }
-            | Change::RequestTimeout { producer } => {
+            | Change::Retries { producer }
+            | Change::RequestTimeout { producer }
+            | Change::Setting { of: Owner::Producer(producer), .. } => {
                 edit::set_on_producer(text, producer, key, &value)
             }
             Change::Idempotence { producer, acks: true } => {
                 let text = edit::set_on_producer(text, producer, "acks", "all");
                 edit::set_on_producer(&text, producer, key, &value)
             }
-            Change::Retries { producer } => edit::unset_on_producer(text, producer, key),
             Change::ReplicationFactor { topic, factor, brokers } => {
                 edit::add_replica(text, topic, brokers, *factor)
             }
@@ -95,17 +124,44 @@ impl Change {
             Change::RestartInSync => edit::restart_in_sync(text),
             Change::MinInsyncReplicas { topic, .. }
             | Change::UncleanLeaderElection { topic, .. }
-            | Change::FlushEveryRecord { topic } => edit::set_on_topic(text, topic, key, &value),
+            | Change::FlushEveryRecord { topic }
+            | Change::SpreadOverRacks { topic, .. }
+            | Change::Setting { of: Owner::Topic(topic), .. } => {
+                edit::set_on_topic(text, topic, key, &value)
+            }
+            Change::Setting { of: Owner::Cluster, .. } => edit::set_on_cluster(text, key, &value),
+            Change::Setting { of: Owner::Consumer(name), .. } => {
+                edit::set_on_consumer(text, name, key, &value)
+            }
+            Change::ThreeControllers { ids } => edit::set_controllers(text, ids),
+            Change::AnotherBroker { topic, factor, broker } => {
+                edit::add_replica(&edit::add_broker(text, *broker), topic, &[*broker], *factor)
+            }
+            Change::Reassign { moves, .. } => {
+                let insert = |text: String, (at, action): &(Time, String)| {
+                    edit::insert_action(&text, *at, action).0
+                };
+                moves.iter().fold(text.to_owned(), insert)
+            }
         }
     }
 
-    /// What an operator does otherwise, in words; `None` for a setting.
-    pub(super) fn conduct(&self, texts: &AdviceTexts) -> Option<&'static str> {
-        match self {
-            Change::NoElectUnclean => Some(texts.no_elect_unclean),
-            Change::RestartInSync => Some(texts.restart_in_sync),
-            _ => None,
-        }
+    /// A change of the cluster's shape or of what an operator does, in words; `None` for a setting.
+    pub(super) fn conduct(&self, texts: &AdviceTexts) -> Option<String> {
+        let ids = |ids: &[u16]| Ids::of(ids.iter().copied()).to_string();
+        Some(match self {
+            Change::NoElectUnclean => texts.no_elect_unclean.to_owned(),
+            Change::RestartInSync => texts.restart_in_sync.to_owned(),
+            Change::ThreeControllers { .. } => texts.three_controllers.to_owned(),
+            Change::AnotherBroker { topic, factor, .. } => {
+                fill(texts.another_broker, &[topic, &factor.to_string()])
+            }
+            Change::SpreadOverRacks { topic, .. } => fill(texts.spread, &[topic]),
+            Change::Reassign { brokers, .. } => {
+                fill(texts.reassign, &[&ids(brokers), &brokers.len().to_string()])
+            }
+            _ => return None,
+        })
     }
 
     /// The setting and its value, as in a script; the action, if an operator does it otherwise.
@@ -121,12 +177,22 @@ impl Change {
                 ("unclean.leader.election.enable", enable.to_string())
             }
             Change::FlushEveryRecord { .. } => ("flush.messages", "1".to_owned()),
-            Change::ReplicationFactor { factor, .. } => ("replication.factor", factor.to_string()),
+            Change::ReplicationFactor { factor, .. } | Change::AnotherBroker { factor, .. } => {
+                ("replication.factor", factor.to_string())
+            }
             Change::EligibleLeaderReplicas { on } => {
                 ("eligible.leader.replicas.version", u8::from(*on).to_string())
             }
             Change::NoElectUnclean => ("elect unclean", String::new()),
             Change::RestartInSync => ("roll", String::new()),
+            Change::Setting { key, value, .. } => (key, value.clone()),
+            Change::ThreeControllers { ids } => {
+                ("controllers", Ids::of(ids.iter().copied()).to_string())
+            }
+            Change::SpreadOverRacks { replicas, .. } => {
+                ("replicas", format!("{replicas:?}").replace(' ', ""))
+            }
+            Change::Reassign { .. } => ("reassign", String::new()),
         }
     }
 
@@ -139,21 +205,41 @@ impl Change {
         all
     }
 
-    /// Whose it is: a producer's name, a topic's, or neither.
+    /// Whether both give a value to the same setting of the same owner.
+    pub(super) fn is_of_same_setting(&self, other: &Change) -> bool {
+        self.setting().0 == other.setting().0 && self.whose() == other.whose()
+    }
+
+    /// Whose it is: a client's name, a topic's, or neither.
     pub fn owner(&self) -> Option<&str> {
+        self.whose().map(|(_, name)| name)
+    }
+
+    /// What it belongs to, and its name; `None` for the cluster.
+    pub(super) fn whose(&self) -> Option<(Thing, &str)> {
         match self {
             Change::Acks { producer, .. }
             | Change::Idempotence { producer, .. }
             | Change::Retries { producer }
-            | Change::RequestTimeout { producer } => Some(producer),
+            | Change::RequestTimeout { producer }
+            | Change::Setting { of: Owner::Producer(producer), .. } => {
+                Some((Thing::Producer, producer))
+            }
+            Change::Setting { of: Owner::Consumer(name), .. } => Some((Thing::Consumer, name)),
             Change::MinInsyncReplicas { topic, .. }
             | Change::UncleanLeaderElection { topic, .. }
             | Change::FlushEveryRecord { topic }
-            | Change::ReplicationFactor { topic, .. } => Some(topic),
+            | Change::ReplicationFactor { topic, .. }
+            | Change::AnotherBroker { topic, .. }
+            | Change::SpreadOverRacks { topic, .. }
+            | Change::Setting { of: Owner::Topic(topic), .. } => Some((Thing::Topic, topic)),
             Change::ReplicaLag
             | Change::EligibleLeaderReplicas { .. }
             | Change::NoElectUnclean
-            | Change::RestartInSync => None,
+            | Change::RestartInSync
+            | Change::ThreeControllers { .. }
+            | Change::Reassign { .. }
+            | Change::Setting { of: Owner::Cluster, .. } => None,
         }
     }
 }

@@ -5,7 +5,7 @@ use super::{AdviceWriter, Change, Figures, Harm, HarmKind, Price, ProducerFigure
 use crate::message::figures::{count, rough_duration};
 use crate::message::fill;
 use highwater_protocol::Micros;
-use highwater_words::{AdviceTexts, texts};
+use highwater_words::{AdviceTexts, Thing, texts};
 
 /// Less time without a leader than this is not worth a word beside the harm itself.
 const LEADERLESS_MIN: Micros = Micros::from_secs(1);
@@ -23,7 +23,7 @@ impl AdviceWriter<'_> {
             let settings = change.settings().into_iter();
             let settings: Vec<_> = settings.map(|(key, new)| format!("{key}={new}")).collect();
             let settings = settings.join(separator);
-            match self.is_only_one(change) {
+            match self.is_only_one(change) && change.conduct(texts).is_none() {
                 true => settings,
                 false => named(change, settings, texts),
             }
@@ -53,14 +53,11 @@ impl AdviceWriter<'_> {
 
     /// Whether no other topic or client has such a setting.
     fn is_only_one(&self, change: &Change) -> bool {
-        match change {
-            Change::Acks { .. }
-            | Change::Idempotence { .. }
-            | Change::Retries { .. }
-            | Change::RequestTimeout { .. } => self.schedule.producers.len() == 1,
-            Change::ReplicaLag | Change::EligibleLeaderReplicas { .. } => true,
-            Change::NoElectUnclean | Change::RestartInSync => false,
-            _ => self.schedule.topic_specs().count() == 1,
+        match change.whose() {
+            Some((Thing::Producer, _)) => self.schedule.producers.len() == 1,
+            Some((Thing::Consumer, _)) => self.schedule.consumers.len() == 1,
+            Some(_) => self.schedule.topic_specs().count() == 1,
+            None => true,
         }
     }
 }
@@ -69,8 +66,9 @@ impl AdviceWriter<'_> {
 fn effects(harm: Harm, before: &Figures, after: &Figures, texts: &AdviceTexts) -> Vec<String> {
     let is_failed = harm.kind == HarmKind::Failed;
     type Of = fn(&ProducerFigures) -> u64;
-    let records: [(bool, Of, &str); 5] = [
+    let records: [(bool, Of, &str); 6] = [
         (harm.kind == HarmKind::Lost, |own| own.lost, texts.effect_lost),
+        (harm.kind == HarmKind::AtRisk, |own| own.at_risk, texts.effect_at_risk),
         (harm.kind == HarmKind::Duplicated, |own| own.duplicated, texts.effect_duplicated),
         (is_failed, |own| own.refused, texts.effect_refused),
         (is_failed, |own| own.timed_out, texts.effect_timed_out),
@@ -89,9 +87,11 @@ fn effects(harm: Harm, before: &Figures, after: &Figures, texts: &AdviceTexts) -
     let time = |(before, after): (Micros, Micros)| {
         fill(texts.effect_leaderless, &[&rough_duration(before), &rough_duration(after)])
     };
-    if harm.kind == HarmKind::Waited {
-        let of = |figures: &Figures| rough_duration(figures.producers[usize::from(harm.of)].waited);
-        against.push(fill(texts.effect_waited, &[&of(before), &of(after)]));
+    if matches!(harm.kind, HarmKind::Waited | HarmKind::Unread) {
+        let of = |figures: &Figures| rough_duration(Micros(figures.amount(harm)));
+        let template =
+            if harm.kind == HarmKind::Waited { texts.effect_waited } else { texts.effect_unread };
+        against.push(fill(template, &[&of(before), &of(after)]));
     }
     if harm.kind == HarmKind::Leaderless {
         against.push(time((Micros(before.amount(harm)), Micros(after.amount(harm)))));

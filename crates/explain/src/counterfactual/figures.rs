@@ -1,9 +1,9 @@
 //! What a run came to, in the figures that changes are compared by.
 
 use super::{Harm, HarmKind};
-use crate::headline::patience;
+use crate::assessment::slowest;
 use highwater_protocol::{Micros, PartitionId};
-use highwater_sim::ledger::{Ledger, RecordRun};
+use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
 use highwater_sim::{Outcome, Run};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -13,22 +13,26 @@ pub struct Figures {
     /// By partition id.
     pub partitions: Vec<PartitionFigures>,
     pub read_and_gone: u64,
-    /// A longer wait than this is a harm.
-    pub patience: Micros,
+    /// For each consumer, how long it got nothing from its worst partition.
+    pub unread: Vec<Micros>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ProducerFigures {
     pub acknowledged: u64,
     pub lost: u64,
+    pub at_risk: u64,
     pub duplicated: u64,
     pub refused: u64,
     pub timed_out: u64,
-    /// Without a response at the end of the run, if the first of them has waited for longer than
-    /// [`DELAY`]; those that have not may still get through.
+    /// Without a response at the end of the run, if writes have stopped or are slow then; otherwise
+    /// they are about to get through.
     pub pending: u64,
-    /// Latency of acknowledgements: the longest.
+    /// How long writes to its worst partition stopped in all. If they never did, the longest wait
+    /// of a record, or zero if that was not too long.
     pub waited: Micros,
+    /// Whether `waited` is the time of outages.
+    pub has_stopped: bool,
     /// Latency of acknowledgements: the median.
     pub p50: Micros,
 }
@@ -43,6 +47,7 @@ impl ProducerFigures {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PartitionFigures {
     pub partition: PartitionId,
+    /// How long it had no working leader.
     pub leaderless: Micros,
     pub stalled: Micros,
 }
@@ -54,22 +59,27 @@ impl Figures {
 
     pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Figures {
         let each = outcome.producers.iter().zip(&ledger.producers);
-        let producers = each.map(|(outcome, ledger)| ProducerFigures {
-            waited: ledger.latency.max,
-            acknowledged: outcome.acknowledged,
-            lost: outcome.lost,
-            duplicated: outcome.duplicated,
-            refused: outcome.refused,
-            timed_out: outcome.timed_out,
-            pending: match ledger.runs.iter().any(|records| records.unanswered) {
-                true => outcome.pending,
-                false => 0,
-            },
-            p50: ledger.latency.p50,
+        let producers = each.enumerate().map(|(index, (outcome, own))| {
+            let has_stopped = !own.outages.is_empty();
+            let slow = slowest(run, ledger, index).filter(|_| !has_stopped);
+            let is_waiting = own.outages.lasts_until(run.now())
+                || slow.is_some() && own.runs.iter().any(|records| records.unanswered);
+            ProducerFigures {
+                waited: slow.unwrap_or(own.outages.time()),
+                has_stopped,
+                acknowledged: outcome.acknowledged,
+                lost: outcome.lost,
+                at_risk: outcome.at_risk,
+                duplicated: outcome.duplicated,
+                refused: outcome.refused,
+                timed_out: outcome.timed_out,
+                pending: if is_waiting { outcome.pending } else { 0 },
+                p50: own.latency.p50,
+            }
         });
         let partitions = ledger.partitions.iter().map(|partition| PartitionFigures {
             partition: partition.partition,
-            leaderless: partition.time_leaderless(),
+            leaderless: partition.time_without_working_leader(),
             stalled: partition.time_stalled(),
         });
         let gone = ledger.producers.iter().map(|own| own.count(RecordRun::is_read_and_gone));
@@ -77,7 +87,7 @@ impl Figures {
             producers: producers.collect(),
             partitions: partitions.collect(),
             read_and_gone: gone.sum(),
-            patience: patience(run.schedule()),
+            unread: ledger.consumers.iter().map(|own| own.outages.time()).collect(),
         }
     }
 
@@ -96,25 +106,38 @@ impl Figures {
             HarmKind::Lost => producer.lost,
             HarmKind::Duplicated => producer.duplicated,
             HarmKind::Failed => producer.failed(),
-            HarmKind::Waited if producer.waited > self.patience => producer.waited.0,
-            HarmKind::Waited => 0,
+            HarmKind::Waited => producer.waited.0,
             HarmKind::Leaderless => {
-                let mut known = self.partitions.iter();
-                known.find(|own| own.partition.0 == of).map_or(0, |own| own.leaderless.0)
+                let known = self.partitions.iter().find(|own| own.partition.0 == of);
+                known.filter(|own| own.leaderless > DELAY).map_or(0, |own| own.leaderless.0)
             }
+            HarmKind::AtRisk => producer.at_risk,
+            HarmKind::Unread => self.unread.get(usize::from(of)).map_or(0, |time| time.0),
         }
     }
 
-    /// Every harm there is, in the order of their names and numbers.
+    /// How much of a harm is left in this run, which is a change of the one `before`. Records that
+    /// are at risk instead of lost, or the reverse, have not been saved.
+    pub fn left(&self, harm: Harm, before: &Figures) -> u64 {
+        let other = match harm.kind {
+            HarmKind::Lost => Harm { kind: HarmKind::AtRisk, ..harm },
+            HarmKind::AtRisk => Harm { kind: HarmKind::Lost, ..harm },
+            _ => return self.amount(harm),
+        };
+        self.amount(harm) + self.amount(other).saturating_sub(before.amount(other))
+    }
+
+    /// Every harm there is: the worst kind first, then by number.
     pub fn harms(&self) -> Vec<Harm> {
         let producers = 0..self.producers.len() as u16;
-        use HarmKind::{Duplicated, Failed, Lost, Waited};
-        let of_producers = [Lost, Duplicated, Failed, Waited];
+        use HarmKind::{AtRisk, Duplicated, Failed, Lost, Waited};
+        let of_producers = [Lost, AtRisk, Duplicated, Failed, Waited];
         let of_producers =
             of_producers.into_iter().flat_map(|kind| producers.clone().map(move |of| (kind, of)));
+        let consumers = (0..self.unread.len() as u16).map(|of| (HarmKind::Unread, of));
         let partitions = self.partitions.iter().map(|own| (HarmKind::Leaderless, own.partition.0));
-        let all = of_producers.chain(partitions).map(|(kind, of)| Harm { kind, of });
-        all.filter(|harm| self.amount(*harm) > 0).collect()
+        let all = of_producers.chain(consumers).chain(partitions);
+        all.map(|(kind, of)| Harm { kind, of }).filter(|harm| self.amount(*harm) > 0).collect()
     }
 
     /// Records of all producers.
@@ -122,7 +145,7 @@ impl Figures {
         self.producers.iter().map(of).sum()
     }
 
-    /// Time without leader, of all partitions together.
+    /// Time without a working leader, of all partitions together.
     pub fn leaderless(&self) -> Micros {
         self.partitions.iter().fold(Micros::ZERO, |sum, partition| sum + partition.leaderless)
     }

@@ -11,7 +11,7 @@ pub struct Price {
     /// More acknowledged records lost, of all producers.
     pub lost: u64,
     pub duplicated: u64,
-    /// More time without leader, over all partitions; none if it is less than a millisecond.
+    /// More time without a working leader, over all partitions; none if under a millisecond.
     pub leaderless: Micros,
     /// More time without progress for acks=all, likewise.
     pub stalled: Micros,
@@ -53,8 +53,8 @@ fn longer(micros: u64) -> Micros {
 
 fn latency(harm: Harm, before: &Figures, after: &Figures) -> Option<(Micros, Micros)> {
     let each = before.producers.iter().zip(&after.producers).enumerate();
-    let selected = each
-        .filter(|(index, _)| harm.kind == HarmKind::Leaderless || *index == usize::from(harm.of));
+    let is_of_any = matches!(harm.kind, HarmKind::Leaderless | HarmKind::Unread);
+    let selected = each.filter(|(index, _)| is_of_any || *index == usize::from(harm.of));
     let comparable = selected.filter(|(_, (before, after))| after.failed() >= before.failed());
     let grown = comparable.map(|(_, (before, after))| (before.p50, after.p50));
     let grown = grown.filter(|(old, new)| *new >= *old + LEAST.max(Micros(old.0 / 10)));

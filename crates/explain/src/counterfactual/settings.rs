@@ -116,3 +116,8 @@ fn extremes(schedule: &Schedule, index: u16, topic: &TopicSpec, key: ConfigKey) 
     }
     (least, greatest)
 }
+
+/// Whether a setting is a length of time.
+pub(super) fn is_timeout(key: &str) -> bool {
+    key.ends_with(".ms") || key.ends_with(".seconds")
+}

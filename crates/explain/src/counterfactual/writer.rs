@@ -2,11 +2,11 @@
 
 use super::{Advice, Burden, Change, Harm, HarmKind, Helps, Price, Trial};
 use crate::message::figures::{count, rough_duration};
-use crate::message::fill;
+use crate::message::{fill, join};
 use highwater_protocol::{Micros, PartitionId};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{History, Schedule};
-use highwater_words::{AdviceTexts, texts};
+use highwater_words::{AdviceTexts, Thing, texts};
 
 #[derive(Clone, Copy, Debug)]
 pub struct AdviceWriter<'a> {
@@ -18,21 +18,48 @@ pub struct AdviceWriter<'a> {
 impl AdviceWriter<'_> {
     /// The harm, then what helps with its price, then what does not; a sentence or two a line.
     pub fn advice(&self, advice: &Advice) -> Vec<String> {
+        self.advice_for(advice, 0)
+    }
+
+    /// The same for advice that stands for so many others; see [`super::grouped`].
+    pub fn advice_for(&self, advice: &Advice, others: usize) -> Vec<String> {
         let texts = texts(self.lang).advice;
-        let mut lines = vec![self.harm(advice.harm, advice.amount)];
+        let mut lines = vec![self.heading(advice, others)];
         lines.extend(advice.ranked().map(|trial| self.marked(advice, trial)));
-        let none = advice.singles.iter().all(|trial| trial.helps != Helps::Fully);
-        match (none, advice.singles.is_empty()) {
-            (_, true) => lines.push(texts.nothing_to_try.to_owned()),
-            (true, _) => lines.push(texts.no_single.to_owned()),
-            _ => {}
-        }
+        lines.extend(self.conclusion(advice));
         lines.extend(advice.pairs.iter().map(|trial| self.marked(advice, trial)));
-        if none && advice.pairs.is_empty() && advice.singles.len() > 1 {
-            lines.push(texts.no_pair.to_owned());
-        }
-        lines.extend(advice.is_incomplete.then(|| texts.incomplete.to_owned()));
+        let none = advice.remedies().next().is_none() && advice.singles.len() > 1;
+        lines.extend(match advice.is_incomplete {
+            true => Some(texts.incomplete.to_owned()),
+            false => none.then(|| texts.no_pair.to_owned()),
+        });
         lines
+    }
+
+    /// The harm that some advice is against, which stands for so many `others`.
+    pub fn heading(&self, advice: &Advice, others: usize) -> String {
+        let (texts, harm) = (texts(self.lang).advice, advice.harm);
+        let producer = advice.before.producers.get(usize::from(harm.of));
+        let said = match harm.kind == HarmKind::Waited && producer.is_some_and(|it| it.has_stopped)
+        {
+            true => fill(texts.stopped, &[&self.amount(harm, advice.amount), &self.subject(harm)]),
+            false => self.harm(harm, advice.amount),
+        };
+        if others == 0 {
+            said
+        } else {
+            join(&said, &fill(texts.more_partitions, &[&count(others)]))
+        }
+    }
+
+    /// What was tried in vain, if no single change prevents the harm.
+    pub fn conclusion(&self, advice: &Advice) -> Option<String> {
+        let texts = texts(self.lang).advice;
+        let helps = advice.singles.iter().any(|trial| trial.helps == Helps::Fully);
+        (!helps).then(|| match advice.singles.len() {
+            0 => texts.nothing_to_try.to_owned(),
+            tried => fill(texts.no_single, &[&count(tried)]),
+        })
     }
 
     pub fn harm(&self, harm: Harm, amount: u64) -> String {
@@ -43,6 +70,8 @@ impl AdviceWriter<'_> {
             HarmKind::Failed => texts.failed,
             HarmKind::Waited => texts.waited,
             HarmKind::Leaderless => texts.leaderless,
+            HarmKind::AtRisk => texts.at_risk,
+            HarmKind::Unread => texts.unread,
         };
         fill(template, &[&self.amount(harm, amount), &self.subject(harm)])
     }
@@ -55,12 +84,15 @@ impl AdviceWriter<'_> {
         }
     }
 
-    /// The name of the producer or partition that a harm is about.
+    /// The name of the client or partition that a harm is about.
     pub fn subject(&self, harm: Harm) -> String {
         let name = match harm.kind {
             HarmKind::Leaderless => {
                 let known = self.history.partition(PartitionId(harm.of));
                 known.map(|known| Names::new(self.schedule).partition(known))
+            }
+            HarmKind::Unread => {
+                self.schedule.consumers.get(usize::from(harm.of)).map(|own| own.name.clone())
             }
             _ => self.schedule.producers.get(usize::from(harm.of)).map(|own| own.name.clone()),
         };
@@ -76,7 +108,7 @@ impl AdviceWriter<'_> {
     pub fn trial(&self, advice: &Advice, trial: &Trial) -> String {
         let texts = texts(self.lang).advice;
         let what = self.changes(&trial.changes);
-        let left = trial.figures.as_ref().map(|figures| figures.amount(advice.harm));
+        let left = trial.figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before));
         let template = match (left, trial.helps) {
             (None, _) => texts.cut_short,
             (_, Helps::Fully) => texts.helps,
@@ -96,7 +128,9 @@ impl AdviceWriter<'_> {
             Burden::Nothing => "",
             Burden::Flushes => texts.disks_cost,
             Burden::Copies => texts.copies_cost,
+            Burden::Machines => texts.machines_cost,
             Burden::NeedsAll => texts.needs_all,
+            Burden::Timing => texts.timing,
         };
         let free = if price.is_empty() && weaker.is_empty() && unseen.is_empty() {
             texts.at_no_price
@@ -126,15 +160,13 @@ impl AdviceWriter<'_> {
 
 pub(super) fn named(change: &Change, setting: String, texts: &AdviceTexts) -> String {
     if let Some(conduct) = change.conduct(texts) {
-        return conduct.to_owned();
+        return conduct;
     }
-    let template = match change {
-        Change::Acks { .. }
-        | Change::Idempotence { .. }
-        | Change::Retries { .. }
-        | Change::RequestTimeout { .. } => texts.of_producer,
-        Change::ReplicaLag | Change::EligibleLeaderReplicas { .. } => texts.of_cluster,
-        _ => texts.of_topic,
+    let template = match change.whose() {
+        Some((Thing::Producer, _)) => texts.of_producer,
+        Some((Thing::Consumer, _)) => texts.of_consumer,
+        Some(_) => texts.of_topic,
+        None => texts.of_cluster,
     };
     fill(template, &[&setting, change.owner().unwrap_or_default()])
 }

@@ -20,6 +20,9 @@ impl Sentences {
     /// The causes in order of time, one sentence each.
     pub fn cause(&self, explanation: &Explanation) -> Vec<String> {
         let Explanation { subject, gist, .. } = explanation;
+        if matches!(subject.what, What::Diverged { .. }) {
+            return vec![self.subject(subject) + self.full_stop(), self.gist(explanation)];
+        }
         let What::Lost { count, .. } = subject.what else { return vec![self.gist(explanation)] };
         if !matches!(gist.point, Point::OnlyHad { .. } | Point::LedWithout { .. }) {
             return vec![self.gist(explanation)];

@@ -7,9 +7,9 @@ pub use events::{Kind, kind};
 pub use key::KeyFacts;
 
 use super::{Names, actions, capital, changes};
-use highwater_protocol::{ChangeCause, Event, FactId, NodeId, PartitionId, Time};
+use highwater_protocol::{ChangeCause, Event, FactId, NodeId, PartitionId};
 use highwater_sim::history::PartitionHistory;
-use highwater_sim::{Fact, History, Process, Schedule, TraceEvent, WorldEvent};
+use highwater_sim::{Fact, History, Schedule, TraceEvent, WorldEvent};
 
 #[derive(Clone, Debug)]
 pub struct FactWriter<'a> {
@@ -22,6 +22,11 @@ impl FactWriter<'_> {
     /// A fact as a sentence without full stop, beginning with a capital.
     pub fn sentence(&self, id: FactId, fact: &Fact) -> String {
         capital(match fact.event {
+            TraceEvent::Node(Event::BrokerStopped)
+                if !self.history.was_asked_to_stop(self.schedule, fact.node, fact.time) =>
+            {
+                self.names.say(self.names.texts.ev_stopped_itself, &[&fact.node])
+            }
             TraceEvent::Node(event) => events::sentence(self, id, fact.node, event),
             TraceEvent::World(event) => self.world(fact.node, event),
         })
@@ -34,21 +39,13 @@ impl FactWriter<'_> {
         };
         let (history, index) = self.change(id, partition)?;
         match history.changes[index].2.cause {
-            ChangeCause::BrokerFenced(broker) if self.was_stopped(broker, fact.time) => {
+            ChangeCause::BrokerFenced(broker)
+                if self.history.was_asked_to_stop(self.schedule, broker, fact.time) =>
+            {
                 Some(self.names.say(self.names.texts.cause_stopped, &[&broker]))
             }
             cause => changes::cause(cause, &self.names),
         }
-    }
-
-    /// Whether a broker was last seen stopping in order, and not crashing.
-    fn was_stopped(&self, broker: NodeId, time: Time) -> bool {
-        let mut brokers = self.history.brokers.iter();
-        let states =
-            brokers.find(|history| history.broker == broker).map(|history| &history.states);
-        let before = states.into_iter().flatten().take_while(|(at, ..)| *at <= time);
-        let last = before.filter(|(_, process, _)| *process != Process::Down).last();
-        last.is_some_and(|(_, process, _)| *process == Process::Stopping)
     }
 
     fn world(&self, node: NodeId, event: WorldEvent) -> String {

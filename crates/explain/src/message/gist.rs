@@ -4,17 +4,17 @@ use super::names::Say;
 use super::{Sentences, capital, fill, join};
 use crate::why::{Explanation, Fault, FaultKind, Gist, Point, Subject, What};
 use highwater_protocol::{NodeId, Time};
+use highwater_sim::ledger::{DependsOn, Risk};
 use highwater_words::GistTexts;
 
 impl Sentences {
-    /// The most important reason, in one sentence; two if something had already gone wrong before.
+    /// The most important reason, in one sentence; more if something else went wrong before or
+    /// after.
     pub fn gist(&self, explanation: &Explanation) -> String {
         let Explanation { subject, gist, .. } = explanation;
-        let sentence = self.one_gist(gist, subject);
-        match &gist.earlier {
-            Some(earlier) => join(&self.one_gist(earlier, subject), &sentence),
-            None => sentence,
-        }
+        let all = gist.earlier.as_deref().into_iter().chain([gist]).chain(gist.later.as_deref());
+        let sentences = all.map(|gist| self.one_gist(gist, subject));
+        sentences.reduce(|all, next| join(&all, &next)).unwrap_or_default()
     }
 
     fn one_gist(&self, gist: &Gist, subject: &Subject) -> String {
@@ -83,6 +83,27 @@ impl Sentences {
         }
     }
 
+    /// What the fate of so many records depends on, as a clause.
+    pub(super) fn depends_on(&self, risk: &Risk, records: &str) -> String {
+        let (t, names) = (self.gists(), self.names());
+        let template = match risk.depends_on {
+            DependsOn::Election => t.depends_on_election,
+            DependsOn::Operator => t.depends_on_operator,
+            DependsOn::Delivery => t.depends_on_delivery,
+        };
+        fill(template, &[&names.any_of(&risk.holders), &names.any_of(&risk.lacking), records])
+    }
+
+    /// What it means that these of so many controllers are down, as a clause.
+    pub(super) fn no_controller(&self, down: &[NodeId], of: usize) -> String {
+        let t = self.gists();
+        match down.len() {
+            _ if of == 1 => t.no_controller.to_owned(),
+            0 => t.no_active_controller.to_owned(),
+            down => fill(t.no_majority, &[&(of - down).to_string(), &of.to_string()]),
+        }
+    }
+
     /// The effect of the faults; empty if the faults alone explain it.
     fn point(&self, gist: &Gist, subject: &Subject) -> String {
         use Point::*;
@@ -116,7 +137,17 @@ impl Sentences {
             BelowPosition { position, end } => say(t.below_position, &[position, end]),
             TooFewInSync { isr, .. } if isr.is_empty() => t.none_in_sync.to_owned(),
             TooFewInSync { isr, minimum } => nodes(t.too_few, isr, minimum),
-            NoLeader { since } => say(t.no_leader, &[&subject.partition, since]),
+            NoLeader { since, until: None } => say(t.no_leader, &[&subject.partition, since]),
+            NoLeader { since, until } => {
+                say(t.no_leader_until, &[&subject.partition, since, until])
+            }
+            TooFewForAcks { acks, isr } => nodes(t.too_few_for_acks, isr, &acks.to_string()),
+            DependsOn(risk) => self.depends_on(risk, records),
+            NoController { down, of } => self.no_controller(down, *of),
+            CutOff { client } => say(t.cut_off, &[client]),
+            Unanswered { broker, timeout } if self.missing.contains(&"request.timeout.ms") => {
+                nodes(t.waited_for_response, &[*broker], timeout)
+            }
             Unanswered { broker, timeout } => nodes(t.unanswered, &[*broker], timeout),
             LeaderGone { replaced: None } => t.leader_gone.to_owned(),
             LeaderGone { replaced } => say(t.leader_gone_until, &[replaced]),
@@ -135,7 +166,9 @@ impl Sentences {
                 say(t.too_far_behind, &[replica, behind, allowed])
             }
             LastKnownLeader { leader } => nodes(t.last_known_leader, &[*leader], &""),
-            Silent { broker, timeout } => nodes(t.silent, &[*broker], timeout),
+            Silent { broker, last_contact, timeout } => {
+                say(t.silent, &[broker, last_contact, timeout])
+            }
             OldSession { broker } => nodes(t.old_session, &[*broker], &""),
             TruncatesToHighWatermark => t.truncates_to_high_watermark.to_owned(),
         }
@@ -157,7 +190,9 @@ fn subject_of(fault: &Fault) -> Option<NodeId> {
 /// How many records a subject is about, for the choice between "it" and "them".
 fn records(subject: &Subject) -> String {
     let many = match &subject.what {
-        What::Lost { count, .. } | What::Duplicated { count, .. } => *count,
+        What::Lost { count, .. } | What::Duplicated { count, .. } | What::AtRisk { count, .. } => {
+            *count
+        }
         What::Truncated { removed, .. } | What::PowerLost { removed, .. } => u64::from(*removed),
         _ => 0,
     };

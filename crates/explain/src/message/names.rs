@@ -118,21 +118,21 @@ impl Names {
 
     /// Several nodes: `brokers 1, 2 and 3`.
     pub fn nodes(&self, nodes: &[NodeId]) -> String {
-        self.all(self.texts.and, nodes)
+        self.all(self.texts.brokers, self.texts.and, nodes)
     }
 
-    /// One of several nodes: `brokers 1 or 2`.
+    /// One of several nodes: `broker 1 or 2`.
     pub fn any_of(&self, nodes: &[NodeId]) -> String {
-        self.all(self.texts.or, nodes)
+        self.all(self.texts.broker, self.texts.or, nodes)
     }
 
-    fn all(&self, last_two: &str, nodes: &[NodeId]) -> String {
+    fn all(&self, brokers: &str, last_two: &str, nodes: &[NodeId]) -> String {
         match nodes {
             [] => self.texts.nobody.to_owned(),
             [node] => self.node(*node),
             several if several.iter().all(|node| self.is_broker(*node)) => {
                 let numbers = several.iter().map(NodeId::to_string).collect();
-                fill(self.texts.brokers, &[&self.joined(self.texts.list, last_two, numbers)])
+                fill(brokers, &[&self.joined(self.texts.list, last_two, numbers)])
             }
             several => self.joined(
                 self.texts.list,

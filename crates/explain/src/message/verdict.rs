@@ -19,6 +19,24 @@ pub fn counted(id: &str, times: u64, first: Option<Time>, texts: &VerdictTexts) 
     fill(template, &[&count(times)]) + &first.unwrap_or_default()
 }
 
+/// In a sentence, that a guarantee did not hold where Kafka doesn't give it. `is_idempotent` says
+/// whether every producer is.
+pub fn not_guaranteed(
+    id: &str,
+    count: u64,
+    first: Option<Time>,
+    is_idempotent: bool,
+    lang: Lang,
+) -> String {
+    let texts = highwater_words::texts(lang).verdict;
+    let counted = counted(id, count, first, texts);
+    match id {
+        "I12" => fill(texts.weak_acks, &[&counted]),
+        "I22" if !is_idempotent => fill(texts.without_idempotence, &[&counted]),
+        id => fill(texts.not_promised, &[guarantee_texts(id, lang)[1], &counted]),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

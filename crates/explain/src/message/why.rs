@@ -9,6 +9,7 @@ use super::{Names, Texts, capital, fill};
 use crate::why::{
     Because, Explanation, Fault, Reason, Setting, Slow, Source, Subject, Value, What,
 };
+use highwater_protocol::config::Features;
 use highwater_protocol::{Micros, NodeId};
 use highwater_scenario::Lang;
 use highwater_sim::Run;
@@ -17,11 +18,19 @@ use highwater_sim::Run;
 #[derive(Clone, Debug)]
 pub struct Sentences {
     names: Names,
+    features: Features,
+    /// Settings that the release doesn't have.
+    pub(super) missing: Vec<&'static str>,
 }
 
 impl Sentences {
     pub fn new(run: &Run, lang: Lang) -> Sentences {
-        Sentences { names: Names::new(run, lang) }
+        let (features, omitted) = (run.schedule().features, &run.schedule().environment.omitted);
+        Sentences {
+            names: Names::new(run, lang),
+            features,
+            missing: omitted.not_in_release.clone(),
+        }
     }
 
     pub fn names(&self) -> &Names {
@@ -48,7 +57,7 @@ impl Sentences {
         [what, gist].into_iter().chain(story).collect()
     }
 
-    pub(super) fn full_stop(&self) -> &'static str {
+    pub(crate) fn full_stop(&self) -> &'static str {
         self.texts().full_stop
     }
 
@@ -69,6 +78,34 @@ impl Sentences {
                     None => t.elected_first,
                 };
                 say(template, &[partition, leader, before, &epoch.to_string()])
+            }
+            What::AtRisk { producer, first, count } => {
+                say(t.at_risk, &[partition, producer, count, &runs(&[(*first, *count)], 1)])
+            }
+            What::NoController { down, of } => {
+                let template = match down[..] {
+                    [] => t.no_active_controller,
+                    [_] if *of == 1 => t.no_controller,
+                    _ => t.no_majority,
+                };
+                say(template, &[&self.names.nodes(down), &subject.time, &interval(subject)])
+            }
+            What::StoppedItself { broker } => say(t.stopped_itself, &[broker, &subject.time]),
+            What::Diverged { replicas, offsets: (first, last) } => {
+                let replicas = self.names.nodes(replicas);
+                let (first, last) = (first.to_string(), last.to_string());
+                match first == last {
+                    true => say(t.log_differs, &[partition, &replicas, &first]),
+                    false => say(t.logs_differ, &[partition, &replicas, &first, &last]),
+                }
+            }
+            What::ReadsStopped { consumer } => {
+                say(t.reads_stopped, &[partition, consumer, &interval(subject)])
+            }
+            What::Missed { consumer, records } => say(t.missed, &[partition, consumer, records]),
+            What::Unavailable => say(t.unavailable, &[partition, &interval(subject)]),
+            What::ProposalRefused { leader, .. } if !self.features.alter_partition => {
+                say(t.isr_write_failed, &[partition, leader])
             }
             What::LeaderLost { before, epoch, .. } => {
                 say(t.leader_lost, &[partition, before, &epoch.to_string()])
@@ -130,8 +167,7 @@ impl Sentences {
                 say(t.late, &[partition, producer, &many, &runs(values, 3), &longest])
             }
             What::Pending { producer, values } => {
-                // This names no partition, because it isn't known for unsent records.
-                say(t.pending, &[producer, &many(values), &runs(values, 3)])
+                say(t.pending, &[producer, &many(values), &runs(values, 3), partition])
             }
         };
         let isr = match &subject.what {
@@ -200,6 +236,5 @@ fn many(runs: &[(u64, u64)]) -> u64 {
 
 /// A stretch of time in as many digits as matter.
 fn interval(subject: &Subject) -> String {
-    let (from, until) = subject.interval();
-    rough_duration(until.since(from))
+    rough_duration(subject.length())
 }

@@ -2,9 +2,10 @@
 
 use super::look::in_chain;
 use super::setting::Value;
-use super::{Because, Reason, Setting, Subject, Why};
+use super::{Because, Fault, Reason, Setting, Subject, Why};
 use highwater_protocol::{Event, FactId, Micros, NodeId, Time};
-use highwater_sim::{TraceEvent, WorldEvent};
+use highwater_sim::history::Interval;
+use highwater_sim::{Process, TraceEvent, WorldEvent};
 
 impl Why<'_> {
     /// Why the controller fenced a broker, as told by the fencing or by what it changed.
@@ -19,7 +20,32 @@ impl Why<'_> {
             return self.stopping(broker, fact);
         };
         let ended = self.session_ended(broker, last_contact, noticed).at(noticed, id);
-        ended.then(self.fault_between(broker, controller, (last_contact, noticed)))
+        let between = self.reading.faults.between(broker, controller, (last_contact, noticed));
+        let faults = self.stopped_serving(broker, noticed).into_iter().chain(between);
+        ended.then(faults.min_by_key(|fault| (fault.kind.is_slow(), fault.time)))
+    }
+
+    /// The fault since which a broker has not served; `None` if it serves at this time. After a
+    /// restart that is still the fault before it, until the broker serves again.
+    pub(super) fn stopped_serving(&self, broker: NodeId, time: Time) -> Option<Fault> {
+        let states = self.run.history().broker(broker)?.states.iter().rev();
+        let before = states.skip_while(|(at, ..)| *at > time);
+        let (since, ..) = before
+            .take_while(|(_, process, _)| !matches!(process, Process::Running | Process::Stopping))
+            .last()?;
+        let faults = &self.reading.faults;
+        let last = faults.last_at(broker, *since);
+        last.filter(|fault| fault.until.is_none_or(|until| until >= *since))
+    }
+
+    /// The fault that takes a broker out of the cluster at a time: its own, or a cut link to the
+    /// controller.
+    pub(super) fn out_of_service(&self, broker: NodeId, time: Time) -> Option<Fault> {
+        let cuts =
+            || self.reading.faults.cuts_at(&[broker, self.session_keeper(time)], just_before(time));
+        let stopping =
+            || self.reading.faults.at(broker, (time, time)).filter(|it| it.until != Some(time));
+        self.stopped_serving(broker, time).or_else(stopping).or_else(|| cuts().into_iter().next())
     }
 
     /// The controller's session with a broker, or ZooKeeper's.
@@ -83,6 +109,9 @@ impl Why<'_> {
         if own.is_empty() {
             own.extend(self.reading.faults.at(broker, (time, time)).map(Reason::from));
         }
+        if own.is_empty() {
+            own = self.stopped_itself(broker, time);
+        }
         Reason::new(Because::ShutdownAsked { broker, time }).at(time, id).then(own)
     }
 
@@ -122,7 +151,7 @@ impl Why<'_> {
         let started = started.filter(|_| registered);
         let because = Because::CameBack { broker, started, unfenced: Some(fact.time) };
         // What had kept it from the controller was over.
-        let controller = self.run.schedule().controller;
+        let controller = self.session_keeper(fact.time);
         let over = || self.recovered(broker, controller, (fact.time, fact.time));
         Reason::new(because).at(fact.time, *id).then(if registered { None } else { over() })
     }
@@ -140,4 +169,8 @@ impl Why<'_> {
         let fault = last_contact.and_then(|time| self.reading.faults.at(broker, (time, time)));
         Reason::new(because).by(timeout).then(fault)
     }
+}
+
+fn just_before(time: Time) -> Interval {
+    (Time(time.0.saturating_sub(1)), time)
 }

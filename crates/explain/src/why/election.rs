@@ -11,6 +11,9 @@ impl Why<'_> {
     /// Who could lead, and why this one or nobody does.
     pub(super) fn election(&self, change: &Change) -> Vec<Reason> {
         let Change { time, partition, after, .. } = *change;
+        if self.is_first_step(change) {
+            return vec![change.reason(Because::ElectionFollows { isr: after.isr.clone() })];
+        }
         let mut reasons = vec![self.candidates(change)];
         let key = ConfigKey::UncleanLeaderElectionEnable;
         let unclean = Setting::of_topic(self.run, partition, key, time);
@@ -44,6 +47,35 @@ impl Why<'_> {
             }
         }
         reasons
+    }
+
+    /// Whether a change leaves a partition without a leader only until the controller's next step:
+    /// with ZooKeeper, a member of the ISR is live.
+    pub(super) fn is_first_step(&self, change: &Change) -> bool {
+        let is_live = |member: &NodeId| self.eligibility(*member, change) == Eligibility::Valid;
+        !self.features().kraft
+            && change.after.leader.is_none()
+            && change.after.isr.iter().any(is_live)
+    }
+
+    /// The first step of an election that this change completes.
+    pub(super) fn first_step(&self, change: &Change) -> Option<Change<'_>> {
+        let before = self.changes(change.partition).rev().find(|it| it.fact < change.fact);
+        before.filter(|before| change.after.leader.is_some() && self.is_first_step(before))
+    }
+
+    /// That another broker leads since a change, or none.
+    pub(super) fn new_leader(&self, change: &Change) -> Reason {
+        let mut later = self.changes(change.partition).skip_while(|it| it.fact < change.fact);
+        match later.find(|it| it.after.leader.is_some()) {
+            Some(next) if next.fact == change.fact || self.is_first_step(change) => {
+                next.reason(Because::LeaderMoved { leader: next.after.leader, time: next.time })
+            }
+            next => {
+                let until = next.map(|next| next.time);
+                change.reason(Because::NoLeader { since: change.time, until })
+            }
+        }
     }
 
     /// Who could lead, in the order in which the controller looks.

@@ -1,5 +1,6 @@
 //! An explanation as data: what is explained, and the reasons, nearest first.
 
+use super::Subject;
 use super::fault::Fault;
 use super::gist::Gist;
 use super::reference::Reference;
@@ -9,7 +10,7 @@ use highwater_protocol::order;
 use highwater_protocol::{
     Acks, ErrorCode, FactId, LeaderEpoch, Micros, NodeId, Offset, PartitionEpoch, PartitionId, Time,
 };
-use highwater_sim::history::Interval;
+use highwater_sim::ledger::Risk;
 use highwater_sim::schedule::LinkSpec;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -80,98 +81,6 @@ pub(super) fn each_once<T: PartialEq>(all: impl Iterator<Item = T>) -> Vec<T> {
         }
     }
     each
-}
-
-/// What can be explained: something that happened at a time, or stood from then on.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Subject {
-    pub time: Time,
-    /// When it was over, if it lasted.
-    pub until: Option<Time>,
-    /// The fact that tells it, or the first of several. What lasts without a fact has none.
-    pub fact: Option<FactId>,
-    pub partition: Option<PartitionId>,
-    pub what: What,
-}
-
-impl Subject {
-    /// From when to when it lasted; what happened at an instant ends with it.
-    pub fn interval(&self) -> Interval {
-        (self.time, self.until.unwrap_or(self.time))
-    }
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum What {
-    /// A partition has another leader.
-    Elected {
-        leader: NodeId,
-        before: Option<NodeId>,
-        epoch: LeaderEpoch,
-        unclean: bool,
-        isr: Option<(Vec<NodeId>, Vec<NodeId>)>,
-    },
-    /// A partition has no leader any more.
-    LeaderLost { before: NodeId, epoch: LeaderEpoch, isr: Option<(Vec<NodeId>, Vec<NodeId>)> },
-    /// Replicas left the ISR, and the leader stayed.
-    IsrShrunk { left: Vec<NodeId>, isr: (Vec<NodeId>, Vec<NodeId>) },
-    /// Replicas joined the ISR.
-    IsrExpanded { joined: Vec<NodeId>, isr: (Vec<NodeId>, Vec<NodeId>) },
-    /// Replicas left the ELR, and nothing else changed.
-    ElrShrunk { left: Vec<NodeId>, elr: (Vec<NodeId>, Vec<NodeId>) },
-    /// The assignment changed.
-    Reassigned { replicas: (Vec<NodeId>, Vec<NodeId>), isr: Option<(Vec<NodeId>, Vec<NodeId>)> },
-    /// The controller refused the ISR that a leader proposed.
-    ProposalRefused { leader: NodeId, error: ErrorCode },
-    /// The controller fenced a broker.
-    Fenced { broker: NodeId },
-    /// The controller unfenced a broker.
-    Unfenced { broker: NodeId },
-    /// A broker's node in ZooKeeper is gone: it counts as dead.
-    NodeDeleted { broker: NodeId },
-    /// A broker has a node in ZooKeeper again: it counts as live.
-    NodeCreated { broker: NodeId },
-    /// The controller marked a broker as in controlled shutdown.
-    ShuttingDown { broker: NodeId },
-    /// The controller refused to register a broker this many times.
-    RegistrationRefused { broker: NodeId, error: ErrorCode, times: u64 },
-    /// The high watermark stood still while the leader had more.
-    HighWatermarkHeld { leader: NodeId, high_watermark: Offset, end: Offset },
-    /// A replica cut its log to `to`.
-    Truncated { replica: NodeId, to: Offset, removed: u32 },
-    /// Unflushed records went with the power.
-    PowerLost { replica: NodeId, to: Option<Offset>, removed: u32 },
-    /// A producer gave records up.
-    Refused { producer: NodeId, error: ErrorCode, records: u64 },
-    /// A producer tried batches again.
-    Retried { producer: NodeId, error: ErrorCode, batches: u64 },
-    /// A consumer went to another position.
-    PositionReset { consumer: NodeId, from: Option<Offset>, to: Offset },
-    /// A consumer stopped reading.
-    ConsumerFailed { consumer: NodeId, error: ErrorCode },
-    /// Acknowledged records are gone.
-    Lost { producer: NodeId, first: u64, count: u64 },
-    /// Records are in the log more than once.
-    Duplicated { producer: NodeId, first: u64, count: u64 },
-    /// Records were acknowledged late: which, as runs of a first one and how many, and how long the
-    /// longest took from `send`.
-    Late { producer: NodeId, values: Vec<(u64, u64)>, longest: Micros },
-    /// Records had waited long for a response when the run ended: which, as for `Late`.
-    Pending { producer: NodeId, values: Vec<(u64, u64)> },
-}
-
-impl What {
-    /// The error that Kafka answered with, if it is about one.
-    pub fn error(&self) -> Option<ErrorCode> {
-        match *self {
-            What::ProposalRefused { error, .. }
-            | What::RegistrationRefused { error, .. }
-            | What::Refused { error, .. }
-            | What::Retried { error, .. }
-            | What::ConsumerFailed { error, .. } => Some(error),
-            _ => None,
-        }
-    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -415,7 +324,7 @@ named! {
         /// The ISR has been so since a change.
         IsrSince { isr: Vec<NodeId>, time: Time },
         /// The partition had no leader.
-        NoLeader { since: Time },
+        NoLeader { since: Time, until: Option<Time> },
         /// Who had led was not replaced yet.
         LeaderGone { leader: NodeId, replaced: Option<Time> },
         /// A broker answered that it does not lead.
@@ -500,6 +409,30 @@ named! {
         ReassignmentComplete { added: Vec<NodeId> },
         /// The controller's reason for refusing an ISR (R5.22).
         RefusedBecause { error: ErrorCode },
+        /// Before KIP-497 a leader writes the ISR to ZooKeeper, which had a newer version (R7.5).
+        NewerInZooKeeper { leader: NodeId },
+        /// ZooKeeper's controller removed the leader from the ISR first, and elected another one in
+        /// a second step (R7.4).
+        ElectionFollows { isr: Vec<NodeId> },
+        /// The producer waits for more replicas than the ISR has (up to 0.8.2, R7.10).
+        TooFewForAcks { acks: Acks, isr: Vec<NodeId> },
+        /// `send` got no metadata or memory in time (R2.34).
+        SendBlocked { producer: NodeId },
+        /// What the fate of records depends on.
+        DependsOn(Risk),
+        /// Nobody could elect a leader or change an ISR; see [`super::What::NoController`].
+        NoController { down: Vec<NodeId>, of: usize, since: Time },
+        /// A follower's log was longer than its leader's, and it stopped rather than truncate it
+        /// (from 0.8.2 to 2.0.0, R7.11).
+        AheadOfLeader { replica: NodeId, leader: NodeId },
+        /// A broker can't run without the log directory that has failed (R8.10).
+        NeedsLogDir { broker: NodeId },
+        /// Truncation doesn't find every difference between two logs (R3.18).
+        DifferenceUnnoticed { by_epochs: bool },
+        /// A consumer's position, and how far the partition was committed.
+        Unread { position: Offset, high_watermark: Offset },
+        /// The consumer went on from its position, above other records than it had read (R9.6).
+        PositionKept { position: Offset },
     }
 }
 

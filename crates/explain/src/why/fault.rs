@@ -3,8 +3,9 @@
 use crate::rolling::became;
 use highwater_protocol::{FactId, Micros, NodeId, Time};
 use highwater_sim::history::Interval;
-use highwater_sim::schedule::{ConnectionsSpec, Endpoint, LinkSpec};
-use highwater_sim::{Action, Process, Run, Schedule};
+use highwater_sim::schedule::{ACTIVE_CONTROLLER, ConnectionsSpec, Endpoint, LinkSpec};
+use highwater_sim::{Action, Process, Run, Schedule, TraceEvent, WorldEvent, aimed};
+use std::cmp::Reverse;
 use std::mem::discriminant;
 
 /// Something of the script that stood in the way for a while.
@@ -19,6 +20,11 @@ pub struct Fault {
 }
 
 impl Fault {
+    /// How long it lasted within an interval.
+    pub fn overlap(&self, (from, to): Interval) -> Micros {
+        self.until.map_or(to, |until| until.min(to)).since(self.time.max(from))
+    }
+
     /// Whether the same happened to another node or link, from and to the same time.
     pub fn is_similar(&self, other: &Fault) -> bool {
         let similar = match (self.kind, other.kind) {
@@ -27,7 +33,9 @@ impl Fault {
             (FaultKind::SlowBroker(_, a), FaultKind::SlowBroker(_, b)) => a == b,
             (a, b) => discriminant(&a) == discriminant(&b),
         };
-        similar && (self.time, self.until) == (other.time, other.until)
+        // A sentence names the end only of a fault that leaves the process running.
+        let is_final = matches!(self.kind, FaultKind::Crashed(_) | FaultKind::LostPower(_));
+        similar && self.time == other.time && (is_final || self.until == other.until)
     }
 }
 
@@ -108,9 +116,12 @@ impl FaultKind {
     fn is_ended_by(&self, action: &Action) -> bool {
         use FaultKind::*;
         match (*self, action) {
-            (Paused(node), Action::Resume(other) | Action::Crash(other))
+            (
+                Paused(node),
+                Action::Resume(other) | Action::Crash(other) | Action::PowerLoss(other),
+            )
             | (
-                Crashed(node) | LostPower(node) | LogDirFailed(node) | Stopped(node) | Paused(node),
+                Crashed(node) | LostPower(node) | LogDirFailed(node) | Stopped(node),
                 Action::Start(other) | Action::Restart { node: other, .. },
             ) => node == *other,
             (SlowDisk(node, _), Action::SlowDisk(other, _))
@@ -138,6 +149,29 @@ fn covers(wide: &LinkSpec, narrow: &LinkSpec) -> bool {
     if wide.both { ahead || back } else { ahead && !narrow.both }
 }
 
+/// An action that had an effect.
+struct Done {
+    time: Time,
+    index: u32,
+    fact: FactId,
+    /// With the controller that was active then, if it is about the active controller's process.
+    action: Action,
+}
+
+fn carried_out(run: &Run) -> Vec<Done> {
+    let done = |(time, index, id): &(Time, u32, FactId)| {
+        let fact = run.trace().get(*id)?;
+        let action = &run.schedule().actions[*index as usize].action;
+        let action = match action {
+            Action::Cut(_) | Action::Heal(_) | Action::Slow(..) => action.clone(),
+            _ => aimed(action, fact.node),
+        };
+        let is_ignored = fact.event == TraceEvent::World(WorldEvent::ActionIgnored(*index));
+        (!is_ignored).then_some(Done { time: *time, index: *index, fact: *id, action })
+    };
+    run.history().actions.iter().filter_map(done).collect()
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Faults {
     /// Ascending by time.
@@ -147,51 +181,78 @@ pub(crate) struct Faults {
     /// The nodes behind the ends of links.
     producers: Vec<NodeId>,
     consumers: Vec<NodeId>,
+    /// The active controller from each time on, where there are several.
+    controllers: Vec<(Time, NodeId)>,
 }
 
 impl Faults {
     pub(crate) fn of(run: &Run) -> Faults {
-        let actions = &run.schedule().actions;
-        let done = &run.history().actions;
+        let done = carried_out(run);
         let mut all = Vec::new();
         let mut disks = Vec::new();
-        for (i, (time, index, fact)) in done.iter().enumerate() {
-            if let Some(kind) = FaultKind::of_disk(&actions[*index as usize].action) {
+        for (i, Done { time, index, fact, action }) in done.iter().enumerate() {
+            if let Some(kind) = FaultKind::of_disk(action) {
                 let (action, fact, time) = (*index, *fact, *time);
                 disks.push(Fault { action, fact, time, until: Some(time), kind });
             }
-            let Some(kind) = FaultKind::of(&actions[*index as usize].action, run.schedule()) else {
-                continue;
-            };
-            let mut later = done[i + 1..].iter();
-            let end = later.find(|later| kind.is_ended_by(&actions[later.1 as usize].action));
+            let Some(kind) = FaultKind::of(action, run.schedule()) else { continue };
+            let end = done[i + 1..].iter().find(|later| kind.is_ended_by(&later.action));
             let until = match kind {
                 FaultKind::Restarted(node) => became(run.history(), node, Process::Starting, *time),
-                _ => end.map(|(time, ..)| *time),
+                _ => end.map(|end| end.time),
             };
             all.push(Fault { action: *index, fact: *fact, time: *time, until, kind });
         }
+        let active = run.history().controllers.iter().filter(|_| run.schedule().features.kraft);
         Faults {
             all,
             disks,
             producers: (0..run.schedule().producers.len()).map(|i| run.producer_node(i)).collect(),
             consumers: (0..run.schedule().consumers.len()).map(|i| run.consumer_node(i)).collect(),
+            controllers: active.filter_map(|(time, node, _)| Some((*time, (*node)?))).collect(),
         }
     }
 
-    /// What stood between two nodes at some time in an interval: at one of them or on the way. The
-    /// earliest, but what is slow only if there is nothing worse.
+    /// What stood between two nodes at some time in an interval: at one of them or on the way. What
+    /// is slow counts only if there is nothing worse. Of the rest it is the one that lasted longest
+    /// then, or the earliest of those.
     pub(crate) fn between(&self, a: NodeId, b: NodeId, (from, to): Interval) -> Option<Fault> {
         let touches = |fault: &&Fault| match fault.kind {
-            FaultKind::Cut(link) | FaultKind::Slowed(link, _) => self.joins(&link, a, b),
+            FaultKind::Cut(link) | FaultKind::Slowed(link, _) => {
+                self.joins(&self.aimed_at(link, fault.time), a, b)
+            }
             kind => kind.node().is_some_and(|node| node == a || node == b),
         };
         let lasts = |fault: &&Fault| {
             fault.time <= to && fault.until.is_none_or(|until| until >= from && until > fault.time)
         };
-        let found = || self.all.iter().filter(touches).filter(lasts);
-        let slow = |fault: &&Fault| fault.kind.is_slow();
-        found().find(|fault| !slow(fault)).or_else(|| found().next()).copied()
+        let found = self.all.iter().filter(touches).filter(lasts);
+        found
+            .min_by_key(|fault| (fault.kind.is_slow(), Reverse(fault.overlap((from, to)))))
+            .copied()
+    }
+
+    /// A link with the controller that was active at a time in the place of "the controller".
+    fn aimed_at(&self, link: LinkSpec, time: Time) -> LinkSpec {
+        let active = self.controllers.iter().rfind(|(since, _)| *since <= time);
+        let end = |end: Endpoint| match (end, active) {
+            (Endpoint::Node(ACTIVE_CONTROLLER), Some((_, node))) => Endpoint::Node(*node),
+            _ => end,
+        };
+        LinkSpec { from: end(link.from), to: end(link.to), ..link }
+    }
+
+    /// The cuts between these nodes at some time in an interval.
+    pub(crate) fn cuts_at(&self, nodes: &[NodeId], within: Interval) -> Vec<Fault> {
+        let is_it = |fault: &&Fault| match fault.kind {
+            FaultKind::Cut(link) if fault.overlap(within) > Micros::ZERO => {
+                let LinkSpec { from, to, .. } = self.aimed_at(link, fault.time);
+                let has = |end| nodes.iter().any(|node| self.is_end(end, *node));
+                has(from) && has(to)
+            }
+            _ => false,
+        };
+        self.all.iter().filter(is_it).copied().collect()
     }
 
     /// What happened to a node, not counting what only made it slow.

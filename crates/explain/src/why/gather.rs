@@ -3,7 +3,7 @@
 use super::look::Change;
 use super::{Subject, What, Why};
 use highwater_protocol::{ErrorCode, Event, FactId, Micros, NodeId, PartitionId, order};
-use highwater_sim::{Fact, TraceEvent, WorldEvent};
+use highwater_sim::{Fact, Ledger, TraceEvent, WorldEvent};
 use std::mem::{Discriminant, discriminant};
 
 /// The same thing said again within this time is one subject.
@@ -11,7 +11,7 @@ pub(super) const TOGETHER: Micros = Micros::from_millis(2_000);
 /// A broker that is refused tries again with its next heartbeat.
 const REGISTRATIONS_TOGETHER: Micros = Micros::from_millis(10_000);
 
-pub(super) fn subjects(why: &Why<'_>) -> Vec<Subject> {
+pub(super) fn subjects(why: &Why<'_>, ledger: &Ledger) -> Vec<Subject> {
     let mut all: Vec<Subject> = Vec::new();
     for (id, fact) in why.facts() {
         match repeated(fact) {
@@ -19,11 +19,13 @@ pub(super) fn subjects(why: &Why<'_>) -> Vec<Subject> {
             None => all.extend(single(why, *id, fact)),
         }
     }
-    for history in &why.run.history().partitions {
-        all.extend(why.stalls(history));
-    }
+    all.extend(why.reading.stalls.iter().flatten().cloned());
     all.extend(why.reading.fates.subjects(why.run));
     all.extend(why.reading.late.iter().map(|interval| interval.subject(why.run)));
+    all.extend(why.reading.no_controller.iter().cloned());
+    all.extend(why.divergences());
+    all.extend(why.consumers_troubles(ledger));
+    all.extend(why.unnoticed_outages());
     order::sort_by_key(&mut all, |subject| subject.time);
     all
 }
@@ -60,6 +62,12 @@ fn doing(why: &Why<'_>, id: FactId, fact: &Fact, event: Event) -> Option<What> {
         Event::BrokerNodeDeleted { broker } => What::NodeDeleted { broker },
         Event::BrokerNodeCreated { broker } => What::NodeCreated { broker },
         Event::BrokerInControlledShutdown { broker } => What::ShuttingDown { broker },
+        Event::BrokerHalted => What::StoppedItself { broker: node },
+        Event::BrokerStopped
+            if !why.run.history().was_asked_to_stop(why.run.schedule(), node, fact.time) =>
+        {
+            What::StoppedItself { broker: node }
+        }
         Event::Truncated { to, removed, .. } if removed > 0 => {
             What::Truncated { replica: node, to, removed }
         }

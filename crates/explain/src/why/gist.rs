@@ -1,137 +1,17 @@
-//! The reason in one sentence, as data: what set it off, and what that led to.
+//! Finds the reason in one sentence: what set it off, and what that led to.
 
+mod data;
 mod loss;
+mod outage;
+
+pub use data::{Gist, Point, Slow};
 
 use super::explanation::each_once;
 use super::fault::{Fault, FaultKind};
-use super::gather::TOGETHER;
-use super::setting::Setting;
 use super::{Because, Reason, Subject, Unclean, What, Why};
-use highwater_protocol::{Micros, NodeId, Offset, PartitionId, Time, order};
+use highwater_protocol::{NodeId, PartitionId, Time, order};
 use highwater_sim::Process;
-use highwater_sim::schedule::{Endpoint, LinkSpec};
-
-/// The most important reason: what set something off, and what that led to.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Gist {
-    /// What had already gone wrong before the first fault.
-    pub earlier: Option<Box<Gist>>,
-    /// Faults of nodes and links, in order of time. `until` is set only if a fault was over by the
-    /// time that matters.
-    pub faults: Vec<Fault>,
-    pub slow: Vec<Slow>,
-    pub point: Point,
-}
-
-/// Something that the script makes slow from the start.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Slow {
-    /// A link has this latency.
-    Link(LinkSpec, Micros),
-    /// A leader takes this long to send a fetch response.
-    Answers(NodeId, Micros),
-}
-
-impl Slow {
-    pub fn of(reason: &Reason) -> Option<Slow> {
-        match reason.because {
-            Because::SlowLink { link, latency } => Some(Slow::Link(link, latency)),
-            Because::SlowAnswers { leader } => Some(Slow::Answers(leader, reason.duration()?)),
-            _ => None,
-        }
-    }
-
-    pub fn link(&self) -> Option<LinkSpec> {
-        match *self {
-            Slow::Link(link, _) => Some(link),
-            Slow::Answers(..) => None,
-        }
-    }
-
-    /// Whether both are links with the same latency.
-    pub fn is_similar(&self, other: &Slow) -> bool {
-        matches!((self, other), (Slow::Link(_, a), Slow::Link(_, b)) if a == b)
-    }
-}
-
-/// What the faults led to. "They" are the records that the subject is about.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Point {
-    /// The faults say it all.
-    Nothing,
-    /// Only these replicas had them, and this happened to those. Then another broker became leader,
-    /// by an unclean election or a clean one.
-    OnlyHad { replicas: Vec<NodeId>, ended: Vec<Fault>, unclean: Option<NodeId> },
-    /// A broker became leader without them.
-    LedWithout { leader: NodeId, time: Time, unclean: bool },
-    /// The leader acknowledged them without waiting for the one that led next.
-    NotWaitedFor { leader: NodeId, replica: NodeId },
-    /// A broker joined the ISR without them, and led next.
-    JoinedWithout { replica: NodeId, time: Time },
-    /// A broker truncated them, and led next.
-    TruncatedFirst { replica: NodeId, time: Time },
-    /// Who took them did not know that another broker led by then.
-    Deposed { leader: NodeId, since: Time },
-    /// With acks=0 nobody noticed that they were never written.
-    NeverWritten,
-    /// They were in memory only.
-    Unflushed,
-    /// Fewer replicas than `min.insync.replicas` were in sync.
-    TooFewInSync { isr: Vec<NodeId>, minimum: u64 },
-    /// The partition had no working leader.
-    NoLeader { since: Time },
-    /// The producer waited for this broker's response until its time-out.
-    Unanswered { broker: NodeId, timeout: Micros },
-    /// The leader did not run, until another one was elected.
-    LeaderGone { replaced: Option<Time> },
-    /// The leader had to wait for these.
-    WaitedFor { replicas: Vec<NodeId> },
-    /// Another broker became the leader.
-    LeaderMoved { leader: NodeId, time: Time },
-    /// This one was the first replica that could lead.
-    FirstEligible { leader: NodeId },
-    /// No replica in sync was left; these ran, but were out of sync.
-    NobodyInSync { others: Vec<NodeId> },
-    /// No replica in sync was left, and the last known leader came back (KIP-966).
-    LastKnownLeader { leader: NodeId },
-    /// How long a follower had not caught up.
-    FellBehind { replicas: Vec<NodeId>, lag: Micros },
-    /// The follower has caught up, after it was started or what had kept it back was over.
-    CaughtUp { replica: NodeId, started: Option<Time> },
-    /// How many records a follower lagged, and how many were allowed before 0.9.
-    TooFarBehind { replica: NodeId, behind: Offset, allowed: u64 },
-    /// How long a broker had sent no heartbeat.
-    Silent { broker: NodeId, timeout: Micros },
-    /// The session of a broker's earlier process had not ended yet.
-    OldSession { broker: NodeId },
-    /// Before 0.11 a follower truncates its log to its own high watermark (KIP-101).
-    TruncatesToHighWatermark,
-    /// The log of the new leader ends below a consumer's position.
-    BelowPosition { position: Offset, end: Offset },
-    /// The producer sent them again; without idempotence no broker recognises that.
-    SentAgain { producer: NodeId, idempotent: bool },
-    /// A reason that says it all by itself.
-    Reason(Box<Reason>),
-}
-
-impl Point {
-    /// Whether it follows from the faults, instead of coming on top of them.
-    pub(crate) fn follows(&self) -> bool {
-        !matches!(
-            self,
-            Point::LedWithout { .. }
-                | Point::JoinedWithout { .. }
-                | Point::TruncatedFirst { .. }
-                | Point::NeverWritten
-                | Point::Unflushed
-                | Point::FirstEligible { .. }
-                | Point::CaughtUp { .. }
-                | Point::OldSession { .. }
-                | Point::TruncatesToHighWatermark
-                | Point::BelowPosition { .. }
-        )
-    }
-}
+use highwater_sim::schedule::Endpoint;
 
 /// The reasons of a subject, and the faults among them by time.
 struct Causes<'a> {
@@ -185,7 +65,7 @@ impl<'a> Causes<'a> {
             fault.until = fault.until.filter(|until| *until <= self.until);
         }
         let slow = if faults.is_empty() { slow(self.reasons) } else { Vec::new() };
-        Gist { earlier: None, faults, slow, point }
+        Gist { earlier: None, faults, slow, point, later: None }
     }
 
     fn all(&self, point: Point) -> Gist {
@@ -209,7 +89,7 @@ impl<'a> Causes<'a> {
                 // That reason names only the healthy leader, not the fault behind it.
                 let is_queued = matches!(reason.because, Because::QueuedBehind { .. });
                 let earlier = (is_queued && !all.faults.is_empty()).then(|| Box::new(all));
-                Gist { earlier, faults: Vec::new(), slow: Vec::new(), point }
+                Gist { earlier, faults: Vec::new(), slow: Vec::new(), point, later: None }
             }
             _ => all,
         }
@@ -224,6 +104,7 @@ impl Why<'_> {
             What::Elected { leader, unclean, .. } => {
                 self.gist_of_election(subject, (*leader, *unclean), &causes)
             }
+            What::LeaderLost { .. } if causes.has(is_first_step) => gist_of_silence(&causes),
             What::LeaderLost { before, isr, .. } => subject.partition.map(|partition| {
                 let down = self.down(partition, subject.time);
                 let is_other = |replica: &NodeId| {
@@ -246,7 +127,14 @@ impl Why<'_> {
             }
             What::PowerLost { .. } => Some(causes.all(Point::Unflushed)),
             What::Truncated { .. } => gist_of_truncation(&causes),
-            What::PositionReset { .. } | What::ConsumerFailed { .. } => {
+            What::AtRisk { .. } => causes.find(|reason| match &reason.because {
+                Because::DependsOn(risk) => Some(causes.all(Point::DependsOn(risk.clone()))),
+                _ => None,
+            }),
+            What::NoController { down, of } => {
+                Some(causes.all(Point::NoController { down: down.clone(), of: *of }))
+            }
+            What::PositionReset { .. } | What::ConsumerFailed { .. } | What::Missed { .. } => {
                 causes.find(|reason| match reason.because {
                     Because::CutBelowPosition { position, end } => {
                         Some(causes.all(Point::BelowPosition { position, end }))
@@ -262,125 +150,12 @@ impl Why<'_> {
             | What::Refused { .. }
             | What::Retried { .. }
             | What::Late { .. }
-            | What::Pending { .. } => subject.partition.and_then(|partition| {
-                let found = self.obstacle(partition, &causes)?;
-                Some(self.with_earlier(partition, &causes, found))
-            }),
+            | What::Pending { .. }
+            | What::ReadsStopped { .. }
+            | What::Unavailable => self.gist_of_outage(subject, &causes),
             _ => None,
         };
         found.unwrap_or_else(|| causes.reason(says_it_all))
-    }
-
-    /// What stood in the way of writes, the worst first.
-    fn obstacle(&self, partition: PartitionId, causes: &Causes<'_>) -> Option<Gist> {
-        if let Some(found) = self.unanswered(partition, causes) {
-            return Some(found);
-        }
-        let no_leader = causes.find(|reason| match reason.because {
-            Because::NoLeader { since } => Some(since),
-            _ => None,
-        });
-        if let Some(since) = no_leader {
-            let point = Point::NoLeader { since: self.last_led(partition, since) };
-            return Some(causes.gist(self.down(partition, since), point));
-        }
-        if let Some(found) = self.too_few_in_sync(partition, causes) {
-            return Some(found);
-        }
-        let moved = causes.find(|reason| match reason.because {
-            Because::LeaderMoved { leader: Some(leader), time } => Some((leader, time)),
-            _ => None,
-        });
-        let gone = causes.find(|reason| match reason.because {
-            Because::LeaderGone { leader, replaced } => Some((leader, replaced)),
-            Because::LeaderStarting { leader } => Some((leader, moved.map(|(_, time)| time))),
-            _ => None,
-        });
-        if let Some((leader, replaced)) = gone {
-            let own = causes.faults.iter().filter(|fault| fault.kind.node() == Some(leader));
-            let mut ends = own.clone().map(|fault| fault.until);
-            let point = match replaced {
-                None if ends.all(|end| end.is_some_and(|end| end <= causes.until)) => {
-                    Point::Nothing
-                }
-                replaced => Point::LeaderGone { replaced },
-            };
-            return Some(causes.gist(own.copied(), point));
-        }
-        let replicas: Vec<NodeId> = causes.reasons.iter().flat_map(waited_for).collect();
-        if !replicas.is_empty() {
-            return Some(causes.waited(causes.at(&replicas), replicas));
-        }
-        moved.map(|(leader, time)| causes.all(Point::LeaderMoved { leader, time }))
-    }
-
-    /// The producer had waited for a broker's response until then, though another one led already.
-    fn unanswered(&self, partition: PartitionId, causes: &Causes<'_>) -> Option<Gist> {
-        let (broker, time, timeout) = causes.find(|reason| match reason.because {
-            Because::Unanswered { broker } => Some((broker, reason.time?, reason.duration()?)),
-            _ => None,
-        })?;
-        let is_last = time <= causes.from && causes.from <= time + TOGETHER;
-        let before = Time(time.0.saturating_sub(TOGETHER.0));
-        let leader = self.registration(partition, before)?.leader;
-        let is_replaced = leader.is_some_and(|leader| leader != broker);
-        let gist = || causes.gist(causes.at(&[broker]), Point::Unanswered { broker, timeout });
-        (is_last && is_replaced).then(gist)
-    }
-
-    fn too_few_in_sync(&self, partition: PartitionId, causes: &Causes<'_>) -> Option<Gist> {
-        let (isr, minimum) = causes.find(|reason| match &reason.because {
-            Because::IsrTooSmall { isr, .. } | Because::BelowMinIsr { isr } => {
-                Some((isr.clone(), reason.settings.first().map_or(0, Setting::number)))
-            }
-            _ => None,
-        })?;
-        let mut others = self.replicas(partition, causes.until).to_vec();
-        others.retain(|replica| !isr.contains(replica));
-        let point = Point::TooFewInSync { isr, minimum };
-        Some(causes.until(causes.from).gist(causes.at(&others), point))
-    }
-
-    /// Adds what had delayed writes before `found` began, if they were already delayed then.
-    fn with_earlier(&self, partition: PartitionId, causes: &Causes<'_>, found: Gist) -> Gist {
-        let begins = match found.point {
-            Point::NoLeader { since } => Some(since),
-            _ => found.faults.first().map(|fault| fault.time),
-        };
-        let Some(begins) = begins else { return found };
-        let stood = causes.find(|reason| match reason.because {
-            Because::HighWatermarkStood { from, .. } => Some(from),
-            _ => None,
-        });
-        if stood.map_or(causes.from, |stood| stood.min(causes.from)) >= begins {
-            return found;
-        }
-        let is_before = |fault: &Fault| fault.time < begins;
-        let too_few = self.too_few_in_sync(partition, causes);
-        let too_few =
-            too_few.filter(|gist| !gist.faults.is_empty() && gist.faults.iter().all(is_before));
-        let replicas: Vec<NodeId> = causes.reasons.iter().flat_map(waited_for).collect();
-        let mut faults = causes.at(&replicas);
-        faults.retain(is_before);
-        let earlier = match (too_few, faults.is_empty()) {
-            (Some(too_few), _) => too_few,
-            (None, false) => causes.waited(faults, replicas),
-            (None, true) => causes.gist([], Point::Nothing),
-        };
-        if earlier.faults.is_empty() && earlier.slow.is_empty() {
-            return found;
-        }
-        let is_told = |fault: &Fault| earlier.faults.iter().any(|told| told.fact == fault.fact);
-        let faults = found.faults.iter().copied().filter(|fault| !is_told(fault)).collect();
-        Gist { faults, earlier: Some(Box::new(earlier)), ..found }
-    }
-
-    /// When the last leader stopped working, if the controller has had no leader since `time`.
-    fn last_led(&self, partition: PartitionId, time: Time) -> Time {
-        let before = self.changes(partition).take_while(|change| change.time < time);
-        let leader = before.filter_map(|change| change.after.leader).last();
-        let fault = leader.and_then(|leader| self.reading.faults.at(leader, (time, time)));
-        fault.map_or(time, |fault| fault.time)
     }
 
     fn replicas(&self, partition: PartitionId, time: Time) -> &[NodeId] {
@@ -389,7 +164,7 @@ impl Why<'_> {
 
     fn down(&self, partition: PartitionId, time: Time) -> Vec<Fault> {
         let replicas = self.replicas(partition, time).iter();
-        replicas.filter_map(|replica| self.reading.faults.at(*replica, (time, time))).collect()
+        replicas.filter_map(|replica| self.out_of_service(*replica, time)).collect()
     }
 
     fn gist_of_election(
@@ -433,18 +208,6 @@ fn slow(reasons: &[Reason]) -> Vec<Slow> {
     each_once(reasons.iter().filter_map(Slow::of))
 }
 
-/// Whom a leader waited for, by a reason why its high watermark stood still.
-fn waited_for(reason: &Reason) -> Vec<NodeId> {
-    match &reason.because {
-        Because::HeldBy { replicas } => replicas.iter().map(|(replica, _)| *replica).collect(),
-        Because::UnheardOf { replicas } => replicas.clone(),
-        Because::NotFetchedYet { replica, .. } | Because::OutsiderHolds { replica, .. } => {
-            vec![*replica]
-        }
-        _ => Vec::new(),
-    }
-}
-
 /// What a follower had been kept back by, now that it has caught up.
 fn gist_of_return(joined: &[NodeId], causes: &Causes<'_>) -> Option<Gist> {
     let replica = *joined.first()?;
@@ -481,8 +244,11 @@ fn gist_of_lag(left: &[NodeId], causes: &Causes<'_>) -> Option<Gist> {
 /// That a broker's session ran out.
 fn gist_of_silence(causes: &Causes<'_>) -> Option<Gist> {
     causes.find(|reason| match reason.because {
-        Because::SessionEnded { broker, .. } | Because::SessionExpired { broker, .. } => {
-            Some(causes.all(Point::Silent { broker, timeout: reason.duration()? }))
+        Because::SessionEnded { broker, last_contact, new_by: None, .. } => {
+            Some(causes.all(Point::Silent { broker, last_contact, timeout: reason.duration()? }))
+        }
+        Because::SessionExpired { broker, last_contact, agreed: timeout, .. } => {
+            Some(causes.all(Point::Silent { broker, last_contact, timeout }))
         }
         _ => None,
     })
@@ -501,6 +267,10 @@ fn gist_of_truncation(causes: &Causes<'_>) -> Option<Gist> {
     point.map(|point| causes.all(point))
 }
 
+fn is_first_step(because: &Because) -> bool {
+    matches!(because, Because::ElectionFollows { .. })
+}
+
 /// Whether a reason can stand for all: a person's request, or what another one did.
 fn says_it_all(because: &Because) -> bool {
     matches!(
@@ -511,5 +281,6 @@ fn says_it_all(because: &Because) -> bool {
             | Because::ReassignmentComplete { .. }
             | Because::DeliveryTimeout { .. }
             | Because::QueuedBehind { .. }
+            | Because::AheadOfLeader { .. }
     )
 }

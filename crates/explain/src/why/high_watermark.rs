@@ -70,7 +70,7 @@ impl Why<'_> {
     /// so what a fault began begins with the fault. `None` if only the leader's own end stopped it.
     fn stuck_from(&self, partition: PartitionId, leader: NodeId, when: Interval) -> Option<Time> {
         let (from, until) = when;
-        let outages = &self.reading.outages.iter().find(|(id, _)| *id == partition)?.1;
+        let outages = &self.availability(partition)?.no_working_leader;
         let down = outages.iter().find(|(start, end)| *start <= from && from < *end);
         let from = down.map_or(from, |(_, end)| *end);
         let stops = outages.iter().map(|(start, _)| *start).find(|start| *start > from);
@@ -103,7 +103,10 @@ impl Why<'_> {
         let stall = Stall { partition, leader, high_watermark, from, until, then };
         let mut reasons = self.holders(&stall);
         reasons.extend(self.below_minimum(partition, &then.isr, (from, until)));
-        if let Some(gone) = self.reading.faults.at(leader, (from, until)) {
+        // A leader that was asked to stop serves until it has handed over.
+        let has_served =
+            self.process(leader, Time(until.0.saturating_sub(1))) == Some(Process::Stopping);
+        if let Some(gone) = self.reading.faults.at(leader, (from, until)).filter(|_| !has_served) {
             let next = self.last_change(partition, until, |it| it.after.leader != Some(leader));
             let replaced = next.map(|next| next.time).filter(|time| *time >= gone.time);
             let because = Because::LeaderGone { leader, replaced };
@@ -124,7 +127,7 @@ impl Why<'_> {
         });
         let moved = moved.filter(|it| it.time > stall.from && it.time + SOON >= until)?;
         if moved.after.leader != Some(stall.leader) {
-            return Some(moved.new_leader());
+            return Some(self.new_leader(&moved));
         }
         let isr = moved.after.isr.clone();
         Some(moved.reason(Because::MovedOnWithIsr { isr, time: moved.time }))
@@ -185,9 +188,7 @@ impl Why<'_> {
 
     /// Why a broker does not fetch from a new leader: it cannot reach it, or has not heard of it.
     pub(super) fn not_told(&self, replica: NodeId, leader: NodeId, at: Time) -> Option<Reason> {
-        let controllers = self.run.history().controllers.iter();
-        let active = controllers.rev().find(|(since, ..)| *since <= at).and_then(|last| last.1);
-        let controller = active.unwrap_or(self.run.schedule().controller);
+        let controller = self.controller_at(at).unwrap_or(self.run.schedule().controller);
         let unheard = self.fault_between(replica, controller, (at, at));
         unheard.or_else(|| self.fault_between(replica, leader, (at, at)))
     }

@@ -7,6 +7,7 @@ use highwater_protocol::{
     ChangeCause, Event, FactId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, Time,
 };
 use highwater_sim::history::Interval;
+use highwater_sim::schedule::{Endpoint, LinkSpec};
 use highwater_sim::{Action, Fact, TraceEvent, WorldEvent};
 
 impl Why<'_> {
@@ -34,6 +35,9 @@ impl Why<'_> {
 
     /// What made the controller look at the partition at all.
     fn trigger(&self, change: &Change) -> Vec<Reason> {
+        if let Some(first) = self.first_step(change) {
+            return self.trigger(&first);
+        }
         let (time, fact, faults) = (change.time, Some(change.fact), &self.reading.faults);
         match change.cause {
             ChangeCause::IsrShrink => self.lagging(change),
@@ -116,12 +120,16 @@ impl Why<'_> {
         own.flat_map(|(id, fact)| self.behind(change.partition, *id, fact)).collect()
     }
 
-    /// A link between two brokers that the script makes slow from the start on.
+    /// A link between two nodes that the script makes slow from the start on.
     pub(super) fn slow_link(&self, replica: NodeId, leader: NodeId) -> Option<Reason> {
-        let mut links = self.run.schedule().environment.links.iter().rev();
-        let own = links.find(|own| self.reading.faults.joins(&own.link, replica, leader))?;
-        let latency = own.latency.filter(|latency| *latency >= SLOW)?;
-        Some(Reason::new(Because::SlowLink { link: own.link, latency }))
+        let environment = &self.run.schedule().environment;
+        let mut links = environment.links.iter().rev();
+        let own = links.find(|own| self.reading.faults.joins(&own.link, replica, leader));
+        let between =
+            LinkSpec { from: Endpoint::Node(leader), to: Endpoint::Node(replica), both: true };
+        let latency = own.and_then(|own| own.latency).unwrap_or(environment.latency);
+        let link = own.map_or(between, |own| own.link);
+        (latency >= SLOW).then(|| Reason::new(Because::SlowLink { link, latency }))
     }
 
     /// How a replica had fallen behind, if a fact proposes to remove it from this partition's ISR.
@@ -258,7 +266,7 @@ impl Why<'_> {
         {
             let because = Because::StaleProposal { replica, leader, proposed: time, restarted };
             reasons.push(Reason::new(because).at(restarted, up));
-            let (controller, under_way) = (self.run.schedule().controller, (time, change.time));
+            let (controller, under_way) = (self.session_keeper(time), (time, change.time));
             reasons.extend(self.fault_between(leader, controller, under_way));
             reasons.extend(self.reading.faults.disk_of(replica, under_way).map(Reason::from));
         }
@@ -293,7 +301,7 @@ impl Why<'_> {
             let moved = self.last_change(partition, time, |change| {
                 change.after.leader == Some(leader) && change.moves_leader()
             });
-            moved.filter(|moved| moved.time > since).map(|moved| moved.new_leader())
+            moved.filter(|moved| moved.time > since).map(|moved| self.new_leader(&moved))
         });
         over.into_iter().collect()
     }

@@ -36,8 +36,7 @@ pub(super) fn intervals(run: &Run, ledger: &Ledger) -> Vec<LateRun> {
             let late = records.late.is_some();
             let answered = if pending { Some((now, now)) } else { records.answered };
             let (Some(answered), true) = (answered, pending || late) else { continue };
-            let partition = records.partition.or_else(|| destination(run, ledger, producer));
-            let Some(partition) = partition else { continue };
+            let Some(partition) = records.partition else { continue };
             let is_near = |last: &&mut LateRun| {
                 (last.partition, last.pending) == (partition, pending)
                     && answered.0 <= last.answered.1 + TOGETHER
@@ -58,22 +57,6 @@ pub(super) fn intervals(run: &Run, ledger: &Ledger) -> Vec<LateRun> {
     }
     all.retain(|interval| !interval.pending || now.since(interval.sent.0) > DELAY);
     all
-}
-
-/// Where records go that have not left their producer: to its partition or, of several, to one
-/// that makes no progress.
-fn destination(run: &Run, ledger: &Ledger, producer: usize) -> Option<PartitionId> {
-    let spec = &run.schedule().producers[producer];
-    let of_topic = run.history().partitions.iter().filter(|known| known.topic.0 == spec.topic);
-    let own: Vec<PartitionId> = match spec.partition {
-        Some(index) => of_topic.skip(usize::from(index)).take(1).map(|p| p.partition).collect(),
-        None => of_topic.map(|known| known.partition).collect(),
-    };
-    let is_stalled = |id: &PartitionId| {
-        let known = ledger.partitions.iter().find(|known| known.partition == *id);
-        known.is_some_and(|known| known.stalled.last().is_some_and(|last| last.1 == run.now()))
-    };
-    own.iter().copied().find(is_stalled).or(own.first().copied())
 }
 
 impl LateRun {
@@ -140,6 +123,8 @@ impl Why<'_> {
         let entry = reasons.len();
         reasons.extend(self.attempts(*producer, interval));
         reasons.extend(self.absences(interval.partition, when));
+        let last = Time(when.1.0.saturating_sub(1));
+        reasons.extend(self.too_few_for_acks(*producer, interval.partition, last));
         if acks == Acks::All {
             reasons.extend(self.standstills(interval.partition, when));
         }

@@ -8,6 +8,7 @@ use highwater_protocol::{
     ChangeCause, Event, FactId, LeaderEpoch, NodeId, Offset, PartitionChange, PartitionId, Time,
 };
 use highwater_sim::history::Interval;
+use highwater_sim::ledger::Availability;
 use highwater_sim::{Fact, PartitionHistory, ReplicaHistory, Run, Series, TraceEvent};
 
 /// A change of a partition's registration.
@@ -46,15 +47,6 @@ impl<'a> Change<'a> {
 
     pub fn lets_join(&self, replica: NodeId) -> bool {
         self.after.isr.contains(&replica) && !self.before.isr.contains(&replica)
-    }
-
-    /// That another broker leads since then, or none.
-    pub fn new_leader(&self) -> Reason {
-        let time = self.time;
-        self.reason(match self.after.leader {
-            None => Because::NoLeader { since: time },
-            leader => Because::LeaderMoved { leader, time },
-        })
     }
 
     /// A reason that this change gives.
@@ -164,6 +156,11 @@ impl<'a> Why<'a> {
 
     pub(super) fn partition(&self, partition: PartitionId) -> Option<&'a PartitionHistory> {
         self.run.history().partition(partition)
+    }
+
+    pub(super) fn availability(&self, partition: PartitionId) -> Option<&Availability> {
+        let all = &self.reading.availability;
+        all.binary_search_by_key(&partition, |own| own.partition).ok().map(|index| &all[index])
     }
 
     /// The change of a partition that a fact reports.

@@ -27,6 +27,10 @@ struct Held {
 }
 
 impl Records {
+    pub(super) fn runs(&self) -> &[RecordRun] {
+        &self.runs
+    }
+
     pub(super) fn last(&self) -> Option<&RecordRun> {
         self.runs.last()
     }
@@ -56,10 +60,11 @@ impl Records {
     }
 }
 
-/// What was lost and what came twice, each as runs that went the same way.
+/// What was lost, is at risk or came twice, each as runs that went the same way.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Fates {
     lost: Vec<Records>,
+    at_risk: Vec<Records>,
     duplicated: Vec<Records>,
 }
 
@@ -70,6 +75,9 @@ impl Fates {
             for run in &entry.runs {
                 if run.is_lost() {
                     add(&mut fates.lost, producer, run, why.held_by(run));
+                }
+                if run.risk.is_some() {
+                    add(&mut fates.at_risk, producer, run, why.held_by(run));
                 }
                 if !run.copies.is_empty() {
                     add(&mut fates.duplicated, producer, run, Held::default());
@@ -106,7 +114,11 @@ impl Fates {
                 count,
             })
         });
-        lost.chain(duplicated).collect()
+        let at_risk = self.at_risk.iter().map(|records| {
+            let of = |producer, first, count| What::AtRisk { producer, first, count };
+            subject(records, Some(run.now()), of)
+        });
+        lost.chain(duplicated).chain(at_risk).collect()
     }
 }
 
@@ -129,7 +141,7 @@ fn similar(a: &RecordRun, b: &RecordRun) -> bool {
         let loss = run.loss.as_ref();
         let election = loss.and_then(|loss| loss.election).map(|election| election.fact);
         let stranded = loss.map(|loss| loss.stranded.clone());
-        (run.partition, run.presence, place, election, stranded)
+        (run.partition, run.presence, place, election, stranded, run.risk.clone())
     };
     let retries = |run: &RecordRun| run.copies.len();
     way(a) == way(b) && retries(a) == retries(b)
@@ -155,19 +167,34 @@ impl Why<'_> {
         self.from(&self.reading.fates.lost, producer, first)
     }
 
+    pub(super) fn records_at_risk(&self, producer: NodeId, first: u64) -> Option<&Records> {
+        self.from(&self.reading.fates.at_risk, producer, first)
+    }
+
     fn from<'r>(&self, all: &'r [Records], producer: NodeId, first: u64) -> Option<&'r Records> {
         all.iter().find(|records| {
             self.run.producer_node(records.producer) == producer && records.first() == first
         })
     }
 
-    fn loss(&self, records: &Records, producer: NodeId) -> Vec<Reason> {
-        let setting = Setting::of_producer(self.run, producer, "acks", |config| {
+    pub(super) fn acks(&self, producer: NodeId) -> Option<Setting> {
+        Setting::of_producer(self.run, producer, "acks", |config| {
             config.acks.count().map_or(Value::Word("all"), |count| Value::Number(count as u64))
-        });
+        })
+    }
+
+    /// When the records were acknowledged, and with which `acks`.
+    pub(super) fn acknowledgement(&self, records: &Records, producer: NodeId) -> Option<Reason> {
+        let (time, until) = records.answered()?;
+        let acks = self.run.schedule().producers[records.producer].config.acks;
+        let because = Because::AcknowledgedBy { acks, time, until, isr: records.held.isr.clone() };
+        Some(Reason::new(because).when(time).by(self.acks(producer)))
+    }
+
+    fn loss(&self, records: &Records, producer: NodeId) -> Vec<Reason> {
         let acks = self.run.schedule().producers[records.producer].config.acks;
         let Some(place) = records.runs.iter().find_map(|run| run.place) else {
-            return self.never_appended(records, producer, setting);
+            return self.never_appended(records, producer, self.acks(producer));
         };
         let partition = place.partition;
         let mut reasons: Vec<Reason> = appended(&records.runs).into_iter().collect();
@@ -178,9 +205,7 @@ impl Why<'_> {
             reasons.push(Reason::new(Because::Deposed { leader, since }).at(since, election.fact));
         }
         if let Some((time, until)) = records.answered() {
-            let isr = records.held.isr.clone();
-            let entry = Because::AcknowledgedBy { acks, time, until, isr };
-            reasons.push(Reason::new(entry).when(time).by(setting));
+            reasons.extend(self.acknowledgement(records, producer));
             if acks == Acks::All {
                 reasons.extend(self.why_enough(partition, (time, until), &records.held));
             }
@@ -190,8 +215,10 @@ impl Why<'_> {
                 // The fault itself can have taken some.
                 let before = gone.map_or(until, |gone| Time(gone.0 - 1));
                 let (replicas, missing) = self.copies(last, before);
-                let had = Because::HadBy { time, replicas, missing };
-                reasons.push(Reason::new(had).when(time));
+                if !replicas.is_empty() {
+                    reasons
+                        .push(Reason::new(Because::HadBy { time, replicas, missing }).when(time));
+                }
             }
         }
         reasons.extend(self.kept_from(records));
@@ -205,7 +232,7 @@ impl Why<'_> {
         let won = records.election()?;
         let place = records.runs.first()?.place?;
         let from = place.appended.map_or(won.time, |(first, _)| first);
-        let gone = self.reading.faults.at(place.leader?, (from, won.time));
+        let gone = self.stopped_serving(place.leader?, won.time);
         Some(gone.map_or(won.time, |fault| fault.time.max(from)))
     }
 
@@ -238,8 +265,7 @@ impl Why<'_> {
                 && let Some(leader) = joined.after.leader
             {
                 let since = joined.time;
-                let controller = self.run.schedule().controller;
-                let late = self.fault_between(leader, controller, (since, until));
+                let late = self.fault_between(leader, self.session_keeper(since), (since, until));
                 let because = Because::NotCounted { replica, leader, since };
                 reasons.extend(joined.reason(because).then(late));
             }
@@ -262,7 +288,7 @@ impl Why<'_> {
         let Some((id, fact, partition_epoch)) = found else { return Vec::new() };
         let (leader, since) = (fact.node, fact.time);
         let because = Because::ProposalForgotten { replica, leader, since, partition_epoch };
-        let late = self.fault_between(leader, self.run.schedule().controller, (since, since));
+        let late = self.fault_between(leader, self.session_keeper(since), (since, since));
         Reason::new(because).at(since, id).then(late)
     }
 

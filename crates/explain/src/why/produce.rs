@@ -1,10 +1,11 @@
 //! Why records were refused, given up, or sent again.
 
-use super::look::{Change, in_chain};
+use super::look::{Change, in_chain, reached};
 use super::setting::{Setting, Value};
-use super::{Because, Reason, Subject, What, Why};
-use highwater_protocol::{ErrorCode, Event, FactId, NodeId, PartitionId, Time};
+use super::{Because, FaultKind, Reason, Subject, What, Why};
+use highwater_protocol::{ErrorCode, Event, FactId, Micros, NodeId, PartitionId, Time};
 use highwater_sim::history::Interval;
+use highwater_sim::ledger::{DELAY, clipped, total};
 use highwater_sim::{Fact, Process};
 
 /// A request of a producer that came to nothing, and the chain of what led to that.
@@ -34,6 +35,12 @@ impl Why<'_> {
             _ => return Vec::new(),
         };
         let attempt = Attempt { partition, time: subject.time, chain: self.chain(subject.fact) };
+        if error == ErrorCode::RequestTimedOut
+            && given_up
+            && let Some(reasons) = self.expired(producer, &attempt)
+        {
+            return reasons;
+        }
         let mut reasons = match error {
             ErrorCode::OutOfOrderSequenceNumber => self.gap(partition, subject.time),
             ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend => {
@@ -43,10 +50,10 @@ impl Why<'_> {
                 self.not_leading(&attempt)
             }
             ErrorCode::KafkaStorageError => self.on_failed_disk(&attempt),
-            ErrorCode::RequestTimedOut if given_up => self.expired(producer, &attempt),
             _ => self.no_answer(&attempt),
         };
-        if given_up && error != ErrorCode::RequestTimedOut {
+        reasons.extend(self.too_few_for_acks(producer, partition, subject.time));
+        if given_up {
             reasons.extend(self.not_tried_again(producer, error));
         }
         reasons
@@ -56,7 +63,11 @@ impl Why<'_> {
     fn too_few(&self, attempt: &Attempt) -> Vec<Reason> {
         let (partition, refused) = (attempt.partition, attempt.refused());
         let at = refused.map_or(attempt.time, |(_, at, _)| at);
-        let Some(now) = self.registration(partition, at) else { return Vec::new() };
+        // The leader learns of a larger ISR later than the controller has it.
+        let minimum = self.min_isr(partition, at).map_or(u64::MAX, |setting| setting.number());
+        let small = self.last_change(partition, at, |it| (it.after.isr.len() as u64) < minimum);
+        let now = small.map(|change| change.after).or_else(|| self.registration(partition, at));
+        let Some(now) = now else { return Vec::new() };
         let refused_by = refused.map(|(.., node)| node);
         let Some(leader) = refused_by.or(now.leader) else { return Vec::new() };
         let because = Because::IsrTooSmall { leader, isr: now.isr.clone() };
@@ -97,7 +108,8 @@ impl Why<'_> {
     /// Who leads since when, or that nobody does, and what brought that about.
     pub(super) fn leader_moved(&self, partition: PartitionId, time: Time) -> Vec<Reason> {
         let moved = self.last_change(partition, time, Change::moves_leader);
-        moved.map_or_else(Vec::new, |moved| moved.new_leader().then(self.faults_behind(&moved)))
+        moved
+            .map_or_else(Vec::new, |moved| self.new_leader(&moved).then(self.faults_behind(&moved)))
     }
 
     /// No answer came: the connection broke, or the answer was too late.
@@ -134,7 +146,15 @@ impl Why<'_> {
         };
         let mut behind = self.faults_in(chain);
         if behind.is_empty() {
-            behind.extend(self.fault_between(node, broker, (from, at)));
+            // A request to a machine without power is never answered, whatever happens later.
+            let power = self.reading.faults.all.iter().find(|fault| {
+                fault.kind == FaultKind::LostPower(broker)
+                    && fault.overlap((from, at)) > Micros::ZERO
+            });
+            let until = power.map_or(at, |power| power.time.max(from));
+            let between = self.reading.faults.between(node, broker, (from, until));
+            let between = between.filter(|fault| power.is_none() || !fault.kind.is_slow());
+            behind.extend(between.or(power.copied()).map(Reason::from));
         }
         if behind.is_empty() && silent.is_some() {
             behind = self.deposed(*partition, broker, at);
@@ -154,19 +174,91 @@ impl Why<'_> {
         lost.reason(deposed).then(self.faults_behind(&lost))
     }
 
-    /// Records waited for so long that the producer gave them up (R2.34).
-    fn expired(&self, producer: NodeId, attempt: &Attempt) -> Vec<Reason> {
-        let key = "delivery.timeout.ms";
-        let timeout = Setting::of_producer(self.run, producer, key, |config| {
-            Value::Duration(config.delivery_timeout_ms)
+    /// Records waited for so long that the producer gave them up (R2.34); `None` if it was a single
+    /// request that timed out.
+    fn expired(&self, producer: NodeId, attempt: &Attempt) -> Option<Vec<Reason>> {
+        let (.., first) = in_chain(&attempt.chain, |_, event| match event {
+            Event::Refused { first, .. } => Some(first as i64),
+            _ => None,
+        })?;
+        let produced = &self.run.history().producers[self.run.producer_index(producer)?].produced;
+        let from = reached(produced, first + 1, Time::ZERO)?;
+        let passed = |key, of| {
+            let setting = Setting::of_producer(self.run, producer, key, of)?;
+            (attempt.time.since(from).0 >= setting.number()).then_some(setting)
+        };
+        let delivery = passed("delivery.timeout.ms", |it| Value::Duration(it.delivery_timeout_ms));
+        let was_sent = in_chain(&attempt.chain, |_, event| {
+            matches!(event, Event::RequestTimedOut { .. } | Event::AppendUnconfirmed { .. })
+                .then_some(())
         });
-        let length = timeout.map_or(0, |setting| setting.number());
-        let from = Time(attempt.time.0.saturating_sub(length));
-        let mut behind = self.obstacles(attempt.partition, (from, attempt.time));
+        let reason = match (delivery, was_sent) {
+            (Some(_), _) => Reason::new(Because::DeliveryTimeout { producer }).by(delivery),
+            (None, Some(_)) => return None,
+            (None, None) => {
+                let blocked = passed("max.block.ms", |it| Value::Duration(it.max_block_ms))?;
+                Reason::new(Because::SendBlocked { producer }).by(blocked)
+            }
+        };
+        let when = (from, attempt.time);
+        let mut behind = self.too_few_for_acks(producer, attempt.partition, attempt.time);
+        behind.extend(self.obstacles(attempt.partition, when));
         if behind.is_empty() {
             behind = self.no_answer(attempt);
         }
-        Reason::new(Because::DeliveryTimeout { producer }).by(timeout).then(behind)
+        behind.extend(self.cut_off_from_leader(producer, attempt.partition, when));
+        Some(reason.then(behind))
+    }
+
+    /// A cut link between a client and a leader of the partition, within an interval.
+    pub(super) fn cut_off_from_leader(
+        &self,
+        client: NodeId,
+        partition: PartitionId,
+        when: Interval,
+    ) -> Option<Reason> {
+        let leaders = [when.1, when.0].map(|time| self.registration(partition, time)?.leader);
+        let cuts = leaders.into_iter().flatten();
+        let cuts = cuts.flat_map(|leader| self.reading.faults.cuts_at(&[client, leader], when));
+        cuts.max_by_key(|cut| cut.overlap(when)).map(Reason::from)
+    }
+
+    /// Up to 0.8.2 `acks` can ask for more replicas than the ISR has (R7.10).
+    pub(super) fn too_few_for_acks(
+        &self,
+        producer: NodeId,
+        partition: PartitionId,
+        time: Time,
+    ) -> Vec<Reason> {
+        let spec = self.run.producer_index(producer).map(|it| &self.run.schedule().producers[it]);
+        let (Some(spec), Some(now)) = (spec, self.registration(partition, time)) else {
+            return Vec::new();
+        };
+        let acks = spec.config.acks;
+        if now.leader.is_none() || acks.count().is_none_or(|count| count <= now.isr.len()) {
+            return Vec::new();
+        }
+        let because = Because::TooFewForAcks { acks, isr: now.isr.clone() };
+        let reason = Reason::new(because).when(time).by(self.acks(producer));
+        reason.then(self.shrunk_since(partition, &now.isr, time))
+    }
+
+    /// The times without a working leader that no producer noticed.
+    pub(super) fn unnoticed_outages(&self) -> impl Iterator<Item = Subject> {
+        self.reading.availability.iter().flat_map(|own| {
+            let is_unnoticed = |when: &&Interval| {
+                let noticed: Vec<Interval> = clipped(&own.writes_stopped, **when).collect();
+                when.1.since(when.0) > total(&noticed) + DELAY
+            };
+            own.no_working_leader.iter().filter(is_unnoticed).map(|(time, until)| {
+                let (until, partition) = (Some(*until), Some(own.partition));
+                Subject { time: *time, until, fact: None, partition, what: What::Unavailable }
+            })
+        })
+    }
+
+    pub(super) fn unavailable(&self, subject: &Subject) -> Vec<Reason> {
+        subject.partition.map(|id| self.absences(id, subject.interval())).unwrap_or_default()
     }
 
     /// What stood in the way of writes to a partition in an interval: no leader, a leader that was
@@ -189,19 +281,28 @@ impl Why<'_> {
                 let mut changes = self.changes(partition);
                 let first = changes.find(|it| it.time == start && it.after.leader.is_none());
                 if let Some(first) = first {
-                    reasons.extend(first.new_leader().then(self.faults_behind(&first)));
+                    reasons.extend(self.new_leader(&first).then(self.faults_behind(&first)));
                 }
                 continue;
             };
-            let first = from.max(start);
-            if let Some(fault) = self.reading.faults.at(leader, (first, to.min(end))) {
+            let (first, last) = (from.max(start), to.min(end));
+            let outages = self.availability(partition).map_or(&[][..], |it| &it.no_working_leader);
+            let out = clipped(outages, (first, (last + Micros(1)).min(end)))
+                .max_by_key(|(a, b)| b.since(*a));
+            let fault = out.and_then(|(since, _)| self.stopped_serving(leader, since));
+            let is_starting = self.process(leader, first) == Some(Process::Starting);
+            if let Some((fault, (since, _))) = fault.zip(out).filter(|_| !is_starting) {
                 // After a pause, the leader can go on for long.
-                let back = fault.until.filter(|until| *until < end);
-                let back = back.and_then(|until| self.process(leader, until));
-                let replaced = (end < now && back != Some(Process::Running)).then_some(end);
+                let whole = outages.iter().find(|(_, until)| *until > since);
+                let replaced =
+                    (end < now && whole.is_some_and(|(_, until)| *until >= end)).then_some(end);
                 let gone = Reason::new(Because::LeaderGone { leader, replaced });
-                reasons.extend(gone.when(replaced.unwrap_or(fault.time)).then([fault]));
-            } else if self.process(leader, first) == Some(Process::Starting) {
+                reasons.extend(gone.when(replaced.unwrap_or(fault.time.max(start))).then([fault]));
+            } else if !is_starting && end <= to && end < now {
+                let stopped = self.reading.faults.at(leader, (end, end));
+                reasons
+                    .extend(stopped.map_or_else(Vec::new, |_| self.leader_moved(partition, end)));
+            } else if is_starting {
                 let starting = Reason::new(Because::LeaderStarting { leader }).when(first);
                 reasons.extend(starting.then(self.reading.faults.last_at(leader, first)));
             }
@@ -212,8 +313,7 @@ impl Why<'_> {
     /// A high watermark that stood still.
     pub(super) fn standstills(&self, partition: PartitionId, (from, to): Interval) -> Vec<Reason> {
         let mut reasons = Vec::new();
-        let Some(history) = self.partition(partition) else { return reasons };
-        for stall in self.stalls(history) {
+        for stall in self.reading.stalls.get(usize::from(partition.0)).into_iter().flatten() {
             if stall.time <= to
                 && stall.until.is_some_and(|until| until >= from)
                 && let What::HighWatermarkHeld { high_watermark: at, .. } = stall.what
@@ -222,7 +322,7 @@ impl Why<'_> {
                 reasons.push(Reason::new(because).when(stall.time));
                 // What came later is no reason for what was before.
                 let until = stall.until.map(|until| until.min(to));
-                let mut held = self.held(&Subject { until, ..stall });
+                let mut held = self.held(&Subject { until, ..stall.clone() });
                 held.iter_mut().for_each(|reason| {
                     reason.time.get_or_insert(stall.time);
                 });

@@ -42,6 +42,14 @@ impl Because {
             CameBack { .. } if !features.kraft => &["R7.1"],
             CameBack { .. } | LeaderStarting { .. } => &["R6.8"],
             FencedMember { .. } => &["R5.1", "R6.5"],
+            _ => self.rules_of_records(features),
+        }
+    }
+
+    /// The same for reasons about logs, high watermarks and clients.
+    fn rules_of_records(&self, features: &Features) -> &'static [&'static str] {
+        use Because::*;
+        match self {
             HeldBy { .. } => &["R4.3"],
             UnheardOf { .. } => &["R4.7"],
             NotFetchedYet { .. } => &["R4.5"],
@@ -71,6 +79,12 @@ impl Because {
             AcknowledgedBy { .. } | NeverAppended { .. } => &["R2.6"],
             NotIdempotent { .. } => &["R2.20"],
             Deposed { .. } => &["R2.2"],
+            ElectionFollows { .. } => &["R7.4"],
+            TooFewForAcks { .. } => &["R7.10"],
+            AheadOfLeader { .. } => &["R7.11"],
+            NeedsLogDir { .. } => &["R8.10"],
+            DifferenceUnnoticed { .. } => &["R3.18"],
+            PositionKept { .. } => &["R9.6"],
             _ => &[],
         }
     }
@@ -85,7 +99,7 @@ impl Because {
             Because::CaughtUp { .. } if features.alter_partition => &[497],
             Because::FencedJoins { .. } => &[841],
             Because::StaleProposal { .. } => &[903],
-            Because::SessionEnded { .. } | Because::SessionLives { .. } => &[631],
+            Because::SessionEnded { .. } | Because::SessionLives { .. } if features.kraft => &[631],
             Because::LogDirLost { .. } => &[858],
             Because::UncleanRestart { .. } if features.eligible_leader_replicas => &[966],
             Because::BelowMinIsr { .. }
@@ -101,6 +115,9 @@ impl Because {
             Because::AskedEpochEnd { own_epochs: false, .. } => &[101],
             Because::AskedEpochEnd { .. } => &[101, 279],
             Because::CutBelowPosition { .. } if features.consumers_check_positions => &[320],
+            Because::PositionKept { .. } => &[320],
+            Because::DifferenceUnnoticed { by_epochs: false } => &[101],
+            Because::DifferenceUnnoticed { .. } => &[101, 279],
             Because::NotIdempotent { .. } | Because::SequenceGap { .. } => &[98],
             _ => &[],
         }

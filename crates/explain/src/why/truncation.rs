@@ -102,9 +102,18 @@ impl Why<'_> {
     /// Who wrote what was cut, and how somebody came to lead without it.
     fn written_alone(&self, cut: Cut) -> Vec<Reason> {
         let Cut { partition, to, leader, epoch, .. } = cut;
-        let Some(elected) = self.led_in(partition, epoch) else { return Vec::new() };
-        debug_assert!(elected.fact < cut.fact, "an election comes before its truncations");
+        let began = self.led_in(partition, epoch).map_or(Time::ZERO, |change| change.time);
+        let is_election = |it: &Change| it.moves_leader() && it.after.leader == Some(leader);
+        let elected =
+            self.last_change(partition, began, is_election).filter(|it| it.fact < cut.fact);
         let written = self.run.removed(cut.fact).next().map(|(_, batch)| batch.leader_epoch);
+        let Some(elected) =
+            elected.filter(|it| written.is_none_or(|own| own < it.after.leader_epoch))
+        else {
+            // The leader wrote them itself, and has lost them since.
+            let had = written.and_then(|it| self.had_once(partition, leader, cut.time, (to, it)));
+            return had.unwrap_or_default();
+        };
         // A leader that has the very records did not take over without them.
         if written.is_some_and(|written| self.has(partition, leader, elected.time, (to, written))) {
             return Vec::new();
@@ -189,7 +198,9 @@ impl Why<'_> {
 
     /// That a leader was elected though it lacked records, and what allowed that if it was unclean.
     pub(super) fn elected_without(&self, change: &Change) -> Vec<Reason> {
-        let Some(leader) = change.after.leader else { return Vec::new() };
+        let Some(leader) = change.after.leader.filter(|_| change.moves_leader()) else {
+            return Vec::new();
+        };
         let (time, epoch) = (change.time, change.after.leader_epoch);
         let end = self.log_end(change.partition, leader, time);
         let without = Because::ElectedWithout { leader, time, epoch, end };

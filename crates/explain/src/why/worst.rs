@@ -1,29 +1,88 @@
 //! What a reader of a run asks about first.
 
 use super::{Subject, What, Why};
+use crate::headline::Headline;
 use highwater_protocol::{Micros, NodeId, Time};
 
 /// How bad it is, the worst last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Harm {
+    /// How long a partition had no working leader.
+    Unavailable(Micros),
     Waited(Micros),
+    /// How long a consumer got nothing.
+    Unread(Micros),
     /// The number of records refused, though others succeeded later.
     Refused(u64),
+    /// The number of records that a consumer went past.
+    Missed(u64),
     /// The number of records in the log more than once.
     Duplicated(u64),
+    Diverged,
     /// The number of records refused or without a response when the run ended.
     Unwritten(u64),
+    AtRisk(u64),
     Lost(u64),
 }
 
 impl Why<'_> {
-    /// The worst harm of a run, in the order of the headline: the largest loss of acknowledged
-    /// records; else writes that fail at the end; else duplicated records; else refused records;
-    /// else the longest time without acknowledgements. If two are equally bad, the earlier one.
+    /// The worst harm of a run, in the order of [`Harm`]. If two are equally bad, the earlier one.
     pub fn worst(&self) -> Option<&Subject> {
+        self.worst_of(|subject| self.harm(subject))
+    }
+
+    /// What explains a statement of the verdict best; `None` if it is about no harm.
+    pub fn about(&self, statement: &Headline) -> Option<&Subject> {
+        let of_kind = |is_it: fn(Harm) -> bool| {
+            self.worst_of(|subject| self.harm(subject).filter(|harm| is_it(*harm)))
+        };
+        match statement {
+            Headline::Lost(_) | Headline::AtRisk(_) => self.worst(),
+            Headline::Diverged { .. } => of_kind(|harm| harm == Harm::Diverged),
+            Headline::Duplicated(_) => of_kind(|harm| matches!(harm, Harm::Duplicated(_))),
+            Headline::Missed { .. } => of_kind(|harm| matches!(harm, Harm::Missed(_))),
+            Headline::ReadOutage(_) => of_kind(|harm| matches!(harm, Harm::Unread(_))),
+            Headline::NoLeader { .. } => of_kind(|harm| matches!(harm, Harm::Unavailable(_))),
+            Headline::NoWrites | Headline::WritesStopped { .. } => {
+                of_kind(|harm| matches!(harm, Harm::Unwritten(_)))
+            }
+            Headline::Failed(_) => self.worst_of(|subject| match subject.what {
+                What::Refused { records, .. } => Some(records),
+                _ => None,
+            }),
+            Headline::WriteOutage(outage) => {
+                self.longest_wait(Some(self.run.producer_node(outage.client)))
+            }
+            Headline::Waited(_) => self.longest_wait(None),
+            Headline::Reordered(_) => self.worst_of(|subject| match subject.what {
+                What::Retried { batches, .. } => Some(batches),
+                _ => None,
+            }),
+            Headline::ReadAndGone(_) => self.worst_of(|subject| match subject.what {
+                What::Truncated { removed, .. } | What::PowerLost { removed, .. } => Some(removed),
+                _ => None,
+            }),
+            Headline::NotGuaranteed(_) | Headline::Good | Headline::Empty => None,
+        }
+    }
+
+    /// The longest wait for a response, of one producer or of any.
+    fn longest_wait(&self, of: Option<NodeId>) -> Option<&Subject> {
+        self.worst_of(|subject| {
+            let (producer, wait) = match subject.what {
+                What::Late { producer, longest, .. } => (producer, longest),
+                What::Pending { producer, .. } => (producer, self.run.now().since(subject.time)),
+                _ => return None,
+            };
+            of.is_none_or(|of| of == producer).then_some(wait)
+        })
+    }
+
+    /// The earliest of the subjects with the highest measure.
+    fn worst_of<T: Ord + Copy>(&self, measure: impl Fn(&Subject) -> Option<T>) -> Option<&Subject> {
         let subjects = self.reading.subjects.iter().rev();
-        let harms = subjects.filter_map(|subject| Some((self.harm(subject)?, subject)));
-        harms.max_by_key(|(harm, _)| *harm).map(|(_, subject)| subject)
+        let measured = subjects.filter_map(|subject| Some((measure(subject)?, subject)));
+        measured.max_by_key(|(measure, _)| *measure).map(|(_, subject)| subject)
     }
 
     pub fn harm(&self, subject: &Subject) -> Option<Harm> {
@@ -41,6 +100,11 @@ impl Why<'_> {
             }
             What::Late { longest, .. } => Harm::Waited(*longest),
             What::Duplicated { count, .. } => Harm::Duplicated(*count),
+            What::AtRisk { count, .. } => Harm::AtRisk(*count),
+            What::Diverged { .. } => Harm::Diverged,
+            What::Missed { records, .. } => Harm::Missed(*records),
+            What::ReadsStopped { .. } => Harm::Unread(subject.length()),
+            What::Unavailable => Harm::Unavailable(subject.length()),
             _ => return None,
         })
     }

@@ -72,6 +72,11 @@ impl Handlers {
         is_held
     }
 
+    /// Requests and responses that wait for a thread, or that a thread works on.
+    pub fn jobs(&self) -> impl Iterator<Item = &Envelope> {
+        self.queue.iter().chain(&self.busy).map(|job| &job.envelope)
+    }
+
     fn is_idle(&self) -> bool {
         self.queue.is_empty() && self.busy.is_empty()
     }

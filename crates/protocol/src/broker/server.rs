@@ -65,6 +65,11 @@ impl Server {
         self.connections.retain(|accepted| accepted.connection != connection);
     }
 
+    /// Requests that wait behind another one on their connection.
+    pub fn waiting(&self) -> impl Iterator<Item = &Envelope> {
+        self.connections.iter().flat_map(|accepted| &accepted.waiting)
+    }
+
     pub fn close(&mut self) {
         self.connections.clear();
     }

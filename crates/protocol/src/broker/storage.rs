@@ -100,6 +100,11 @@ impl Storage {
         self.logs.get(id).map(|stored| &stored.log)
     }
 
+    /// Each log with its partition.
+    pub fn partitions(&self) -> impl Iterator<Item = (PartitionId, &UnifiedLog)> {
+        self.logs.entries().map(|(id, stored)| (id, &stored.log))
+    }
+
     pub fn logs(&self) -> impl Iterator<Item = &UnifiedLog> {
         self.logs.iter().map(|stored| &stored.log)
     }

@@ -308,3 +308,10 @@ impl Broker {
         }
     }
 }
+
+impl Member {
+    /// Requests that wait until an ISR is written.
+    pub(super) fn blocked(&self) -> &[Envelope] {
+        &self.isr.blocked
+    }
+}

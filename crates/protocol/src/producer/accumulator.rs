@@ -21,8 +21,8 @@ const BLOCKED_TOGETHER: u64 = 4_096;
 /// own `max.block.ms`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct BlockedSend {
-    place: u16,
-    first_value: u64,
+    pub place: u16,
+    pub first_value: u64,
     pub count: u32,
     since: Time,
     deadline: Time,

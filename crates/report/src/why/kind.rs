@@ -47,6 +47,13 @@ kinds! {
     Duplicated,
     Late,
     Pending,
+    AtRisk,
+    NoController,
+    StoppedItself,
+    Diverged,
+    ReadsStopped,
+    Missed,
+    Unavailable,
 }
 
 /// A stable word for a reason: its name in snake case.

@@ -2,7 +2,7 @@
 
 use super::{Problem, Thing, Wanted};
 use crate::ast::Measure;
-use crate::keys::{Kind, Levels};
+use crate::keys::{Kind, Levels, Unsimulated};
 use highwater_words::{Texts, fill};
 
 /// A value in a message.
@@ -108,6 +108,9 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         KeySince { instead: Some(instead), .. } | KeyUntil { instead: Some(instead), .. } => {
             fill(t.instead, &[instead])
         }
+        IgnoredKey { key } => Unsimulated::of(key)?.consequence(texts).to_owned(),
+        OfOtherClient { .. } => t.of_other_client.to_owned(),
+        TwoControllers => t.three_controllers.to_owned(),
         NeedsTopic => t.topic_name.to_owned(),
         NoTopic | NoTopicYet => t.topic_line.to_owned(),
         SendsNothing => t.add_rate.to_owned(),

@@ -3,10 +3,12 @@
 
 use super::control::{Change, Control, Place, Source, add_line, ids, places, rewrite, spare};
 use super::replacement::{Replacement, keep_columns, replace, without_line, without_words};
-use crate::ast::{Action, ConfigTarget, Line, Script, Setting, Statement};
+use crate::ast::{Action, ConfigTarget, Ids, Line, Script, Setting, Statement};
+use crate::literal::Duration;
 use crate::parse::parse;
 use crate::span::Span;
 use crate::{Compiled, compile};
+use highwater_protocol::Time;
 
 /// Gives the producer or else the topic of this name a setting. `None` if the script has neither.
 pub fn set_on(text: &str, name: &str, key: &str, value: &str) -> Option<String> {
@@ -24,6 +26,77 @@ pub fn set_on_producer(text: &str, name: &str, key: &str, value: &str) -> String
         let places = places(script.statements(), Place::of_producer, name);
         places.map(|place| place.put(key, value)).collect()
     })
+}
+
+/// Gives a consumer a setting, whatever it said before.
+pub fn set_on_consumer(text: &str, name: &str, key: &str, value: &str) -> String {
+    edit(text, |script| {
+        let put = |(_, statement): (&Line, &Statement)| match statement {
+            Statement::Consumer(line) if line.name.value == name => {
+                Some(Place::new(&line.settings, line.name.span.end).put(key, value))
+            }
+            _ => None,
+        };
+        script.statements().filter_map(put).collect()
+    })
+}
+
+/// Gives every broker and controller a setting, whatever they said before.
+pub fn set_on_cluster(text: &str, key: &str, value: &str) -> String {
+    let Compiled { script, plan: Some(plan), .. } = &compile(text) else { return text.to_owned() };
+    let mut change = Change::default();
+    Source { text, script, plan }.put_everywhere(key, value, &mut change);
+    replace(text, &mut change.replacements)
+}
+
+/// Makes these the ids of the controllers.
+pub fn set_controllers(text: &str, ids: &[u16]) -> String {
+    let Compiled { script, plan: Some(plan), .. } = &compile(text) else { return text.to_owned() };
+    let words = format!("controllers {}", Ids::of(ids.iter().copied()));
+    let rewritten = script.statements().filter_map(|(_, statement)| match statement {
+        Statement::Controller { ids, word, .. } => {
+            let span = ids.as_ref().map_or(word.span, |ids| word.span.to(ids.span));
+            Some(Replacement::new(span.range(), &words))
+        }
+        _ => None,
+    });
+    let mut changes: Vec<Replacement> = rewritten.collect();
+    if changes.is_empty() {
+        changes.push(Source { text, script, plan }.add_line(&words));
+    }
+    replace(text, &mut changes)
+}
+
+/// Adds a broker with the settings that all others have.
+pub fn add_broker(text: &str, id: u16) -> String {
+    let Compiled { script, plan: Some(plan), .. } = &compile(text) else { return text.to_owned() };
+    let all = plan.schedule.brokers.iter().map(|broker| broker.id.0);
+    let ids = Ids::of(all.clone().chain([id])).to_string();
+    let covering = script.statements().filter_map(|(_, statement)| match statement {
+        Statement::Brokers { ids: own, .. } if all.clone().all(|id| own.value.contains(id)) => {
+            Some(Replacement::new(own.span.range(), &ids))
+        }
+        _ => None,
+    });
+    let mut changes: Vec<Replacement> = covering.collect();
+    if changes.is_empty() {
+        changes.push(Source { text, script, plan }.add_line(&format!("brokers {ids}")));
+    }
+    replace(text, &mut changes)
+}
+
+/// Makes the run end at this time.
+pub fn set_end(text: &str, end: Time) -> String {
+    let end = Duration::from_micros(end.0).to_string();
+    let (script, _) = parse(text);
+    let lengths = script.statements().filter_map(|(_, statement)| match statement {
+        Statement::Run(length) => Some(Replacement::new(length.span.range(), &end)),
+        _ => None,
+    });
+    match &mut lengths.collect::<Vec<Replacement>>()[..] {
+        [] => format!("{}\nrun {end}\n", text.trim_end_matches('\n')),
+        changes => replace(text, changes),
+    }
 }
 
 /// Takes a setting from a producer, so that its default holds.

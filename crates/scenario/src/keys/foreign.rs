@@ -1,13 +1,20 @@
-//! Settings that Kafka has and Highwater doesn't simulate, and settings that Kafka has removed.
+//! Settings that Kafka has and Highwater doesn't simulate, settings that Kafka has removed, and
+//! settings of librdkafka.
 
 use super::Levels;
+use crate::generation::{LAST_PATCH, Version};
+use highwater_words::Texts;
 
 const LISTS: &str = include_str!("../../unused-settings.txt");
 
-/// Whether the list under this heading contains a name.
-fn has(heading: &str, name: &str) -> bool {
+/// The list under this heading.
+fn list(heading: &str) -> impl Iterator<Item = &'static str> + use<> {
     let list = LISTS.split("\n# ").find(|list| list.starts_with(heading)).unwrap_or_default();
-    list.lines().skip(1).flat_map(str::split_ascii_whitespace).any(|known| known == name)
+    list.lines().skip(1).flat_map(str::split_ascii_whitespace)
+}
+
+fn has(heading: &str, name: &str) -> bool {
+    list(heading).any(|known| known == name)
 }
 
 /// Whether Kafka knows a setting of this name at `level`, used by the model or not.
@@ -26,9 +33,66 @@ pub fn is_known_to_kafka(name: &str, level: Levels) -> bool {
     lists.iter().any(|(levels, heading)| level.meets(*levels) && has(heading, name))
 }
 
+/// The last release lines that had the settings that Kafka has removed.
+const REMOVALS: [(&str, Version); 3] =
+    [("3.9", (3, 9, LAST_PATCH)), ("2.8", (2, 8, LAST_PATCH)), ("0.10", (0, 10, LAST_PATCH))];
+
+/// The name and the version of the last release line that had this setting, if it is gone.
+pub(crate) fn last_release_with(name: &str) -> Option<(&'static str, Version)> {
+    REMOVALS.into_iter().find(|(line, _)| has(&format!("until {line}"), name))
+}
+
 /// The last release line of Kafka that had this setting, if it is gone.
 pub fn removed_until(name: &str) -> Option<&'static str> {
-    has("removed", name).then_some("3.9")
+    last_release_with(name).map(|(line, _)| line)
+}
+
+/// For a setting of librdkafka, the Java client's name for it, if it has one.
+pub(crate) fn of_librdkafka(name: &str) -> Option<Option<&'static str>> {
+    list("librdkafka").find_map(|entry| match entry.split_once('=') {
+        Some((own, java)) => (own == name).then_some(Some(java)),
+        None => (entry == name).then_some(None),
+    })
+}
+
+/// A part of Kafka that isn't simulated, although it can decide what happens in a failure.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Unsimulated {
+    Groups,
+    Roles,
+    Transactions,
+    Retention,
+    Limits,
+    Formats,
+}
+
+impl Unsimulated {
+    const ALL: [(Unsimulated, &str); 6] = [
+        (Unsimulated::Groups, "decides groups"),
+        (Unsimulated::Roles, "decides roles"),
+        (Unsimulated::Transactions, "decides transactions"),
+        (Unsimulated::Retention, "decides retention"),
+        (Unsimulated::Limits, "decides limits"),
+        (Unsimulated::Formats, "decides formats"),
+    ];
+
+    /// The part that a setting belongs to; `None` if it is simulated or harmless.
+    pub fn of(name: &str) -> Option<Unsimulated> {
+        Self::ALL.into_iter().find(|(_, heading)| has(heading, name)).map(|(part, _)| part)
+    }
+
+    /// What a real cluster may do differently, as a clause.
+    pub fn consequence(self, texts: &Texts) -> &'static str {
+        let t = texts.verdict;
+        match self {
+            Unsimulated::Groups => t.without_groups,
+            Unsimulated::Roles => t.without_roles,
+            Unsimulated::Transactions => t.without_transactions,
+            Unsimulated::Retention => t.without_retention,
+            Unsimulated::Limits => t.without_limits,
+            Unsimulated::Formats => t.without_formats,
+        }
+    }
 }
 
 #[cfg(test)]
@@ -42,6 +106,19 @@ mod tests {
         for key in keys::all() {
             assert!(!is_known_to_kafka(key.name, key.levels), "{}", key.name);
             assert_eq!(removed_until(key.name), None, "{}", key.name);
+            assert_eq!(of_librdkafka(key.name), None, "{}", key.name);
+        }
+    }
+
+    #[test]
+    fn lists_name_settings_that_kafka_has() {
+        let anywhere = Levels(u16::MAX);
+        let is_kafkas = |name| is_known_to_kafka(name, anywhere) || removed_until(name).is_some();
+        for name in Unsimulated::ALL.into_iter().flat_map(|(_, heading)| list(heading)) {
+            assert!(is_kafkas(name), "{name}");
+        }
+        for (_, java) in list("librdkafka").filter_map(|entry| entry.split_once('=')) {
+            assert!(is_kafkas(java) || keys::find(java).is_some(), "{java}");
         }
     }
 }

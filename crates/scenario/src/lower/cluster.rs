@@ -75,6 +75,9 @@ impl Lowering<'_> {
             voters.push(id);
         }
         self.controller = voters[0];
+        if voters.len() == 2 {
+            self.report(ids.span, Problem::TwoControllers);
+        }
         if voters.len() > 1 {
             self.voters = voters;
         }

@@ -4,8 +4,9 @@ use super::Lowering;
 use crate::ast::Setting;
 use crate::diagnostic::Problem;
 use crate::generation::name_of;
-use crate::keys::{self, Key, Levels, Typed, read_value};
+use crate::keys::{self, Key, Levels, Typed, Unsimulated, read_value};
 use crate::span::{Span, Spanned};
+use highwater_protocol::order;
 use std::collections::BTreeSet;
 
 pub(super) struct Read {
@@ -33,7 +34,10 @@ impl Lowering<'_> {
                 self.report(span, Problem::MinIsrOfBrokers { min });
             }
             match read_value(key.kind, &setting.value.value) {
-                Some(value) => reads.push(Read { key, value, span }),
+                Some(value) => {
+                    self.written.insert(key.name);
+                    reads.push(Read { key, value, span });
+                }
                 None => {
                     let (key, kind) = (key.name.to_owned(), key.kind);
                     let value = setting.value.value.to_string();
@@ -52,23 +56,63 @@ impl Lowering<'_> {
                 Some(problem) => problem,
                 None => return Some(found),
             },
-            _ if keys::is_known_to_kafka(&name, at) => Problem::IgnoredKey { key: name },
+            _ if keys::is_known_to_kafka(&name, at) => return self.ignore(key),
             Some(found) => Problem::KeyNotHere { key: name, here: at, belongs: found.levels },
-            None => match keys::removed_until(&name) {
-                Some(until) => Problem::RemovedKey { key: name, until },
-                None => {
-                    let here = keys::at_level(at).map(|key| key.name);
-                    let anywhere = keys::all().map(|key| key.name);
-                    // People write `min.isr`.
-                    let meant = name.replace(".isr", ".insync.replicas");
-                    let suggestion = self.sink.nearest(&meant, here);
-                    let suggestion = suggestion.or_else(|| self.sink.nearest(&meant, anywhere));
-                    Problem::UnknownKey { key: name, suggestion }
-                }
+            None => match keys::last_release_with(&name) {
+                Some((_, last)) if self.generation.version() <= last => return self.ignore(key),
+                Some((until, _)) => Problem::RemovedKey { key: name, until },
+                None => self.unknown_key(name, at),
             },
         };
         self.report(key.span, problem);
         None
+    }
+
+    fn unknown_key(&self, key: String, at: Levels) -> Problem {
+        match keys::of_librdkafka(&key) {
+            Some(Some(java)) => return Problem::OtherName { key, java: java.to_owned() },
+            Some(None) => return Problem::OfOtherClient { key },
+            None => {}
+        }
+        let here = keys::at_level(at).map(|key| key.name);
+        let anywhere = keys::all().map(|key| key.name);
+        // People write `min.isr`.
+        let meant = key.replace(".isr", ".insync.replicas");
+        let suggestion = self.sink.nearest(&meant, here);
+        let suggestion = suggestion.or_else(|| self.sink.nearest(&meant, anywhere));
+        Problem::UnknownKey { key, suggestion }
+    }
+
+    /// Notes a setting that Kafka has and the simulator doesn't use.
+    fn ignore(&mut self, key: &Spanned<String>) -> Option<&'static Key> {
+        let name = &key.value;
+        if Unsimulated::of(name).is_none() {
+            self.harmless.push(key.clone());
+            return None;
+        }
+        self.report(key.span, Problem::IgnoredKey { key: name.clone() });
+        let noted = &mut self.environment.omitted.not_simulated;
+        if !noted.contains(name) {
+            noted.push(name.clone());
+        }
+        None
+    }
+
+    /// Reports all harmless settings at once, and notes the settings that the release lacks.
+    pub(super) fn note_omitted_settings(&mut self) {
+        let mut harmless = std::mem::take(&mut self.harmless);
+        order::sort_by_key(&mut harmless, |key| key.span.start);
+        let mut seen = BTreeSet::new();
+        let names = harmless.iter().map(|key| &key.value).filter(|name| seen.insert(*name));
+        let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
+        if let Some(first) = harmless.first() {
+            self.report(first.span, Problem::HarmlessKeys { keys: names.join(", ") });
+        }
+        let missing = keys::all().filter(|key| !self.generation.has(key));
+        self.environment.omitted.not_in_release = missing.map(|key| key.name).collect();
+        let older = self.generation.older_defaults().into_iter().map(|(key, _)| key.name);
+        let older = older.filter(|name| !self.written.contains(name));
+        self.environment.omitted.older_defaults = older.collect();
     }
 
     /// Why the release of the script does not have a setting.

@@ -1,7 +1,8 @@
 //! When a partition could not be used: without a leader, or without progress for acks=all.
 
-use super::DELAY;
+use super::outages::clipped;
 use super::times::RisingSeries;
+use super::{DELAY, Outages};
 use crate::history::{History, Interval, PartitionHistory, Process, merged};
 use crate::pause::{self, pause};
 use highwater_protocol::{Micros, NodeId, PartitionId, Time};
@@ -18,8 +19,11 @@ pub struct Availability {
     pub no_working_leader: Vec<Interval>,
     /// Without progress for acks=all: no leader that works; or the ISR is smaller than
     /// `min.insync.replicas`; or records wait in its log and the high watermark has not moved for
-    /// longer than [`DELAY`], from when the first of them came.
+    /// longer than [`DELAY`], from when the first of them came; or a producer with acks=all had an
+    /// outage there.
     pub stalled: Vec<Interval>,
+    /// When any producer had an outage there.
+    pub writes_stopped: Vec<Interval>,
 }
 
 impl Availability {
@@ -33,6 +37,22 @@ impl Availability {
             all.extend(of_partition(history, partition, log_ends).await);
         }
         all
+    }
+
+    /// Adds the outages of a producer, which waits for `all` replicas or not.
+    pub(super) fn add(partitions: &mut [Availability], outages: &Outages, all: bool) {
+        let with = |known: &[Interval], more: &[Interval]| merged([known, more].concat());
+        for (id, outages) in &outages.partitions {
+            let Ok(index) = partitions.binary_search_by_key(id, |own| own.partition) else {
+                continue;
+            };
+            let own = &mut partitions[index];
+            let outages: Vec<Interval> = clipped(outages, own.lifetime).collect();
+            own.writes_stopped = with(&own.writes_stopped, &outages);
+            if all {
+                own.stalled = with(&own.stalled, &outages);
+            }
+        }
     }
 
     /// How long it had no leader, by the controller.
@@ -50,9 +70,8 @@ impl Availability {
     }
 
     /// When acks=all made no progress within a stretch of time.
-    pub fn stalled_within(&self, (from, to): Interval) -> Vec<Interval> {
-        let cut = |(start, end): &Interval| ((*start).max(from), (*end).min(to));
-        self.stalled.iter().map(cut).filter(|(start, end)| start < end).collect()
+    pub fn stalled_within(&self, within: Interval) -> Vec<Interval> {
+        clipped(&self.stalled, within).collect()
     }
 
     /// The share of its lifetime with a leader according to the controller, in millionths.
@@ -68,6 +87,11 @@ impl Availability {
     /// The part of its lifetime in which acks=all made progress, in millionths.
     pub fn progress_ppm(&self) -> u64 {
         self.ppm(self.time_stalled())
+    }
+
+    /// The share of its lifetime in which no producer had an outage there, in millionths.
+    pub fn writes_ppm(&self) -> u64 {
+        self.ppm(total(&self.writes_stopped))
     }
 
     fn ppm(&self, without: Micros) -> u64 {
@@ -103,6 +127,7 @@ async fn of_partition(
         leaderless,
         no_working_leader,
         stalled,
+        writes_stopped: Vec::new(),
     })
 }
 
@@ -178,6 +203,7 @@ mod tests {
             lifetime: (Time(0), Time(3_000_000)),
             leaderless: vec![],
             no_working_leader: vec![],
+            writes_stopped: vec![],
             stalled: intervals(&[(0, 500_000), (1_000_000, 1_500_000)]),
         };
         assert_eq!((availability.led_ppm(), availability.progress_ppm()), (1_000_000, 666_666));

@@ -1,11 +1,15 @@
-//! Where records lie: in logs that count, in others, and where they were cut off.
+//! Where records are: in logs that can still become the leader's, in other logs, in transit, and
+//! where they were truncated.
 
-use super::Sources;
-use crate::fate::eligible_leaders;
-use highwater_protocol::log::Records;
-use highwater_protocol::message::Message;
+use super::candidates::Candidates;
+use super::notes::Removal;
+use crate::plan::Plan;
+use crate::world::World;
+use highwater_protocol::log::UnifiedLog;
+use highwater_protocol::message::{Envelope, Message};
+use highwater_protocol::metadata::MetadataRecord;
 use highwater_protocol::order;
-use highwater_protocol::{FactId, LeaderEpoch, NodeId, Offset, PartitionId, RecordBatch};
+use highwater_protocol::{FactId, LeaderEpoch, Node, NodeId, Offset, PartitionId, RecordBatch};
 
 /// Records of one producer with successive values, somewhere.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,21 +28,31 @@ pub(super) enum Uncounted {
     Cut(FactId),
 }
 
-/// Where each producer's records lie, in the order of the schedule.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Locations {
-    pub(super) producers: Vec<ProducerLocations>,
+/// Records of one producer in a request or a response.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) struct InTransit {
+    pub(super) first: u64,
+    pub(super) end: u64,
+    /// Whether they are on a working link to a stable leader.
+    pub(super) is_safe: bool,
 }
 
-/// Where one producer's records lie; each list ascending by value.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Locations {
+    /// In the order of the schedule.
+    pub(super) producers: Vec<ProducerLocations>,
+    /// By partition id.
+    pub(super) candidates: Vec<Candidates>,
+}
+
+/// Where one producer's records are; each list ascending by value.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ProducerLocations {
     /// In the logs of leaders, by value then offset: the first copy and further ones.
     pub(super) led: Vec<LogRange>,
-    /// Where there is no leader, in a log that may lead.
-    pub(super) possible: Vec<LogRange>,
-    /// On the way to a leader, as values `(first, end)`.
-    pub(super) under_way: Vec<(u64, u64)>,
+    /// In the log of another replica that can still become leader.
+    pub(super) possible: Vec<(LogRange, NodeId)>,
+    pub(super) in_transit: Vec<InTransit>,
     pub(super) uncounted: Vec<(LogRange, Uncounted)>,
     /// Those in leaders' logs that stand after a later one, as values `(first, end)`.
     pub(super) out_of_order: Vec<(u64, u64)>,
@@ -70,70 +84,124 @@ impl LogRange {
 }
 
 impl Locations {
-    pub(super) fn of(sources: &Sources) -> Locations {
-        let Sources { plan, world, notes, .. } = *sources;
+    /// `removals` only explain losses: what is lost doesn't depend on them.
+    pub(super) fn of(plan: &Plan, world: &World, removals: &[Removal]) -> Locations {
+        let candidates = (0..).zip(&world.metadata().partitions).map(|(id, registration)| {
+            let of = |now: &_| Candidates::of(plan, world, PartitionId(id), now);
+            registration.as_deref().map(of).unwrap_or_default()
+        });
         let mut locations = Locations {
             producers: vec![ProducerLocations::default(); plan.schedule.producers.len()],
+            candidates: candidates.collect(),
         };
         for machine in plan.brokers() {
-            let broker = plan.nodes[machine];
-            for replica in world.machines[machine].replicas() {
-                locations.add_log(sources, broker, replica.partition, &replica.records);
+            for (partition, log) in world.machines[machine].logs() {
+                locations.add_log(plan, plan.nodes[machine], partition, log);
             }
         }
-        for removal in &notes.removals {
-            if let Some(own) = locations.producer(sources, removal.batch.producer) {
+        locations.add_quorum_log(plan, world);
+        for removal in removals {
+            if let Some(own) = locations.producer(plan, removal.batch.producer) {
                 let range = LogRange::new(removal.partition, &removal.batch);
                 own.uncounted.push((range, Uncounted::Cut(removal.fact)));
             }
         }
-        for (_, posted) in world.outbox.messages.iter() {
-            let Message::ProduceRequest(request) = &posted.envelope.message else { continue };
-            for part in &request.partitions {
-                let (first, count) = (part.batch.first_value, u64::from(part.batch.count));
-                let own = locations.producer(sources, part.batch.producer);
-                own.into_iter().for_each(|own| own.under_way.push((first, first + count)));
-            }
-        }
+        let backlogs = world.machines.iter().filter_map(|machine| match &machine.node {
+            Some(Node::Broker(broker)) => Some(broker.backlog()),
+            _ => None,
+        });
+        let sent = world.outbox.messages.iter().map(|(_, posted)| &posted.envelope);
+        sent.chain(backlogs.flatten()).for_each(|sent| locations.add_message(plan, world, sent));
         locations.producers.iter_mut().for_each(ProducerLocations::sort);
         locations
     }
 
-    fn producer(&mut self, sources: &Sources, node: NodeId) -> Option<&mut ProducerLocations> {
-        self.producers.get_mut(sources.plan.producer_index(node)?)
+    fn producer(&mut self, plan: &Plan, node: NodeId) -> Option<&mut ProducerLocations> {
+        self.producers.get_mut(plan.producer_index(node)?)
     }
 
-    fn add_log(
-        &mut self,
-        sources: &Sources,
-        broker: NodeId,
-        partition: PartitionId,
-        records: &Records,
-    ) {
-        let registration = sources.world.metadata().partition(partition);
-        let counts = registration.is_some_and(|known| eligible_leaders(known).contains(&broker));
-        let led = registration.is_some_and(|known| known.leader.is_some());
+    fn add_log(&mut self, plan: &Plan, broker: NodeId, partition: PartitionId, log: &UnifiedLog) {
+        let candidates = self.candidates.get(usize::from(partition.0));
+        let leads = candidates.is_some_and(|known| known.leader == Some(broker));
+        let may_lead = candidates.is_some_and(|known| known.possible.contains(&broker));
+        let returns = candidates.is_some_and(|known| known.returning == Some(broker));
+        let kept_below = if returns { log.high_watermark() } else { 0 };
         // The highest value so far of each producer, few of which write to a partition.
         let mut highest: Vec<(NodeId, u64)> = Vec::new();
-        for batch in records.iter() {
+        for batch in log.records().iter() {
             let range = LogRange::new(partition, batch);
-            let Some(own) = self.producer(sources, batch.producer) else { continue };
-            match (counts, led) {
-                (true, true) => {
-                    own.led.push(range);
-                    let known = highest.iter_mut().find(|(node, _)| *node == batch.producer);
-                    match known {
-                        Some((_, end)) if range.first < *end => {
-                            own.out_of_order.push((range.first, range.end.min(*end)));
-                            *end = range.end.max(*end);
-                        }
-                        Some((_, end)) => *end = range.end,
-                        None => highest.push((batch.producer, range.end)),
+            let Some(own) = self.producer(plan, batch.producer) else { continue };
+            if leads {
+                own.led.push(range);
+                match highest.iter_mut().find(|(node, _)| *node == batch.producer) {
+                    Some((_, end)) if range.first < *end => {
+                        own.out_of_order.push((range.first, range.end.min(*end)));
+                        *end = range.end.max(*end);
+                    }
+                    Some((_, end)) => *end = range.end,
+                    None => highest.push((batch.producer, range.end)),
+                }
+            } else if may_lead {
+                own.possible.push((range, broker));
+            } else {
+                let kept = u64::try_from(kept_below - range.offset).unwrap_or(0);
+                let end = range.end.min(range.first + kept);
+                own.possible
+                    .extend((end > range.first).then_some((LogRange { end, ..range }, broker)));
+                own.uncounted
+                    .extend((end < range.end).then(|| (range.from(end), Uncounted::Held(broker))));
+            }
+        }
+    }
+
+    /// Without brokers the controllers' quorum serves the clients. Its newest log has everything
+    /// that is committed.
+    fn add_quorum_log(&mut self, plan: &Plan, world: &World) {
+        if !plan.brokers().is_empty() {
+            return;
+        }
+        self.candidates.fill(Candidates::default());
+        let logs = world.controllers().filter_map(|(_, controller)| controller.replicated_log());
+        let newest = logs.max_by_key(|log| (log.last_epoch(), log.end_offset()));
+        let batches = newest.into_iter().flat_map(|log| log.batches());
+        for written in batches.flat_map(|batch| batch.records.iter()) {
+            if let MetadataRecord::Batch(partition, batch) = &written.record
+                && let Some(own) = self.producer(plan, batch.producer)
+            {
+                own.led.push(LogRange::new(*partition, batch));
+            }
+        }
+    }
+
+    /// With acks=0 a record is acknowledged while it is in transit. And a follower that becomes
+    /// leader may still get records from a leader that has failed.
+    fn add_message(&mut self, plan: &Plan, world: &World, envelope: &Envelope) {
+        let (client, server) = (envelope.connection.client, envelope.connection.server);
+        match &envelope.message {
+            Message::ProduceRequest(request) => {
+                for part in &request.partitions {
+                    let to = self.candidates.get(usize::from(part.partition.0));
+                    let is_safe = to.is_some_and(|to| to.is_stable && to.leader == Some(server))
+                        && !world.is_cut_between(plan, client, server);
+                    self.add_in_transit(plan, &part.batch, is_safe);
+                }
+            }
+            Message::FetchResponse(response) => {
+                for part in &response.partitions {
+                    let to = self.candidates.get(usize::from(part.partition.0));
+                    if to.is_some_and(|to| !to.is_stable && to.possible.contains(&client)) {
+                        part.records.iter().for_each(|it| self.add_in_transit(plan, it, false));
                     }
                 }
-                (true, false) => own.possible.push(range),
-                (false, _) => own.uncounted.push((range, Uncounted::Held(broker))),
             }
+            _ => {}
+        }
+    }
+
+    fn add_in_transit(&mut self, plan: &Plan, batch: &RecordBatch, is_safe: bool) {
+        let (first, end) = (batch.first_value, batch.first_value + u64::from(batch.count));
+        if let Some(own) = self.producer(plan, batch.producer) {
+            own.in_transit.push(InTransit { first, end, is_safe });
         }
     }
 }
@@ -141,8 +209,8 @@ impl Locations {
 impl ProducerLocations {
     fn sort(&mut self) {
         order::sort_by_key(&mut self.led, |range| (range.first, range.offset));
-        order::sort_by_key(&mut self.possible, |range| (range.first, range.offset));
-        order::sort(&mut self.under_way);
+        order::sort_by_key(&mut self.possible, |(range, _)| (range.first, range.offset));
+        order::sort(&mut self.in_transit);
         order::sort_by_key(&mut self.uncounted, |(range, _)| range.first);
         order::sort(&mut self.out_of_order);
     }

@@ -46,6 +46,10 @@ fn election(
         let before = before.replace(state);
         let Some(leader) = state.leader.filter(|_| state.leader_epoch > epoch) else { continue };
         epoch = state.leader_epoch;
+        // The epoch also moves when only the ISR or the assignment changes.
+        if before.is_some_and(|before| before.leader == state.leader) {
+            continue;
+        }
         let has = held.iter().any(|(broker, until)| {
             let ends_after = |r: &ReplicaHistory| end_at(r, *time) > range.offset;
             *broker == leader && time < until && partition.replica(*broker).is_some_and(ends_after)

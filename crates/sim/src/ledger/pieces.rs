@@ -1,13 +1,14 @@
 //! A producer's values, cut wherever two neighbours fared differently.
 
-use super::locations::{LogRange, ProducerLocations, Uncounted};
+use super::candidates::Candidates;
+use super::locations::{InTransit, Locations, LogRange, ProducerLocations, Uncounted};
 use super::notes::{Acknowledgements, Bookmark};
-use super::{Answer, DELAY, Presence, Sources, Span};
+use super::{Answer, DELAY, DependsOn, Presence, Risk, Sources, Span};
 use crate::pause::{self, pause};
 use crate::series::Series;
 use crate::trace::TraceEvent;
 use highwater_protocol::order;
-use highwater_protocol::{ErrorCode, Event, FactId, PartitionId, Time};
+use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Piece {
@@ -15,6 +16,7 @@ pub(super) struct Piece {
     pub(super) end: u64,
     pub(super) response: Response,
     pub(super) presence: Presence,
+    pub(super) risk: Option<Risk>,
     /// Where the first copy lies, or the latest that is gone lay.
     pub(super) place: Option<LogRange>,
     pub(super) copies: Vec<LogRange>,
@@ -37,6 +39,11 @@ pub(super) struct Response {
 }
 
 impl Response {
+    /// A response of which nothing else is known.
+    pub(super) const fn new(answer: Answer) -> Response {
+        Response { answer, late: false, partition: None, times: None, notes: None, refusal: None }
+    }
+
     /// Whether the producer got the same response, even if at another time.
     fn is_similar(&self, other: &Response) -> bool {
         (self.answer, self.late, self.partition) == (other.answer, other.late, other.partition)
@@ -73,29 +80,22 @@ pub(super) type AnsweredRange = (u64, u64, Response);
 /// The most acknowledgements joined into one response, so that the time of each is found quickly.
 const TOGETHER_MAX: usize = 256;
 
-const NO_RESPONSE: Response = Response {
-    answer: Answer::Pending,
-    late: false,
-    partition: None,
-    times: None,
-    notes: None,
-    refusal: None,
-};
-
-/// The pieces of one producer's records with these responses, in ascending order.
+/// The pieces of one producer's `total` records with these responses, in ascending order.
 pub(super) fn pieces(
-    locations: &ProducerLocations,
+    all: &Locations,
+    producer: usize,
     responses: &[AnsweredRange],
     total: u64,
 ) -> Vec<Piece> {
-    let mut sweep = Sweep::new(locations);
+    let locations = &all.producers[producer];
+    let mut sweep = Sweep::new(locations, &all.candidates);
     let mut next_response = responses.iter().peekable();
     let mut pieces: Vec<Piece> = Vec::new();
     for (first, end) in edges(responses, locations, total) {
         while next_response.next_if(|(_, response_end, _)| *response_end <= first).is_some() {}
         let response = match next_response.peek() {
             Some((from, _, response)) if *from <= first => *response,
-            _ => NO_RESPONSE,
+            _ => Response::new(Answer::Pending),
         };
         let piece = sweep.piece(first, end, response);
         match pieces.last_mut().filter(|last| last.goes_on(&piece)) {
@@ -162,13 +162,14 @@ pub(super) async fn responses(
         let TraceEvent::Node(Event::Refused { partition, first, count, error }) = fact.event else {
             continue;
         };
-        let answer = match error {
-            ErrorCode::RequestTimedOut => Answer::TimedOut,
-            error => Answer::Refused(error),
-        };
+        let answer = Answer::of_error(error);
         let (times, refusal) = (Some((fact.time, fact.time)), Some(*id));
         let partition = Some(partition);
         let what = Response { answer, late: false, partition, times, notes: None, refusal };
+        responses.push((first, first + u64::from(count), what));
+    }
+    for (partition, first, count) in sources.unanswered(producer) {
+        let what = Response { partition: Some(partition), ..Response::new(Answer::Pending) };
         responses.push((first, first + u64::from(count), what));
     }
     if !responses.is_sorted_by_key(|(first, _, _)| *first) {
@@ -183,7 +184,7 @@ fn edges(
     locations: &ProducerLocations,
     total: u64,
 ) -> Vec<(u64, u64)> {
-    let range = locations.led.iter().chain(&locations.possible);
+    let range = locations.led.iter().chain(locations.possible.iter().map(|(range, _)| range));
     let range = range.chain(locations.uncounted.iter().map(|(range, _)| range));
     let mut edges = vec![0, total];
     // Most acknowledgements continue where the last one ended, so no new piece starts there.
@@ -197,8 +198,8 @@ fn edges(
     }
     edges.extend(before.map(|(_, end, _)| *end));
     edges.extend(range.flat_map(|range| [range.first, range.end]));
-    let values = locations.under_way.iter().chain(&locations.out_of_order);
-    edges.extend(values.flat_map(|(first, end)| [*first, *end]));
+    edges.extend(locations.in_transit.iter().flat_map(|sent| [sent.first, sent.end]));
+    edges.extend(locations.out_of_order.iter().flat_map(|(first, end)| [*first, *end]));
     edges.retain(|edge| *edge <= total);
     order::sort(&mut edges);
     edges.dedup();
@@ -230,48 +231,63 @@ impl<'a, T: Copy> Active<'a, T> {
 }
 
 struct Sweep<'a> {
+    candidates: &'a [Candidates],
     led: Active<'a, LogRange>,
-    possible: Active<'a, LogRange>,
-    under_way: Active<'a, (u64, u64)>,
+    possible: Active<'a, (LogRange, NodeId)>,
+    in_transit: Active<'a, InTransit>,
     uncounted: Active<'a, (LogRange, Uncounted)>,
     out_of_order: Active<'a, (u64, u64)>,
 }
 
 impl<'a> Sweep<'a> {
-    fn new(locations: &'a ProducerLocations) -> Sweep<'a> {
-        let range = |range: &LogRange| (range.first, range.end);
+    fn new(locations: &'a ProducerLocations, candidates: &'a [Candidates]) -> Sweep<'a> {
         Sweep {
-            led: Active::new(&locations.led, range),
-            possible: Active::new(&locations.possible, range),
-            under_way: Active::new(&locations.under_way, |values| *values),
+            candidates,
+            led: Active::new(&locations.led, |range| (range.first, range.end)),
+            possible: Active::new(&locations.possible, |(range, _)| (range.first, range.end)),
+            in_transit: Active::new(&locations.in_transit, |sent| (sent.first, sent.end)),
             uncounted: Active::new(&locations.uncounted, |(range, _)| (range.first, range.end)),
             out_of_order: Active::new(&locations.out_of_order, |values| *values),
         }
     }
 
+    /// Decides what became of records. This is the only place that does.
     fn piece(&mut self, first: u64, end: u64, response: Response) -> Piece {
         let mut led: Vec<LogRange> = self.led.at(first).iter().map(|l| l.from(first)).collect();
         order::sort_by_key(&mut led, |range| (range.partition, range.offset));
-        let possible = self.possible.at(first).first().map(|range| range.from(first));
-        let under_way = !self.under_way.at(first).is_empty();
+        let possible = self.possible.at(first);
+        let in_transit = self.in_transit.at(first);
         let uncounted = self.uncounted.at(first);
         let latest = uncounted.iter().map(|(range, _)| range.from(first));
         let latest = latest.max_by_key(|range| (range.leader_epoch, range.offset));
         let out_of_order = !self.out_of_order.at(first).is_empty() && led.len() == 1;
-        let (presence, place) = match (led.first(), possible, latest) {
-            (Some(range), _, _) => (Presence::InLog, Some(*range)),
-            (None, Some(range), _) => (Presence::Possible, Some(range)),
-            (None, None, latest) if under_way => (Presence::Possible, latest),
-            (None, None, Some(range)) => (Presence::Gone, Some(range)),
-            (None, None, None) => (Presence::NeverAppended, None),
+        let kept = led.first().copied().or(possible.first().map(|(range, _)| range.from(first)));
+        let presence = match (kept, latest) {
+            _ if !led.is_empty() => Presence::InLog,
+            _ if !possible.is_empty() || !in_transit.is_empty() => Presence::Possible,
+            (_, Some(_)) => Presence::Gone,
+            (_, None) => Presence::NeverAppended,
         };
+        let risk = match kept {
+            _ if response.answer != Answer::Acknowledged => None,
+            Some(range) => self.candidates.get(usize::from(range.partition.0)).and_then(|known| {
+                let leader = known.leader.filter(|_| !led.is_empty());
+                let others = possible.iter().map(|(_, broker)| *broker);
+                known.risk(&leader.into_iter().chain(others).collect::<Vec<NodeId>>())
+            }),
+            None if in_transit.is_empty() || in_transit.iter().any(|sent| sent.is_safe) => None,
+            None => {
+                Some(Risk { depends_on: DependsOn::Delivery, holders: vec![], lacking: vec![] })
+            }
+        };
+        let place = kept.or(latest);
         let gone = place.filter(|_| presence == Presence::Gone);
         let uncounted = uncounted
             .iter()
             .filter(|(range, _)| gone.is_some_and(|gone| range.from(first).is_same_place(&gone)));
         let uncounted = uncounted.map(|(_, uncounted)| *uncounted).collect();
         let copies = led.split_off(led.len().min(1));
-        Piece { first, end, response, presence, place, copies, uncounted, out_of_order }
+        Piece { first, end, response, presence, risk, place, copies, uncounted, out_of_order }
     }
 }
 
@@ -290,6 +306,7 @@ impl Piece {
             && self.copies.len() == next.copies.len()
             && self.response.is_similar(&next.response)
             && (self.presence, self.out_of_order) == (next.presence, next.out_of_order)
+            && self.risk == next.risk
             && self.uncounted == next.uncounted
     }
 }

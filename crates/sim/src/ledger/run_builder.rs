@@ -181,6 +181,7 @@ impl<'a> RunBuilder<'a> {
             unanswered: is_pending && now.since(produced.0) > DELAY,
             place,
             presence: piece.presence,
+            risk: piece.risk.clone(),
             committed,
             read,
             loss: None,

@@ -8,17 +8,18 @@ use crate::view::{Availability, Latency, Records, Served};
 use highwater_protocol::Time;
 use yew::prelude::*;
 
-/// The part of its time in which each partition had a leader, and took acks=all.
+/// The part of its time in which each partition had a leader, could take acks=all, and took
+/// the producers' writes.
 pub fn availability(ui: &Ui, records: &Records, x: &'static Texts) -> Html {
     if records.availability.is_empty() && records.always == 0 {
         return Html::default();
     }
-    let row = |Availability { partition, name, led, progress }: &Availability| {
+    let row = |Availability { partition, name, led, progress, writes }: &Availability| {
         let show = ui.say(Msg::Partition(*partition));
         html! {
             <tr data-partition={partition.0.to_string()}>
                 <th scope="row"><button class="quiet" onclick={show}>{ name }</button></th>
-                { cell(ui, led, x) }{ cell(ui, progress, x) }
+                { cell(ui, led, x) }{ cell(ui, progress, x) }{ cell(ui, writes, x) }
             </tr>
         }
     };
@@ -32,6 +33,9 @@ pub fn availability(ui: &Ui, records: &Records, x: &'static Texts) -> Html {
                         <th scope="col">{ x.availability_led }</th>
                         <th scope="col" title={x.availability_progress_help}>
                             { x.availability_progress }
+                        </th>
+                        <th scope="col" title={x.availability_writes_help}>
+                            { x.availability_writes }
                         </th>
                     </tr></thead>
                     <tbody>{ for records.availability.iter().map(row) }</tbody>

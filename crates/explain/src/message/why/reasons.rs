@@ -15,7 +15,10 @@ impl Sentences {
         let t = self.texts();
         let say = |template: &str, values: &[&dyn Say]| self.names.say(template, values);
         let setting = &reason.settings.first().map(value).unwrap_or_default();
+        let key = reason.settings.first().map_or("", |setting| setting.key);
         let found = &reason.time;
+        // An old release behaves the same without having the setting.
+        let by_setting = |with, without| if setting.is_empty() { without } else { with };
         match &reason.because {
             Fault(_) | SlowLink { .. } | SlowAnswers { .. } => self.together(&[reason]),
             SessionEnded { broker, last_contact, noticed, new_by } => {
@@ -32,10 +35,13 @@ impl Sentences {
             FencedLeavesIsr { broker } => say(t.fenced_leaves_isr, &[broker]),
             NodeGone { broker } => say(t.node_gone, &[broker]),
             ShutdownAsked { broker, time } => say(t.shutdown_asked, &[broker, time]),
-            UncleanRestart { broker } => say(t.unclean_restart, &[broker]),
+            UncleanRestart { broker } if self.features.eligible_leader_replicas => {
+                say(t.unclean_restart, &[broker])
+            }
+            UncleanRestart { broker } => say(t.registered_again, &[broker]),
             SessionLives { broker, last_contact: at, .. } => {
                 let template = if at.is_some() { t.session_lives } else { t.session_lives_unknown };
-                say(template, &[broker, at, setting])
+                say(template, &[broker, at, setting, &key])
             }
             Recovered(fault) => self.recovered(fault),
             NotCaughtUp { replica, leader, since, checks } => {
@@ -81,13 +87,15 @@ impl Sentences {
             LogDirLost { broker } => say(t.log_dir_lost, &[broker]),
             UncleanAllowed { by, leader } => {
                 let template = match by {
-                    Unclean::Setting => t.unclean_setting,
+                    Unclean::Setting => by_setting(t.unclean_setting, t.unclean_always),
                     Unclean::Administrator => t.unclean_administrator,
                     Unclean::LastKnownLeader => t.unclean_last_known,
                 };
                 say(template, &[leader])
             }
-            WaitsFor { anybody: true, .. } => t.waits_for_anybody.to_owned(),
+            WaitsFor { anybody: true, .. } => {
+                by_setting(t.waits_for_anybody, t.waits_for_first).to_owned()
+            }
             WaitsFor { replicas, .. } if replicas.is_empty() => {
                 say(t.waits_for_nobody, &[&"", setting])
             }
@@ -113,10 +121,7 @@ impl Sentences {
             QueuedBehind { partition, leader } => say(t.queued_behind, &[partition, leader]),
             MovedOnWithIsr { isr, time } => say(t.moved_on_with_isr, &[isr, time]),
             IsrSince { isr, time } => say(t.isr_since, &[isr, time]),
-            Unflushed { replica } => {
-                let key = reason.settings.first().map_or("flush.messages", |setting| setting.key);
-                say(t.unflushed, &[replica, setting, &key])
-            }
+            Unflushed { replica } => say(t.unflushed, &[replica, setting, &key]),
             Diverged { replica, leader, epoch, end, own_end } => {
                 say(t.diverged, &[replica, leader, own_end, epoch, end])
             }
@@ -141,10 +146,11 @@ impl Sentences {
             ElectedWithout { leader, time, epoch, end } => {
                 say(t.elected_without, &[leader, time, end, epoch])
             }
-            NoElr => say(t.no_elr, &[setting]),
+            NoElr => say(by_setting(t.no_elr, t.only_isr_members), &[setting]),
             RefusedBecause { error } => say(t.refused_because, &[error]),
             IsrTooSmall { leader, isr } => say(t.isr_too_small, &[leader, isr, setting]),
-            NoLeader { since } => say(t.no_leader, &[since]),
+            NoLeader { since, until: None } => say(t.no_leader, &[since]),
+            NoLeader { since, until } => say(t.no_leader_until, &[since, until]),
             LeaderGone { leader, replaced: at } => {
                 let template = if at.is_some() { t.leader_gone_until } else { t.leader_gone };
                 say(template, &[leader, at])
@@ -153,10 +159,14 @@ impl Sentences {
             LeaderMoved { leader: Some(leader), time } => say(t.leader_moved, &[leader, time]),
             LeaderMoved { leader: None, time } => say(t.leader_moved, &[&t.nobody, time]),
             ConnectionLost { broker } => say(t.connection_lost, &[broker]),
-            Unanswered { broker } => say(t.unanswered, &[broker, setting]),
+            Unanswered { broker } => {
+                say(by_setting(t.unanswered, t.unanswered_in_time), &[broker, setting])
+            }
             NotCommittedInTime { leader, base } => say(t.not_committed_in_time, &[leader, base]),
             SequenceGap { leader } => say(t.sequence_gap, &[leader]),
-            DeliveryTimeout { producer } => say(t.delivery_timeout, &[producer, setting]),
+            DeliveryTimeout { producer } => {
+                say(by_setting(t.delivery_timeout, t.expired), &[producer, setting])
+            }
             NoRetry { producer, error } => {
                 let template = if setting.is_empty() { t.no_retry } else { t.no_retry_setting };
                 say(template, &[producer, error])
@@ -184,7 +194,9 @@ impl Sentences {
                 say(template, &[&acks.to_string(), &self.when(*time, *until), isr])
             }
             Deposed { leader, since } => say(t.deposed, &[leader, since]),
-            SmallIsrIsEnough { isr } => say(t.small_isr_is_enough, &[isr, setting]),
+            SmallIsrIsEnough { isr } => {
+                say(by_setting(t.small_isr_is_enough, t.any_isr_is_enough), &[isr, setting])
+            }
             NotCounted { replica, leader, since } => say(t.not_counted, &[replica, leader, since]),
             ProposalForgotten { replica, leader, since, partition_epoch } => {
                 let epoch = partition_epoch.to_string();
@@ -210,7 +222,23 @@ impl Sentences {
             TriedAgain { producer, error, batches } => {
                 say(t.tried_again, &[producer, batches, error])
             }
-            NotIdempotent { producer } => say(t.not_idempotent, &[producer]),
+            NotIdempotent { producer } => {
+                say(by_setting(t.not_idempotent, t.no_idempotence), &[producer])
+            }
+            NewerInZooKeeper { leader } => say(t.newer_in_zookeeper, &[leader]),
+            ElectionFollows { isr } => say(t.election_follows, &[isr]),
+            TooFewForAcks { acks, isr } => say(t.too_few_for_acks, &[&acks.to_string(), isr]),
+            SendBlocked { producer } => {
+                say(by_setting(t.send_blocked, t.expired), &[producer, setting])
+            }
+            DependsOn(risk) => self.depends_on(risk, "") + t.full_stop,
+            NoController { down, of, .. } => self.no_controller(down, *of) + t.full_stop,
+            AheadOfLeader { replica, leader } => say(t.ahead_of_leader, &[replica, leader]),
+            NeedsLogDir { broker } => say(t.needs_log_dir, &[broker]),
+            DifferenceUnnoticed { by_epochs: false } => t.difference_unnoticed.to_owned(),
+            DifferenceUnnoticed { .. } => t.difference_unnoticed_by_epochs.to_owned(),
+            Unread { position, high_watermark } => say(t.unread, &[position, high_watermark]),
+            PositionKept { position } => say(t.position_kept, &[position]),
         }
     }
 

@@ -5,7 +5,7 @@ use super::{Causes, Gist, Point, faults, slow};
 use crate::why::loss::Records;
 use crate::why::{Because, Fault, FaultKind, Why};
 use highwater_protocol::{NodeId, Time, order};
-use highwater_sim::ledger::Election;
+use highwater_sim::ledger::{DELAY, Election};
 
 impl Why<'_> {
     /// Why acknowledged records are lost: those of a producer from this one on.
@@ -18,7 +18,7 @@ impl Why<'_> {
         let deposed = causes.find(|reason| match reason.because {
             Because::NeverAppended { .. } => Some(causes.all(Point::NeverWritten)),
             Because::Deposed { leader, since } => {
-                Some(causes.gist(self.cut_off(leader, since), Point::Deposed { leader, since }))
+                Some(self.unaware(records, leader, since, causes))
             }
             _ => None,
         });
@@ -26,10 +26,10 @@ impl Why<'_> {
             return deposed;
         }
         let Some(won) = records.election() else {
-            let power = |fault: &Fault| matches!(fault.kind, FaultKind::LostPower(_));
-            return Some(match causes.faults.iter().any(power) {
-                true => causes.all(Point::Unflushed),
-                false => causes.reason(|because| matches!(because, Because::CutAt { .. })),
+            let power = |fault: &&Fault| matches!(fault.kind, FaultKind::LostPower(_));
+            return Some(match causes.faults.iter().find(power) {
+                Some(fault) => self.unflushed_with(fault, causes),
+                None => causes.reason(|because| matches!(because, Because::CutAt { .. })),
             });
         };
         self.lacked_by_mistake(records, won, causes).or_else(|| self.lacked(records, won, causes))
@@ -37,7 +37,28 @@ impl Why<'_> {
 
     /// What kept a broker from the controller at a time.
     fn cut_off(&self, broker: NodeId, time: Time) -> Option<Fault> {
-        self.reading.faults.between(broker, self.run.schedule().controller, (time, time))
+        let between =
+            || self.reading.faults.between(broker, self.session_keeper(time), (time, time));
+        self.out_of_service(broker, time).or_else(between)
+    }
+
+    /// Why a leader that was replaced at a time went on appending records. What kept the news from
+    /// it can be another fault than the one that had it replaced.
+    fn unaware(&self, records: &Records, leader: NodeId, since: Time, causes: &Causes<'_>) -> Gist {
+        let (replaced, point) = (self.cut_off(leader, since), Point::Deposed { leader, since });
+        let last = records.last().and_then(|run| Some(run.place?.appended?.1)).unwrap_or(since);
+        let controller = self.controller_at(last).unwrap_or(self.run.schedule().controller);
+        let before = Time(last.0.saturating_sub(DELAY.0)).max(since);
+        let unheard = self.reading.faults.between(leader, controller, (before, last));
+        let next = records.election().map(|won| won.leader);
+        match (replaced, unheard, next) {
+            (Some(replaced), Some(unheard), Some(next)) if replaced != unheard => {
+                let moved =
+                    causes.gist([replaced], Point::LeaderMoved { leader: next, time: since });
+                Gist { earlier: Some(Box::new(moved)), ..causes.gist([unheard], point) }
+            }
+            _ => causes.gist(replaced.or(unheard), point),
+        }
     }
 
     /// A leader that had had the records, or that was in the ISR without them.
@@ -81,10 +102,20 @@ impl Why<'_> {
         let Election { time, unclean, .. } = won;
         let passed_over = unclean && !others.is_empty();
         if matches!(fault.kind, FaultKind::LostPower(_)) && !passed_over {
-            let all = self.reading.faults.all.iter().copied();
-            return causes.gist(all.filter(|other| other.is_similar(fault)), Point::Unflushed);
+            return self.unflushed_with(fault, causes);
         }
         causes.gist([*fault], Point::LedWithout { leader, time, unclean })
+    }
+
+    /// A power loss, and those of other brokers at the same instant.
+    fn unflushed_with(&self, fault: &Fault, causes: &Causes<'_>) -> Gist {
+        let is_alike = |other: &Fault| match other.kind {
+            FaultKind::LostPower(node) => {
+                other.time == fault.time && self.run.schedule().broker(node).is_some()
+            }
+            _ => false,
+        };
+        causes.gist(self.reading.faults.all.iter().copied().filter(is_alike), Point::Unflushed)
     }
 
     fn lacked(&self, records: &Records, won: Election, causes: &Causes<'_>) -> Option<Gist> {

@@ -23,7 +23,7 @@ const OVERDUE: Micros = Micros::from_secs(60);
 #[derive(Clone, Debug, Default)]
 pub(super) struct IsrWrites {
     locked: Vec<PartitionId>,
-    blocked: Vec<Envelope>,
+    pub(super) blocked: Vec<Envelope>,
     changed: Vec<PartitionId>,
     last_change: Time,
     last_notified: Time,

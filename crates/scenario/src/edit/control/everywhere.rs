@@ -3,6 +3,7 @@
 use super::value::seconds;
 use super::{Change, Control, Place, Refusal, Replacement, Source};
 use crate::ast::{Line, Statement};
+use crate::keys::{self, Levels};
 
 impl<'a> Source<'a> {
     /// Settings of brokers and controllers, line by line; a later one holds.
@@ -28,10 +29,18 @@ impl<'a> Source<'a> {
         let key = control.key(self.plan);
         let places = || self.common_places().filter(|place| place.get(key).is_some());
         let time = seconds(value, places().last().and_then(|place| place.written(key)))?;
+        self.put_everywhere(key, &time, change);
+        Ok(())
+    }
+
+    /// Gives a setting this value wherever it is written, and for whoever it isn't written for.
+    pub(in crate::edit) fn put_everywhere(&self, key: &str, value: &str, change: &mut Change) {
+        let places = || self.common_places().filter(|place| place.get(key).is_some());
         for place in places() {
-            change.replace(place.put(key, &time));
+            change.replace(place.put(key, value));
         }
-        let of_controller = control == Control::SessionTimeout && self.plan.schedule.features.kraft;
+        let of_brokers = keys::find(key).is_some_and(|key| key.levels.meets(Levels::BROKER));
+        let of_controller = !of_brokers && self.plan.schedule.features.kraft;
         let is_whole = match of_controller {
             true => places().next().is_some(),
             false => self.covering().any(|place| place.get(key).is_some()),
@@ -43,11 +52,10 @@ impl<'a> Source<'a> {
             };
             let line = if of_controller { "controller" } else { "cluster" };
             change.replace(match place {
-                Some(place) => place.put(key, &time),
-                None => self.add_line(&format!("{line} {key}={time}")),
+                Some(place) => place.put(key, value),
+                None => self.add_line(&format!("{line} {key}={value}")),
             });
         }
-        Ok(())
     }
 
     fn covering(&self) -> impl Iterator<Item = Place<'a>> {
@@ -64,7 +72,7 @@ impl<'a> Source<'a> {
     }
 
     /// A line of its own about the cluster, behind those that are there.
-    pub(super) fn add_line(&self, line: &str) -> Replacement {
+    pub(in crate::edit) fn add_line(&self, line: &str) -> Replacement {
         use Statement::{Brokers, Cluster, Controller, Feature, Highwater, Kafka, Seed, ZooKeeper};
         let cluster = |statement: &Statement| {
             matches!(statement, Brokers { .. } | Cluster(_) | Controller { .. } | ZooKeeper { .. })

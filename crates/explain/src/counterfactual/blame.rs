@@ -1,0 +1,82 @@
+//! The settings that the reasons of a run name, each with another value to try.
+
+use super::{Change, Owner};
+use crate::why::{Setting, Subject, Value, Why};
+use highwater_protocol::{Acks, Micros, Time};
+use highwater_scenario::keys::{self, Levels};
+use highwater_scenario::literal::Duration;
+use highwater_sim::Run;
+use std::mem::discriminant;
+
+/// So many subjects of each kind and client are explained at most. More of them name no other
+/// settings, and a large run has thousands.
+const ALIKE_MAX: usize = 24;
+
+/// One change for each setting that a reason names and for each of its owners, in order of time.
+pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
+    let mut kinds = Vec::new();
+    let mut changes: Vec<Change> = Vec::new();
+    for subject in why.subjects() {
+        let kind = (discriminant(&subject.what), subject.what.client(), subject.what.error());
+        if kinds.iter().filter(|known| **known == kind).count() == ALIKE_MAX {
+            continue;
+        }
+        kinds.push(kind);
+        for setting in why.explain(subject).settings() {
+            let Some(change) = other_value(why.run(), subject, &setting) else { continue };
+            if !changes.iter().any(|known| known.is_of_same_setting(&change)) {
+                changes.push(change);
+            }
+        }
+    }
+    changes
+}
+
+fn other_value(run: &Run, subject: &Subject, setting: &Setting) -> Option<Change> {
+    let (schedule, key) = (run.schedule(), setting.key);
+    let length = |length: Micros| Duration::from_micros(length.0).to_string();
+    let value = match (key, setting.value) {
+        ("acks", now) => {
+            let acks = if matches!(now, Value::Word(_)) { Acks::Leader } else { Acks::All };
+            let index = run.producer_index(subject.what.client()?)?;
+            return Some(Change::Acks { producer: schedule.producers[index].name.clone(), acks });
+        }
+        ("retries", _) => i32::MAX.to_string(),
+        ("auto.offset.reset", Value::Word("earliest")) => "latest".to_owned(),
+        ("auto.offset.reset", _) => "earliest".to_owned(),
+        ("fetch.send.time", _) => length(Micros::ZERO),
+        ("replica.lag.max.messages", Value::Number(now)) => now.saturating_mul(100).to_string(),
+        ("eligible.leader.replicas.version", Value::Number(now)) => {
+            return Some(Change::EligibleLeaderReplicas { on: now == 0 });
+        }
+        // These must outlast the failure; the others should notice it sooner.
+        (
+            "delivery.timeout.ms" | "max.block.ms" | "leader.imbalance.check.interval.seconds",
+            Value::Duration(now),
+        ) => length(Micros((now + schedule.end.since(Time::ZERO)).0.next_multiple_of(MINUTE))),
+        (_, Value::Duration(now)) => length(Micros((now.0 / 2_000).max(1) * 1_000)),
+        (_, Value::Flag(now)) => (!now).to_string(),
+        (_, Value::Number(1)) => "2".to_owned(),
+        (_, Value::Number(_)) => "1".to_owned(),
+        (_, Value::Word(_)) => return None,
+    };
+    let client = subject.what.client();
+    let producer = client.and_then(|node| run.producer_index(node));
+    let consumer = client.and_then(|node| run.consumer_index(node));
+    let topic = subject.partition.and_then(|id| run.history().partition(id));
+    let topic = topic.and_then(|known| schedule.topic_specs().nth(usize::from(known.topic.0)));
+    let levels = keys::find(key)?.levels;
+    let of = match (producer, consumer, topic) {
+        (Some(index), ..) if levels.meets(Levels::PRODUCER) => {
+            Owner::Producer(schedule.producers[index].name.clone())
+        }
+        (_, Some(index), _) if levels.meets(Levels::CONSUMER) => {
+            Owner::Consumer(schedule.consumers[index].name.clone())
+        }
+        (.., Some(topic)) if levels.meets(Levels::TOPIC) => Owner::Topic(topic.name.clone()),
+        _ => Owner::Cluster,
+    };
+    Some(Change::Setting { key, value, of })
+}
+
+const MINUTE: u64 = 60_000_000;

@@ -1,0 +1,137 @@
+//! Changes of a cluster's shape: controllers, brokers, replicas and racks.
+
+use super::Change;
+use highwater_protocol::message::Assignment;
+use highwater_protocol::{NodeId, Time};
+use highwater_scenario::Names;
+use highwater_sim::schedule::{Action, Endpoint, TopicSpec};
+use highwater_sim::{Recording, Run, Schedule};
+
+/// The changes of shape that are worth a try for a topic.
+pub(super) fn changes(schedule: &Schedule, topic: &TopicSpec) -> Vec<Change> {
+    let all = [
+        three_controllers(schedule),
+        reassign(schedule, topic),
+        spread_over_racks(schedule, topic),
+        one_more_replica(schedule, topic),
+    ];
+    all.into_iter().flatten().collect()
+}
+
+/// If there are fewer, and something happens to one of them.
+fn three_controllers(schedule: &Schedule) -> Option<Change> {
+    let is_controller = |node: NodeId| schedule.broker(node).is_none();
+    let is_end = |end: Endpoint| matches!(end, Endpoint::Node(node) if is_controller(node));
+    let hits = |action: &Action| match *action {
+        Action::Crash(node)
+        | Action::PowerLoss(node)
+        | Action::Stop(node)
+        | Action::Pause(node) => is_controller(node),
+        Action::Cut(link) | Action::Slow(link, _) => is_end(link.from) || is_end(link.to),
+        _ => false,
+    };
+    let is_hit = schedule.actions.iter().any(|timed| hits(&timed.action));
+    if !schedule.features.kraft || schedule.voters.len() >= 3 || !is_hit {
+        return None;
+    }
+    let mut ids: Vec<u16> = schedule.voters.iter().map(|voter| voter.0).collect();
+    ids.extend(ids.is_empty().then_some(schedule.controller.0));
+    let more = free_ids(schedule, ids.iter().max().copied()?).take(3 - ids.len());
+    ids.extend(more);
+    Some(Change::ThreeControllers { ids })
+}
+
+/// The ids above one that no broker or controller has.
+fn free_ids(schedule: &Schedule, above: u16) -> impl Iterator<Item = u16> {
+    let is_free = |id: &u16| {
+        let id = NodeId(*id);
+        schedule.broker(id).is_none() && id != schedule.controller && !schedule.voters.contains(&id)
+    };
+    (above + 1..u16::MAX).filter(is_free)
+}
+
+/// When a broker is stopped and never started again, as when it is removed from the cluster.
+fn removed_at(schedule: &Schedule, broker: NodeId) -> Option<Time> {
+    let last = schedule.actions.iter().rev().find_map(|timed| match timed.action {
+        Action::Stop(node) if node == broker => Some(Some(timed.at)),
+        Action::Start(node) | Action::Restart { node, .. } if node == broker => Some(None),
+        _ => None,
+    });
+    last.flatten()
+}
+
+fn staying(schedule: &Schedule) -> Vec<NodeId> {
+    let all = schedule.brokers.iter().map(|broker| broker.id);
+    all.filter(|broker| removed_at(schedule, *broker).is_none()).collect()
+}
+
+/// Moves the replicas of removed brokers to the brokers that stay, when the first is stopped.
+fn reassign(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
+    let staying = staying(schedule);
+    let removed = schedule.brokers.iter().map(|it| it.id).filter(|it| !staying.contains(it));
+    let at = removed.clone().filter_map(|broker| removed_at(schedule, broker)).min()?;
+    let index = schedule.topic_specs().position(|other| other.name == topic.name)? as u16;
+    let mut moves = Vec::new();
+    for (partition, replicas) in (0..).zip(assignment(schedule, topic, index)) {
+        let mut kept: Vec<NodeId> =
+            replicas.iter().copied().filter(|it| staying.contains(it)).collect();
+        if kept.len() == replicas.len() {
+            continue;
+        }
+        let spare = staying.iter().cycle().skip(usize::from(partition)).take(staying.len());
+        let spare = spare.filter(|broker| !replicas.contains(broker));
+        kept.extend(spare.take(replicas.len() - kept.len()));
+        if kept.len() < replicas.len() {
+            return None;
+        }
+        let action = Action::Reassign { topic: index, partition, replicas: Some(kept) };
+        moves.push((at, Names::new(schedule).action(&action)));
+    }
+    let brokers = removed.map(|broker| broker.0).collect();
+    (!moves.is_empty()).then_some(Change::Reassign { brokers, moves })
+}
+
+/// The replicas of each partition of a topic at the start.
+fn assignment(schedule: &Schedule, topic: &TopicSpec, index: u16) -> Vec<Vec<NodeId>> {
+    if let Assignment::Manual(lists) = &topic.assignment {
+        return lists.clone();
+    }
+    let start = Run::recording(schedule.clone(), Recording::Outcome);
+    let own = start.partitions().filter(|partition| partition.topic.0 == index);
+    own.map(|partition| partition.replicas.clone()).collect()
+}
+
+/// Kafka spreads replicas by itself; only a script's own lists can have several in one rack.
+fn spread_over_racks(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
+    let Assignment::Manual(lists) = &topic.assignment else { return None };
+    let rack = |broker: &NodeId| schedule.broker(*broker).and_then(|spec| spec.config.broker_rack);
+    let spread = |(partition, list): (usize, &Vec<NodeId>)| {
+        let mut list = list.clone();
+        for index in 1..list.len() {
+            let is_shared = list[..index].iter().any(|other| rack(other) == rack(&list[index]));
+            let is_new = |broker: &NodeId| list.iter().all(|other| rack(other) != rack(broker));
+            let brokers = schedule.brokers.iter().map(|spec| spec.id).cycle().skip(partition);
+            let other = brokers.take(schedule.brokers.len()).find(is_new);
+            if let Some(other) = other.filter(|_| is_shared) {
+                list[index] = other;
+            }
+        }
+        list
+    };
+    let spread: Vec<Vec<NodeId>> = lists.iter().enumerate().map(spread).collect();
+    let replicas = spread.iter().map(|list| list.iter().map(|id| id.0).collect()).collect();
+    (spread != *lists).then(|| Change::SpreadOverRacks { topic: topic.name.clone(), replicas })
+}
+
+/// On a broker that stays, or on a new one if every broker has a replica already.
+fn one_more_replica(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
+    let brokers: Vec<u16> = staying(schedule).iter().map(|broker| broker.0).collect();
+    let (factor, topic) = (topic.replication_factor() + 1, topic.name.clone());
+    if usize::from(factor) <= brokers.len() {
+        return Some(Change::ReplicationFactor { topic, factor, brokers });
+    }
+    let has_racks = schedule.brokers.iter().any(|spec| spec.config.broker_rack.is_some());
+    let broker = free_ids(schedule, schedule.brokers.last()?.id.0).next()?;
+    let is_whole = brokers.len() == schedule.brokers.len() && !has_racks;
+    is_whole.then_some(Change::AnotherBroker { topic, factor, broker })
+}

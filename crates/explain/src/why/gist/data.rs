@@ -1,0 +1,153 @@
+//! The reason in one sentence, as data.
+
+use crate::why::{Because, Fault, Reason};
+use highwater_protocol::{Acks, Micros, NodeId, Offset, Time};
+use highwater_sim::ledger::Risk;
+use highwater_sim::schedule::LinkSpec;
+
+/// The most important reason: what set something off, and what that led to.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Gist {
+    /// What had already gone wrong before the first fault.
+    pub earlier: Option<Box<Gist>>,
+    /// Faults of nodes and links, in order of time. `until` is set only if a fault was over by the
+    /// time that matters.
+    pub faults: Vec<Fault>,
+    pub slow: Vec<Slow>,
+    pub point: Point,
+    /// That no controller could act, if that made it last longer.
+    pub later: Option<Box<Gist>>,
+}
+
+impl Gist {
+    /// Every fault that it names.
+    pub fn blamed(&self) -> impl Iterator<Item = &Fault> {
+        let all = self.earlier.as_deref().into_iter().chain([self]).chain(self.later.as_deref());
+        all.flat_map(|gist| {
+            let ended = match &gist.point {
+                Point::OnlyHad { ended, .. } => &ended[..],
+                _ => &[],
+            };
+            gist.faults.iter().chain(ended)
+        })
+    }
+}
+
+/// Something that the script makes slow from the start.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Slow {
+    /// A link has this latency.
+    Link(LinkSpec, Micros),
+    /// A leader takes this long to send a fetch response.
+    Answers(NodeId, Micros),
+}
+
+impl Slow {
+    pub fn of(reason: &Reason) -> Option<Slow> {
+        match reason.because {
+            Because::SlowLink { link, latency } => Some(Slow::Link(link, latency)),
+            Because::SlowAnswers { leader } => Some(Slow::Answers(leader, reason.duration()?)),
+            _ => None,
+        }
+    }
+
+    pub fn link(&self) -> Option<LinkSpec> {
+        match *self {
+            Slow::Link(link, _) => Some(link),
+            Slow::Answers(..) => None,
+        }
+    }
+
+    /// Whether both are links with the same latency.
+    pub fn is_similar(&self, other: &Slow) -> bool {
+        matches!((self, other), (Slow::Link(_, a), Slow::Link(_, b)) if a == b)
+    }
+}
+
+/// What the faults led to. "They" are the records that the subject is about.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Point {
+    /// The faults say it all.
+    Nothing,
+    /// Only these replicas had them, and this happened to those. Then another broker became leader,
+    /// by an unclean election or a clean one.
+    OnlyHad { replicas: Vec<NodeId>, ended: Vec<Fault>, unclean: Option<NodeId> },
+    /// A broker became leader without them.
+    LedWithout { leader: NodeId, time: Time, unclean: bool },
+    /// The leader acknowledged them without waiting for the one that led next.
+    NotWaitedFor { leader: NodeId, replica: NodeId },
+    /// A broker joined the ISR without them, and led next.
+    JoinedWithout { replica: NodeId, time: Time },
+    /// A broker truncated them, and led next.
+    TruncatedFirst { replica: NodeId, time: Time },
+    /// Who took them did not know that another broker led by then.
+    Deposed { leader: NodeId, since: Time },
+    /// With acks=0 nobody noticed that they were never written.
+    NeverWritten,
+    /// They were in memory only.
+    Unflushed,
+    /// Fewer replicas than `min.insync.replicas` were in sync.
+    TooFewInSync { isr: Vec<NodeId>, minimum: u64 },
+    /// The partition had no working leader.
+    NoLeader { since: Time, until: Option<Time> },
+    /// The producer waited for this broker's response until its time-out.
+    Unanswered { broker: NodeId, timeout: Micros },
+    /// The leader did not run, until another one was elected.
+    LeaderGone { replaced: Option<Time> },
+    /// The leader had to wait for these.
+    WaitedFor { replicas: Vec<NodeId> },
+    /// Another broker became the leader.
+    LeaderMoved { leader: NodeId, time: Time },
+    /// This one was the first replica that could lead.
+    FirstEligible { leader: NodeId },
+    /// No replica in sync was left; these ran, but were out of sync.
+    NobodyInSync { others: Vec<NodeId> },
+    /// No replica in sync was left, and the last known leader came back (KIP-966).
+    LastKnownLeader { leader: NodeId },
+    /// How long a follower had not caught up.
+    FellBehind { replicas: Vec<NodeId>, lag: Micros },
+    /// The follower has caught up, after it was started or what had kept it back was over.
+    CaughtUp { replica: NodeId, started: Option<Time> },
+    /// How many records a follower lagged, and how many were allowed before 0.9.
+    TooFarBehind { replica: NodeId, behind: Offset, allowed: u64 },
+    /// A broker's session ended, this long after its last heartbeat.
+    Silent { broker: NodeId, last_contact: Time, timeout: Micros },
+    /// The session of a broker's earlier process had not ended yet.
+    OldSession { broker: NodeId },
+    /// Before 0.11 a follower truncates its log to its own high watermark (KIP-101).
+    TruncatesToHighWatermark,
+    /// The log of the new leader ends below a consumer's position.
+    BelowPosition { position: Offset, end: Offset },
+    /// The producer sent them again; without idempotence no broker recognises that.
+    SentAgain { producer: NodeId, idempotent: bool },
+    /// The producer's `acks` asks for more replicas than were in sync.
+    TooFewForAcks { acks: Acks, isr: Vec<NodeId> },
+    /// What their fate depends on.
+    DependsOn(Risk),
+    /// Nobody could elect a leader or change an ISR; see [`Because::NoController`].
+    NoController { down: Vec<NodeId>, of: usize },
+    /// A client could not reach the leader.
+    CutOff { client: NodeId },
+    /// A reason that says it all by itself.
+    Reason(Box<Reason>),
+}
+
+impl Point {
+    /// Whether it follows from the faults, instead of coming on top of them.
+    pub(crate) fn follows(&self) -> bool {
+        !matches!(
+            self,
+            Point::LedWithout { .. }
+                | Point::JoinedWithout { .. }
+                | Point::TruncatedFirst { .. }
+                | Point::NeverWritten
+                | Point::Unflushed
+                | Point::FirstEligible { .. }
+                | Point::CaughtUp { .. }
+                | Point::OldSession { .. }
+                | Point::TruncatesToHighWatermark
+                | Point::BelowPosition { .. }
+                | Point::DependsOn(_)
+        )
+    }
+}

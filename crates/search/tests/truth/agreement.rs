@@ -1,0 +1,131 @@
+//! `run`, `why`, `advise` and `search` agree, and what they blame matters.
+
+use crate::{Case, Claims, finished, for_scripts};
+use highwater_explain::counterfactual::{Advisor, Figures, HarmKind};
+use highwater_explain::message::Sentences;
+use highwater_explain::why::{Fault, Subject, What};
+use highwater_explain::{Headline, Part, Verdict};
+use highwater_protocol::Micros;
+use highwater_scenario::Lang;
+use highwater_search::{Harm, Search, Space};
+use highwater_sim::ledger::total;
+use highwater_sim::{TraceEvent, WorldEvent};
+
+/// The figure that the verdict states for a kind of harm.
+fn stated(verdict: &Verdict, kind: HarmKind) -> Option<u64> {
+    let mut all = Part::ALL.into_iter().flat_map(|part| verdict.assessment.about(part));
+    all.find_map(|statement| match (statement, kind) {
+        (Headline::Lost(records), HarmKind::Lost)
+        | (Headline::AtRisk(records), HarmKind::AtRisk)
+        | (Headline::Duplicated(records), HarmKind::Duplicated) => Some(*records),
+        (Headline::WriteOutage(outage), HarmKind::Waited)
+        | (Headline::ReadOutage(outage), HarmKind::Unread) => Some(total(&outage.intervals).0),
+        _ => None,
+    })
+}
+
+fn figures(case: &Case, claims: &mut Claims) {
+    let (verdict, figures) = (Verdict::new(&case.run, Lang::En), Figures::of(&case.run));
+    let advised = |kind| {
+        let harms = figures.harms().into_iter().filter(move |harm| harm.kind == kind);
+        harms.map(|harm| figures.amount(harm)).collect::<Vec<u64>>()
+    };
+    let explained = |kind| -> u64 {
+        let counts = verdict.why().subjects().iter().map(|subject| match (&subject.what, kind) {
+            (What::Lost { count, .. }, HarmKind::Lost)
+            | (What::AtRisk { count, .. }, HarmKind::AtRisk) => *count,
+            _ => 0,
+        });
+        counts.sum()
+    };
+    for kind in [HarmKind::Lost, HarmKind::AtRisk, HarmKind::Duplicated] {
+        let stated = stated(&verdict, kind).unwrap_or(0);
+        claims.check("advise", advised(kind).iter().sum::<u64>() == stated, &(kind, stated));
+        claims.check(
+            "why",
+            kind == HarmKind::Duplicated || explained(kind) == stated,
+            &(kind, stated),
+        );
+    }
+    for kind in [HarmKind::Waited, HarmKind::Unread] {
+        let is_same = stated(&verdict, kind).is_none_or(|time| advised(kind).contains(&time));
+        claims.check("advise on outages", is_same, &(advised(kind), verdict.lines()));
+    }
+    let longest =
+        verdict.ledger().partitions.iter().map(|it| it.time_without_working_leader()).max();
+    let longest = longest.filter(|time| *time > Micros::from_secs(1)).map(|time| time.0);
+    claims.check(
+        "leaderless",
+        advised(HarmKind::Leaderless).into_iter().max() == longest,
+        &longest,
+    );
+    // A search's first schedule adds nothing to the script.
+    let space = Space::around(&case.script, "crash=1".parse().unwrap()).unwrap();
+    let search = Search { space, numbers: 0..1, findings_max: 1 };
+    let finding = search.finding(0).map(|finding| search.shrunk(&finding));
+    let found = finding.iter().find_map(|finding| match finding.harm {
+        Harm::Lost(records) => Some((finding, records)),
+        _ => None,
+    });
+    let lost = stated(&verdict, HarmKind::Lost);
+    claims.check("search", found.map(|(_, records)| records) == lost, &(&finding, lost));
+    let (Some((finding, _)), Some(worst)) = (found, verdict.worst()) else { return };
+    let (worst, lines) = (verdict.why().explain(worst), verdict.lines());
+    let short = finding.sentences(Lang::En);
+    let sentences = Sentences::new(&case.run, Lang::En);
+    claims.check("search's words", short == [lines[0].clone(), sentences.gist(&worst)], &short);
+    for fault in worst.gist.blamed() {
+        let time = highwater_explain::message::figures::short_instant(fault.time);
+        claims.check("blame", lines.iter().any(|line| line.contains(&time)), &(&short, &lines));
+    }
+}
+
+#[test]
+fn all_commands_give_the_same_figure_and_blame_the_same_fault() {
+    for_scripts(1, figures);
+}
+
+#[test]
+fn without_its_only_trigger_a_run_has_another_result() {
+    for_scripts(1, |case, claims| {
+        let verdict = Verdict::new(&case.run, Lang::En);
+        let Some(worst) = verdict.worst().map(|worst| verdict.why().explain(worst)) else { return };
+        let blamed: Vec<&Fault> = worst.gist.blamed().collect();
+        let [trigger] = blamed[..] else { return };
+        let mut schedule = case.plan.schedule.clone();
+        // An action that had no effect, such as a second crash, would take the trigger's place.
+        let is_ignored = |index: u32| {
+            let ignored = TraceEvent::World(WorldEvent::ActionIgnored(index));
+            case.run.trace().facts.iter().any(|(_, fact)| fact.event == ignored)
+        };
+        let all = (0..).zip(std::mem::take(&mut schedule.actions));
+        let kept = all.filter(|(index, _)| *index != trigger.action && !is_ignored(*index));
+        schedule.actions = kept.map(|(_, timed)| timed).collect();
+        let without = finished(schedule);
+        let other = Verdict::new(&without, Lang::En);
+        let is_same =
+            |it: &Subject| Subject { fact: worst.subject.fact, ..it.clone() } == worst.subject;
+        let happens =
+            other.headline == verdict.headline && other.why().subjects().iter().any(is_same);
+        claims.check("trigger", !happens, &verdict.lines());
+    });
+}
+
+#[test]
+fn advice_tries_every_setting_that_a_reason_names() {
+    for_scripts(10, |case, claims| {
+        let verdict = Verdict::new(&case.run, Lang::En);
+        let mut advisor = Advisor::new(&case.script, &case.plan, &case.run);
+        if advisor.advice().is_empty() {
+            return;
+        }
+        advisor.finish();
+        let trials = advisor.advice().iter().flat_map(|advice| &advice.singles);
+        let tried: Vec<&str> = trials.map(|trial| trial.changes[0].setting().0).collect();
+        for subject in verdict.why().subjects() {
+            for setting in verdict.why().explain(subject).settings() {
+                claims.check(setting.key, tried.contains(&setting.key), &(subject, &tried));
+            }
+        }
+    });
+}

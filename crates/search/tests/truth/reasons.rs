@@ -1,0 +1,309 @@
+//! Every statement of a reason, held against the history at its instant.
+
+use crate::{Case, Claims, for_scripts};
+use highwater_explain::message::Sentences;
+use highwater_explain::why::{
+    Because, Eligibility, Fault, FaultKind, Gist, Point, Reason, Subject, Value, What, Why,
+};
+use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::{Acks, Event, Micros, NodeId, Time};
+use highwater_scenario::{Lang, keys};
+use highwater_sim::schedule::TimedAction;
+use highwater_sim::{Action, Process, Run, TraceEvent};
+
+/// The history, as far as it concerns one subject.
+struct Witness<'a> {
+    run: &'a Run,
+    subject: &'a Subject,
+}
+
+fn before(time: Time) -> Time {
+    Time(time.0.saturating_sub(1))
+}
+
+impl Witness<'_> {
+    /// Every state that the subject's partition had within an interval, both ends included.
+    fn states(&self, from: Time, to: Time) -> Vec<&PartitionRegistration> {
+        let known = self.subject.partition.and_then(|id| self.run.history().partition(id));
+        let changes = known.map_or(&[][..], |known| known.changes_until(to));
+        let first = changes.iter().rposition(|(at, ..)| *at < from).unwrap_or(0);
+        changes[first..].iter().map(|(_, _, change)| &*change.registration).collect()
+    }
+
+    /// Whether the partition was so at an instant, before or after what happened then.
+    fn was(&self, time: Time, is_so: impl Fn(&PartitionRegistration) -> bool) -> bool {
+        self.states(time, time).into_iter().any(is_so)
+    }
+
+    fn was_always(
+        &self,
+        from: Time,
+        to: Time,
+        is_so: impl Fn(&PartitionRegistration) -> bool,
+    ) -> bool {
+        from + Micros(1) >= to || self.states(from + Micros(1), before(to)).into_iter().all(is_so)
+    }
+
+    fn process(&self, node: NodeId, time: Time) -> Process {
+        if let Some(broker) = self.run.history().broker(node) {
+            return broker.states.iter().rfind(|(at, ..)| *at <= time).expect("from the start").1;
+        }
+        let view = self.run.view_at(time).expect("within the run");
+        let voter = view.voters.iter().find(|voter| voter.controller == node);
+        voter.map_or(view.controller, |voter| voter.process)
+    }
+
+    fn serves(&self, node: NodeId, time: Time) -> bool {
+        matches!(self.process(node, time), Process::Running | Process::Stopping)
+    }
+
+    fn has_working_leader(&self, time: Time) -> bool {
+        let leader = self.states(time, time).last().and_then(|now| now.leader);
+        leader.is_some_and(|leader| self.serves(leader, time))
+    }
+
+    /// Instants all over an interval, without its end.
+    fn during(&self, from: Time, to: Option<Time>) -> impl Iterator<Item = Time> {
+        let length = to.unwrap_or(self.run.now()).min(self.run.now()).since(from).0;
+        (0..8).filter(move |_| length > 0).map(move |step| Time(from.0 + (length - 1) * step / 7))
+    }
+
+    fn log_end(&self, node: NodeId, time: Time) -> Option<i64> {
+        let known = self.run.history().partition(self.subject.partition?)?;
+        known.replica(node)?.log_end_offset.at(time)
+    }
+
+    /// A gist leaves out a fault's end that came later, so `is_whole` says whether to check it.
+    fn fault(&self, fault: &Fault, is_whole: bool) -> bool {
+        let timed = &self.run.schedule().actions[fault.action as usize];
+        let until = fault.until.or((!is_whole).then_some(fault.time + Micros(1)));
+        let all = |node, is_so: Process| {
+            self.during(fault.time, until).all(|at| self.process(node, at) == is_so)
+        };
+        timed.at == fault.time
+            && match (fault.kind, &timed.action) {
+                (FaultKind::Crashed(node), Action::Crash(_)) => {
+                    all(node, Process::Down)
+                        && self.process(node, before(fault.time)) != Process::Down
+                }
+                (FaultKind::LostPower(node), Action::PowerLoss(_)) => all(node, Process::Down),
+                (FaultKind::Paused(node), Action::Pause(_)) => all(node, Process::Paused),
+                (FaultKind::Stopped(_), Action::Stop(_))
+                | (FaultKind::Cut(_), Action::Cut(_))
+                | (FaultKind::Slowed(..), Action::Slow(..))
+                | (FaultKind::SlowDisk(..), Action::SlowDisk(..)) => true,
+                _ => false,
+            }
+    }
+
+    fn lacks_controller(&self, down: &[NodeId], of: usize, time: Time) -> bool {
+        let is_down = |node: &NodeId| self.process(*node, time) != Process::Running;
+        let mut known = self.run.history().controllers.iter();
+        match down.len() {
+            0 => known.rfind(|(at, ..)| *at <= time).is_some_and(|(_, active, _)| active.is_none()),
+            count => 2 * count >= of && down.iter().all(is_down),
+        }
+    }
+
+    fn candidates(
+        &self,
+        replicas: &[(NodeId, Eligibility)],
+        chosen: Option<NodeId>,
+        at: Time,
+    ) -> bool {
+        let is_valid = |it: Eligibility| matches!(it, Eligibility::Valid | Eligibility::ValidByElr);
+        let is_true = |(node, eligibility): &(NodeId, Eligibility)| match eligibility {
+            Eligibility::Valid => self.was(at, |then| then.isr.contains(node)),
+            Eligibility::ValidByElr => self.was(at, |then| then.elr.contains(node)),
+            Eligibility::OutOfSync => self.was(at, |then| !then.isr.contains(node)),
+            _ => true,
+        };
+        replicas.iter().all(is_true)
+            && self.was(at, |then| then.leader == chosen)
+            && (chosen.is_some() || !replicas.iter().any(|(_, it)| is_valid(*it)))
+    }
+
+    /// Whether the subject's first record had waited for this long.
+    fn has_waited(&self, producer: NodeId, timeout: Value) -> Option<bool> {
+        let Value::Duration(timeout) = timeout else { return None };
+        let event = self.run.fact(self.subject.fact?)?.event;
+        let TraceEvent::Node(Event::Refused { first, .. }) = event else { return None };
+        let produced = &self.run.history().producers[self.run.producer_index(producer)?].produced;
+        let (sent, _) = produced.iter().find(|(_, count)| *count > first as i64)?;
+        Some(self.subject.time.since(sent) >= timeout)
+    }
+
+    fn is_fenced_or_down(&self, broker: NodeId, at: Time) -> Option<bool> {
+        let fenced = self.run.history().broker(broker)?.states.iter().rfind(|it| it.0 <= at)?.2;
+        Some(fenced || self.process(broker, at) != Process::Running)
+    }
+
+    /// `None` for a reason that states a rule, and nothing about this run.
+    fn reason(&self, reason: &Reason) -> Option<bool> {
+        use Because::*;
+        let (at, to) = (reason.time.unwrap_or(self.subject.time), self.subject.interval().1);
+        let leads = |leader: &NodeId, time| self.was(time, |then| then.leader == Some(*leader));
+        let is_member = |node: &NodeId, time| self.was(time, |then| then.isr.contains(node));
+        // A loss is dated by its first record.
+        let to = if matches!(self.subject.what, What::Lost { .. }) { self.run.now() } else { to };
+        let ever = |isr: &[NodeId]| self.states(Time::ZERO, to).iter().any(|then| then.isr == isr);
+        Some(match &reason.because {
+            Fault(fault) | Recovered(fault) => self.fault(fault, true),
+            Candidates { replicas, chosen, .. } => self.candidates(replicas, *chosen, at),
+            LastMemberStays { broker } => {
+                is_member(broker, at) && self.is_fenced_or_down(*broker, at)?
+            }
+            NoLeader { since, until } => {
+                let end = until.unwrap_or(self.run.now());
+                self.was_always(*since, end, |then| then.leader.is_none())
+                    && until.is_none_or(|until| self.was(until, |then| then.leader.is_some()))
+            }
+            LeaderGone { leader, replaced: Some(time) } => {
+                leads(leader, *time) && self.was(*time, |then| then.leader != Some(*leader))
+            }
+            LeaderGone { leader, replaced: None } => leads(leader, at),
+            LeaderMoved { leader, time } => self.was(*time, |then| then.leader == *leader),
+            LeaderStarting { leader } => self.process(*leader, at) == Process::Starting,
+            ElectedWithout { leader, time, end, .. } => {
+                let is_new = self.was(*time, |then| then.leader != Some(*leader));
+                is_new && leads(leader, *time) && self.log_end(*leader, *time) == Some(*end)
+            }
+            Deposed { leader, since } => self.was(*since, |then| then.leader != Some(*leader)),
+            IsrSince { isr, time } | MovedOnWithIsr { isr, time } => {
+                self.was(*time, |then| then.isr == *isr)
+            }
+            AcknowledgedBy { acks: Acks::None, .. } => return None,
+            AcknowledgedBy { isr, time, until, .. } => {
+                self.states(*time, *until).iter().any(|then| then.isr == *isr)
+            }
+            IsrTooSmall { isr, .. } | BelowMinIsr { isr } => {
+                let minimum = reason.settings.first().map(|it| it.value);
+                ever(isr) && matches!(minimum, Some(Value::Number(it)) if (isr.len() as u64) < it)
+            }
+            SmallIsrIsEnough { isr } | TooFewForAcks { isr, .. } | ElectionFollows { isr } => {
+                ever(isr)
+            }
+            JoinedIsr { replica, time } => is_member(replica, *time),
+            WasOut { replica, since } => self.was(*since, |then| !then.isr.contains(replica)),
+            EntersElr { replicas } => {
+                self.was(at, |then| replicas.iter().all(|it| then.elr.contains(it)))
+            }
+            NotCaughtUp { replica, .. } | TooFarBehind { replica, .. } | Silent { replica, .. } => {
+                self.states(Time::ZERO, at).iter().any(|then| then.isr.contains(replica))
+            }
+            HadBy { time, replicas, missing } => {
+                let least = replicas.iter().map(|it| self.log_end(*it, before(*time))).min();
+                least > Some(Some(0)) && missing.iter().all(|it| !replicas.contains(it))
+            }
+            CameBack { broker, started: Some(started), .. } => {
+                self.process(*broker, *started) != Process::Running
+            }
+            SessionEnded { last_contact, noticed, .. }
+            | SessionExpired { last_contact, noticed, .. } => {
+                let silence = noticed.since(*last_contact);
+                matches!(reason.settings[0].value, Value::Duration(it) if silence >= it)
+            }
+            NoController { down, of, since } => self.lacks_controller(down, *of, *since),
+            DeliveryTimeout { producer } | SendBlocked { producer } => {
+                self.has_waited(*producer, reason.settings.first()?.value)?
+            }
+            StillAt { replica } => self.log_end(*replica, self.run.now()) > Some(0),
+            Unread { position, high_watermark } => position < high_watermark,
+            _ => return None,
+        })
+    }
+
+    fn point(&self, gist: &Gist) -> Option<bool> {
+        use Point::*;
+        let first = gist.faults.first().map(|fault| fault.time);
+        let is_out = |from, to| self.during(from, to).all(|time| !self.has_working_leader(time));
+        Some(match &gist.point {
+            NoLeader { since, until } => is_out(*since, *until),
+            LeaderGone { replaced } => {
+                // The controller can elect a broker that has failed already.
+                let Fault { time, kind, .. } = gist.faults.last()?;
+                let known = self.run.history().partition(self.subject.partition?)?;
+                let terms = known.leaderships(replaced.unwrap_or(self.run.now()));
+                let ((elected, _), leader) = terms.iter().rfind(|(_, leader)| leader.is_some())?;
+                let mut from = *time.max(elected);
+                if matches!(kind, FaultKind::Stopped(_)) {
+                    from = before(replaced.unwrap_or(self.run.now())); // it serves while it stops
+                }
+                *leader == kind.node() && is_out(from, *replaced)
+            }
+            LeaderMoved { leader, time } | LedWithout { leader, time, .. } => {
+                self.was(*time, |then| then.leader == Some(*leader))
+            }
+            Deposed { leader, since } => self.was(*since, |then| then.leader != Some(*leader)),
+            TooFewInSync { isr, minimum } => (isr.len() as u64) < *minimum,
+            NobodyInSync { others } => {
+                let at = self.subject.time;
+                others.iter().all(|it| self.process(*it, at) == Process::Running)
+            }
+            OnlyHad { replicas, ended, .. } => {
+                replicas.len() == ended.len() && ended.iter().all(|it| self.fault(it, false))
+            }
+            NoController { down, of } if !down.is_empty() => {
+                self.lacks_controller(down, *of, gist.faults.last().map(|it| it.time).or(first)?)
+            }
+            _ => return None,
+        })
+    }
+}
+
+fn statements(case: &Case, claims: &mut Claims) {
+    let why = Why::new(&case.run);
+    for subject in why.subjects() {
+        let (witness, explanation) = (Witness { run: &case.run, subject }, why.explain(subject));
+        claims.check("has a reason", !explanation.reasons.is_empty(), subject);
+        for reason in &explanation.reasons {
+            let is_true = witness.reason(reason).unwrap_or(true);
+            claims.check(reason.because.name(), is_true, &(subject, reason));
+        }
+        let gist = &explanation.gist;
+        for gist in gist.earlier.as_deref().into_iter().chain([gist]).chain(gist.later.as_deref()) {
+            claims.check("gist", witness.point(gist).unwrap_or(true), &(subject, gist));
+            let faults = gist.faults.iter().all(|fault| witness.fault(fault, false));
+            claims.check("fault of a gist", faults, &(subject, gist));
+        }
+        if let What::StoppedItself { broker } = subject.what {
+            let is_stop = |it: &&TimedAction| it.action == Action::Stop(broker);
+            let mut stops = case.plan.schedule.actions.iter().filter(is_stop);
+            let was_stopping = witness.process(broker, before(subject.time)) == Process::Stopping;
+            claims.check(
+                "itself",
+                !was_stopping && !stops.any(|it| it.at == subject.time),
+                subject,
+            );
+        }
+    }
+}
+
+#[test]
+fn reasons_are_true_of_the_history() {
+    for_scripts(1, statements);
+}
+
+/// No sentence names a setting that the release lacks, or the other way to keep metadata.
+#[test]
+fn each_release_is_explained_by_its_own_mechanism() {
+    for_scripts(3, |case, claims| {
+        let (why, sentences) = (Why::new(&case.run), Sentences::new(&case.run, Lang::En));
+        let features = case.plan.schedule.features;
+        let missing = keys::all().filter(|key| !case.plan.generation.has(key));
+        let mut foreign: Vec<&str> = missing.map(|key| key.name).collect();
+        foreign.extend(if features.kraft { &["ZooKeeper"][..] } else { &["fence", "KIP-631"] });
+        foreign.extend(
+            (!features.eligible_leader_replicas && case.plan.generation.version().0 < 4)
+                .then_some("ELR"),
+        );
+        foreign.extend((!features.alter_partition).then_some("refused the ISR"));
+        for subject in why.subjects() {
+            let explanation = why.explain(subject);
+            let mut text = sentences.explanation(&explanation).join(" ");
+            text.extend(explanation.references().iter().map(|reference| reference.title()));
+            let found = foreign.iter().find(|word| text.contains(**word));
+            claims.check(found.unwrap_or(&"mechanism"), found.is_none(), &text);
+        }
+    });
+}

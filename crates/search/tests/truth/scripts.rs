@@ -1,0 +1,103 @@
+//! Random scripts of every release, with ZooKeeper or with one or three controllers. Many end in
+//! the middle of a failure.
+
+use highwater_sim::rng::{Purpose, Rng};
+use std::fmt::Write;
+
+const RELEASES: [&str; 16] = [
+    "0.8.1", "0.8.2", "0.9", "0.10.1", "0.10", "0.11", "2.0", "2.4", "2.8", "3.3", "3.6", "3.9",
+    "4.0", "4.3", "4.3", "4.3",
+];
+
+struct Dice(Rng);
+
+impl Dice {
+    fn between(&mut self, least: u64, most: u64) -> u64 {
+        least + self.0.below(most - least + 1)
+    }
+
+    fn one_in(&mut self, times: u64) -> bool {
+        self.0.below(times) == 0
+    }
+
+    fn of<T: Copy>(&mut self, all: &[T]) -> T {
+        all[self.0.below(all.len() as u64) as usize]
+    }
+}
+
+pub fn script(seed: u64) -> String {
+    generate(seed, true)
+}
+
+/// The same script without its failures.
+pub fn healthy(seed: u64) -> String {
+    generate(seed, false)
+}
+
+fn generate(seed: u64, fails: bool) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 0));
+    let release = dice.of(&RELEASES);
+    let is_kraft = release >= "3.3";
+    let has_voters = is_kraft && dice.one_in(2);
+    let brokers = dice.between(2, 4);
+    let mut text = format!("kafka {release}\nseed {}\nbrokers 1..{brokers}", seed + 1);
+    if dice.one_in(2) {
+        text.push_str(" replica.lag.time.max.ms=4s");
+    }
+    text.push_str(if has_voters { "\ncontrollers 101..103\n" } else { "\n" });
+    let (partitions, factor) = (dice.of(&[1, 1, 2, 3]), dice.between(2, brokers.min(3)));
+    let _ = write!(text, "topic t partitions={partitions} replication.factor={factor}");
+    if release != "0.8.1" && dice.one_in(2) {
+        text.push_str(" min.insync.replicas=2");
+    }
+    if release != "0.8.1" && dice.one_in(3) {
+        let _ = write!(text, " unclean.leader.election.enable={}", dice.one_in(2));
+    }
+    for name in &["p", "q"][..dice.of(&[1, 1, 2])] {
+        let (acks, rate) = (dice.of(&["all", "all", "all", "1", "1", "0"]), dice.between(1, 30));
+        let _ = write!(text, "\nproducer {name} acks={acks} rate={rate}/s");
+        if release >= "2.4" && dice.one_in(3) {
+            text.push_str(" request.timeout.ms=3s delivery.timeout.ms=8s");
+        }
+    }
+    text.push_str(if dice.one_in(2) { "\nconsumer c\n" } else { "\n" });
+    if dice.one_in(5) {
+        let _ = writeln!(text, "network latency={}", dice.of(&["20ms", "200ms"]));
+    }
+    let keeper = if is_kraft { "controller" } else { "zookeeper" };
+    for _ in 0..if fails { dice.between(1, 5) } else { 0 } {
+        let at = dice.between(1_000, 25_000);
+        let _ = writeln!(text, "at {at}ms {}", failure(dice, brokers, keeper, has_voters));
+    }
+    let _ = writeln!(text, "run {}s", dice.between(26, 50));
+    text
+}
+
+fn failure(dice: &mut Dice, brokers: u64, keeper: &str, has_voters: bool) -> String {
+    let one = dice.between(1, brokers);
+    let other = one % brokers + 1;
+    let keeper = match has_voters && dice.one_in(2) {
+        true => dice.of(&["controller 101", "controller 102", "controllers 101..102"]),
+        false => keeper,
+    };
+    let arrow = dice.of(&["->", "<->"]);
+    let failure = match dice.between(0, 15) {
+        0..=2 => format!("crash broker {one}"),
+        3 | 4 => format!("power-loss broker {one}"),
+        5 => format!("power-loss brokers 1..{}", dice.between(2, brokers)),
+        6 => format!("stop broker {one}"),
+        7 | 8 => format!("pause broker {one}"),
+        9 => format!("cut broker {one} {arrow} broker {other}"),
+        10 => format!("cut broker {one} {arrow} {}", dice.of(&["all", keeper])),
+        11 => format!("cut producer p {arrow} broker {one}"),
+        12 => {
+            format!("slow broker {one} {arrow} broker {other} latency={}ms", dice.between(50, 900))
+        }
+        13 => format!("slow disk of broker {one} latency={}ms", dice.between(20, 300)),
+        _ => format!("{} {keeper}", dice.of(&["crash", "pause"])),
+    };
+    match dice.one_in(3) {
+        true => failure,
+        false => format!("{failure} for {}ms", dice.between(100, 20_000)),
+    }
+}

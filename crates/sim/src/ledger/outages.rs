@@ -1,0 +1,104 @@
+//! Outages as a client saw them: it had something to write or to read, and nothing got through.
+
+use super::availability::total;
+use super::{DELAY, Interval, merged};
+use crate::schedule::Schedule;
+use highwater_protocol::{Micros, PartitionId, Time};
+use std::cmp::Reverse;
+
+/// The outages of one client. Each is longer than [`DELAY`], and than the client's usual wait.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Outages {
+    /// When nothing got through in any partition.
+    pub whole: Vec<Interval>,
+    /// When nothing got through in one partition. Ascending by id; only partitions with an outage.
+    pub partitions: Vec<(PartitionId, Vec<Interval>)>,
+}
+
+impl Outages {
+    pub fn is_empty(&self) -> bool {
+        self.partitions.is_empty()
+    }
+
+    /// The partition with the most time in outages, and its outages.
+    pub fn worst(&self) -> Option<(PartitionId, &[Interval])> {
+        let worst = self.partitions.iter().max_by_key(|(id, own)| (total(own), Reverse(*id)));
+        worst.map(|(id, own)| (*id, &own[..]))
+    }
+
+    /// Whether these outages of one partition say more than those of all partitions together.
+    pub fn exceed_whole(&self, own: &[Interval]) -> bool {
+        self.whole.is_empty() || total(own) > total(&self.whole) + DELAY
+    }
+
+    /// How long the client was out in all: in its worst partition, or in all of them if that is
+    /// about the same.
+    pub fn time(&self) -> Micros {
+        let worst = self.worst().map(|(_, own)| own).filter(|own| self.exceed_whole(own));
+        total(worst.unwrap_or(&self.whole))
+    }
+
+    /// Whether one lasts until a time.
+    pub fn lasts_until(&self, end: Time) -> bool {
+        self.partitions.iter().any(|(_, own)| own.last().is_some_and(|(_, to)| *to == end))
+    }
+
+    /// Keeps those of a client's waits that are outages. `whole` are its waits over all partitions.
+    pub(super) fn of(
+        whole: Vec<Interval>,
+        partitions: impl Iterator<Item = (PartitionId, Vec<Interval>)>,
+        usual: UsualWait,
+        unavailable: &[Vec<Interval>],
+    ) -> Outages {
+        let is_longer = |(from, to): &Interval, than: Micros| to.since(*from) > DELAY + than;
+        let outages = partitions.filter_map(|(id, mut waits)| {
+            let unavailable = unavailable.get(usize::from(id.0)).map_or(&[][..], Vec::as_slice);
+            waits.retain(|wait| {
+                is_longer(wait, usual.chosen + usual.network)
+                    || is_longer(wait, usual.chosen) && clipped(unavailable, *wait).next().is_some()
+            });
+            (!waits.is_empty()).then_some((id, waits))
+        });
+        let partitions: Vec<(PartitionId, Vec<Interval>)> = outages.collect();
+        let any = merged(partitions.iter().flat_map(|(_, own)| own).copied().collect());
+        let is_outage = |wait: &Interval| {
+            is_longer(wait, usual.chosen) && clipped(&any, *wait).next().is_some()
+        };
+        Outages { whole: whole.into_iter().filter(is_outage).collect(), partitions }
+    }
+}
+
+/// How long a client may wait although nothing has failed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct UsualWait {
+    /// By its own settings, such as `linger.ms`.
+    pub chosen: Micros,
+    /// Because the script's links are slow from the start.
+    pub network: Micros,
+}
+
+impl UsualWait {
+    /// A request and the replication behind it take two round trips, and a broker handles the
+    /// `requests` of a connection one at a time. Connecting and getting metadata take two more.
+    pub(super) fn new(schedule: &Schedule, chosen: Micros, requests: u16) -> UsualWait {
+        let environment = &schedule.environment;
+        let links = environment.links.iter().map(|link| {
+            link.latency.unwrap_or(environment.latency) + link.jitter.unwrap_or(environment.jitter)
+        });
+        let link = links.fold(environment.latency + environment.jitter, Micros::max);
+        let fetches =
+            schedule.brokers.iter().map(|spec| match spec.config.replica_fetch_min_bytes {
+                0 | 1 => spec.config.fetch_send_time,
+                _ => spec.config.fetch_send_time + spec.config.replica_fetch_wait_max_ms,
+            });
+        let round_trip = link * 2 + fetches.max().unwrap_or_default();
+        UsualWait { chosen, network: round_trip * (2 * u64::from(requests) + 2) }
+    }
+}
+
+/// The parts of ascending intervals that lie within another one.
+pub fn clipped(intervals: &[Interval], (from, to): Interval) -> impl Iterator<Item = Interval> {
+    let later = &intervals[intervals.partition_point(|(_, end)| *end <= from)..];
+    let within = later.iter().take_while(move |(start, _)| *start < to);
+    within.map(move |(start, end)| ((*start).max(from), (*end).min(to)))
+}

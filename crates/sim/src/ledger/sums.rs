@@ -1,0 +1,99 @@
+//! The fates of records in numbers, for runs with or without a history.
+
+use super::Answer;
+use super::locations::Locations;
+use super::pieces::{AnsweredRange, Piece, Response, pieces};
+use crate::outcome::{Outcome, ProducerOutcome};
+use crate::plan::Plan;
+use crate::value_runs::ValueRuns;
+use crate::world::World;
+use highwater_protocol::{ErrorCode, Event, order};
+
+/// The responses to one producer, without their times.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Answers {
+    produced: u64,
+    acknowledged: ValueRuns,
+    failed: Vec<(ErrorCode, ValueRuns)>,
+}
+
+impl Answers {
+    pub(crate) fn note(&mut self, event: &Event) {
+        match *event {
+            Event::Produced { count, .. } => self.produced += u64::from(count),
+            Event::Acknowledged { first, count, .. } => {
+                self.acknowledged.insert(first, u64::from(count));
+            }
+            Event::Refused { first, count, error, .. } => {
+                self.failed_with(error).insert(first, u64::from(count));
+            }
+            _ => {}
+        }
+    }
+
+    fn failed_with(&mut self, error: ErrorCode) -> &mut ValueRuns {
+        let known = self.failed.iter().position(|(known, _)| *known == error);
+        let index = known.unwrap_or_else(|| {
+            self.failed.push((error, ValueRuns::default()));
+            self.failed.len() - 1
+        });
+        &mut self.failed[index].1
+    }
+
+    /// In ascending order of values.
+    fn responses(&self) -> Vec<AnsweredRange> {
+        let failed = self.failed.iter().map(|(error, values)| (Answer::of_error(*error), values));
+        let mut responses = Vec::new();
+        for (answer, values) in failed.chain([(Answer::Acknowledged, &self.acknowledged)]) {
+            let runs = values.to_runs().into_iter();
+            responses
+                .extend(runs.map(|(first, count)| (first, first + count, Response::new(answer))));
+        }
+        order::sort_by_key(&mut responses, |(first, ..)| *first);
+        responses
+    }
+}
+
+pub(crate) fn outcome(plan: &Plan, world: &World, answers: &[Answers]) -> Outcome {
+    let locations = Locations::of(plan, world, &[]);
+    let of = |(index, own): (usize, &Answers)| {
+        sum(&pieces(&locations, index, &own.responses(), own.produced))
+    };
+    Outcome { producers: answers.iter().enumerate().map(of).collect() }
+}
+
+fn sum(pieces: &[Piece]) -> ProducerOutcome {
+    let mut sum = ProducerOutcome::default();
+    let [mut lost, mut at_risk, mut duplicated] = [(); 3].map(|()| ValueRuns::default());
+    for piece in pieces {
+        let (answer, count) = (piece.response.answer, piece.end - piece.first);
+        sum.produced += count;
+        match answer {
+            Answer::Acknowledged => sum.acknowledged += count,
+            Answer::Refused(_) => sum.refused += count,
+            Answer::TimedOut => sum.timed_out += count,
+            Answer::Pending => sum.pending += count,
+        }
+        if answer.is_failure() && piece.presence.is_kept() {
+            sum.failed_but_present += count;
+        }
+        if answer.is_lost_with(piece.presence) {
+            lost.insert(piece.first, count);
+        }
+        if piece.risk.is_some() {
+            at_risk.insert(piece.first, count);
+        }
+        if !piece.copies.is_empty() {
+            sum.duplicated += count * piece.copies.len() as u64;
+            duplicated.insert(piece.first, count);
+        }
+    }
+    ProducerOutcome {
+        lost: lost.len(),
+        lost_values: lost.to_runs(),
+        at_risk: at_risk.len(),
+        at_risk_values: at_risk.to_runs(),
+        duplicated_values: duplicated.to_runs(),
+        ..sum
+    }
+}

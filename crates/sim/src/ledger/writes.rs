@@ -1,0 +1,116 @@
+//! When none of a producer's writes succeeded.
+
+use super::outages::{Outages, UsualWait, clipped};
+use super::pieces::AnsweredRange;
+use super::{Answer, DELAY, Interval, Sources, merged};
+use crate::pause::{self, pause};
+use highwater_protocol::{Micros, PartitionId, Time};
+use std::collections::BTreeMap;
+
+/// The writes of a producer to one partition, or to all.
+#[derive(Clone, Debug, Default)]
+struct Writes {
+    last_success: Time,
+    /// From one success to the next, where that took longer than [`DELAY`].
+    gaps: Vec<Interval>,
+    /// From `send` to the response, for records that were late, failed or are still pending.
+    attempts: Vec<Interval>,
+}
+
+impl Writes {
+    fn succeeded(&mut self, time: Time) {
+        if time.since(self.last_success) > DELAY {
+            self.gaps.push((self.last_success, time));
+        }
+        self.last_success = time;
+    }
+
+    /// In each gap, the time from the first attempt to the last. A producer whose writes fail at
+    /// once is out until the next success, unless it has stopped trying.
+    fn waits(mut self, end: Time) -> Vec<Interval> {
+        self.succeeded(end);
+        let attempts = merged(self.attempts);
+        let wait = |gap: &Interval| {
+            let (from, to) = clipped(&attempts, *gap).reduce(|first, last| (first.0, last.1))?;
+            Some((from, if gap.1.since(to) <= DELAY { gap.1 } else { to }))
+        };
+        self.gaps.iter().filter_map(wait).collect()
+    }
+}
+
+pub(super) fn usual_wait(sources: &Sources, producer: usize) -> UsualWait {
+    let schedule = &sources.plan.schedule;
+    let config = &schedule.producers[producer].config;
+    UsualWait::new(schedule, config.linger_ms, config.max_in_flight_requests_per_connection)
+}
+
+/// `unavailable` says for each partition when it could take no writes with acks=all.
+pub(super) async fn outages(
+    sources: &Sources<'_>,
+    producer: usize,
+    responses: &[AnsweredRange],
+    unavailable: &[Vec<Interval>],
+) -> Outages {
+    let (now, produced) = (sources.history.now, &sources.history.producers[producer].produced);
+    let sent = |value: u64| {
+        let index = produced.index_above(value as i64, 0..produced.len());
+        if index < produced.len() { produced.get(index).0 } else { now }
+    };
+    let notes = &sources.notes.acknowledgements[producer];
+    let mut whole = Writes::default();
+    let mut partitions: BTreeMap<PartitionId, Writes> = BTreeMap::new();
+    for (index, batch) in notes.iter().enumerate() {
+        if index.is_multiple_of(pause::ITEMS) {
+            pause().await;
+        }
+        whole.succeeded(batch.time);
+        partitions.entry(batch.partition).or_default().succeeded(batch.time);
+    }
+    for (first, end, response) in responses {
+        let Some(partition) = response.partition else { continue };
+        let attempts: Vec<Interval> = match response.answer {
+            Answer::Acknowledged if !response.late => continue,
+            Answer::Acknowledged => {
+                let batches = response.batches((*first, *end), notes);
+                merged(batches.map(|(value, time)| (sent(value), time)).collect())
+            }
+            _ => {
+                let (from, to) = (sent(*first), response.times.map_or(now, |(time, _)| time));
+                vec![(from, to.max(from + Micros(1)))]
+            }
+        };
+        whole.attempts.extend(&attempts);
+        partitions.entry(partition).or_default().attempts.extend(attempts);
+    }
+    let partitions = partitions.into_iter().map(|(id, own)| (id, own.waits(now)));
+    Outages::of(whole.waits(now), partitions, usual_wait(sources, producer), unavailable)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ms(millis: u64) -> Time {
+        Time(millis * 1_000)
+    }
+
+    fn waits(successes: &[u64], attempts: &[(u64, u64)]) -> Vec<Interval> {
+        let attempts = attempts.iter().map(|(from, to)| (ms(*from), ms(*to))).collect();
+        let mut writes = Writes { attempts, ..Writes::default() };
+        successes.iter().for_each(|time| writes.succeeded(ms(*time)));
+        writes.waits(ms(60_000))
+    }
+
+    #[test]
+    fn an_idle_producer_does_not_wait() {
+        assert_eq!(waits(&[1_000, 30_000], &[]), []);
+        assert_eq!(waits(&[1_000, 30_000], &[(25_000, 30_000)]), [(ms(25_000), ms(30_000))]);
+    }
+
+    #[test]
+    fn quick_failures_last_while_the_producer_keeps_trying() {
+        let failures: Vec<_> = (5..9).map(|second| (second * 1_000, second * 1_000 + 2)).collect();
+        assert_eq!(waits(&[4_000, 9_000], &failures), [(ms(5_000), ms(9_000))]);
+        assert_eq!(waits(&[4_000, 50_000], &failures), [(ms(5_000), ms(8_002))]);
+    }
+}
