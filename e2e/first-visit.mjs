@@ -72,7 +72,7 @@ export async function firstVisit(folder, recorder) {
         await page.waitForSelector(":root:not([data-busy])");
       }
       await page.click(by("cure"));
-      await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
+      await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
       // On a phone the script is on a page of its own.
       if (width > 1000) await write(page, SCRIPT);
       await note(1);

@@ -47,7 +47,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     await inSight(page, by("cure"));
     const loss = await inSight(page, by("verdict"));
     await page.click(by("cure"));
-    await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
+    await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
     assert.match(await script(page), /^producer web acks=all rate=50\/s$/m);
     assert.match(await page.textContent(by("note")), /With acks=all, 0 records were lost instead of 10\. Trade-off: median latency rises/);
     assert.equal(await page.locator(".seg.lost").count(), 0);
@@ -75,7 +75,7 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await inSight(page, by("cure"));
     await fitsAcross(page);
     await page.click(by("cure"));
-    await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
+    await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
     await page.waitForSelector(`${by("charts")} svg`);
     if (width >= 640) await inSight(page, `${by("charts")} .canvas`);
     await uncovered(page, ".note, .brand, .verdict .sentence, .lane .strip");

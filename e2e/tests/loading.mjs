@@ -125,7 +125,7 @@ test("the first picture answers \"Why?\" at once, before a later tap is carried 
   await uncovered(page, '[data-early="why-reason"]');
   await page.click('[data-early="cure"]');
   start();
-  await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
+  await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
 });
 
 test("the page is busy until it is drawn, also if drawing takes several tasks", async ({ page, url }) => {

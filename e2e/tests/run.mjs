@@ -14,7 +14,7 @@ const cursorAt = (page, text) =>
 test("an example is on screen where it gets interesting, with charts", async ({ page, url }) => {
   await openWorked(page, url);
   assert.match(await page.title(), /^Two brokers crash and return/);
-  assert.equal(await page.getAttribute(by("verdict"), "data-tone"), "good");
+  assert.equal(await page.getAttribute(by("verdict"), "data-tone"), "fair");
   const shapes = await page.locator(`${by("charts")} svg rect, ${by("charts")} svg path`).count();
   assert.ok(shapes > 30, `${shapes} shapes in the charts`);
   const expectations = page.locator(by("expectations"));

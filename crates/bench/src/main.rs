@@ -10,6 +10,7 @@ mod probe;
 mod queue;
 mod record;
 mod search;
+mod why;
 
 use cpu_time::ProcessTime;
 use highwater_sim::{Run, Schedule};
@@ -59,7 +60,8 @@ fn main() -> ExitCode {
             row.did = did;
         }
     }
-    let good = report(&rows) & (!only.is_empty() || report_recording(&rows, &options));
+    let good =
+        report(&rows) & report_why(&rows) & (!only.is_empty() || report_recording(&rows, &options));
     if good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
@@ -89,6 +91,8 @@ const BATCHED: &str = "cluster, linger.ms=5";
 const CRASHES: &str = "search, a crash";
 const FOUR_KINDS: &str = "search, four kinds";
 const ODDS: &str = "odds of a loss";
+const WHY_FEW: &str = "why, 30 partitions";
+const WHY_MANY: &str = "why, 300 partitions";
 /// Clusters of which the guarantees are checked: without checks, and with them.
 const CHECKED: [(&str, &str); 2] =
     [(RECORDED, "3 brokers, checked"), ("50 brokers", "50 brokers, checked")];
@@ -125,6 +129,8 @@ fn rows(options: &Options) -> Vec<Row> {
         row(CRASHES, Box::new(|| search::schedules("crash=1"))),
         row(FOUR_KINDS, Box::new(|| search::schedules("crash=1,pause=1,cut=1,restart=1"))),
         row(ODDS, Box::new(search::odds_of_a_loss)),
+        row(WHY_FEW, Box::new(|| why::everything(30))),
+        row(WHY_MANY, Box::new(|| why::everything(300))),
     ]
 }
 
@@ -169,6 +175,21 @@ fn report(rows: &[Row]) -> bool {
     good
 }
 
+/// How `why` grows with the partitions, if both of its rows ran, and whether its goal was met.
+fn report_why(rows: &[Row]) -> bool {
+    let best = |name| rows.iter().find(|row| row.name == name).map(|row| row.best.as_secs_f64());
+    let Some((few, many)) = best(WHY_FEW).zip(best(WHY_MANY)) else { return true };
+    let ratio = many / few;
+    tell("why, 300 to 30", &format!("{ratio:.1} x"), &why::GOAL.to_string(), ratio <= why::GOAL)
+}
+
+/// Prints a figure beside its goal, and returns whether that was met.
+fn tell(what: &str, measured: &str, goal: &str, met: bool) -> bool {
+    let verdict = if met { "met" } else { "MISSED" };
+    println!("{what:<22}{measured:>12}  goal {goal} {verdict}");
+    met
+}
+
 /// What recording costs, and whether its goals were met.
 fn report_recording(rows: &[Row], options: &Options) -> bool {
     let best = |name| {
@@ -180,22 +201,21 @@ fn report_recording(rows: &[Row], options: &Options) -> bool {
     let bytes = record::bytes(&run).div_ceil(run.trace().count.max(1));
     let jump = record::jump(&run);
     let milliseconds = |time: Duration| format!("{:.1} ms", time.as_secs_f64() * 1e3);
-    let tell = |what: &str, measured: String, goal: String, met: bool| {
-        let verdict = if met { "met" } else { "MISSED" };
-        println!("{what:<22}{measured:>12}  goal {goal} {verdict}");
-        met
-    };
     let mut checking = true;
     for (unchecked, checked) in CHECKED {
         let ratio = best(checked) / best(unchecked);
         let goal = CHECKED_GOAL;
-        checking &= tell(checked, format!("{ratio:.2} x"), goal.to_string(), ratio <= goal);
+        checking &= tell(checked, &format!("{ratio:.2} x"), &goal.to_string(), ratio <= goal);
     }
-    let recording =
-        tell("recording", format!("{ratio:.2} x"), record::GOAL.to_string(), ratio <= record::GOAL);
+    let recording = tell(
+        "recording",
+        &format!("{ratio:.2} x"),
+        &record::GOAL.to_string(),
+        ratio <= record::GOAL,
+    );
     let goal = record::BYTES_GOAL;
-    let memory = tell("bytes a fact", bytes.to_string(), goal.to_string(), bytes <= goal);
+    let memory = tell("bytes a fact", &bytes.to_string(), &goal.to_string(), bytes <= goal);
     let goal = record::JUMP_GOAL;
-    let jump = tell("longest jump", milliseconds(jump), milliseconds(goal), jump <= goal);
+    let jump = tell("longest jump", &milliseconds(jump), &milliseconds(goal), jump <= goal);
     checking & recording & memory & jump
 }

@@ -120,6 +120,7 @@ impl<'a> Verdict<'a> {
                 What::Lost { producer, .. } => {
                     (producer, matches!(expectation.measure, Measure::Lost | Measure::LostValues))
                 }
+                What::AtRisk { producer, .. } => (producer, expectation.measure == Measure::AtRisk),
                 What::Duplicated { producer, .. } => (
                     producer,
                     matches!(expectation.measure, Measure::Duplicated | Measure::DuplicatedValues),

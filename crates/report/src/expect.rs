@@ -243,6 +243,7 @@ fn counted(measure: Measure, producer: &ProducerOutcome) -> u64 {
         Measure::TimedOut => producer.timed_out,
         Measure::Pending => producer.pending,
         Measure::Lost => producer.lost,
+        Measure::AtRisk => producer.at_risk,
         Measure::Duplicated => producer.duplicated,
         _ => producer.failed_but_present,
     }

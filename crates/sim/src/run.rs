@@ -62,6 +62,7 @@ pub struct Run {
     pub(crate) snapshots: Option<Snapshots>,
     /// Where a look back has come to last: looks go on from there where they can.
     pub(crate) visited: RefCell<Option<World>>,
+    pub(crate) blocks: RefCell<crate::slice::Blocks>,
     checks: Option<Checks>,
     turns: u64,
     events_max: u64,
@@ -100,6 +101,7 @@ impl Run {
             recorder,
             snapshots,
             visited: RefCell::default(),
+            blocks: RefCell::default(),
             checks: None,
             turns: 0,
             events_max: EVENTS_MAX,

@@ -11,6 +11,15 @@ use crate::trace::{Fact, TraceEvent};
 use crate::travel::staged;
 use crate::world::{Turn, World};
 use highwater_protocol::{Event, FactId, Time};
+use std::collections::VecDeque;
+
+/// Blocks of consecutive facts that were replayed, the oldest first.
+pub(crate) type Blocks = VecDeque<Vec<(FactId, Fact)>>;
+
+/// A block takes about as long to replay as the way from a snapshot to its start.
+const BLOCK_FACTS: u32 = 8_192;
+/// Together they take some 15 MB.
+const BLOCKS_MAX: usize = 32;
 
 impl Run {
     /// The fact of this number, kept or not; `None` if there is none (yet).
@@ -18,7 +27,7 @@ impl Run {
         if id >= self.world.outbox.next_fact() {
             return None;
         }
-        self.kept(id).or_else(|| self.facts_up_to(id, id).last().map(|(_, fact)| *fact))
+        self.kept(id).or_else(|| self.facts_from_to(id, id).last().map(|(_, fact)| *fact))
     }
 
     /// The chain of causes from the fact of this number backwards, that fact first: at most
@@ -26,14 +35,9 @@ impl Run {
     /// timer, what a producer sends at its own pace.
     pub fn causes(&self, id: FactId, limit: usize) -> Vec<(FactId, Fact)> {
         let mut chain = Vec::new();
-        let mut replayed: Vec<(FactId, Fact)> = Vec::new();
         let mut next = id;
         while chain.len() < limit && next < self.world.outbox.next_fact() {
-            let found = self.kept(next).or_else(|| find(&replayed, next));
-            let fact = found.unwrap_or_else(|| {
-                replayed = self.facts_up_to(next, FactId(0));
-                find(&replayed, next).expect("a replay ends with the fact it is for")
-            });
+            let fact = self.kept(next).unwrap_or_else(|| self.replayed(next));
             chain.push((next, fact));
             debug_assert!(fact.cause == FactId::NONE || fact.cause < next, "causes come first");
             next = fact.cause;
@@ -61,19 +65,35 @@ impl Run {
         find(&self.trace().facts, id)
     }
 
-    /// Every fact of the turns from the snapshot before the one of this number up to that, or only
-    /// of those turns that end after fact `from`.
-    fn facts_up_to(&self, id: FactId, from: FactId) -> Vec<(FactId, Fact)> {
-        let mut facts = Vec::new();
-        let mut world = self.before_fact(id);
-        if id < world.outbox.next_fact() {
-            self.read_events(&stage::set(&self.plan), CONTROLLER, &mut facts);
-        } else {
-            let has_passed = |world: &World| world.outbox.next_fact() > id;
-            self.read_until(&mut world, self.now(), has_passed, from, &mut facts);
-            self.visited.replace(Some(world));
+    /// A routine fact, from the cache if its block is there. The chains of causes of different
+    /// partitions lie close together, so they share blocks.
+    fn replayed(&self, id: FactId) -> Fact {
+        let mut blocks = self.blocks.borrow_mut();
+        if let Some(fact) = blocks.iter().rev().find_map(|block| find(block, id)) {
+            return fact;
         }
-        facts.truncate(facts.partition_point(|(other, _)| *other <= id));
+        let first = id.0 - id.0 % BLOCK_FACTS;
+        let end = first.saturating_add(BLOCK_FACTS).min(self.world.outbox.next_fact().0);
+        let block = self.facts_from_to(FactId(first), FactId(end - 1));
+        let fact = find(&block, id).expect("a replay has every fact of its range");
+        if blocks.len() == BLOCKS_MAX {
+            blocks.pop_front();
+        }
+        blocks.push_back(block);
+        fact
+    }
+
+    /// Every fact from number `first` to `last`, both included.
+    fn facts_from_to(&self, first: FactId, last: FactId) -> Vec<(FactId, Fact)> {
+        let mut facts = Vec::new();
+        let mut world = self.before_fact(first);
+        if first < world.outbox.next_fact() {
+            self.read_events(&stage::set(&self.plan), CONTROLLER, &mut facts);
+        }
+        let has_passed = |world: &World| world.outbox.next_fact() > last;
+        self.read_until(&mut world, self.now(), has_passed, first, &mut facts);
+        self.visited.replace(Some(world));
+        facts.retain(|(id, _)| (first..=last).contains(id));
         facts
     }
 

@@ -3124,6 +3124,7 @@ goal-refused = { $records } refused
 goal-timed-out = { $records } timed out
 goal-pending = { $records } pending
 goal-lost = { $records } lost
+goal-at-risk = { $records } at risk
 goal-duplicated = { $records } duplicated
 goal-failed-but-present = { $records } refused or timed out, but written to the log
 goal-is-none = { $what }: none

@@ -2244,6 +2244,7 @@ goal-refused = 被拒绝的消息{ $records }
 goal-timed-out = 结果未知的消息{ $records }
 goal-pending = 等待响应的消息{ $records }
 goal-lost = 丢失的消息{ $records }
+goal-at-risk = 有丢失风险的消息{ $records }
 goal-duplicated = 重复的消息{ $records }
 goal-failed-but-present = 被拒绝或超时却已写入日志的消息{ $records }
 goal-is-none = { $what }：无

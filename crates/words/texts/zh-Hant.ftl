@@ -2244,6 +2244,7 @@ goal-refused = 被拒絕的訊息{ $records }
 goal-timed-out = 結果未知的訊息{ $records }
 goal-pending = 等待回應的訊息{ $records }
 goal-lost = 遺失的訊息{ $records }
+goal-at-risk = 有遺失風險的訊息{ $records }
 goal-duplicated = 重複的訊息{ $records }
 goal-failed-but-present = 被拒絕或逾時卻已寫入日誌的訊息{ $records }
 goal-is-none = { $what }：無

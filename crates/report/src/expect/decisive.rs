@@ -39,7 +39,7 @@ impl Check<'_> {
                 );
                 is_told && own == Some(fact.node)
             }),
-            Measure::Produced | Measure::Acknowledged | Measure::Pending => None,
+            Measure::Produced | Measure::Acknowledged | Measure::Pending | Measure::AtRisk => None,
             _ => self.last_change(),
         }
     }

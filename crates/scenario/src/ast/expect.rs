@@ -49,6 +49,7 @@ highwater_words::words! {
         Diverged = "diverged",
         Position = "position",
         Read = "read",
+        AtRisk = "at risk",
     }
 
     pub enum Comparison {
@@ -66,7 +67,7 @@ highwater_words::words! {
 impl Measure {
     /// Whether it counts records of producers: `records of web lost`.
     pub fn counts_records(self) -> bool {
-        self <= Measure::FailedButPresent
+        self <= Measure::FailedButPresent || self == Measure::AtRisk
     }
 }
 
