@@ -53,6 +53,7 @@ test("a click on an event asks about that one", async ({ page, url }) => {
 test("what would have helped is found by trying, and tried with a click", async ({ page, url }) => {
   await open(page, url);
   await preset(page, "sync-vs-async");
+  await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
   await editor(page);
   const before = await script(page);
   const place = () => page.locator(by("quick-1")).boundingBox();

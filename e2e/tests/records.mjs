@@ -60,7 +60,8 @@ test("every fate is counted as the tool counts, and filters the list", async ({ 
   const shown = await cells.evaluateAll((all) => all.map((cell) => Number(cell.dataset.ppm)));
   const lifetime = report.end_us - known.since_us;
   const led = Math.floor(((lifetime - known.no_working_leader_us) * 1e6) / lifetime);
-  assert.deepEqual(shown, [led, known.progress_ppm]);
+  const written = Math.floor(((lifetime - known.writes_stopped_us) * 1e6) / lifetime);
+  assert.deepEqual(shown, [led, known.progress_ppm, written]);
   assert.ok((await page.locator(`${by("latency")} tbody tr`).count()) > 0);
 });
 
@@ -91,12 +92,12 @@ test("a long list is shown in parts", async ({ page, url }) => {
 
 test("late records alone get a figure and a reason", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const text = "brokers 1..5\ntopic orders partitions=10 replication.factor=3\nproducer web rate=50/s\n" +
-    "at 4s crash broker 2\nrun 20s\n";
+  const text = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=200ms\ntopic orders replicas=[1,2,3]\n" +
+    "producer web rate=50/s\nat 1s produce web 1\nrun 20s\n";
   await open(page, `${url}#p:${encodeURIComponent(text)}`);
-  assert.match(await page.textContent(by("verdict")), /349 records acknowledged late, after up to 10\.1 s/);
+  assert.match(await page.textContent(by("verdict")), /890 records acknowledged late, after up to 2\.5 s/);
   await page.getByRole("button", { name: "Why were records late?" }).click();
-  await page.locator(by("why"), { hasText: "acknowledged late, up to 10.1 s" }).waitFor();
+  await page.locator(by("why"), { hasText: "have a latency of 200 ms" }).waitFor();
 });
 
 test("on a phone the records have a tab, in Chinese too", async ({ page, url }) => {

@@ -13,7 +13,15 @@ use yew::prelude::*;
 #[component]
 pub fn WhyCard() -> Html {
     let (ui, x) = use_ui();
-    let view = use_view(Query::Why);
+    let (view, embed) = (use_view(Query::Why), ui.embed);
+    // A frame scrolls down to the card. Once the card is closed, the logs must be in sight again.
+    use_effect_with((), move |()| {
+        move || {
+            if let Some(center) = dom::query(".center").filter(|_| embed) {
+                center.set_scroll_top(0);
+            }
+        }
+    });
     let View::Why(why) = &*view else {
         return html! {
             <section class="panel why" aria-label={x.why} data-testid="why">
