@@ -3,7 +3,7 @@
 use crate::words::{fill, fill_all};
 use highwater_protocol::message::ElectionType;
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Micros, NodeId, PartitionId, TopicId};
+use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, Action, Endpoint, LinkSpec};
 use highwater_sim::{History, Schedule};
 use highwater_words::ChartTexts;
@@ -88,9 +88,10 @@ impl<'a> Names<'a> {
                 let name = self.producer(usize::from(*producer)).to_string();
                 [fill_all(words.produce, &[name, count.to_string()]), format!("+{count}")]
             }
-            SetRate { producer, interval } => {
+            SetRate { producer, interval, fraction } => {
                 let name = self.producer(usize::from(*producer)).to_string();
-                let rate = interval.filter(|i| i.0 > 0).map_or(0, |i| 1_000_000 / i.0);
+                let period = interval.map(|whole| Period { whole, fraction: *fraction });
+                let rate = period.map_or(0, Period::thousandths_per_second) as f64 / 1_000.0;
                 [fill_all(words.rate, &[name, rate.to_string()]), format!("{rate}/s")]
             }
             SetConsuming { consumer, on } => {

@@ -5,7 +5,7 @@ use crate::scheme::OwnAcks;
 use highwater_protocol::config::ProducerConfig;
 use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Acks, Micros, NodeId};
+use highwater_protocol::{Acks, Micros, NodeId, Period};
 use highwater_sim::schedule::{Action, TopicSpec};
 use highwater_sim::{Schedule, aimed};
 
@@ -99,14 +99,16 @@ fn majority_quorum(schedule: &Schedule, subject: Subject<'_>) -> Schedule {
     });
     for timed in &mut changed.actions {
         timed.action = aimed(&timed.action, schedule.controller);
-        if let Action::SetRate { producer, interval: Some(interval) } = &mut timed.action {
-            *interval = *interval * u64::from(shares(*producer).unwrap_or(1));
+        if let Action::SetRate { producer, interval: Some(whole), fraction } = timed.action {
+            let period = Period { whole, fraction }.times(shares(producer).unwrap_or(1).into());
+            timed.action = Action::set_rate(producer, Some(period));
         }
     }
     for (producer, spec) in (0..).zip(&mut changed.producers) {
-        let Some(shares) = shares(producer).map(u64::from) else { continue };
+        let Some(shares) = shares(producer).map(u32::from) else { continue };
         spec.partition = Some(subject.index);
-        spec.interval = spec.interval.map(|interval| interval * shares);
+        spec.set_period(spec.period().map(|period| period.times(shares)));
+        let shares = u64::from(shares);
         spec.count = if spec.count == u64::MAX { u64::MAX } else { spec.count / shares };
     }
     let copies = subject.copies;

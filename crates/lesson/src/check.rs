@@ -6,6 +6,7 @@ use highwater_report::expect;
 use highwater_scenario::ast::Comparison;
 use highwater_scenario::{Diagnostic, Expectation, Lang, Plan, Question, Severity, compile};
 use highwater_sim::Run;
+use std::collections::BTreeMap;
 
 /// Reads a lesson and plays it. Returns the lesson if it can be read, and everything that is wrong.
 pub fn play(text: &str) -> (Option<Lesson>, Vec<Fault>) {
@@ -20,10 +21,13 @@ pub fn play(text: &str) -> (Option<Lesson>, Vec<Fault>) {
 
 /// Everything that is wrong with a lesson's scripts.
 pub fn check(lesson: &Lesson) -> Vec<Fault> {
-    let mut all: Vec<Fault> = Vec::new();
+    let mut all = Vec::new();
+    let mut seen: BTreeMap<u32, Vec<Problem>> = BTreeMap::new();
     for fault in lesson.steps.iter().flat_map(|step| check_step(step).unwrap_or_else(|it| it)) {
         // A script can be that of several steps.
-        if !all.contains(&fault) {
+        let on_line = seen.entry(fault.line).or_default();
+        if !on_line.contains(&fault.problem) {
+            on_line.push(fault.problem.clone());
             all.push(fault);
         }
     }

@@ -11,12 +11,12 @@ mod problem;
 pub use check::{check, play};
 pub use choices::{Bet, bets};
 pub use goal::Goal;
-pub use markdown::parse;
+pub use markdown::{LESSON_MAX, parse};
 pub use problem::{Fault, Problem};
 
 use highwater_protocol::Time;
-use highwater_scenario::Lang;
 use highwater_scenario::ast::{Content, Line as ScriptLine, Statement};
+use highwater_scenario::{Lang, is_fence, text};
 use markdown::{FENCES, is_question};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -87,9 +87,13 @@ impl Step {
     }
 }
 
-/// Whether a text is a lesson rather than a script, which has no such line.
+/// Whether a text is a lesson: it has a block of code. A single block with nothing above it is a
+/// script that was copied with its fence.
 pub fn is_lesson(text: &str) -> bool {
-    text.lines().any(|line| FENCES.iter().any(|fence| line.starts_with(fence)))
+    let lines = || text::lines(text).map(|line| line.text).filter(|line| !line.trim().is_empty());
+    let is_copied =
+        lines().next().is_some_and(is_fence) && lines().filter(|l| is_fence(l)).count() <= 2;
+    !is_copied && lines().any(|line| FENCES.iter().any(|fence| line.starts_with(fence)))
 }
 
 /// What a script makes happen, a line each.

@@ -3,18 +3,25 @@
 use crate::{Block, Code, Fault, Inline, Lesson, Line, Problem, Step, Style};
 use highwater_protocol::Time;
 use highwater_scenario::literal::Duration;
+use highwater_scenario::text;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
+
+/// The most bytes of a lesson. A script counts once for each step that goes on with it.
+pub const LESSON_MAX: usize = 4_000_000;
 
 /// Reads a lesson.
 ///
 /// # Errors
 /// If it isn't written as lessons are: every fault, with its line.
 pub fn parse(text: &str) -> Result<Lesson, Vec<Fault>> {
-    // Programs of Windows write a mark before the text.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    if text.len() > LESSON_MAX {
+        return Err(vec![Fault { line: 1, problem: Problem::TooLarge }]);
+    }
+    let text = &text::normalize(text.trim_start_matches('\u{feff}'));
+    let starts: Vec<usize> = text::lines(text).map(|line| line.start).collect();
     let mut reader = Reader::default();
     for (event, range) in Parser::new(text).into_offset_iter() {
-        let line = text[..range.start].matches('\n').count() as u32 + 1;
+        let line = starts.partition_point(|start| *start <= range.start) as u32;
         if event == Event::End(TagEnd::CodeBlock) && is_open(&text[range]) {
             reader.fault(line, Problem::OpenBlock);
         }
@@ -209,10 +216,14 @@ impl Reader {
         if self.lesson.steps.is_empty() {
             self.fault(1, Problem::NoScript);
         }
-        let mut before = Code::default();
+        let (mut before, mut bytes) = (Code::default(), 0);
         for (step, line) in self.lesson.steps.iter_mut().zip(&self.places) {
             if step.script.is_empty() {
                 (step.script, step.continues) = (before, true);
+            }
+            bytes += step.script.text.len();
+            if bytes > LESSON_MAX {
+                return Err(vec![Fault { line: *line, problem: Problem::TooLarge }]);
             }
             let parts = [&step.script, &step.goal, &step.solution].map(Code::is_empty);
             let problem = match parts {

@@ -1,5 +1,6 @@
 //! What can be wrong with a lesson.
 
+use crate::LESSON_MAX;
 use highwater_scenario::{Diagnostic, Lang};
 use highwater_words::{fill, texts};
 
@@ -43,6 +44,8 @@ pub enum Problem {
     NotListed(String),
     /// The run reaches a limit.
     TooLong,
+    /// The lesson is larger than [`LESSON_MAX`].
+    TooLarge,
     /// Something wrong with a script. Its place is given in lines of the lesson.
     Script(Diagnostic),
 }
@@ -52,6 +55,7 @@ impl Problem {
     pub fn message(&self, lang: Lang) -> String {
         let (problem, _, found) = match self {
             Problem::Script(diagnostic) => return diagnostic.message(lang),
+            Problem::TooLarge => return fill(self.texts(lang).0, &[&LESSON_MAX.to_string()]),
             _ => self.texts(lang),
         };
         fill(problem, &[found])
@@ -87,6 +91,7 @@ impl Problem {
             Problem::WrongAnswer(found) => (x.wrong_answer, x.wrong_answer_help, found),
             Problem::NotListed(value) => (x.not_listed, x.not_listed_help, value),
             Problem::TooLong => (x.too_long, x.too_long_help, ""),
+            Problem::TooLarge => (x.too_large, x.too_large_help, ""),
             Problem::Script(_) => ("", "", ""),
         }
     }

@@ -43,6 +43,8 @@ pub enum Command {
     /// no interval stops it.
     SetRate {
         interval: Option<Micros>,
+        /// Added to the interval; see [`Period`](crate::Period).
+        fraction: u32,
         /// How many in all; `u64::MAX` for no end.
         count: u64,
     },

@@ -37,5 +37,5 @@ pub use error_code::ErrorCode;
 pub use event::{ChangeCause, Event, FactId, PartitionChange, Work};
 pub use io::{Command, Input, Order, Outbox, OutgoingMessage};
 pub use node::Node;
-pub use time::{Micros, Time};
+pub use time::{Micros, Period, Time};
 pub use types::*;

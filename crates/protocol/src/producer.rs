@@ -151,8 +151,8 @@ impl Producer {
                 let place = place.expect("commands name partitions of the producer's own topic");
                 self.send(place, count, out);
             }
-            &Input::Command(Command::SetRate { interval, count }) => {
-                self.set_pace(Pace::new(out.now(), interval, count));
+            &Input::Command(Command::SetRate { interval, fraction, count }) => {
+                self.set_pace(Pace::new(out.now(), interval, fraction, count));
             }
             other => unreachable!("{other:?} is not for a producer"),
         }

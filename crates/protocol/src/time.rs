@@ -15,6 +15,47 @@ pub struct Time(pub u64);
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Micros(pub u64);
 
+/// The time from one record to the next at a steady rate. Most rates need a part of a microsecond.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Period {
+    pub whole: Micros,
+    /// In units of 2^-32 microseconds.
+    pub fraction: u32,
+}
+
+impl Period {
+    /// The period at which `count` records take `micros`. It is rounded up, so that a record that
+    /// is due on a whole microsecond isn't sent in the one before.
+    pub fn of(count: u64, micros: u128) -> Period {
+        Period::from_units((micros << 32).div_ceil(u128::from(count.max(1))))
+    }
+
+    /// The period of a share of the records: one in `count`.
+    pub fn times(self, count: u32) -> Period {
+        Period::from_units(self.units() * u128::from(count))
+    }
+
+    /// How many periods fit into a length of time.
+    pub fn within(self, length: Micros) -> u64 {
+        ((u128::from(length.0) << 32) / self.units().max(1 << 32)) as u64
+    }
+
+    /// Records per second, in thousandths, rounded.
+    pub fn thousandths_per_second(self) -> u64 {
+        let units = self.units().max(1 << 32);
+        (((1_000_000_000 << 32) + units / 2) / units) as u64
+    }
+
+    fn units(self) -> u128 {
+        u128::from(self.whole.0) << 32 | u128::from(self.fraction)
+    }
+
+    fn from_units(units: u128) -> Period {
+        let whole = Micros(u64::try_from(units >> 32).unwrap_or(u64::MAX));
+        Period { whole, fraction: units as u32 }
+    }
+}
+
 impl Time {
     pub const ZERO: Time = Time(0);
     /// Later than every instant of a run: a timer that is not set.

@@ -19,6 +19,8 @@ pub(crate) use runs::{NumberRuns, normalise};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Observed {
+    /// The run stopped before the instant in question.
+    Unknown,
     /// Nobody, or nothing known at that time.
     None,
     Number(i64),
@@ -45,9 +47,10 @@ pub fn check_with(
 ) -> Vec<ExpectReport> {
     let verdict = |expectation: &Expectation| {
         let check = Check { expectation, run, outcome };
-        let observed = check.observe();
+        let is_reached = expectation.at.unwrap_or(run.schedule().end) <= run.now();
+        let observed = if is_reached { check.observe() } else { Observed::Unknown };
         let held = compare(&observed, expectation.comparison, &expectation.value);
-        let decisive = if held { None } else { check.decisive(ledger) };
+        let decisive = if held || !is_reached { None } else { check.decisive(ledger) };
         ExpectReport {
             line: expectation.line,
             text: expectation.text.clone(),
@@ -283,6 +286,7 @@ fn compare(observed: &Observed, comparison: Comparison, value: &Expected) -> boo
         C::Include | C::Exclude => false,
     };
     match (observed, value) {
+        (O::Unknown, _) => false,
         (O::Number(number), E::Number(value)) => {
             ordered(i128::from(*number).cmp(&i128::from(*value)))
         }
@@ -321,6 +325,7 @@ fn compare(observed: &Observed, comparison: Comparison, value: &Expected) -> boo
 impl fmt::Display for Observed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Observed::Unknown => f.write_str("unknown"),
             Observed::None => f.write_str("none"),
             Observed::Number(number) => number.fmt(f),
             Observed::Duration(length) => Duration::from_micros(length.0).fmt(f),

@@ -60,6 +60,7 @@ pub enum Content {
     Blank,
     Statement(Statement),
     /// Something with a syntax error, as it was written.
+    /// A fence around a pasted script is kept this way too, without an error.
     Broken(String),
 }
 

@@ -118,6 +118,11 @@ problems! {
     UnclosedBracket: "E0102", t.unclosed_bracket;
     FullWidth { found: String, meant: String }: "E0103", t.full_width(found);
     CurlyQuote { found: String, meant: String }: "E0103", t.curly_quote(found);
+    SignInValue { found: String, meant: String }: "W0104", t.sign_in_value(found);
+    Invisible { code: String }: "E0105", t.invisible(code);
+    InvisibleInValue { code: String }: "W0104", t.invisible(code);
+    SecondBlock: "E0106", t.second_block;
+    CrowdedFence: "E0106", t.crowded_fence;
     UnknownStatement { word: String, suggestion: Option<String> }:
         "E0201", t.unknown_statement(word);
     Missing { wanted: Wanted }: "E0202", t.missing(wanted);
@@ -129,6 +134,7 @@ problems! {
         "E0206", t.unknown_measure(words);
     BadDuration { found: String }: "E0207", t.bad_duration(found);
     TooLong { found: String }: "E0207", t.too_long(found);
+    IdTooLarge { found: String }: "E0203", t.id_too_large(found);
     ForDoesNotGo { word: String }: "E0209", t.for_does_not_go(word);
     // Names
     UnknownName { thing: Thing, name: String, suggestion: Option<String> }:
@@ -146,6 +152,7 @@ problems! {
     SelfLink: "E0308", t.self_link;
     TooMany { thing: Thing, limit: usize }: "E0309", t.too_many(limit, thing);
     TooManyPartitions { limit: usize }: "E0309", t.too_many_partitions(limit);
+    TooManyLinks { limit: usize }: "E0309", t.too_many_links(limit);
     TooManyRecords { wanted: u64, limit: u64 }: "E0310", t.too_many_records(wanted, limit);
     // Settings
     UnknownKey { key: String, suggestion: Option<String> }: "E0401", t.unknown_key(key);
@@ -202,6 +209,8 @@ problems! {
     NoBrokerHere: "E0705", t.no_broker_here;
     NoTimeHere: "E0706", t.no_time_here;
     WrongComparison: "E0707", t.wrong_comparison;
+    CheckedAfterEnd { time: String, end: String }: "E0708", t.checked_after_end(time, end);
+    UnknownError { name: String, suggestion: Option<String> }: "E0709", t.unknown_error(name);
 }
 
 impl Problem {
@@ -212,10 +221,13 @@ impl Problem {
             | Problem::UnknownAction { suggestion, .. }
             | Problem::UnknownMeasure { suggestion, .. }
             | Problem::UnknownName { suggestion, .. }
+            | Problem::UnknownError { suggestion, .. }
             | Problem::UnknownKey { suggestion, .. } => suggestion.as_deref(),
             Problem::OtherName { java, .. } => Some(java),
             Problem::LoneBroker { all, .. } => Some(all),
-            Problem::FullWidth { meant, .. } | Problem::CurlyQuote { meant, .. } => Some(meant),
+            Problem::FullWidth { meant, .. }
+            | Problem::CurlyQuote { meant, .. }
+            | Problem::SignInValue { meant, .. } => Some(meant),
             _ => None,
         }
     }
@@ -258,9 +270,9 @@ impl Sink {
     }
 
     /// Everything noted, in the order of `text`, the text that was read.
-    pub fn finish(mut self, text: &str) -> Vec<Diagnostic> {
+    pub fn finish(mut self, text: &str, first_line: u32) -> Vec<Diagnostic> {
         order::sort_by_key(&mut self.found, |(span, problem)| (span.start, problem.code()));
-        let (mut at, mut position) = (0, Position { line: 1, column: 1 });
+        let (mut at, mut position) = (0, Position { line: first_line, column: 1 });
         let locate = |(span, problem): (Span, Problem)| {
             position = position.after(&text[at..span.start as usize]);
             at = span.start as usize;

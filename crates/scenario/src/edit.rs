@@ -76,8 +76,8 @@ fn time_width(line: &str) -> usize {
 
 /// The text without its line of this number, counted from 1; unchanged if there is no such line.
 pub fn remove_line(text: &str, number: u32) -> String {
-    let kept = text.split_inclusive('\n').enumerate();
-    kept.filter(|(index, _)| *index as u32 + 1 != number).map(|(_, line)| line).collect()
+    let kept = (1..).zip(crate::text::lines(text)).filter(|(own, _)| *own != number);
+    kept.flat_map(|(_, line)| [line.text, line.end]).collect()
 }
 
 /// The text with `kafka <version>`: in place of the release it names, or as a line of its own at

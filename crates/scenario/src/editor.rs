@@ -13,13 +13,14 @@ use crate::generation::{self, Generation};
 use crate::keys::Levels;
 use crate::lex::{Token, TokenKind, lex};
 use crate::span::floor_char_boundary;
+use crate::text::ends_line;
 
 /// The line of `text` that the byte offset is in: where it starts, and its text without its end.
 fn line_at(text: &str, offset: usize) -> (usize, &str) {
     let offset = floor_char_boundary(text, offset);
-    let start = text[..offset].rfind('\n').map_or(0, |at| at + 1);
-    let end = text[offset..].find('\n').map_or(text.len(), |at| offset + at);
-    (start, text[start..end].trim_end_matches('\r'))
+    let start = text[..offset].trim_end_matches(|c| !ends_line(c)).len();
+    let end = text[offset..].find(ends_line).map_or(text.len(), |at| offset + at);
+    (start, &text[start..end])
 }
 
 /// The tokens of a line that starts at `start`, without its comment, and the text of each.

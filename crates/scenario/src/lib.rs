@@ -36,12 +36,13 @@ mod parse;
 pub mod presets;
 mod print;
 pub mod span;
+pub mod text;
 
 pub use ast::Script;
 pub use diagnostic::{Diagnostic, Lang, Severity, has_errors};
 pub use lower::{Expectation, Plan, Question, Subject};
 pub use names::Names;
-pub use parse::{nearest, parse};
+pub use parse::{is_fence, nearest, parse};
 pub use print::{print, print_compact};
 
 /// A script, what is wrong with it, and what it asks for.
@@ -55,11 +56,17 @@ pub struct Compiled {
 }
 
 pub fn compile(text: &str) -> Compiled {
+    compile_at(text, 1)
+}
+
+/// The same for a script inside a document, where it begins on `first_line`. Line numbers are the
+/// document's; byte offsets are the script's.
+pub fn compile_at(text: &str, first_line: u32) -> Compiled {
     let mut sink = diagnostic::Sink::default();
-    let script = parse::parse_into(text, &mut sink);
+    let script = parse::parse_into(text, first_line, &mut sink);
     let plan = lower::lower(&script, &mut sink);
     let plan = (!sink.has_errors()).then_some(plan);
-    let diagnostics = sink.finish(text);
+    let diagnostics = sink.finish(text, first_line);
     Compiled { script, diagnostics, plan }
 }
 

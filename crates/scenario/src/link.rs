@@ -7,6 +7,7 @@
 //! `p`: the script as percent-encoded text, for writing by hand.
 
 mod deflate;
+mod repair;
 mod view;
 
 use crate::diagnostic::Lang;
@@ -14,7 +15,9 @@ use crate::{parse, print, print_compact};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use highwater_words::fill;
-use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
+use percent_encoding::{
+    AsciiSet, CONTROLS, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode,
+};
 
 pub use view::{Selection, Theme, View};
 
@@ -89,7 +92,10 @@ pub fn encode(text: &str, view: &View) -> Result<String, LinkError> {
 /// [`LinkError::ScriptTooLong`].
 pub fn encode_plain(text: &str, view: &View) -> Result<String, LinkError> {
     check_length(text)?;
-    Ok(format!("#p:{}{view}", utf8_percent_encode(text, ESCAPED)))
+    let escaped = utf8_percent_encode(text, ESCAPED).to_string();
+    // Punctuation after the last line would be taken for the end of a sentence.
+    let (body, end) = escaped.split_at(repair::without_punctuation(&escaped).len());
+    Ok(format!("#p:{body}{}{view}", utf8_percent_encode(end, NON_ALPHANUMERIC)))
 }
 
 /// The fragment of a link for a text that must stay as it is, such as a lesson.
@@ -101,7 +107,8 @@ pub fn encode_exact(text: &str) -> Result<String, LinkError> {
     Ok(format!("#t1:{}", pack(text)))
 }
 
-/// Reads a link: a whole address, its fragment, or the fragment without `#`.
+/// Reads a link: a whole address, its fragment, or the fragment without `#`. It may have been
+/// wrapped, escaped or followed by punctuation on its way through a mail or a chat.
 ///
 /// # Errors
 /// Every [`LinkError`] but [`LinkError::NotFaithful`].
@@ -109,27 +116,56 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
     if link.len() > LINK_MAX {
         return Err(LinkError::TooLong { bytes: link.len() });
     }
-    let fragment = match link.split_once('#') {
-        Some((_, fragment)) => fragment.trim(),
-        None if link.contains("://") => "", // an address with nothing behind it
-        None => link.trim(),
-    };
+    // A plain link that was written by hand can have line breaks of its own.
+    if let Some(("p", rest)) = fragment(link).split_once(':')
+        && !rest.contains("%0A")
+    {
+        return decode_plain(rest);
+    }
+    let link = repair::joined(link);
+    let link = repair::unescaped(&link).unwrap_or(link);
+    let fragment = fragment(&link);
     if fragment.is_empty() {
         return Err(LinkError::Empty);
     }
-    let (content, view) = fragment.split_once('&').unwrap_or((fragment, ""));
+    if let Some(rest) = fragment.strip_prefix("p:") {
+        return decode_plain(rest);
+    }
+    // The other codecs need no escapes, so any that are there were added on the way.
+    let fragment = percent_decode_str(fragment).decode_utf8_lossy();
+    let (content, view) = fragment.split_once('&').unwrap_or((&fragment, ""));
     let (tag, payload) = content.split_once(':').ok_or(LinkError::NoTag)?;
-    let codec = match tag {
-        "d1" => decode_d1,
-        "t1" => decode_t1,
-        "p" => decode_plain,
+    let text = match tag {
+        "d1" => print(&parse(&unpack(payload)?).0),
+        "t1" => unpack(payload)?,
+        "p" => return decode_plain(&fragment[2..]),
         _ => return Err(LinkError::UnknownTag { tag: tag.to_owned() }),
     };
-    if payload.is_empty() {
-        return Err(LinkError::Truncated);
-    }
-    let text = codec(payload)?;
     Ok(Link { text, view: View::parse(view) })
+}
+
+/// Whether a text is meant as a link, intact or not, rather than as a script or a path.
+pub fn is_link(text: &str) -> bool {
+    let text = text.trim();
+    let is_address = |text: &str| text.starts_with("http://") || text.starts_with("https://");
+    let tag = text.split_once('#').and_then(|(_, fragment)| fragment.split_once(':'));
+    let is_word = |tag: &str| !tag.is_empty() && tag.bytes().all(|b| b.is_ascii_alphanumeric());
+    let is_tagged = tag.is_some_and(|(tag, _)| is_word(tag));
+    // A script can begin with a comment such as `#todo:`. It has no checksum that fits.
+    let first = text.split_whitespace().next().unwrap_or_default();
+    let is_packed = ["#d1:", "#t1:", "%23d1", "%23t1"].iter().any(|tag| first.contains(tag));
+    is_address(text.trim_start_matches(['<', '(', '"', '>', ' ']))
+        || is_tagged && first == text
+        || is_packed && decode(text).is_ok()
+}
+
+/// What follows the `#`; everything if there is none, unless it is an address.
+fn fragment(link: &str) -> &str {
+    match link.split_once('#') {
+        Some((_, fragment)) => fragment.trim(),
+        None if link.contains("://") => "",
+        None => link.trim(),
+    }
 }
 
 /// What is escaped in plain links: whatever may not stand in a fragment, and what parts it.
@@ -143,10 +179,16 @@ const ESCAPED: &AsciiSet = &{
     set
 };
 
-fn decode_plain(payload: &str) -> Result<String, LinkError> {
+/// Reads what follows `p:`.
+fn decode_plain(rest: &str) -> Result<Link, LinkError> {
+    let (payload, view) = rest.split_once('&').unwrap_or((repair::without_punctuation(rest), ""));
+    if payload.is_empty() {
+        return Err(LinkError::Truncated);
+    }
     let text = percent_decode_str(payload).decode_utf8().map_err(|_| LinkError::NotText)?;
     check_length(&text)?;
-    Ok(text.into_owned())
+    let view = View::parse(&percent_decode_str(view).decode_utf8_lossy());
+    Ok(Link { text: text.into_owned(), view })
 }
 
 /// Bytes of checksum at the end of a payload.
@@ -158,11 +200,14 @@ fn pack(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-fn decode_d1(payload: &str) -> Result<String, LinkError> {
-    Ok(print(&parse(&decode_t1(payload)?).0))
+/// The text of the first payload whose checksum fits. Otherwise what is wrong with the likeliest.
+fn unpack(payload: &str) -> Result<String, LinkError> {
+    let [likeliest, others @ ..] = repair::payloads(payload);
+    unpack_exactly(&likeliest)
+        .or_else(|error| others.iter().find_map(|other| unpack_exactly(other).ok()).ok_or(error))
 }
 
-fn decode_t1(payload: &str) -> Result<String, LinkError> {
+fn unpack_exactly(payload: &str) -> Result<String, LinkError> {
     let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|error| match error {
         base64::DecodeError::InvalidByte(..) => LinkError::Damaged,
         _ => LinkError::Truncated,

@@ -1,6 +1,6 @@
 //! Durations, rates and sizes as people write them. Whole numbers only inside.
 
-use highwater_protocol::Micros;
+use highwater_protocol::{Micros, Period};
 use std::fmt;
 
 highwater_words::words! {
@@ -111,7 +111,12 @@ impl Rate {
         }
         let unit = TimeUnit::from_word(unit)?;
         let rate = Rate { number, scale, unit };
-        (number > 0 && rate.interval().0 >= 10).then_some(rate)
+        (number > 0 && rate.period().whole.0 >= 10).then_some(rate)
+    }
+
+    /// Time from one record to the next.
+    pub fn period(self) -> Period {
+        Period::of(self.number, u128::from(self.unit.micros()) * u128::from(self.scale))
     }
 
     /// Time from one record to the next, rounded to whole microseconds.

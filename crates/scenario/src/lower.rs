@@ -68,8 +68,8 @@ pub(crate) fn lower(script: &Script, sink: &mut Sink) -> Plan {
     lowering.clients();
     let (actions, action_lines) = lowering.actions();
     let end = lowering.end(&actions);
-    let expectations = lowering.expectations();
-    let questions = lowering.questions();
+    let expectations = lowering.expectations(end);
+    let questions = lowering.questions(end);
     lowering.check_records(&actions, end);
     lowering.note_omitted_settings();
     if lowering.topics.is_empty() && !lowering.sink.has_errors() {
@@ -273,8 +273,7 @@ impl<'a> Lowering<'a> {
         for (_, statement) in self.statements.clone() {
             let time = match statement {
                 Statement::At { time, .. } => Some(time),
-                Statement::Expect(expect) => expect.at.as_ref(),
-                Statement::Ask(ask) => ask.at(),
+                Statement::Ask(ask) if matches!(ask.answer, Answer::Text { .. }) => ask.at(),
                 Statement::Producer(client) | Statement::Consumer(client) => client.from.as_ref(),
                 _ => None,
             };
@@ -285,14 +284,14 @@ impl<'a> Lowering<'a> {
         end
     }
 
-    fn questions(&mut self) -> Vec<Question> {
+    fn questions(&mut self, end: Time) -> Vec<Question> {
         let mut questions = Vec::new();
         for (line, statement) in self.statements.clone() {
             let Statement::Ask(ask) = statement else { continue };
             let (answer, expectation) = match &ask.answer {
                 Answer::Text { text, .. } => (text.value.clone(), None),
                 Answer::Measured(expect) => {
-                    let Some(expectation) = self.expectation(line, expect) else { continue };
+                    let Some(expectation) = self.expectation(line, expect, end) else { continue };
                     let value = expect.value.value.to_string();
                     let answer = match expect.comparison {
                         Comparison::Equal => value,

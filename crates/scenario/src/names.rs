@@ -2,7 +2,7 @@
 
 use highwater_protocol::message::ElectionType;
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Micros, NodeId, PartitionId, TopicId};
+use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, Action, Endpoint, LinkSpec};
 use highwater_sim::{History, PartitionHistory, Schedule};
 
@@ -85,8 +85,9 @@ impl<'a> Names<'a> {
                 let place = partition.map_or(String::new(), |p| format!(" partition={p}"));
                 format!("produce {} {count}{place}", self.producer(*producer))
             }
-            SetRate { producer, interval } => {
-                format!("rate {} {}", self.producer(*producer), rate(*interval))
+            SetRate { producer, interval, fraction } => {
+                let period = interval.map(|whole| Period { whole, fraction: *fraction });
+                format!("rate {} {}", self.producer(*producer), rate(period))
             }
             SetConsuming { consumer, on } => {
                 let verb = if *on { "resume" } else { "pause" };
@@ -164,10 +165,10 @@ fn setting(target: &str, key: ConfigKey, value: Option<i64>) -> String {
 }
 
 /// Records a second where that is a whole number, else the time between them.
-fn rate(interval: Option<Micros>) -> String {
-    match interval {
-        None => "off".to_owned(),
-        Some(Micros(us)) if us > 0 && 1_000_000 % us == 0 => format!("{}/s", 1_000_000 / us),
-        Some(interval) => format!("one every {interval}"),
+fn rate(period: Option<Period>) -> String {
+    let Some(period) = period else { return "off".to_owned() };
+    match period.thousandths_per_second() {
+        rate if rate > 0 && rate % 1_000 == 0 => format!("{}/s", rate / 1_000),
+        _ => format!("one every {}", period.whole),
     }
 }

@@ -2,6 +2,7 @@
 //! [`Content::Broken`] and a diagnostic, and the next line is read as if nothing had been.
 
 mod action;
+mod characters;
 mod cursor;
 mod expect;
 mod statement;
@@ -13,26 +14,42 @@ use crate::span::Span;
 use cursor::Cursor;
 
 pub(crate) use action::ACTION_WORDS;
-pub(crate) use cursor::NODE_WORDS;
+pub(crate) use cursor::{NODE_WORDS, has_large_id};
 pub(crate) use statement::STATEMENT_WORDS;
 
 /// Reads a script. The diagnostics are those of form alone; [`crate::compile`] finds the rest.
 pub fn parse(text: &str) -> (Script, Vec<Diagnostic>) {
     let mut sink = Sink::default();
-    let script = parse_into(text, &mut sink);
-    (script, sink.finish(text))
+    let script = parse_into(text, 1, &mut sink);
+    (script, sink.finish(text, 1))
 }
 
-pub(crate) fn parse_into(text: &str, sink: &mut Sink) -> Script {
-    let mut lines = Vec::new();
-    let mut start = 0;
-    for (index, raw) in text.split_inclusive('\n').enumerate() {
-        let content = raw.trim_end_matches(['\n', '\r']);
-        let span = Span::new(start, start + content.len());
-        lines.push(parse_line(text, index as u32 + 1, span, sink));
-        start += raw.len();
-    }
-    Script { lines }
+pub(crate) fn parse_into(text: &str, first_line: u32, sink: &mut Sink) -> Script {
+    let mut fences = 0;
+    let line = |(number, line): (u32, crate::text::Line)| {
+        let span = Span::new(line.start, line.start + line.text.len());
+        if !is_fence(line.text) {
+            return parse_line(text, number, span, sink);
+        }
+        // A script that was copied from a document may come with the two lines around it. More of
+        // them are a whole document, and a statement on such a line would be skipped.
+        fences += 1;
+        let mut words = line.text.split(|c: char| c.is_whitespace() || "`~".contains(c));
+        if fences > 2 {
+            sink.report(span, Problem::SecondBlock);
+        } else if words.any(|word| STATEMENT_WORDS.contains(&word)) {
+            sink.report(span, Problem::CrowdedFence);
+        }
+        let content = Content::Broken(line.text.trim().to_owned());
+        Line { number, span, content, era: None, comment: None }
+    };
+    Script { lines: (first_line..).zip(crate::text::lines(text)).map(line).collect() }
+}
+
+/// Whether a line begins or ends a block of code in Markdown.
+pub fn is_fence(line: &str) -> bool {
+    let line = line.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
+    line.starts_with("```") || line.starts_with("~~~")
 }
 
 fn parse_line(text: &str, number: u32, span: Span, sink: &mut Sink) -> Line {
@@ -40,7 +57,7 @@ fn parse_line(text: &str, number: u32, span: Span, sink: &mut Sink) -> Line {
     let comment = tokens.pop_if(|token| token.kind == TokenKind::Comment);
     let comment = comment.map(|token| text[token.span.range()][1..].trim().to_owned());
     let whole = tokens.first().zip(tokens.last()).map(|(first, last)| first.span.to(last.span));
-    let era = match report_full_width(text, &tokens, sink) {
+    let era = match characters::report(text, &tokens, sink) {
         true => Err(()),
         false => take_era(text, &mut tokens, sink),
     };
@@ -57,46 +74,6 @@ fn parse_line(text: &str, number: u32, span: Span, sink: &mut Sink) -> Line {
     };
     let era = if let Content::Statement(_) = content { era.unwrap_or_default() } else { None };
     Line { number, span, content, era, comment }
-}
-
-/// Reports every full-width character, as Chinese keyboards type them. Returns whether there is
-/// one.
-fn report_full_width(text: &str, tokens: &[Token], sink: &mut Sink) -> bool {
-    let words = tokens.iter().filter(|token| token.kind == TokenKind::Word);
-    let found = words.flat_map(|token| {
-        let start = token.span.start as usize;
-        text[token.span.range()].char_indices().map(move |(at, found)| (start + at, found))
-    });
-    let (mut any, mut quoted) = (false, false);
-    for (at, found) in found {
-        // Within quotes, anything may stand.
-        quoted = found == '“' || quoted && found != '”';
-        if let Some(meant) = half_width(found).filter(|_| !quoted || found == '“') {
-            let (found, meant) = (found.to_string(), meant.to_string());
-            let span = Span::new(at, at + found.len());
-            let problem = match &*found {
-                "“" | "”" => Problem::CurlyQuote { found, meant },
-                _ => Problem::FullWidth { found, meant },
-            };
-            sink.report(span, problem);
-            any = true;
-        }
-    }
-    any
-}
-
-/// The half-width form of a full-width sign or digit.
-fn half_width(c: char) -> Option<char> {
-    match c {
-        '、' => Some(','),
-        '。' => Some('.'),
-        '：' => Some('='), // as in `acks：all`: the language has no colon
-        '“' | '”' => Some('"'),
-        '【' => Some('['),
-        '】' => Some(']'),
-        '\u{ff01}'..='\u{ff5e}' if !c.is_alphabetic() => char::from_u32(u32::from(c) - 0xfee0),
-        _ => None,
-    }
 }
 
 /// Takes `since kafka 0.11` or `before kafka 0.11` off the end of a line that says something else

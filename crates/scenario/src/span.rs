@@ -1,5 +1,6 @@
 //! Where something stands in a text.
 
+use crate::text;
 use std::ops::Range;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -73,8 +74,8 @@ impl Position {
     }
 
     pub(crate) fn after(self, text: &str) -> Position {
-        let lines = text.bytes().filter(|b| *b == b'\n').count() as u32;
-        let last = text.rfind('\n').map_or(text, |i| &text[i + 1..]);
+        let lines = text::lines(text).filter(|line| !line.end.is_empty()).count() as u32;
+        let last = text.rsplit(text::ends_line).next().unwrap_or_default();
         let before = if lines == 0 { self.column } else { 1 };
         Position { line: self.line + lines, column: before + last.chars().count() as u32 }
     }

@@ -3,7 +3,7 @@
 use highwater_protocol::Time;
 use highwater_scenario::Lang;
 use highwater_scenario::link::{
-    Link, LinkError, Selection, Theme, View, decode, encode, encode_exact, encode_plain,
+    Link, LinkError, Selection, Theme, View, decode, encode, encode_exact, encode_plain, is_link,
 };
 
 /// A script that the dictionary was not made from.
@@ -121,4 +121,42 @@ fn links_of_the_past_open() {
         count += 1;
     }
     assert!(count >= 13, "the corpus never shrinks");
+}
+
+#[test]
+fn a_link_survives_mail_and_chats() {
+    let view = View { time: Some(Time(6_500_000)), ..View::default() };
+    let changes: [fn(&str) -> String; 14] = [
+        |link| format!("{link}."),
+        |link| format!("({link}),"),
+        |link| format!("<{link}>"),
+        |link| format!("{link}。请看"),
+        |link| format!("{link}, and more"),
+        |link| format!("{link}\n\nThanks"),
+        |link| link.replace('&', "&amp;"),
+        |link| link.replace('%', "%25").replace('#', "%23").replace('&', "%26"),
+        |link| format!("{}\r\n{}", &link[..60], &link[60..]),
+        |link| format!("> {}\n> {}\n", &link[..10], &link[10..]),
+        |link| format!("{}\n{}", &link[..link.len() - 2], &link[link.len() - 2..]),
+        |link| format!("{}\u{200b}{}", &link[..60], &link[60..]),
+        |link| format!("  {link}\n"),
+        |link| link.replace("1:", "1%3A"),
+    ];
+    for view in [View::default(), view] {
+        let link = format!("https://example.org/{}", encode(PAYMENTS, &view).expect("it fits"));
+        for changed in changes.map(|change| change(&link)) {
+            assert!(is_link(&changed), "{changed}");
+            assert_eq!(decode(&changed), decode(&link), "{changed}");
+        }
+        let plain = encode_plain(PAYMENTS, &view).expect("it fits");
+        assert_eq!(decode(&format!("{plain}).")), decode(&plain));
+    }
+}
+
+#[test]
+fn a_script_is_no_link_whatever_its_first_comment() {
+    for script in ["#todo:more\ntopic orders\n", "#d1:abcdefgh\ntopic orders\n", "# https://a.org"]
+    {
+        assert!(!is_link(script), "{script}");
+    }
 }

@@ -155,9 +155,9 @@ impl World {
                 let partition = self.choose_partition(plan, *producer, *partition);
                 Command::Produce { partition, count: *count }
             }
-            Action::SetRate { producer, interval } => {
+            Action::SetRate { producer, interval, fraction } => {
                 let count = self.records_left(plan, usize::from(*producer));
-                Command::SetRate { interval: *interval, count }
+                Command::SetRate { interval: *interval, fraction: *fraction, count }
             }
             Action::SetConsuming { on, .. } => Command::SetConsuming(*on),
             Action::ElectLeaders { election_type, topic: of, partition } => {

@@ -20,6 +20,8 @@ const STATE: u64 = 24;
 
 /// Bytes of a message on its way.
 const MESSAGE: u64 = 250;
+/// Bytes of a command on its way, with its entry in the queue. A script can give all at once.
+const DELIVERY: u64 = 200;
 /// Bytes of a connection, with the state at its ends: a fetcher, a waiting request.
 const CONNECTION: u64 = 700;
 /// Bytes of a partition whose replicas change, mostly the leader's.
@@ -34,6 +36,7 @@ impl World {
     pub(crate) fn bytes(&self) -> u64 {
         let nodes = self.machines.len() as u64;
         self.outbox.messages.len() as u64 * MESSAGE
+            + self.deliveries.len() as u64 * DELIVERY
             + self.connections.len() as u64 * CONNECTION
             + self.metadata().partitions.len() as u64 * PARTITION
             + nodes * NODE

@@ -6,7 +6,7 @@ use highwater_protocol::config::{
 };
 use highwater_protocol::message::{Assignment, ElectionType};
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Micros, NodeId, Time};
+use highwater_protocol::{Micros, NodeId, Period, Time};
 
 /// Everything that decides a run. Equal schedules give equal runs, natively and in wasm.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -118,9 +118,33 @@ pub struct ProducerSpec {
     pub config: ProducerConfig,
     /// Time from one record to the next; `None` if it sends only when told to.
     pub interval: Option<Micros>,
+    /// Added to the interval; see [`Period`].
+    pub fraction: u32,
     pub start: Time,
     /// How many records it sends in all by its own pace; `u64::MAX` for no end.
     pub count: u64,
+}
+
+impl ProducerSpec {
+    pub fn period(&self) -> Option<Period> {
+        self.interval.map(|whole| Period { whole, fraction: self.fraction })
+    }
+
+    pub fn set_period(&mut self, period: Option<Period>) {
+        (self.interval, self.fraction) = split(period);
+    }
+}
+
+impl Action {
+    /// Changes a producer's pace; `None` stops it.
+    pub fn set_rate(producer: u16, period: Option<Period>) -> Action {
+        let (interval, fraction) = split(period);
+        Action::SetRate { producer, interval, fraction }
+    }
+}
+
+fn split(period: Option<Period>) -> (Option<Micros>, u32) {
+    (period.map(|period| period.whole), period.map_or(0, |period| period.fraction))
 }
 
 /// A consumer, reading from offset 0 unless its settings say otherwise.
@@ -337,8 +361,8 @@ pub enum Action {
         partition: Option<u16>,
         count: u32,
     },
-    /// Change a producer's pace; `None` stops it.
-    SetRate { producer: u16, interval: Option<Micros> },
+    /// Change a producer's pace; see [`Action::set_rate`].
+    SetRate { producer: u16, interval: Option<Micros>, fraction: u32 },
     /// Let a consumer read, or stop it.
     SetConsuming { consumer: u16, on: bool },
     /// Move the replicas of a partition; `None` cancels (KIP-455).

@@ -227,7 +227,11 @@ fn start_nodes(plan: &Plan, world: &mut World) {
     let consumers = plan.consumers().zip(&plan.schedule.consumers);
     consumers.for_each(|(machine, spec)| start(machine, spec.start));
     for (machine, spec) in producers.filter(|(_, spec)| spec.interval.is_some()) {
-        let command = Command::SetRate { interval: spec.interval, count: spec.count };
+        let command = Command::SetRate {
+            interval: spec.interval,
+            fraction: spec.fraction,
+            count: spec.count,
+        };
         world.hand(machine, spec.start, FactId::NONE, Content::Command(command));
     }
 }

@@ -42,6 +42,8 @@ page-open-file = Open a file
 page-open-file-help = Opens a script or a lesson from this device
 page-own-scripts = Your scripts
 page-not-stored = This browser can't store your script. Share it to keep a link.
+# $reason, $help
+page-file-unreadable = Can't open the file: { $reason }. To fix this, { $help }.
 page-broker-count =
     { $count ->
         [one] { $count } broker
@@ -2810,6 +2812,11 @@ problem-unclosed-quote = this quote is not closed
 problem-unclosed-bracket = this `[` has no `]`
 problem-curly-quote = `{ $found }` is a curly quote
 problem-full-width = `{ $found }` is a full-width character
+problem-sign-in-value = `{ $found }` is part of this value
+problem-invisible = there is an invisible character here, { $code }
+problem-second-block = this is a Markdown fence, and a script can have only one block
+problem-crowded-fence = a statement is on the same line as a Markdown fence
+problem-id-too-large = `{ $found }` is too large: the largest id is 65535
 problem-unknown-statement = no statement begins with `{ $word }`
 problem-missing = { $wanted } is missing here
 problem-role = the { $found } can change during the run: write a broker's number instead
@@ -2818,7 +2825,7 @@ problem-wrong = { $wanted } was expected, not `{ $found }`
 problem-unexpected = `{ $found }` doesn't belong here
 problem-unknown-action = there is no action `{ $word }`
 problem-unknown-measure = `expect` can't check `{ $words }`
-problem-too-long = `{ $found }` is too long
+problem-too-long = `{ $found }` is too long: the limit is 1000h
 problem-bad-duration = `{ $found }` is not a time
 problem-for-does-not-go = `{ $word }` can't have a `for`
 # $thing, $name
@@ -2839,6 +2846,7 @@ problem-no-topic-yet = there is no topic to work with
 problem-not-possible-for = `{ $verb }` doesn't work on this { $thing }
 problem-self-link = a link needs two different ends
 problem-too-many-partitions = there are too many partitions: the limit is { $limit }
+problem-too-many-links = there are too many links: the limit is { $limit }
 # $wanted, $limit
 problem-too-many-records = there are too many records ({ $wanted }): the limit is { $limit }
 # $limit, $thing
@@ -2897,6 +2905,9 @@ problem-needs-broker = the broker is missing here, such as `on broker 2`
 problem-no-broker-here = this is the same on every broker: leave out `on broker`
 problem-no-time-here = this is only known at the end of the run: leave out `at`
 problem-wrong-comparison = this comparison doesn't fit: `<` and `>` compare numbers and times, `include` and `exclude` are for lists and errors
+# $time, $end
+problem-checked-after-end = this can't be checked at { $time }: the run ends at { $end }
+problem-unknown-error = Highwater doesn't know the error `{ $name }`, so it can't check this
 problem-idempotence-needs-acks-all = an idempotent producer needs `acks=all`
 problem-idempotence-needs-retries = an idempotent producer needs retries
 problem-idempotence-needs-few-in-flight = an idempotent producer can have at most 5 requests in flight
@@ -2912,7 +2923,13 @@ fix-did-you-mean = did you mean `{ $name }`?
 fix-statements = a line starts with { $statements }
 fix-actions = the actions are { $actions }
 fix-measures = it can check { $words }
-fix-longest = at most 1000h
+fix-longest = write a shorter time
+fix-invisible = delete it, or type the word again
+fix-second-block = keep one block; for a whole document, use `highwater docs` or `highwater lesson`
+fix-crowded-fence = delete the fence
+fix-smaller-ids = ids go up to 65535: number the brokers from 1 instead
+fix-run-longer = choose an earlier time, or write `run { $time }`
+fix-replication-factor = for { $count } replicas, write `replication.factor={ $count }`
 fix-say-unit = add the unit: `{ $found }s` or `{ $found }ms`
 fix-say-rate = add the unit: `{ $found }/s`
 fix-units = write a unit such as us, ms, s, m or h: `2s`, `1.5s`, `300ms`
@@ -3012,6 +3029,10 @@ link-damaged = it was changed on the way
 link-not-text = it contains something that is not text
 link-script-too-long = the script is too long for a link: the limit is 1 MB
 link-not-faithful = the link would not open the same script. Please report this script
+unreadable-too-large = it is larger than the limit of { $mebibytes } MiB
+unreadable-too-large-help = check that it is the right file
+unreadable-encoding = line { $line } is not UTF-8 or UTF-16 text
+unreadable-encoding-help = save it as plain text in UTF-8, not in GBK, Big5 or “ANSI”
 
 # $scripts, $problems, $drawn
 docs-summary = Scripts checked: { $scripts }. Problems: { $problems }. Pictures drawn: { $drawn }.
@@ -3025,13 +3046,31 @@ docs-holds = the script is marked `fails`, but everything that it expects holds
 docs-missing = the picture { $file } is missing
 docs-outdated = the picture { $file } shows something else
 docs-renew = Run `highwater docs` without --check, and commit the picture.
+docs-foreign = left { $file } alone: `highwater docs` did not draw it
+docs-outside = { $file } is outside the folders that you named
+docs-outside-help = Move it, or name a folder that contains it.
+# $file, $place
+docs-shared = the picture { $file } already shows the script at { $place }
+docs-shared-help = Give each script a picture of its own.
+docs-indented = not checked: Markdown shows a fence that is indented this far as text
+docs-no-fence = this looks like the start of a script, but is no fence
+docs-no-fence-help = Type the line again, with three half-width backticks.
+progress-working = Working
+progress-files = Going through the files
+progress-running = Running the script
+progress-checking = Checking the scripts
+progress-searching = Trying failures
+progress-advising = Trying settings
 
 open-at = Highwater is open at { $address }
 open-by-hand = Open this address in a browser: { $address }
 open-saves = Your changes are saved to { $file }.
+open-read-only = { $file } is read-only. Your changes are saved to a copy beside it.
 open-stop = Press Ctrl+C to stop.
 # $file, $copy
 open-copied = Another program has changed { $file }. Your version is now in { $copy }.
+# $file, $copy
+open-copied-read-only = { $file } is read-only. Your version is now in { $copy }.
 open-not-saved = Can't save { $file }. This browser keeps your script. Check that “highwater open” still runs: its terminal says more.
 
 ## Lessons: answers to choose from
@@ -3077,6 +3116,8 @@ lesson-not-listed = exactly one answer in the list below must be { $value }, whi
 lesson-not-listed-help = write answers as after `=`; if the list has no answers, put a line of text above it
 lesson-too-long = the run reached its limit
 lesson-too-long-help = shorten the run, or lower the rates of the producers
+lesson-too-large = the lesson is too large: the limit is { $bytes } bytes, with the script of every step
+lesson-too-large-help = divide it into several lessons
 
 ## Lessons: goals as sentences
 

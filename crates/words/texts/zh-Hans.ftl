@@ -39,6 +39,7 @@ page-open-file = 打开文件
 page-open-file-help = 打开这台设备上的脚本或课程
 page-own-scripts = 你的脚本
 page-not-stored = 浏览器无法保存你的脚本。点击“分享”可留下链接。
+page-file-unreadable = 无法打开文件：{ $reason }。{ $help }。
 page-broker-count = { $count } 个 broker
 page-list-separator = 、
 page-colon = ：
@@ -1985,6 +1986,11 @@ problem-unclosed-quote = 引号没有结束
 problem-unclosed-bracket = 这个 `[` 缺少对应的 `]`
 problem-curly-quote = `{ $found }` 是弯引号
 problem-full-width = `{ $found }` 是全角字符
+problem-sign-in-value = `{ $found }` 是这个值的一部分
+problem-invisible = 这里有一个看不见的字符 { $code }
+problem-second-block = 这是 Markdown 的代码块标记，而一个脚本只能有一个代码块
+problem-crowded-fence = 语句和 Markdown 的代码块标记在同一行
+problem-id-too-large = `{ $found }` 太大：编号最大为 65535
 problem-unknown-statement = 没有 `{ $word }` 这种语句
 problem-missing = 这里缺少 { $wanted }
 problem-role = { $found } 在运行中可能改变，请写 broker 的编号
@@ -1992,7 +1998,7 @@ problem-wrong = 这里应为 { $wanted }，而不是 `{ $found }`
 problem-unexpected = `{ $found }` 不应出现在这里
 problem-unknown-action = 没有 `{ $word }` 这种操作
 problem-unknown-measure = 断言不支持 `{ $words }`
-problem-too-long = `{ $found }` 太长
+problem-too-long = `{ $found }` 太长：上限是 1000h
 problem-bad-duration = `{ $found }` 不是时间
 problem-for-does-not-go = `{ $word }` 不能带 `for`
 problem-unknown-name = { $thing } `{ $name }` 不存在
@@ -2006,6 +2012,7 @@ problem-no-topic-yet = 还没有可用的主题
 problem-not-possible-for = 不能对这个 { $thing } 执行 `{ $verb }`
 problem-self-link = 链路的两端必须不同
 problem-too-many-partitions = 分区过多，最多 { $limit } 个
+problem-too-many-links = 链路太多：上限是 { $limit }
 problem-too-many-records = 消息过多（{ $wanted } 条），一次运行最多 { $limit } 条
 problem-too-many = { $thing } 过多，最多 { $limit } 个
 problem-unknown-key = 没有 `{ $key }` 这个参数
@@ -2046,6 +2053,8 @@ problem-needs-broker = 这里需要写明 broker，例如 `on broker 2`
 problem-no-broker-here = 这个值在每个 broker 上都相同，请去掉 `on broker`
 problem-no-time-here = 这个值在运行结束时才知道，请去掉 `at`
 problem-wrong-comparison = 不能这样比较：`<` 和 `>` 用于数字和时间，`include` 和 `exclude` 用于列表和错误
+problem-checked-after-end = 无法在 { $time } 检查：运行在 { $end } 就结束了
+problem-unknown-error = Highwater 不认识错误 `{ $name }`，因此无法检查
 problem-idempotence-needs-acks-all = 幂等生产者需要 `acks=all`
 problem-idempotence-needs-retries = 幂等生产者需要允许重试
 problem-idempotence-needs-few-in-flight = 幂等生产者最多只能有 5 个未响应的请求
@@ -2061,7 +2070,13 @@ fix-did-you-mean = 你想写的是 `{ $name }` 吗？
 fix-statements = 每行的开头可以是：{ $statements }
 fix-actions = 可用的动作：{ $actions }
 fix-measures = 可以检查：{ $words }
-fix-longest = 最长 1000h
+fix-longest = 请写一个更短的时间
+fix-invisible = 请删除它，或重新输入这个词
+fix-second-block = 只保留一个代码块；整篇文档请用 `highwater docs` 或 `highwater lesson`
+fix-crowded-fence = 请删除代码块标记
+fix-smaller-ids = 编号最大为 65535：请改为从 1 开始给 broker 编号
+fix-run-longer = 请选一个更早的时间，或者写 `run { $time }`
+fix-replication-factor = 要 { $count } 个副本，请写 `replication.factor={ $count }`
 fix-say-unit = 请写明单位：`{ $found }s` 或 `{ $found }ms`
 fix-say-rate = 请写明单位：`{ $found }/s`
 fix-units = 请使用单位 us、ms、s、m 或 h：`2s`、`1.5s`、`300ms`
@@ -2159,6 +2174,10 @@ link-damaged = 它在传递中被改动
 link-not-text = 其中的内容不是文本
 link-script-too-long = 脚本过长，链接最多容纳 1 MB
 link-not-faithful = 链接打开后不会是同一个脚本，请报告此脚本
+unreadable-too-large = 它超过了 { $mebibytes } MiB 的上限
+unreadable-too-large-help = 请确认文件没有选错
+unreadable-encoding = 第 { $line } 行不是 UTF-8 或 UTF-16 文本
+unreadable-encoding-help = 请存为 UTF-8 纯文本，不要用 GBK、Big5 或“ANSI”
 
 # $scripts, $problems, $drawn
 docs-summary = 已检查脚本：{ $scripts }。问题：{ $problems }。已绘制图片：{ $drawn }。
@@ -2171,13 +2190,29 @@ docs-holds = 脚本标有 `fails`，但它的断言全部通过
 docs-missing = 缺少图片 { $file }
 docs-outdated = 图片 { $file } 与脚本不符
 docs-renew = 运行不带 --check 的 `highwater docs`，然后提交图片。
+docs-foreign = 未改动 { $file }：它不是 `highwater docs` 画的
+docs-outside = { $file } 不在你指定的文件夹内
+docs-outside-help = 请移动它，或指定一个包含它的文件夹。
+docs-shared = 图片 { $file } 已经用于 { $place } 的脚本
+docs-shared-help = 请给每个脚本单独的图片。
+docs-indented = 未检查：缩进这么多的代码块标记，Markdown 会当作文本显示
+docs-no-fence = 这一行像是脚本的开头，但不是代码块标记
+docs-no-fence-help = 请用三个半角反引号重新输入这一行。
+progress-working = 处理中
+progress-files = 逐个处理文件
+progress-running = 正在运行脚本
+progress-checking = 正在检查脚本
+progress-searching = 正在尝试故障
+progress-advising = 正在尝试参数
 
 open-at = Highwater 已在此打开：{ $address }
 open-by-hand = 请在浏览器中打开：{ $address }
 open-saves = 你的修改会保存到 { $file }。
+open-read-only = { $file } 是只读的。你的修改会保存到它旁边的副本中。
 open-stop = 按 Ctrl+C 停止。
 # $file, $copy
 open-copied = { $file } 已被其他程序修改。你的版本现在保存在 { $copy } 中。
+open-copied-read-only = { $file } 是只读的。你的版本现在在 { $copy } 中。
 open-not-saved = 无法保存 { $file }，脚本已留在浏览器中。请确认“highwater open”还在运行，终端里有更多说明。
 
 ## Lessons: answers to choose from
@@ -2223,6 +2258,8 @@ lesson-not-listed = 下方的答案列表中必须恰好有一项是运行得出
 lesson-not-listed-help = 每个答案的写法与 `=` 之后相同；若列表不是答案，先在它上方写一行文字
 lesson-too-long = 运行达到了上限
 lesson-too-long-help = 缩短运行时间，或降低生产者的速率
+lesson-too-large = 课程太大：连同每一步的脚本，上限是 { $bytes } 字节
+lesson-too-large-help = 请把它分成几节课
 
 ## Lessons: goals as sentences
 

@@ -39,6 +39,7 @@ page-open-file = 開啟檔案
 page-open-file-help = 開啟這台裝置上的腳本或課程
 page-own-scripts = 你的腳本
 page-not-stored = 瀏覽器無法儲存你的腳本。點選「分享」可留下連結。
+page-file-unreadable = 無法開啟檔案：{ $reason }。{ $help }。
 page-broker-count = { $count } 個 broker
 page-list-separator = 、
 page-colon = ：
@@ -1985,6 +1986,11 @@ problem-unclosed-quote = 引號沒有結束
 problem-unclosed-bracket = 這個 `[` 缺少對應的 `]`
 problem-curly-quote = `{ $found }` 是彎引號
 problem-full-width = `{ $found }` 是全形字元
+problem-sign-in-value = `{ $found }` 是這個值的一部分
+problem-invisible = 這裡有一個看不見的字元 { $code }
+problem-second-block = 這是 Markdown 的程式碼區塊標記，而一個腳本只能有一個區塊
+problem-crowded-fence = 敘述和 Markdown 的程式碼區塊標記在同一行
+problem-id-too-large = `{ $found }` 太大：編號最大為 65535
 problem-unknown-statement = 沒有 `{ $word }` 這種敘述
 problem-missing = 這裡缺少 { $wanted }
 problem-role = { $found } 在執行中可能改變，請寫 broker 的編號
@@ -1992,7 +1998,7 @@ problem-wrong = 這裡應為 { $wanted }，而不是 `{ $found }`
 problem-unexpected = `{ $found }` 不應出現在這裡
 problem-unknown-action = 沒有 `{ $word }` 這種操作
 problem-unknown-measure = 斷言不支援 `{ $words }`
-problem-too-long = `{ $found }` 太長
+problem-too-long = `{ $found }` 太長：上限是 1000h
 problem-bad-duration = `{ $found }` 不是時間
 problem-for-does-not-go = `{ $word }` 不能帶 `for`
 problem-unknown-name = { $thing } `{ $name }` 不存在
@@ -2006,6 +2012,7 @@ problem-no-topic-yet = 還沒有可用的 topic
 problem-not-possible-for = 不能對這個 { $thing } 執行 `{ $verb }`
 problem-self-link = 鏈路的兩端必須不同
 problem-too-many-partitions = partition 過多，最多 { $limit } 個
+problem-too-many-links = 連線太多：上限是 { $limit }
 problem-too-many-records = 訊息過多（{ $wanted } 筆），一次執行最多 { $limit } 筆
 problem-too-many = { $thing } 過多，最多 { $limit } 個
 problem-unknown-key = 沒有 `{ $key }` 這個設定
@@ -2046,6 +2053,8 @@ problem-needs-broker = 這裡需要寫明 broker，例如 `on broker 2`
 problem-no-broker-here = 這個值在每個 broker 上都相同，請去掉 `on broker`
 problem-no-time-here = 這個值在執行結束時才知道，請去掉 `at`
 problem-wrong-comparison = 不能這樣比較：`<` 和 `>` 用於數字和時間，`include` 和 `exclude` 用於清單和錯誤
+problem-checked-after-end = 無法在 { $time } 檢查：執行在 { $end } 就結束了
+problem-unknown-error = Highwater 不認得錯誤 `{ $name }`，因此無法檢查
 problem-idempotence-needs-acks-all = 冪等生產者需要 `acks=all`
 problem-idempotence-needs-retries = 冪等生產者需要允許重試
 problem-idempotence-needs-few-in-flight = 冪等生產者最多只能有 5 個未回應的請求
@@ -2061,7 +2070,13 @@ fix-did-you-mean = 你想寫的是 `{ $name }` 嗎？
 fix-statements = 每行的開頭可以是：{ $statements }
 fix-actions = 可用的動作：{ $actions }
 fix-measures = 可以檢查：{ $words }
-fix-longest = 最長 1000h
+fix-longest = 請寫一個更短的時間
+fix-invisible = 請刪除它，或重新輸入這個詞
+fix-second-block = 只保留一個區塊；整份文件請用 `highwater docs` 或 `highwater lesson`
+fix-crowded-fence = 請刪除區塊標記
+fix-smaller-ids = 編號最大為 65535：請改為從 1 開始替 broker 編號
+fix-run-longer = 請選一個更早的時間，或者寫 `run { $time }`
+fix-replication-factor = 要 { $count } 個副本，請寫 `replication.factor={ $count }`
 fix-say-unit = 請寫明單位：`{ $found }s` 或 `{ $found }ms`
 fix-say-rate = 請寫明單位：`{ $found }/s`
 fix-units = 請使用單位 us、ms、s、m 或 h：`2s`、`1.5s`、`300ms`
@@ -2159,6 +2174,10 @@ link-damaged = 它在傳遞中被更動
 link-not-text = 其中的內容不是文字
 link-script-too-long = 腳本過長，連結最多容納 1 MB
 link-not-faithful = 連結開啟後不會是同一份腳本，請回報此腳本
+unreadable-too-large = 它超過了 { $mebibytes } MiB 的上限
+unreadable-too-large-help = 請確認檔案沒有選錯
+unreadable-encoding = 第 { $line } 行不是 UTF-8 或 UTF-16 文字
+unreadable-encoding-help = 請存成 UTF-8 純文字，不要用 GBK、Big5 或「ANSI」
 
 # $scripts, $problems, $drawn
 docs-summary = 已檢查腳本：{ $scripts }。問題：{ $problems }。已繪製圖片：{ $drawn }。
@@ -2171,13 +2190,29 @@ docs-holds = 腳本標有 `fails`，但它的斷言全部通過
 docs-missing = 缺少圖片 { $file }
 docs-outdated = 圖片 { $file } 與腳本不符
 docs-renew = 執行不帶 --check 的 `highwater docs`，然後提交圖片。
+docs-foreign = 未更動 { $file }：它不是 `highwater docs` 畫的
+docs-outside = { $file } 不在你指定的資料夾內
+docs-outside-help = 請移動它，或指定一個包含它的資料夾。
+docs-shared = 圖片 { $file } 已經用於 { $place } 的腳本
+docs-shared-help = 請給每個腳本單獨的圖片。
+docs-indented = 未檢查：縮排這麼多的區塊標記，Markdown 會當成文字顯示
+docs-no-fence = 這一行像是腳本的開頭，但不是區塊標記
+docs-no-fence-help = 請用三個半形反引號重新輸入這一行。
+progress-working = 處理中
+progress-files = 逐一處理檔案
+progress-running = 正在執行腳本
+progress-checking = 正在檢查腳本
+progress-searching = 正在嘗試故障
+progress-advising = 正在嘗試設定
 
 open-at = Highwater 已在此開啟：{ $address }
 open-by-hand = 請在瀏覽器中開啟：{ $address }
 open-saves = 你的修改會儲存到 { $file }。
+open-read-only = { $file } 是唯讀的。你的修改會儲存到它旁邊的副本中。
 open-stop = 按 Ctrl+C 停止。
 # $file, $copy
 open-copied = { $file } 已被其他程式修改。你的版本現在存在 { $copy } 中。
+open-copied-read-only = { $file } 是唯讀的。你的版本現在在 { $copy } 中。
 open-not-saved = 無法儲存 { $file }，腳本已留在瀏覽器中。請確認「highwater open」還在執行，終端機裡有更多說明。
 
 ## Lessons: answers to choose from
@@ -2223,6 +2258,8 @@ lesson-not-listed = 下方的答案清單中必須恰好有一項是執行得出
 lesson-not-listed-help = 每個答案的寫法與 `=` 之後相同；若清單不是答案，先在它上方寫一行文字
 lesson-too-long = 執行達到了上限
 lesson-too-long-help = 縮短執行時間，或降低生產者的速率
+lesson-too-large = 課程太大：連同每一步的腳本，上限是 { $bytes } 位元組
+lesson-too-large-help = 請把它分成幾堂課
 
 ## Lessons: goals as sentences
 

@@ -56,7 +56,7 @@ pub fn sentence(action: &Action, names: &Names) -> String {
         }
         CreateTopic(topic) => say(t.act_create_topic, &[&topic.name]),
         Produce { producer, count, .. } => say(t.act_produce, &[&names.producer(*producer), count]),
-        SetRate { producer, interval } => {
+        SetRate { producer, interval, .. } => {
             let template = if interval.is_some() { t.act_rate } else { t.act_rate_stop };
             say(template, &[&names.producer(*producer), interval])
         }

@@ -2,12 +2,14 @@
 
 use super::{Producer, Timer};
 use crate::io::Outbox;
-use crate::time::{Micros, Time};
+use crate::time::{Micros, Period, Time};
 
 /// A record each interval, until enough are sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Pace {
-    interval: Micros,
+    period: Period,
+    /// The part of a microsecond by which the next record is due after `next`.
+    behind: u32,
     /// When the next record is due; [`Time::NEVER`] if none is.
     next: Time,
     left: u64,
@@ -15,17 +17,18 @@ pub(super) struct Pace {
 
 impl Default for Pace {
     fn default() -> Self {
-        Pace { interval: Micros::ZERO, next: Time::NEVER, left: 0 }
+        Pace { period: Period::default(), behind: 0, next: Time::NEVER, left: 0 }
     }
 }
 
 impl Pace {
     /// `count` records, the first at `now`; none without an interval.
-    pub fn new(now: Time, interval: Option<Micros>, count: u64) -> Pace {
+    pub fn new(now: Time, interval: Option<Micros>, fraction: u32, count: u64) -> Pace {
         match interval {
             Some(interval) if count > 0 => {
                 // Without a pause between records there would be no end to them.
-                Pace { interval: interval.max(Micros(1)), next: now, left: count }
+                let period = Period { whole: interval.max(Micros(1)), fraction };
+                Pace { period, behind: 0, next: now, left: count }
             }
             _ => Pace::default(),
         }
@@ -40,7 +43,9 @@ impl Pace {
         if self.left != u64::MAX {
             self.left -= 1;
         }
-        self.next = if self.left == 0 { Time::NEVER } else { self.next + self.interval };
+        let (behind, carry) = self.behind.overflowing_add(self.period.fraction);
+        let next = self.next + self.period.whole + Micros(carry.into());
+        (self.next, self.behind) = (if self.left == 0 { Time::NEVER } else { next }, behind);
         true
     }
 }

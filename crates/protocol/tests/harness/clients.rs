@@ -83,7 +83,7 @@ pub fn run(world: &mut World, command: &Command) -> String {
         }
         "rate" => {
             let (interval, count) = (Some(duration(command.word(0))), number(command.word(1)));
-            Input::Command(NodeCommand::SetRate { interval, count })
+            Input::Command(NodeCommand::SetRate { interval, fraction: 0, count })
         }
         "pause" | "resume" => Input::Command(NodeCommand::SetConsuming(command.name == "resume")),
         _ => {

@@ -3,6 +3,7 @@
 use super::{Problem, Thing, Wanted};
 use crate::ast::Measure;
 use crate::keys::{Kind, Levels, Unsimulated};
+use crate::parse::has_large_id;
 use highwater_words::{Texts, fill};
 
 /// A value in a message.
@@ -87,11 +88,23 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         }
         UnknownAction { .. } => fill(t.actions, &[&crate::parse::ACTION_WORDS.join(", ")]),
         TooLong { .. } => t.longest.to_owned(),
-        BadDuration { found } if found.bytes().all(|b| b.is_ascii_digit()) => {
-            fill(t.say_unit, &[found])
+        Invisible { .. } | InvisibleInValue { .. } => t.invisible.to_owned(),
+        SecondBlock => t.second_block.to_owned(),
+        CrowdedFence => t.crowded_fence.to_owned(),
+        IdTooLarge { .. } => t.smaller_ids.to_owned(),
+        CheckedAfterEnd { time, .. } => fill(t.run_longer, &[time]),
+        BadDuration { found } | BadValue { value: found, .. } if is_number_with_comma(found) => {
+            fill(t.did_you_mean, &[&without_comma(found)])
         }
+        BadValue { kind: Kind::Replicas, value, .. } if is_whole(value) => {
+            fill(t.replication_factor, &[value])
+        }
+        BadValue { kind: Kind::Replicas, value, .. } if has_large_id(value) => {
+            t.smaller_ids.to_owned()
+        }
+        BadDuration { found } if is_whole(found) => fill(t.say_unit, &[found]),
         BadValue { kind: Kind::Rate, value, .. } | Wrong { wanted: Wanted::Rate, found: value }
-            if value.bytes().all(|b| b.is_ascii_digit()) =>
+            if is_whole(value) =>
         {
             fill(t.say_rate, &[value])
         }
@@ -124,6 +137,24 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         UnknownGeneration { .. } => fill(t.generations, &[&crate::generation::known().join(", ")]),
         _ => return None,
     })
+}
+
+fn is_whole(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether it is a number with one comma and a unit, such as `1,5s` or `1,000/s`.
+fn is_number_with_comma(text: &str) -> bool {
+    let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic() || c == '/');
+    let parts = number.split_once(',').filter(|_| number != text);
+    parts.is_some_and(|(whole, rest)| is_whole(whole) && is_whole(rest))
+}
+
+/// Before three digits a comma separates thousands. Otherwise it is a decimal comma.
+fn without_comma(text: &str) -> String {
+    let (whole, rest) = text.split_once(',').unwrap_or((text, ""));
+    let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+    format!("{whole}{}{rest}", if digits == 3 && whole != "0" { "" } else { "." })
 }
 
 /// "`a`, `b` or `c`"

@@ -57,7 +57,8 @@ fn change(
     number: u32,
     find: impl FnOnce(&str, Parts) -> Option<(Range<usize>, String)>,
 ) -> String {
-    let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
+    let whole = |line: crate::text::Line| &text[line.start..][..line.text.len() + line.end.len()];
+    let mut lines: Vec<&str> = crate::text::lines(text).map(whole).collect();
     let index = (number as usize).wrapping_sub(1);
     let found = lines.get(index).and_then(|line| find(line, parts(line)?));
     let Some((range, new)) = found else { return text.to_owned() };

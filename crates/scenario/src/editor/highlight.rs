@@ -28,13 +28,11 @@ pub enum TokenClass {
 /// The class of every piece of `text` that is not space, in order.
 pub fn highlight(text: &str) -> Vec<(Range<usize>, TokenClass)> {
     let mut classes = Vec::new();
-    let mut start = 0;
-    for line in text.split_inclusive('\n') {
-        let tokens = lex(line.trim_end_matches(['\n', '\r']), start);
+    for line in crate::text::lines(text) {
+        let tokens = lex(line.text, line.start);
         for (index, token) in tokens.iter().enumerate() {
             classes.push((token.span.range(), class(text, &tokens, index)));
         }
-        start += line.len();
     }
     classes
 }

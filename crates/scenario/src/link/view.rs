@@ -37,7 +37,11 @@ impl View {
     pub fn parse(text: &str) -> View {
         let mut view = View::default();
         for (key, value) in text.split('&').filter_map(|part| part.split_once('=')) {
-            match key {
+            // A link may be followed by a sentence, and escaped as HTML.
+            let is_legal = |c: char| c.is_ascii_alphanumeric() || "._-/@,".contains(c);
+            let value = value.split(|c| !is_legal(c)).next().unwrap_or_default();
+            let value = value.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+            match key.trim_start_matches("amp;") {
                 "t" => view.time = instant(value),
                 "r" => view.selection = Selection::parse(value),
                 "why" => view.why = value.parse().ok(),

@@ -1,7 +1,7 @@
 //! What happens when.
 
 use super::Lowering;
-use super::limits::{ACTIONS_MAX, PRODUCE_MAX};
+use super::limits::{ACTIONS_MAX, LINKS_MAX, PRODUCE_MAX};
 use super::settings::given;
 use super::topics::{config_key, config_value};
 use crate::ast::{
@@ -25,11 +25,12 @@ impl Lowering<'_> {
         let mut timed: Vec<(TimedAction, u32)> = Vec::new();
         for (line, statement) in self.statements.clone() {
             match statement {
-                Statement::Link { link, settings } => self.link(link, settings),
-                Statement::At { time, .. } if timed.len() > ACTIONS_MAX => {
-                    let problem = Problem::TooMany { thing: Thing::Action, limit: ACTIONS_MAX };
-                    self.report(time.span, problem);
-                    break;
+                Statement::Link { link, settings } => {
+                    self.link(link, settings);
+                    if self.environment.links.len() > LINKS_MAX {
+                        self.report(link.from.span, Problem::TooManyLinks { limit: LINKS_MAX });
+                        break;
+                    }
                 }
                 Statement::At { time, action, length } => {
                     let at = Time(time.value.micros);
@@ -46,6 +47,11 @@ impl Lowering<'_> {
                                 self.report(length.span, Problem::ForDoesNotGo { word });
                             }
                         }
+                    }
+                    if timed.len() > ACTIONS_MAX {
+                        let problem = Problem::TooMany { thing: Thing::Action, limit: ACTIONS_MAX };
+                        self.report(time.span, problem);
+                        break;
                     }
                 }
                 _ => {}
@@ -111,10 +117,9 @@ impl Lowering<'_> {
                 let Some(index) = self.index_of(Thing::Producer, name, span) else {
                     return Vec::new();
                 };
-                let interval = rate.map(|rate| rate.interval());
-                let usual = self.producers[usize::from(index)].interval;
-                let set = |interval| Action::SetRate { producer: index, interval };
-                vec![(set(interval), Some(set(usual)))]
+                let usual = self.producers[usize::from(index)].period();
+                let set = |period| Action::set_rate(index, period);
+                vec![(set(rate.map(|rate| rate.period())), Some(set(usual)))]
             }
             Written::CreateTopic(line) => {
                 let created = |topic: &&super::TopicEntry| {
@@ -132,8 +137,8 @@ impl Lowering<'_> {
                 let Some(producer) = self.index_of(Thing::Producer, name, node.span) else {
                     return Vec::new();
                 };
-                let usual = self.producers[usize::from(producer)].interval;
-                let set = |interval| Action::SetRate { producer, interval };
+                let usual = self.producers[usize::from(producer)].period();
+                let set = |period| Action::set_rate(producer, period);
                 (Thing::Producer, set(usual), set(None))
             }
             NodeRef::Consumer(name) => {

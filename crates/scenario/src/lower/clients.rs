@@ -56,8 +56,8 @@ impl Lowering<'_> {
         self.check_acks(&mut config, line);
         self.check_idempotence(&mut config, &reads, line.name.span);
         self.check_delivery_timeout(&mut config, &reads);
-        let interval = given(&reads, "rate").and_then(|read| match read.value {
-            Typed::Rate(rate) => Some(rate.interval()),
+        let period = given(&reads, "rate").and_then(|read| match read.value {
+            Typed::Rate(rate) => Some(rate.period()),
             _ => None,
         });
         self.producers.push(ProducerSpec {
@@ -65,7 +65,8 @@ impl Lowering<'_> {
             topic,
             partition,
             config,
-            interval,
+            interval: period.map(|period| period.whole),
+            fraction: period.map_or(0, |period| period.fraction),
             start: start(line),
             count: given(&reads, "count").map_or(u64::MAX, |read| read.value.number()),
         });

@@ -3,8 +3,9 @@
 use super::Lowering;
 use crate::ast::{Comparison, Expect, Expected, Measure, Statement};
 use crate::diagnostic::{Problem, Thing};
+use crate::literal::Duration;
 use crate::span::Spanned;
-use highwater_protocol::{NodeId, Time};
+use highwater_protocol::{ErrorCode, NodeId, Time};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Subject {
@@ -122,17 +123,22 @@ impl ResultKind {
 }
 
 impl Lowering<'_> {
-    pub(super) fn expectations(&mut self) -> Vec<Expectation> {
+    pub(super) fn expectations(&mut self, end: Time) -> Vec<Expectation> {
         let mut expectations = Vec::new();
         for (line, statement) in self.statements.clone() {
             if let Statement::Expect(expect) = statement {
-                expectations.extend(self.expectation(line, expect));
+                expectations.extend(self.expectation(line, expect, end));
             }
         }
         expectations
     }
 
-    pub(super) fn expectation(&mut self, line: u32, expect: &Expect) -> Option<Expectation> {
+    pub(super) fn expectation(
+        &mut self,
+        line: u32,
+        expect: &Expect,
+        end: Time,
+    ) -> Option<Expectation> {
         let measure = expect.measure.value;
         let form = form(measure);
         let subject = self.subject(expect, &form)?;
@@ -154,6 +160,12 @@ impl Lowering<'_> {
             self.report(at.span, Problem::NoTimeHere);
             return None;
         }
+        if let Some(at) = expect.at.as_ref().filter(|at| at.value.micros > end.0) {
+            let (time, end) = (at.value.to_string(), Duration::from_micros(end.0).to_string());
+            self.report(at.span, Problem::CheckedAfterEnd { time, end });
+            return None;
+        }
+        self.check_error_name(expect)?;
         Some(Expectation {
             line,
             text: expect.to_string(),
@@ -165,6 +177,19 @@ impl Lowering<'_> {
             value: expect.value.value.clone(),
             at: expect.at.as_ref().map(|at| Time(at.value.micros)),
         })
+    }
+
+    /// No run has an error that Highwater doesn't know, so excluding one would always hold.
+    fn check_error_name(&mut self, expect: &Expect) -> Option<()> {
+        let Expected::Error(name) = &expect.value.value else { return Some(()) };
+        let known = || ErrorCode::ALL.iter().map(|error| error.name());
+        let excludes = matches!(expect.comparison, Comparison::Exclude | Comparison::NotEqual);
+        if !excludes || known().any(|known| known == name) {
+            return Some(());
+        }
+        let suggestion = self.sink.nearest(name, known());
+        self.report(expect.value.span, Problem::UnknownError { name: name.clone(), suggestion });
+        None
     }
 
     fn subject(&mut self, expect: &Expect, form: &MeasureForm) -> Option<Subject> {

@@ -4,7 +4,7 @@ use super::Lowering;
 use crate::ast::Statement;
 use crate::diagnostic::Problem;
 use crate::span::Span;
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::{Period, Time};
 use highwater_sim::schedule::{Action, ProducerSpec, TimedAction};
 
 pub(crate) const BROKERS_MAX: usize = 200;
@@ -15,6 +15,8 @@ pub(super) const REPLICAS_MAX: usize = 10_000;
 pub(super) const CLIENTS_MAX: usize = 200;
 /// Actions, those that undo others included.
 pub(super) const ACTIONS_MAX: usize = 100_000;
+/// Pairs of nodes in all `link` statements.
+pub(super) const LINKS_MAX: usize = 400_000;
 /// Records of one `produce`.
 pub(super) const PRODUCE_MAX: u64 = 1_000_000;
 const RECORDS_MAX: u64 = 50_000_000;
@@ -50,22 +52,22 @@ impl Lowering<'_> {
     }
 }
 
-/// How many records the producer of this index sends until `end`; never too few.
+/// How many records the producer of this index sends until `end`.
 fn records(index: usize, spec: &ProducerSpec, actions: &[TimedAction], end: Time) -> u64 {
     let (mut paced, mut produced) = (0_u64, 0_u64);
-    let (mut since, mut pace) = (spec.start, spec.interval);
-    let mut pass = |since: Time, until: Time, pace: Option<Micros>| {
-        if let Some(interval) = pace
+    let (mut since, mut pace) = (spec.start, spec.period());
+    let mut pass = |since: Time, until: Time, pace: Option<Period>| {
+        if let Some(period) = pace
             && since <= until
         {
-            paced = paced.saturating_add(until.since(since).0 / interval.0.max(1) + 1);
+            paced = paced.saturating_add(period.within(until.since(since)) + 1);
         }
     };
     for TimedAction { at, action } in actions.iter().filter(|timed| timed.at <= end) {
         match action {
-            Action::SetRate { producer, interval } if usize::from(*producer) == index => {
+            Action::SetRate { producer, interval, fraction } if usize::from(*producer) == index => {
                 pass(since, *at, pace);
-                (since, pace) = (*at, *interval);
+                (since, pace) = (*at, interval.map(|whole| Period { whole, fraction: *fraction }));
             }
             Action::Produce { producer, count, .. } if usize::from(*producer) == index => {
                 produced = produced.saturating_add(u64::from(*count));
@@ -80,13 +82,27 @@ fn records(index: usize, spec: &ProducerSpec, actions: &[TimedAction], end: Time
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::keys::{self, Kind};
+    use crate::literal::Duration;
 
     #[test]
     fn the_manual_lists_every_limit() {
         let manual = include_str!("../../../../docs/language.md");
+        let of_one_topic = match keys::find("partitions").map(|key| key.kind) {
+            Some(Kind::Count { max, .. }) => max,
+            other => panic!("`partitions` is a count, not {other:?}"),
+        };
         for (what, limit) in [
             ("brokers", BROKERS_MAX as u64),
+            ("controllers", CONTROLLERS_MAX as u64),
+            ("id of a broker or controller", u16::MAX.into()),
+            ("log directories of a broker", highwater_protocol::metadata::LOG_DIRS_MAX as u64),
             ("partitions", PARTITIONS_MAX as u64),
+            ("`partitions=` of one topic", of_one_topic),
+            ("pairs of nodes in `link` statements", LINKS_MAX as u64),
+            ("hours of simulated time", Duration::MAX_MICROS / 3_600_000_000),
+            ("bytes of a file", crate::text::FILE_MAX as u64),
+            ("bytes of a script in a link", crate::link::SCRIPT_MAX as u64),
             ("replicas", REPLICAS_MAX as u64),
             ("producers, and as many consumers", CLIENTS_MAX as u64),
             ("actions", ACTIONS_MAX as u64),

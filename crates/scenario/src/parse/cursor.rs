@@ -54,8 +54,13 @@ impl<'a> Cursor<'a> {
         let found = self.text_of(span);
         // What a broker is in a partition, not which broker.
         let is_role = wanted == Wanted::Node && ["leader", "follower"].contains(&&*found);
-        let problem =
-            if is_role { Problem::Role { found } } else { Problem::Wrong { wanted, found } };
+        let problem = match wanted {
+            _ if is_role => Problem::Role { found },
+            Wanted::BrokerId | Wanted::BrokerIds if has_large_id(&found) => {
+                Problem::IdTooLarge { found }
+            }
+            _ => Problem::Wrong { wanted, found },
+        };
         self.fail(span, problem)
     }
 
@@ -158,10 +163,23 @@ impl<'a> Cursor<'a> {
                     None if Duration::is_too_long(word) => {
                         self.fail(token.span, Problem::TooLong { found: word.to_owned() })
                     }
-                    None => self.fail(token.span, Problem::BadDuration { found: word.to_owned() }),
+                    None => {
+                        let span = self.with_comma(token.span);
+                        self.fail(span, Problem::BadDuration { found: self.text_of(span) })
+                    }
                 }
             }
             _ => self.want(Wanted::Duration),
+        }
+    }
+
+    /// The next word, which is at `span`, with what a comma joins to it: `1,5s`.
+    fn with_comma(&self, span: Span) -> Span {
+        match self.tokens[self.at..] {
+            [_, comma, rest, ..] if comma.kind == TokenKind::Comma => {
+                if rest.span.start == span.end + 1 { span.to(rest.span) } else { span }
+            }
+            _ => span,
         }
     }
 
@@ -318,6 +336,12 @@ impl<'a> Cursor<'a> {
 pub(super) fn whole<T: std::str::FromStr>(word: &str) -> Option<T> {
     let digits = !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit());
     digits.then(|| word.parse().ok())?
+}
+
+/// Whether a text has a number that is too large for the id of a node.
+pub(crate) fn has_large_id(text: &str) -> bool {
+    let mut numbers = text.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
+    numbers.any(|number| number.parse::<u16>().is_err())
 }
 
 /// `3` or `1..3`, ascending.

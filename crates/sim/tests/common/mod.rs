@@ -75,6 +75,7 @@ pub fn produce(schedule: &mut Schedule, acks: Acks, per_second: u64) {
         partition: None,
         config,
         interval: Some(Micros(1_000_000 / per_second)),
+        fraction: 0,
         start: Time::ZERO,
         count: u64::MAX,
     });

@@ -97,13 +97,12 @@ impl Source<'_> {
     }
 
     fn rate(&self, of: &str) -> Option<String> {
-        let interval = self.producer_spec(of)?.interval?;
+        let period = self.producer_spec(of)?.period()?;
         let written = Rate::parse(self.producer(of)?.written("rate")?)?;
         if written.unit == TimeUnit::Second {
             return written.to_string().strip_suffix("/s").map(str::to_owned);
         }
-        let thousandths = (1_000_000_000 + interval.0 / 2) / interval.0.max(1);
-        Some(in_seconds(Micros(thousandths * 1_000)))
+        Some(in_seconds(Micros(period.thousandths_per_second() * 1_000)))
     }
 }
 

@@ -1,0 +1,39 @@
+//! A script means what it says.
+
+use highwater_scenario::{compile, text};
+use highwater_sim::Run;
+
+/// The first record is sent at the start, so a run of whole seconds has one more.
+#[test]
+fn a_rate_is_the_rate_as_written() {
+    for (rate, seconds) in [(3, 1), (7, 100), (7_500, 2), (60_000, 1), (80_000, 1), (99_999, 1)] {
+        let set = format!("producer web acks=0 rate={rate}/s");
+        let changed = format!("producer web acks=0\nat 0s rate web {rate}/s");
+        for producer in [set, changed] {
+            let script = format!("topic orders\n{producer}\nrun {seconds}s\n");
+            let mut run = Run::new(compile(&script).plan.expect("it has no errors").schedule);
+            run.finish();
+            assert_eq!(run.outcome().producers[0].produced, rate * seconds + 1, "{script}");
+        }
+    }
+}
+
+#[test]
+fn any_line_end_ends_a_comment() {
+    let script = "# Title\ntopic orders\n\ncrush\nexpect leader of orders/0 = 2\n";
+    let read = |text: &str| {
+        let compiled = compile(text);
+        (compiled.script.statements().count(), compiled.diagnostics[0].start)
+    };
+    for end in ["\r", "\r\n", "\r\r\n", "\u{85}", "\u{2028}"] {
+        assert_eq!(read(&script.replace('\n', end)), read(script), "{end:?}");
+        assert_eq!(text::normalize(&script.replace('\n', end)), script);
+    }
+}
+
+#[test]
+fn the_limit_of_actions_is_exact() {
+    let script = |count| format!("topic orders\n{}", "at 1s crash broker 1\n".repeat(count));
+    assert!(compile(&script(100_000)).diagnostics.is_empty());
+    assert_eq!(compile(&script(100_001)).diagnostics[0].code(), "E0309");
+}
