@@ -1,12 +1,12 @@
 // `highwater open`: the page that the command line tool contains saves its script to a file.
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { Agent, get } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveFile } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, open, script, write } from "../page.mjs";
+import { by, editor, open, script, write } from "../page.mjs";
 
 const SCRIPT = `# Mine
 brokers   1..3
@@ -81,6 +81,83 @@ test("a file that has changed meanwhile stays, and a new one gets the script", a
     assert.equal(readFileSync(file, "utf8"), "# theirs\n");
   }));
 
+// Holds back the engine's messages, so that the order of things is the test's to choose.
+const holdEngine = () => {
+  const post = Worker.prototype.postMessage;
+  const held = [];
+  Worker.prototype.postMessage = function (...message) {
+    held.push(() => post.apply(this, message));
+  };
+  window.releaseEngine = () => {
+    Worker.prototype.postMessage = post;
+    held.forEach((send) => send());
+  };
+};
+
+for (const order of ["before", "after"]) {
+  test(`typing just ${order} the page hears of another program's text goes into a copy`, async ({ page }) =>
+    withFile(page, SCRIPT, async ({ url, file, folder }) => {
+      await open(page, url);
+      const field = await editor(page);
+      await page.evaluate(holdEngine);
+      const [mine, theirs] = [`${SCRIPT}# mine\n`, `${SCRIPT}# theirs\n`];
+      if (order === "before") await field.fill(mine);
+      const heard = page.evaluate(() => new Promise((then) => addEventListener("storage", () => then(), { once: true })));
+      await page.evaluate(() => {});
+      writeFileSync(file, theirs);
+      await heard;
+      if (order === "after") await field.fill(mine);
+      await page.evaluate(() => window.releaseEngine());
+      await page.locator(by("file-note")).getByText("orders-2.hw").waitFor();
+      assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), mine);
+      assert.equal(readFileSync(file, "utf8"), theirs);
+      assert.equal(await script(page), mine);
+    }));
+}
+
+test("typing after another program's text is shown goes into the file", async ({ page }) =>
+  withFile(page, SCRIPT, async ({ url, file, folder }) => {
+    await open(page, url);
+    await editor(page);
+    const theirs = SCRIPT.replaceAll("shared", "parcels");
+    writeFileSync(file, theirs);
+    await shows(page, "parcels");
+    await write(page, `${theirs}# mine\n`);
+    await holds(file, `${theirs}# mine\n`);
+    assert.deepEqual(readdirSync(folder), ["orders.hw"]);
+  }));
+
+test("the last keys reach the file when the tab closes before the engine has read them", async ({ page }) =>
+  withFile(page, SCRIPT, async ({ url, file }) => {
+    await open(page, url);
+    const field = await editor(page);
+    await page.evaluate(holdEngine);
+    await field.fill(`${SCRIPT}# more\n`);
+    await page.close({ runBeforeUnload: true });
+    await holds(file, `${SCRIPT}# more\n`);
+  }));
+
+test("a file from Windows is saved in its own form", async ({ page }) => {
+  const windows = (text) => `\ufeff${text.replaceAll("\n", "\r\n")}`;
+  await withFile(page, windows(SCRIPT), async ({ url, file, folder }) => {
+    await open(page, url);
+    await page.waitForResponse("**/file/0");
+    await write(page, `${SCRIPT}# more\n`);
+    await holds(file, windows(`${SCRIPT}# more\n`));
+    assert.deepEqual(readdirSync(folder), ["orders.hw"]);
+  });
+});
+
+test("a read-only file stays, and a copy gets the script", async ({ page }) =>
+  withFile(page, SCRIPT, async ({ url, file, folder }) => {
+    chmodSync(file, 0o444);
+    await open(page, url);
+    await write(page, `${SCRIPT}# more\n`);
+    await page.locator(by("file-note")).getByText("orders.hw is read-only").waitFor();
+    assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), `${SCRIPT}# more\n`);
+    assert.equal(readFileSync(file, "utf8"), SCRIPT);
+  }));
+
 test("a new file is created with the first script", async ({ page }) =>
   withFile(page, undefined, async ({ url, file, folder }) => {
     await page.goto(url);
@@ -92,10 +169,10 @@ test("a new file is created with the first script", async ({ page }) =>
 
 test("the tool answers many connections that open at once", async ({ page }) =>
   withFile(page, SCRIPT, async ({ url }) => {
-    // Like a browser, this keeps connections open unless a response has `Connection: close`.
+    // Like a browser, this keeps connections open.
     const options = { agent: new Agent({ keepAlive: true }) };
-    const ask = () => new Promise((then) => get(url, options, (answer) => then(answer.resume().headers.connection)));
-    assert.deepEqual(await Promise.all(Array.from({ length: 12 }, ask)), Array(12).fill("close"));
+    const ask = () => new Promise((then) => get(url, options, (answer) => then(answer.resume().statusCode)));
+    assert.deepEqual(await Promise.all(Array.from({ length: 12 }, ask)), Array(12).fill(200));
   }));
 
 test("without its tool, the page keeps the script in the browser", async ({ page, context }) =>

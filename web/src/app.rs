@@ -81,7 +81,10 @@ fn leave(store: &Store, port: &Port) -> Option<String> {
     let Some(script) = page.unsaved else {
         return (port.is_ahead(store) && !page.learning).then(|| port.text());
     };
-    effects::store(Change::Keep(OwnScript { text: port.text().into(), ..script }));
+    let text = port.text();
+    if !text.trim().is_empty() {
+        effects::store(Change::Keep(OwnScript { text: text.into(), ..script }));
+    }
     None
 }
 

@@ -134,6 +134,8 @@ pub enum Own {
     Restore,
     /// Open this text of a file: a script or a lesson.
     Import(String),
+    /// The same from the bytes of the file.
+    ImportFile(Vec<u8>),
     Stored(String),
     NotStored,
 }

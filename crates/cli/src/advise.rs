@@ -1,13 +1,15 @@
 //! `highwater advise`: what would have helped.
 
 use crate::arguments::Advise;
-use crate::run::{Checks, Ran, ran};
+use crate::progress::Stage;
+use crate::run::{Checks, Ran, SLICE, ran};
 use crate::search::{self, Scope};
 use crate::{Answer, json, source};
-use highwater_explain::counterfactual::{AdviceWriter, Advisor, grouped};
+use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work, grouped};
 use highwater_report::AdviceReport;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
+use highwater_words::texts;
 use std::io::Write;
 
 /// Runs a script, then with other settings against each harm of it. Yes, whatever is found.
@@ -19,7 +21,11 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     }
     let Ran { plan, run } = ran(&source, options.seed, Recording::History, Checks::Rest)?;
     let mut advisor = Advisor::new(&source.text, &plan, &run);
-    advisor.finish();
+    let stage = Stage::new(texts(lang).progress.advising, advisor.progress().1 as u64);
+    while advisor.advance(SLICE) == Work::More {
+        stage.set(advisor.progress().0 as u64);
+    }
+    drop(stage);
     let writer = AdviceWriter { schedule: &plan.schedule, history: run.history(), lang };
     let advice = advisor.advice();
     if options.json {
@@ -27,7 +33,7 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
         return Ok(true);
     }
     if advice.is_empty() {
-        writeln!(out, "{}", highwater_words::texts(lang).advice.nothing)?;
+        writeln!(out, "{}", texts(lang).advice.nothing)?;
     }
     for (i, (index, others)) in grouped(advice).into_iter().enumerate() {
         if i > 0 {
@@ -49,17 +55,18 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
 
 /// Searches for a loss, then for the single settings with which the same search finds nothing.
 fn against_failures(scope: &Scope<'_>, source: &source::Source, out: &mut impl Write) -> Answer {
-    let (lang, t) = (source.lang, highwater_words::texts(source.lang).advice);
+    let (lang, t) = (source.lang, texts(source.lang).advice);
     let search = scope.search(source)?;
     let threads = search::cores();
-    let report = search.run(threads, search::tell_progress);
+    let report = search::with_progress(&search, threads, lang);
     let Some(finding) = report.findings.first() else {
         writeln!(out, "{}", search.summary(&report, lang).join("\n"))?;
         return Ok(true);
     };
     let finding = search.shrunk(finding);
     search::tell(&finding, lang, out)?;
-    let Some(remedies) = search.remedies(&finding, threads, search::tell_progress) else {
+    let stage = Stage::new(texts(lang).progress.advising, scope.schedules);
+    let Some(remedies) = search.remedies(&finding, threads, |done| stage.set(done)) else {
         writeln!(out, "{}", t.nothing_to_try)?;
         return Ok(true);
     };

@@ -1,28 +1,31 @@
 //! `highwater check`: what is wrong with scripts.
 
 use crate::paint::Paint;
-use crate::{Answer, excerpt, source};
+use crate::{Answer, excerpt, for_each, source};
 use highwater_scenario::{Lang, Severity, compile};
 use std::io::Write;
 
 /// Tells what is wrong with each file. No if one has an error.
 pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let paint = Paint::of_stdout();
-    let (mut errors, mut warnings) = (0, 0);
-    for file in files {
+    let (mut scripts, mut errors, mut warnings) = (0, 0, 0);
+    let answer = for_each(files, lang, |file| {
         let source = source::read(file, lang)?;
         let diagnostics = compile(&source.text).diagnostics;
         let of = |severity| diagnostics.iter().filter(move |d| d.severity() == severity).count();
+        scripts += 1;
         errors += of(Severity::Error);
         warnings += of(Severity::Warning);
         if !diagnostics.is_empty() {
             writeln!(out, "{}", excerpt::render_all(&diagnostics, &source, paint))?;
         }
+        Ok(errors == 0)
+    });
+    if scripts > 0 {
+        let (errors, warnings) = (count(errors, "error"), count(warnings, "warning"));
+        writeln!(out, "{} checked: {errors}, {warnings}", count(scripts, "script"))?;
     }
-    let scripts = count(files.len(), "script");
-    let (errors_told, warnings_told) = (count(errors, "error"), count(warnings, "warning"));
-    writeln!(out, "{scripts} checked: {errors_told}, {warnings_told}")?;
-    Ok(errors == 0)
+    answer
 }
 
 pub fn count(number: usize, noun: &str) -> String {

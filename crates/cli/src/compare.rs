@@ -21,7 +21,7 @@ pub fn run(options: &Compare, lang: Lang, out: &mut impl Write) -> Answer {
     if let Some(file) = &options.svg {
         let picture_options = Options { width, language: lang, ..Options::default() };
         let drawing = draw(&comparison, run.schedule(), &picture_options, lang);
-        render::save(&svg::render(&drawing, options.theme.into()), file, out)?;
+        render::save(&svg::render(&drawing, options.theme.into()), file, &options.file, out)?;
     }
     if options.json {
         json::write(&ComparisonReport::new(&comparison, run.schedule(), lang), out)?;

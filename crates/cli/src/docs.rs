@@ -1,15 +1,21 @@
 //! `highwater docs`: checks the scripts in documents, and draws their pictures.
 
 mod blocks;
+mod document;
+mod gallery;
+mod markdown;
 
 use crate::arguments::Docs;
 use crate::failure::Failure;
 use crate::paint::Paint;
+use crate::progress::{self, Stage};
 use crate::run::{self, Checks, Ran};
-use crate::source::{self, Source};
+use crate::source::Source;
 use crate::style::Style;
-use crate::{Answer, files, render};
-use blocks::{Block, Markup};
+use crate::{Answer, files, for_each, pictures, render};
+use blocks::{Block, Skipped};
+use document::Document;
+use gallery::{Found, Gallery};
 use highwater_chart::{Cache, Options, Picture, svg};
 use highwater_explain::Verdict;
 use highwater_explain::message::figures::count;
@@ -17,51 +23,34 @@ use highwater_explain::message::fill;
 use highwater_report::Report;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::{fs, mem};
 
 /// Checks every script. No if one has errors or doesn't hold; with `--check` also if a picture is
 /// out of date.
 pub fn run(options: &Docs, lang: Lang, out: &mut impl Write) -> Answer {
     render::width(options.width)?;
+    progress::start(lang);
     let mut documents = Vec::new();
-    for path in &options.paths {
-        find(path, &mut documents)?;
-    }
+    let found = for_each(&options.paths, lang, |path| document::find(path, lang, &mut documents));
     let style = Style { lang, paint: Paint::of_stdout() };
-    let x = style.texts().docs;
-    let mut work = Work { options, out, style, counts: Counts::default() };
-    for path in &documents {
-        work.check(path)?;
+    let mut gallery = Gallery::new(&options.paths);
+    if options.add_pictures {
+        // Errors are reported below, when it is the document's turn.
+        let readable = documents.iter().filter_map(|path| Document::read(path, lang).ok());
+        readable.for_each(|document| gallery.reserve(&document));
     }
+    let mut work = Work { options, out, style, gallery, counts: Counts::default() };
+    let checked = for_each(&documents, lang, |path| work.check(path).map(|()| true));
+    let (x, done) = (style.texts().docs, found.and(checked));
     let Counts { scripts, problems, drawn, plain } = work.counts;
-    writeln!(out, "{}", fill(x.summary, &[&count(scripts), &count(problems), &count(drawn)]))?;
+    if done.is_ok() || scripts > 0 {
+        writeln!(out, "{}", fill(x.summary, &[&count(scripts), &count(problems), &count(drawn)]))?;
+    }
     if plain > 0 && !options.check {
         writeln!(out, "{}", fill(x.plain, &[&count(plain)]))?;
     }
-    Ok(problems == 0)
-}
-
-/// Every document at `path`, which is one itself or a folder.
-fn find(path: &Path, found: &mut Vec<PathBuf>) -> Result<(), Failure> {
-    if !path.is_dir() {
-        found.push(path.to_owned());
-        return Ok(());
-    }
-    let entries = fs::read_dir(path).and_then(Iterator::collect::<io::Result<Vec<_>>>);
-    let entries = entries.map_err(|error| format!("can't read {}: {error}", path.display()))?;
-    let mut entries: Vec<PathBuf> = entries.iter().map(fs::DirEntry::path).collect();
-    entries.sort();
-    for entry in entries {
-        let name = entry.file_name().unwrap_or_default().to_string_lossy();
-        // Links could lead in circles.
-        let skipped = name.starts_with('.') || name == "node_modules" || entry.is_symlink();
-        if !skipped && (entry.is_dir() || Markup::of(&entry).is_some()) {
-            find(&entry, found)?;
-        }
-    }
-    Ok(())
+    done.map(|_| problems == 0)
 }
 
 #[derive(Default)]
@@ -73,66 +62,69 @@ struct Counts {
     plain: usize,
 }
 
+/// The picture of a script.
+struct Drawing {
+    svg: String,
+    /// The first sentence of the verdict.
+    sentence: String,
+    /// The script's document and line.
+    place: String,
+}
+
 struct Work<'a, W> {
     options: &'a Docs,
     out: &'a mut W,
     style: Style,
+    gallery: Gallery,
     counts: Counts,
 }
 
 impl<W: Write> Work<'_, W> {
     fn check(&mut self, path: &Path) -> Result<(), Failure> {
-        let Some(markup) = Markup::of(path) else {
-            let message = format!("{} is no document that can hold scripts", path.display());
-            let help = "name a folder, or a file in Markdown, reStructuredText or AsciiDoc";
-            return Err(Failure::new(message, help));
-        };
-        let document = source::read(&path.to_string_lossy(), self.style.lang)?;
-        let lines: Vec<&str> = document.text.lines().collect();
-        let mut whole: Vec<String> =
-            document.text.split_inclusive('\n').map(str::to_owned).collect();
-        let mut changed = false;
-        for block in markup.blocks(&lines) {
+        let (x, name) = (self.style.texts().docs, path.display().to_string());
+        let document = Document::read(path, self.style.lang)?;
+        let lines = document.lines();
+        let (blocks, skipped) = document.blocks(&lines);
+        for (line, reason) in skipped {
+            let place = format!("{name}:{}", line + 1);
+            match reason {
+                Skipped::Indented => writeln!(self.out, "{place}: {}", x.indented)?,
+                Skipped::NoFence => self.problem(&place, x.no_fence, x.no_fence_help)?,
+            }
+        }
+        let stage = Stage::new(self.style.texts().progress.checking, blocks.len() as u64);
+        let mut added: Vec<(&Block, PathBuf, Drawing)> = Vec::new();
+        for (done, block) in (0..).zip(&blocks) {
+            stage.set(done);
             self.counts.scripts += 1;
-            let place = format!("{}:{}", document.name, block.line());
-            let Some((drawing, sentence)) = self.run(&block, &document.name, &place)? else {
-                continue;
-            };
+            let Some(drawing) = self.run(block, &name)? else { continue };
             match block.picture() {
                 Some(picture) => {
-                    let drawn = self.renew(&path.with_file_name(picture), &drawing, &place)?;
-                    if drawn && !block.is_described_by(&sentence) {
-                        let x = self.style.texts().docs;
-                        writeln!(self.out, "  {}", fill(x.describe, &[&sentence]))?;
+                    let file = gallery::beside(path, &picture);
+                    if self.renew(&file, &drawing)? && !block.is_described_by(&drawing.sentence) {
+                        writeln!(self.out, "  {}", fill(x.describe, &[&drawing.sentence]))?;
                     }
                 }
                 None if self.options.add_pictures => {
-                    let file = free_name(path, block.name());
-                    self.renew(&file, &drawing, &place)?;
-                    let name = file.file_name().unwrap_or_default().to_string_lossy();
-                    add(&mut whole, &block, &markup.image(&name, &sentence));
-                    changed = true;
+                    let file = self.gallery.new_file(path, block.name(), &drawing.svg);
+                    added.push((block, file, drawing));
                 }
                 None => self.counts.plain += 1,
             }
         }
-        if changed {
-            files::write(path, &whole.concat())?;
-        }
-        Ok(())
+        // The document comes first. If the tool stops in between, the next call draws what is
+        // missing, and no picture is left over.
+        let images = added.iter().map(|(block, file, it)| (*block, &**file, &*it.sentence));
+        document.add_images(images.collect())?;
+        added.iter().try_for_each(|(_, file, drawing)| self.renew(file, drawing).map(drop))
     }
 
-    /// Runs a script. Gives its picture and the first sentence of its verdict, unless it has
-    /// errors.
-    fn run(
-        &mut self,
-        block: &Block,
-        document: &str,
-        place: &str,
-    ) -> Result<Option<(String, String)>, Failure> {
+    /// Runs a script. Gives its picture, unless it has errors.
+    fn run(&mut self, block: &Block, document: &str) -> Result<Option<Drawing>, Failure> {
         let Style { lang, .. } = self.style;
-        let x = self.style.texts().docs;
-        let source = Source { name: document.to_owned(), text: block.script(), lang };
+        let (x, first_line) = (self.style.texts().docs, block.line() as u32);
+        let place = format!("{document}:{first_line}");
+        let source = Source { first_line, ..Source::new(document, block.script(), lang) };
         let Ran { plan, run } = match run::ran(&source, None, Recording::History, Checks::Read) {
             Ok(ran) => ran,
             Err(Failure::Script { rendered, .. }) => {
@@ -141,7 +133,7 @@ impl<W: Write> Work<'_, W> {
                 return Ok(None);
             }
             Err(failure) => {
-                self.problem(place, failure.message(), "")?;
+                self.problem(&place, failure.message(), "")?;
                 return Ok(None);
             }
         };
@@ -149,7 +141,7 @@ impl<W: Write> Work<'_, W> {
         let report = Report::new(&plan, &run, &verdict);
         let failed: Vec<_> = report.expects.iter().filter(|expect| !expect.held).collect();
         if block.fails() && failed.is_empty() {
-            self.problem(place, x.holds, "")?;
+            self.problem(&place, x.holds, "")?;
         }
         for expect in failed.into_iter().filter(|_| !block.fails()) {
             let place = format!("{document}:{}", expect.line);
@@ -161,28 +153,34 @@ impl<W: Write> Work<'_, W> {
         let options = Options { width: self.options.width, language, ..Options::default() };
         let picture = Picture::new(run.history(), run.schedule(), &options, &mut Cache::default());
         let sentence = verdict.headline.sentence(language);
-        Ok(Some((svg::render(&picture, svg::Theme::Auto), sentence)))
+        Ok(Some(Drawing { svg: svg::render(&picture, svg::Theme::Auto), sentence, place }))
     }
 
-    /// Draws a picture anew if it shows something else, and returns whether it did. Pictures from
-    /// elsewhere are left alone.
-    fn renew(&mut self, file: &Path, drawing: &str, place: &str) -> Result<bool, Failure> {
-        let old = fs::read_to_string(file);
-        let same = old.as_ref().is_ok_and(|old| old == drawing);
-        let foreign = old.as_ref().is_ok_and(|old| !old.contains("class=\"hwc\""));
-        if same || foreign {
+    /// Draws a picture again if it shows something else, and returns whether it did.
+    fn renew(&mut self, file: &Path, drawing: &Drawing) -> Result<bool, Failure> {
+        let (x, name, place) =
+            (self.style.texts().docs, file.display().to_string(), &drawing.place);
+        let found = gallery::compare(file, &drawing.svg);
+        if found == Found::Foreign {
+            writeln!(self.out, "{place}: {}", fill(x.foreign, &[&name]))?;
             return Ok(false);
         }
-        let (x, name) = (self.style.texts().docs, file.display().to_string());
-        if self.options.check {
-            let what = fill(if old.is_ok() { x.outdated } else { x.missing }, &[&name]);
-            self.problem(place, &what, x.renew)?;
-            return Ok(false);
-        }
-        self.counts.drawn += 1;
-        writeln!(self.out, "{place}: {}", fill(x.drew, &[&name]))?;
-        files::write(file, drawing)?;
-        Ok(true)
+        let earlier = self.gallery.claim(file, place);
+        let (what, help) = match (found, earlier) {
+            (Found::Same, _) => return Ok(false),
+            _ if !self.gallery.contains(file) => (fill(x.outside, &[&name]), x.outside_help),
+            (Found::Outdated, Some(earlier)) => (fill(x.shared, &[&name, &earlier]), x.shared_help),
+            (Found::Outdated, _) if self.options.check => (fill(x.outdated, &[&name]), x.renew),
+            _ if self.options.check => (fill(x.missing, &[&name]), x.renew),
+            _ => {
+                files::output(file, &drawing.svg, pictures::is_usual)
+                    .map_err(|it| it.about(file))?;
+                self.counts.drawn += 1;
+                writeln!(self.out, "{place}: {}", fill(x.drew, &[&name]))?;
+                return Ok(true);
+            }
+        };
+        self.problem(place, &what, help).map(|()| false)
     }
 
     /// Tells what is wrong, with more lines about it.
@@ -202,33 +200,4 @@ impl<W: Write> Work<'_, W> {
 fn language(path: &Path) -> Option<Lang> {
     let path = path.to_string_lossy();
     path.rsplit(['/', '\\', '.']).find_map(Lang::from_tag)
-}
-
-/// A new file beside the document: by the script's name, or else by the document's.
-fn free_name(document: &Path, script: Option<&str>) -> PathBuf {
-    let stem = document.file_stem().unwrap_or_default().to_string_lossy();
-    let name = script.unwrap_or(&stem);
-    // Figures recognise their pictures by `.hw.` (crates/wasm/element).
-    let numbered = (2..).map(|number| format!("{name}-{number}.hw.svg"));
-    let mut names = [format!("{name}.hw.svg")].into_iter().chain(numbered);
-    let free = names.find(|name| !document.with_file_name(name).exists());
-    document.with_file_name(free.unwrap_or_default())
-}
-
-/// Adds an image below a block, whose lines it follows in indentation and ends.
-fn add(lines: &mut [String], block: &Block, image: &str) {
-    let end = &mut lines[block.end - 1];
-    let newline = if end.ends_with("\r\n") { "\r\n" } else { "\n" };
-    let mut text = mem::take(end);
-    if !text.ends_with('\n') {
-        text += newline;
-    }
-    text += newline;
-    for line in image.lines() {
-        text += &format!("{}{line}{newline}", block.indent());
-    }
-    if lines.get(block.end).is_some_and(|line| !line.trim().is_empty()) {
-        text += newline;
-    }
-    lines[block.end - 1] = text;
 }

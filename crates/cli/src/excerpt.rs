@@ -3,6 +3,7 @@
 use crate::paint::Paint;
 use crate::source::Source;
 use highwater_scenario::span::Position;
+use highwater_scenario::text::is_invisible;
 use highwater_scenario::{Diagnostic, Severity};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
@@ -23,7 +24,7 @@ impl Entry {
     pub fn render(&self, source: &Source, paint: Paint) -> String {
         let place = format!("{}:{}:{}", source.name, self.start.line, self.start.column);
         let mut rendered = format!("{}: {}: {}\n", paint.bold(&place), self.label, self.message);
-        rendered.push_str(&excerpt(self.start, self.end, &source.text, paint));
+        rendered.push_str(&excerpt(self.start, self.end, source, paint));
         if let Some(help) = &self.help {
             rendered.push_str(&format!("  {}: {help}\n", paint.bold("help")));
         }
@@ -55,9 +56,13 @@ const TOLD_MAX: usize = 50;
 
 /// Several, a blank line between them; the first ones, if there are very many.
 pub fn render_all(diagnostics: &[Diagnostic], source: &Source, paint: Paint) -> String {
-    let first = diagnostics.iter().take(TOLD_MAX);
-    let mut each: Vec<_> = first.map(|diagnostic| render(diagnostic, source, paint)).collect();
-    if let Some(more) = diagnostics.len().checked_sub(TOLD_MAX).filter(|more| *more > 0) {
+    render_first(diagnostics, source, |diagnostic| render(diagnostic, source, paint))
+}
+
+/// The same for anything else that can be wrong with a source.
+pub fn render_first<T>(all: &[T], source: &Source, render: impl Fn(&T) -> String) -> String {
+    let mut each: Vec<_> = all.iter().take(TOLD_MAX).map(render).collect();
+    if let Some(more) = all.len().checked_sub(TOLD_MAX).filter(|more| *more > 0) {
         each.push(format!("... and {more} more in {}\n", source.name));
     }
     each.join("\n")
@@ -74,7 +79,7 @@ fn part(line: &str, before: usize) -> (String, usize) {
         None => 0,
     };
     let mut rest = line.chars().skip(skipped);
-    let shown = |c: char| if c.is_control() && c != '\t' { char::REPLACEMENT_CHARACTER } else { c };
+    let shown = |c: char| if is_invisible(c) { char::REPLACEMENT_CHARACTER } else { c };
     let mut part: String = rest.by_ref().take(LINE_MAX).map(shown).collect();
     if rest.next().is_some() {
         part.push('…');
@@ -86,8 +91,9 @@ fn part(line: &str, before: usize) -> (String, usize) {
 }
 
 /// The line and, under it, a mark below each column that is meant.
-fn excerpt(start: Position, end: Position, text: &str, paint: Paint) -> String {
-    let Some(line) = text.lines().nth(start.line as usize - 1) else {
+fn excerpt(start: Position, end: Position, source: &Source, paint: Paint) -> String {
+    let index = start.line.saturating_sub(source.first_line);
+    let Some(line) = source.text.lines().nth(index as usize) else {
         return String::new();
     };
     let number = start.line.to_string();

@@ -1,6 +1,7 @@
 //! Why a command could not be carried out, and what to do about it.
 
 use crate::paint::Paint;
+use crate::terminal;
 use std::io;
 
 #[derive(Debug)]
@@ -19,6 +20,8 @@ pub enum Failure {
     },
     /// Whoever reads our output has stopped.
     OutputClosed,
+    /// Standard error already says what went wrong.
+    Reported,
 }
 
 impl Failure {
@@ -29,8 +32,13 @@ impl Failure {
     pub fn message(&self) -> &str {
         match self {
             Failure::Told { message, .. } | Failure::Script { message, .. } => message,
-            Failure::OutputClosed => "",
+            Failure::OutputClosed | Failure::Reported => "",
         }
+    }
+
+    /// Prints it to standard error.
+    pub fn report(&self) {
+        terminal::complain(&self.painted(Paint::of_stderr()));
     }
 
     /// As it is printed, with the end of the line.
@@ -42,7 +50,7 @@ impl Failure {
                 format!("{error}: {message}\n  {}: {help}\n", paint.bold("help"))
             }
             Failure::Script { rendered, message } => format!("{rendered}\n{error}: {message}\n"),
-            Failure::OutputClosed => String::new(),
+            Failure::OutputClosed | Failure::Reported => String::new(),
         }
     }
 }

@@ -1,6 +1,8 @@
 //! JSON that people can read too: indented; what is short stands on one line.
 
+use highwater_scenario::text::is_invisible;
 use serde::Serialize;
+use std::borrow::Cow;
 use std::io::{self, Write};
 
 /// Longest line that an object is put on.
@@ -24,7 +26,17 @@ pub fn write(value: &impl Serialize, out: &mut impl Write) -> io::Result<()> {
             lines.push(line);
         }
     }
-    lines.iter().try_for_each(|line| writeln!(out, "{line}"))
+    lines.iter().try_for_each(|line| writeln!(out, "{}", escaped(line)))
+}
+
+/// JSON allows some characters in its strings that a terminal would act on.
+fn escaped(line: &str) -> Cow<'_, str> {
+    let is_unsafe = |c: char| c.is_control() || is_invisible(c);
+    if !line.contains(is_unsafe) {
+        return line.into();
+    }
+    let one = |c: char| if is_unsafe(c) { format!("\\u{:04x}", u32::from(c)) } else { c.into() };
+    line.chars().map(one).collect::<String>().into()
 }
 
 /// An object or a list on one line: a list unless objects are in it, an object if there is room and

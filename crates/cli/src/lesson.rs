@@ -1,10 +1,10 @@
 //! `highwater lesson`: plays lessons, and says what is wrong with them.
 
-use crate::Answer;
 use crate::check::count;
 use crate::excerpt::{self, Entry};
 use crate::paint::Paint;
 use crate::source::{self, Source};
+use crate::{Answer, for_each};
 use highwater_lesson::{Fault, Lesson, Problem, bets, play};
 use highwater_scenario::Lang;
 use highwater_scenario::span::Position;
@@ -13,22 +13,24 @@ use std::io::{self, Write};
 /// Plays each lesson and shows its steps, or what is wrong with it. No if something is.
 pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let paint = Paint::of_stdout();
-    let mut errors = 0;
-    for file in files {
+    let (mut lessons, mut errors) = (0, 0);
+    let answer = for_each(files, lang, |file| {
         let source = source::read(file, lang)?;
+        lessons += 1;
         match play(&source.text) {
             (Some(lesson), faults) if faults.is_empty() => show(&lesson, lang, paint, out)?,
             (_, faults) => {
                 errors += faults.len();
-                for fault in faults {
-                    writeln!(out, "{}", render(&fault, &source, paint))?;
-                }
+                let one = |fault: &Fault| render(fault, &source, paint);
+                writeln!(out, "{}", excerpt::render_first(&faults, &source, one))?;
             }
         }
+        Ok(errors == 0)
+    });
+    if lessons > 0 {
+        writeln!(out, "{} checked: {}", count(lessons, "lesson"), count(errors, "error"))?;
     }
-    let lessons = count(files.len(), "lesson");
-    writeln!(out, "{lessons} checked: {}", count(errors, "error"))?;
-    Ok(errors == 0)
+    answer
 }
 
 fn render(fault: &Fault, source: &Source, paint: Paint) -> String {

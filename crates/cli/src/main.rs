@@ -22,7 +22,9 @@ mod manual;
 mod odds;
 mod open;
 mod paint;
+mod pictures;
 mod presets;
+mod progress;
 mod render;
 mod run;
 mod search;
@@ -30,38 +32,65 @@ mod shards;
 mod source;
 mod style;
 mod summary;
+mod terminal;
 mod why;
 
 use arguments::{Arguments, Command};
 use clap::Parser;
 use failure::Failure;
 use highwater_scenario::Lang;
-use std::io::{self, BufWriter, Write};
+use progress::Stage;
+use std::io::Write;
 use std::process::ExitCode;
+use terminal::Output;
 
 /// Whether the answer to what was asked is yes.
 type Answer = Result<bool, Failure>;
 
 fn main() -> ExitCode {
-    let arguments = Arguments::parse();
-    let mut out = BufWriter::new(io::stdout().lock());
-    let answer = carry_out(&arguments.command, arguments.lang, &mut out);
-    let answer = answer.and_then(|good| out.flush().map(|()| good).map_err(Failure::from));
-    match answer {
+    let mut out = terminal::stdout();
+    let answer = match Arguments::try_parse() {
+        Ok(arguments) => carry_out(&arguments.command, arguments.lang, &mut out),
+        Err(error) if error.use_stderr() => {
+            // It may quote an argument.
+            terminal::complain(&error.to_string());
+            Err(Failure::Reported)
+        }
+        Err(help) => write!(out, "{help}").map(|()| true).map_err(Failure::from),
+    };
+    progress::end();
+    let flushed = out.flush().map_err(Failure::from);
+    match answer.and_then(|good| flushed.map(|()| good)) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
         // Who reads has seen enough, as `head` has.
         Err(Failure::OutputClosed) => ExitCode::SUCCESS,
         Err(failure) => {
-            let mut stderr = io::stderr().lock();
-            // With nowhere left to complain to, the status alone must do.
-            let _ = write!(stderr, "{}", failure.painted(paint::Paint::of_stderr()));
+            failure.report();
             ExitCode::from(2)
         }
     }
 }
 
-fn carry_out(command: &Command, lang: Lang, out: &mut impl Write) -> Answer {
+/// Does the same with every file. A file that fails is reported, and the others are still done.
+fn for_each<T>(files: &[T], lang: Lang, mut one: impl FnMut(&T) -> Answer) -> Answer {
+    let stage = Stage::new(highwater_words::texts(lang).progress.files, files.len() as u64);
+    let mut all = Ok(true);
+    for (done, file) in (1..).zip(files) {
+        match one(file) {
+            Ok(good) => all = all.map(|all| all && good),
+            Err(Failure::OutputClosed) => return Err(Failure::OutputClosed),
+            Err(failure) => {
+                failure.report();
+                all = Err(Failure::Reported);
+            }
+        }
+        stage.set(done);
+    }
+    all
+}
+
+fn carry_out(command: &Command, lang: Lang, out: &mut Output) -> Answer {
     match command {
         Command::Run(options) => run::run(options, lang, out),
         Command::Advise(options) => advise::run(options, lang, out),
@@ -75,7 +104,10 @@ fn carry_out(command: &Command, lang: Lang, out: &mut impl Write) -> Answer {
         Command::Compare(options) => compare::run(options, lang, out),
         Command::Render(options) => render::run(options, lang, out),
         Command::Search(options) => search::run(options, lang, out),
-        Command::Conform(options) => conform::run(options, out),
+        Command::Conform(options) => {
+            progress::start(lang);
+            conform::run(options, out)
+        }
         Command::Completions { shell } => manual::completions(*shell, out),
         Command::Manual { folder } => manual::write(folder),
         Command::Presets { id, kafka, json } => {

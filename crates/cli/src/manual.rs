@@ -1,7 +1,7 @@
 //! Manual pages, and files with which shells complete commands.
 
-use crate::Answer;
 use crate::arguments::Arguments;
+use crate::{Answer, files};
 use clap::{CommandFactory, ValueEnum};
 use clap_complete::Shell;
 use std::fs;
@@ -16,10 +16,18 @@ pub fn completions(shell: Shell, out: &mut impl Write) -> Answer {
 
 /// Writes the manual pages and the completions of every shell into a folder, for releases.
 pub fn write(folder: &Path) -> Answer {
-    fs::create_dir_all(folder)?;
-    clap_mangen::generate_to(Arguments::command(), folder)?;
+    // The generators overwrite whatever they find, so they get a folder of their own.
+    let drafts = tempfile::tempdir()?;
+    clap_mangen::generate_to(Arguments::command(), &drafts)?;
     for shell in Shell::value_variants() {
-        clap_complete::generate_to(*shell, &mut Arguments::command(), "highwater", folder)?;
+        clap_complete::generate_to(*shell, &mut Arguments::command(), "highwater", drafts.path())?;
+    }
+    fs::create_dir_all(folder)?;
+    for draft in fs::read_dir(&drafts)? {
+        let draft = draft?;
+        let (path, text) = (folder.join(draft.file_name()), fs::read_to_string(draft.path())?);
+        files::output(&path, &text, |old| old.contains("highwater"))
+            .map_err(|it| it.about(&path))?;
     }
     Ok(true)
 }

@@ -1,13 +1,14 @@
 //! `highwater open`: serves the playground from this program to a browser on this machine.
 
+mod saving;
 mod script_file;
 mod server;
 
 use crate::arguments::Open;
 use crate::failure::Failure;
-use crate::{Answer, source};
+use crate::{Answer, files, progress, source, terminal};
 use highwater_lesson::is_lesson;
-use highwater_scenario::link::{self, LinkError, View};
+use highwater_scenario::link::{self, LinkError};
 use highwater_words::{Lang, fill, texts};
 use include_dir::Dir;
 use script_file::ScriptFile;
@@ -33,7 +34,12 @@ pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
     let (file, fragment) = first.unwrap_or_default();
     // A lesson is only shown.
     let shows_lesson = |file: &ScriptFile| file.read().is_ok_and(|text| is_lesson(&text));
-    let saved_to = file.as_ref().filter(|file| !shows_lesson(file)).map(ScriptFile::name);
+    let (x, saved) = (texts(lang).open, file.as_ref().filter(|file| !shows_lesson(file)));
+    let (saved_to, read_only) = match saved {
+        Some(file) if files::is_read_only(file.path()) => (None, Some(file.name())),
+        other => (other.map(ScriptFile::name), None),
+    };
+    progress::end();
     let ports = options.port.map_or(PORTS.to_vec(), |port| vec![port]);
     let server = Server::new(page, file, &ports)?;
     // Otherwise the page speaks the language of the reader's browser.
@@ -42,7 +48,6 @@ pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
     if options.no_browser {
         writeln!(out, "{address}")?;
     } else {
-        let x = texts(lang).open;
         let opened = open::that_detached(&address).is_ok();
         writeln!(out, "{}", fill(if opened { x.at } else { x.by_hand }, &[&address]))?;
         if let Some(name) = saved_to {
@@ -51,7 +56,10 @@ pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
         writeln!(out, "{}", x.stop)?;
     }
     out.flush()?;
-    server.run();
+    if let Some(name) = read_only {
+        terminal::complain(&(fill(x.read_only, &[&name]) + "\n"));
+    }
+    server.run().map_err(|error| format!("can't serve the playground: {error}"))?;
     Ok(true)
 }
 
@@ -65,7 +73,7 @@ fn first(argument: &str, lang: Lang) -> Result<(Option<ScriptFile>, String), Fai
         return Ok((Some(ScriptFile::new(argument)), String::new()));
     }
     let source = source::read(argument, lang)?;
-    if source.is_file() {
+    if source.file.is_some() {
         if source.text.len() > TEXT_MAX {
             let message = format!("{argument} is too long for the playground");
             let help = format!("it takes {} kB; `highwater run` takes more", TEXT_MAX / 1000);
@@ -73,11 +81,7 @@ fn first(argument: &str, lang: Lang) -> Result<(Option<ScriptFile>, String), Fai
         }
         return Ok((Some(ScriptFile::new(argument)), String::new()));
     }
-    // A link also says what to look at.
-    let fragment = match argument.split_once('#') {
-        Some((_, fragment)) => Ok(format!("#{fragment}")),
-        None => link::encode_plain(&source.text, &View::default()),
-    };
+    let fragment = link::encode_exact(&source.text).map(|link| format!("{link}{}", source.view));
     let cannot = |error: LinkError| format!("can't open {}: {}", source.name, error.message(lang));
     Ok((None, fragment.map_err(cannot)?))
 }

@@ -1,6 +1,20 @@
 //! Colours for terminals.
+//!
+//! Painted text has marks instead of escape sequences, and [`terminal`](crate::terminal) replaces
+//! them. That is how it tells the tool's colours from sequences in a user's text.
 
-use std::io::{self, IsTerminal};
+use anstream::{AutoStream, ColorChoice};
+use std::io;
+
+/// Each mark with its escape sequence. Unicode reserves these characters for internal use.
+const MARKS: [(char, &str); 7] = [RESET, BOLD, RED, GREEN, YELLOW, BLUE, DIM];
+const RESET: (char, &str) = ('\u{fdd0}', "\x1b[0m");
+const BOLD: (char, &str) = ('\u{fdd1}', "\x1b[1m");
+const RED: (char, &str) = ('\u{fdd2}', "\x1b[1;31m");
+const GREEN: (char, &str) = ('\u{fdd3}', "\x1b[32m");
+const YELLOW: (char, &str) = ('\u{fdd4}', "\x1b[1;33m");
+const BLUE: (char, &str) = ('\u{fdd5}', "\x1b[34m");
+const DIM: (char, &str) = ('\u{fdd6}', "\x1b[2m");
 
 /// Paints or leaves as it is. Colours stand beside words, never in their place.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -11,11 +25,11 @@ pub struct Paint {
 impl Paint {
     /// Colours if standard output is a terminal and nobody minds (<https://no-color.org>).
     pub fn of_stdout() -> Paint {
-        Paint { on: io::stdout().is_terminal() && allowed() }
+        Paint { on: AutoStream::choice(&io::stdout()) != ColorChoice::Never }
     }
 
     pub fn of_stderr() -> Paint {
-        Paint { on: io::stderr().is_terminal() && allowed() }
+        Paint { on: AutoStream::choice(&io::stderr()) != ColorChoice::Never }
     }
 
     /// No colours: what is written is read by programs.
@@ -25,40 +39,44 @@ impl Paint {
 
     /// A heading.
     pub fn bold(self, text: &str) -> String {
-        self.with("1", text)
+        self.with(BOLD, text)
     }
 
     /// Bad news.
     pub fn red(self, text: &str) -> String {
-        self.with("1;31", text)
+        self.with(RED, text)
     }
 
     /// Good news.
     pub fn green(self, text: &str) -> String {
-        self.with("32", text)
+        self.with(GREEN, text)
     }
 
     /// A caution.
     pub fn yellow(self, text: &str) -> String {
-        self.with("1;33", text)
+        self.with(YELLOW, text)
     }
 
     /// Where something stands.
     pub fn blue(self, text: &str) -> String {
-        self.with("34", text)
+        self.with(BLUE, text)
     }
 
     /// What matters less.
     pub fn dim(self, text: &str) -> String {
-        self.with("2", text)
+        self.with(DIM, text)
     }
 
-    fn with(self, code: &str, text: &str) -> String {
-        if self.on { format!("\x1b[{code}m{text}\x1b[0m") } else { text.to_owned() }
+    /// The escape sequence for a mark, if colours are on.
+    pub fn escape(self, mark: char) -> Option<&'static str> {
+        MARKS.iter().find(|(own, _)| self.on && *own == mark).map(|(_, escape)| *escape)
+    }
+
+    fn with(self, (mark, _): (char, &str), text: &str) -> String {
+        if self.on { format!("{mark}{text}{}", RESET.0) } else { text.to_owned() }
     }
 }
 
-fn allowed() -> bool {
-    let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
-    !is_set("NO_COLOR") && std::env::var_os("TERM").is_none_or(|term| term != "dumb")
+pub fn is_mark(character: char) -> bool {
+    (RESET.0..=DIM.0).contains(&character)
 }

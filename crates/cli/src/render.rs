@@ -1,8 +1,8 @@
 //! `highwater render`: draws a run as an SVG.
 
-use crate::arguments::{Render, View};
+use crate::arguments::{Colours, Render, View};
 use crate::failure::Failure;
-use crate::{Answer, files, run, source};
+use crate::{Answer, files, pictures, run, source};
 use highwater_chart::{Cache, Options, Picture, Selection, SpaceTime, svg};
 use highwater_explain::message::figures::count;
 use highwater_protocol::{PartitionId, Time};
@@ -36,7 +36,13 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
             messages(&run, &picture_options, &partitions, !options.no_routine)?
         }
     };
-    save(&svg::render(&picture, options.theme.into()), &options.output, out)?;
+    let drawing = svg::render(&picture, options.theme.into());
+    let is_usual = options.partition.is_empty()
+        && picture_options.window.is_none()
+        && options.seed.is_none()
+        && options.theme == Colours::Auto;
+    let drawing = if is_usual { drawing } else { pictures::marked_as_custom(&drawing) };
+    save(&drawing, &options.output, &options.file, out)?;
     Ok(true)
 }
 
@@ -54,11 +60,16 @@ fn messages(
     })
 }
 
-pub fn save(drawing: &str, file: &Path, out: &mut impl Write) -> Result<(), Failure> {
+/// Writes a drawing of the script that the argument `input` names.
+pub fn save(drawing: &str, file: &Path, input: &str, out: &mut impl Write) -> Result<(), Failure> {
     if file.as_os_str() == "-" {
         return Ok(out.write_all(drawing.as_bytes())?);
     }
-    files::write(file, drawing)
+    if file.is_file() && same_file::is_same_file(file, input).unwrap_or(false) {
+        let message = format!("can't write {}: it is the script", file.display());
+        return Err(Failure::new(message, "name another file, such as chart.svg"));
+    }
+    files::output(file, drawing, pictures::is_ours).map_err(|error| error.about(file))
 }
 
 pub fn width(width: u32) -> Result<u32, Failure> {

@@ -4,17 +4,18 @@ use crate::arguments::{self, Format};
 use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
 use crate::paint::Paint;
+use crate::progress::Stage;
 use crate::source::{self, Source};
 use crate::style::Style;
-use crate::{Answer, excerpt, json, summary};
+use crate::{Answer, excerpt, for_each, json, summary, terminal};
 use highwater_explain::message::figures::{count, instant, short_instant};
 use highwater_explain::message::{self, Names, fill};
 use highwater_explain::{Rolling, Verdict};
 use highwater_protocol::{FactId, Time};
 use highwater_report::{ExpectReport, Report};
-use highwater_scenario::{Lang, Plan, compile, has_errors};
-use highwater_sim::{Limit, Recording, Run};
-use std::io::{self, Write};
+use highwater_scenario::{Lang, Plan, compile_at, has_errors};
+use highwater_sim::{Limit, Progress, Recording, Run};
+use std::io::Write;
 
 /// Runs the scripts and writes what came of them. No if something that one expects is not so.
 pub fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
@@ -25,15 +26,15 @@ pub fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer
             "run one FILE at a time, or use --format text or junit",
         )),
         _ => {
-            let mut all_hold = true;
-            for (i, file) in options.files.iter().enumerate() {
+            let mut gap = "";
+            for_each(&options.files, lang, |file| {
                 if options.files.len() > 1 {
-                    let line = if i == 0 { "" } else { "\n" };
-                    writeln!(out, "{line}== {file}")?;
+                    writeln!(out, "{}== {file}", std::mem::replace(&mut gap, "\n"))?;
+                    // An error about this file must come after its heading.
+                    out.flush()?;
                 }
-                all_hold &= one(options, file, lang, out)?;
-            }
-            Ok(all_hold)
+                one(options, file, lang, out)
+            })
         }
     }
 }
@@ -84,26 +85,22 @@ fn explanation(verdict: &Verdict, plan: &Plan, expect: &ExpectReport) -> Vec<Str
 /// Every script as a test suite. What cannot be run is an error in its suite, and the others run.
 fn all_as_junit(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
     let mut suites = Vec::new();
-    let mut first_failure = None;
-    let mut all_hold = true;
-    for file in &options.files {
-        match as_junit(options, file, lang) {
-            Ok((suite, holds)) => {
-                suites.push(suite);
-                all_hold &= holds;
-            }
-            Err(failure) => {
-                let text = failure.painted(Paint::none());
-                let message = failure.message().to_owned();
-                let trouble = Some(Trouble { kind: "error", message, text });
-                let case = Case { name: RUNS.to_owned(), output: String::new(), trouble };
-                suites.push(Suite { name: file.clone(), cases: vec![case] });
-                first_failure = first_failure.or(Some(failure));
-            }
+    let answer = for_each(&options.files, lang, |file| match as_junit(options, file, lang) {
+        Ok((suite, holds)) => {
+            suites.push(suite);
+            Ok(holds)
         }
-    }
+        Err(failure) => {
+            let text = failure.painted(Paint::none()).replace(crate::paint::is_mark, "");
+            let message = failure.message().to_owned();
+            let trouble = Some(Trouble { kind: "error", message, text });
+            let case = Case { name: RUNS.to_owned(), output: String::new(), trouble };
+            suites.push(Suite { name: file.clone(), cases: vec![case] });
+            Err(failure)
+        }
+    });
     junit::write(&suites, out)?;
-    first_failure.map_or(Ok(all_hold), Err)
+    answer
 }
 
 /// What came of a run in which an expectation failed, and why it failed.
@@ -150,6 +147,9 @@ pub enum Checks {
     Rest,
 }
 
+/// Simulated events between two updates of the progress bar.
+pub const SLICE: u64 = 200_000;
+
 /// Runs a script to its end; `seed` takes the place of the script's own. Warnings go to standard
 /// error.
 pub fn ran(
@@ -158,7 +158,7 @@ pub fn ran(
     recording: Recording,
     checks: Checks,
 ) -> Result<Ran, Failure> {
-    let compiled = compile(&source.text);
+    let compiled = compile_at(&source.text, source.first_line);
     let errors = has_errors(&compiled.diagnostics);
     let paint = Paint::of_stderr();
     let rendered = excerpt::render_all(&compiled.diagnostics, source, paint);
@@ -166,8 +166,7 @@ pub fn ran(
         let message = format!("{} has errors, so it was not run", source.name);
         return Err(Failure::Script { rendered, message });
     };
-    // A warning that cannot be written must not keep the run from happening.
-    let _ = io::stderr().write_all(rendered.as_bytes());
+    terminal::complain(&rendered);
     if let Some(seed) = seed {
         plan.schedule.seed = seed;
     }
@@ -176,7 +175,11 @@ pub fn ran(
         Checks::Read => Run::checking(schedule, recording),
         Checks::Rest => Run::recording(schedule, recording),
     };
-    run.finish();
+    let stage =
+        Stage::new(highwater_words::texts(source.lang).progress.running, plan.schedule.end.0);
+    while run.advance(SLICE) == Progress::More {
+        stage.set(run.now().0);
+    }
     match run.cut_short() {
         Some(limit) => Err(too_much(&run, limit, source.lang)),
         None => Ok(Ran { plan, run }),

@@ -2,10 +2,10 @@
 
 use crate::arguments::{self, SearchCommand, Weather};
 use crate::failure::Failure;
+use crate::progress::{self, Stage};
 use crate::run::{Checks, ran};
 use crate::source::{self, Source};
-use crate::{Answer, shards};
-use highwater_explain::message::figures::count;
+use crate::{Answer, shards, terminal};
 use highwater_scenario::{Lang, link};
 use highwater_search::{Budget, Finding, Report, Search, Space, numbers, without_faults};
 use highwater_sim::Recording;
@@ -13,24 +13,22 @@ use highwater_words::texts;
 use std::io::Write;
 use std::{panic, thread};
 
-/// Schedules tried between two lines of progress.
-const PROGRESS: u64 = 100_000;
-
 /// Searches on every core; the answer is whether nothing was found.
 pub fn run(options: &arguments::Search, lang: Lang, out: &mut impl Write) -> Answer {
     if let Some(SearchCommand::Merge { folder }) = &options.other {
+        progress::start(lang);
         let (search, report) = shards::merged(folder)?;
         return answer(&search, &report, lang, out);
     }
     let search = search(options, lang)?;
     let threads = options.threads.unwrap_or_else(cores);
     if let (Some(shard), Some(folder)) = (options.shard, &options.out) {
-        let report = search.part(shard.0, shard.1).run(threads, tell_progress);
+        let report = with_progress(&search.part(shard.0, shard.1), threads, lang);
         shards::write(&search, shard, &report, folder)?;
         // Those who run the parts take anything else for a failure, and run the part again.
         return Ok(true);
     }
-    answer(&search, &search.run(threads, tell_progress), lang, out)
+    answer(&search, &with_progress(&search, threads, lang), lang, out)
 }
 
 fn answer(search: &Search, report: &Report, lang: Lang, out: &mut impl Write) -> Answer {
@@ -111,14 +109,15 @@ fn tell_of_panics() {
     panic::set_hook(Box::new(move |info| {
         usual(info);
         if let Some(script) = highwater_search::trying() {
-            let _ = writeln!(std::io::stderr().lock(), "with this script:\n{script}");
+            terminal::complain(&format!("with this script:\n{script}\n"));
         }
     }));
 }
 
-/// A line now and then for whoever waits.
-pub fn tell_progress(tried: u64) {
-    if tried.is_multiple_of(PROGRESS) {
-        let _ = writeln!(std::io::stderr().lock(), "{}", count(tried));
-    }
+/// Runs a search, with a progress bar.
+pub fn with_progress(search: &Search, threads: usize, lang: Lang) -> Report {
+    progress::start(lang);
+    let schedules = search.numbers.end - search.numbers.start;
+    let stage = Stage::new(texts(lang).progress.searching, schedules);
+    search.run(threads, |done| stage.set(done))
 }

@@ -60,11 +60,12 @@ pub fn write(
     let mut text = Vec::new();
     json::write(&part, &mut text)?;
     let path = folder.join(format!("{}-of-{parts}.json", part.part));
-    // An interrupted write does not look like a complete part.
-    fs::create_dir_all(folder).and_then(|()| files::replace(&path, text)).map_err(|error| {
-        let message = format!("can't write {}: {error}", path.display());
-        Failure::new(message, "check the permissions and the free space of the folder")
-    })
+    let is_part =
+        |old: &str| old.trim_start_matches(['{', ' ', '\r', '\n']).starts_with("\"question\"");
+    let created = fs::create_dir_all(folder).map_err(files::WriteError::from);
+    let written =
+        created.and_then(|()| files::output(&path, &String::from_utf8_lossy(&text), is_part));
+    written.map_err(|error| error.about(&path))
 }
 
 /// Combines the parts in a folder.

@@ -1,60 +1,69 @@
 //! Where a script comes from.
 
 use crate::failure::Failure;
-use highwater_scenario::{Lang, link, presets};
-use std::fs::File;
-use std::io::{self, Read};
+use crate::files::{self, ReadError, TextFile};
+use crate::{progress, terminal};
+use highwater_scenario::link::{self, View, is_link};
+use highwater_scenario::{Lang, presets, text};
+use std::io;
 use std::path::Path;
 
 #[derive(Debug)]
 pub struct Source {
     /// For messages: the path, `<stdin>`, `preset:ID` or `<link>`.
     pub name: String,
+    /// Its lines end with `\n`.
     pub text: String,
+    /// The number of its first line: 1, unless it is part of a document.
+    pub first_line: u32,
     /// The language of whatever is said about it.
     pub lang: Lang,
+    /// The file that holds exactly this text, if one does.
+    pub file: Option<TextFile>,
+    /// What its link says to look at.
+    pub view: View,
 }
 
 impl Source {
-    /// Whether it was read from a file that can also be written to.
-    pub fn is_file(&self) -> bool {
-        !self.name.starts_with('<') && !self.name.starts_with("preset:")
+    pub fn new(name: &str, text: String, lang: Lang) -> Source {
+        let (name, view) = (name.to_owned(), View::default());
+        Source { name, text, first_line: 1, lang, file: None, view }
     }
 
     /// The argument that names this source again; `FILE` for standard input and for long links.
-    pub fn argument(&self) -> &str {
-        if self.name.starts_with('<') { "FILE" } else { &self.name }
+    pub fn argument(&self) -> String {
+        let is_named = self.file.is_some() || self.name.starts_with("preset:");
+        if is_named { terminal::quoted(&self.name) } else { "FILE".to_owned() }
     }
 }
 
-/// Scripts are short; longer files are something else.
-const BYTES_MAX: u64 = 16 << 20;
-
 /// Reads what `argument` names: see the help of the command line.
 pub fn read(argument: &str, lang: Lang) -> Result<Source, Failure> {
-    if let Some(id) = argument.strip_prefix("preset:") {
-        let text = preset(id)?.script_in(lang);
-        return Ok(Source { name: argument.to_owned(), text, lang });
-    }
-    if is_link(argument) {
-        return from_link(argument, lang);
-    }
-    let (name, bytes) = match argument {
-        "-" => ("<stdin>", read_all(io::stdin().lock())),
-        path => (path, File::open(path).and_then(read_all)),
-    };
-    let bytes = bytes.map_err(|error| cannot_read(name, &error))?;
-    let Ok(text) = String::from_utf8(bytes) else {
-        return Err(Failure::new(
-            format!("{name} is not UTF-8 text"),
-            "save it as UTF-8, or as plain text",
-        ));
-    };
-    if is_link(text.trim()) {
-        from_link(text.trim(), lang)
+    let source = if let Some(id) = argument.strip_prefix("preset:") {
+        Source::new(argument, preset(id)?.script_in(lang), lang)
+    } else if is_link(argument) && !Path::new(argument).is_file() {
+        from_link(argument, "the link", lang)?
+    } else if argument == "-" {
+        let text = files::read_text(io::stdin().lock()).map_err(|it| it.about("<stdin>", lang))?;
+        or_its_link(Source::new("<stdin>", text.normalized(), lang))?
     } else {
-        Ok(Source { name: name.to_owned(), text, lang })
+        let file = TextFile::read(Path::new(argument)).map_err(|error| match error {
+            ReadError::Io(error) => cannot_read(argument, &error),
+            other => other.about(argument, lang),
+        })?;
+        let source = Source::new(argument, file.text.normalized(), lang);
+        or_its_link(Source { file: Some(file), ..source })?
+    };
+    progress::start(lang);
+    Ok(source)
+}
+
+/// A file can hold a link instead of a script.
+fn or_its_link(source: Source) -> Result<Source, Failure> {
+    if !is_link(&source.text) {
+        return Ok(source);
     }
+    from_link(&source.text, &format!("the link in {}", source.name), source.lang)
 }
 
 /// Whether `argument` is the path of a file that could be created.
@@ -74,34 +83,12 @@ pub fn preset(id: &str) -> Result<&'static presets::Preset, Failure> {
     })
 }
 
-/// Whether a text is a link rather than a script or a path: one word, an address or with the tag
-/// of a codec in it.
-fn is_link(text: &str) -> bool {
-    let tag = text.split_once('#').and_then(|(_, fragment)| fragment.split_once(':'));
-    let is_word = |tag: &str| !tag.is_empty() && tag.bytes().all(|b| b.is_ascii_alphanumeric());
-    let tagged = tag.is_some_and(|(tag, _)| is_word(tag));
-    let address = text.starts_with("http://") || text.starts_with("https://");
-    (tagged || address) && !text.contains(char::is_whitespace)
-}
-
-fn from_link(text: &str, lang: Lang) -> Result<Source, Failure> {
-    let link = link::decode(text).map_err(|error| {
-        Failure::new(
-            format!("can't read the link: {}", error.message(lang)),
-            "copy the whole link again",
-        )
+fn from_link(link: &str, what: &str, lang: Lang) -> Result<Source, Failure> {
+    let link = link::decode(link).map_err(|error| {
+        let message = format!("can't read {what}: {}", error.message(lang));
+        Failure::new(message, "copy the whole link again")
     })?;
-    Ok(Source { name: "<link>".to_owned(), text: link.text, lang })
-}
-
-fn read_all(from: impl Read) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    from.take(BYTES_MAX + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > BYTES_MAX {
-        let limit = BYTES_MAX >> 20;
-        return Err(io::Error::other(format!("it is larger than {limit} MiB")));
-    }
-    Ok(bytes)
+    Ok(Source { view: link.view, ..Source::new("<link>", text::normalize(&link.text), lang) })
 }
 
 fn cannot_read(name: &str, error: &io::Error) -> Failure {

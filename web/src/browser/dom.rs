@@ -22,8 +22,8 @@ pub fn value(event: &Event) -> String {
         .unwrap_or_default()
 }
 
-/// Lets the reader choose a file of this device, and hands over its text.
-pub fn open_file(then: impl FnOnce(String) + 'static) {
+/// Lets the reader choose a file of this device, and hands over its bytes.
+pub fn open_file(then: impl FnOnce(Vec<u8>) + 'static) {
     // It belongs to no part of the page: a menu closes when the browser's window opens.
     let field = super::document().create_element("input").ok();
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
@@ -35,9 +35,11 @@ pub fn open_file(then: impl FnOnce(String) + 'static) {
         let field = target::<HtmlInputElement>(&event);
         let Some(file) = field.and_then(|field| field.files()?.get(0)) else { return };
         wasm_bindgen_futures::spawn_local(async move {
-            let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-            if let Some(text) = text {
-                then(text);
+            // One byte more than the limit shows that a file is too large.
+            let most = highwater_scenario::text::FILE_MAX + 1;
+            let Ok(part) = file.slice_with_f64_and_f64(0.0, most as f64) else { return };
+            if let Ok(buffer) = JsFuture::from(part.array_buffer()).await {
+                then(js_sys::Uint8Array::new(&buffer).to_vec());
             }
         });
     });

@@ -83,7 +83,7 @@ fn List() -> Html {
         let on = ui.on.clone();
         Callback::from(move |_: MouseEvent| {
             let on = on.clone();
-            dom::open_file(move |text| on.emit(Msg::Own(Own::Import(text))));
+            dom::open_file(move |bytes| on.emit(Msg::Own(Own::ImportFile(bytes))));
         })
     };
     html! {

@@ -4,9 +4,10 @@
 use super::State;
 use super::library::{Change, Library, OwnScript, ScriptId, TEXT_MAX};
 use crate::engine::{self, Preset};
-use crate::i18n::Lang;
+use crate::i18n::{Lang, fill};
 use crate::msg::{Effect, Own};
 use crate::shared::Shared;
+use highwater_scenario::text::Text;
 use yew::AttrValue;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -86,6 +87,13 @@ impl State {
             }
             Own::Import(text) if engine::is_lesson(&text) => self.bring(text, Origin::Link),
             Own::Import(text) => self.add_own(text),
+            Own::ImportFile(bytes) => match Text::decode(&bytes) {
+                Ok(text) => return self.own(Own::Import(text.normalized())),
+                Err(error) => {
+                    let (reason, help) = (error.message(self.lang), error.help(self.lang));
+                    self.say(fill(self.texts().file_unreadable, &[&reason, help]), false);
+                }
+            },
             Own::Stored(stored) => self.learn(Library::read(&stored)),
             Own::NotStored => self.warn(),
         }
@@ -230,7 +238,8 @@ impl State {
 
     /// Another page changed the library. If it changed the script shown here, that one is its own
     /// from now on: what the reader changes here becomes another script. If another program changed
-    /// the file shown here, the page shows it as it is now.
+    /// the file shown here, the page shows it as it is now, unless the reader has changed it too:
+    /// then saving it makes a copy.
     fn learn(&mut self, library: Library) {
         let text = |library: &Library, id| library.find(id).map(|script| script.text.clone());
         let shown = match self.keeping.origin {
@@ -242,9 +251,12 @@ impl State {
             && let Some(new) = text(&library, id)
             && text(&self.library, id).is_some_and(|old| old != new)
         {
-            if id.is_file() && !changed {
+            if id.is_file() {
                 self.library = Shared::new(library);
-                return self.bring(new.to_string(), Origin::Own(id));
+                if !changed {
+                    self.bring(new.to_string(), Origin::Own(id));
+                }
+                return;
             }
             let other = self.begin();
             for turn in self.keeping.turns.iter_mut().filter(|turn| turn.origin == Origin::Own(id))
@@ -319,11 +331,12 @@ impl State {
         OwnScript { id, name, example, text: AttrValue::default() }
     }
 
-    /// The script shown, without its text, if the reader has changed it since it was stored.
+    /// The script shown, without its text, if the reader has changed it since it was stored. A
+    /// file always counts, because the page can go before the engine has read the last keys.
     pub fn unsaved(&self) -> Option<OwnScript> {
         let Origin::Own(id) = self.keeping.origin else { return None };
-        let keeps = self.keeping.changed && !self.embed && !is_blank(&self.text);
-        keeps.then(|| self.own_script(id))
+        let keeps = id.is_file() || self.keeping.changed && !is_blank(&self.text);
+        (keeps && !self.embed).then(|| self.own_script(id))
     }
 
     fn change_library(&mut self, change: Change) {

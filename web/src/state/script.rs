@@ -177,7 +177,7 @@ impl State {
                 }
                 self.theme = view.theme.or(self.theme);
                 self.effects.push(self.dress());
-                self.open_link(text);
+                self.open_link(highwater_scenario::text::normalize(&text));
             }
             Err(why) => {
                 if self.text.is_empty() {

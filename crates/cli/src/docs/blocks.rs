@@ -1,12 +1,26 @@
 //! Scripts in documents: blocks of the language `hw` in Markdown, reStructuredText and AsciiDoc.
 
+use highwater_scenario::text::is_invisible;
+use std::ops::Range;
 use std::path::Path;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Markup {
+    #[default]
     Markdown,
+    /// Markdown in which indentation means nothing.
+    Mdx,
     ReStructuredText,
     AsciiDoc,
+}
+
+/// Why a line that looks like the start of a script is none.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Skipped {
+    /// It is part of an indented block, which Markdown shows as it is.
+    Indented,
+    /// It has characters that only look like those of a fence.
+    NoFence,
 }
 
 /// A script in a document. Lines are counted from 0.
@@ -15,13 +29,15 @@ pub struct Block<'a> {
     /// The lines that open the block, in one: its language, a name and the like.
     head: String,
     /// The line that names its language, or one above it.
-    opens: usize,
+    pub opens: usize,
     /// The script's first line.
     first: usize,
     /// Line after the script.
-    last: usize,
+    pub last: usize,
     /// Line after the block.
     pub end: usize,
+    /// The address of the image below it, if a parser has found it.
+    pub address: Option<String>,
     lines: &'a [&'a str],
 }
 
@@ -33,27 +49,28 @@ const IMAGES: [&str; 7] = ["![", "[![", "<img", "<picture", ".. image::", ".. fi
 impl Markup {
     /// The markup of a document, by its name.
     pub fn of(path: &Path) -> Option<Markup> {
-        match path.extension()?.to_str()? {
-            "md" | "mdx" | "markdown" => Some(Markup::Markdown),
+        match path.extension()?.to_ascii_lowercase().to_str()? {
+            "md" | "markdown" => Some(Markup::Markdown),
+            "mdx" => Some(Markup::Mdx),
             "rst" => Some(Markup::ReStructuredText),
             "adoc" | "asciidoc" => Some(Markup::AsciiDoc),
             _ => None,
         }
     }
 
-    /// Every script of a document.
-    pub fn blocks<'a>(self, lines: &'a [&'a str]) -> Vec<Block<'a>> {
+    /// Every script that begins in these lines, found by looking at each line.
+    pub fn scan<'a>(self, lines: &'a [&'a str], range: Range<usize>) -> Vec<Block<'a>> {
         let mut blocks = Vec::new();
-        let mut at = 0;
-        while at < lines.len() {
+        let (within, mut at) = (&lines[..range.end], range.start);
+        while at < range.end {
             let block = match self {
-                Markup::Markdown => fenced(lines, at),
-                Markup::ReStructuredText => directive(lines, at),
-                Markup::AsciiDoc => fenced(lines, at).or_else(|| delimited(lines, at)),
+                Markup::Markdown | Markup::Mdx => fenced(within, at),
+                Markup::ReStructuredText => directive(within, at),
+                Markup::AsciiDoc => fenced(within, at).or_else(|| delimited(within, at)),
             };
             // What another block shows is not looked at.
             at = block.as_ref().map_or(at + 1, |block| block.end);
-            blocks.extend(block.filter(|block| block.language() == Some("hw")));
+            blocks.extend(block.filter(Block::is_script).map(|block| Block { lines, ..block }));
         }
         blocks
     }
@@ -61,7 +78,7 @@ impl Markup {
     /// An image as this markup has it, which begins with a line of its own.
     pub fn image(self, file: &str, words: &str) -> String {
         match self {
-            Markup::Markdown => format!("![{words}]({file})"),
+            Markup::Markdown | Markup::Mdx => format!("![{words}]({file})"),
             Markup::ReStructuredText => format!(".. image:: {file}\n   :alt: {words}"),
             Markup::AsciiDoc => format!("image::{file}[\"{words}\"]"),
         }
@@ -69,6 +86,31 @@ impl Markup {
 }
 
 impl<'a> Block<'a> {
+    /// The block of a fence that takes these lines. The last one may close it.
+    pub fn fenced(lines: &'a [&'a str], range: Range<usize>, info: &str) -> Block<'a> {
+        let (opens, end) = (range.start, range.end.min(lines.len()));
+        let is_closed = end > opens + 1 && closes(lines[end - 1], fence_of(lines[opens]));
+        let (head, last) = (info.replace(is_invisible, ""), end - usize::from(is_closed));
+        Block { head, opens, first: opens + 1, last, end, address: None, lines }
+    }
+
+    pub fn is_script(&self) -> bool {
+        self.language().is_some_and(|language| language.eq_ignore_ascii_case("hw"))
+    }
+
+    /// Whether it is a directive of MyST with Markdown in it, such as `{note}`.
+    pub fn is_container(&self) -> bool {
+        let name = self.head.strip_prefix('{').and_then(|rest| rest.split_once('}'));
+        let is_word = |name: &str| name.chars().all(|c| c.is_ascii_alphabetic() || c == '-');
+        name.is_some_and(|(name, _)| is_word(name) && !KINDS.contains(&name)) && !self.is_script()
+    }
+
+    /// The fence that would close it, if the document ends without one.
+    pub fn missing_fence(&self) -> Option<&'a str> {
+        let fence = fence_of(self.lines[self.opens]);
+        (self.last == self.end && fence.len() >= 3).then_some(fence)
+    }
+
     fn words(&self) -> impl Iterator<Item = &str> {
         self.head.split(|c: char| !c.is_alphanumeric() && !"-_.".contains(c))
     }
@@ -94,21 +136,24 @@ impl<'a> Block<'a> {
         self.first + 1
     }
 
-    /// The script, below as many empty lines as stand above it in the document: its errors then
-    /// have the document's lines.
+    /// The script, with its columns as in the document.
     pub fn script(&self) -> String {
         let lines = self.lines[self.first..self.last].iter().map(|line| {
             let inner = bare(line);
             " ".repeat(line.chars().count() - inner.chars().count()) + inner + "\n"
         });
-        "\n".repeat(self.first) + &lines.collect::<String>()
+        lines.collect()
     }
 
-    /// The lines up to an empty one that follow the block: an image, if it has one.
+    /// The first line after the block that isn't empty: that of its image, if it has one.
+    pub fn image_line(&self) -> Option<usize> {
+        (self.end..self.lines.len()).find(|line| !bare(self.lines[*line]).trim().is_empty())
+    }
+
+    /// The lines from there up to an empty one.
     fn image(&self) -> impl Iterator<Item = &'a str> {
-        let after = self.lines[self.end..].iter().map(|line| bare(line));
-        let after = after.skip_while(|line| line.trim().is_empty());
-        after.take_while(|line| !line.trim().is_empty())
+        let after = self.lines[self.image_line().unwrap_or(self.lines.len())..].iter();
+        after.map(|line| bare(line)).take_while(|line| !line.trim().is_empty())
     }
 
     /// Whether the image that follows the block is described by this sentence.
@@ -116,27 +161,51 @@ impl<'a> Block<'a> {
         self.image().any(|line| line.contains(sentence))
     }
 
-    /// The SVG file in the image that follows the block, as a path from the document.
-    pub fn picture(&self) -> Option<&'a str> {
+    /// The SVG file in the image that follows the block, as an address relative to the document.
+    pub fn picture(&self) -> Option<String> {
         let image = self.image().next()?;
         if !IMAGES.iter().any(|start| image.starts_with(start)) {
             return None;
         }
-        let path = &image[..image.find(".svg")? + ".svg".len()];
-        let path = &path[path.rfind(|c| " (\"':<".contains(c))? + 1..];
-        (!path.starts_with('/') && !path.contains("://")).then_some(path)
+        let address = self.address.as_deref().unwrap_or(image);
+        let mut path = &address[..address.find(".svg")? + ".svg".len()];
+        if self.address.is_none() {
+            let starts = ["(", "\"", "'", "=", "::"].iter();
+            let start = starts.filter_map(|start| Some(path.rfind(start)? + start.len())).max()?;
+            path = path[start..].trim_start_matches([' ', '<']);
+        }
+        (!path.starts_with('/') && !path.contains("://")).then(|| path.to_owned())
     }
 
-    /// What stands before each line of the block, as in a list.
-    pub fn indent(&self) -> &'a str {
+    /// What goes before a line that continues the block's list item or quotation.
+    pub fn indent(&self) -> String {
         let line = self.lines[self.opens];
-        &line[..line.len() - bare(line).len()]
+        let rest = if fence_of(line).len() >= 3 { from_fence(line) } else { bare(line) };
+        let keep = |c: char| if c == '>' || c == '\t' { c } else { ' ' };
+        line[..line.len() - rest.len()].chars().map(keep).collect()
     }
 }
 
-/// A line without what a list or a quotation puts before it.
-fn bare(line: &str) -> &str {
+/// A line without the indentation of a list and the marks of a quotation.
+pub fn bare(line: &str) -> &str {
     line.trim_start_matches([' ', '\t', '>'])
+}
+
+/// A line without the markers of list items either.
+fn from_fence(line: &str) -> &str {
+    line.trim_start_matches(|c: char| c.is_ascii_digit() || " \t>-+*.)".contains(c))
+}
+
+/// The backticks or tildes with which a line begins.
+fn fence_of(line: &str) -> &str {
+    let line = from_fence(line);
+    if line.starts_with(['`', '~']) { run(line) } else { "" }
+}
+
+/// Whether a line closes the block that `fence` opened.
+fn closes(line: &str, fence: &str) -> bool {
+    let line = bare(line).trim_end();
+    line.starts_with(fence) && run(line) == line
 }
 
 /// The characters that a line begins with, all the same.
@@ -147,17 +216,12 @@ fn run(line: &str) -> &str {
 
 /// ```` ```hw ````, up to a line with as many marks or more.
 fn fenced<'a>(lines: &'a [&'a str], at: usize) -> Option<Block<'a>> {
-    let line = bare(lines[at]);
-    let mark = run(line);
-    let head = line[mark.len()..].trim();
-    if !(mark.starts_with("```") && !head.contains('`') || mark.starts_with("~~~")) {
+    let fence = fence_of(lines[at]);
+    let head = from_fence(lines[at])[fence.len()..].trim();
+    if fence.len() < 3 || fence.starts_with('`') && head.contains('`') {
         return None;
     }
-    let closes = |line: &&str| {
-        let line = bare(line).trim_end();
-        line.starts_with(mark) && run(line) == line
-    };
-    Some(until(lines, at, at + 1, head.to_owned(), closes))
+    Some(until(lines, at, at + 1, head.to_owned(), |line| closes(line, fence)))
 }
 
 /// The block of a script between two lines, of which the second one `closes` it.
@@ -170,7 +234,7 @@ fn until<'a>(
 ) -> Block<'a> {
     let length = lines[first..].iter().position(closes);
     let last = length.map_or(lines.len(), |length| first + length);
-    Block { head, opens, first, last, end: (last + 1).min(lines.len()), lines }
+    Block { head, opens, first, last, end: (last + 1).min(lines.len()), address: None, lines }
 }
 
 /// `.. code-block:: hw`, with everything below that is indented further.
@@ -193,7 +257,7 @@ fn directive<'a>(lines: &'a [&'a str], at: usize) -> Option<Block<'a>> {
         .iter()
         .take_while(|line| line.trim().is_empty() || line.trim_start().starts_with(':'));
     let (first, end) = (at + 1 + gap.count(), at + 1 + inside.len());
-    Some(Block { head, opens: at, first, last: end, end, lines })
+    Some(Block { head, opens: at, first, last: end, end, address: None, lines })
 }
 
 /// `[source,hw]`, with the lines between two of `----`, or up to an empty line.
@@ -211,5 +275,5 @@ fn delimited<'a>(lines: &'a [&'a str], at: usize) -> Option<Block<'a>> {
         return None;
     }
     let block = until(lines, at, first, head, |line| line.trim().is_empty());
-    (block.language() == Some("hw")).then_some(Block { end: block.last, ..block })
+    block.is_script().then_some(Block { end: block.last, ..block })
 }

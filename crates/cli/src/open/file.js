@@ -14,8 +14,14 @@
 
   /** Where the tool takes the file; nothing once saving has failed. */
   let { address } = opened;
-  /** What the file holds. */
+  /** The text of the file that the reader's script was made from. */
   let text;
+  /** What another program has written, until the editor is seen to show it. */
+  let offered;
+  /** The last text that was sent, and the number of that request. */
+  let sent = { sequence: 0 };
+  /** Whether the tool has stopped answering. */
+  let isGone = false;
   /** The file as the page has it: id, example, name and text. The number 0 marks a file. */
   const page = crypto.getRandomValues(new Uint32Array(1))[0];
   const fields = [`${page.toString(16)}.0`, "", escape(opened.name), escape(opened.text)];
@@ -44,6 +50,7 @@
       const own = lines.find((line) => line.startsWith(`${fields[0]}\t`));
       if (own) {
         fields.splice(0, 4, ...own.split("\t"));
+        if (script() !== offered) offered = undefined;
         inTurn(save);
       }
       const others = lines.filter((line) => line !== own).map((line) => `${line}\n`).join("");
@@ -56,17 +63,50 @@
   let last = Promise.resolve();
   const inTurn = (act) => (last = last.then(act, act));
 
+  // The page doesn't show another program's text if the reader has typed meanwhile. Their script
+  // then still comes from the old text, and saving it makes a copy.
+  function settle() {
+    if (offered === undefined || document.querySelector(".editor textarea")?.value !== offered) return;
+    know(offered);
+    offered = undefined;
+  }
+  for (const type of ["beforeinput", "keydown", "pointerdown", "click", "change", "input", "paste", "drop"]) {
+    addEventListener(type, settle, true);
+  }
+
+  const isUnsaved = () => address && script() !== text && script() !== offered;
+  const request = (sequence) =>
+    JSON.stringify({ lang: document.documentElement.lang, page, sequence, base: text, text: script() });
+  /** Browsers finish requests after the page has gone, up to 64 kB for all of them together. */
+  const outlivesPage = (body) => new Blob([body]).size < 30_000;
+
+  // There is no time to wait for other requests when the page goes.
+  function leave() {
+    dispatchEvent(new Event("highwater-keep"));
+    const isOnItsWay = sent.isOpen && sent.text === script();
+    if (isGone && isUnsaved()) browser.setItem(KEY, all());
+    else if (!isOnItsWay) save();
+  }
+  addEventListener("pagehide", leave);
+  addEventListener("visibilitychange", () => document.hidden && leave());
+  addEventListener("beforeunload", (event) => {
+    leave();
+    if (isUnsaved() && !isGone && !outlivesPage(request(0))) event.preventDefault();
+  });
+
   async function save() {
     const wanted = script();
-    if (wanted === text || !address) return;
-    const body = JSON.stringify([document.documentElement.lang, text, wanted]);
+    // A reader who undoes what is still on its way needs the old text saved again.
+    if (!address || !(isUnsaved() || (sent.isOpen && sent.text !== wanted))) return;
+    const own = (sent = { sequence: sent.sequence + 1, text: wanted, isOpen: true });
+    const body = request(own.sequence);
     try {
-      // Browsers finish small requests after the reader has closed the page.
-      const answer = await fetch(address, { method: "PUT", body, keepalive: body.length < 20_000 });
+      const answer = await fetch(address, { method: "PUT", body, keepalive: outlivesPage(body) });
+      own.isOpen = false;
       if (!answer.ok) throw new Error(answer.status);
       const saved = await answer.json();
-      know(wanted);
-      if (saved.address === address) return;
+      if (own === sent) know(wanted);
+      if (!saved.message) return;
       address = saved.address;
       fields[2] = escape(saved.name);
       tell(saved.message);
@@ -105,15 +145,17 @@
 
   /** Shows what another program has written into the file. */
   async function look() {
-    if (document.hidden || !address || script() !== text) return;
+    settle();
+    if (document.hidden || !address || isUnsaved()) return;
+    const { sequence } = sent;
     const answer = await fetch(address);
     const now = await answer.text();
     // A program that writes a file may empty it first.
-    if (!answer.ok || !now || now === text || script() !== text) return;
+    if (!answer.ok || !now || now === script() || isUnsaved() || sequence !== sent.sequence) return;
     fields[3] = escape(now);
-    know(now);
+    offered = now;
     announce();
   }
-  const watch = () => inTurn(look).then(() => setTimeout(watch, PAUSE), () => {});
+  const watch = () => inTurn(look).then(() => setTimeout(watch, PAUSE), () => (isGone = true));
   addEventListener("load", watch);
 }

@@ -1,19 +1,31 @@
 //! The file that `highwater open` was called with.
 
-use crate::files;
+use crate::files::{self, ReadError, TextFile, WriteError};
+use highwater_scenario::text::Text;
 use std::ffi::OsStr;
-use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write};
-use std::path::PathBuf;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
 
 /// A script on disk, which other programs may change at any time. For the page, lines end with
 /// `\n`, whatever the file has.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptFile(PathBuf);
 
+/// Where a text went.
+#[derive(Debug)]
+pub enum Saved {
+    InPlace,
+    /// Into a new file, for this reason.
+    Beside(ScriptFile, WriteError),
+}
+
 impl ScriptFile {
     pub fn new(path: impl Into<PathBuf>) -> ScriptFile {
         ScriptFile(path.into())
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.0
     }
 
     pub fn name(&self) -> String {
@@ -21,45 +33,51 @@ impl ScriptFile {
     }
 
     /// The text for the page; empty if there is no such file.
-    pub fn read(&self) -> io::Result<String> {
-        self.on_disk().map(|text| text.replace("\r\n", "\n"))
+    pub fn read(&self) -> Result<String, ReadError> {
+        Ok(self.on_disk()?.map(|file| file.text.normalized()).unwrap_or_default())
     }
 
-    fn on_disk(&self) -> io::Result<String> {
-        match fs::read_to_string(&self.0) {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
-            text => text,
+    fn on_disk(&self) -> Result<Option<TextFile>, ReadError> {
+        match TextFile::read(&self.0) {
+            Err(ReadError::Io(error)) if error.kind() == ErrorKind::NotFound => Ok(None),
+            file => file.map(Some),
         }
     }
 
-    /// Saves `text`, which the reader has made from `base`. If another program has changed the file
-    /// since, it stays as it is, and a new file beside it gets the reader's text. Returns the file
-    /// that has it.
-    pub fn save(&self, base: &str, text: &str) -> io::Result<ScriptFile> {
-        let known = |old: &String| {
-            let old = old.replace("\r\n", "\n");
-            old.is_empty() || old == base || old == text
+    /// Saves `text`, which the reader has made from one of `bases`. A file that holds something
+    /// else or is read-only stays as it is, and a new file beside it gets the text.
+    pub fn save(&self, bases: &[&str], text: &str) -> Result<Saved, WriteError> {
+        let found = self.on_disk();
+        let written = match &found {
+            Ok(Some(file)) => match &*file.text.normalized() {
+                old if old == text => Ok(()),
+                old if bases.contains(&old) => file.replace(text),
+                _ => Err(WriteError::Changed),
+            },
+            Ok(None) if bases.contains(&"") => files::create(&self.0, text.as_bytes()),
+            // An editor that is saving may have moved the file away.
+            _ => Err(WriteError::Changed),
         };
-        let Some(old) = self.on_disk().ok().filter(known) else { return self.save_beside(text) };
-        let text = if old.contains("\r\n") { text.replace('\n', "\r\n") } else { text.to_owned() };
-        if text != old {
-            files::replace(&self.0, &text)?;
+        match written {
+            Err(reason @ (WriteError::Changed | WriteError::ReadOnly)) => {
+                let form = found.ok().flatten().map(|file| file.text).unwrap_or_default();
+                Ok(Saved::Beside(self.save_beside(&form, text)?, reason))
+            }
+            other => other.map(|()| Saved::InPlace),
         }
-        Ok(self.clone())
     }
 
     /// Writes `orders-2.hw` beside `orders.hw`, or the next number that is free.
-    fn save_beside(&self, text: &str) -> io::Result<ScriptFile> {
+    fn save_beside(&self, form: &Text, text: &str) -> Result<ScriptFile, WriteError> {
         let stem = self.0.file_stem().unwrap_or_default().to_string_lossy();
         let extension = self.0.extension().and_then(OsStr::to_str).unwrap_or("hw");
-        for number in 2.. {
-            let path = self.0.with_file_name(format!("{stem}-{number}.{extension}"));
-            match File::create_new(&path) {
-                Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
-                file => {
-                    file?.write_all(text.as_bytes())?;
-                    return Ok(ScriptFile(path));
-                }
+        let bytes = form.encode(&form.with_line_ends(text));
+        let paths =
+            (2..).map(|number| self.0.with_file_name(format!("{stem}-{number}.{extension}")));
+        for path in paths.filter(|path| path.symlink_metadata().is_err()) {
+            match files::create(&path, &bytes) {
+                Err(WriteError::Changed) => {}
+                created => return created.map(|()| ScriptFile(path)),
             }
         }
         unreachable!("a folder has fewer files than there are numbers")
@@ -69,38 +87,58 @@ impl ScriptFile {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::fs;
 
-    /// A folder for one test, removed after it.
-    fn within(name: &str, test: impl FnOnce(ScriptFile)) {
-        let folder = std::env::temp_dir().join(format!("highwater-{}-{name}", std::process::id()));
-        fs::create_dir_all(&folder).expect("there is room for temporary files");
-        test(ScriptFile::new(folder.join("orders.hw")));
-        fs::remove_dir_all(&folder).expect("it was made here");
+    /// A file with these bytes in a folder of its own.
+    fn with(bytes: &[u8], test: impl FnOnce(ScriptFile)) {
+        let folder = tempfile::tempdir().expect("there is room for temporary files");
+        let file = ScriptFile::new(folder.path().join("orders.hw"));
+        fs::write(&file.0, bytes).expect("it can be written");
+        test(file);
     }
 
-    /// What another program wrote stays, and so does every earlier copy.
+    /// The name and text of the copy that saving makes.
+    fn copy(file: &ScriptFile, base: &str, text: &str) -> [String; 2] {
+        match file.save(&[base], text) {
+            Ok(Saved::Beside(copy, _)) => [copy.name(), copy.read().expect("it is there")],
+            other => panic!("no copy: {other:?}"),
+        }
+    }
+
+    /// What another program wrote stays, and so does every earlier copy. An empty file may be one
+    /// that an editor is about to fill.
     #[test]
     fn a_changed_file_is_never_overwritten() {
-        within("changed", |file| {
-            fs::write(&file.0, "theirs\n").expect("it can be written");
-            let copies = ["mine\n", "mine again\n"].map(|mine| file.save("old\n", mine));
-            let copies = copies.map(|copy| copy.expect("there is room beside it"));
-            assert_eq!([copies[0].name(), copies[1].name()], ["orders-2.hw", "orders-3.hw"]);
-            let texts =
-                [&file, &copies[0], &copies[1]].map(|file| file.read().expect("it is there"));
-            assert_eq!(texts, ["theirs\n", "mine\n", "mine again\n"]);
+        for theirs in ["theirs\n", ""] {
+            with(theirs.as_bytes(), |file| {
+                assert_eq!(copy(&file, "old\n", "mine\n"), ["orders-2.hw", "mine\n"]);
+                assert_eq!(copy(&file, "old\n", "again\n"), ["orders-3.hw", "again\n"]);
+                assert_eq!(file.read().expect("it is there"), theirs);
+            });
+        }
+    }
+
+    #[test]
+    fn a_read_only_file_is_never_overwritten() {
+        with(b"old\n", |file| {
+            let mut permissions = fs::metadata(&file.0).expect("it is there").permissions();
+            permissions.set_readonly(true);
+            fs::set_permissions(&file.0, permissions).expect("it is ours");
+            assert_eq!(copy(&file, "old\n", "mine\n"), ["orders-2.hw", "mine\n"]);
+            assert_eq!(file.read().expect("it is there"), "old\n");
         });
     }
 
-    /// Ends of lines stay those of the file, and so do its permissions and links to it.
     #[test]
-    fn the_file_keeps_its_form() {
-        within("form", |file| {
-            fs::write(&file.0, "brokers 1\r\nrun 1s\r\n").expect("it can be written");
+    fn the_file_keeps_its_byte_order_mark_and_line_ends() {
+        with(b"\xef\xbb\xbfbrokers 1\r\nrun 1s\r\n", |file| {
             let base = file.read().expect("it is there");
             assert_eq!(base, "brokers 1\nrun 1s\n");
-            file.save(&base, "brokers 2\nrun 1s\n").expect("it is written");
-            assert_eq!(fs::read(&file.0).expect("it is there"), b"brokers 2\r\nrun 1s\r\n");
+            file.save(&[&base], "brokers 2\nrun 1s\n").expect("it is written");
+            assert_eq!(
+                fs::read(&file.0).expect("it is there"),
+                b"\xef\xbb\xbfbrokers 2\r\nrun 1s\r\n"
+            );
         });
     }
 }

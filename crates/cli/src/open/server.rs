@@ -1,30 +1,41 @@
 //! The server behind the page. Only this machine reaches it, and only the page itself may write.
 
+use super::saving::{Files, Save, address};
 use super::script_file::ScriptFile;
 use crate::failure::Failure;
+use axum::Router;
+use axum::body::Bytes;
+use axum::extract::{DefaultBodyLimit, State};
+use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE, HOST, ORIGIN};
+use axum::http::{HeaderMap, Method, StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
 use highwater_scenario::link;
+use highwater_scenario::text::FILE_MAX;
 use highwater_words::{Lang, fill, texts};
 use include_dir::Dir;
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::collections::hash_map::RandomState;
-use std::hash::BuildHasher;
-use std::io::{self, Write};
-use std::net::{Ipv4Addr, SocketAddr};
+use std::io;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
-use tiny_http::{Method, Request, StatusCode};
+use std::sync::{Arc, Mutex};
 
-/// A response as it is sent.
-type Reply = Vec<u8>;
+const INDEX: &str = "index.html";
+const TEXT: &str = "text/plain; charset=utf-8";
 
 pub struct Server {
-    http: tiny_http::Server,
+    listener: TcpListener,
+    address: SocketAddr,
+    site: Site,
+}
+
+/// What is served.
+struct Site {
     /// Path of the page. Nobody can guess it, so no other page and no other user of this machine
     /// reaches the file. Neither does a page that is still open from an earlier call.
     root: String,
     page: &'static Dir<'static>,
-    /// The file that the page was opened with, and those that were written beside it.
-    files: Vec<ScriptFile>,
+    files: Files,
 }
 
 impl Server {
@@ -35,93 +46,98 @@ impl Server {
         ports: &[u16],
     ) -> Result<Server, Failure> {
         let places = ports.iter().map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, *port)));
-        let http = tiny_http::Server::http(&*places.collect::<Vec<_>>()).map_err(|error| {
-            let message = format!("can't use port {}: {error}", ports[0]);
-            Failure::new(message, "choose another port, or leave out --port")
-        })?;
-        // Hashes with keys that the standard library takes from the operating system.
-        let random = || RandomState::new().hash_one(0);
-        let root = format!("/{:016x}{:016x}/", random(), random());
-        Ok(Server { http, root, page, files: file.into_iter().collect() })
+        let bound = TcpListener::bind(&*places.collect::<Vec<_>>());
+        let (address, listener) =
+            bound.and_then(|it| Ok((it.local_addr()?, it))).map_err(|error| {
+                let message = format!("can't use port {}: {error}", ports[0]);
+                Failure::new(message, "choose another port, or leave out --port")
+            })?;
+        let mut secret = [0; 16];
+        getrandom::fill(&mut secret).map_err(|error| format!("can't make a secret: {error}"))?;
+        let root = format!("/{:032x}/", u128::from_ne_bytes(secret));
+        Ok(Server { listener, address, site: Site { root, page, files: Files::new(file) } })
     }
 
     pub fn address(&self) -> String {
-        format!("http://{}{}", self.http.server_addr(), self.root)
+        format!("http://{}{}", self.address, self.site.root)
     }
 
-    /// Serves until the program ends.
-    pub fn run(mut self) {
-        while let Ok(mut request) = self.http.recv() {
-            let reply = self.answer(&mut request).unwrap_or_else(|error| {
-                // A page that is closing can't show it.
-                let _ = writeln!(io::stderr(), "error: {error}");
-                reply(500, "text/plain", error.to_string())
-            });
-            let mut connection = request.into_writer();
-            // A browser that has left needs no answer.
-            let _ = connection.write_all(&reply).and_then(|()| connection.flush());
-        }
-    }
-
-    fn answer(&mut self, request: &mut Request) -> io::Result<Reply> {
-        let path = request.url().split('?').next().unwrap_or_default();
-        let Some(path) = path.strip_prefix(&self.root).map(str::to_owned) else {
-            return Ok(reply(404, "text/plain", "This page is gone. Run `highwater open` again."));
-        };
-        if !is_own(request) {
-            return Ok(reply(403, "text/plain", ""));
-        }
-        let number = path.strip_prefix("file/").and_then(|number| number.parse::<usize>().ok());
-        let file = number.and_then(|number| self.files.get(number)).cloned();
-        Ok(match (request.method(), file) {
-            (Method::Get, Some(file)) => reply(200, "text/plain", file.read()?),
-            (Method::Put, Some(file)) => self.save(&file, request)?,
-            (Method::Get, None) if path.is_empty() => reply(200, "text/html", self.index()?),
-            (Method::Get, None) => match self.page.get_file(&path) {
-                Some(file) => reply(200, kind(file.path()), file.contents()),
-                None => reply(404, "text/plain", ""),
-            },
-            _ => reply(405, "text/plain", ""),
+    /// Serves until the program ends. It has one thread, so two saves never overlap.
+    pub fn run(self) -> io::Result<()> {
+        let router = Router::new().fallback(handle).layer(DefaultBodyLimit::max(FILE_MAX));
+        let router = router.with_state(Arc::new(Mutex::new(self.site)));
+        self.listener.set_nonblocking(true)?;
+        tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
+            axum::serve(tokio::net::TcpListener::from_std(self.listener)?, router).await
         })
     }
+}
 
-    /// Saves a script, which comes with the page's language and the text that it was made from.
-    fn save(&mut self, file: &ScriptFile, request: &mut Request) -> io::Result<Reply> {
-        let (lang, base, text): (String, String, String) =
-            serde_json::from_reader(request.as_reader())?;
-        let saved = file.save(&base, &text)?;
-        let (name, copy) = (file.name(), saved.name());
-        let known = self.files.iter().position(|file| *file == saved);
-        let number = known.unwrap_or(self.files.len());
-        let told = |lang| fill(texts(lang).open.copied, &[&name, &copy]);
-        if known.is_none() {
-            // A page that is closing can't show it.
-            let _ = writeln!(io::stderr(), "{}", told(Lang::En));
-            self.files.push(saved);
+async fn handle(
+    State(site): State<Arc<Mutex<Site>>>,
+    (method, uri, headers): (Method, Uri, HeaderMap),
+    body: Bytes,
+) -> Response {
+    let mut site = site.lock().expect("no request panics");
+    let Some(path) = uri.path().strip_prefix(&site.root) else {
+        return (StatusCode::NOT_FOUND, "This page is gone. Run `highwater open` again.")
+            .into_response();
+    };
+    if !is_same_origin(&headers) {
+        return StatusCode::FORBIDDEN.into_response();
+    }
+    site.answer(&method, path, &body).unwrap_or_else(|failure| {
+        // A page that is closing can't show it. Reads are repeated every second.
+        if method == Method::PUT {
+            failure.report();
         }
-        let message = told(Lang::from_tag(&lang).unwrap_or_default());
-        let answer = json!({ "address": address(number), "name": copy, "message": message });
-        Ok(reply(200, "application/json", answer.to_string()))
+        (StatusCode::INTERNAL_SERVER_ERROR, failure.message().to_owned()).into_response()
+    })
+}
+
+impl Site {
+    fn answer(&mut self, method: &Method, path: &str, body: &[u8]) -> Result<Response, Failure> {
+        let index = path.strip_prefix("file/").and_then(|index| index.parse::<usize>().ok());
+        let file = index.and_then(|index| Some((index, self.files.get(index)?)));
+        Ok(match (method, file) {
+            (&Method::GET, Some((_, file))) => reply(TEXT, read(file)?),
+            (&Method::PUT, Some((index, _))) => match serde_json::from_slice::<Save>(body) {
+                Ok(save) => {
+                    reply("application/json", json!(self.files.save(index, save)?).to_string())
+                }
+                Err(error) => (StatusCode::BAD_REQUEST, error.to_string()).into_response(),
+            },
+            (&Method::GET, None) if path.is_empty() => reply(kind(Path::new(INDEX)), self.index()?),
+            (&Method::GET, None) => match self.page.get_file(path) {
+                Some(file) => reply(kind(file.path()), file.contents()),
+                None => StatusCode::NOT_FOUND.into_response(),
+            },
+            _ => StatusCode::METHOD_NOT_ALLOWED.into_response(),
+        })
     }
 
     /// The page's document, with what it has to know before it starts: the address for links that
     /// others can open, and a script that connects the page with the file.
-    fn index(&self) -> io::Result<String> {
-        let page = self.page.get_file("index.html").and_then(|file| file.contents_utf8());
+    fn index(&self) -> Result<String, Failure> {
+        let page = self.page.get_file(INDEX).and_then(|file| file.contents_utf8());
         let public = link::public().map(|at| format!("<link rel=\"canonical\" href=\"{at}\">"));
-        let file = self.files.first().map(connection).transpose()?;
+        let file = self.files.get(0).map(connection).transpose()?;
         let head = format!("<head>{}{}", public.unwrap_or_default(), file.unwrap_or_default());
         Ok(page.unwrap_or_default().replacen("<head>", &head, 1))
     }
 }
 
+fn read(file: &ScriptFile) -> Result<String, Failure> {
+    file.read().map_err(|error| error.about(&file.name(), Lang::En))
+}
+
 /// The script that connects the page with a file.
-fn connection(file: &ScriptFile) -> io::Result<String> {
+fn connection(file: &ScriptFile) -> Result<String, Failure> {
     let name = file.name();
     let lost =
         |(lang, tag): &(Lang, &'static str)| (*tag, fill(texts(*lang).open.not_saved, &[&name]));
     let lost: BTreeMap<_, _> = Lang::ALL.iter().map(lost).collect();
-    let text = file.read()?;
+    let text = read(file)?;
     let opened = json!({ "address": address(0), "name": name, "text": text, "lost": lost });
     // `<` could end the script element.
     let opened = opened.to_string().replace('<', "\\u003c");
@@ -129,67 +145,49 @@ fn connection(file: &ScriptFile) -> io::Result<String> {
     Ok(format!("<script>{script}</script>"))
 }
 
-/// Where the page reads and writes a file, from its own address.
-fn address(number: usize) -> String {
-    format!("file/{number}")
-}
-
-/// Whether a page of this machine asks for itself.
-fn is_own(request: &Request) -> bool {
-    let header = |name: &'static str| {
-        request.headers().iter().find(|header| header.field.equiv(name)).map(|h| h.value.as_str())
-    };
-    let host = header("Host").unwrap_or_default();
+/// Whether the request is same-origin and addressed to localhost.
+fn is_same_origin(headers: &HeaderMap) -> bool {
+    let header = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
+    let host = header(HOST).unwrap_or_default();
     // Any port: readers may forward one from another machine.
     let name = host.rsplit_once(':').map_or(host, |(name, _)| name);
     ["127.0.0.1", "localhost"].contains(&name)
-        && header("Origin").is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
+        && header(ORIGIN).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
 }
 
 fn kind(path: &Path) -> &'static str {
     match path.extension().and_then(|extension| extension.to_str()) {
-        Some("html") => "text/html",
-        Some("js") => "text/javascript",
-        Some("css") => "text/css",
+        Some("html") => "text/html; charset=utf-8",
+        Some("js") => "text/javascript; charset=utf-8",
+        Some("css") => "text/css; charset=utf-8",
         Some("wasm") => "application/wasm",
         Some("svg") => "image/svg+xml",
-        _ => "text/plain",
+        _ => TEXT,
     }
 }
 
-/// Has the browser close the connection, which `tiny_http`'s own responses can't. When several
-/// connections open at once, it may not read one of them until another is closed.
-fn reply(status: u16, kind: &str, body: impl Into<Vec<u8>>) -> Reply {
-    let charset = if kind.starts_with("text/") { "; charset=utf-8" } else { "" };
-    let (reason, body) = (StatusCode(status).default_reason_phrase(), body.into());
-    let head = format!(
-        "HTTP/1.1 {status} {reason}\r\nContent-Type: {kind}{charset}\r\nContent-Length: {}\r\n\
-         Cache-Control: no-store\r\nConnection: close\r\n\r\n",
-        body.len(),
-    );
-    [head.into_bytes(), body].concat()
+fn reply(kind: &'static str, body: impl IntoResponse) -> Response {
+    ([(CONTENT_TYPE, kind), (CACHE_CONTROL, "no-store")], body).into_response()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use include_dir::{DirEntry, File};
-    use std::io::Read;
+    use std::io::{Read, Write};
     use std::net::TcpStream;
 
-    const INDEX: File = File::new("index.html", b"<head></head>");
-    static PAGE: Dir = Dir::new("", &[DirEntry::File(INDEX)]);
+    static PAGE: Dir = Dir::new("", &[DirEntry::File(File::new(INDEX, b"<head></head>"))]);
 
     /// Serves a file of this name. Gives the port and the path of the page.
     fn serve(file: &Path) -> (u16, String) {
         let server = Server::new(&PAGE, Some(ScriptFile::new(file)), &[0]).expect("a port is free");
-        let port = server.http.server_addr().to_ip().expect("it has a port").port();
-        let root = server.root.clone();
+        let (port, root) = (server.address.port(), server.site.root.clone());
         std::thread::spawn(move || server.run());
         (port, root)
     }
 
-    /// The answer to a request, which `headers` complete.
+    /// Sends a request with these extra headers, and returns the response.
     fn ask(port: u16, request: &str, headers: &str, body: &str) -> String {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).expect("it listens");
         let length = body.len();
@@ -205,7 +203,7 @@ mod tests {
         let file = std::env::temp_dir().join(format!("highwater-{}-own.hw", std::process::id()));
         let (port, root) = serve(&file);
         let save = format!("PUT {root}file/0");
-        let body = r#"["en", "", "run 1s\n"]"#;
+        let body = r#"{"lang": "en", "page": 1, "sequence": 1, "base": "", "text": "run 1s\n"}"#;
         let own = format!("Host: 127.0.0.1:{port}");
         for (request, headers, status) in [
             ("PUT /file/0", own.clone(), 404),

@@ -7,11 +7,15 @@
 //! files, those of `calls/`, and the blocks in the project's documents.
 
 mod documents;
+mod folder;
 mod generated;
 mod ids;
+mod reading;
 mod run;
 mod schema;
+mod terminal;
 mod tool;
+mod writing;
 
 use expect_test::expect_file;
 use tool::{highwater, root};

@@ -16,7 +16,7 @@ export function keepAtTheEnd(unread) {
       if (text) localStorage.setItem(KEYS.SCRIPT, text);
     } catch {}
   };
-  for (const type of ["pagehide", "visibilitychange"]) addEventListener(type, keep);
+  for (const type of ["pagehide", "visibilitychange", "highwater-keep"]) addEventListener(type, keep);
 }
 
 const tag = [query.get("lang"), kept(KEYS.LANGUAGE), ...navigator.languages].find((tag) => /^(en|zh)/i.test(tag)) ?? "en";

@@ -1,0 +1,104 @@
+//! Finding, reading and changing documents.
+
+use super::blocks::{Block, Markup, Skipped};
+use super::markdown;
+use crate::failure::Failure;
+use crate::files::TextFile;
+use crate::{Answer, for_each};
+use highwater_scenario::Lang;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Adds every document at `path`, which is one itself or a folder.
+pub fn find(path: &Path, lang: Lang, found: &mut Vec<PathBuf>) -> Answer {
+    if !path.is_dir() {
+        found.push(path.to_owned());
+        return Ok(true);
+    }
+    let entries = fs::read_dir(path).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+    let entries = entries.map_err(|error| format!("can't read {}: {error}", path.display()))?;
+    let mut entries: Vec<PathBuf> = entries.iter().map(fs::DirEntry::path).collect();
+    entries.retain(|entry| {
+        let name = entry.file_name().unwrap_or_default().to_string_lossy();
+        // Links could lead in circles.
+        let skipped = name.starts_with('.') || name == "node_modules" || entry.is_symlink();
+        !skipped && (entry.is_dir() || Markup::of(entry).is_some())
+    });
+    entries.sort();
+    for_each(&entries, lang, |entry| find(entry, lang, found))
+}
+
+pub struct Document {
+    pub file: TextFile,
+    markup: Markup,
+    /// The file's text with `\n` for a lone `\r`, so each byte has the offset that it has there.
+    text: String,
+}
+
+impl Document {
+    pub fn read(path: &Path, lang: Lang) -> Result<Document, Failure> {
+        let name = path.display().to_string();
+        let Some(markup) = Markup::of(path) else {
+            let message = format!("{name} is no document that can hold scripts");
+            let help = "name a folder, or a file in Markdown, reStructuredText or AsciiDoc";
+            return Err(Failure::new(message, help));
+        };
+        let file = TextFile::read(path).map_err(|error| error.about(&name, lang))?;
+        let parts = file.text.raw().split("\r\n").map(|part| part.replace('\r', "\n"));
+        let text = parts.collect::<Vec<_>>().join("\r\n");
+        Ok(Document { file, markup, text })
+    }
+
+    pub fn lines(&self) -> Vec<&str> {
+        self.text.lines().collect()
+    }
+
+    /// Its scripts, and the lines that look like the start of one but aren't.
+    pub fn blocks<'a>(&self, lines: &'a [&'a str]) -> (Vec<Block<'a>>, Vec<(usize, Skipped)>) {
+        match self.markup {
+            Markup::Markdown | Markup::Mdx => markdown::blocks(&self.text, lines, self.markup),
+            other => (other.scan(lines, 0..lines.len()), Vec::new()),
+        }
+    }
+
+    /// Adds an image with its description below each of these blocks, and saves the document.
+    pub fn add_images(&self, images: Vec<(&Block, &Path, &str)>) -> Result<(), Failure> {
+        if images.is_empty() {
+            return Ok(());
+        }
+        let mut rest = self.file.text.raw();
+        let mut lines = Vec::new();
+        for line in self.text.split_inclusive('\n') {
+            let (own, after) = rest.split_at(line.len());
+            lines.push(own.to_owned());
+            rest = after;
+        }
+        for (block, file, words) in images {
+            let name = file.file_name().unwrap_or_default().to_string_lossy();
+            add(&mut lines, block, &self.markup.image(&name, words));
+        }
+        self.file.replace_raw(&lines.concat()).map_err(|error| error.about(&self.file.path))
+    }
+}
+
+/// Adds an image below a block, with the block's indentation and line ends.
+fn add(lines: &mut [String], block: &Block, image: &str) {
+    let end_of = |line: &String| ["\r\n", "\n", "\r"].into_iter().find(|end| line.ends_with(end));
+    let newline = lines[..block.end].iter().rev().find_map(end_of).unwrap_or("\n");
+    let has_gap = lines.get(block.end).is_none_or(|line| line.trim().is_empty());
+    let (last, indent) = (&mut lines[block.end - 1], block.indent());
+    let gap = format!("{}{newline}", indent.trim_end());
+    if end_of(last).is_none() {
+        *last += newline;
+    }
+    if let Some(fence) = block.missing_fence() {
+        *last += &format!("{indent}{fence}{newline}");
+    }
+    *last += &gap;
+    for line in image.lines() {
+        *last += &format!("{indent}{line}{newline}");
+    }
+    if !has_gap {
+        *last += &gap;
+    }
+}

@@ -1,0 +1,50 @@
+//! Tells Highwater's SVG files from other people's, and from each other.
+
+use highwater_words::{Lang, texts};
+
+const OURS: &str = " class=\"hwc\"";
+const CUSTOM: &str = " data-view=\"custom\"";
+
+/// The attributes of the root element.
+fn root(svg: &str) -> &str {
+    let element = svg.strip_prefix("<svg").and_then(|rest| rest.split_once('>'));
+    element.map_or("", |(attributes, _)| attributes)
+}
+
+/// Whether Highwater drew it.
+pub fn is_ours(svg: &str) -> bool {
+    root(svg).contains(OURS)
+}
+
+/// Marks a picture for which someone chose a time, a partition, a seed or a theme.
+pub fn marked_as_custom(svg: &str) -> String {
+    svg.replacen(OURS, &format!("{OURS}{CUSTOM}"), 1)
+}
+
+/// Whether it has the usual charts of a whole run, which is all that `highwater docs` draws. Only
+/// the title tells them from messages and comparisons.
+pub fn is_usual(svg: &str) -> bool {
+    let title = svg.split_once("</title>").map_or("", |(before, _)| before);
+    let is_charts = |(lang, _): &(Lang, &str)| {
+        let x = texts(*lang).chart;
+        title.ends_with(x.title.trim_start_matches("{0}")) || title.ends_with(x.nothing)
+    };
+    is_ours(svg) && !root(svg).contains(CUSTOM) && Lang::ALL.iter().any(is_charts)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// If these titles change, users' pictures must still be recognised, or they silently age.
+    #[test]
+    fn pictures_of_earlier_releases_are_recognised() {
+        for title in [
+            "orders/0: replicas and offsets over time",
+            "orders/0：副本与偏移量随时间的变化",
+            "orders/0：副本與 offset 隨時間的變化",
+        ] {
+            assert!(is_usual(&format!("<svg id=\"a\" class=\"hwc\">\n<title>{title}</title>")));
+        }
+    }
+}

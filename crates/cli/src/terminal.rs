@@ -1,0 +1,96 @@
+//! Standard output and standard error. Scripts, lessons and file names come from strangers, so
+//! nothing that is written here can control a terminal.
+
+use crate::paint::{self, Paint};
+use crate::progress;
+use anstream::AutoStream;
+use std::io::{self, BufWriter, IsTerminal, LineWriter, Write};
+
+/// A stream that replaces control characters, and turns the marks of [`Paint`] into colours.
+pub struct Output {
+    stream: Box<dyn Write>,
+    paint: Paint,
+    is_terminal: bool,
+}
+
+pub fn stdout() -> Output {
+    let is_terminal = io::stdout().is_terminal();
+    let stream: Box<dyn Write> = match is_terminal {
+        true => Box::new(LineWriter::new(AboveProgress(AutoStream::always(io::stdout())))),
+        false => Box::new(BufWriter::new(io::stdout())),
+    };
+    Output { stream, paint: Paint::of_stdout(), is_terminal }
+}
+
+/// Writes to standard error. A message that can't be written must not stop the work.
+pub fn complain(text: &str) {
+    let text = safe(text, Paint::of_stderr());
+    let _ = AboveProgress(AutoStream::always(io::stderr())).write_all(text.as_bytes());
+}
+
+impl Output {
+    /// Writes a whole script. A file or a pipe gets it unchanged.
+    pub fn write_script(&mut self, text: &str) -> io::Result<()> {
+        if self.is_terminal { self } else { &mut self.stream as &mut dyn Write }
+            .write_all(text.as_bytes())
+    }
+}
+
+impl Write for Output {
+    /// Callers write whole strings, so no character is split between two calls.
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.stream.write_all(safe(&String::from_utf8_lossy(bytes), self.paint).as_bytes())?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.stream.flush()
+    }
+}
+
+/// Whether a terminal would act on a character, or reorder the text around it.
+fn is_unsafe(character: char) -> bool {
+    character.is_control() && !matches!(character, '\n' | '\t')
+        || matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+        || paint::is_mark(character)
+}
+
+fn safe(text: &str, paint: Paint) -> String {
+    let mut out = String::with_capacity(text.len());
+    for character in text.chars() {
+        match paint.escape(character) {
+            Some(escape) => out.push_str(escape),
+            None if is_unsafe(character) => out.push(char::REPLACEMENT_CHARACTER),
+            None => out.push(character),
+        }
+    }
+    out
+}
+
+/// Hides the progress bar while it writes.
+struct AboveProgress<W>(W);
+
+impl<W: Write> Write for AboveProgress<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        progress::hidden(|| self.0.write_all(bytes).and_then(|()| self.0.flush()))?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush()
+    }
+}
+
+/// A path as one argument for the reader's shell.
+pub fn quoted(path: &str) -> String {
+    let path = if path.starts_with('-') { format!("./{path}") } else { path.to_owned() };
+    let is_plain =
+        |c: char| c.is_alphanumeric() || "-_./:".contains(c) || cfg!(windows) && c == '\\';
+    if path.chars().all(is_plain) {
+        path
+    } else if cfg!(windows) {
+        format!("\"{path}\"")
+    } else {
+        shlex::try_quote(&path).map_or_else(|_| path.clone(), Into::into)
+    }
+}

@@ -1,0 +1,116 @@
+//! The tool reads files as people's editors save them, and skips nothing silently.
+
+use crate::folder::{FAILING, Folder, SCRIPT, fenced};
+
+const GBK: &[u8] = b"# \xb6\xa9\xb5\xa5\n";
+
+/// A text in every encoding, with and without a byte order mark, and with every line end.
+fn forms(text: &str) -> Vec<Vec<u8>> {
+    let ends = ["\n", "\r\n", "\r"].map(|end| text.replace('\n', end));
+    let texts = ends.iter().flat_map(|text| [text.clone(), format!("\u{feff}{text}")]);
+    let encoded = |text: String| {
+        let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
+        [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), text.clone().into_bytes()]
+    };
+    texts.flat_map(encoded).collect()
+}
+
+#[test]
+fn every_form_of_a_file_gives_the_same_result() {
+    let lesson = format!("# 课程\n\n{}", fenced("topic a\nask \"Lost?\" records lost = 0\n"));
+    for (command, name, text, status) in [
+        ("run", "a.hw", FAILING.to_owned(), 1),
+        ("run", "a.hw", fenced(FAILING), 1),
+        ("docs", "a.md", fenced(FAILING).repeat(2), 1),
+        ("lesson", "a.md", lesson, 0),
+    ] {
+        let folder = Folder::with(name, &text);
+        let expected = folder.call(&[command, name], status).stdout;
+        for form in forms(&text) {
+            folder.put(name, &form);
+            assert_eq!(folder.call(&[command, name], status).stdout, expected, "{form:?}");
+        }
+    }
+}
+
+#[test]
+fn docs_finds_a_fence_wherever_a_tool_shows_one() {
+    let block = fenced(FAILING);
+    let under = |first: &str, rest: &str| {
+        format!("{first}{}\n", block.trim_end().replace('\n', &format!("\n{rest}")))
+    };
+    for (name, first) in [
+        ("a.md", under("- ", "  ")),
+        ("a.md", under("10. ", "    ")),
+        ("a.md", under("> - ", ">   ")),
+        ("a.md", under("!!! note\n\n    ", "    ")),
+        ("a.md", under("=== \"Tab\"\n    ", "    ")),
+        ("a.md", format!("<details>\n{block}</details>\n")),
+        ("a.md", format!("````{{note}}\n{block}````\n")),
+        ("a.md", format!("- ```sh\n  ls\n  ```\n\n{block}")),
+        ("a.md", block.replace("hw", "HW\u{200b}")),
+        ("A.MD", block.clone()),
+        ("a.mdx", under("<Tabs>\n  <TabItem>\n\n    ", "    ")),
+    ] {
+        let folder = Folder::with(name, format!("{first}\n{block}"));
+        let told = folder.call(&["docs", "--check", "."], 1).stdout;
+        assert!(told.contains("Scripts checked: 2. Problems: 2."), "{first}\n{told}");
+    }
+}
+
+#[test]
+fn docs_names_what_only_looks_like_a_fence() {
+    let indented = format!("Write:\n\n    {}", fenced(FAILING).replace('\n', "\n    "));
+    let told = Folder::with("a.md", indented).call(&["docs", "a.md"], 0).stdout;
+    assert!(told.starts_with("a.md:3: not checked"), "{told}");
+    for mark in ["｀", "·", "\u{200b}`"] {
+        let told =
+            Folder::with("a.md", fenced(SCRIPT).replace('`', mark)).call(&["docs", "a.md"], 1);
+        assert!(told.stdout.starts_with("a.md:1: error: this looks like"), "{}", told.stdout);
+    }
+}
+
+#[test]
+fn an_unreadable_file_is_named_and_the_others_are_done() {
+    let folder = Folder::with("a.md", GBK);
+    folder.put("b.md", "https://example.org/\n");
+    folder.put("c.md", fenced(FAILING));
+    let told = folder.call(&["docs", "."], 2);
+    assert!(told.stderr.starts_with("error: can't read ./a.md: line 1 is not"), "{}", told.stderr);
+    assert_eq!(told.stderr.matches("error").count(), 1);
+    assert!(told.stdout.contains("Scripts checked: 1. Problems: 1."), "{}", told.stdout);
+
+    folder.put("a.hw", "topic   orders\n");
+    for command in ["run", "check", "fmt"] {
+        let alone = folder.call(&[command, "a.hw"], 0).stdout;
+        assert!(folder.call(&[command, "a.md", "a.hw"], 2).stdout.ends_with(&alone), "{command}");
+    }
+}
+
+#[test]
+fn a_link_is_read_as_a_mail_brings_it() {
+    let folder = Folder::with("a.hw", SCRIPT);
+    let link = folder.call(&["link", "a.hw"], 0).stdout;
+    let (start, end) = link.trim().split_at(30);
+    for link in [format!("{start}{end})."), format!("{start}\n{end}"), link.replace('#', "%23")] {
+        folder.put("link.txt", &link);
+        for argument in [&link, "link.txt"] {
+            assert_eq!(folder.call(&["fmt", argument], 0).stdout, SCRIPT);
+        }
+    }
+}
+
+#[test]
+fn what_is_too_large_is_refused_with_its_limit() {
+    let manual = include_str!("../../../../docs/language.md");
+    let limit = highwater_lesson::LESSON_MAX;
+    assert!(manual.contains(&format!("| bytes of a lesson | {limit} |")));
+    let folder = Folder::with("a.md", "#".repeat(limit + 1));
+    let script = fenced(&format!("topic a\n# {}\n", "x".repeat(limit / 10)));
+    folder.put("b.md", format!("# Steps\n{script}{}", "## Next\n".repeat(10)));
+    for name in ["a.md", "b.md"] {
+        assert!(folder.call(&["lesson", name], 1).stdout.contains(&format!("limit is {limit}")));
+    }
+    folder.put("a.hw", "#".repeat((16 << 20) + 1));
+    assert!(folder.call(&["run", "a.hw"], 2).stderr.contains("limit of 16 MiB"));
+}
