@@ -37,7 +37,7 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
         }
     };
     let drawing = svg::render(&picture, options.theme.into());
-    let is_usual = options.partition.is_empty()
+    let is_usual = picture_options.partition == PartitionId(0)
         && picture_options.window.is_none()
         && options.seed.is_none()
         && options.theme == Colours::Auto;

@@ -33,7 +33,7 @@ pub fn insert_action(text: &str, time: Time, action: &str) -> (String, Range<usi
     };
     let width = neighbour.map_or(0, |line| time_width(&text[line.span.range()]));
     let mut new = text[..at].to_owned();
-    if !new.is_empty() && !new.ends_with('\n') {
+    if !new.is_empty() && !new.ends_with(crate::text::ends_line) {
         new.push('\n');
     }
     let start = new.len();

@@ -120,7 +120,7 @@ proptest! {
         let at = Time(time);
         let (new, range) = edit::insert_action(&text, at, "crash broker 2");
         prop_assert!(new[range.clone()].ends_with("crash broker 2"));
-        let number = new[..range.start].matches('\n').count() as u32 + 1;
+        let number = highwater_scenario::text::lines(&new[..range.start]).count() as u32 + 1;
         let back = edit::remove_line(&new, number);
         prop_assert_eq!(back.trim_end_matches('\n'), text.trim_end_matches('\n'));
     }

@@ -24,7 +24,8 @@ pub(super) fn report(text: &str, tokens: &[Token], sink: &mut Sink) -> bool {
         for (at, found) in word.char_indices() {
             // Within quotes, anything may stand.
             quoted = found == '“' || quoted && found != '”';
-            if quoted && found != '“' || is_name && found.is_alphanumeric() {
+            let repeats = is_invisible(found) && word[..at].ends_with(is_invisible);
+            if quoted && found != '“' || is_name && found.is_alphanumeric() || repeats {
                 continue;
             }
             let start = token.span.start as usize + at;
