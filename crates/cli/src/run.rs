@@ -78,8 +78,9 @@ fn failed(report: &Report) -> bool {
 
 /// Why an expectation failed, a sentence a line; nothing if that is all in the verdict.
 fn explanation(verdict: &Verdict, plan: &Plan, expect: &ExpectReport) -> Vec<String> {
-    let mut own = plan.expectations.iter().filter(|own| own.line == expect.line && !expect.held);
-    own.next().map_or_else(Vec::new, |own| verdict.explain(own, expect.fact.map(FactId)))
+    let index = plan.expectations.binary_search_by_key(&expect.line, |own| own.line).ok();
+    let own = index.filter(|_| !expect.held).map(|index| &plan.expectations[index]);
+    own.map_or_else(Vec::new, |own| verdict.explain(own, expect.fact.map(FactId)))
 }
 
 /// Every script as a test suite. What cannot be run is an error in its suite, and the others run.

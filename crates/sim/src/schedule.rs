@@ -236,7 +236,7 @@ pub enum Endpoint {
 }
 
 /// Which messages between two ends are meant.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct LinkSpec {
     pub from: Endpoint,
     pub to: Endpoint,

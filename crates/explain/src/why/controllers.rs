@@ -3,7 +3,7 @@
 use super::{Because, Fault, Reason, Subject, What, Why};
 use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_sim::history::{Interval, merged};
-use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::{DELAY, clipped};
 
 /// Controllers that can reach each other elect an active one within this time.
 const ELECTION_MAX: Micros = Micros::from_secs(5);
@@ -39,12 +39,17 @@ impl Why<'_> {
 
     pub(super) fn times_without_controller(&self) -> Vec<Subject> {
         let (of, now) = (self.controllers().len(), self.run.now());
-        let faults = self.reading.faults.all.iter();
-        let mut times: Vec<Time> =
-            faults.flat_map(|it| [it.time, it.until.unwrap_or(now)]).collect();
+        let failures = |node: NodeId| {
+            let own = self.reading.faults.all.iter().filter(|it| it.kind.node() == Some(node));
+            merged(own.map(|it| (it.time, it.until.unwrap_or(now))).collect())
+        };
+        let failures: Vec<Vec<Interval>> = self.controllers().into_iter().map(failures).collect();
+        let mut times: Vec<Time> = failures.iter().flatten().flat_map(|it| [it.0, it.1]).collect();
         order::sort(&mut times);
         let stretches = times.iter().copied().zip(times.iter().copied().skip(1));
-        let lacks_majority = |(from, _): &Interval| 2 * self.failed_controllers(*from).len() >= of;
+        let lacks_majority = |stretch: &Interval| {
+            2 * failures.iter().filter(|own| clipped(own, *stretch).next().is_some()).count() >= of
+        };
         let mut lost = merged(stretches.filter(lacks_majority).collect());
         lost.retain(|(from, to)| to.since(*from) > DELAY || *to == now);
         let mut undecided = self.times_without_election();

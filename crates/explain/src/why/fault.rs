@@ -6,6 +6,7 @@ use highwater_sim::history::Interval;
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, ConnectionsSpec, Endpoint, LinkSpec};
 use highwater_sim::{Action, Process, Run, Schedule, TraceEvent, WorldEvent, aimed};
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 /// Something of the script that stood in the way for a while.
@@ -39,7 +40,7 @@ impl Fault {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum FaultKind {
     Crashed(NodeId),
     LostPower(NodeId),
@@ -190,13 +191,18 @@ impl Faults {
         let done = carried_out(run);
         let mut all = Vec::new();
         let mut disks = Vec::new();
+        // Where the last search for the end of each fault stopped. A script can repeat a fault.
+        let mut ends: BTreeMap<FaultKind, usize> = BTreeMap::new();
         for (i, Done { time, index, fact, action }) in done.iter().enumerate() {
             if let Some(kind) = FaultKind::of_disk(action) {
                 let (action, fact, time) = (*index, *fact, *time);
                 disks.push(Fault { action, fact, time, until: Some(time), kind });
             }
             let Some(kind) = FaultKind::of(action, run.schedule()) else { continue };
-            let end = done[i + 1..].iter().find(|later| kind.is_ended_by(&later.action));
+            let next = ends.entry(kind).or_insert(i);
+            let mut later = (*next).max(i + 1)..done.len();
+            *next = later.find(|at| kind.is_ended_by(&done[*at].action)).unwrap_or(done.len());
+            let end = done.get(*next);
             let until = match kind {
                 FaultKind::Restarted(node) => became(run.history(), node, Process::Starting, *time),
                 _ => end.map(|end| end.time),
