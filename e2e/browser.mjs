@@ -27,15 +27,6 @@ export function launch(...more) {
   });
 }
 
-/**
- * A handler for the errors of a build's step. If the browser didn't start, it prints the `consequence` and the
- * build goes on. Any other error fails the build.
- */
-export const withoutBrowser = (consequence) => (error) => {
-  if (!error.message.startsWith("browserType.launch:")) throw error;
-  console.error(`[build] ${consequence}: ${error.message.split("\n")[0]}`);
-};
-
 /** A list that grows by every console error or warning, exception, and failed request. */
 export function watch(context) {
   const complaints = [];

@@ -24,7 +24,7 @@ async function brotli(bytes) {
   return (await promisify(brotliCompress)(bytes, { params })).length;
 }
 
-/** What the page loads until a reader of English can run something on a phone. */
+/** What the page loads until it shows a link to a reader of English. */
 const FIRST = /^(index\.html|en\.txt|highwater-web-\w+(\.js|_bg\.wasm)|worker\.js|engine(\.js|_bg\.wasm))$/;
 async function measure(path) {
   const name = relative(root, path).replaceAll("\\", "/");

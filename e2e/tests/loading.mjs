@@ -1,10 +1,11 @@
 // How the page starts: a picture of the first example, then the page itself and its engine.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { promisify } from "node:util";
-import { withoutBrowser } from "../browser.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, hold, open, ready, script, seek, uncovered } from "../page.mjs";
+import { by, editor, hold, open, ready, script, seek } from "../page.mjs";
 
 test("the document holds the first example, for readers without scripts too", async (tools) => {
   const context = await tools.context.browser().newContext({ javaScriptEnabled: false });
@@ -91,13 +92,25 @@ for (const [locale, loss] of [["zh-CN", "丢失了 10 条已确认的消息"], [
   });
 }
 
-test("a click on the first picture is carried out once the page has started", async ({ page, url }) => {
-  const start = await hold(page);
+test("the rest of the first picture is inert, and says that the page is loading", async ({ page, url }) => {
+  await hold(page);
   await page.goto(url, { waitUntil: "commit" });
+  await page.getByText("Loading…").first().waitFor();
+  const live = () => page.locator(".first-picture :is(button, input, select, textarea, summary):not([inert])").allTextContents();
+  await page.waitForSelector(".first-picture .transport");
+  assert.deepEqual(await live(), ["Crash the leader"]);
   await page.click('[data-early="crash-leader"]');
-  await page.click('[data-early="cure"]');
-  start();
-  await page.locator(by("note")).getByText("0 records were lost instead of 10").waitFor();
+  await page.waitForSelector(".first-picture .verdict.bad");
+  assert.deepEqual(await live(), []);
+});
+
+test("the page loads one module that draws and one engine", async ({ context, page, url }) => {
+  const modules = new Set();
+  context.on("request", (request) => modules.add(request.url().replace(url, "").replace(/\?.*|-\w{16}/, "")));
+  await open(page, url);
+  await page.click(by("crash-leader"));
+  await page.waitForSelector(":root:not([data-loading])");
+  assert.deepEqual([...modules].filter((name) => name.endsWith(".wasm")).sort(), ["engine_bg.wasm", "highwater-web_bg.wasm"]);
 });
 
 test("without its engine the page says so, and works once it comes", async ({ page, url }) => {
@@ -116,18 +129,6 @@ test("without its engine the page says so, and works once it comes", async ({ pa
 
 const PHONE = { width: 390, height: 844 };
 
-test("the first picture answers \"Why?\" at once, before a later tap is carried out", async ({ page, url }) => {
-  const start = await hold(page);
-  await page.setViewportSize(PHONE);
-  await page.goto(url, { waitUntil: "commit" });
-  for (const button of ["crash-leader", "why-worst"]) await page.click(`[data-early="${button}"]`);
-  assert.match(await page.textContent('[data-early="why-reason"]'), /With acks=1 it acknowledged them/);
-  await uncovered(page, '[data-early="why-reason"]');
-  await page.click('[data-early="cure"]');
-  start();
-  await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
-});
-
 test("the page is busy until it is drawn, also if drawing takes several tasks", async ({ page, url }) => {
   await page.addInitScript(() => {
     // Yew pauses when it has worked for 16 ms.
@@ -145,31 +146,13 @@ test("the page is busy until it is drawn, also if drawing takes several tasks", 
   assert.ok(listed > 0);
 });
 
-test("all that was clicked and chosen in the first picture is carried out, in order", async ({ page, url }) => {
-  const start = await hold(page);
-  await page.goto(url, { waitUntil: "commit" });
-  await page.selectOption('[data-early="release"] select', "3.9");
-  await page.locator(".first-picture .count button").nth(1).dblclick();
-  await page.fill('[data-early="scrub"]', "9000");
-  await page.dblclick('[data-early="quick-2"]');
-  await page.selectOption('[data-early="language"]', "zh-Hans");
-  start();
-  await speaks(page, "zh-Hans");
-  assert.match(await script(page), /kafka 3\.9\n.*brokers 1\.\.5\n.*50\/s\nat 9s crash broker 2\nrun/s);
-});
-
-test("typing goes on from the first picture to the page and to its editor", async ({ page, url }) => {
-  const [start, bringEditor] = [await hold(page), await hold(page, "**/editor.js*")];
-  await page.setViewportSize(PHONE);
-  await page.goto(url, { waitUntil: "commit" });
-  await page.click('[data-early="tab-script"]');
-  await page.press(".first-picture textarea", "ControlOrMeta+Home");
+test("typing goes on from the plain field to the editor", async ({ page, url }) => {
+  const bringEditor = await hold(page, "**/editor.js*");
+  await open(page, url);
+  await page.press(by("plain-editor"), "ControlOrMeta+Home");
   await page.keyboard.type("\n");
   await page.keyboard.press("ArrowUp");
-  await page.keyboard.type("# one");
-  start();
-  await page.waitForSelector("#placeholder", { state: "detached" });
-  await page.keyboard.type(" two");
+  await page.keyboard.type("# one two");
   // From now on, the engine takes many frames to answer.
   await page.evaluate(() => {
     const post = Worker.prototype.postMessage;
@@ -183,56 +166,11 @@ test("typing goes on from the first picture to the page and to its editor", asyn
   assert.match(await script(page), /^# one two three\nbrokers/);
 });
 
-for (const when of ["before", "after"]) {
-  test(`the first click and what is typed ${when} its answer both reach the page`, async ({ page, url }) => {
-    const [start, answer] = [await hold(page), await hold(page, "**/crashed-en.txt*")];
-    await page.goto(url, { waitUntil: "commit" });
-    await page.click('[data-early="crash-leader"]');
-    await page.press(".first-picture textarea", "ControlOrMeta+End");
-    if (when === "before") await page.keyboard.type("# one");
-    await Promise.all([page.waitForEvent("requestfinished", (it) => it.url().includes("crashed")), answer()]);
-    if (when === "after") {
-      await page.waitForSelector(".first-picture .verdict.bad");
-      await page.keyboard.type("# one");
-    }
-    await page.keyboard.type(" two");
-    start();
-    await ready(page);
-    await page.waitForSelector(by("cure"));
-    assert.match(await script(page), /\nat 4s crash broker 1\nrun 20s\n# one two/);
-  });
-}
-
-test("what is typed in the first picture is there after a reload", async ({ page, url }) => {
-  const start = await hold(page);
-  await page.goto(url, { waitUntil: "commit" });
-  await page.press(".first-picture textarea", "ControlOrMeta+End");
-  await page.keyboard.type("# Mine");
-  await page.reload({ waitUntil: "commit" });
-  start();
-  await ready(page);
-  assert.match(await script(page), /run 20s\n# Mine/);
-});
-
-test("a tab that was chosen in the first picture is open, also after a tap on its heading", async ({ page, url }) => {
-  const start = await hold(page);
-  await page.setViewportSize(PHONE);
-  await page.goto(url, { waitUntil: "commit" });
-  await page.click('[data-early="tab-records"]');
-  await page.click('[data-early="records-toggle"]', { force: true });
-  await page.selectOption('[data-early="language"]', "zh-Hans");
-  start();
-  await speaks(page, "zh-Hans");
-  assert.equal(await page.getAttribute(by("records-toggle"), "aria-expanded"), "true");
-});
-
 test("a link shows how much of the engine has come", async ({ page, url }) => {
-  const bring = await hold(page, /engine_2/);
+  const bring = await hold(page, /highwater-web.*wasm/);
   await page.goto(`${url}#p:${encodeURIComponent("topic own\nrun 5s\n")}`, { waitUntil: "commit" });
-  const bar = page.getByRole("progressbar", { name: "Loading" });
-  await bar.waitFor();
-  await page.waitForFunction(() => document.querySelector(".loading progress").value > 0.3);
-  assert.ok((await bar.evaluate((it) => it.value)) < 0.7);
+  await page.getByRole("progressbar", { name: "Loading" }).waitFor();
+  await page.waitForFunction(() => document.querySelector(".loading progress").value === 1);
   bring();
   await ready(page);
 });
@@ -319,14 +257,20 @@ test("a reload while a fault is dragged opens the script with its last place", a
   assert.equal(await script(page), last);
 });
 
-test("the page says that a later part is missing, until it comes", async ({ page, url }) => {
-  await page.route(/engine_3/, (route) => route.fulfill({ contentType: "text/html", body: "Not found" }));
+test("a page that is open during a deployment says that there is a new version", async ({ page, site, url }) => {
   await open(page, url);
-  await page.mouse.move(1, 1);
-  const message = page.getByText("Part of Highwater hasn't loaded");
+  await page.click(by("crash-leader"));
+  await page.waitForSelector(":root:not([data-loading])");
+  const message = page.getByText("There is a new version of Highwater");
+  assert.equal(await message.count(), 0);
+  const newer = readFileSync(join(site.root, "index.html"), "utf8").replace(/"version":"\w+"/, '"version":"newer"');
+  await page.route(url, (route) => route.fulfill({ contentType: "text/html", body: newer }));
+  await page.evaluate(() => dispatchEvent(new Event("visibilitychange")));
   await message.waitFor();
-  await page.unrouteAll();
-  await message.waitFor({ state: "detached" });
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload" }).click()]);
+  await ready(page);
+  assert.match(await script(page), /crash broker 1/);
+  assert.equal(await message.count(), 0);
 });
 
 test("a link never shows the first example on its way", async ({ page, url }) => {
@@ -337,18 +281,6 @@ test("a link never shows the first example on its way", async ({ page, url }) =>
   });
   await open(page, `${url}#p:${encodeURIComponent("brokers 1..2\ntopic own\nrun 5s\n")}`);
   assert.ok(!(await page.evaluate(() => window.shown)));
-});
-
-test("a phone shows what was opened before its code had loaded", async ({ page, url }) => {
-  const bring = await hold(page, "**/highwater-web-*_1.wasm*");
-  await page.setViewportSize(PHONE);
-  await open(page, url);
-  await page.click(by("tab-charts"));
-  await page.click(by("presets"));
-  assert.equal(await page.locator("[data-preset]").count(), 0);
-  bring();
-  await page.waitForSelector("[data-preset]");
-  await page.waitForSelector(`${by("charts")} svg`);
 });
 
 test("a phone starts the editor with its tab, and undo leads back to before that", async ({ page, url }) => {
@@ -377,19 +309,18 @@ test("without any texts the page waits, and starts once they come", async ({ pag
   assert.match(await page.textContent(by("verdict")), /acknowledged/);
 });
 
-test("without a browser, the steps of a release that need one say so instead of waiting", async () => {
-  for (const [file, step] of [["first-visit", "firstVisit"], ["first-picture", "addFirstPicture"]]) {
-    const code = `import("./e2e/${file}.mjs").then((it) => it.${step}("dist"))
-      .catch(async (error) => (await import("./e2e/browser.mjs")).withoutBrowser("no ${step}")(error))`;
-    const options = { cwd: new URL("../..", import.meta.url), env: { CHROMIUM: "none" } };
-    const { stderr } = await promisify(execFile)(process.execPath, ["-e", code], options);
-    assert.match(stderr, new RegExp(`^\\[build\\] no ${step}: .*Failed to launch`));
-  }
+const addFirstPicture = (env) => {
+  const code = 'import("./web/js/first-picture.mjs").then((it) => it.addFirstPicture("dist"))';
+  return promisify(execFile)(process.execPath, ["-e", code], { cwd: new URL("../..", import.meta.url), env });
+};
+
+test("without a browser, a release says that it has no first picture", async () => {
+  const { stderr } = await addFirstPicture({ CHROMIUM: "none" });
+  assert.match(stderr, /^\[build\] index.html has no first picture: .*Failed to launch/);
 });
 
-test("a release fails if its page fails in the browser", async ({ page }) => {
-  const step = page.evaluate(() => Promise.reject(new Error("a broken page")));
-  await assert.rejects(step.catch(withoutBrowser("no first picture")), /a broken page/);
+test("with a browser, a first picture that can't be added fails the release", async () => {
+  await assert.rejects(addFirstPicture(process.env), /index.html has no place for the first picture/);
 });
 
 /** Browsers that have no worker for the page, or none that runs modules. */
@@ -446,6 +377,33 @@ test("when the engine has broken down, a restart keeps what is written", async (
   assert.match(await script(page), /^# Mine\nbrokers/);
 });
 
+for (const [side, garble] of Object.entries({
+  engine: () => engine.postMessage(new Uint8Array([255])),
+  page: () => engine.dispatchEvent(new MessageEvent("message", { data: new Uint8Array([255]) })),
+})) {
+  test(`a panic in the ${side} shows a message with a report, and the script stays`, async ({ context, url }) => {
+    // The error is on the console too, so this page isn't watched.
+    const page = await context.browser().newPage();
+    await page.addInitScript(() => {
+      window.Worker = class extends Worker {
+        constructor(...given) {
+          super(...given);
+          window.engine = this;
+        }
+      };
+    });
+    await open(page, `${url}#p:${encodeURIComponent("topic mine\nrun 5s\n")}`);
+    await page.evaluate(garble);
+    const message = page.getByRole("alert");
+    await message.getByText("Report the error").click();
+    assert.match(await message.getByRole("textbox").inputValue(), /panicked at .*wire\.rs.*same version.*topic mine/s);
+    await Promise.all([page.waitForEvent("load"), message.getByRole("button", { name: "Restart" }).click()]);
+    await ready(page);
+    assert.match(await script(page), /^topic mine/);
+    await page.close();
+  });
+}
+
 const TEXTS = "**/zh-*.txt*";
 const speaks = (page, lang) => page.waitForSelector(`:root[lang="${lang}"]`);
 
@@ -453,7 +411,7 @@ test("only the reader's language is loaded, another one when it is chosen", asyn
   const asked = [];
   page.on("request", (request) => asked.push(request.url().replace(url, "").split("?")[0]));
   await open(page, `${url}?lang=en`);
-  assert.deepEqual(asked.filter((name) => name.endsWith(".txt")), ["en.txt"]);
+  assert.deepEqual(asked.filter((name) => name.endsWith(".txt")).sort(), ["crashed-en.txt", "en.txt"]);
   let missing = true;
   await page.route(TEXTS, (route) =>
     missing ? route.fulfill({ contentType: "text/html", body: "Not found" }) : route.continue(),

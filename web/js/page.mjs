@@ -6,12 +6,12 @@ import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, watch, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
-import { serve } from "../../e2e/server.mjs";
+import { serve } from "./server.mjs";
 
 const TARGET = "wasm32-unknown-unknown";
 /** wasm-bindgen's command, if `cargo xtask` has found it in the right version. */
 const { WASM_BINDGEN } = process.env;
-const SIZE = "web/size.toml";
+const PACKAGES = ["highwater-web"];
 /** Reloads the page after a change. */
 const RELOAD = `<script>new EventSource("changes").onmessage = () => location.reload();</script>`;
 const WATCHED = ["index.html", "web", "crates", "Cargo.toml"];
@@ -31,7 +31,6 @@ const stage = `${options.dist}.new`;
 function run(program, ...args) {
   return new Promise((resolve, reject) => {
     const env = { ...process.env, TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: stage };
-    if (args.includes(SIZE)) env.RUSTC_BOOTSTRAP = "1";
     const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "inherit"] });
     const said = [];
     child.stdout.on("data", (part) => said.push(part));
@@ -43,20 +42,10 @@ function run(program, ...args) {
   });
 }
 
-/**
- * Builds the modules of all binaries of a package at the same time. The result finds one by name.
- * For a release, it compiles the standard library too, if its source is there.
- */
-async function compile(manifest, profile) {
-  const args = ["build", "--manifest-path", manifest, "--bins", "--target", TARGET];
-  args.push("--profile", profile, "--message-format", "json-render-diagnostics");
-  let told;
-  if (options.release) {
-    told = await run("cargo", ...args, "--config", SIZE).catch(() => {
-      console.error("[build] again, with the usual standard library: the page gets 50 kB larger");
-    });
-  }
-  told ??= await run("cargo", ...args);
+/** Builds the modules of all these packages at the same time. The result finds one by name. */
+async function compile(profile) {
+  const args = ["build", ...PACKAGES.flatMap((name) => ["--package", name]), "--bins", "--target", TARGET];
+  const told = await run("cargo", ...args, "--profile", profile, "--message-format", "json-render-diagnostics");
   const messages = told.split("\n").filter(Boolean).map((line) => JSON.parse(line));
   const made = messages.filter(({ executable }) => executable);
   return new Map(made.map(({ executable, target }) => [target.name, executable]));
@@ -86,9 +75,9 @@ const marks = {
   async rust(mark) {
     // At the same time as the page, whose last crates leave a core free.
     modules ??= Promise.all([
-      compile(mark.href, mark[`data-cargo-profile-${profile}`]),
+      compile(mark[`data-cargo-profile-${profile}`]),
       WASM_BINDGEN || run("cargo", "build", "--quiet", "--package", "highwater-bindgen"),
-      // web/js/minify.mjs runs it.
+      // web/js/post-build.mjs runs it.
       run("cargo", "build", "--quiet", "--package", "highwater-words", "--example", "files"),
     ]);
     const bin = mark["data-bin"];
@@ -132,7 +121,7 @@ async function build() {
   modules = undefined;
   const page = await fill(readFileSync("index.html", "utf8"));
   writeFileSync(join(stage, "index.html"), options.serve ? page + RELOAD : page);
-  await run("node", "web/js/minify.mjs");
+  await run("node", "web/js/post-build.mjs");
   rmSync(options.dist, { recursive: true, force: true });
   renameSync(stage, options.dist);
 }

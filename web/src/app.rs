@@ -14,7 +14,7 @@ use crate::msg::{Msg, Theme};
 use crate::shared::Shared;
 use crate::state::Opening;
 use crate::state::library::{Change, OwnScript};
-use crate::store::{Code, Store};
+use crate::store::Store;
 use crate::wire::{decode, encode};
 use effects::Browser;
 use wasm_bindgen::prelude::*;
@@ -57,21 +57,10 @@ fn open(opening: &Opening) {
     let root = document().get_element_by_id("app").expect("index.html has a place for the page");
     let props = AppProps { store: store.clone(), port, on, appearance: opening.appearance() };
     // The browser compiles each function at its first call, so drawing gets a task of its own.
-    let shown = store.clone();
     clock::after(0, move || {
         yew::Renderer::<App>::with_root_and_props(root, props).render();
-        reveal(shown, false);
+        reveal(store, false);
     });
-    let patched = store.clone();
-    let patched = Closure::once_into_js(move || patched.set_code(Code::Patched));
-    let complete = Closure::once_into_js(move || {
-        store.set_code(Code::Complete);
-        // In every language, English words find examples and name saved pictures.
-        if !i18n::is_loaded(Lang::En) {
-            effects::load_texts(store, Lang::En, |_| None);
-        }
-    });
-    when_complete(&patched, &complete);
 }
 
 /// Stores the reader's script when the page goes: there is no time left to ask the engine. Returns
@@ -91,19 +80,14 @@ fn leave(store: &Store, port: &Port) -> Option<String> {
 // From `web/js/src/start.js`.
 #[wasm_bindgen]
 extern "C" {
-    /// Carries out the click that the first picture has answered; false once the page shows what
-    /// the picture shows, and can answer the next click.
+    /// Repeats the crash that the reader clicked in the first picture. False once the page shows
+    /// what the picture shows.
     #[wasm_bindgen(js_namespace = highwaterStart, js_name = isBehindPicture)]
     fn is_behind_picture() -> bool;
 
     /// Calls `unread` when the page goes, and stores its text under [`storage::SCRIPT`].
     #[wasm_bindgen(js_namespace = highwaterStart, js_name = keepAtTheEnd)]
     fn keep_at_the_end(unread: &JsValue);
-
-    /// Calls `then` once the code of [`Later`](crate::components::later::Later) parts has loaded.
-    /// On a phone, it calls `patched` a task earlier.
-    #[wasm_bindgen(js_namespace = highwaterStart, js_name = whenComplete)]
-    fn when_complete(patched: &JsValue, then: &JsValue);
 }
 
 /// Shows the page in place of the first picture once every part of it is drawn. Some measure
@@ -113,7 +97,13 @@ fn reveal(store: Store, drawn: bool) {
         let settled = store.is_settled();
         match settled && drawn {
             true if is_behind_picture() => reveal(store, false),
-            true => dom::remove("#placeholder"),
+            true => {
+                dom::remove("#placeholder");
+                // In every language, English words find examples and name saved pictures.
+                if !i18n::is_loaded(Lang::En) {
+                    effects::load_texts(store, Lang::En, |_| None);
+                }
+            }
             false => reveal(store, settled),
         }
     });

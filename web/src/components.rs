@@ -16,7 +16,6 @@ pub mod faults;
 pub mod header;
 pub mod icon;
 pub mod lane;
-pub mod later;
 pub mod legend;
 pub mod lesson;
 pub mod losses;

@@ -6,8 +6,6 @@
 //! ([`msg::Msg`]); [`engine`] connects the language, the simulator and the charts. The [`store`] on
 //! one side and the [`backend`] on the other exchange the values of [`wire`].
 
-#[cfg(target_arch = "wasm32")]
-mod allocator;
 pub mod app;
 pub mod backend;
 pub mod browser;

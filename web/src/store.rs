@@ -18,19 +18,6 @@ pub struct Store(Shared<Held>);
 /// Takes the number of a query, and its answer.
 type Part = Callback<(u32, Shared<View>)>;
 
-/// How much of the page's code has loaded.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Code {
-    /// That of a phone's first screen.
-    #[default]
-    First,
-    /// All of it. The browser compiles each function again at its next call, so the parts on screen
-    /// are drawn again first, in a task of their own.
-    Patched,
-    /// All parts can be drawn.
-    Complete,
-}
-
 #[derive(Default)]
 struct Held {
     /// Takes requests to the engine.
@@ -53,7 +40,6 @@ struct Held {
     /// Has the root of the page drawn again: see [`use_root`].
     root: OnceCell<UseForceUpdateHandle>,
     busy: Cell<bool>,
-    code: Cell<Code>,
     /// The number of the last message that went to another instant, until the engine is there.
     sought: Cell<Option<(u32, Time)>>,
 }
@@ -123,19 +109,6 @@ impl Store {
             store.unwatch(number);
             then(&view);
         });
-    }
-
-    pub fn set_code(&self, code: Code) {
-        self.0.code.set(code);
-        self.redraw_page();
-    }
-
-    pub fn code(&self) -> Code {
-        self.0.code.get()
-    }
-
-    pub fn is_complete(&self) -> bool {
-        self.code() == Code::Complete
     }
 
     /// How many messages were sent to the engine.
@@ -237,7 +210,6 @@ pub struct Ui {
     pub embed: bool,
     /// What is shown comes from an earlier text.
     pub stale: bool,
-    pub code: Code,
     pub on: Callback<Msg>,
 }
 

@@ -1,8 +1,6 @@
 //! What the page and its engine say to each other. The engine runs in a worker, or in the page if
 //! that can't have one; either way they exchange bytes.
 
-mod reader;
-
 use crate::msg::{Effect, Msg};
 use crate::view::{Query, View};
 use serde::de::DeserializeOwned;
@@ -41,6 +39,5 @@ pub fn encode(value: &impl Serialize) -> Vec<u8> {
 /// # Panics
 /// If the other side was built from another version of the code.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> T {
-    let Ok(value) = T::deserialize(&mut reader::Reader(bytes));
-    value
+    postcard::from_bytes(bytes).expect("the page and its engine are of the same version")
 }

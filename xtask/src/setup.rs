@@ -24,8 +24,7 @@ pub enum Need {
     /// Sets up building for wasm: the target, `wasm-opt`, and the bundles that the page's crate
     /// needs.
     Wasm,
-    /// What makes a release small and quick to start: the standard library's source, and Chromium.
-    /// A release can be built without them.
+    /// Chromium, if the machine has it, to draw the first picture of a release.
     Release,
     /// Running tests in a browser: Chromium, its driver, `wasm-bindgen-test-runner`.
     Browser,
@@ -50,11 +49,8 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
         tools::offer_bindgen(context, &mut workshop);
     }
     if needs.contains(&Need::Release) {
-        if let Err(error) = step("source of std", || rustup::add_source(context)) {
-            say(&format!("{error:#}\nThe page gets 50 kB larger without it."));
-        }
-        if let Err(error) = step("chromium", || browser::set_up_alone(context, &mut workshop)) {
-            say(&format!("{error:#}\nWithout it, the page has no first picture and starts later."));
+        if let Err(error) = step("chromium", || browser::find_alone(context, &mut workshop)) {
+            say(&format!("{error:#}\nWithout it, the page has no first picture."));
         }
     }
     Ok(workshop)

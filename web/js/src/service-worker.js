@@ -22,6 +22,6 @@ addEventListener("fetch", (event) => {
   if (request.method !== "GET" || name.includes("/")) return;
   if (name === "" || name === "index.html") return event.respondWith(newest(request, scope));
   // Each build has addresses of its own, so these are never out of date.
-  const isOfBuild = /\?v=|-[\da-f]{16}/.test(request.url.slice(scope.length));
+  const isOfBuild = /\?v=|-[\da-f]{12}/.test(request.url.slice(scope.length));
   event.respondWith(isOfBuild ? kept(request.url).then((old) => old ?? fetch(request)) : newest(request, request.url));
 });

@@ -32,7 +32,7 @@ impl Browser {
         let (on, store) = (self.on.clone(), &self.store);
         match effect {
             Effect::NextFrame => clock::next_frame(move |now| on.emit(Msg::Frame(now))),
-            Effect::After(millis, msg) => remind(self.store.clone(), millis, msg),
+            Effect::After(millis, msg) => clock::after(millis, move || on.emit(msg)),
             // What the reader has typed since counts: the engine is about to read it.
             Effect::Replace(..)
             | Effect::Amend(..)
@@ -124,18 +124,9 @@ pub fn load_texts(store: Store, lang: Lang, then: impl FnOnce(bool) -> Option<Ms
     });
 }
 
-/// Sends a message after a while, but not before the page has loaded: the engine would wait for the
-/// code that handles it, and the reader's first click for the engine.
-fn remind(store: Store, millis: i32, msg: Msg) {
-    clock::after(millis, move || match store.is_complete() {
-        true => store.send(msg),
-        false => remind(store, millis, msg),
-    });
-}
-
 /// Calls `then` once every part of the page is drawn: what it is about may be new or hidden.
 fn once_drawn(store: Store, then: impl FnOnce() + 'static) {
-    clock::next_frame(move |_| match store.is_complete() && store.is_settled() {
+    clock::next_frame(move |_| match store.is_settled() {
         true => then(),
         false => once_drawn(store, then),
     });

@@ -3,8 +3,8 @@
 use crate::browser::address;
 use crate::components::{
     about::About, advice::advice, cards::*, charts::Charts, compare::ComparePanel, dialogs::*,
-    editor::Editor, editor::Port, empty::Empty, events::Events, header::*, later::Later,
-    lesson::LessonPanel, losses::LossesPanel, messages::MessagesPanel, metrics::MetricsPanel,
+    editor::Editor, editor::Port, empty::Empty, events::Events, header::*, lesson::LessonPanel,
+    losses::LossesPanel, messages::MessagesPanel, metrics::MetricsPanel,
     overview_card::OverviewCard, problems::*, records::RecordsPanel, release::Release,
     settings::Settings, stage::Stage, transport::Transport, verdict::Verdict, why_card::WhyCard,
 };
@@ -47,8 +47,7 @@ fn Whole(props: &AppProps) -> Html {
         run.time = sought.min(run.end);
     }
     let (lang, embed) = (page.appearance.lang, page.appearance.embed);
-    let code = props.store.code();
-    let ui = Ui { lang, embed, stale: page.stale, code, on: props.on.clone() };
+    let ui = Ui { lang, embed, stale: page.stale, on: props.on.clone() };
     let layout = Layout { port: &props.port, page: &page, ui: &ui, x: i18n::texts(lang) };
     html! { <ContextProvider<Ui> context={ui.clone()}>{ layout.draw() }</ContextProvider<Ui>> }
 }
@@ -80,13 +79,13 @@ impl Layout<'_> {
             <>
                 { head }
                 <main data-tab={page.tab.word()}>
-                    if !ui.embed { <Later<LessonPanel> /> }
+                    if !ui.embed { <LessonPanel /> }
                     if !ui.embed { { self.script() } }
                     { self.center() }
                     if !ui.embed { { self.side() } }
                 </main>
                 { note_bar(ui, page.note.as_ref(), x) }
-                <Later<Dialogs> overlay={page.overlay.clone()}
+                <Dialogs overlay={page.overlay.clone()}
                     shortcuts={page.appearance.shortcuts} />
             </>
         }
@@ -96,10 +95,10 @@ impl Layout<'_> {
         let (page, port) = (self.page, self.port.clone());
         html! {
             <section class="panel script" aria-label={self.x.tab_script}>
-                <Later<Settings> folded={page.settings_folded} errors={page.errors}
+                <Settings folded={page.settings_folded} errors={page.errors}
                     refused={page.refused.clone()} />
                 <Editor {port} />
-                <Later<Problems> />
+                <Problems />
             </section>
         }
     }
@@ -113,8 +112,8 @@ impl Layout<'_> {
                     <Release />
                 </div>
                 { self.banners() }
-                if page.empty { <Later<Empty> /> }
-                if page.errors && (embed || page.run.is_none()) { <Later<NoRun> /> }
+                if page.empty { <Empty /> }
+                if page.errors && (embed || page.run.is_none()) { <NoRun /> }
                 { for page.run.as_ref().map(|run| self.run(run)) }
             </div>
         }
@@ -142,15 +141,15 @@ impl Layout<'_> {
                 <Transport {time} end={run.end} playing={run.playing}
                     speed={run.speed} overlay={page.overlay.clone()} />
                 if page.overlay == Some(Overlay::Why) {
-                    <Later<WhyCard> />
+                    <WhyCard />
                 } else {
-                    <Later<Charts> {time} />
+                    <Charts {time} />
                 }
                 if !embed {
-                    <Later<MessagesPanel> />
-                    <Later<MetricsPanel> />
-                    <Later<RecordsPanel> open={run.records} fate={run.fate} />
-                    <Later<ComparePanel> open={run.comparison} />
+                    <MessagesPanel />
+                    <MetricsPanel />
+                    <RecordsPanel open={run.records} fate={run.fate} />
+                    <ComparePanel open={run.comparison} />
                 }
             </>
         }
@@ -162,13 +161,13 @@ impl Layout<'_> {
         };
         html! {
             <div class="side">
-                <Later<WhyCard> />
-                <Later<ZooKeeperCard> />
-                <Later<ControllerCard> />
-                <Later<OverviewCard> />
-                <Later<ClientsCard> />
-                <Later<NetworkCard> />
-                <Later<Events> filter={run.filter} search={run.search.clone()} />
+                <WhyCard />
+                <ZooKeeperCard />
+                <ControllerCard />
+                <OverviewCard />
+                <ClientsCard />
+                <NetworkCard />
+                <Events filter={run.filter} search={run.search.clone()} />
             </div>
         }
     }

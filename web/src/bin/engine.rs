@@ -1,6 +1,4 @@
-//! The engine of the page: the language, the simulator and the charts behind one connection. It
-//! knows no clock and no browser, so the same calls always have the same effect.
-//! `web/js/src/worker.js` relies on that when it repeats them.
+//! The engine as a program: `web/js/src/worker.js` calls these functions.
 
 use highwater_web::backend::Backend;
 use highwater_web::wire::{Request, decode, encode};
@@ -38,14 +36,10 @@ pub fn respond() -> Vec<u8> {
     encode(&opened(Backend::respond))
 }
 
-/// The bytes of a response that changes nothing: see [`Backend::rehearse`].
-#[wasm_bindgen]
-pub fn rehearse(percent: u8) -> Option<Vec<u8>> {
-    opened(|backend| backend.rehearse(percent)).as_ref().map(encode)
-}
-
 fn opened<T>(call: impl FnOnce(&mut Backend) -> T) -> T {
     BACKEND.with_borrow_mut(|backend| call(backend.as_mut().expect("the page was opened")))
 }
 
-fn main() {}
+fn main() {
+    std::panic::set_hook(Box::new(|info| wasm_bindgen::throw_str(&info.to_string())));
+}

@@ -1,5 +1,5 @@
 //! Files beside the page that are loaded when a reader wants them: the texts of each language, and
-//! the lessons. `web/js/minify.mjs` puts them there.
+//! the lessons. `web/js/post-build.mjs` puts them there.
 
 use crate::i18n::{Lang, load};
 use wasm_bindgen::prelude::*;

@@ -2,7 +2,6 @@
 //! over what is below its button.
 
 use super::drop::{Popup, dropdown};
-use super::later::Later;
 use crate::browser::dom;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
@@ -16,7 +15,7 @@ const AFTERWARDS: &str = "#cluster";
 /// A button that asks, and the list of answers as they are found.
 pub fn advice(ui: &Ui, open: bool, x: &'static Texts) -> Html {
     let words = [x.advice_more, x.advice_help];
-    dropdown(ui, "advise", words, open, Msg::Advise, html! { <Later<List> /> })
+    dropdown(ui, "advise", words, open, Msg::Advise, html! { <List /> })
 }
 
 /// One click that prevents the worst that came of the run, or for a long run one that looks for it.

@@ -7,7 +7,6 @@ pub(super) mod size;
 mod table;
 
 use super::decided::DecidedRow;
-use super::later::Later;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay};
@@ -82,9 +81,9 @@ pub fn Charts(props: &ChartsProps) -> Html {
                 }
             </div>
             <p class="visually-hidden" role="status">{ said }</p>
-            if as_table { <Later<Table> time={props.time} /> }
+            if as_table { <Table time={props.time} /> }
             if !ui.embed {
-                <Later<DecidedRow> axis={drawing.map(|drawn| (drawn.axis, drawn.width))} />
+                <DecidedRow axis={drawing.map(|drawn| (drawn.axis, drawn.width))} />
             }
         </section>
     }

@@ -2,7 +2,6 @@
 
 use super::header::{DOCS, FIDELITY};
 use super::icon::icon;
-use super::later::Later;
 use super::legend::LegendDialog;
 use super::prose;
 use crate::browser::{clock, document, dom};
@@ -67,7 +66,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
     let (ui, x) = use_ui();
     match &props.overlay {
         Some(Overlay::Help) => help(&ui, props.shortcuts, x),
-        Some(Overlay::Legend) => html! { <Later<LegendDialog> /> },
+        Some(Overlay::Legend) => html! { <LegendDialog /> },
         Some(Overlay::Copy(form, text)) => text_to_copy(*form, text, x),
         Some(Overlay::Picture(address)) => picture_to_save(address, x),
         _ => Html::default(),

@@ -1,6 +1,5 @@
 //! The list of events: facts as sentences, filtered; a click goes to the instant.
 
-use super::later::Later;
 use super::options;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
@@ -33,7 +32,7 @@ pub fn Events(props: &EventsProps) -> Html {
     let row = |(place, event): (usize, &Rc<EventRow>)| {
         // All rows at the instant shown are marked, not only the last.
         let now = Some(event.time) == now;
-        html! { <Later<Row> key={place} event={Rc::clone(event)} {now} future={place >= past} /> }
+        html! { <Row key={place} event={Rc::clone(event)} {now} future={place >= past} /> }
     };
     let rows = (events.first..).zip(&events.rows);
     html! {

@@ -2,7 +2,6 @@
 
 use super::colour;
 use super::icon::icon;
-use super::later::Later;
 use super::menu::Menu;
 use super::stage::left;
 use crate::browser::dom;
@@ -65,7 +64,7 @@ fn who(ui: &Ui, lane: &Lane, bare: bool, x: &'static Texts) -> Html {
             if !bare { <small class="remark">{ &lane.remark }</small> }
             if let Some((title, entries)) = lane.menu.clone() {
                 // Narrow screens show it as a sheet.
-                <Later<Menu> {title} {entries} opener={format!("[data-testid=menu-{broker}]")}
+                <Menu {title} {entries} opener={format!("[data-testid=menu-{broker}]")}
                     floats={dom::matches_media("(min-width: 820px)")} />
             }
         </div>

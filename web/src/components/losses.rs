@@ -2,7 +2,6 @@
 
 use super::advice::offer;
 use super::drop::{Popup, dropdown};
-use super::later::Later;
 use super::number::Number;
 use super::prose;
 use crate::browser::dom;
@@ -48,7 +47,7 @@ pub fn LossesPanel(props: &LossesProps) -> Html {
     // Kept while the list is closed.
     let budget = use_state(|| USUAL);
     let (alone, switch) = use_switch();
-    let search = html! { <Later<Search> {budget} {alone} {switch} /> };
+    let search = html! { <Search {budget} {alone} {switch} /> };
     let ask = Msg::Open(Some(Overlay::Losses));
     dropdown(&ui, "losses", [x.losses, x.losses_help], props.open, ask, search)
 }

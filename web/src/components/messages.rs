@@ -1,7 +1,6 @@
 //! The messages around the instant shown: a space-time diagram, behind a click.
 
 use super::charts::size::use_size;
-use super::later::Later;
 use super::{fold, options};
 use crate::browser::dom;
 use crate::i18n::{Texts, fill};
@@ -22,7 +21,7 @@ pub fn MessagesPanel() -> Html {
     html! {
         <section class="panel messages" aria-label={x.messages} data-testid="messages">
             { fold("messages-toggle", open, switch, [x.messages, x.messages_help]) }
-            if open { <Later<Diagram> /> }
+            if open { <Diagram /> }
         </section>
     }
 }

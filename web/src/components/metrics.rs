@@ -1,7 +1,6 @@
 //! Kafka's own metrics at the instant shown, behind a click: what monitoring would have said.
 
 use super::fold;
-use super::later::Later;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
 use crate::store::{Ui, use_switch, use_ui, use_view};
@@ -20,7 +19,7 @@ pub fn MetricsPanel() -> Html {
         <section class={classes!("panel", "metrics", "folding", stale)} aria-label={x.metrics}
             data-testid="metrics">
             { fold("metrics-toggle", open, switch, [x.metrics, x.metrics_help]) }
-            if open { <Later<Readings> /> }
+            if open { <Readings /> }
         </section>
     }
 }

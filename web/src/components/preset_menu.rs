@@ -3,7 +3,6 @@
 mod own;
 
 use super::icon::icon;
-use super::later::Later;
 use crate::browser::dom;
 use crate::i18n::{Texts, fill};
 use crate::msg::{Learn, Msg, Overlay, Own};
@@ -39,7 +38,7 @@ pub fn PresetMenu(props: &PresetMenuProps) -> Html {
                 if edited.is_some() { <small>{ mark }</small> }
                 { icon(Icon::Down) }
             </button>
-            if props.open { <Later<List> /> }
+            if props.open { <List /> }
         </div>
     }
 }
@@ -155,12 +154,12 @@ fn key(event: &KeyboardEvent, list: &NodeRef, field: &NodeRef) {
 fn own_scripts(list: &NodeRef, scripts: &Scripts, found: bool, x: &'static Texts) -> Html {
     let row = |script: &view::Own| {
         let (key, script) = (format!("{:?}", script.id), script.clone());
-        html! { <Later<OwnRow> {key} {script} list={list.clone()} {found} /> }
+        html! { <OwnRow {key} {script} list={list.clone()} {found} /> }
     };
     let mut rows: Vec<Html> = scripts.own.iter().map(row).collect();
     if let Some((place, script)) = &scripts.deleted {
         let (name, key) = (script.title.clone(), format!("deleted {:?}", script.id));
-        let row = html! { <Later<Deleted> {key} {name} list={list.clone()} /> };
+        let row = html! { <Deleted {key} {name} list={list.clone()} /> };
         rows.insert((*place).min(rows.len()), row);
     }
     if rows.is_empty() {

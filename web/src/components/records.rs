@@ -4,7 +4,6 @@
 mod service;
 
 use super::fold;
-use super::later::Later;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -30,7 +29,7 @@ pub fn RecordsPanel(props: &RecordsProps) -> Html {
         <section class={classes!("panel", "records", "folding", stale)} aria-label={x.records}
             data-testid="records" data-fate={props.fate.word()}>
             { fold("records-toggle", open, toggle, [x.records, x.records_help]) }
-            if open { <Later<Opened> ..props.clone() /> }
+            if open { <Opened ..props.clone() /> }
         </section>
     }
 }

@@ -1,7 +1,6 @@
 //! The button that copies a link, and the menu of all other forms beside it.
 
 use super::icon::icon;
-use super::later::Later;
 use super::menu::Menu;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay, Share};
@@ -30,7 +29,7 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
                 { icon(Icon::Down) }
             </button>
             if props.open {
-                <Later<Menu> title={x.share_more} entries={entries(x)}
+                <Menu title={x.share_more} entries={entries(x)}
                     opener="[data-testid=share-menu]" />
             }
         </div>

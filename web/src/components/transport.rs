@@ -2,7 +2,6 @@
 
 use super::faults::{FaultPanel, FaultTrack};
 use super::icon::icon;
-use super::later::Later;
 use super::options;
 use super::scrub::Scrub;
 use crate::browser::{clock, dom};
@@ -73,7 +72,7 @@ fn add_fault(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Html {
     let other = open.is_none().then_some(Overlay::AddFault(None));
     let panel = |pointed: Option<Time>| {
         let time = pointed.unwrap_or(props.time);
-        html! { <Later<FaultPanel> key={time.0} {time} opener={BUTTON} /> }
+        html! { <FaultPanel key={time.0} {time} opener={BUTTON} /> }
     };
     html! {
         <span class="add-fault">

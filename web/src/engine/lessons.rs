@@ -5,7 +5,7 @@ use highwater_lesson::{Fault, Inline, parse, play};
 
 pub use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
 
-/// What stands between two lessons in their file. `web/js/minify.mjs` writes it.
+/// What stands between two lessons in their file. `web/js/post-build.mjs` writes it.
 const BETWEEN: char = '\u{c}';
 
 /// Reads the file with the lessons of a language.

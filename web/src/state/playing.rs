@@ -37,16 +37,6 @@ impl State {
         }
     }
 
-    /// Looks at the state as it would be after a move of the slider to this percentage of the run.
-    pub fn peek<T>(&mut self, percent: u8, look: impl FnOnce(&State) -> T) -> Option<T> {
-        let time = Time(self.done.as_ref()?.end().0 / 100 * u64::from(percent));
-        let before = (self.time, self.view.clone(), self.due.clone(), self.effects.clone());
-        self.go_to(time);
-        let seen = look(self);
-        (self.time, self.view, self.due, self.effects) = before;
-        Some(seen)
-    }
-
     pub(super) fn seek(&mut self, time: Time) {
         self.playing = self.playing.map(|_| None);
         self.go_to(time);

@@ -57,12 +57,9 @@ pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     Ok(there)
 }
 
-/// Like [`set_up`], but a browser without its driver will do.
-pub fn set_up_alone(context: &Context, workshop: &mut Workshop) -> Result<bool> {
-    let Ok(chromium) = find_chromium(&context.cache.join(FETCHED)) else {
-        return set_up(context, workshop);
-    };
-    workshop.set("CHROMIUM", chromium);
+/// Finds a browser, with or without its driver. A build installs none.
+pub fn find_alone(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+    workshop.set("CHROMIUM", find_chromium(&context.cache.join(FETCHED))?);
     Ok(true)
 }
 

@@ -1,4 +1,4 @@
-//! Adds targets and components with rustup. Stops a stalled download, and remembers the failure.
+//! Adds the wasm target with rustup. Stops a stalled download, and remembers the failure.
 
 use super::{say, unless_failed_lately};
 use crate::context::Context;
@@ -18,28 +18,13 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// # Errors
 /// If rustup is missing, fails, stands still, or did so within the last hour.
 pub fn add_target(context: &Context) -> Result<()> {
-    add(context, "target", TARGET)
-}
-
-/// Adds the standard library's source. Returns whether it was there already.
-///
-/// # Errors
-/// As for [`add_target`].
-pub fn add_source(context: &Context) -> Result<bool> {
-    let mut rustc = Command::new("rustc");
-    let root = process::output(rustc.current_dir(&context.root).args(["--print", "sysroot"]))?;
-    let there = Path::new(&root).join("lib/rustlib/src/rust/library").is_dir();
-    if !there {
-        add(context, "component", "rust-src")?;
-    }
-    Ok(there)
-}
-
-fn add(context: &Context, kind: &str, name: &str) -> Result<()> {
-    unless_failed_lately(context, &format!("rustup-{kind}"), || {
-        say(&format!("rustup {kind} add {name}"));
+    unless_failed_lately(context, "rustup-target", || {
+        say(&format!("rustup target add {TARGET}"));
         let mut rustup = Command::new("rustup");
-        rustup.current_dir(&context.root).args([kind, "add", name]).env("RUST_BACKTRACE", "0");
+        rustup
+            .current_dir(&context.root)
+            .args(["target", "add", TARGET])
+            .env("RUST_BACKTRACE", "0");
         process::run_patiently(&mut rustup, PATIENCE, downloaded)
     })
 }

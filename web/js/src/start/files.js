@@ -1,13 +1,12 @@
 // Loads the files beside the page.
-import { fail, show } from "./failures.js";
-import { language } from "./visit.js";
+import { fail, lookForNewVersion } from "./failures.js";
+import { build, language } from "./visit.js";
 
-/** A release has the engine in `parts` of these lengths, and a second file for the `page` (web/js/split.mjs). */
-export const build = { version: "", parts: [1], ...JSON.parse(document.getElementById("build").textContent) };
+export { build };
 
 /** The address of a file whose name stays the same. The version keeps caches apart. */
 export const versioned = (name) => `./${name}?v=${build.version}`;
-export const engineFile = (number) => versioned(`engine_${number || "bg"}.wasm`);
+export const ENGINE = versioned("engine_bg.wasm");
 
 /** False once the server has said that its files must not be stored, as `highwater open` does. */
 export let mayBeKept = true;
@@ -34,15 +33,10 @@ function readBytes({ body }, progress) {
 
 /** The bytes of a file of code. It tries until it has them. */
 export async function load(address, progress) {
-  let message;
   for (let pause = 1000; ; pause = Math.min(2 * pause, 60_000)) {
     const bytes = await get(address, (response) => readBytes(response, progress));
-    if (bytes) message?.remove();
     if (bytes) return bytes;
     fail();
-    // Not at once: the message would move the page under the finger that has started the loading. The
-    // placeholder has a message of its own.
-    if (pause > 1000 && !document.querySelector("#placeholder, .stopped")) message = show("incomplete");
     await new Promise((resolve) => {
       setTimeout(resolve, pause);
       addEventListener("online", resolve, { once: true });
@@ -57,6 +51,8 @@ onItsWay.get(language).then((texts) => texts || fail());
 
 /** A file of texts; nothing if it can't be loaded. */
 export function text(name) {
+  // After a deployment, the server has the texts of another version under this name.
+  if (!document.getElementById("placeholder")) lookForNewVersion();
   const text = onItsWay.get(name) ?? read(name);
   onItsWay.delete(name);
   return text;

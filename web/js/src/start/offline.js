@@ -1,15 +1,15 @@
 // Keeps the page's files in the browser for its service worker (web/js/src/service-worker.js).
-import { build, engineFile, forbidsStoring, mayBeKept, versioned } from "./files.js";
+import { build, ENGINE, forbidsStoring, mayBeKept, versioned } from "./files.js";
 
 const SCRIPT = "service-worker.js";
 
 function addresses() {
   const texts = LANGUAGES.flatMap((language) => [language, `lessons-${language}`]);
   const all = [
-    ...[".js", "_bg.wasm", "_1.wasm"].map((ending) => build.page + ending),
+    ...[".js", "_bg.wasm"].map((ending) => build.page + ending),
     // The documentation site adds a script of its own.
     ...Array.from(document.querySelectorAll("script[src]:not([src*='/'])"), ({ src }) => src),
-    ...build.parts.map((_, number) => engineFile(number)),
+    ENGINE,
     ...["worker.js", "engine.js", "editor.js", ...texts.map((name) => `${name}.txt`)].map(versioned),
   ];
   return all.map((address) => new URL(address, location.href).href);

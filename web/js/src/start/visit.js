@@ -1,5 +1,7 @@
 // How the page was opened, and what that decides before anything is drawn.
 export const { classList, dataset } = document.documentElement;
+/** What a release says about itself (web/js/post-build.mjs): `version`, `page` and `engineBytes`. */
+export const build = { version: "", ...JSON.parse(document.getElementById("build").textContent) };
 const query = new URLSearchParams(location.search);
 
 function kept(key) {

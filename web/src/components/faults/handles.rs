@@ -4,7 +4,6 @@ use super::layout::{Axis, Spot, width};
 use super::track::{Event, Track};
 use crate::components::colour;
 use crate::components::icon::icon;
-use crate::components::later::Later;
 use crate::components::menu::Menu;
 use crate::i18n::{self, fill};
 use crate::msg::{DragHandle, Msg, Overlay};
@@ -165,6 +164,6 @@ impl Track {
             _ => return Html::default(),
         };
         let opener = selector(DragHandle { line, end: false });
-        html! { <Later<Menu> key={line} {title} {entries} {opener} floats=true {choose} /> }
+        html! { <Menu key={line} {title} {entries} {opener} floats=true {choose} /> }
     }
 }

@@ -2,7 +2,6 @@
 
 use crate::browser::dom;
 use crate::components::icon::icon;
-use crate::components::later::Later;
 use crate::i18n::fill;
 use crate::msg::{Msg, Own};
 use crate::store::use_ui;
@@ -33,7 +32,7 @@ pub fn OwnRow(props: &OwnRowProps) -> Html {
                 name.into_iter().for_each(|name| on.emit(Msg::Own(Own::Rename(id, name))));
             })
         };
-        return html! { <li><Later<Naming> {name} {done} /></li> };
+        return html! { <li><Naming {name} {done} /></li> };
     }
     let open = ui.say(Msg::Own(Own::Open(id)));
     let rename = {

@@ -1,7 +1,6 @@
 //! What stands behind the verdict: the script's own expectations and Kafka's guarantees. Each opens
 //! over what is below.
 
-use crate::components::later::Later;
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -50,7 +49,7 @@ pub(super) fn details(
                     </h2>
                     <ul>{ for verdict.expectations.iter().map(|e| expectation(ui, e, x)) }</ul>
                 }
-                if **opened { <Later<Guarantees> /> }
+                if **opened { <Guarantees /> }
             </div>
         </details>
     }

@@ -1,0 +1,82 @@
+// Opens the built page in Chromium and saves its HTML for the first example, before and after the crash.
+// Readers see that until the page has started; previews and search engines see nothing else. The English
+// picture goes into index.html, the others into files beside it. src/start/picture.js shows them.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { chromium } from "playwright-core";
+import { LANGUAGES } from "./languages.mjs";
+import { serve } from "./server.mjs";
+
+const PLACE = /(?<=<div class="first-picture">)(?=<\/div>)/;
+const CRASH = '[data-testid="crash-leader"]';
+
+/**
+ * Runs in the page. Returns its HTML, with every control inert except the one that `live` selects.
+ * @param {string} live
+ */
+function picture(live) {
+  for (const field of document.querySelectorAll("#app :is(input, select, textarea)")) {
+    if (field instanceof HTMLSelectElement) field.selectedOptions[0]?.setAttribute("selected", "");
+    else if (field instanceof HTMLTextAreaElement) field.textContent = field.value;
+    else if (field instanceof HTMLInputElement) field.setAttribute("value", field.value);
+  }
+  const copy = document.createElement("div");
+  copy.innerHTML = document.getElementById("app")?.innerHTML ?? "";
+  for (const control of copy.querySelectorAll("button, input, select, textarea, summary, [tabindex='0']")) {
+    control.toggleAttribute("inert", !control.matches(live));
+  }
+  // Tests must not take the picture for the page.
+  return copy.innerHTML.replaceAll(" data-testid=", " data-early=");
+}
+
+/**
+ * The two pictures in a language.
+ * @param {import("playwright-core").Browser} browser
+ * @param {string} url
+ * @param {string} locale
+ */
+async function draw(browser, url, locale) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale, colorScheme: "light" });
+  page.setDefaultTimeout(120_000);
+  // The pictures have the plain text field, so this request is never answered.
+  await page.route("**/editor.js*", () => {});
+  await page.goto(url);
+  const settled = ":root:not([data-busy], :has(#placeholder, .running))";
+  await page.waitForSelector(`${settled} [data-testid="charts"] svg`);
+  const first = await page.evaluate(picture, CRASH);
+  await page.dispatchEvent(CRASH, "click");
+  await page.waitForSelector(`${settled} [data-testid="cure"]`);
+  const crashed = await page.evaluate(picture, CRASH);
+  await page.close();
+  return { first, crashed };
+}
+
+/**
+ * Adds the pictures to the page in this folder. Without a browser the page has none. If the page
+ * fails in the browser, so does the build.
+ * @param {string} folder
+ */
+export async function addFirstPicture(folder) {
+  const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
+  const browser = await chromium.launch({ executablePath }).catch((/** @type {Error} */ error) => {
+    console.error(`[build] index.html has no first picture: ${error.message.split("\n")[0]}`);
+  });
+  if (!browser) return;
+  const site = await serve(folder);
+  try {
+    const path = join(folder, "index.html");
+    const document = readFileSync(path, "utf8");
+    if (!PLACE.test(document)) throw new Error("index.html has no place for the first picture");
+    const files = new Map();
+    for (const language of LANGUAGES) {
+      const { first, crashed } = await draw(browser, site.url, language);
+      files.set(`crashed-${language}.txt`, crashed);
+      if (language === "en") files.set("index.html", document.replace(PLACE, () => first));
+      else files.set(`first-${language}.txt`, first);
+    }
+    for (const [name, text] of files) writeFileSync(join(folder, name), text);
+  } finally {
+    await browser.close();
+    site.close();
+  }
+}

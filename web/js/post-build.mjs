@@ -1,0 +1,64 @@
+// Finishes a build of the page. Trunk calls this as its `post_build` hook, and so does page.mjs.
+// It adds the texts and lessons. For a release it also optimises, minifies and draws the first picture.
+import { transformSync } from "esbuild";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { addFirstPicture } from "./first-picture.mjs";
+import { LANGUAGES } from "./languages.mjs";
+import { optimise } from "./optimise.mjs";
+
+/**
+ * Writes a file of texts and a file of lessons for each language.
+ * @param {string} folder
+ */
+function addTexts(folder) {
+  const example = ["run", "--quiet", "-p", "highwater-words", "--example", "files"];
+  execFileSync("cargo", [...example, "--", folder], { stdio: "inherit" });
+  const lessons = readdirSync("docs/lessons").filter((name) => /^\d+-[\w-]+\.md$/.test(name));
+  for (const lang of LANGUAGES) {
+    const { language, region } = new Intl.Locale(lang).maximize();
+    const ending = lang === "en" ? ".md" : `.${language}-${region}.md`;
+    const paths = lessons.sort().map((name) => join("docs/lessons", name.replace(/\.md$/, ending)));
+    const texts = paths.map((path) => readFileSync(path, "utf8"));
+    writeFileSync(join(folder, `lessons-${lang}.txt`), texts.join("\f"));
+  }
+}
+
+/**
+ * Removes comments from the document, and adds what web/js/src/start needs to know of the build.
+ * @param {string} folder
+ */
+function finishDocument(folder) {
+  const names = readdirSync(folder).sort();
+  const hash = createHash("sha256");
+  for (const name of names) hash.update(readFileSync(join(folder, name)));
+  const build = {
+    // Part of each file's address, so that caches don't mix two builds.
+    version: hash.digest("hex").slice(0, 16),
+    page: names.find((name) => /^highwater-web-\w+\.js$/.test(name))?.slice(0, -".js".length),
+    engineBytes: statSync(join(folder, "engine_bg.wasm")).size,
+  };
+  const path = join(folder, "index.html");
+  const page = readFileSync(path, "utf8").replaceAll(/<!--.*?-->/gs, "");
+  writeFileSync(path, page.replace('id="build">{}', `id="build">${JSON.stringify(build)}`));
+}
+
+/** @param {string} folder */
+async function release(folder) {
+  const paths = readdirSync(folder).map((name) => join(folder, name));
+  await Promise.all(paths.filter((path) => path.endsWith(".wasm")).map(optimise));
+  for (const path of paths.filter((path) => path.endsWith(".js"))) {
+    const source = readFileSync(path, "utf8");
+    const { code } = transformSync(source, { minify: true, target: "es2022", legalComments: "inline" });
+    writeFileSync(path, code);
+  }
+  finishDocument(folder);
+  await addFirstPicture(folder);
+}
+
+const { TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: staging } = process.env;
+if (!staging) throw new Error("TRUNK_STAGING_DIR is not set: run `cargo xtask build` instead");
+addTexts(staging);
+if (profile === "release") await release(staging);
