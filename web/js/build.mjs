@@ -14,7 +14,7 @@ const scripts = readdirSync(source).filter((name) => name.endsWith(".js"));
 
 /** The constants that scripts get from the build. `KEYS` are those of the browser's storage. */
 const define = { LANGUAGES: JSON.stringify(LANGUAGES), CACHE: '"highwater "' };
-const storage = readFileSync(join(here, "../src/browser/storage.rs"), "utf8");
+const storage = readFileSync(join(here, "../messages/src/storage.rs"), "utf8");
 for (const [, name, key] of storage.matchAll(/const (\w+): &str = (".*");/g)) define[`KEYS.${name}`] = key;
 
 async function bundle(path) {

@@ -1,5 +1,5 @@
 //! The parts of the page, one a file. They draw what they are given and say what was asked; what
-//! follows from it is decided in [`State`](crate::state::State).
+//! follows from it is decided in the engine.
 
 pub mod about;
 pub mod advice;

@@ -1,28 +1,14 @@
-//! The page: what a reader sees and touches. It holds no rule of the protocol.
+//! The page's interface: what a reader sees and touches.
 //!
-//! It has two sides, each a program of its own. The page itself (`main.rs`) draws [`components`]
-//! from plain data, a [`view::View`] each, and carries out what needs a browser. Its engine
-//! (`bin/engine.rs`) runs in a worker: [`state::State`] is the page as data, changed by messages
-//! ([`msg::Msg`]); [`engine`] connects the language, the simulator and the charts. The [`store`] on
-//! one side and the [`backend`] on the other exchange the values of [`wire`].
+//! It draws [`components`] from plain data, a [`view::View`] each, and does whatever needs a
+//! browser. Everything else happens in the engine (`web/engine`), which the [`store`] talks to.
 
 pub mod app;
-pub mod backend;
 pub mod browser;
 pub mod components;
-pub mod engine;
-pub mod fates;
-pub mod filter;
-pub mod i18n;
-pub mod msg;
-mod presenter;
-pub mod shared;
-pub mod stage;
-pub mod state;
 pub mod store;
-pub mod text;
-pub mod view;
-pub mod wire;
+
+pub use highwater_web_messages::{i18n, library, msg, shared, text, view, wire};
 
 // The driver gives up on a page that doesn't answer for 30 s. In a worker, tests can take longer.
 #[cfg(test)]

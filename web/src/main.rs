@@ -1,4 +1,4 @@
-//! The page. It draws; all else is done by its engine (`bin/engine.rs`).
+//! The page. It draws; all else is done by its engine (`web/engine`).
 
 fn main() {
     // `web/js/src/start/failures.js` shows the message.

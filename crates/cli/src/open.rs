@@ -63,7 +63,7 @@ pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
     Ok(true)
 }
 
-/// The longest script that the page keeps, in bytes (web/src/state/library.rs).
+/// The longest script that the page keeps, in bytes (web/messages/src/library.rs).
 const TEXT_MAX: usize = 200_000;
 
 /// What the page shows first: a file, or the fragment of a link.

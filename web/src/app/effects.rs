@@ -3,9 +3,9 @@
 use crate::browser::{address, clipboard, clock, document, dom, picture, storage, texts};
 use crate::components::editor::Port;
 use crate::i18n::Lang;
+use crate::library::{Change, Library};
 use crate::msg::{Effect, Learn, Msg, Own, Saved, Share, Theme};
 use crate::shared::Shared;
-use crate::state::library::{Change, Library};
 use crate::store::Store;
 use crate::view::{Appearance, Query, View};
 use crate::wire::{Request, Response};

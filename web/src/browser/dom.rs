@@ -36,7 +36,7 @@ pub fn open_file(then: impl FnOnce(Vec<u8>) + 'static) {
         let Some(file) = field.and_then(|field| field.files()?.get(0)) else { return };
         wasm_bindgen_futures::spawn_local(async move {
             // One byte more than the limit shows that a file is too large.
-            let most = highwater_scenario::text::FILE_MAX + 1;
+            let most = crate::msg::FILE_MAX + 1;
             let Ok(part) = file.slice_with_f64_and_f64(0.0, most as f64) else { return };
             if let Ok(buffer) = JsFuture::from(part.array_buffer()).await {
                 then(js_sys::Uint8Array::new(&buffer).to_vec());

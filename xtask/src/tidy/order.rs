@@ -25,7 +25,12 @@ const ALLOWED: &[(&str, &str)] = &[
         "cli",
         "words protocol sim scenario search compare explain report lesson chart conformance wasm",
     ),
-    ("web", "words protocol sim scenario search compare explain report lesson chart wasm"),
+    ("web-messages", "words protocol scenario explain chart"),
+    (
+        "web-engine",
+        "words protocol sim scenario search compare explain report lesson chart web-messages",
+    ),
+    ("web", "words protocol web-messages"),
     ("bench", "words protocol sim scenario search explain"),
     ("bindgen", ""),
     ("xtask", ""),

@@ -13,18 +13,6 @@ const WRITTEN: [&str; 9] = ["rs", "js", "mjs", "css", "html", "md", "toml", "sh"
 const MACHINE_PATHS: [&str; 3] =
     [concat!("/ro", "ot/"), concat!("/ho", "me/"), concat!("/wo", "rk/")];
 
-/// Folders in which the page only draws plain data, and the modules that it must not use there.
-const DRAWS: &str = "web/src/components/";
-const BEHIND: [&str; 7] = [
-    "use highwater_chart",
-    "use highwater_explain",
-    "use highwater_report",
-    "use highwater_s",
-    "use crate::engine",
-    "use crate::presenter",
-    "use crate::state",
-];
-
 /// What is wrong with a file's text.
 pub fn problems(file: &File) -> Vec<Problem> {
     let mut problems = Vec::new();
@@ -61,9 +49,6 @@ fn wrong_with(file: &File, line: &str) -> Option<String> {
         if line.contains(mark) && !file.is_generated() && !file.is_data() {
             return Some(format!("{mark} is left behind: do it, or write down the limit"));
         }
-    }
-    if file.path.starts_with(DRAWS) && BEHIND.iter().any(|start| line.starts_with(start)) {
-        return Some("parts of the page draw a `View`, whatever is behind it".to_owned());
     }
     if let Some(path) = MACHINE_PATHS.iter().find(|path| holds_path(line, path)) {
         return Some(format!("a path of one machine ({path})"));

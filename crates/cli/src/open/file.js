@@ -1,5 +1,5 @@
 // `highwater open` puts this before the page. The page keeps the reader's scripts in the browser's
-// storage, a line a script (web/src/state/library.rs). Here, the file is one of them, and the first:
+// storage, a line a script (web/messages/src/library.rs). Here, the file is one of them, and the first:
 // what the page stores for it goes into the file.
 {
   const KEY = "highwater.scripts.1";

@@ -4,7 +4,7 @@
 use crate::i18n::{Texts, fill};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Expectation, Guarantee, Query, Verdict, View};
+use crate::view::{Expectation, Guarantee, Query, VerdictView, View};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// out what became of each guarantee, so that waits until it is `opened`.
 pub(super) fn details(
     ui: &Ui,
-    verdict: &Verdict,
+    verdict: &VerdictView,
     x: &'static Texts,
     opened: &UseStateHandle<bool>,
 ) -> Html {

@@ -1,0 +1,66 @@
+//! The page as a whole.
+
+use crate::AttrValue;
+use crate::engine::{CutShort, Done, Limit};
+use crate::i18n::fill;
+use crate::state::State;
+use crate::text::count;
+use crate::text::figures::coarse_instant;
+use crate::view::{Page, ShownRun, View};
+
+impl State {
+    pub(super) fn page(&self) -> View {
+        let done = self.done.as_ref();
+        View::Page(Box::new(Page {
+            appearance: self.appearance(),
+            name: self.name.clone().into(),
+            link: if self.embed { self.fragment().into() } else { AttrValue::default() },
+            tab: self.tab,
+            overlay: self.overlay.clone(),
+            note: self.note.clone(),
+            settings_folded: self.settings_folded,
+            refused: self.refused.clone(),
+            bad_link: self.bad_link.clone(),
+            stale: self.is_stale(),
+            empty: self.script.is_blank() && done.is_none(),
+            errors: self.script.problem_count(true) > 0,
+            progress: self.progress(),
+            cut_short: done.and_then(|done| self.cut_short(done)),
+            unsaved: self.unsaved(),
+            guessing: self.lessons.is_guessing(),
+            learning: self.is_learning(),
+            run: done.filter(|_| self.view.is_some()).map(|done| self.shown_run(done)),
+        }))
+    }
+
+    fn shown_run(&self, done: &Done) -> ShownRun {
+        ShownRun {
+            time: self.time,
+            end: done.end(),
+            partition: self.partition,
+            playing: self.playing.is_some(),
+            speed: self.speed,
+            has_harms: self.has_harms(),
+            records: self.records.open,
+            fate: self.records.fate,
+            comparison: self.comparison.open,
+            filter: self.filter,
+            search: self.search.clone().into(),
+        }
+    }
+
+    fn cut_short(&self, done: &Done) -> Option<(String, bool)> {
+        let x = self.texts();
+        let (now, end) = (coarse_instant(done.end()), coarse_instant(done.plan.schedule.end));
+        let (words, by_reader) = match done.cut_short? {
+            CutShort::Reader => (fill(x.stopped, &[&now, &end]), true),
+            CutShort::Limit(Limit::Events(events)) => {
+                (fill(x.cut_short, &[&now, &count(events)]), false)
+            }
+            CutShort::Limit(Limit::Bytes(bytes)) => {
+                (fill(x.too_large, &[&now, &count(bytes / 1_000_000)]), false)
+            }
+        };
+        Some((words, by_reader && self.script.runs() && self.progress().is_none()))
+    }
+}

@@ -1,0 +1,105 @@
+//! Information on the script itself, even if it can't run, and scripts that can be opened.
+
+use crate::AttrValue;
+use crate::engine::{self, Preset, Script};
+use crate::i18n::{self, Lang};
+use crate::library::OwnScript;
+use crate::state::State;
+use crate::state::title_of;
+use crate::view::{About, Example, Own, Problems, Release, Scripts, Start, View};
+use highwater_scenario::{eras, generation};
+
+/// How many lessons a search lists before the examples.
+const LESSONS_MOST: usize = 3;
+
+/// The Kafka release whose rules apply.
+pub fn release(script: &Script, lang: Lang) -> View {
+    let lines = script.lines_read();
+    View::Release(Release {
+        now: eras::release(lines),
+        compared: eras::releases(lines),
+        offered: generation::offered(),
+        help: engine::explain(script, "kafka", lang),
+    })
+}
+
+/// The example that a new reader sees, and some others.
+pub fn start(lang: Lang) -> View {
+    let first = engine::first_preset();
+    // One for each of the next headings.
+    let groups = engine::presets().chunk_by(|a, b| a.group == b.group);
+    let others = groups.skip(1).take(3).map(|group| &group[0]);
+    let others = others.map(|preset| (preset.id.into(), preset.title.get(lang).into())).collect();
+    View::Start(Start { first: (first.id.into(), first.script().into()), others })
+}
+
+impl State {
+    /// The problems of the script, and its size.
+    pub(super) fn problems(&self) -> View {
+        View::Problems(Problems {
+            errors: self.script.problem_count(true),
+            list: self.script.problems(self.lang),
+            lines: self.script.lines(),
+            // Many programs cut longer links.
+            link_length: self.link_length().filter(|length| *length > 2_000),
+            original: self.preset.filter(|_| self.edited).map(|preset| preset.id.into()),
+        })
+    }
+
+    /// The scripts with all of these words; those that match best first. Without any, the examples
+    /// are under their headings.
+    pub(super) fn scripts(&self, words: &str) -> View {
+        let own = |script: &OwnScript| {
+            let (title, gist) =
+                (title_of(script, self.lang), engine::gist(&script.text, self.lang));
+            // Scripts without a name are told apart by what happens in them.
+            let alike = title == gist || script.name.is_empty() && !script.example.is_empty();
+            let gist = if alike { engine::plot(&script.text) } else { gist };
+            Own { id: script.id, title, gist }
+        };
+        let matches = |script: &&OwnScript| {
+            let title = title_of(script, self.lang);
+            engine::matches(words, &format!("{title}\n{}", script.text))
+        };
+        let example = |preset: &&'static Preset| Example {
+            id: preset.id.into(),
+            title: preset.title.get(self.lang).into(),
+            summary: preset.summary.get(self.lang).into(),
+            releases: preset.releases.join(" → "),
+            current: self.preset == Some(*preset),
+        };
+        let found = engine::find_presets(words, self.lang);
+        let together = !words.trim().is_empty();
+        let group = |preset: &&Preset| match together {
+            true => i18n::texts(self.lang).presets,
+            false => highwater_words::group(self.lang).get(preset.group),
+        };
+        let groups = found.chunk_by(|a, b| group(a) == group(b));
+        let all =
+            if together && self.lessons.place.is_none() { &self.lessons.all[..] } else { &[] };
+        let lessons = engine::find_lessons(words, all, self.lang).into_iter().take(LESSONS_MOST);
+        let deleted = self.deleted.as_ref().filter(|_| words.is_empty());
+        View::Scripts(Scripts {
+            own: self.library.scripts().iter().filter(matches).map(own).collect(),
+            deleted: deleted.map(|(place, script)| (*place, own(script))),
+            lessons: lessons.map(|number| (number, all[number].title.clone().into())).collect(),
+            examples: groups
+                .map(|all| (group(&all[0]).into(), all.iter().map(example).collect()))
+                .collect(),
+        })
+    }
+
+    /// What the example shows that the script is, or began as. The first one needs no words.
+    pub(super) fn about(&self) -> View {
+        if self.lessons.place.is_some() {
+            // The lesson says it.
+            return View::About(About { summary: AttrValue::default(), sources: Vec::new() });
+        }
+        let preset = self.preset.filter(|preset| *preset != engine::first_preset());
+        preset.map_or(View::Nothing, |preset| {
+            let sources =
+                engine::pages(preset).map(|(name, url)| (name.into(), url.into())).collect();
+            View::About(About { summary: preset.summary.get(self.lang).into(), sources })
+        })
+    }
+}

@@ -1,0 +1,186 @@
+//! The verdict on the run, the search for failures that lose data, and from which moment on the
+//! harm was certain.
+
+use super::Snapshot;
+use crate::engine::{self, Advised, Odds, SCHEDULES, has_failures, join};
+use crate::i18n::fill;
+use crate::state::{self, LossSearch, State};
+use crate::text::count;
+use crate::text::figures::{runs, short_instant};
+use crate::view::{
+    Advice, Decided, Expectation, Fate, Losses, LossesFound, LossesStage, Moment, Next, Prevention,
+    Remedy, VerdictPart, VerdictView, View,
+};
+use highwater_explain::headline::Tone;
+use highwater_explain::message::headline;
+use highwater_explain::{Part, Unfinished};
+use highwater_report::ExpectReport;
+use highwater_search::Moment as Repeated;
+use highwater_sim::ProducerOutcome;
+use highwater_words::texts;
+
+impl Snapshot<'_> {
+    /// What would have helped, if someone has looked.
+    pub fn advice(&self, found: Option<&Advised>) -> View {
+        found.map_or(View::Nothing, |found| {
+            let harms = self.done.harms(found, self.lang);
+            View::Advice(Advice { tried: found.tried, finished: found.finished, harms })
+        })
+    }
+
+    /// What happened to the records, and what to do next. `edited` if the script is an example that
+    /// was changed, because its expectations may no longer apply. A lesson shows them itself.
+    pub fn verdict(&self, next: Next, edited: bool, in_lesson: bool) -> View {
+        let (x, done, totals) = (self.x, self.done, &self.done.totals);
+        let lost = |(i, own): (usize, &ProducerOutcome)| {
+            let name = done.names(self.lang).producer(i as u16);
+            let acks = done.plan.schedule.producers[i].config.acks;
+            let all = [
+                (x.lost_values, own.lost, &own.lost_values),
+                (x.at_risk_values, own.at_risk, &own.at_risk_values),
+            ];
+            let any = all.into_iter().filter(|(_, records, _)| *records > 0);
+            let words = any.map(|(text, records, values)| {
+                format!("{} (acks={acks})", fill(text, &[&name, &runs(values, 8), &count(records)]))
+            });
+            words.collect::<Vec<String>>()
+        };
+        let expectation = |checked: &ExpectReport| Expectation {
+            line: checked.line,
+            text: checked.text.to_string(),
+            observed: (!checked.held).then(|| checked.found.clone()),
+        };
+        let run_on = |open: &Unfinished| {
+            let words = if open.is_stuck { x.repair_and_run_on } else { x.run_on };
+            [words.to_owned(), open.lines(&done.plan.schedule).join("\n")]
+        };
+        View::Verdict(VerdictView {
+            tone: done.assessment.tone().word().into(),
+            sentence: done.assessment.headline().sentence(self.lang),
+            next,
+            acknowledged: totals.acknowledged,
+            figures: vec![
+                (Fate::Lost, totals.lost),
+                (Fate::AtRisk, totals.at_risk),
+                (Fate::Refused, totals.refused),
+                (Fate::InDoubt, totals.timed_out),
+                (Fate::Duplicated, totals.duplicated),
+            ],
+            parts: Part::ALL.map(|part| self.part(part)).into(),
+            remarks: done.remarks(self.lang).into_iter().map(|remark| remark.text).collect(),
+            run_on: done.assessment.unfinished.as_ref().filter(|_| !in_lesson).map(run_on),
+            restarts: done.restarts(self.lang),
+            violated: done.violated(),
+            lost: done.outcome.producers.iter().enumerate().flat_map(lost).collect(),
+            expectations: match in_lesson {
+                true => Vec::new(),
+                false => done.verdicts.iter().map(expectation).collect(),
+            },
+            edited,
+        })
+    }
+
+    fn part(&self, part: Part) -> VerdictPart {
+        let (x, lang, assessment) = (self.x, self.lang, &self.done.assessment);
+        let (name, label) = match part {
+            Part::Data => ("data", x.part_data),
+            Part::Writes => ("writes", x.part_writes),
+            Part::Reads => ("reads", x.part_reads),
+        };
+        let tone = assessment.tone_of(part);
+        let rest = assessment.about(part).filter(|statement| *statement != assessment.headline());
+        let rest = rest.map(|statement| headline::sentence(statement, lang));
+        let late = self.done.late.filter(|_| part == Part::Writes && tone == Tone::Good);
+        let note = match late {
+            Some(late) => Some(late.clause(lang)),
+            None if assessment.about(part).next().is_some() => None,
+            None => (tone == Tone::Neutral).then(|| x.part_untested.to_owned()),
+        };
+        let label = note.map_or_else(|| label.to_owned(), |note| [label, x.colon, &note].concat());
+        VerdictPart {
+            name: name.into(),
+            tone: tone.word().into(),
+            short: rest.reduce(|all, next| join(&all, &next)).unwrap_or(label),
+            whole: headline::part(assessment, part, lang),
+        }
+    }
+
+    /// What is known so far; nothing if the run did no harm.
+    pub fn decided(&self, open: bool, known: Option<&Option<Odds>>, finished: bool) -> View {
+        if !self.done.is_harmful() {
+            return View::Nothing;
+        }
+        let mut view = Decided { open, ..Decided::default() };
+        let Some(known) = known else { return View::Decided(view) };
+        view.finished = finished;
+        let Some(odds) = known else {
+            view.result = finished.then(|| self.x.decided_open.to_owned());
+            return View::Decided(view);
+        };
+        let t = texts(self.lang).search;
+        view.varied = fill(t.odds, &[&odds.futures.to_string()]);
+        let decided = odds.decided().map(|time| fill(t.odds_decided, &[&short_instant(time)]));
+        view.result = decided;
+        let moment = |moment: &Repeated| Moment {
+            time: moment.time,
+            percent: odds.percent(moment),
+            actions: moment.faults.join(", "),
+        };
+        view.moments = odds.moments.iter().map(moment).collect();
+        View::Decided(view)
+    }
+}
+
+impl State {
+    pub(super) fn losses(&self, stage: &LossSearch, prevention: &state::Prevention) -> View {
+        let found = |sentences| LossesFound {
+            sentences,
+            added: Vec::new(),
+            opens: false,
+            prevention: Prevention::Nothing,
+        };
+        let stage = match stage {
+            LossSearch::Idle => LossesStage::Idle,
+            LossSearch::Running(tried) => LossesStage::Running(*tried, SCHEDULES),
+            LossSearch::Stopped(tried) => {
+                let stopped = fill(self.texts().losses_stopped, &[&count(*tried)]);
+                LossesStage::Done(found(vec![stopped]))
+            }
+            LossSearch::Done(searched) => LossesStage::Done(LossesFound {
+                added: engine::added(searched, &self.script),
+                opens: engine::is_new(searched, &self.script),
+                prevention: match searched.script() {
+                    Some(_) => self.remedies(prevention),
+                    None => Prevention::Nothing,
+                },
+                ..found(searched.sentences(self.lang))
+            }),
+        };
+        View::Losses(Losses {
+            is_ready: self.can_search_losses(),
+            has_failures: has_failures(&self.script),
+            stage,
+        })
+    }
+
+    fn remedies(&self, prevention: &state::Prevention) -> Prevention {
+        let found = match prevention {
+            state::Prevention::Idle => return Prevention::Offered,
+            state::Prevention::Running(tried, all) => return Prevention::Running(*tried, *all),
+            state::Prevention::Done(found) => found,
+        };
+        let Some(remedies) = &**found else {
+            let nothing = texts(self.lang).advice.nothing_to_try;
+            return Prevention::Done(Vec::new(), Some(nothing.to_owned()));
+        };
+        let writer = remedies.writer(self.lang);
+        let sentences = remedies.sentences(self.lang).into_iter();
+        let told =
+            sentences.zip(&remedies.tried).map(|([words, result], (trial, report))| Remedy {
+                label: writer.label(&trial.changes),
+                words: join(&words, &result),
+                is_enough: report.findings.is_empty(),
+            });
+        Prevention::Done(told.collect(), remedies.conclusion(self.lang).map(str::to_owned))
+    }
+}

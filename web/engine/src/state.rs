@@ -1,0 +1,344 @@
+//! What the page is, and how it changes: messages in, effects out. No browser in here, so that all
+//! of it can be tested without one.
+
+mod advising;
+mod comparing;
+mod deciding;
+mod faults;
+mod keeping;
+mod lessons;
+mod looks;
+mod losses;
+mod playing;
+mod records;
+mod script;
+mod settings;
+mod sharing;
+#[cfg(test)]
+mod tests;
+
+pub use comparing::Stage;
+pub use keeping::title_of;
+pub use lessons::Lessons;
+pub use losses::{LossSearch, Prevention};
+pub use records::Records;
+
+use crate::AttrValue;
+use crate::engine::{Done, Job, Preset, Script};
+use crate::filter::Listing;
+use crate::i18n::{self, Lang, Texts};
+use crate::msg::{Effect, Msg, Overlay, SPEED_ONE, Share, Tab, Theme};
+use crate::shared::Shared;
+use crate::view::{Appearance, Asked, Filter, Note, Refused, Zoom};
+use crate::wire::Opening;
+use highwater_protocol::{PartitionId, Time};
+use highwater_sim::ClusterView;
+use serde::{Deserialize, Serialize};
+use std::collections::VecDeque;
+
+#[derive(Default)]
+pub struct State {
+    /// Whether it stands in a frame of another page: no editor, no list of events.
+    pub embed: bool,
+    pub lang: Lang,
+    pub theme: Option<Theme>,
+    pub shortcuts: bool,
+    /// The text of the script as it stands: the only truth.
+    pub text: AttrValue,
+    /// What was read from it, a frame behind at most.
+    pub script: Shared<Script>,
+    pub name: String,
+    pub library: Shared<library::Library>,
+    /// The script deleted last, and how many stood before it.
+    pub deleted: Option<(usize, library::OwnScript)>,
+    keeping: keeping::Keeping,
+    pub lessons: Lessons,
+    pub preset: Option<&'static Preset>,
+    /// Whether the text is no longer that of the example.
+    pub edited: bool,
+    /// Why the link that the page was opened with could not be read.
+    pub bad_link: Option<String>,
+    job: Option<Job>,
+    /// What there is to do, in turn.
+    due: VecDeque<Work>,
+    /// The last finished run. It stays on screen while the script has errors.
+    pub done: Option<Shared<Done>>,
+    pub time: Time,
+    /// What to show when the next run is done, instead of staying where the page is.
+    arrival: Option<Arrival>,
+    /// The link to the script as it was when last asked for, without anything to look at.
+    link: Option<(AttrValue, String)>,
+    /// The cluster at that instant. During a long replay, the cluster shown before.
+    pub view: Option<Shared<ClusterView>>,
+    asked: Option<(Time, Asked)>,
+    /// Whether a control changed the script, and the run that shows what came of it is not done.
+    acted: bool,
+    search_for_advice: advising::Search,
+    trying: Option<advising::AppliedFix>,
+    pub comparison: comparing::Comparison,
+    pub losses: losses::Losses,
+    pub decision: deciding::Decision,
+    pub records: Records,
+    /// When the last frame came, while playing.
+    pub playing: Option<Option<f64>>,
+    /// Whether the page is out of view. Playing pauses then.
+    unseen: bool,
+    waiting: bool,
+    /// Index into [`SPEEDS`](crate::msg::SPEEDS).
+    pub speed: usize,
+    pub settings_folded: bool,
+    /// Why the setting that was chosen last was not changed.
+    pub refused: Option<Refused>,
+    pub partition: PartitionId,
+    pub zoom: Zoom,
+    pub filter: Filter,
+    pub search: String,
+    pub listing: Shared<Listing>,
+    /// The part shown on a narrow screen.
+    pub tab: Tab,
+    pub overlay: Option<Overlay>,
+    pub note: Option<Note>,
+    notes: u32,
+    /// Whether the full editor is there; it then keeps the history of changes.
+    pub editor: bool,
+    /// The text as a control changed it last.
+    changed: AttrValue,
+    /// Earlier texts, where there is no editor to keep them.
+    undo: Vec<AttrValue>,
+    hold: Option<faults::Hold>,
+    /// Whether a [`Msg::Remember`] is on its way.
+    remembering: bool,
+    /// Where the page stands, without query and fragment.
+    address: String,
+    copying: Option<(Share, String)>,
+    /// What to ask of the browser once the message at hand is handled.
+    effects: Vec<Effect>,
+}
+
+/// What the page does by itself, for as long as there is time to spare.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Work {
+    /// Read the text, and run it if it can be run.
+    Compile,
+    /// Carry on with the run.
+    Run,
+    /// A run is shown: look for advice.
+    Examine,
+    /// Continue the replay towards the instant to be shown.
+    Approach,
+    /// Write the fault that is being moved into the script.
+    WriteMoved,
+    Advise,
+    Compare,
+    FindLosses,
+    Decide,
+}
+
+/// What to show of a run. By default, its most interesting instant and partition.
+#[derive(Clone, Debug, Default)]
+struct Arrival {
+    time: Option<Time>,
+    /// A partition's name.
+    partition: Option<String>,
+    /// The event to explain, by its place among all that can be explained.
+    why: Option<usize>,
+}
+
+impl Arrival {
+    fn at(time: Option<Time>) -> Arrival {
+        Arrival { time, ..Arrival::default() }
+    }
+}
+
+impl State {
+    /// The page as it opens, and what it asks of the browser at first.
+    pub fn open(mut opening: Opening) -> (State, Vec<Effect>) {
+        if let Some((lang, file)) = opening.texts.take() {
+            i18n::load(lang, file.leak());
+        }
+        let Appearance { embed, lang, theme, shortcuts } = opening.appearance();
+        let mut state = State {
+            embed,
+            lang,
+            theme,
+            shortcuts,
+            keeping: keeping::Keeping::new(opening.page),
+            lessons: Lessons::new(&opening.lessons),
+            arrival: Some(Arrival::default()),
+            speed: SPEED_ONE,
+            settings_folded: opening.settings_folded,
+            address: opening.address.clone(),
+            ..State::default()
+        };
+        state.effects.push(state.dress());
+        if state.lang != opening.lang {
+            state.speak_as_linked(opening.lang);
+        }
+        state.load_first(&opening);
+        let effects = std::mem::take(&mut state.effects);
+        (state, effects)
+    }
+
+    pub fn texts(&self) -> &'static Texts {
+        i18n::texts(self.lang)
+    }
+
+    /// Does the next thing that is due; `spare` tells whether there is time left in this slice.
+    pub fn work(&mut self, spare: &mut dyn FnMut() -> bool) -> Vec<Effect> {
+        match self.due.pop_front() {
+            Some(Work::Compile) => self.compile(spare),
+            Some(Work::Run) => self.run_more(spare),
+            Some(Work::Examine) => self.examine(),
+            Some(Work::Approach) => self.approach(spare),
+            Some(Work::WriteMoved) => self.write_moved(),
+            Some(Work::Advise) => self.advise_more(spare),
+            Some(Work::Compare) => self.compare_more(spare),
+            Some(Work::FindLosses) => self.find_losses_more(spare),
+            Some(Work::Decide) => self.decide_more(spare),
+            None => {}
+        }
+        std::mem::take(&mut self.effects)
+    }
+
+    /// Whether there is something to do.
+    pub fn is_busy(&self) -> bool {
+        !self.due.is_empty()
+    }
+
+    /// Has this done after what is due already; often asked, done once.
+    fn soon(&mut self, work: Work) {
+        if !self.due.contains(&work) {
+            self.due.push_back(work);
+        }
+    }
+
+    pub fn update(&mut self, msg: Msg) -> Vec<Effect> {
+        self.handle(msg);
+        std::mem::take(&mut self.effects)
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a flat match over all messages")]
+    fn handle(&mut self, msg: Msg) {
+        match msg {
+            Msg::Text(text) => self.typed(text),
+            Msg::Stepped(text) => self.stepped(text),
+            Msg::StopRun => self.stop_run(),
+            Msg::RunAgain => self.run_again(),
+            Msg::Preset(id) => self.load_preset(&id),
+            Msg::Own(msg) => self.own(msg),
+            Msg::Learn(msg) => self.take_lesson(msg),
+            Msg::Try(harm, script) => self.try_variant(harm, script),
+            Msg::RunOn => self.run_on(),
+            Msg::Advise => self.advise(),
+            Msg::ShowComparison(open) => self.show_comparison(open),
+            Msg::ChooseCompared(name) => self.comparison.chosen = self.find_partition(&name),
+            Msg::Compare => self.compare(),
+            Msg::StopComparing => self.leave_comparison(Stage::Done),
+            Msg::FindLosses(failures, alone) => self.find_losses(&failures, alone),
+            Msg::StopFindingLosses => self.stop_finding_losses(),
+            Msg::OpenLoss => self.open_loss(),
+            Msg::PreventLosses => self.prevent_losses(),
+            Msg::UseRemedy(place) => self.use_remedy(place),
+            Msg::ShowDecision(open) => self.show_decision(open),
+            Msg::GoToRecords(place) => self.go_to_records(place),
+            Msg::Fragment(fragment) => {
+                self.load_fragment(&fragment);
+                // The reader goes through the history, and adds nothing to it.
+                self.effects.retain(|effect| *effect != Effect::NextEntry);
+            }
+            Msg::Act(action) => self.act(&action),
+            Msg::Move(grip, time) => self.move_fault(grip, time),
+            Msg::LetGo(keep) => self.let_go(keep),
+            Msg::ChangeFault(line, change) => self.change_fault(line, change),
+            Msg::Release(version) => self.release(&version),
+            Msg::Set(control, of, value) => self.set_control(control, &of, &value),
+            Msg::Undo => self.take_back(),
+            Msg::Redo if self.editor => self.effects.push(Effect::Redo),
+            Msg::Redo => {}
+            Msg::Jump(line, column) => self.jump(line, column),
+            Msg::Correct(from) => self.correct(from),
+            Msg::Editor(there) => self.editor_came(there),
+            Msg::EditScript => self.edit_script(),
+            Msg::Seek(time) => self.seek(time),
+            Msg::Why(time, asked) => self.ask_why(time, asked),
+            Msg::WhyWorst => self.ask_why_worst(),
+            Msg::Step(step) => self.step(step),
+            Msg::TogglePlay => self.toggle_play(),
+            Msg::Frame(now) => self.frame(now),
+            Msg::Seen(seen) => self.seen(seen),
+            Msg::Speed(speed) => self.set_speed(speed),
+            Msg::Faster(true) => self.set_speed(self.speed + 1),
+            Msg::Faster(false) => self.set_speed(self.speed.saturating_sub(1)),
+            Msg::Share(form) => self.share(form),
+            Msg::Copied(worked) => self.copied(worked),
+            Msg::Saved(form, saved) => self.saved(form, saved),
+            Msg::Remember => self.remember(),
+            Msg::Partition(partition) => self.show_partition(partition),
+            Msg::PartitionNamed(name) => self.show_partition_named(&name),
+            Msg::Zoom(zoom) => self.zoom = zoom,
+            Msg::ToggleZoom if self.zoom == Zoom::Whole => self.zoom = Zoom::Tail,
+            Msg::ToggleZoom => self.zoom = Zoom::Whole,
+            Msg::Tab(tab) => self.show_tab(tab),
+            Msg::ShowRecords(open) => self.show_records(open),
+            Msg::ListRecords(fate) => self.list_records(fate),
+            Msg::FindRecords(fate) => {
+                self.list_records(fate);
+                self.show_records(true);
+            }
+            Msg::MoreRecords => self.records.more += 1,
+            Msg::Open(overlay) => {
+                if overlay == Some(Overlay::Presets) {
+                    self.load_lessons();
+                }
+                (self.overlay, self.deleted) = (overlay, None);
+            }
+            Msg::NoteOver(number) => {
+                self.note.take_if(|note| note.number == number);
+            }
+            Msg::Filter(filter) => {
+                self.filter = filter;
+                self.list_events();
+            }
+            Msg::Search(words) => {
+                self.search = words;
+                self.list_events();
+            }
+            Msg::Lang(lang) => self.choose_language(lang),
+            Msg::LangOfLink(lang) => self.speak_as_linked(lang),
+            Msg::NoTexts(lang) => self.miss_texts(lang),
+            Msg::Shortcuts(on) => self.set_shortcuts(on),
+            Msg::ShowSettings(open) => self.show_settings(open),
+            Msg::Theme(theme) => self.set_theme(theme),
+        }
+    }
+
+    /// What the reader asked about, as long as the page stands at its instant.
+    pub fn asked(&self) -> Option<Asked> {
+        self.asked.filter(|(time, _)| *time == self.time).map(|(_, asked)| asked)
+    }
+
+    /// Whether what is on screen comes from an earlier text than the one in the editor.
+    pub fn is_stale(&self) -> bool {
+        self.done.is_some() && !self.script.runs() && !self.script.is_blank()
+    }
+
+    /// How far the run under way has come, and how far it goes, if it takes long enough to say so.
+    pub fn progress(&self) -> Option<(Time, Time)> {
+        let job = self.job.as_ref().filter(|_| !self.is_moving());
+        job.map(|job| (job.shared.now.get(), job.shared.end))
+    }
+
+    fn say(&mut self, text: String, undo: bool) {
+        self.notes += 1;
+        self.note = Some(Note { number: self.notes, text, undo, next: false });
+        self.effects.push(Effect::After(8_000, Msg::NoteOver(self.notes)));
+    }
+
+    /// Asks to be reminded to write down what a reload must find; often asked, seldom done.
+    fn remember_soon(&mut self) {
+        if !self.embed && !self.remembering {
+            self.remembering = true;
+            self.effects.push(Effect::After(600, Msg::Remember));
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! The next step that the page offers, and the search for what would have helped, in slices.
+
+use super::{State, Work};
+use crate::AttrValue;
+use crate::engine::{self, Advised, Advisor, Done, Variant, carry_on, words};
+use crate::msg::{Msg, Overlay};
+use crate::shared::Shared;
+use crate::view::Next;
+use highwater_explain::{counterfactual, headline::Tone};
+use highwater_sim::Action;
+
+/// Simulated events between two looks at the clock.
+const EVENTS: u64 = 4_000;
+
+/// The search for advice on the run shown.
+#[derive(Default)]
+pub(super) struct Search {
+    work: Option<Advisor>,
+    found: Option<Shared<Advised>>,
+    /// Whether the reader wants all advice, not only the fix.
+    thorough: bool,
+    /// Whether there was any harm.
+    has_harms: bool,
+}
+
+/// A change that the reader tries, until the run with it is done.
+pub(super) struct AppliedFix {
+    text: AttrValue,
+    variant: Variant,
+    before: Shared<Done>,
+}
+
+impl State {
+    pub fn next_step(&self) -> Next {
+        let Some(done) = self.done.as_ref().filter(|_| !self.is_stale()) else {
+            return Next::Nothing;
+        };
+        match done.assessment.tone() {
+            Tone::Bad | Tone::Fair => self.prevention(),
+            // The lesson says what to do.
+            _ if self.is_learning() => Next::Nothing,
+            Tone::Good if done.plan.schedule.actions.is_empty() => {
+                let view = self.view.as_ref();
+                let partition = view.and_then(|view| view.metadata.partition(self.partition));
+                let leader = partition.and_then(|partition| partition.leader);
+                let crash = |leader| Msg::Act(words(&done.plan, &Action::Crash(leader)));
+                leader.map_or(Next::Nothing, |leader| Next::Crash(crash(leader)))
+            }
+            // A frame needs the room for the note on the fix.
+            _ if done.late.is_some() && !self.embed => Next::Late,
+            Tone::Good | Tone::Neutral => Next::Nothing,
+        }
+    }
+
+    /// What prevents the worst that came of the run shown, if a single change does without
+    /// weakening durability. Of a long run, the reader has to ask.
+    fn prevention(&self) -> Next {
+        let done = self.done.as_ref().filter(|_| self.has_harms());
+        match (done, &self.search_for_advice.found) {
+            (Some(_), None) => Next::Ask,
+            (Some(done), Some(found)) if found.knows_fix => {
+                done.fix(found, self.lang).map_or(Next::Learn, Next::Prevent)
+            }
+            _ => Next::Learn,
+        }
+    }
+
+    /// Whether the run shown has any harm that a change of the script could prevent. In a lesson,
+    /// that change can be the answer.
+    pub fn has_harms(&self) -> bool {
+        self.search_for_advice.has_harms && !self.is_stale() && !self.is_learning()
+    }
+
+    /// What was found so far; `None` if nobody has looked.
+    pub fn advised(&self) -> Option<Shared<Advised>> {
+        self.search_for_advice.found.clone()
+    }
+
+    /// A run is shown. Looks for a fix if that takes only a moment, and for what else the reader
+    /// wants to know of each run.
+    pub(super) fn examine(&mut self) {
+        let Some(done) = self.done.clone().filter(|_| self.job.is_none()) else { return };
+        self.decide();
+        if std::mem::take(&mut self.comparison.is_wanted) {
+            self.compare();
+        }
+        self.search_for_advice.has_harms = done.has_harms();
+        if self.search_for_advice.has_harms && done.is_short() {
+            self.search(false);
+        }
+    }
+
+    /// Shows what would have helped, and looks for all of it.
+    pub(super) fn advise(&mut self) {
+        // A frame offers only the fix.
+        self.overlay = (!self.embed).then_some(Overlay::Advice);
+        if !self.search_for_advice.found.as_ref().is_some_and(|found| found.finished) {
+            self.search(true);
+        }
+    }
+
+    /// Begins to try changes, or carries on.
+    fn search(&mut self, thorough: bool) {
+        let Some(done) = self.done.clone().filter(|_| self.script.runs()) else { return };
+        let search = &mut self.search_for_advice;
+        search.thorough = thorough;
+        search.work.get_or_insert_with(|| done.advise(&self.script));
+        search.found.get_or_insert_with(|| Shared::new(Advised::default()));
+        self.soon(Work::Advise);
+    }
+
+    pub(super) fn advise_more(&mut self, spare: &mut dyn FnMut() -> bool) {
+        let search = &mut self.search_for_advice;
+        let Some(work) = &mut search.work else { return };
+        let (mut finished, thorough) = (false, search.thorough);
+        let enough = carry_on(
+            || {
+                finished = work.advance(EVENTS) == counterfactual::Work::Done;
+                finished || (!thorough && work.knows_fix())
+            },
+            spare,
+        );
+        let tried = search.found.as_ref().map_or(0, |found| found.tried);
+        if enough || engine::tried(work.advice()) > tried {
+            search.found = Some(Shared::new(Advised::new(work, finished)));
+        }
+        if finished {
+            search.work = None;
+        } else if !enough {
+            self.soon(Work::Advise);
+        }
+    }
+
+    /// The run is another one: what was found no longer holds.
+    pub(super) fn forget_advice(&mut self) {
+        let has_harms = self.search_for_advice.has_harms;
+        self.search_for_advice = Search { has_harms, ..Search::default() };
+    }
+
+    /// Makes a change that was tried against a harm. Once the new run is done, a note says what has
+    /// changed.
+    pub(super) fn try_variant(&mut self, harm: usize, script: String) {
+        self.overlay = None;
+        self.playing = None;
+        let found = self.search_for_advice.found.as_ref();
+        let Some(variant) = found.and_then(|found| found.variant(harm, &script)) else { return };
+        // Typed a moment ago: the change was made from another text.
+        let Some(before) = self.done.clone().filter(|_| self.script.text() == &*self.text) else {
+            return;
+        };
+        self.change_to(&script);
+        self.trying = Some(AppliedFix { text: AttrValue::from(script), variant, before });
+    }
+
+    /// Makes the script's run long enough to show how its failure ends.
+    pub(super) fn run_on(&mut self) {
+        let Some(done) = self.done.clone().filter(|_| !self.is_stale()) else { return };
+        if let Some(open) = &done.assessment.unfinished {
+            self.playing = None;
+            self.change_to(&open.run_on(&self.text, &done.plan.schedule));
+        }
+    }
+
+    /// A run is done: if it is that of a change that the reader tries, says what it brought.
+    pub(super) fn tell_effect(&mut self) {
+        let Some(AppliedFix { text, variant, before }) = self.trying.take() else { return };
+        if let Some(done) = self.done.clone().filter(|_| text == self.text) {
+            self.say(before.effect(&variant, &done, self.lang), true);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! Faults that the reader adds, moves and changes: each is a line of the script.
+
+use super::{State, Work};
+use crate::AttrValue;
+use crate::engine;
+use crate::i18n::fill;
+use crate::msg::{DragHandle, Effect, FaultChange, Overlay};
+use highwater_protocol::Time;
+use highwater_scenario::edit;
+
+/// A fault that is being moved: one step of the script's history, however many places it passes.
+pub(super) struct Hold {
+    grip: DragHandle,
+    base: AttrValue,
+    /// The script as it was last written; another text means that somebody else changed it.
+    written: AttrValue,
+    stepped: bool,
+    time: Time,
+}
+
+impl State {
+    /// Adds a line for something that happens at the instant pointed at, or at the one shown.
+    pub(super) fn act(&mut self, action: &str) {
+        let time = match self.overlay.take() {
+            Some(Overlay::AddFault(Some(time))) => time,
+            _ => self.time,
+        };
+        self.playing = None;
+        self.read_now();
+        let edit = engine::insert_action(&self.script, time, action);
+        self.say(fill(self.texts().line_added, &[&edit.line]), true);
+        self.change(edit);
+    }
+
+    pub(super) fn change_fault(&mut self, line: u32, change: FaultChange) {
+        self.overlay = None;
+        self.playing = None;
+        let texts = self.texts();
+        let (new, template) = match change {
+            FaultChange::Remove => (edit::remove_line(&self.text, line), texts.line_removed),
+            FaultChange::Verb(verb) => (edit::set_verb(&self.text, line, verb), texts.line_changed),
+            FaultChange::Length(length) => {
+                (edit::set_length(&self.text, line, length), texts.line_changed)
+            }
+        };
+        if *new == *self.text {
+            return;
+        }
+        let shown = if change == FaultChange::Remove { &*self.text } else { &new };
+        let edit = engine::edit_between(&self.text, &new, line_of(shown, line));
+        self.say(fill(template, &[&edit.line]), true);
+        self.change(edit);
+    }
+
+    /// The reader moves one end of a fault. The text follows once a frame.
+    pub(super) fn move_fault(&mut self, grip: DragHandle, time: Time) {
+        let goes_on = |hold: &&mut Hold| hold.grip == grip && hold.written == self.text;
+        if let Some(hold) = self.hold.as_mut().filter(goes_on) {
+            hold.time = time;
+        } else {
+            let (base, written) = (self.text.clone(), self.text.clone());
+            self.hold = Some(Hold { grip, base, written, stepped: false, time });
+            self.playing = None;
+        }
+        self.soon(Work::WriteMoved);
+    }
+
+    pub(super) fn write_moved(&mut self) {
+        let Some(hold) = self.hold.as_mut().filter(|hold| hold.written == self.text) else {
+            return;
+        };
+        let new = engine::moved(&hold.base, hold.grip, hold.time);
+        if *new == *self.text {
+            return;
+        }
+        let joins = std::mem::replace(&mut hold.stepped, true);
+        hold.written = AttrValue::from(new.clone());
+        self.changed = hold.written.clone();
+        if !self.editor && !joins {
+            self.undo.push(hold.base.clone());
+        }
+        let edit = engine::edit_between(&self.text, &new, String::new());
+        let effect = if joins { Effect::Amend } else { Effect::Replace };
+        self.effects.push(effect(edit.from, edit.to, edit.insert));
+        self.typed(new);
+    }
+
+    /// The reader lets go of the fault that is being moved.
+    pub(super) fn let_go(&mut self, keep: bool) {
+        let ours = self.hold.as_ref().is_some_and(|hold| hold.written == self.text);
+        if keep {
+            self.write_moved();
+        }
+        let Some(hold) = self.hold.take() else { return };
+        if self.script.text() != &*self.text {
+            // The run under way is of an earlier place.
+            self.soon(Work::Compile);
+        }
+        if !ours || !hold.stepped {
+            return;
+        }
+        if keep && hold.written != hold.base {
+            let line = line_of(&hold.written, hold.grip.line);
+            self.say(fill(self.texts().line_changed, &[&line]), true);
+        } else {
+            self.take_back();
+        }
+    }
+
+    /// Another text than the moved fault's is another step of the history.
+    pub(super) fn lose_hold(&mut self) {
+        self.hold.take_if(|hold| hold.written != self.text);
+    }
+
+    pub(super) fn is_moving(&self) -> bool {
+        self.hold.is_some()
+    }
+}
+
+/// A line of a text by its number, without spaces at its ends.
+fn line_of(text: &str, number: u32) -> String {
+    let line = text.lines().nth((number as usize).saturating_sub(1));
+    line.unwrap_or_default().trim().to_owned()
+}

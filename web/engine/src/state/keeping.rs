@@ -1,0 +1,357 @@
+//! Whose the text on the page is. What the reader writes or changes is kept as a script of their
+//! own; what an example or a link brought is not, until the reader changes it.
+
+use super::State;
+use crate::AttrValue;
+use crate::engine::{self, Preset};
+use crate::i18n::{Lang, fill};
+use crate::library::{Change, Library, OwnScript, ScriptId, TEXT_MAX};
+use crate::msg::{Effect, Own};
+use crate::shared::Shared;
+use highwater_scenario::text::Text;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Origin {
+    /// Nothing yet, or lines that the page offers to start from.
+    #[default]
+    New,
+    Example,
+    Link,
+    /// What the reader changes in a lesson is only an answer to it, and is kept with its step.
+    Lesson,
+    Own(ScriptId),
+}
+
+/// More than the editor can take back.
+const TURNS_MAX: usize = 400;
+
+/// What the page must know to keep the reader's scripts apart.
+#[derive(Default)]
+pub(super) struct Keeping {
+    /// The number of this page, and how many scripts were begun in it.
+    page: u32,
+    begun: u32,
+    pub(super) origin: Origin,
+    /// Whether the reader has changed it since it was last kept.
+    changed: bool,
+    /// Where the text became another script: undo leads back there.
+    turns: Vec<Turn>,
+    /// Whether the reader knows that the browser does not store scripts.
+    warned: bool,
+}
+
+/// What a script is called: as the reader named it, or by its text.
+pub fn title_of(script: &OwnScript, lang: Lang) -> String {
+    match script.name.is_empty() {
+        true => engine::name(&script.text, engine::preset(&script.example), lang),
+        false => script.name.clone(),
+    }
+}
+
+impl Keeping {
+    pub fn new(page: u32) -> Keeping {
+        Keeping { page, ..Keeping::default() }
+    }
+}
+
+/// The text before or after it became another script.
+struct Turn {
+    text: AttrValue,
+    origin: Origin,
+    preset: Option<&'static Preset>,
+    /// The script that the reader's next change began.
+    began: Option<ScriptId>,
+}
+
+impl State {
+    /// Handles what is about the reader's own scripts.
+    pub(super) fn own(&mut self, msg: Own) {
+        match msg {
+            Own::New => {
+                self.bring(String::new(), Origin::New);
+                self.edit_script();
+            }
+            Own::Open(id) => self.open_own(id),
+            Own::Rename(id, name) => self.change_library(Change::Rename(id, name)),
+            Own::Delete(id) => {
+                let place = self.library.scripts().iter().position(|script| script.id == id);
+                self.deleted = place.map(|at| (at, self.library.scripts()[at].clone()));
+                self.change_library(Change::Delete(id));
+            }
+            Own::Restore => {
+                if let Some((place, script)) = self.deleted.take() {
+                    self.change_library(Change::Restore(place, script));
+                }
+            }
+            Own::Import(text) if engine::is_lesson(&text) => self.bring(text, Origin::Link),
+            Own::Import(text) => self.add_own(text),
+            Own::ImportFile(bytes) => match Text::decode(&bytes) {
+                Ok(text) => return self.own(Own::Import(text.normalized())),
+                Err(error) => {
+                    let (reason, help) = (error.message(self.lang), error.help(self.lang));
+                    self.say(fill(self.texts().file_unreadable, &[&reason, help]), false);
+                }
+            },
+            Own::Stored(stored) => self.learn(Library::read(&stored)),
+            Own::NotStored => self.warn(),
+        }
+        self.rename();
+    }
+
+    /// Gives the page the name of its script.
+    pub(super) fn rename(&mut self) {
+        let step = self.lessons.step();
+        self.name = step.map_or_else(|| self.script_title(), |step| step.title.clone());
+        let title = format!("{} · {}", self.name, self.texts().app_name);
+        self.effects.push(Effect::Title(title));
+    }
+
+    /// What the script itself is called, wherever it came from.
+    pub(super) fn script_title(&self) -> String {
+        let by_text = || engine::name(&self.text, self.preset, self.lang);
+        self.given_name().map_or_else(by_text, str::to_owned)
+    }
+
+    /// What the reader has called the script.
+    pub(super) fn given_name(&self) -> Option<&str> {
+        let Origin::Own(id) = self.keeping.origin else { return None };
+        self.library.find(id).map(|script| script.name.as_str()).filter(|name| !name.is_empty())
+    }
+
+    /// Shows what was kept under `id`, as what was worked on last.
+    pub(super) fn open_own(&mut self, id: ScriptId) {
+        let Some(script) = self.library.find(id).cloned() else { return };
+        self.bring(script.text.to_string(), Origin::Own(id));
+        self.preset = engine::preset(&script.example).or(self.preset);
+        self.change_library(Change::Keep(script));
+    }
+
+    /// Shows the script of a link. If one of the reader's own says the same, it is that one, in
+    /// their spacing: a reload finds it again.
+    pub(super) fn open_link(&mut self, text: String) {
+        let mut own = self.library.scripts().iter();
+        match own.find(|script| engine::says_the_same(&script.text, &text)).map(|own| own.id) {
+            Some(id) => self.open_own(id),
+            None if engine::preset_of(&text).is_some() => self.bring(text, Origin::Example),
+            None => {
+                let example = engine::example_changed(&text);
+                self.bring(text, Origin::Link);
+                self.preset = example.or(self.preset);
+            }
+        }
+    }
+
+    /// Makes a script of a stored text that isn't among them yet.
+    pub(super) fn take_over(&mut self, text: &str) {
+        let known = |script: &OwnScript| engine::says_the_same(&script.text, text);
+        let own = !is_blank(text) && engine::preset_of(text).is_none();
+        if own && !self.library.scripts().iter().any(known) {
+            let (id, text) = (self.begin(), AttrValue::from(text.to_owned()));
+            let (name, example) = (String::new(), String::new());
+            self.change_library(Change::Keep(OwnScript { id, name, example, text }));
+        }
+    }
+
+    /// Makes `text` the script, which is not by the reader's hand, or was kept before.
+    pub(super) fn bring(&mut self, text: String, origin: Origin) {
+        let can_be_lesson = match origin {
+            Origin::Own(id) => id.is_file(),
+            Origin::Lesson => false,
+            _ => true,
+        };
+        if can_be_lesson && !self.embed && engine::is_lesson(&text) {
+            return self.open_authors_lesson(text, origin);
+        }
+        self.keep();
+        if origin != Origin::Lesson {
+            self.leave_lesson();
+        }
+        self.turn(&text, origin, engine::preset_of(&text), None);
+        self.set(text);
+    }
+
+    /// Ends the lesson, if there is one: the browser leads back to it. From now on, the reader's
+    /// changes are kept.
+    pub(super) fn leave_lesson(&mut self) {
+        if self.lessons.place.take().is_some() {
+            self.effects.push(Effect::NextEntry);
+            self.lessons.forget_own();
+            self.lessons.version += 1;
+            self.keeping.origin = Origin::New;
+        }
+    }
+
+    /// Makes `text` another script of the reader's own, beside the one shown.
+    pub(super) fn add_own(&mut self, text: String) {
+        self.keep();
+        self.leave_lesson();
+        let id = self.begin();
+        self.turn(&text, Origin::Own(id), None, Some(id));
+        self.keeping.changed = true;
+        self.set(text);
+    }
+
+    /// The reader changes the script to `text`. What was an example, a link's script or nothing
+    /// becomes their own. Where one step takes nearly all of a script away, it stays as it was, and
+    /// another one begins; a file goes on.
+    pub(super) fn follow(&mut self, text: &str) {
+        if self.keeping.origin == Origin::Lesson {
+            return;
+        }
+        let goes_on = match self.keeping.origin {
+            Origin::Own(id) => id.is_file() || !starts_over(&self.text, text),
+            _ => false,
+        };
+        if !goes_on {
+            self.keep();
+            let id = (!is_blank(text)).then(|| self.begin());
+            self.turn(text, id.map_or(Origin::New, Origin::Own), self.preset, id);
+        }
+        self.keeping.changed = true;
+    }
+
+    /// Undo or redo make `text` of the script: it is again what it was then.
+    pub(super) fn follow_back(&mut self, text: &str) {
+        let origin = self.keeping.origin;
+        let here = |turn: &&Turn| *turn.text == *text;
+        let begun = |turn: &&Turn| turn.began.is_some_and(|id| origin == Origin::Own(id));
+        let turns = || self.keeping.turns.iter().rev().filter(here);
+        let Some(turn) = turns().find(begun).or_else(|| turns().next()) else {
+            return self.follow(text);
+        };
+        let (to, preset, undone) = (turn.origin, turn.preset, begun(&turn));
+        match origin {
+            // Nothing is left of what the reader did.
+            Origin::Own(id)
+                if undone && self.library.find(id).is_none_or(|s| s.name.is_empty()) =>
+            {
+                self.keeping.changed = false;
+                self.change_library(Change::Delete(id));
+            }
+            _ => self.keep(),
+        }
+        self.turn(text, to, preset, None);
+        self.keeping.changed = true;
+    }
+
+    /// Another page changed the library. If it changed the script shown here, that one is its own
+    /// from now on: what the reader changes here becomes another script. If another program changed
+    /// the file shown here, the page shows it as it is now, unless the reader has changed it too:
+    /// then saving it makes a copy.
+    fn learn(&mut self, library: Library) {
+        let text = |library: &Library, id| library.find(id).map(|script| script.text.clone());
+        let shown = match self.keeping.origin {
+            Origin::Own(id) => Some((id, self.keeping.changed)),
+            // Changes in a lesson aren't changes of its file.
+            _ => self.lessons.file().map(|id| (id, false)),
+        };
+        if let Some((id, changed)) = shown
+            && let Some(new) = text(&library, id)
+            && text(&self.library, id).is_some_and(|old| old != new)
+        {
+            if id.is_file() {
+                self.library = Shared::new(library);
+                if !changed {
+                    self.bring(new.to_string(), Origin::Own(id));
+                }
+                return;
+            }
+            let other = self.begin();
+            for turn in self.keeping.turns.iter_mut().filter(|turn| turn.origin == Origin::Own(id))
+            {
+                turn.origin = Origin::Own(other);
+            }
+            self.keeping.origin = Origin::Own(other);
+        }
+        self.library = Shared::new(library);
+    }
+
+    /// Says once that what the reader writes is not stored.
+    fn warn(&mut self) {
+        if !std::mem::replace(&mut self.keeping.warned, true) {
+            self.say(self.texts().not_stored.to_owned(), false);
+        }
+    }
+
+    fn turn(
+        &mut self,
+        text: &str,
+        origin: Origin,
+        preset: Option<&'static Preset>,
+        began: Option<ScriptId>,
+    ) {
+        let keeping = &mut self.keeping;
+        let before = (self.text.clone(), keeping.origin, self.preset);
+        let after = (AttrValue::from(text.to_owned()), origin, preset);
+        for ((text, origin, preset), began) in [(before, began), (after, None)] {
+            keeping.turns.push(Turn { text, origin, preset, began });
+        }
+        let spare = keeping.turns.len().saturating_sub(TURNS_MAX);
+        keeping.turns.drain(..spare);
+        (keeping.origin, keeping.changed, self.preset) = (origin, false, preset);
+    }
+
+    /// The id of the script that the reader begins. An empty file gets it first.
+    fn begin(&mut self) -> ScriptId {
+        let mut own = self.library.scripts().iter();
+        if let Some(file) = own.find(|script| script.id.is_file() && is_blank(&script.text)) {
+            return file.id;
+        }
+        self.keeping.begun += 1;
+        ScriptId { page: self.keeping.page, number: self.keeping.begun }
+    }
+
+    /// Keeps the text if the reader has changed it.
+    pub(super) fn keep(&mut self) {
+        let Origin::Own(id) = self.keeping.origin else { return };
+        if self.embed || !std::mem::take(&mut self.keeping.changed) {
+            return;
+        }
+        if is_blank(&self.text) {
+            // A file keeps its last text until there is another one.
+            if !id.is_file() {
+                self.change_library(Change::Delete(id));
+            }
+            return;
+        }
+        if self.text.len() > TEXT_MAX {
+            return self.warn();
+        }
+        let script = OwnScript { text: self.text.clone(), ..self.own_script(id) };
+        self.change_library(Change::Keep(script));
+    }
+
+    /// The script shown, which has this id, without its text.
+    fn own_script(&self, id: ScriptId) -> OwnScript {
+        let name = self.library.find(id).map(|script| script.name.clone()).unwrap_or_default();
+        let example = self.preset.filter(|preset| engine::is_origin_of(preset, &self.text));
+        let example = example.map_or_else(String::new, |preset| preset.id.to_owned());
+        OwnScript { id, name, example, text: AttrValue::default() }
+    }
+
+    /// The script shown, without its text, if the reader has changed it since it was stored. A
+    /// file always counts, because the page can go before the engine has read the last keys.
+    pub fn unsaved(&self) -> Option<OwnScript> {
+        let Origin::Own(id) = self.keeping.origin else { return None };
+        let keeps = id.is_file() || self.keeping.changed && !is_blank(&self.text);
+        (keeps && !self.embed).then(|| self.own_script(id))
+    }
+
+    fn change_library(&mut self, change: Change) {
+        let mut library = (*self.library).clone();
+        library.apply(change.clone());
+        self.library = Shared::new(library);
+        self.effects.push(Effect::Store(change));
+    }
+}
+
+fn is_blank(text: &str) -> bool {
+    text.trim().is_empty()
+}
+
+/// Whether one step took more than three quarters of a script of several lines away, so that what
+/// stands there now is another one.
+fn starts_over(old: &str, new: &str) -> bool {
+    let taken = old.len() - engine::in_common(old, new);
+    old.trim().lines().count() > 1 && taken * 4 > old.len() * 3
+}

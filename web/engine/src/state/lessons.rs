@@ -1,0 +1,467 @@
+//! Lessons: where the reader is, what they have guessed, and what they have finished.
+
+use super::keeping::Origin;
+use super::{Arrival, State};
+use crate::AttrValue;
+use crate::engine::{self, Bet, Lesson, Step};
+use crate::library::ScriptId;
+use crate::msg::{Effect, Learn, Tab};
+use crate::storage;
+use crate::view::Goal;
+use highwater_protocol::Time;
+use highwater_scenario::link;
+use highwater_scenario::presets::fingerprint;
+use std::collections::BTreeSet;
+
+/// The fragment of a lesson's address, before its number.
+const LESSON: &str = "lesson=";
+/// What follows there once the reader has begun: the number of the step, and the answers given.
+const STEP: &str = "&step=";
+const ANSWERS: &str = "&answers=";
+/// Stands for an author's lesson among the finished ones.
+const AUTHORS: usize = usize::MAX;
+/// What [`Lessons::save`] writes before each of the reader's scripts.
+const DRAFT: char = '\u{c}';
+
+#[derive(Default)]
+pub struct Lessons {
+    /// Every lesson in the reader's language; empty until their file is loaded. An author's lesson
+    /// is alone.
+    pub all: Vec<Lesson>,
+    /// The text of an author's lesson, and the script of the library that has it, if it is a file.
+    own: Option<(String, Option<ScriptId>)>,
+    /// The lesson to open when the file is loaded; `None` within for the next unfinished one.
+    wanted: Option<Option<usize>>,
+    /// The step of it that its address names, and the answers to its questions.
+    wanted_step: Option<(usize, Vec<Option<usize>>)>,
+    /// The lesson and the step that the reader is in.
+    pub place: Option<(usize, usize)>,
+    pub bets: Vec<Bet>,
+    /// For each question, the reader's answer.
+    pub guesses: Vec<Option<usize>>,
+    /// How many hints the reader has asked for.
+    pub hints: usize,
+    /// Whether the reader has asked for the solution.
+    is_solved: bool,
+    /// The lesson and the number of each finished step.
+    finished: BTreeSet<(usize, usize)>,
+    /// The script of each step that the reader has changed, by [`Lessons::draft_key`].
+    drafts: Vec<((usize, usize), AttrValue)>,
+    /// What the page showed before the lessons.
+    before: Option<(AttrValue, Origin, Time)>,
+    /// Grows with each change, so that the page knows when to draw anew.
+    pub version: u32,
+}
+
+impl Lessons {
+    /// Takes up what [`Lessons::save`] wrote. Steps that are no more are left out later.
+    pub fn new(progress: &str) -> Lessons {
+        let step = |text: &str| {
+            let (lesson, step) = text.split_once('.')?;
+            Some((lesson.parse().ok()?, step.parse().ok()?))
+        };
+        let draft = |text: &str| {
+            let (place, script) = text.split_once(' ')?;
+            Some((step(place)?, script.to_owned().into()))
+        };
+        let mut parts = progress.split(DRAFT);
+        let finished = parts.next().unwrap_or_default().split(' ').filter_map(step).collect();
+        Lessons { finished, drafts: parts.filter_map(draft).collect(), ..Lessons::default() }
+    }
+
+    /// Has the browser keep the finished steps, as `0.0 0.1 3.0`, and then the reader's scripts.
+    fn save(&self) -> Effect {
+        let steps = self.finished.iter().filter(|(lesson, _)| *lesson != AUTHORS);
+        let steps = steps.map(|(lesson, step)| format!("{lesson}.{step}"));
+        let mut progress = steps.collect::<Vec<_>>().join(" ");
+        for ((lesson, step), script) in &self.drafts {
+            progress += &format!("{DRAFT}{lesson}.{step} {script}");
+        }
+        Effect::SaveChoice(storage::LESSONS.to_owned(), progress)
+    }
+
+    pub fn step(&self) -> Option<&Step> {
+        let (lesson, step) = self.place?;
+        self.all.get(lesson)?.steps.get(step)
+    }
+
+    pub fn is_finished(&self, place: (usize, usize)) -> bool {
+        self.finished.contains(&self.kept(place))
+    }
+
+    /// The key of a step in `finished`.
+    fn kept(&self, (lesson, step): (usize, usize)) -> (usize, usize) {
+        (if self.own.is_some() { AUTHORS } else { lesson }, step)
+    }
+
+    /// The key of the present step in `drafts`. An author's lesson has no number, so the title and
+    /// the script of its step stand for it.
+    fn draft_key(&self) -> Option<(usize, usize)> {
+        let ((lesson, number), step) = self.place.zip(self.step())?;
+        let own = || fingerprint(&format!("{}\n{}", step.title, step.start())) as usize;
+        Some((if self.own.is_some() { own() } else { lesson }, number))
+    }
+
+    /// The file that an author's lesson comes from.
+    pub fn file(&self) -> Option<ScriptId> {
+        self.own.as_ref().and_then(|(_, file)| *file)
+    }
+
+    /// Ends an author's lesson, if there is one.
+    pub fn forget_own(&mut self) {
+        if self.own.take().is_some() {
+            self.place = None;
+            self.all.clear();
+        }
+    }
+
+    /// The first step of a lesson that isn't finished.
+    pub fn unfinished(&self, lesson: usize) -> Option<usize> {
+        (0..self.all[lesson].steps.len()).find(|step| !self.is_finished((lesson, *step)))
+    }
+
+    /// Whether the reader still has to guess, and must not see the run.
+    pub fn is_guessing(&self) -> bool {
+        self.place.is_some() && self.guesses.iter().any(Option::is_none)
+    }
+
+    /// The step after the present one, of this lesson or the next.
+    pub fn next(&self) -> Option<(usize, usize)> {
+        let (lesson, step) = self.place?;
+        match step + 1 < self.all[lesson].steps.len() {
+            true => Some((lesson, step + 1)),
+            false => (lesson + 1 < self.all.len()).then_some((lesson + 1, 0)),
+        }
+    }
+}
+
+impl State {
+    pub(super) fn take_lesson(&mut self, msg: Learn) {
+        self.lessons.version += 1;
+        let replaces = matches!(msg, Learn::Reset | Learn::Solve) && self.has_own_answer();
+        match msg {
+            Learn::Open(lesson) => {
+                // The browser leads back to what is shown now.
+                self.remember();
+                self.effects.push(Effect::NextEntry);
+                self.lessons.wanted_step = None;
+                self.open_lesson(lesson);
+            }
+            Learn::Loaded(file) => self.take_lessons(&file),
+            Learn::NotLoaded => {
+                // Nobody waits for them while the menu of scripts is open.
+                if self.lessons.wanted.take().is_some() || self.lessons.place.is_some() {
+                    self.say(self.texts().lessons_missing.to_owned(), false);
+                }
+            }
+            Learn::Guess(bet, choice) => self.guess(bet, choice),
+            Learn::Hint => self.lessons.hints += 1,
+            Learn::Reset => {
+                if let Some(place) = self.lessons.place {
+                    self.keep_draft(None);
+                    self.go_to_lesson(place);
+                }
+            }
+            Learn::Solve => {
+                self.lessons.is_solved = true;
+                self.set_lesson_script(self.lessons.step().map(Step::solved));
+            }
+            Learn::Next => {
+                if let Some(place) = self.lessons.next() {
+                    if place.1 == 0 {
+                        self.effects.push(Effect::NextEntry);
+                    }
+                    self.go_to_lesson(place);
+                }
+            }
+            Learn::Close => self.return_from_lessons(),
+            Learn::Stored(progress) => {
+                let Lessons { finished, drafts, .. } = Lessons::new(&progress);
+                self.lessons.finished.extend(finished);
+                self.lessons.drafts = drafts;
+            }
+        }
+        if replaces {
+            self.changed = self.text.clone();
+            self.say(self.texts().lesson_replaced.to_owned(), true);
+        }
+        self.remember();
+    }
+
+    /// Whether the script is neither the start nor the solution of the step.
+    fn has_own_answer(&self) -> bool {
+        let step = self.lessons.step();
+        step.is_some_and(|step| *self.text != step.start() && *self.text != step.solved())
+    }
+
+    /// Loads the lessons, unless they are there.
+    pub(super) fn load_lessons(&mut self) {
+        if self.lessons.all.is_empty() {
+            self.effects.push(Effect::LoadLessons(self.lang));
+        }
+    }
+
+    /// Opens the lesson of an address that [`State::lesson_address`] wrote. False if it is none.
+    pub(super) fn open_lesson_address(&mut self, fragment: &str) -> bool {
+        let index = |number: &str| Some(number.parse::<usize>().ok()?.saturating_sub(1));
+        let Some(rest) = fragment.trim_start_matches('#').strip_prefix(LESSON) else {
+            return false;
+        };
+        let (rest, answers) = rest.split_once(ANSWERS).unwrap_or((rest, ""));
+        let (lesson, step) = rest.split_once(STEP).unwrap_or((rest, ""));
+        let Some(lesson) = index(lesson) else { return false };
+        if self.text.is_empty() {
+            self.load_preset(engine::first_preset().id);
+        }
+        let answers = answers.split(',').map(index).collect();
+        self.lessons.wanted_step = index(step).map(|step| (step, answers));
+        self.open_lesson(Some(lesson));
+        true
+    }
+
+    /// Opens a lesson where the reader left it.
+    fn open_lesson(&mut self, lesson: Option<usize>) {
+        self.overlay = None;
+        let lessons = &mut self.lessons;
+        lessons.forget_own();
+        if lessons.all.is_empty() {
+            lessons.wanted = Some(lesson);
+            return self.load_lessons();
+        }
+        let count = lessons.all.len();
+        let first = || (0..count).find(|lesson| lessons.unfinished(*lesson).is_some());
+        let lesson = lesson.or_else(first).unwrap_or(0).min(count - 1);
+        let first = lessons.unfinished(lesson).unwrap_or(0);
+        let steps = lessons.all[lesson].steps.len();
+        let wanted = lessons.wanted_step.take().filter(|(step, _)| *step < steps);
+        let (step, answers) = wanted.unwrap_or((first, Vec::new()));
+        self.go_to_lesson((lesson, step));
+        let Lessons { guesses, bets, .. } = &mut self.lessons;
+        for ((guess, bet), answer) in guesses.iter_mut().zip(&*bets).zip(answers) {
+            *guess = answer.filter(|choice| *choice < bet.choices.len());
+        }
+        if let Some(time) = self.answered() {
+            self.arrival = Some(Arrival::at(Some(time)));
+        }
+    }
+
+    /// Opens an author's lesson, or shows what has become of it since.
+    pub(super) fn open_authors_lesson(&mut self, text: String, origin: Origin) {
+        if self.text.is_empty() {
+            self.load_preset(engine::first_preset().id);
+        }
+        let file = match origin {
+            Origin::Own(id) if id.is_file() => Some(id),
+            _ => None,
+        };
+        let lessons = &mut self.lessons;
+        let goes_on = file.is_some() && file == lessons.file();
+        if !goes_on {
+            lessons.finished.retain(|(lesson, _)| *lesson != AUTHORS);
+        }
+        let step = lessons.place.filter(|_| goes_on).map(|(_, step)| step);
+        lessons.wanted = None;
+        lessons.all = vec![engine::authors_lesson(&text, self.lang)];
+        lessons.own = Some((text, file));
+        lessons.version += 1;
+        let step = step.filter(|step| *step < lessons.all[0].steps.len());
+        let step = step.or_else(|| lessons.unfinished(0)).unwrap_or(0);
+        self.overlay = None;
+        self.go_to_lesson((0, step));
+        self.remember_soon();
+    }
+
+    /// The file with the lessons has come, perhaps in another language than before.
+    fn take_lessons(&mut self, file: &str) {
+        if self.lessons.own.is_some() {
+            return;
+        }
+        self.lessons.all = engine::lessons(file);
+        self.ask_again();
+        self.rename();
+        if let Some(lesson) = self.lessons.wanted.take().filter(|_| !self.lessons.all.is_empty()) {
+            self.open_lesson(lesson);
+        }
+    }
+
+    /// The reader has chosen another language.
+    pub(super) fn translate_lessons(&mut self) {
+        if let Some((text, _)) = &self.lessons.own {
+            self.lessons.all = vec![engine::authors_lesson(text, self.lang)];
+            return self.ask_again();
+        }
+        match self.lessons.place {
+            Some(_) => self.effects.push(Effect::LoadLessons(self.lang)),
+            None => self.lessons.all.clear(),
+        }
+    }
+
+    /// Puts the questions of the step into the reader's language.
+    fn ask_again(&mut self) {
+        let step = self.lessons.step();
+        self.lessons.bets = step.map_or_else(Vec::new, |step| engine::bets(step, self.lang));
+        self.lessons.version += 1;
+    }
+
+    /// Whether the reader is in a lesson that isn't finished: nothing may give its answers away.
+    pub fn is_learning(&self) -> bool {
+        let lessons = &self.lessons;
+        lessons.place.is_some_and(|(lesson, _)| lessons.unfinished(lesson).is_some())
+    }
+
+    /// Whether the script is another one than the questions are about.
+    pub fn asks_about_other(&self) -> bool {
+        let step = self.lessons.step().filter(|_| !self.lessons.bets.is_empty());
+        step.is_some_and(|step| step.start() != *self.text)
+    }
+
+    /// The end of the address of the lesson that the reader is in.
+    pub(super) fn lesson_fragment(&self) -> Option<String> {
+        let (lesson, _) = self.lessons.place?;
+        match &self.lessons.own {
+            Some((text, _)) => link::encode_exact(text).ok(),
+            None => Some(format!("#{LESSON}{}", lesson + 1)),
+        }
+    }
+
+    /// That address with the reader's step and answers, so that a reload finds them again.
+    pub(super) fn lesson_address(&self) -> Option<String> {
+        let (fragment, lessons) = (self.lesson_fragment()?, &self.lessons);
+        let (lesson, step) = lessons.place?;
+        let number = |guess: &Option<usize>| guess.map_or(String::new(), |it| (it + 1).to_string());
+        let answers = lessons.guesses.iter().map(number).collect::<Vec<_>>().join(",");
+        Some(match answers.trim_end_matches(',') {
+            _ if lessons.own.is_some() => fragment,
+            "" if step == 0 && lessons.unfinished(lesson).unwrap_or(0) == 0 => fragment,
+            "" => format!("{fragment}{STEP}{}", step + 1),
+            answers => format!("{fragment}{STEP}{}{ANSWERS}{answers}", step + 1),
+        })
+    }
+
+    /// Shows what was there before the lessons; after a reload, the reader's last script.
+    fn return_from_lessons(&mut self) {
+        let last = self.library.scripts().first().map(|script| script.id);
+        let before = self.lessons.before.take();
+        let time = before.as_ref().map(|(.., time)| *time);
+        match (before, last) {
+            (Some((_, Origin::Own(id), _)), _) | (None, Some(id)) => self.open_own(id),
+            (Some((text, origin, _)), _) => match engine::preset_of(&text) {
+                Some(preset) => self.load_preset(preset.id),
+                None => self.bring(text.to_string(), origin),
+            },
+            (None, None) => self.load_preset(engine::first_preset().id),
+        }
+        if let Some(time) = time {
+            self.arrival = Some(Arrival::at(Some(time)));
+        }
+    }
+
+    fn go_to_lesson(&mut self, place: (usize, usize)) {
+        if self.lessons.place.replace(place).is_none() && self.keeping.origin != Origin::Lesson {
+            self.keep();
+            self.lessons.before = Some((self.text.clone(), self.keeping.origin, self.time));
+        }
+        let Some(step) = self.lessons.step() else { return };
+        let (bets, has_goal) = (engine::bets(step, self.lang), !step.goal.is_empty());
+        if bets.is_empty() && !has_goal && !step.script.is_empty() {
+            self.finish_step();
+        }
+        self.lessons.guesses = vec![None; bets.len()];
+        self.lessons.bets = bets;
+        (self.lessons.hints, self.lessons.is_solved) = (0, false);
+        self.tab = if has_goal { Tab::Script } else { Tab::Cluster };
+        let key = self.lessons.draft_key();
+        let draft = self.lessons.drafts.iter().find(|(of, _)| Some(*of) == key);
+        let start = || self.lessons.step().map(Step::start);
+        self.set_lesson_script(draft.map(|(_, script)| script.to_string()).or_else(start));
+        // Before the reader has guessed, the cluster is as it was at first.
+        let guesses = self.lessons.is_guessing();
+        self.arrival = Some(Arrival::at(guesses.then_some(Time::ZERO)));
+    }
+
+    /// Keeps what the reader has made of the script of this step. `None` is the script as it was.
+    pub(super) fn keep_draft(&mut self, script: Option<AttrValue>) {
+        let lessons = &mut self.lessons;
+        let Some(place) = lessons.draft_key() else { return };
+        let start = lessons.step().map(Step::start).unwrap_or_default();
+        lessons.drafts.retain(|(of, _)| *of != place);
+        lessons.drafts.extend(script.filter(|it| **it != *start).map(|it| (place, it)));
+        self.effects.push(lessons.save());
+    }
+
+    fn set_lesson_script(&mut self, text: Option<String>) {
+        if let Some(text) = text {
+            self.bad_link = None;
+            self.bring(text, Origin::Lesson);
+        }
+    }
+
+    /// The first answer counts. After the last one, the page goes to where the run answers.
+    fn guess(&mut self, bet: usize, choice: usize) {
+        if let Some(guess) = self.lessons.guesses.get_mut(bet) {
+            guess.get_or_insert(choice);
+        }
+        if let Some(time) = self.answered() {
+            self.seek(time);
+        }
+    }
+
+    /// Once all questions have answers: the instant at which the run answers the last one. That
+    /// finishes a step without a goal.
+    fn answered(&mut self) -> Option<Time> {
+        let bet = self.lessons.bets.last().filter(|_| !self.lessons.is_guessing())?;
+        // The page goes no further than to the end of the run.
+        let time = bet.time.unwrap_or(Time(u64::MAX));
+        if self.lessons.step()?.goal.is_empty() {
+            self.finish_step();
+        }
+        Some(time)
+    }
+
+    /// What the reader's script must reach. Empty if there is only something to see.
+    pub fn goals(&self) -> Vec<Goal> {
+        let Some(step) = self.lessons.step() else { return Vec::new() };
+        let done = self.done.as_ref().filter(|_| !self.is_stale());
+        let verdicts = done.map_or(&[][..], |done| &done.verdicts);
+        let keeps_failures = step.keeps_failures(&self.text).unwrap_or_default();
+        let goal = |goal: engine::Goal| {
+            let verdict = verdicts.iter().find(|verdict| verdict.text == goal.code);
+            let found = verdict.filter(|verdict| !verdict.held);
+            let found = found.map(|it| goal.found(&it.found, self.lang));
+            Goal {
+                text: goal.sentence.into(),
+                is_met: match goal.code.is_empty() {
+                    true => keeps_failures,
+                    false => verdict.is_some_and(|verdict| verdict.held),
+                },
+                code: goal.code.into(),
+                found: found.unwrap_or_default().into(),
+            }
+        };
+        step.goals(self.lang).into_iter().map(goal).collect()
+    }
+
+    /// A run is done: it may meet the goal.
+    pub(super) fn examine_lesson(&mut self) {
+        if !Goal::are_reached(&self.goals()) {
+            return;
+        }
+        self.finish_step();
+        if !self.lessons.is_solved {
+            // The lesson can be out of sight while the reader writes.
+            self.say(self.texts().lesson_reached.to_owned(), false);
+            let next = self.lessons.next().is_some();
+            if let Some(note) = &mut self.note {
+                note.next = next;
+            }
+        }
+    }
+
+    fn finish_step(&mut self) {
+        let Some(place) = self.lessons.place else { return };
+        if self.lessons.finished.insert(self.lessons.kept(place)) {
+            self.lessons.version += 1;
+            self.effects.push(self.lessons.save());
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! What is looked at, and how.
+
+use super::State;
+use super::keeping::Origin;
+use crate::filter::Listing;
+use crate::i18n::{self, Lang, fill};
+use crate::msg::{Effect, Msg, Tab, Theme};
+use crate::shared::Shared;
+use crate::storage;
+use crate::view::Appearance;
+use highwater_protocol::PartitionId;
+
+impl State {
+    pub(super) fn show_partition(&mut self, partition: PartitionId) {
+        self.partition = partition;
+        self.comparison.chosen = None;
+        self.remember_soon();
+    }
+
+    pub(super) fn show_partition_named(&mut self, name: &str) {
+        if let Some(partition) = self.find_partition(name) {
+            self.show_partition(partition);
+        }
+    }
+
+    pub(super) fn find_partition(&self, name: &str) -> Option<PartitionId> {
+        self.done.as_ref()?.roster.find_partition(name.trim())
+    }
+
+    /// The reader chooses a language.
+    pub(super) fn choose_language(&mut self, lang: Lang) {
+        if !i18n::is_loaded(lang) {
+            return self.effects.push(Effect::LoadTexts(lang, Msg::Lang(lang)));
+        }
+        self.speak(lang);
+        self.effects.push(Effect::SaveChoice(storage::LANGUAGE.to_owned(), lang.tag().to_owned()));
+    }
+
+    /// A link asks for a language.
+    pub(super) fn speak_as_linked(&mut self, lang: Lang) {
+        match i18n::is_loaded(lang) {
+            true => self.speak(lang),
+            false => self.effects.push(Effect::LoadTexts(lang, Msg::LangOfLink(lang))),
+        }
+    }
+
+    pub(super) fn miss_texts(&mut self, lang: Lang) {
+        self.say(fill(self.texts().no_texts, &[i18n::name(lang)]), false);
+        self.effects.push(self.dress());
+    }
+
+    pub(super) fn set_shortcuts(&mut self, on: bool) {
+        self.shortcuts = on;
+        let kept = if on { "" } else { "off" };
+        self.effects.push(Effect::SaveChoice(storage::SHORTCUTS.to_owned(), kept.to_owned()));
+        self.effects.push(self.dress());
+    }
+
+    pub(super) fn show_settings(&mut self, open: bool) {
+        self.settings_folded = !open;
+        let kept = if open { "" } else { "folded" };
+        self.effects.push(Effect::SaveChoice(storage::SETTINGS.to_owned(), kept.to_owned()));
+    }
+
+    pub(super) fn set_theme(&mut self, theme: Option<Theme>) {
+        self.theme = theme;
+        let name = theme.map_or("", Theme::word);
+        self.effects.push(Effect::SaveChoice(storage::THEME.to_owned(), name.to_owned()));
+        self.effects.push(self.dress());
+    }
+
+    /// Switches to another language. An example switches too, unless the reader has changed it.
+    fn speak(&mut self, lang: Lang) {
+        let before = std::mem::replace(&mut self.lang, lang);
+        self.list_events();
+        self.effects.extend([self.dress(), self.mark()]);
+        if let Some(preset) = self.preset.filter(|preset| preset.script_in(before) == *self.text) {
+            let text = preset.script_in(lang);
+            if text != *self.text {
+                self.bring(text, Origin::Example);
+            }
+        }
+        self.translate_lessons();
+        self.rename();
+    }
+
+    pub fn appearance(&self) -> Appearance {
+        let (embed, lang, theme, shortcuts) = (self.embed, self.lang, self.theme, self.shortcuts);
+        Appearance { embed, lang, theme, shortcuts }
+    }
+
+    pub(super) fn dress(&self) -> Effect {
+        Effect::Dress(self.appearance())
+    }
+
+    /// Shows a part of the page on a narrow screen; what it holds is open there.
+    pub(super) fn show_tab(&mut self, tab: Tab) {
+        self.tab = tab;
+        self.records.open |= tab == Tab::Records;
+        self.comparison.open |= tab == Tab::Compare;
+    }
+
+    /// Looks through the facts anew.
+    pub(super) fn list_events(&mut self) {
+        let listing = self.done.as_ref().map(|done| {
+            Listing::new(done.facts(), self.filter, &self.search, done.fact_writer(self.lang))
+        });
+        self.listing = Shared::new(listing.unwrap_or_default());
+    }
+}

@@ -1,0 +1,308 @@
+//! The script: typed, loaded, changed by controls, read and run.
+
+use super::keeping::Origin;
+use super::sharing::COMPARISON;
+use super::{Arrival, Stage, State, Work};
+use crate::AttrValue;
+use crate::engine::{self, Done, Script};
+use crate::library::Library;
+use crate::msg::{Effect, Tab};
+use crate::shared::Shared;
+use highwater_protocol::Time;
+use highwater_scenario::link::{self, Link};
+use highwater_scenario::{edit, eras};
+
+impl State {
+    /// The editor's text is now `text`.
+    pub(super) fn typed(&mut self, text: String) {
+        if *self.text != *text {
+            self.follow(&text);
+            self.take(text);
+        }
+    }
+
+    /// The reader took a change of the text back, or made it again.
+    pub(super) fn stepped(&mut self, text: String) {
+        if *self.text != *text {
+            self.follow_back(&text);
+            self.take(text);
+        }
+    }
+
+    fn take(&mut self, text: String) {
+        self.text = AttrValue::from(text);
+        if self.keeping.origin == Origin::Lesson {
+            self.keep_draft(Some(self.text.clone()));
+        }
+        self.lose_hold();
+        self.bad_link = None;
+        self.outdate_note();
+        self.soon(Work::Compile);
+    }
+
+    /// Reads the text; if it can be run, begins to.
+    pub(super) fn compile(&mut self, spare: &mut dyn FnMut() -> bool) {
+        if self.is_moving() && self.job.is_some() {
+            // Something is to be seen on the way: the run under way is finished first.
+            return;
+        }
+        self.refused = None;
+        self.script = Shared::new(Script::read(&self.text));
+        let same = engine::preset_of(&self.text);
+        self.edited = same.is_none();
+        self.preset =
+            same.or(self.preset.filter(|preset| engine::is_origin_of(preset, &self.text)));
+        // The newest text alone counts: whatever runs still is of an older one.
+        self.job = None;
+        self.forget_advice();
+        self.leave_comparison(Stage::Stale);
+        self.forget_losses();
+        self.forget_decision();
+        if self.embed {
+            // The way to the full page takes the script along, whether or not it can run.
+            let _ = self.refresh_link();
+        }
+        self.effects.push(self.mark());
+        self.remember_soon();
+        if self.script.is_blank() {
+            self.done = None;
+            self.view = None;
+            self.playing = None;
+            self.preset = None;
+        } else {
+            self.begin_run();
+            self.run_more(spare);
+        }
+        self.rename();
+    }
+
+    pub(super) fn run_more(&mut self, spare: &mut dyn FnMut() -> bool) {
+        let Some(job) = &mut self.job else { return };
+        match job.carry_on(spare) {
+            Some(done) => self.show_run(done),
+            None => self.soon(Work::Run),
+        }
+    }
+
+    fn begin_run(&mut self) {
+        let first = self.arrival.as_ref().map_or(Some(self.time), |arrival| arrival.time);
+        self.job = engine::begin_run(&self.script, first, self.embed);
+    }
+
+    /// The reader stops the run under way: what was simulated so far is shown.
+    pub(super) fn stop_run(&mut self) {
+        if let Some(job) = &self.job {
+            job.shared.is_stopped.set(true);
+            self.soon(Work::Run);
+        }
+    }
+
+    pub(super) fn run_again(&mut self) {
+        self.begin_run();
+        self.soon(Work::Run);
+    }
+
+    fn show_run(&mut self, done: Done) {
+        self.job = None;
+        let done = Shared::new(done);
+        // After a change made with a control, go to the records that it loses.
+        let before = self.done.as_ref().filter(|_| std::mem::take(&mut self.acted));
+        let lost = before.and_then(|before| done.newly_lost(before));
+        let stays = self.arrival.is_none();
+        let arrival = self.arrival.take().unwrap_or(Arrival::at(Some(self.time)));
+        let is_missing = done.run.history().partition(self.partition).is_none();
+        if is_missing || !stays {
+            let wanted = arrival.partition.and_then(|name| done.roster.find_partition(&name));
+            self.partition = wanted.unwrap_or(done.written);
+            self.comparison.chosen = None;
+        }
+        let first = arrival.time.unwrap_or(done.interesting);
+        let linked = arrival.why.and_then(|place| done.asked_at(place));
+        self.done = Some(done);
+        self.list_events();
+        self.examine_lesson();
+        self.show(first);
+        self.asked = lost.or(linked).map(|asked| (self.time, asked));
+        // The address may have been written during the run.
+        self.remember_soon();
+        if self.is_moving() && self.script.text() != &*self.text {
+            return self.soon(Work::Compile);
+        }
+        self.tell_effect();
+        // The rest can take a moment, and the first picture doesn't need it.
+        self.soon(Work::Examine);
+    }
+
+    /// What the page shows first: a link's script, the reader's own that was worked on last, or the
+    /// first example.
+    pub(super) fn load_first(&mut self, opening: &super::Opening) {
+        if !opening.embed {
+            self.library = Shared::new(Library::read(&opening.scripts));
+            self.take_over(opening.saved.as_deref().unwrap_or_default());
+        }
+        if !opening.fragment.trim_start_matches('#').is_empty() {
+            return self.load_fragment(&opening.fragment);
+        }
+        match self.library.scripts().first().map(|script| script.id) {
+            Some(last) => self.open_own(last),
+            None => self.load_preset(engine::first_preset().id),
+        }
+    }
+
+    pub(super) fn load_preset(&mut self, id: &str) {
+        let Some(preset) = engine::preset(id) else { return };
+        self.arrival = Some(Arrival::at(preset.moment()));
+        self.bad_link = None;
+        // On a phone, its answer stands there.
+        self.tab = Tab::Cluster;
+        self.bring(preset.script_in(self.lang), Origin::Example);
+    }
+
+    /// Loads the script of a link; a link that cannot be read leaves the page as it is, or shows an
+    /// example if there is nothing yet.
+    pub(super) fn load_fragment(&mut self, fragment: &str) {
+        if self.open_lesson_address(fragment) || fragment.trim_start_matches('#').is_empty() {
+            return;
+        }
+        match link::decode(fragment) {
+            Ok(Link { text, view }) => {
+                self.bad_link = None;
+                let partition = view.selection.map(|it| format!("{}/{}", it.topic, it.partition));
+                self.arrival = Some(Arrival { time: view.time, partition, why: view.why });
+                if !self.embed && view.charts.iter().any(|chart| chart == COMPARISON) {
+                    (self.comparison.open, self.comparison.is_wanted) = (true, true);
+                }
+                if let Some(lang) = view.lang {
+                    self.speak_as_linked(lang);
+                }
+                self.theme = view.theme.or(self.theme);
+                self.effects.push(self.dress());
+                self.open_link(highwater_scenario::text::normalize(&text));
+            }
+            Err(why) => {
+                if self.text.is_empty() {
+                    self.load_preset(engine::first_preset().id);
+                }
+                self.bad_link = Some(why.message(self.lang));
+            }
+        }
+    }
+
+    /// Makes `text` the script, as one step that can be taken back.
+    pub(super) fn set(&mut self, text: String) {
+        if !self.editor && !self.text.is_empty() {
+            self.undo.push(self.text.clone());
+        }
+        self.overlay = None;
+        self.playing = None;
+        // Otherwise a run that is nearly over would take the instant meant for this script.
+        self.job = None;
+        self.text = AttrValue::from(text);
+        self.outdate_note();
+        self.effects.push(Effect::SetText(self.text.to_string()));
+        self.soon(Work::Compile);
+    }
+
+    /// Runs the script by the rules of another release.
+    pub(super) fn release(&mut self, version: &str) {
+        self.playing = None;
+        self.read_now();
+        if eras::release(self.script.lines_read()) != version {
+            self.change_to(&edit::set_release(&self.text, version));
+        }
+    }
+
+    /// Changes the script to `text`, and marks the changed words in the editor.
+    pub(super) fn change_to(&mut self, text: &str) {
+        let edit = engine::edit_between(&self.text, text, String::new());
+        let words = (edit.from, edit.from + edit.insert.encode_utf16().count() as u32);
+        self.change(edit);
+        self.effects.push(Effect::Point(vec![words]));
+    }
+
+    /// Reads what was typed a moment ago: a change must fit the text as it stands.
+    pub(super) fn read_now(&mut self) {
+        if self.script.text() != &*self.text {
+            self.script = Shared::new(Script::read(&self.text));
+        }
+    }
+
+    /// Changes a stretch of the script, as one step that can be taken back.
+    pub(super) fn change(&mut self, edit: engine::Edit) {
+        self.changed = AttrValue::from(engine::replaced(&self.text, &edit));
+        self.acted = true;
+        if !self.editor {
+            self.undo.push(self.text.clone());
+        }
+        self.effects.push(Effect::Replace(edit.from, edit.to, edit.insert));
+        self.typed(self.changed.to_string());
+    }
+
+    /// Marks the problems of the script in the editor.
+    pub(super) fn mark(&self) -> Effect {
+        Effect::Mark(self.script.problems(self.lang))
+    }
+
+    /// The text is another one than a control made last: what a note offers to take back is no more
+    /// the last step.
+    fn outdate_note(&mut self) {
+        if self.changed != self.text {
+            self.note.take_if(|note| note.undo || note.next);
+        }
+    }
+
+    pub(super) fn take_back(&mut self) {
+        self.note = None;
+        if self.editor {
+            self.effects.push(Effect::Undo);
+        } else if let Some(text) = self.undo.pop() {
+            let edit = engine::edit_between(&self.text, &text, String::new());
+            self.effects.push(Effect::Replace(edit.from, edit.to, edit.insert));
+            self.stepped(text.to_string());
+        }
+    }
+
+    /// Puts the editor's cursor at a line and column, counted from 1.
+    pub(super) fn jump(&mut self, line: u32, column: u32) {
+        self.tab = Tab::Script;
+        let at = engine::utf16_place(&self.text, line, column);
+        self.effects.push(Effect::Select(at, at));
+    }
+
+    /// Replaces the wrong word of a problem by the suggested one.
+    pub(super) fn correct(&mut self, from: u32) {
+        self.read_now();
+        let mut problems = self.script.problems(self.lang).into_iter();
+        let found = problems.find_map(|p| Some((p.to, p.suggestion.filter(|_| p.from == from)?)));
+        let Some((to, insert)) = found else { return };
+        let end = from + insert.encode_utf16().count() as u32;
+        self.change(engine::Edit { from, to, insert, line: String::new() });
+        self.effects.extend([Effect::Select(end, end), Effect::Point(vec![(from, end)])]);
+    }
+
+    pub(super) fn edit_script(&mut self) {
+        self.tab = Tab::Script;
+        let end = self.text.encode_utf16().count() as u32;
+        self.effects.push(Effect::Select(end, end));
+    }
+
+    pub(super) fn editor_came(&mut self, there: bool) {
+        self.editor = there;
+        if there {
+            let earlier = self.undo.drain(..).map(|text| text.to_string());
+            self.effects.push(Effect::History(earlier.collect()));
+            self.effects.extend([self.mark(), Effect::Now(self.line_now())]);
+        }
+    }
+
+    /// The line whose action came last before the instant shown; 0 for none.
+    pub(super) fn line_now(&self) -> u32 {
+        self.done.as_ref().map_or(0, |done| done.line_at(self.time))
+    }
+
+    /// Goes to the instant that a run without one would show.
+    pub(super) fn clamp(&self, time: Time) -> Time {
+        let end = self.done.as_ref().map_or(Time::ZERO, |done| done.end());
+        time.min(end)
+    }
+}

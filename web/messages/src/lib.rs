@@ -1,0 +1,17 @@
+//! What the page's interface (`web/src`) and its engine (`web/engine`) say to each other.
+//!
+//! The interface sends a [`msg::Msg`] for what the reader does, and a [`view::Query`] for each part
+//! on screen. The engine answers with a [`view::View`] for each query, and with [`msg::Effect`]s
+//! for the browser. [`wire`] turns all of these into bytes.
+
+pub mod i18n;
+pub mod library;
+pub mod msg;
+pub mod shared;
+pub mod storage;
+pub mod text;
+pub mod view;
+pub mod wire;
+
+/// A string that is cheap to clone. Yew takes it as an attribute.
+pub use implicit_clone::unsync::IString as AttrValue;

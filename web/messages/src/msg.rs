@@ -1,0 +1,303 @@
+//! What can happen to the page, and what the page then asks of the browser.
+
+use crate::i18n::Lang;
+use crate::library::{Change, ScriptId};
+use crate::view::{Appearance, Fate, Filter, Problem, Zoom};
+use highwater_protocol::{Micros, NodeId, PartitionId, Time};
+use highwater_scenario::ast::ProcessVerb;
+use serde::{Deserialize, Serialize};
+
+pub use crate::view::{Asked, Place};
+pub use highwater_scenario::edit::Control;
+pub use highwater_scenario::link::Theme;
+pub use highwater_scenario::text::FILE_MAX;
+
+/// Something happened: the reader did something, or something asked for earlier is due.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Msg {
+    Text(String),
+    /// The editor took a change back, or made it again: the text of the script is now this.
+    Stepped(String),
+    Own(Own),
+    Learn(Learn),
+    /// Stop the run under way, and show what was simulated so far.
+    StopRun,
+    RunAgain,
+    Preset(String),
+    /// Show what would have helped, and look for all of it.
+    Advise,
+    /// Replace the script by this one, which was tried against the harm at this index. A note then
+    /// says what has changed.
+    Try(usize, String),
+    /// Make a run that ends in the middle of a failure longer, and repair what it waits for.
+    RunOn,
+    /// Open the comparison with other replication schemes, or close it.
+    ShowComparison(bool),
+    /// Compare the partition of this name, whichever one the page shows.
+    ChooseCompared(String),
+    Compare,
+    StopComparing,
+    /// Look for a schedule with these failures that loses data. They are written as for `highwater
+    /// search --faults`. `true` leaves out the script's own failures.
+    FindLosses(String, bool),
+    StopFindingLosses,
+    /// Show the script that was found.
+    OpenLoss,
+    /// Look for settings that prevent what was found.
+    PreventLosses,
+    /// Write the setting at this place in their list into the script.
+    UseRemedy(usize),
+    /// Open the row that tells from when on a loss was certain, or close it.
+    ShowDecision(bool),
+    /// Open the list of what became of the records, or close it.
+    ShowRecords(bool),
+    ListRecords(Fate),
+    FindRecords(Fate),
+    MoreRecords,
+    /// Go to where the fate of some records was decided, and ask why.
+    GoToRecords(Place),
+    Fragment(String),
+    /// Add this action to the script at the instant shown, or at the one that was pointed at.
+    Act(String),
+    /// Move one end of a fault in the script to this instant; further moves are the same step.
+    Move(DragHandle, Time),
+    /// Let go of the fault that is being moved; `false` takes it back to where it was.
+    LetGo(bool),
+    ChangeFault(u32, FaultChange),
+    /// Run the script by the rules of this release of Kafka.
+    Release(String),
+    /// Give a setting of this topic or producer (empty for the cluster) another value.
+    Set(Control, String, String),
+    ShowSettings(bool),
+    /// Take back the last change of the script.
+    Undo,
+    Redo,
+    /// Show a place of the script: line and column, from 1.
+    Jump(u32, u32),
+    /// Correct the word of the problem at this place (UTF-16 code units).
+    Correct(u32),
+    Seek(Time),
+    Why(Time, Asked),
+    /// Go to the worst that came of the run, and ask why.
+    WhyWorst,
+    /// Show an instant relative to the one shown.
+    Step(Step),
+    TogglePlay,
+    /// A frame has come while playing; milliseconds by the browser's clock.
+    Frame(f64),
+    /// The page came into view, or went out of view.
+    Seen(bool),
+    /// Play at this one of [`SPEEDS`].
+    Speed(usize),
+    /// Play at the next higher speed, or at the next lower.
+    Faster(bool),
+    Partition(PartitionId),
+    /// Show the partition of this name, if there is one.
+    PartitionNamed(String),
+    Zoom(Zoom),
+    /// Show the other stretch of the logs.
+    ToggleZoom,
+    Filter(Filter),
+    Search(String),
+    /// Narrow screens: show this part of the page.
+    Tab(Tab),
+    Lang(Lang),
+    /// A link asks for this language.
+    LangOfLink(Lang),
+    /// The texts of this language could not be loaded.
+    NoTexts(Lang),
+    /// Look like this; `None` as the reader's system does.
+    Theme(Option<Theme>),
+    Shortcuts(bool),
+    Open(Option<Overlay>),
+    Share(Share),
+    Copied(bool),
+    /// The picture in this form was saved, or could not be.
+    Saved(Share, Saved),
+    /// The note of this number has been shown long enough.
+    NoteOver(u32),
+    /// Write down what a reload must find again.
+    Remember,
+    /// The full editor has come, or will not come.
+    Editor(bool),
+    EditScript,
+}
+
+/// What can happen to the reader's own scripts.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Own {
+    New,
+    Open(ScriptId),
+    /// Call it so; empty to call it by its text again.
+    Rename(ScriptId, String),
+    Delete(ScriptId),
+    /// Bring back the one deleted last.
+    Restore,
+    /// Open this text of a file: a script or a lesson.
+    Import(String),
+    /// The same from the bytes of the file.
+    ImportFile(Vec<u8>),
+    Stored(String),
+    NotStored,
+}
+
+/// What can happen in lessons.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Learn {
+    /// Open the lesson of this index, or the next unfinished one.
+    Open(Option<usize>),
+    /// The file with all lessons.
+    Loaded(String),
+    NotLoaded,
+    /// Answer the question of this index with this choice.
+    Guess(usize, usize),
+    /// Show another hint.
+    Hint,
+    /// Start the step again.
+    Reset,
+    /// Show the solution.
+    Solve,
+    Next,
+    Close,
+    /// Another page of this browser has stored this progress.
+    Stored(String),
+}
+
+/// A form in which what is shown leaves the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Share {
+    Link,
+    Html,
+    Mdx,
+    /// A picture with a link, for a page in Markdown.
+    Markdown,
+    Svg,
+    Png,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Saved {
+    File,
+    /// The page may not save files: this address holds the picture.
+    Blocked(String),
+    Failed,
+}
+
+/// What the page asks of the browser after a [`Msg`].
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Effect {
+    /// Hand [`Msg::Frame`] back at the next frame.
+    NextFrame,
+    /// Send this back after this many milliseconds.
+    After(i32, Msg),
+    /// Replace a stretch of the script (UTF-16 code units) as one step of the editor.
+    Replace(u32, u32, String),
+    /// The same, as part of the editor's last step.
+    Amend(u32, u32, String),
+    /// Replace the whole script as one step of the editor.
+    SetText(String),
+    /// The full editor has come: its undo leads back through these texts, the oldest first.
+    History(Vec<String>),
+    /// Take back the editor's last step.
+    Undo,
+    /// Do again what the editor took back.
+    Redo,
+    /// Mark these problems in the editor.
+    Mark(Vec<Problem>),
+    /// Highlight this line of the script as the present; 0 for none.
+    Now(u32),
+    /// Put the editor's cursor there (UTF-16 code units).
+    Select(u32, u32),
+    /// Show these words of the script for a moment: from and to (UTF-16 code units).
+    Point(Vec<(u32, u32)>),
+    /// Bring the part of this name into sight, once it is drawn.
+    Reveal(String),
+    /// Copy this, and hand [`Msg::Copied`] back.
+    Copy(String),
+    /// Save the charts in this form under this name, and hand [`Msg::Saved`] back.
+    SavePicture(Share, String),
+    /// Make this change to the stored scripts; hand [`Own::NotStored`] back if it cannot be stored.
+    Store(Change),
+    /// Keep a choice under this key, empty to forget it.
+    SaveChoice(String, String),
+    SetFragment(String),
+    /// What comes is another entry in the browser's history.
+    NextEntry,
+    Title(String),
+    /// Put language and appearance on the root element.
+    Dress(Appearance),
+    /// Load the texts of a language, then send this message, or [`Msg::NoTexts`] if that fails.
+    LoadTexts(Lang, Msg),
+    /// Load the lessons in a language, and hand [`Learn::Loaded`] or [`Learn::NotLoaded`] back.
+    LoadLessons(Lang),
+}
+
+/// The part of a fault that a hand can move.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct DragHandle {
+    /// The fault's line in the script, from 1.
+    pub line: u32,
+    /// Where it ends, not where it begins.
+    pub end: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum FaultChange {
+    Remove,
+    /// Something else happens to the same node.
+    Verb(ProcessVerb),
+    /// It ends by itself after this long, or not at all.
+    Length(Option<Micros>),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Step {
+    /// To the last listed event before.
+    PreviousEvent,
+    /// To the first listed event after.
+    NextEvent,
+    /// By this many microseconds.
+    By(i64),
+    Start,
+    End,
+}
+
+/// Speeds of playing, in quarters of the model's own time.
+pub const SPEEDS: [u32; 7] = [1, 2, 4, 8, 16, 32, 64];
+/// The model's own time.
+pub const SPEED_ONE: usize = 2;
+
+highwater_words::words! {
+    /// Parts of the page on a narrow screen, in the order shown.
+    #[derive(Default, Serialize, Deserialize)]
+    pub enum Tab {
+        Script = "script",
+        #[default]
+        Cluster = "cluster",
+        Charts = "charts",
+        Records = "records",
+        Compare = "compare",
+        Events = "events",
+    }
+}
+
+/// What lies over the page; one at a time.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Overlay {
+    Presets,
+    Advice,
+    Losses,
+    Why,
+    Help,
+    Legend,
+    Actions(NodeId),
+    Share,
+    Copy(Share, String),
+    Picture(String),
+    /// What can happen to anything, at this instant or the one shown.
+    AddFault(Option<Time>),
+    /// What can become of the fault on this line of the script.
+    Fault(u32),
+    /// The faults on these lines, which are too close together to show separately.
+    Bundle(Vec<u32>),
+}

@@ -1,0 +1,16 @@
+//! The keys of the browser's storage. `web/js/build.mjs` gives them to the script in `index.html`,
+//! as `KEYS`.
+
+/// Where the reader's own scripts are kept. Another form of them gets another key, so that an older
+/// page that is still open never spoils it.
+pub const SCRIPTS: &str = "highwater.scripts.1";
+/// Where a text is kept that the engine hasn't read yet. Earlier versions kept their script there.
+pub const SCRIPT: &str = "highwater.script";
+pub const LANGUAGE: &str = "highwater.language";
+/// Where it is kept that single characters are no shortcuts.
+pub const SHORTCUTS: &str = "highwater.shortcuts";
+/// Where it is kept that the controls of the settings are folded.
+pub const SETTINGS: &str = "highwater.settings";
+/// Where it is kept which steps of the lessons are finished, and what the reader wrote in them.
+pub const LESSONS: &str = "highwater.lessons";
+pub const THEME: &str = "highwater.theme";

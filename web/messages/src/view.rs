@@ -1,0 +1,159 @@
+//! What the page shows, as plain data. Each part of the page has a [`Query`], and draws the
+//! [`View`] that answers it. This module doesn't depend on the code that makes the views.
+
+mod cards;
+mod charts;
+mod events;
+mod lessons;
+mod menu;
+mod page;
+mod panels;
+mod records;
+mod script;
+mod stage;
+mod verdict;
+
+pub use cards::*;
+pub use charts::*;
+pub use events::*;
+pub use lessons::*;
+pub use menu::*;
+pub use page::*;
+pub use panels::*;
+pub use records::*;
+pub use script::*;
+pub use stage::*;
+pub use verdict::*;
+
+use crate::msg::Theme;
+use highwater_protocol::{PartitionId, Time};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+/// The data that a part of the page needs.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub enum Query {
+    #[default]
+    Nothing,
+    About,
+    Advice,
+    /// The charts in this size.
+    Charts(Size),
+    ChartsTable,
+    Clients,
+    Comparison,
+    /// The comparison as a picture of this width.
+    ComparisonChart(u32),
+    /// Completions at a place of a text, and whether the reader requested them.
+    Completions(String, u32, bool),
+    Controller,
+    Decided,
+    Events,
+    Faults,
+    FaultChoices {
+        time: Time,
+        /// The index of the chosen broker; by default the partition's leader.
+        broker: Option<usize>,
+        /// The indices of the link's ends.
+        ends: Option<[usize; 2]>,
+    },
+    /// Help on the word at a place of a text.
+    Hover(String, u32),
+    Legend,
+    Lesson,
+    Losses,
+    /// The message at a point of the picture.
+    MessageNote(MessageOptions, (f64, f64)),
+    /// The marks of a slider of this width.
+    Marks(u32),
+    /// The messages around the instant shown.
+    Messages(MessageOptions),
+    Metrics,
+    Network,
+    /// The partitions with these words in their names. The reader can have chosen a page of the
+    /// list; it counts only while the same partition is shown.
+    Overview(String, Option<(PartitionId, usize)>),
+    Page,
+    /// The partitions to choose from after typing these words.
+    Partitions(String),
+    /// The charts as an SVG document with these colours; `None` for those of the reader's system.
+    Picture(Option<Theme>),
+    Present,
+    Problems,
+    Guarantees,
+    /// The values at a point of charts of this size.
+    Readout(Size, ChartPoint),
+    Records,
+    Release,
+    /// The scripts that contain these words.
+    Scripts(String),
+    /// The settings. Includes those of this producer, if it writes to the topic shown.
+    Settings(String),
+    Stage,
+    Start,
+    State,
+    /// The tokens of a text.
+    Tokens(String),
+    Verdict,
+    Why,
+    ZooKeeper,
+}
+
+/// The answer to the [`Query`] of the same name.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub enum View {
+    #[default]
+    Nothing,
+    About(About),
+    Advice(Advice),
+    Charts(Drawing),
+    ChartsTable(ChartsTable),
+    Clients(Clients),
+    Comparison(Comparison),
+    /// A picture as SVG.
+    Picture(Rc<str>),
+    Completions(Completions),
+    Controller(Controller),
+    Decided(Decided),
+    Events(Events),
+    Faults(Vec<Fault>),
+    FaultChoices(FaultChoices),
+    Hover(Hover),
+    Legend(Legend),
+    Lesson(Box<Lesson>),
+    Losses(Losses),
+    MessageNote(MessageNote),
+    Marks(Vec<Mark>),
+    Messages(Messages),
+    Metrics(Vec<Metric>),
+    Network(Network),
+    Overview(Overview),
+    Page(Box<Page>),
+    Partitions(Partitions),
+    Present(Present),
+    Problems(Problems),
+    Guarantees(Vec<Guarantee>),
+    Readout(Readout),
+    Records(Records),
+    Release(Release),
+    Scripts(Scripts),
+    Settings(Settings),
+    Stage(Stage),
+    Start(Start),
+    State(String),
+    /// Start, end and kind of each token, in one flat list.
+    Tokens(Vec<u32>),
+    Verdict(VerdictView),
+    Why(Why),
+    ZooKeeper(ZooKeeper),
+}
+
+/// A short note about what just happened.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Note {
+    pub number: u32,
+    pub text: String,
+    pub undo: bool,
+    /// Whether it leads to the next step of a lesson.
+    pub next: bool,
+}

@@ -1,0 +1,85 @@
+//! The list of events, and explanations of them.
+
+use crate::AttrValue;
+use highwater_protocol::{FactId, NodeId, Time};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+highwater_words::words! {
+    /// Which events are listed, in the order of the menu.
+    #[derive(Default, Serialize, Deserialize)]
+    pub enum Filter {
+        #[default]
+        Key = "key",
+        Faults = "faults",
+        Isr = "isr",
+        Logs = "logs",
+        Clients = "clients",
+        All = "all",
+    }
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Events {
+    /// The number of listed events, and of all events.
+    pub count: [usize; 2],
+    pub first: usize,
+    pub rows: Vec<Rc<EventRow>>,
+    /// The number of events before `rows`, and the time of the last.
+    pub earlier: Option<(usize, Time)>,
+    /// The number of events after `rows`, and the time of the first.
+    pub later: Option<(usize, Time)>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct EventRow {
+    pub time: Time,
+    pub asked: Asked,
+    pub kind: Filter,
+    /// Whether it ends a failure.
+    pub is_recovery: bool,
+    pub sentence: String,
+    /// The reason, if there is one.
+    pub cause: Option<String>,
+}
+
+/// The place of the instant shown in the list of events.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Present {
+    pub past: usize,
+    pub time: Option<Time>,
+}
+
+/// What the reader wants explained.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Asked {
+    /// A fact: whatever explains it best.
+    Fact(FactId),
+    /// The way of a producer's record, by its number.
+    Record(NodeId, u64),
+    /// Why a producer's record was acknowledged late, by its number.
+    Delay(NodeId, u64),
+    Place(usize),
+}
+
+/// The target of a click: an instant, and what to explain there.
+pub type WhyTarget = (Time, Asked);
+
+/// One explanation, with links to the ones before and after it.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Why {
+    pub time: Time,
+    pub later: bool,
+    /// Its number, from 1, and the number of all explanations.
+    pub place: (usize, usize),
+    pub before: Option<WhyTarget>,
+    pub after: Option<WhyTarget>,
+    pub subject: String,
+    pub gist: String,
+    /// What the error of the subject means.
+    pub error: Option<AttrValue>,
+    /// The reasons in order of time.
+    pub story: Vec<(String, Option<WhyTarget>)>,
+    /// Further reading: addresses and titles.
+    pub sources: Vec<(String, String)>,
+}

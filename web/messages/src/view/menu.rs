@@ -1,0 +1,80 @@
+//! Menu entries, icons and signs, and what the signs mean.
+
+use crate::AttrValue;
+use crate::msg::Msg;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Entry {
+    /// Its name in the page's attributes, for tests and styles.
+    pub id: String,
+    pub icon: Icon,
+    pub words: String,
+    /// A short explanation; can be empty.
+    pub help: String,
+    pub msg: Msg,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Icon {
+    Play,
+    Pause,
+    Previous,
+    Next,
+    Start,
+    End,
+    Crash,
+    Power,
+    Stop,
+    Restart,
+    Cut,
+    Heal,
+    Slow,
+    Disk,
+    Share,
+    Help,
+    Language,
+    Theme,
+    Down,
+    Close,
+    Open,
+    New,
+    Edit,
+    Delete,
+    Copy,
+    Save,
+}
+
+/// A sign of the charts.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Sign {
+    /// The class in the style sheet.
+    pub class: String,
+    /// Its outline around the centre, as SVG path data.
+    pub outline: String,
+    pub open: bool,
+}
+
+/// The id of the element that must hold the samples of the charts.
+pub const LEGEND: &str = "legend";
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Legend {
+    /// SVG definitions that all samples of the charts use.
+    pub shared: String,
+    /// The marks of the charts, by heading.
+    pub charts: Vec<(AttrValue, Vec<Sample>)>,
+    /// The roles of brokers for a partition: a sign and its meaning.
+    pub statuses: Vec<(AttrValue, String)>,
+    pub above: Vec<Sign>,
+    /// The marks below the slider: a new leader, and an ISR change.
+    pub below: [Sign; 2],
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Sample {
+    pub svg: String,
+    /// Can be empty.
+    pub name: AttrValue,
+    pub text: AttrValue,
+}

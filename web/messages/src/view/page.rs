@@ -1,0 +1,75 @@
+//! The page as a whole: which parts it has, and in what state they are.
+
+use super::{Fate, Filter, Note, Refused};
+use crate::AttrValue;
+use crate::i18n::Lang;
+use crate::library::OwnScript;
+use crate::msg::{Overlay, Tab, Theme};
+use highwater_protocol::{PartitionId, Time};
+use serde::{Deserialize, Serialize};
+
+/// How the page looks and listens.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Appearance {
+    /// Whether it is in a frame of another page.
+    pub embed: bool,
+    pub lang: Lang,
+    /// Otherwise as the reader's system.
+    pub theme: Option<Theme>,
+    /// Whether single characters are shortcuts.
+    pub shortcuts: bool,
+}
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Page {
+    pub appearance: Appearance,
+    /// The name of the script.
+    pub name: AttrValue,
+    /// In a frame: the end of the address of the full page that shows the same.
+    pub link: AttrValue,
+    pub tab: Tab,
+    pub overlay: Option<Overlay>,
+    pub note: Option<Note>,
+    pub settings_folded: bool,
+    pub refused: Option<Refused>,
+    /// Why the link that the page was opened with can't be read.
+    pub bad_link: Option<String>,
+    /// Whether what is shown comes from an earlier text.
+    pub stale: bool,
+    /// Whether the script is empty, and nothing else is shown.
+    pub empty: bool,
+    /// Whether the script has errors.
+    pub errors: bool,
+    /// How far the run in progress has come, and how far it goes. `None` if it is a short one.
+    pub progress: Option<(Time, Time)>,
+    /// Why the run shown has not come to its planned end, and whether it can be run again.
+    pub cut_short: Option<(String, bool)>,
+    /// Whether the reader of a lesson still has to guess what happens in the run.
+    pub guessing: bool,
+    /// Whether the reader is in a lesson that isn't finished: nothing may give its answers away.
+    pub learning: bool,
+    pub run: Option<ShownRun>,
+    /// The reader's script, if it has changed since it was stored. Without its text, which the page
+    /// has.
+    pub unsaved: Option<OwnScript>,
+}
+
+/// The run shown, and the reader's choices on it.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ShownRun {
+    pub time: Time,
+    pub end: Time,
+    pub partition: PartitionId,
+    pub playing: bool,
+    /// An index into [`SPEEDS`](crate::msg::SPEEDS).
+    pub speed: usize,
+    /// Whether anything went wrong that a change of the script could prevent.
+    pub has_harms: bool,
+    /// Whether the list of records is open.
+    pub records: bool,
+    pub fate: Fate,
+    /// Whether the comparison is open.
+    pub comparison: bool,
+    pub filter: Filter,
+    pub search: AttrValue,
+}

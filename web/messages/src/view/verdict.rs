@@ -1,0 +1,185 @@
+//! The verdict on the run, the advice, the search for failures that lose data, and from which
+//! moment on a loss was certain.
+
+use super::Fate;
+use crate::AttrValue;
+use crate::msg::Msg;
+use highwater_protocol::Time;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct VerdictView {
+    /// `good`, `fair`, `bad` or `neutral`.
+    pub tone: AttrValue,
+    pub sentence: String,
+    pub next: Next,
+    pub acknowledged: u64,
+    /// The number of records with each bad fate.
+    pub figures: Vec<(Fate, u64)>,
+    /// Data, writes and reads.
+    pub parts: Vec<VerdictPart>,
+    /// What a reader must know besides, one sentence each.
+    pub remarks: Vec<String>,
+    /// If the run ends in the middle of a failure: the words of the button that runs on, and what
+    /// it writes.
+    pub run_on: Option<[String; 2]>,
+    /// What rolling restarts did to writes, a line each.
+    pub restarts: Vec<String>,
+    pub violated: usize,
+    pub lost: Vec<String>,
+    pub expectations: Vec<Expectation>,
+    pub edited: bool,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct VerdictPart {
+    /// `data`, `writes` or `reads`.
+    pub name: AttrValue,
+    pub tone: AttrValue,
+    /// What the first sentence leaves out, or else only the part's name.
+    pub short: String,
+    pub whole: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Next {
+    Nothing,
+    /// The script has no faults yet: offer to crash the leader.
+    Crash(Msg),
+    /// Nothing is lost: offer to explain why records were late.
+    Late,
+    /// Offer to explain the harm.
+    Learn,
+    /// Offer to look for a fix.
+    Ask,
+    /// Offer this change, which prevents the harm.
+    Prevent(Suggestion),
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Expectation {
+    pub line: u32,
+    pub text: String,
+    /// The value found, if the expectation failed.
+    pub observed: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Guarantee {
+    /// Such as `I4`.
+    pub id: AttrValue,
+    /// Whether it held; `None` if it did not, but isn't guaranteed with these settings.
+    pub kept: Option<bool>,
+    pub name: AttrValue,
+    /// What it says; if it isn't guaranteed here, a sentence with what happened.
+    pub says: AttrValue,
+    /// How often it was violated, and when first.
+    pub counted: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Advice {
+    pub tried: usize,
+    pub finished: bool,
+    pub harms: Vec<Harm>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Harm {
+    pub words: String,
+    /// The changes tried against it, the best first.
+    pub tried: Vec<Suggestion>,
+    /// How much was tried in vain, once that is known.
+    pub conclusion: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Suggestion {
+    /// The change in short form for a button, such as `acks=all`.
+    pub label: String,
+    pub words: String,
+    pub helps: Helps,
+    /// Whether a later failure can lose more records with this change.
+    pub weakens_durability: bool,
+    pub harm: usize,
+    pub script: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Helps {
+    Fully,
+    Partly,
+    Not,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Losses {
+    /// Whether a search can begin.
+    pub is_ready: bool,
+    /// Whether the script has failures of its own.
+    pub has_failures: bool,
+    pub stage: LossesStage,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum LossesStage {
+    Idle,
+    /// So many schedules were tried, of how many.
+    Running(u64, u64),
+    Done(LossesFound),
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct LossesFound {
+    /// What was found and why, or what was tried in vain.
+    pub sentences: Vec<String>,
+    /// The lines that the script found has in addition.
+    pub added: Vec<String>,
+    /// Whether it can be opened as another script.
+    pub opens: bool,
+    pub prevention: Prevention,
+}
+
+/// The search for settings that prevent a loss.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Prevention {
+    /// There is nothing to prevent.
+    Nothing,
+    Offered,
+    /// So many schedules were tried, of how many.
+    Running(u64, u64),
+    /// The settings tried, and what to say after them.
+    Done(Vec<Remedy>, Option<String>),
+}
+
+/// A setting that prevents the loss.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Remedy {
+    /// The setting in short form, such as `acks=all`.
+    pub label: String,
+    /// What it does against the loss, and what the same search found with it.
+    pub words: String,
+    /// Whether that was nothing.
+    pub is_enough: bool,
+}
+
+/// How often the harm of a run still happens if the failures after a moment change.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Decided {
+    pub open: bool,
+    pub finished: bool,
+    /// What was repeated and varied.
+    pub varied: String,
+    /// From when on it was certain, or that there is nothing to decide.
+    pub result: Option<String>,
+    /// In order of time.
+    pub moments: Vec<Moment>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Moment {
+    pub time: Time,
+    pub percent: u32,
+    /// What the script does then.
+    pub actions: String,
+}
