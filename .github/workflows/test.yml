@@ -19,6 +19,29 @@ jobs:
       - uses: Swatinem/rust-cache@v2
       - run: .ci/run
 
+  systems:
+    name: Build on ${{ matrix.runner }}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask binary
+
+  trunk:
+    name: cargo xtask test trunk
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo install --locked trunk@0.21.14
+      - run: cargo xtask test trunk
+
   site:
     name: cargo xtask test ${{ matrix.part }}
     runs-on: ubuntu-latest

@@ -34,8 +34,9 @@ impl Context {
 
 /// The version of a package in Cargo.lock.
 fn locked(lock: &str, package: &str) -> Option<String> {
-    let (_, entry) = lock.split_once(&format!("name = \"{package}\"\n"))?;
-    Some(entry.split('"').nth(1)?.to_owned())
+    let name = format!("name = \"{package}\"");
+    let version = lock.lines().skip_while(|line| *line != name).nth(1)?;
+    Some(version.split('"').nth(1)?.to_owned())
 }
 
 /// `$XDG_CACHE_HOME/highwater`, or `~/.cache/highwater`.
@@ -45,4 +46,15 @@ fn cache_folder() -> Result<PathBuf> {
     }
     let home = env::home_dir().context("neither XDG_CACHE_HOME nor a home folder is known")?;
     Ok(home.join(".cache/highwater"))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_lock_file_may_have_any_line_ends() {
+        let lock = "name = \"ab\"\nversion = \"1\"\n\nname = \"a\"\nversion = \"2\"\n";
+        for lock in [lock.to_owned(), lock.replace('\n', "\r\n")] {
+            assert_eq!(super::locked(&lock, "a").as_deref(), Some("2"));
+        }
+    }
 }

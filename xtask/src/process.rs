@@ -3,7 +3,8 @@
 use anyhow::{Context as _, Result, bail};
 use std::io::{self, BufRead, BufReader};
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::thread;
+use std::path::PathBuf;
+use std::{env, thread};
 use std::time::{Duration, Instant};
 
 /// How a command looks in messages: program and arguments.
@@ -14,6 +15,13 @@ fn shown(command: &Command) -> String {
         text.push_str(&argument.to_string_lossy());
     }
     text
+}
+
+/// The first of these programs that is on PATH. A name can be an absolute path too.
+pub fn find(names: &[&str]) -> Option<PathBuf> {
+    let folders: Vec<PathBuf> = env::split_paths(&env::var_os("PATH")?).collect();
+    let mut paths = names.iter().flat_map(|name| folders.iter().map(move |it| it.join(name)));
+    paths.find(|path| path.is_file())
 }
 
 fn spawn(command: &mut Command) -> Result<Child> {

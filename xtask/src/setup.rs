@@ -13,9 +13,11 @@ mod target;
 mod tools;
 
 use crate::context::Context;
+use crate::process;
 use crate::workshop::Workshop;
 use anyhow::{Context as _, Result, bail};
 use std::fs;
+use std::path::PathBuf;
 use std::time::Instant;
 
 /// What a command needs.
@@ -54,6 +56,17 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
         }
     }
     Ok(workshop)
+}
+
+/// The first of these programs that is on PATH. If there is none, Debian's `packages` bring it.
+///
+/// # Errors
+/// If they can't be installed, or may not be.
+pub fn program(context: &Context, names: &[&str], packages: &[&str]) -> Result<PathBuf> {
+    if process::find(names).is_none() {
+        debian::install(context, packages).with_context(|| format!("{} is missing", names[0]))?;
+    }
+    process::find(names).with_context(|| format!("{} is not on PATH", names[0]))
 }
 
 /// One step: its name and time, and on failure what it was about. `work` returns whether the thing

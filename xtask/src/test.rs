@@ -6,8 +6,8 @@ use crate::context::Context;
 use crate::package::{self, Platform};
 use crate::setup::{self, Need};
 use crate::workshop::{TARGET, Workshop};
-use crate::{page, site, size};
-use anyhow::Result;
+use crate::{page, process, site, size};
+use anyhow::{Context as _, Result};
 use std::process::Command;
 use tally::Tally;
 
@@ -20,13 +20,19 @@ pub const BROWSER_CRATES: [&str; 4] =
 pub enum Part {
     /// Formatting, lints, tidiness, unit tests, integration tests and examples in documentation
     Native,
-    /// Lints and tests of the crates for the browser, in headless Chromium
+    /// Lints and types of JavaScript; lints and tests of the crates for the browser, in Chromium
     Wasm,
     /// The page, built for release, in headless Chromium
     E2e,
     /// 10,000 random schedules, and the page with every example, lesson and theme; only if asked
     /// for, as CI does
     Long,
+    /// The first minute, a link and an embed in Firefox; only if asked for, as CI does
+    Firefox,
+    /// The same in WebKit; only if asked for, needs Debian's webkit2gtk-driver and xvfb
+    Webkit,
+    /// The page as `trunk build` makes it; only if asked for, needs Trunk
+    Trunk,
     /// The site with all documents, in headless Chromium; only if asked for
     Site,
     /// Figures in sites that other documentation tools make; only if asked for, needs Python
@@ -43,6 +49,8 @@ pub enum Part {
 /// If something cannot be set up, or a runner cannot be started.
 pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Result<bool> {
     match part {
+        Some(part @ (Part::Firefox | Part::Webkit)) => return other_browser(context, part),
+        Some(Part::Trunk) => return with_trunk(context),
         Some(Part::Site) => return whole_site(context, filter),
         Some(Part::Tools) => return other_tools(context, filter),
         Some(Part::Machines) => return several_machines(context),
@@ -57,6 +65,7 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         native(context, &mut tally)?;
     }
     if wants(Part::Wasm) {
+        javascript(&workshop, &mut tally)?;
         wasm(&workshop, &mut tally)?;
     }
     if wants(Part::E2e) {
@@ -70,6 +79,41 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
             cargo.args(["test", "--test", "guarantees", "guarantees_hold"]),
         )?;
         end_to_end(context, &workshop, Some("--long"), &mut tally)?;
+    }
+    Ok(tally.close())
+}
+
+/// Builds the page for release, and tries it in Firefox or WebKit.
+fn other_browser(context: &Context, part: Part) -> Result<bool> {
+    let workshop = setup::run(context, &[Need::Wasm, Need::Release])?;
+    let (mut test, name, program) = if part == Part::Firefox {
+        let program = setup::program(context, &["firefox-esr", "firefox"], &["firefox-esr"])?;
+        (workshop.command("node"), "firefox", program)
+    } else {
+        let program = setup::program(context, &["WebKitWebDriver"], &["webkit2gtk-driver"])?;
+        setup::program(context, &["xvfb-run"], &["xvfb", "xauth"])?;
+        let mut xvfb = workshop.command("xvfb-run");
+        xvfb.args(["--auto-servernum", "--server-args=-screen 0 1440x900x24", "node"]);
+        (xvfb, "webkit", program)
+    };
+    let mut tally = Tally::default();
+    if release(&workshop, &mut tally)? {
+        tally.tests(name, test.args(["e2e/browsers.mjs", name]).arg(program))?;
+    }
+    Ok(tally.close())
+}
+
+/// Builds the page with Trunk, and plays the first minute on it.
+fn with_trunk(context: &Context) -> Result<bool> {
+    let help = "install Trunk: `cargo install --locked trunk`, or conda-forge's `trunk`";
+    process::output(Command::new("trunk").arg("--version")).context(help)?;
+    let workshop = setup::run(context, &[Need::Wasm, Need::Browser])?;
+    let mut tally = Tally::default();
+    let mut trunk = workshop.command("trunk");
+    if tally.command("trunk build", trunk.args(["build", "--dist", "target/trunk"]))? {
+        let mut node = workshop.command("node");
+        node.args(["e2e/run.mjs", "--site", "target/trunk", "three clicks"]);
+        tally.tests("the page that it made", &mut node)?;
     }
     Ok(tally.close())
 }
@@ -133,6 +177,18 @@ fn native(context: &Context, tally: &mut Tally) -> Result<()> {
     tally.tests("native tests", cargo().args(["test", "--no-fail-fast"]))
 }
 
+fn javascript(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
+    for (name, script) in [("eslint", "eslint/bin/eslint.js"), ("tsc", "typescript/bin/tsc")] {
+        tally.command(name, workshop.command("node").arg(format!("node_modules/{script}")))?;
+    }
+    Ok(())
+}
+
+fn release(workshop: &Workshop, tally: &mut Tally) -> Result<bool> {
+    let mut build = workshop.command("node");
+    tally.command("page for release", build.args(["web/js/page.mjs", "--release"]))
+}
+
 fn wasm(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     let packages = BROWSER_CRATES.iter().flat_map(|name| ["--package", name]);
     let mut clippy = workshop.command("cargo");
@@ -167,8 +223,7 @@ fn end_to_end(
     choice: Option<&str>,
     tally: &mut Tally,
 ) -> Result<()> {
-    let mut build = workshop.command("node");
-    if !tally.command("page for release", build.args(["web/js/page.mjs", "--release"]))? {
+    if !release(workshop, tally)? {
         tally.not_run("sizes");
         tally.not_run("end to end tests");
         return Ok(());

@@ -15,9 +15,9 @@ use script_file::ScriptFile;
 use server::Server;
 use std::io::Write;
 
-/// The playground as `cargo xtask build` builds it.
+/// The playground; see `build.rs`.
 #[cfg(feature = "page")]
-static PAGE: Option<Dir> = Some(include_dir::include_dir!("$CARGO_MANIFEST_DIR/../../dist"));
+static PAGE: Option<Dir> = Some(include_dir::include_dir!("$HIGHWATER_PAGE"));
 #[cfg(not(feature = "page"))]
 static PAGE: Option<Dir> = None;
 

@@ -96,11 +96,7 @@ fn one_of(variable: &str, names: &[&str], fetched: &Path) -> Result<PathBuf> {
     if let Ok(path) = fs::read_to_string(fetched) {
         return Ok(PathBuf::from(path));
     }
-    let search: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
-    let candidates =
-        names.iter().flat_map(|name| search.iter().map(move |folder| folder.join(name)));
-    let found = candidates.into_iter().find(|path| path.is_file());
-    found.with_context(|| format!("no {} here, and {variable} is not set", names[0]))
+    process::find(names).with_context(|| format!("no {} here, and {variable} is not set", names[0]))
 }
 
 /// The major version in a program's output, such as `Chromium 156.0.8078.79 built on ..`.

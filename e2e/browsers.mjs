@@ -1,0 +1,119 @@
+// The first minute, a link and an embed in another browser than Chromium. Takes the page from dist/.
+//   node e2e/browsers.mjs firefox PROGRAM     by WebDriver BiDi
+//   node e2e/browsers.mjs webkit PROGRAM      PROGRAM is WebKitGTK's driver; it needs a display
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { setTimeout as pause } from "node:timers/promises";
+import puppeteer from "puppeteer-core";
+import { by } from "./page.mjs";
+import { serve } from "./server.mjs";
+
+/** Repeats a question until the answer is truthy. */
+async function until(what, ask) {
+  for (let tries = 0; tries < 1_200; tries += 1) {
+    const answer = await ask().catch(() => false);
+    if (answer) return answer;
+    await pause(100);
+  }
+  throw new Error(`gave up waiting for ${what}`);
+}
+
+async function firefox(executablePath) {
+  const browser = await puppeteer.launch({ browser: "firefox", executablePath, timeout: 120_000 });
+  const page = await browser.newPage();
+  await page.setViewport({ width: 1366, height: 768 });
+  return {
+    go: (url) => page.goto(url, { timeout: 120_000 }),
+    evaluate: (expression) => page.evaluate(expression),
+    click: (selector) => page.click(selector),
+    close: () => browser.close(),
+  };
+}
+
+async function webkit(program) {
+  const probe = createServer().listen(0, "127.0.0.1");
+  await once(probe, "listening");
+  const { port } = probe.address();
+  await once(probe.close(), "close");
+  const driver = spawn(program, [`--port=${port}`], { stdio: "ignore" });
+  process.on("exit", () => driver.kill());
+  async function call(path, body, method = "POST") {
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: JSON.stringify(body) });
+    const { value } = await response.json();
+    if (!response.ok) throw new Error(`${path}: ${value.error} ${value.message}`);
+    return value;
+  }
+  await until("the driver", () => call("/status", undefined, "GET"));
+  const session = `/session/${(await call("/session", { capabilities: {} })).sessionId}`;
+  await call(`${session}/window/rect`, { width: 1366, height: 860 });
+  return {
+    go: (url) => call(`${session}/url`, { url }),
+    evaluate: (expression) => call(`${session}/execute/sync`, { script: `return ${expression}`, args: [] }),
+    async click(value) {
+      const [id] = Object.values(await call(`${session}/element`, { using: "css selector", value }));
+      await call(`${session}/element/${id}/click`, {});
+    },
+    close: () => call(session, undefined, "DELETE"),
+  };
+}
+
+const [name, program] = process.argv.slice(2);
+const site = await serve("dist");
+const browser = await { firefox, webkit }[name](program);
+
+/** The text of an element, once the page has started and shows it. */
+function text(selector, document = "document") {
+  const ready = JSON.stringify(`:root:not([data-busy], :has(#placeholder)) ${selector}`);
+  return until(selector, () => browser.evaluate(`${document}.querySelector(${ready})?.textContent`));
+}
+
+async function click(selector) {
+  await text(selector);
+  await browser.click(selector);
+}
+
+const SCRIPT = "topic shared replicas=[1,2,3]\nproducer web acks=1 rate=20/s\nat 5s pause brokers 2..3 for 2s\nat 6s crash broker 1\nrun 30s\n";
+const FRAGMENT = `#p:${encodeURIComponent(SCRIPT)}`;
+
+const tests = {
+  async "three clicks lose records, explain that and keep them"() {
+    await browser.go(`${site.url}?lang=en`);
+    await click(by("crash-leader"));
+    assert.match(await text(".verdict.bad"), /10 acknowledged records were lost/);
+    await text(by("cure"));
+    await click(by("why-worst"));
+    assert.match(await text(by("why-reason")), /With acks=1 it acknowledged them/);
+    await click(by("cure"));
+    assert.match(await text(".verdict.fair"), /No acknowledged record was lost/);
+    assert.match(await text(".cm-content"), /acks=all/);
+  },
+
+  async "a link opens its script, with charts"() {
+    await browser.go("about:blank");
+    await browser.go(`${site.url}?lang=zh-CN${FRAGMENT}`);
+    assert.match(await text(".verdict.bad"), /丢失了 19 条已确认的消息/);
+    assert.match(await text(`${by("charts")} svg`), /shared\/0/);
+  },
+
+  async "an embed runs in another page"() {
+    const frame = `<iframe width="640" height="360" src="${site.url}?embed&lang=en${FRAGMENT}"></iframe>`;
+    await browser.go(site.put("host.html", `<!doctype html>${frame}`));
+    assert.match(await text(".verdict.bad", "frames[0].document"), /19 acknowledged records were lost/);
+  },
+};
+
+let failed = 0;
+for (const [title, test] of Object.entries(tests)) {
+  try {
+    await test();
+    console.log(`ok ${name}: ${title}`);
+  } catch (error) {
+    failed += 1;
+    console.log(`FAILED ${name}: ${title}\n${error.stack}`);
+  }
+}
+await browser.close();
+console.log(`${Object.keys(tests).length - failed} passed, ${failed} failed`);
+process.exit(failed > 0 ? 1 : 0);
