@@ -7,7 +7,8 @@ use highwater_protocol::Time;
 use highwater_scenario::Lang;
 use highwater_scenario::link::PLAYGROUND;
 use highwater_scenario::literal::Duration;
-use highwater_search::{Budget, FAULTS, SCHEDULES};
+use highwater_search::{Budget, FAULTS, SCHEDULES, SCHEDULES_MAX};
+use std::num::ParseIntError;
 use std::path::PathBuf;
 
 /// How a script can be named.
@@ -233,8 +234,11 @@ pub struct Search {
     /// Another number tries other schedules
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub seed: u32,
-    /// Number of threads [default: one per core]. It doesn't change the findings
-    #[arg(long, value_name = "N")]
+    /// Start at the schedule with this number, instead of the first of a seed
+    #[arg(long, value_name = "N", conflicts_with = "seed", value_parser = schedule)]
+    pub from: Option<u64>,
+    /// Number of threads, at most 256 [default: one per core]. It doesn't change the findings
+    #[arg(long, value_name = "N", value_parser = threads)]
     pub threads: Option<usize>,
     /// Try one part of the schedules, e.g. 3/100, and write its result to --out. `highwater search
     /// merge DIR` combines the parts
@@ -279,9 +283,10 @@ pub struct Conform {
     /// Print JSON with every difference
     #[arg(long)]
     pub json: bool,
-    /// Show the controller's log side by side, as recorded and as simulated
-    #[arg(long, conflicts_with_all = ["json", "strict"])]
-    pub diff: bool,
+    /// Show the controller's log side by side, as recorded and as simulated. `DIR --diff CASE`
+    /// shows only the case of that name
+    #[arg(long, value_name = "CASE", require_equals = true, conflicts_with = "json")]
+    pub diff: Option<Option<String>>,
     /// Use only this seed [default: 1 to 8, and up to 32 until one agrees]
     #[arg(long, value_name = "N")]
     pub seed: Option<u64>,
@@ -424,6 +429,20 @@ fn time(text: &str) -> Result<Time, String> {
     Duration::parse(text).map(|length| Time(length.micros)).ok_or_else(|| wanted.to_owned())
 }
 
+/// The number of a schedule, with room after it for the longest search.
+fn schedule(text: &str) -> Result<u64, String> {
+    let last = u64::MAX - 2 * SCHEDULES_MAX;
+    let number = text.parse().ok().filter(|number| *number <= last);
+    number.ok_or_else(|| format!("write a whole number from 0 to {last}"))
+}
+
+/// More threads than this gain nothing, and their stacks can use up the memory.
+const THREADS_MAX: usize = 256;
+
+fn threads(text: &str) -> Result<usize, ParseIntError> {
+    text.parse().map(|threads: usize| threads.min(THREADS_MAX))
+}
+
 fn shard(text: &str) -> Result<(u64, u64), String> {
     let parts = text.split_once('/').and_then(|(k, n)| Some((k.parse().ok()?, n.parse().ok()?)));
     let fits = |(k, n): &(u64, u64)| (1..=*n).contains(k) && *n <= 1_000_000;
@@ -436,4 +455,18 @@ fn language(tag: &str) -> Result<Lang, String> {
     let found = Lang::ALL.iter().find(|(_, known)| known.eq_ignore_ascii_case(tag));
     let known = Lang::ALL.map(|(_, tag)| tag).join(", ");
     found.map(|(lang, _)| *lang).ok_or_else(|| format!("choose one of {known}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn threads_are_capped() {
+        for (given, used) in [("3", 3), ("256", 256), ("100000", 256)] {
+            let arguments = Arguments::parse_from(["highwater", "search", "--threads", given]);
+            let Command::Search(search) = arguments.command else { panic!("it is a search") };
+            assert_eq!(search.threads, Some(used));
+        }
+    }
 }

@@ -5,15 +5,17 @@ use crate::arguments::Conform;
 use crate::failure::Failure;
 use highwater_conformance::{Case, CaseError, Difference, Outcome};
 use serde_json::{Value, json};
+use std::ffi::OsStr;
 use std::io::Write;
 use std::path::PathBuf;
 
 /// Compares every case and tells one line each; the answer is whether all passed.
 pub fn run(options: &Conform, out: &mut impl Write) -> Answer {
-    let cases = cases(&options.folders)?;
-    if options.diff {
+    if let Some(name) = &options.diff {
+        let cases = chosen(&options.folders, name.as_deref())?;
         return side_by_side(&cases, options.seed.unwrap_or(1), out);
     }
+    let cases = cases(&options.folders)?;
     let strict = options.strict;
     let mut outcomes = Vec::with_capacity(cases.len());
     for case in &cases {
@@ -60,6 +62,36 @@ fn cases(folders: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
         cases.extend(found);
     }
     Ok(cases)
+}
+
+/// The cases that `--diff` shows: the one of this name, or all.
+///
+/// `--diff` takes no value in `--diff DIR`, so the `CASE` of `DIR --diff CASE` arrives as one of
+/// the folders. It is the one that names a case in the others.
+fn chosen(folders: &[PathBuf], name: Option<&str>) -> Result<Vec<PathBuf>, Failure> {
+    let named = |folders: &[PathBuf], name: &OsStr| -> Result<Option<PathBuf>, Failure> {
+        Ok(cases(folders)?.into_iter().find(|case| case.file_name() == Some(name)))
+    };
+    let missing = |name: &OsStr| {
+        let message = format!("there is no recorded case {}", name.display());
+        Failure::new(message, "name a case by its folder, such as a1-seed-example")
+    };
+    if let Some(name) = name.map(OsStr::new) {
+        return Ok(vec![named(folders, name)?.ok_or_else(|| missing(name))?]);
+    }
+    for (index, folder) in folders.iter().enumerate() {
+        let others = [&folders[..index], &folders[index + 1..]].concat();
+        let name = folder.as_os_str();
+        if others.is_empty() || folder.file_name() != Some(name) {
+            continue;
+        }
+        match named(&others, name) {
+            Ok(Some(case)) => return Ok(vec![case]),
+            Ok(None) if !folder.exists() => return Err(missing(name)),
+            _ => {}
+        }
+    }
+    cases(folders)
 }
 
 /// Prints the recorded and the simulated log of each case side by side, then every difference.

@@ -66,7 +66,9 @@ fn search(options: &arguments::Search, lang: Lang) -> Result<Search, Failure> {
             scope.of(Space::Random { weather, features: None })
         }
     };
-    Ok(Search { findings_max: options.findings, ..search })
+    let count = search.numbers.end - search.numbers.start;
+    let numbers = options.from.map_or(search.numbers, |from| from..from + count);
+    Ok(Search { numbers, findings_max: options.findings, ..search })
 }
 
 /// What a search tries.

@@ -14,6 +14,7 @@ use serde::Serialize;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct AdviceReport {
     /// Number of the format, 1: within it, fields are never removed or redefined.
+    #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
     pub format: u32,
     /// Version of Highwater.
     pub version: String,
@@ -61,7 +62,7 @@ pub struct TrialReport {
     /// How much of the problem remains.
     pub left: Option<u64>,
     /// What got worse: `failed`, `lost`, `duplicated`, `leaderless_us`, `stalled_us`, and
-    /// `latency_p50_us` before and after.
+    /// `latency_p50_us` and `latency_p99_us` before and after.
     pub price: Option<PriceReport>,
     /// The result in words.
     pub text: String,
@@ -99,6 +100,8 @@ pub struct PriceReport {
     pub stalled_us: u64,
     /// Median latency before and after, if it rose.
     pub latency_p50_us: Option<[u64; 2]>,
+    /// 99th percentile of the latency before and after, if it rose.
+    pub latency_p99_us: Option<[u64; 2]>,
 }
 
 impl AdviceReport {
@@ -137,12 +140,13 @@ impl TrialReport {
             let (key, value) = change.setting();
             ChangedSettingReport { key, value, of: change.owner().map(str::to_owned) }
         };
+        let latency_p99_us = trial.latency_p99(advice).map(|(before, after)| [before.0, after.0]);
         TrialReport {
             changes: trial.changes.iter().map(change).collect(),
             helps: trial.helps,
             weakens_durability: trial.weakens_durability,
             left: trial.figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before)),
-            price: trial.price(advice).map(PriceReport::from),
+            price: trial.price(advice).map(|price| PriceReport { latency_p99_us, ..price.into() }),
             text: writer.trial(advice, trial),
             script: trial.script.clone(),
             link: link::encode(&trial.script, &View::default()).ok(),
@@ -150,6 +154,7 @@ impl TrialReport {
     }
 }
 
+/// Without `latency_p99_us`, which is [`Trial::latency_p99`].
 impl From<Price> for PriceReport {
     fn from(price: Price) -> PriceReport {
         let Price { failed, lost, duplicated, leaderless, stalled, latency } = price;
@@ -160,6 +165,7 @@ impl From<Price> for PriceReport {
             leaderless_us: leaderless.0,
             stalled_us: stalled.0,
             latency_p50_us: latency.map(|(before, after)| [before.0, after.0]),
+            latency_p99_us: None,
         }
     }
 }

@@ -13,6 +13,7 @@ use serde::Serialize;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ComparisonReport {
     /// Number of the format, 1: within it, fields are never removed or redefined.
+    #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
     format: u32,
     /// Version of Highwater.
     version: String,
@@ -65,6 +66,7 @@ pub struct SchemeReport {
     messages: u64,
     /// Copies needed so that acknowledged records survive f crashes: `f+1`, `2f+1`, or `-` if no
     /// number is enough.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["f+1", "2f+1", "-"])))]
     copies_needed: &'static str,
     /// Copies that have a record for certain when it is acknowledged.
     copies_at_least: Option<u16>,

@@ -62,8 +62,11 @@ pub struct PresetReport {
     /// What it shows.
     pub summary: String,
     /// Heading in the menu.
-    #[serde(with = "GroupWord")]
+    #[serde(with = "GroupWord", rename = "heading")]
     pub group: Group,
+    /// `articles` for the examples that were written for the articles, otherwise the heading.
+    #[serde(rename = "group")]
+    pub collection: Collection,
     /// Number among the scenarios of Kafka's history, such as `S9`.
     pub scenario: Option<String>,
     /// Ids of the articles' statements that it shows.
@@ -74,6 +77,49 @@ pub struct PresetReport {
     pub sources: Vec<SourceReport>,
     /// The script.
     pub script: String,
+}
+
+/// A group of examples: those written for the articles, or the others under one heading.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Group"))]
+pub enum Collection {
+    Articles,
+    Start,
+    Lost,
+    Stopped,
+    Leaders,
+    Slow,
+    History,
+}
+
+/// The examples that were written for the articles.
+const ARTICLES: [&str; 11] = [
+    "article-example",
+    "sync-vs-async",
+    "lagging-follower",
+    "min-insync-replicas",
+    "all-replicas-die",
+    "five-brokers",
+    "compare",
+    "defaults",
+    "read-from-follower",
+    "election-by-assignment",
+    "election-by-recency",
+];
+
+impl Collection {
+    fn of(preset: &Preset) -> Collection {
+        match preset.group {
+            _ if ARTICLES.contains(&preset.id) => Collection::Articles,
+            Group::Start => Collection::Start,
+            Group::Lost => Collection::Lost,
+            Group::Stopped => Collection::Stopped,
+            Group::Leaders => Collection::Leaders,
+            Group::Slow => Collection::Slow,
+            Group::History => Collection::History,
+        }
+    }
 }
 
 /// A proposal or an issue of Kafka, a thread or an article.
@@ -100,6 +146,7 @@ impl PresetReport {
             title: preset.title.get(lang).to_owned(),
             summary: preset.summary.get(lang).to_owned(),
             group: preset.group,
+            collection: Collection::of(preset),
             scenario: preset.scenario.map(str::to_owned),
             statements: preset.statements.iter().map(|id| (*id).to_owned()).collect(),
             releases: preset.releases.iter().map(|id| (*id).to_owned()).collect(),

@@ -33,7 +33,7 @@ mod zookeeper;
 
 pub use advice::{AdviceReport, ChangedSettingReport, HarmReport, PriceReport, TrialReport};
 pub use comparison::{ComparisonReport, SchemeReport};
-pub use diagnostic::{DiagnosticReport, PresetReport, SourceReport};
+pub use diagnostic::{Collection, DiagnosticReport, PresetReport, SourceReport};
 pub use metrics::MetricReport;
 pub use records::{
     Answer, AvailabilityReport, CopyReport, CutKind, CutReport, ElectionReport, Fate,
@@ -85,6 +85,7 @@ pub struct Report {
     /// `offsets`.
     pub diverged: Vec<DivergenceReport>,
     /// Number of the format, 1: within it, fields are never removed or redefined.
+    #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
     pub format: u32,
     /// Version of Highwater; another version can give another run.
     pub version: String,
@@ -246,7 +247,7 @@ pub struct ProducerReport {
     pub name: String,
     /// Topic that it writes to.
     pub topic: String,
-    /// `"0"`, `"1"` or `"all"`.
+    /// `"0"`, `"1"` or `"all"`; with Kafka 0.8 also a higher number.
     pub acks: String,
     /// Records sent; the sum of the next four.
     pub produced: u64,

@@ -61,7 +61,7 @@ pub enum SeverityWord {
 /// A heading in the menu of examples.
 #[derive(Serialize)]
 #[serde(remote = "highwater_scenario::presets::Group", rename_all = "snake_case")]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Heading"))]
 pub enum GroupWord {
     Start,
     Lost,

@@ -2,7 +2,7 @@
 
 use crate::refusal::Refusal;
 use highwater_scenario::Lang;
-use js_sys::{Array, JsString, Number, Object, Reflect};
+use js_sys::{Array, JsString, Number, Reflect};
 use serde::de::value::{Error, MapDeserializer, SeqDeserializer};
 use serde::de::{DeserializeOwned, Deserializer, Error as _, IntoDeserializer, Visitor};
 use wasm_bindgen::{JsCast, JsValue};
@@ -139,15 +139,7 @@ impl<'de> Deserializer<'de> for Argument {
         if !self.value.is_object() || Array::is_array(&self.value) {
             return Err(self.must_be("an object"));
         }
-        let keys = Object::keys(self.value.unchecked_ref::<Object>());
-        let mut keys = keys.iter().map(|key| string_of(&key));
-        if let Some(key) = keys.find(|key| !fields.contains(&key.as_str())) {
-            let help = match highwater_scenario::nearest(&key, fields.iter().copied()) {
-                Some(meant) => format!("did you mean `{meant}`?"),
-                None => format!("use {}", listed(fields, '`')),
-            };
-            return Err(Error::custom(format!("there is no option `{key}`: {help}")));
-        }
+        // Other keys are ignored, so that several calls can share one object.
         let given = fields.iter().filter_map(|&name| {
             let value = Reflect::get(&self.value, &name.into()).ok()?;
             (!value.is_null_or_undefined()).then_some((name, Argument { name, value }))

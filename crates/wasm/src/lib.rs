@@ -40,6 +40,10 @@ const TYPES: &str = include_str!("types.ts");
 #[wasm_bindgen(typescript_custom_section)]
 const ERROR: &str = include_str!("error.ts");
 
+/// Types that programs import, but that no struct has.
+#[wasm_bindgen(typescript_custom_section)]
+const ALIASES: &str = include_str!("aliases.ts");
+
 /// The version of this package, as `major.minor.patch`.
 #[wasm_bindgen]
 pub fn version() -> String {
@@ -63,7 +67,8 @@ pub fn check(text: JsString, lang: Option<JsString>) -> Result<JsValue, JsValue>
 pub fn run(text: JsString, lang: Option<JsString>) -> Result<JsValue, JsValue> {
     let mut simulation = Simulation::new(text)?;
     simulation.finish();
-    simulation.report(lang)
+    // In `scripts.map(run)`, the second argument is an index.
+    simulation.report(lang.filter(|lang| lang.as_f64().is_none()))
 }
 
 /// Runs a script to its end and explains what happened, as `highwater why --json` does.

@@ -141,13 +141,19 @@ fn typescript_types_are_those_of_the_structs() {
     expect_file![root().join("crates/wasm/src/types.ts")].assert_eq(&text);
 }
 
+/// The type of `Producer.acks` that programs rely on. The schema allows any string, because Kafka
+/// 0.8 also takes higher numbers.
+const ACKS: &str = r#""0" | "1" | "all""#;
+
 fn declaration(name: &str, schema: &Value) -> String {
     let (name, about) = (type_name(name), comment(schema, ""));
     if schema["properties"].is_null() {
         return format!("\n{about}export type {name} = {};\n", type_of(schema));
     }
+    let is_producer = name == "Producer";
     let field = |(name, field, always): (&str, &Value, bool)| {
-        let (comment, type_of) = (comment(field, "  "), type_of(field));
+        let type_of = if is_producer && name == "acks" { ACKS.to_owned() } else { type_of(field) };
+        let comment = comment(field, "  ");
         match always {
             true => format!("{comment}  {name}: {type_of};\n"),
             // A missing value is left out, never `null`.
@@ -184,7 +190,7 @@ fn type_of(schema: &Value) -> String {
     if let Some(union) = either.or(words) {
         return union;
     }
-    if schema["const"].is_string() {
+    if !schema["const"].is_null() {
         return schema["const"].to_string();
     }
     let one = |kind: &Value| match kind.as_str() {

@@ -35,6 +35,8 @@ pub struct ProducerFigures {
     pub has_stopped: bool,
     /// Latency of acknowledgements: the median.
     pub p50: Micros,
+    /// Latency of acknowledgements: the 99th percentile.
+    pub p99: Micros,
 }
 
 impl ProducerFigures {
@@ -75,6 +77,7 @@ impl Figures {
                 timed_out: outcome.timed_out,
                 pending: if is_waiting { outcome.pending } else { 0 },
                 p50: own.latency.p50,
+                p99: own.latency.p99,
             }
         });
         let partitions = ledger.partitions.iter().map(|partition| PartitionFigures {

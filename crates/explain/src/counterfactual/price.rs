@@ -27,6 +27,14 @@ impl Trial {
     pub fn price(&self, advice: &Advice) -> Option<Price> {
         Some(Price::new(advice.harm, &advice.before, self.figures.as_ref()?))
     }
+
+    /// The 99th percentile of the latency, before and with the change, of the producer that the
+    /// harm is about or the one that grew most. `None` if it grew by less than a tenth or a
+    /// millisecond, or is not known.
+    pub fn latency_p99(&self, advice: &Advice) -> Option<(Micros, Micros)> {
+        let producers = concerned(advice.harm, &advice.before, self.figures.as_ref()?);
+        most_grown(producers.map(|(before, after)| (before.p99, after.p99)))
+    }
 }
 
 impl Price {
@@ -52,11 +60,23 @@ fn longer(micros: u64) -> Micros {
 }
 
 fn latency(harm: Harm, before: &Figures, after: &Figures) -> Option<(Micros, Micros)> {
+    let producers = concerned(harm, before, after);
+    let comparable = producers.filter(|(before, after)| after.failed() >= before.failed());
+    most_grown(comparable.map(|(before, after)| (before.p50, after.p50)))
+}
+
+/// The figures, before and after, of the producer that the harm is about, or else of all.
+fn concerned<'a>(
+    harm: Harm,
+    before: &'a Figures,
+    after: &'a Figures,
+) -> impl Iterator<Item = (&'a ProducerFigures, &'a ProducerFigures)> {
     let each = before.producers.iter().zip(&after.producers).enumerate();
     let is_of_any = matches!(harm.kind, HarmKind::Leaderless | HarmKind::Unread);
-    let selected = each.filter(|(index, _)| is_of_any || *index == usize::from(harm.of));
-    let comparable = selected.filter(|(_, (before, after))| after.failed() >= before.failed());
-    let grown = comparable.map(|(_, (before, after))| (before.p50, after.p50));
-    let grown = grown.filter(|(old, new)| *new >= *old + LEAST.max(Micros(old.0 / 10)));
+    each.filter(move |(index, _)| is_of_any || *index == usize::from(harm.of)).map(|(_, pair)| pair)
+}
+
+fn most_grown(latencies: impl Iterator<Item = (Micros, Micros)>) -> Option<(Micros, Micros)> {
+    let grown = latencies.filter(|(old, new)| *new >= *old + LEAST.max(Micros(old.0 / 10)));
     grown.max_by_key(|(old, new)| *new - *old)
 }
