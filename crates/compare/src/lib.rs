@@ -26,6 +26,7 @@ mod scheme;
 mod table;
 mod tally;
 mod variants;
+mod written;
 
 #[cfg(test)]
 #[path = "../../sim/tests/common/mod.rs"]
@@ -41,6 +42,7 @@ pub use note::Note;
 pub use scheme::{CopiesNeeded, Scheme};
 pub use table::table;
 pub use tally::{Figures, STALL_MIN};
+pub use written::Written;
 
 use highwater_protocol::{NodeId, PartitionId};
 use highwater_sim::Run;
@@ -62,9 +64,14 @@ pub struct Row {
 }
 
 impl Comparison {
-    /// Runs every scheme under the schedule of `written`, a run of Kafka that has come to its end.
-    /// `None` if it has no such partition.
-    pub fn new(written: &Run, partition: PartitionId) -> Option<Comparison> {
+    /// Runs every scheme under the schedule of `written`: a run of Kafka that has come to its end,
+    /// or a schedule. `None` if it has no such partition.
+    pub fn new(written: &impl Written, partition: PartitionId) -> Option<Comparison> {
+        written.with_run(|run| Comparison::with(run, partition))
+    }
+
+    /// The same, only with a run.
+    pub fn with(written: &Run, partition: PartitionId) -> Option<Comparison> {
         let mut comparing = Comparing::new(written, partition)?;
         while !comparing.advance(u64::MAX) {}
         Some(comparing.into_found())

@@ -226,7 +226,7 @@ fn longest_latency(ledger: &Ledger) -> Micros {
 }
 
 /// What a failover takes at most after the crashed broker's session has ended.
-const FAILOVER_REST: Micros = Micros::from_millis(5_000);
+pub(crate) const FAILOVER_REST: Micros = Micros::from_millis(5_000);
 
 /// How long writes wait at most for a new leader after theirs has crashed.
 pub fn failover(schedule: &Schedule) -> Micros {

@@ -3,6 +3,7 @@
 
 pub mod assessment;
 pub mod counterfactual;
+mod deprecated;
 pub mod headline;
 pub mod message;
 pub mod rolling;

@@ -23,6 +23,7 @@ pub mod diagnostic;
 pub mod edit;
 pub mod editor;
 pub mod eras;
+pub mod expect;
 pub mod generation;
 pub mod keys;
 pub mod lex;

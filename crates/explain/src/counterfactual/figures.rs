@@ -2,6 +2,7 @@
 
 use super::{Harm, HarmKind};
 use crate::assessment::slowest;
+use crate::deprecated::patience;
 use highwater_protocol::{Micros, PartitionId};
 use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
 use highwater_sim::{Outcome, Run};
@@ -15,6 +16,9 @@ pub struct Figures {
     pub read_and_gone: u64,
     /// For each consumer, how long it got nothing from its worst partition.
     pub unread: Vec<Micros>,
+    /// How long writes can be expected to wait under the run's failures.
+    #[deprecated(since = "0.2.0", note = "`ProducerFigures::waited` is zero for a harmless wait")]
+    pub patience: Micros,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -86,7 +90,9 @@ impl Figures {
             stalled: partition.time_stalled(),
         });
         let gone = ledger.producers.iter().map(|own| own.count(RecordRun::is_read_and_gone));
+        #[expect(deprecated)]
         Figures {
+            patience: patience(run.schedule()),
             producers: producers.collect(),
             partitions: partitions.collect(),
             read_and_gone: gone.sum(),

@@ -1,8 +1,8 @@
 //! Which fact decided that an expectation did not come true.
 
 use super::{Check, error};
+use crate::ast::Measure;
 use highwater_protocol::{Event, FactId, NodeId, Time};
-use highwater_scenario::ast::Measure;
 use highwater_sim::ledger::{Ledger, RecordRun};
 use highwater_sim::{Fact, PartitionHistory, TraceEvent};
 
