@@ -7,3 +7,5 @@ function lead({ target }) {
   link.href = `docs/${lang.startsWith("zh") ? `${lang}/` : ""}${name}.html`;
 }
 for (const event of ["pointerover", "focusin", "click"]) addEventListener(event, lead, true);
+// Without this, the page hides those links while the repository has no address.
+document.documentElement.dataset.site = "";

@@ -60,6 +60,8 @@ export default defineConfig({
           for (const [name, find] of [["href", addressOf], ["src", pictureOf]]) {
             const link = token.attrGet(name);
             if (link && !/^(#|\w+:)/.test(link)) token.attrSet(name, find(link, env.path));
+            // A link that leads nowhere becomes plain text.
+            if (token.attrGet(name) === "") token.attrs.splice(token.attrIndex(name), 1);
           }
         }
       });

@@ -12,7 +12,7 @@ export const SITE = "/highwater-site/";
 
 export const root = join(import.meta.dirname, "../..");
 export const read = (file) => readFileSync(join(root, file), "utf8");
-const REPOSITORY = /^repository = "(.+)"$/m.exec(read("Cargo.toml"))[1];
+const REPOSITORY = /^repository = "(.*)"$/m.exec(read("Cargo.toml"))[1];
 const PLAYGROUND = /PLAYGROUND: &str = "(.+)"/.exec(read("crates/scenario/src/link.rs"))[1];
 
 /** Documents outside docs/. */
@@ -137,11 +137,11 @@ function fileOf(link, path) {
   return file.replaceAll("\\", "/");
 }
 
-/** Where a link in a page leads: to a page in the same language, or else to the code host. */
+/** Where a link in a page leads: to a page in the same language, or else to the code host, if there is one. */
 export function addressOf(link, path) {
   const [to, fragment = ""] = link.split(/(?=#)/);
   const file = fileOf(to, path);
-  if (!documents.includes(english(file))) return `${REPOSITORY}/blob/main/${file}`;
+  if (!documents.includes(english(file))) return REPOSITORY && `${REPOSITORY}/blob/main/${file}`;
   const { folder } = LANGUAGES.findLast(({ folder }) => path.startsWith(join(source, folder)));
   const place = folder + placeOf(file);
   // Headings of an English document have other names in its translation.

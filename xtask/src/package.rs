@@ -62,18 +62,31 @@ pub fn bind(workshop: &Workshop, profile: &str, platform: Platform) -> Result<Pa
         let mut esbuild = workshop.command("esbuild");
         esbuild.args(["crates/wasm/element/high-water.js", "--minify", "--log-level=warning"]);
         process::run(esbuild.arg(format!("--outdir={}", folder.display())))?;
-        for file in [
-            "crates/wasm/package/package.json",
-            "crates/wasm/package/node.js",
-            "LICENSE-APACHE",
-            "LICENSE-MIT",
-        ] {
+        let manifest = fs::read_to_string(workshop.root.join("crates/wasm/package/package.json"))?;
+        let manifest = with_repository(&manifest, env!("CARGO_PKG_REPOSITORY"));
+        fs::write(folder.join("package.json"), manifest)?;
+        for file in ["crates/wasm/package/node.js", "LICENSE-APACHE", "LICENSE-MIT"] {
             let from = workshop.root.join(file);
             fs::copy(&from, folder.join(from.file_name().unwrap_or_default()))?;
         }
         fs::copy(workshop.root.join("docs/javascript.md"), folder.join("README.md"))?;
     }
     Ok(folder)
+}
+
+/// A `package.json` with the repository's address, if there is one. It is edited as text, because
+/// the order of the keys in `exports` matters.
+fn with_repository(manifest: &str, address: &str) -> String {
+    if address.is_empty() {
+        return manifest.to_owned();
+    }
+    let url = format!("git+{address}.git");
+    let repository = serde_json::json!({ "type": "git", "url": url, "directory": "docs" });
+    manifest.replacen(
+        "  \"license\"",
+        &format!("  \"repository\": {repository},\n  \"license\""),
+        1,
+    )
 }
 
 /// Where cargo puts what it builds.
@@ -83,4 +96,22 @@ pub fn target_folder(workshop: &Workshop) -> Result<PathBuf> {
     let told: serde_json::Value = serde_json::from_str(&told).context("reading cargo metadata")?;
     let folder = told["target_directory"].as_str().context("cargo names no target directory")?;
     Ok(PathBuf::from(folder))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::Value;
+
+    #[test]
+    fn the_package_has_this_version_and_names_only_a_repository_that_is_set() {
+        let manifest = |address| -> Value {
+            let text = include_str!("../../crates/wasm/package/package.json");
+            serde_json::from_str(&with_repository(text, address)).expect("it is JSON")
+        };
+        assert_eq!(manifest("")["version"], env!("CARGO_PKG_VERSION"));
+        assert_eq!(manifest("")["repository"], Value::Null);
+        let url = &manifest("https://example.org/a")["repository"]["url"];
+        assert_eq!(url, "git+https://example.org/a.git");
+    }
 }

@@ -58,9 +58,10 @@ pub fn check_with(
 ) -> Vec<Verdict> {
     let verdict = |expectation: &Expectation| {
         let check = Check { expectation, run, outcome };
-        let observed = check.observe();
+        let is_reached = expectation.at.unwrap_or(run.schedule().end) <= run.now();
+        let observed = if is_reached { check.observe() } else { Observed::Unknown };
         let holds = compare(&observed, expectation.comparison, &expectation.value);
-        let decisive = if holds { None } else { check.decisive(ledger) };
+        let decisive = if holds || !is_reached { None } else { check.decisive(ledger) };
         Verdict {
             line: expectation.line,
             text: expectation.text.clone(),

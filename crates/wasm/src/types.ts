@@ -35,7 +35,7 @@ export interface Advice {
 /** What `highwater advise --json` prints. */
 export interface AdviceReport {
   /** Number of the format, 1: within it, fields are never removed or redefined. */
-  format: number;
+  format: 1;
   /** Version of Highwater. */
   version: string;
   /** Seed of the run. */
@@ -150,7 +150,7 @@ export interface ChangedSetting {
 /** What `highwater compare --json` prints. */
 export interface ComparisonReport {
   /** Number of the format, 1: within it, fields are never removed or redefined. */
-  format: number;
+  format: 1;
   /** Version of Highwater. */
   version: string;
   /** Seed of the run, as a string. */
@@ -371,14 +371,17 @@ export interface Fact {
 /** What is unusual about records. */
 export type Fate = "lost" | "late" | "unanswered" | "refused" | "in_doubt" | "duplicated" | "reordered" | "read_and_gone" | "failed_but_present" | "at_risk";
 
-/** A heading in the menu of examples. */
-export type Group = "start" | "lost" | "stopped" | "leaders" | "slow" | "history";
+/** A group of examples: those written for the articles, or the others under one heading. */
+export type Group = "articles" | "start" | "lost" | "stopped" | "leaders" | "slow" | "history";
 
 /** Whether a guarantee held. */
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
 export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread";
+
+/** A heading in the menu of examples. */
+export type Heading = "start" | "lost" | "stopped" | "leaders" | "slow" | "history";
 
 /** How much a change helps. */
 export type Helps = "fully" | "partly" | "not";
@@ -594,6 +597,8 @@ export interface Preset {
   /** What it shows. */
   summary: string;
   /** Heading in the menu. */
+  heading: Heading;
+  /** `articles` for the examples that were written for the articles, otherwise the heading. */
   group: Group;
   /** Number among the scenarios of Kafka's history, such as `S9`. */
   scenario: string | null;
@@ -621,6 +626,8 @@ export interface Price {
   stalled_us: number;
   /** Median latency before and after, if it rose. */
   latency_p50_us: [number, number] | null;
+  /** 99th percentile of the latency before and after, if it rose. */
+  latency_p99_us: [number, number] | null;
 }
 
 /** The state of a process. */
@@ -632,8 +639,8 @@ export interface Producer {
   name: string;
   /** Topic that it writes to. */
   topic: string;
-  /** `"0"`, `"1"` or `"all"`. */
-  acks: string;
+  /** `"0"`, `"1"` or `"all"`; with Kafka 0.8 also a higher number. */
+  acks: "0" | "1" | "all";
   /** Records sent; the sum of the next four. */
   produced: number;
   /** Records with a success response; with `acks=0`, records sent. */
@@ -813,7 +820,7 @@ export interface Report {
   /** Replicas that hold different committed records for good: `topic`, `partition`, `brokers` and `offsets`. */
   diverged: Divergence[];
   /** Number of the format, 1: within it, fields are never removed or redefined. */
-  format: number;
+  format: 1;
   /** Version of Highwater; another version can give another run. */
   version: string;
   /** Seed of the run, as a string. */
@@ -911,7 +918,7 @@ export interface Scheme {
   /** Messages between brokers and producers. */
   messages: number;
   /** Copies needed so that acknowledged records survive f crashes: `f+1`, `2f+1`, or `-` if no number is enough. */
-  copies_needed: string;
+  copies_needed: "f+1" | "2f+1" | "-";
   /** Copies that have a record for certain when it is acknowledged. */
   copies_at_least: number | null;
 }
@@ -1055,7 +1062,7 @@ export interface Trial {
   weakens_durability: boolean;
   /** How much of the problem remains. */
   left: number | null;
-  /** What got worse: `failed`, `lost`, `duplicated`, `leaderless_us`, `stalled_us`, and `latency_p50_us` before and after. */
+  /** What got worse: `failed`, `lost`, `duplicated`, `leaderless_us`, `stalled_us`, and `latency_p50_us` and `latency_p99_us` before and after. */
   price: Price | null;
   /** The result in words. */
   text: string;
@@ -1078,7 +1085,7 @@ export interface Unfinished {
 /** What `highwater why --json` prints. */
 export interface WhyReport {
   /** Number of the format, 1: within it, fields are never removed or redefined. */
-  format: number;
+  format: 1;
   /** Version of Highwater. */
   version: string;
   /** Seed of the run. */

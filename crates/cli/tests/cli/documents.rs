@@ -14,8 +14,8 @@ use std::thread;
 
 /// Every document: at the top, in `docs/`, and beside the recorded clusters. Lessons and stories
 /// have tests of their own in `crates/lesson`.
-fn documents() -> Vec<PathBuf> {
-    markdown(&["", "docs", "docs/protocol", "crates/conformance/cases"])
+pub fn documents() -> Vec<PathBuf> {
+    markdown(&["", "docs", "docs/protocol", "crates/conformance/cases", "releases"])
 }
 
 pub fn markdown(folders: &[impl AsRef<Path>]) -> Vec<PathBuf> {
@@ -228,25 +228,6 @@ fn the_readme_tells_the_truth() {
         assert!(readme.contains(&said), "{file} does not say: {said}");
         assert!(script.contains("acks=1"));
         assert_eq!(outcome(&script.replace("acks=1", "acks=all")).0, 0);
-    }
-}
-
-/// Releases are where the documents say, and so is the image of this version.
-#[test]
-fn releases_are_named() {
-    let repository = env!("CARGO_PKG_REPOSITORY");
-    let releases = format!("({repository}/releases)");
-    let image = repository.replace("https://github.com/", "ghcr.io/");
-    let image = format!(": {image}:{}\n", env!("CARGO_PKG_VERSION"));
-    for (file, name) in [
-        ("README.md", &releases),
-        ("README.zh-CN.md", &releases),
-        ("README.zh-TW.md", &releases),
-        ("docs/ci.md", &image),
-        ("docs/ci.zh-CN.md", &image),
-    ] {
-        let text = fs::read_to_string(root().join(file)).expect("it is there");
-        assert!(text.contains(name), "{file} doesn't name {name}");
     }
 }
 

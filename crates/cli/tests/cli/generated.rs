@@ -1,5 +1,6 @@
 //! The parts of documents that are made from the code: `<!-- MARK -->PART<!-- end -->`.
 
+use crate::address::{self, REPOSITORY};
 use crate::documents::{markdown, measured};
 use crate::schema;
 use highwater_report::metrics::Metric;
@@ -35,6 +36,9 @@ pub fn renewed(text: &str, path: &Path) -> String {
             updated = updated.replace(&format!("]({start})"), &format!("]({playground})"));
         }
     }
+    if path.file_name().is_some_and(|name| name == "ci.md" || name == "ci.zh-CN.md") {
+        updated = address::with_images(&updated, REPOSITORY);
+    }
     updated
 }
 
@@ -44,6 +48,8 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
     let rows = match kind {
         // Not a real mark: CONTRIBUTING.md uses it to explain them.
         "..." => return old.to_owned(),
+        "download" => return address::download(REPOSITORY, lang),
+        "image" => return address::image_note(REPOSITORY, lang),
         "example" => return example(name, lang),
         "lessons" => return lessons(path),
         "measured" => return measured(name, old, text),
@@ -63,8 +69,11 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
 }
 
 fn lang_of(path: &Path) -> Lang {
-    let is_chinese = path.to_string_lossy().ends_with(".zh-CN.md");
-    if is_chinese { Lang::ZhHans } else { Lang::En }
+    match path.to_string_lossy() {
+        name if name.ends_with(".zh-CN.md") => Lang::ZhHans,
+        name if name.ends_with(".zh-TW.md") => Lang::ZhHant,
+        _ => Lang::En,
+    }
 }
 
 /// The example's title, as the playground's menu has it; a link as soon as others can open it.
