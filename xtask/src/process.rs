@@ -2,10 +2,10 @@
 
 use anyhow::{Context as _, Result, bail};
 use std::io::{self, BufRead, BufReader};
-use std::process::{Child, Command, ExitStatus, Stdio};
 use std::path::PathBuf;
-use std::{env, thread};
+use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
+use std::{env, thread};
 
 /// How a command looks in messages: program and arguments.
 fn shown(command: &Command) -> String {

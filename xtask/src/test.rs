@@ -207,6 +207,10 @@ fn wasm(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     let mut node = workshop.command("node");
     node.args(["--import", "./crates/wasm/tests/files.mjs", "crates/wasm/tests/example.mjs"]);
     tally.command("examples in JavaScript", node.arg(&package))?;
+    let mut cargo = Command::new("cargo");
+    cargo.current_dir(&workshop.root).env("HIGHWATER_PACKAGE", &package);
+    cargo.args(["test", "--test", "cli", "the_package_has_the_same_exports", "--", "--ignored"]);
+    tally.tests("exports of earlier releases", &mut cargo)?;
     let mut node = workshop.command("node");
     node.arg("crates/wasm/tests/packed.mjs").arg(&package).arg("target/packed");
     tally.command("package installed from its tarball", &mut node)?;

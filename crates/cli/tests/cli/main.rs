@@ -6,11 +6,13 @@
 //! `UPDATE_EXPECT=1 cargo test -p highwater-cli` writes what is expected anew: texts within these
 //! files, those of `calls/`, and the blocks in the project's documents.
 
+mod address;
 mod documents;
 mod folder;
 mod generated;
 mod ids;
 mod reading;
+mod releases;
 mod run;
 mod schema;
 mod terminal;

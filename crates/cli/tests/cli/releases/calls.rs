@@ -1,0 +1,117 @@
+//! Calls of the tool: their exit statuses, and the fields of the JSON that they print.
+
+use super::{TOOL, entries, hold, read};
+use crate::tool::root;
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Output};
+use std::sync::atomic::{AtomicU32, Ordering};
+
+/// What came of a list of calls, each a line with its exit status and its arguments.
+#[derive(Default)]
+pub struct Played<'a> {
+    /// The lines whose status was the one listed.
+    pub agreed: Vec<&'a str>,
+    pub differences: Vec<String>,
+    /// Lines such as `run.producers[].lost number`.
+    pub fields: BTreeSet<String>,
+}
+
+/// Makes the calls in a folder with `releases/files` and the record's `stored` files.
+pub fn play<'a>(tool: &Path, record: &Path, calls: impl Iterator<Item = &'a str>) -> Played<'a> {
+    static FOLDERS: AtomicU32 = AtomicU32::new(0);
+    let number = FOLDERS.fetch_add(1, Ordering::Relaxed);
+    let folder = std::env::temp_dir().join(format!("highwater-{}-{number}", std::process::id()));
+    copy(&root().join("releases/files"), &folder);
+    copy(&record.join("stored"), &folder.join("stored"));
+    let mut played = Played::default();
+    for line in calls {
+        let (status, arguments) = line.split_once(' ').expect("a status and arguments");
+        let output = call(tool, &folder, arguments);
+        if output.status.code() != status.parse().ok() {
+            played.differences.push(format!("`{arguments}` had {status}, now {}", output.status));
+            continue;
+        }
+        played.agreed.push(line);
+        if prints_json(line) {
+            let json = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+            add_fields(arguments.split(' ').next().unwrap_or_default(), &json, &mut played.fields);
+        }
+    }
+    fs::remove_dir_all(&folder).expect("it was made here");
+    played
+}
+
+pub fn call(tool: &Path, folder: &Path, arguments: &str) -> Output {
+    let cases = root().join("crates/conformance/cases");
+    let words = arguments.split(' ').map(|word| word.replace("$CASES", &cases.to_string_lossy()));
+    Command::new(tool).args(words).current_dir(folder).output().expect("the tool starts")
+}
+
+fn prints_json(call: &str) -> bool {
+    call.contains("--json") && !call.starts_with('2')
+}
+
+fn copy(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("there is room for temporary files");
+    for entry in fs::read_dir(from).expect("it is a folder") {
+        let entry = entry.expect("it can be read");
+        let (from, to) = (entry.path(), to.join(entry.file_name()));
+        if from.is_dir() {
+            copy(&from, &to);
+        } else {
+            fs::copy(from, to).expect("it can be copied");
+        }
+    }
+}
+
+fn add_fields(path: &str, value: &Value, fields: &mut BTreeSet<String>) {
+    let kind = match value {
+        Value::Null => "null",
+        Value::Bool(_) => "boolean",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+        Value::Array(items) => {
+            items.iter().for_each(|item| add_fields(&format!("{path}[]"), item, fields));
+            "array"
+        }
+        // Its keys are the errors that happened in the run.
+        Value::Object(_) if path.ends_with(".errors") => "object",
+        Value::Object(all) => {
+            all.iter().for_each(|(key, it)| add_fields(&format!("{path}.{key}"), it, fields));
+            "object"
+        }
+    };
+    fields.insert(format!("{path} {kind}"));
+}
+
+/// What is wrong with a recorded field. A run's results can change, so a field can now be `null`, or
+/// be in a list that is now empty. The schemas cover those.
+fn broken(field: &str, today: &BTreeSet<String>) -> Option<String> {
+    let (path, kind) = field.split_once(' ').expect("a path and a type");
+    let start = format!("{path} ");
+    let kinds: Vec<&str> = today.iter().filter_map(|line| line.strip_prefix(&start)).collect();
+    if kinds.is_empty() {
+        let parent = path.rsplit_once('.').filter(|_| !path.ends_with("[]"))?.0;
+        return today.contains(&format!("{parent} object")).then(|| format!("{path} is gone"));
+    }
+    let fits = kind == "null" || kinds == ["null"] || kinds.contains(&kind);
+    (!fits).then(|| format!("{path} was {kind}, now {}", kinds.join(" or ")))
+}
+
+#[test]
+fn calls_have_the_same_exit_status() {
+    hold("calls.txt", |calls, record| play(Path::new(TOOL), record, entries(calls)).differences);
+}
+
+#[test]
+fn json_has_the_same_fields() {
+    hold("fields.txt", |fields, record| {
+        let calls = read(record.join("calls.txt"));
+        let played = play(Path::new(TOOL), record, entries(&calls).filter(|it| prints_json(it)));
+        let broken = entries(fields).filter_map(|field| broken(field, &played.fields));
+        broken.chain(played.differences).collect()
+    });
+}

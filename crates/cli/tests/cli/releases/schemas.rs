@@ -1,0 +1,69 @@
+//! The JSON schemas. They also have the fields that no recorded call prints.
+
+use super::shape::{Comparison, Declarations, Flow, Member, Shape};
+use super::{hold, read};
+use crate::tool::root;
+use serde_json::Value;
+
+pub const FILES: [&str; 4] =
+    ["report.schema.json", "why.schema.json", "advise.schema.json", "compare.schema.json"];
+
+fn parse(text: &str) -> Shape {
+    let whole: Value = serde_json::from_str(text).expect("a schema is JSON");
+    shape(&whole, &whole)
+}
+
+fn shape(schema: &Value, whole: &Value) -> Shape {
+    if let Some(path) = schema["$ref"].as_str() {
+        return shape(whole.pointer(&path[1..]).expect("the schema defines it"), whole);
+    }
+    if let Some(all) = schema["anyOf"].as_array().or(schema["oneOf"].as_array()) {
+        return Shape::Either(all.iter().map(|one| shape(one, whole)).collect());
+    }
+    let values = [&schema["enum"], &schema["const"]].into_iter().find(|it| !it.is_null());
+    let one = |value: &Value| match value.as_str() {
+        _ if value.is_null() => Shape::Named("null".to_owned()),
+        _ if values.is_some() => Shape::Literal(value.to_string()),
+        Some("array") => Shape::List(Box::new(shape(&schema["items"], whole))),
+        Some("object") => object(schema, whole),
+        name => Shape::Named(name.expect("a type has a name").replace("integer", "number")),
+    };
+    match values.unwrap_or(&schema["type"]) {
+        Value::Array(all) => Shape::Either(all.iter().map(one).collect()),
+        Value::Null => panic!("no type in {schema}"),
+        single => one(single),
+    }
+}
+
+fn object(schema: &Value, whole: &Value) -> Shape {
+    let Some(fields) = schema["properties"].as_object() else {
+        return Shape::Map(Box::new(shape(&schema["additionalProperties"], whole)));
+    };
+    let member = |(key, field): (&String, &Value)| {
+        let mut required = schema["required"].as_array().into_iter().flatten();
+        let is_optional = !required.any(|name| name == key);
+        let shape = match shape(field, whole) {
+            // A missing value is left out, never `null`.
+            Shape::Either(mut all) if is_optional => {
+                all.retain(|one| *one != Shape::Named("null".to_owned()));
+                Shape::Either(all)
+            }
+            shape => shape,
+        };
+        (key.clone(), Member { shape, is_optional })
+    };
+    Shape::Object(fields.iter().map(member).collect())
+}
+
+/// Today's schemas are those in `docs`: `schemas_are_those_of_the_structs` keeps them true.
+#[test]
+fn schemas_have_the_same_fields_and_types() {
+    for file in FILES {
+        let (today, none) = (parse(&read(root().join("docs").join(file))), Declarations::new());
+        hold(file, |recorded, _| {
+            let mut comparison = Comparison { old: &none, new: &none, problems: Vec::new() };
+            comparison.compare("", &parse(recorded), &today, Flow::Out);
+            comparison.problems
+        });
+    }
+}

@@ -1,0 +1,58 @@
+//! What the page of each release stored opens today: `storage.txt` in the records of `releases/`.
+
+use highwater_web_engine::state::State;
+use highwater_web_messages::i18n::Lang;
+use highwater_web_messages::msg::{Learn, Msg, Theme};
+use highwater_web_messages::storage;
+use highwater_web_messages::wire::Opening;
+use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+
+wasm_bindgen_test_configure!(run_in_dedicated_worker);
+
+/// A line a key: the key, the stored value as JSON, and as JSON what the page must make of it.
+const RECORDS: [&str; 2] = [
+    include_str!("../../../releases/1b3b6b4/storage.txt"),
+    include_str!("../../../releases/d7591ff9/storage.txt"),
+];
+
+/// What the page makes of a stored value.
+fn opened(key: &str, value: String) -> String {
+    let open = |opening| State::open(opening).0;
+    match key {
+        storage::SCRIPT => {
+            open(Opening { saved: Some(value), ..Opening::default() }).text.to_string()
+        }
+        storage::SCRIPTS => {
+            let state = open(Opening { scripts: value, ..Opening::default() });
+            let all = state.library.scripts().iter();
+            all.map(|it| format!("{} ({}): {}", it.name, it.example, it.text)).collect()
+        }
+        storage::LESSONS => lessons(value),
+        storage::LANGUAGE => format!("{:?}", Lang::from_tag(&value).expect("it is a language")),
+        storage::THEME => format!("{:?}", Theme::from_word(&value).expect("it is a theme")),
+        // Only their presence counts.
+        storage::SHORTCUTS | storage::SETTINGS => value,
+        _ => panic!("the page no longer reads {key}"),
+    }
+}
+
+/// The finished steps, and the script with which the first lesson goes on.
+fn lessons(progress: String) -> String {
+    let (mut state, _) = State::open(Opening { lessons: progress, ..Opening::default() });
+    let steps = (0..4).flat_map(|lesson| (0..4).map(move |step| (lesson, step)));
+    let finished: Vec<_> = steps.filter(|step| state.lessons.is_finished(*step)).collect();
+    state.update(Msg::Learn(Learn::Open(Some(0))));
+    let lesson = include_str!("../../../releases/files/lesson.md");
+    state.update(Msg::Learn(Learn::Loaded(lesson.to_owned())));
+    format!("{finished:?} {}", state.text)
+}
+
+#[wasm_bindgen_test(unsupported = test)]
+fn what_releases_stored_opens() {
+    for line in RECORDS.iter().flat_map(|record| record.lines()) {
+        let columns: Vec<&str> = line.split('\t').collect();
+        let text =
+            |column: usize| serde_json::from_str::<String>(columns[column]).expect("it is JSON");
+        assert_eq!(opened(columns[0], text(1)), text(2), "{line}");
+    }
+}
