@@ -109,7 +109,7 @@ const GROUPS = {
   scripts: ["language", "settings", "errors/index", "comparison", "ci", "several-machines", "glossary"],
   embed: ["embedding", "documentation-tools", "javascript", "json"],
   kafka: ["fidelity", "kafka-bugs", "evidence", "protocol/index", "recorded-clusters"],
-  develop: ["contributing", "architecture", "voice", "security", "changelog"],
+  develop: ["contributing", "architecture", "speed", "voice", "security", "changelog"],
 };
 const named = new Set(Object.values(GROUPS).flat());
 const others = documents.map((document) => placeOf(document).replace(/\.md$/, ""));

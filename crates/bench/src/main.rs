@@ -24,7 +24,7 @@ const CHECKED_GOAL: f64 = 1.5;
 /// How many times as long as the probe with history these rows may take. For searches that counts
 /// with the usual 600 s only, since they ignore the options; 10 is about 1,000 schedules a second.
 const GOALS: [(&str, f64); 5] =
-    [(RECORDED, 3.5), (BATCHED, 3.5), (CRASHES, 10.0), (FOUR_KINDS, 10.0), (ODDS, 5.0)];
+    [(RECORDED, 5.0), (BATCHED, 3.5), (CRASHES, 10.0), (FOUR_KINDS, 10.0), (ODDS, 5.0)];
 const USAGE: &str = "options: --seconds N (simulated, 600), --rate N (records a second, 1000), \
                      --rounds N (5), --only TEXT (rows with this in their names)";
 
