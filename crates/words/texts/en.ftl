@@ -487,6 +487,8 @@ page-advice-useless =
     }
 page-advice-try = Try it
 page-advice-try-help = Makes this change in the script and runs it
+# Deprecated: only programs written against 0.1.0 read it.
+page-advice-none = No single setting prevents it.
 page-losses = Can this lose data?
 page-losses-help = Tries failures on this cluster until one loses data
 page-losses-intro = Choose how many failures there can be. The search tries them at different times and on different brokers. It can also add a burst of records.
@@ -1827,6 +1829,31 @@ verdict-head-duplicated =
 # $acks
 verdict-head-not-guaranteed = No acknowledged record was lost this time, but acks={ $acks } doesn't guarantee it.
 verdict-head-but = No acknowledged record was lost, but { $problem }.
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-lost =
+    { $count ->
+        [one] { $count } acknowledged record was lost.
+       *[other] { $count } acknowledged records were lost.
+    }
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-stopped = No acknowledged record was lost, but no write has succeeded since { $time }.
+# Deprecated: only programs written against 0.1.0 read it.
+# $time, $partition
+verdict-head-stopped-of = No acknowledged record was lost, but no write of { $partition } has succeeded since { $time }.
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-no-writes = No write succeeded.
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-failed =
+    { $count ->
+        [one] No acknowledged record was lost, but { $count } write did not succeed.
+       *[other] No acknowledged record was lost, but { $count } writes did not succeed.
+    }
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-waited = No acknowledged record was lost, but writes waited for up to { $length }.
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-good = No acknowledged record was lost.
+# Deprecated: only programs written against 0.1.0 read it.
+verdict-head-empty = No records were sent.
 verdict-lost =
     { $count ->
         [one] { $count } acknowledged record was lost

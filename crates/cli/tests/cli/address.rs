@@ -43,7 +43,7 @@ pub fn image_note(repository: &str, lang: Lang) -> String {
     .to_owned()
 }
 
-/// The page about CI with this version in every image. Jobs use the release's image if there is one.
+/// The page about CI with this version in every image. Jobs use the release's, if there is one.
 pub fn with_images(text: &str, repository: &str) -> String {
     let image = match repository.strip_prefix("https://github.com/") {
         Some(name) => format!("ghcr.io/{}:{VERSION}", name.to_lowercase()),

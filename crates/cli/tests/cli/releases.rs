@@ -9,6 +9,7 @@ mod flags;
 mod record;
 mod schemas;
 mod shape;
+mod texts;
 mod typescript;
 
 use crate::tool::root;
@@ -70,7 +71,7 @@ macro_rules! documentation {
     ($($module:ident: $release:literal),* $(,)?) => {
         $(#[allow(dead_code, deprecated)]
         mod $module {
-            include!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../releases/", $release, "/crates.rs"));
+            include!(concat!("../../../../releases/", $release, "/crates.rs"));
         })*
 
         #[test]

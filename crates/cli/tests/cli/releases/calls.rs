@@ -87,8 +87,8 @@ fn add_fields(path: &str, value: &Value, fields: &mut BTreeSet<String>) {
     fields.insert(format!("{path} {kind}"));
 }
 
-/// What is wrong with a recorded field. A run's results can change, so a field can now be `null`, or
-/// be in a list that is now empty. The schemas cover those.
+/// What is wrong with a recorded field. A run's results can change, so a field can now be `null`,
+/// or be in a list that is now empty. The schemas cover those.
 fn broken(field: &str, today: &BTreeSet<String>) -> Option<String> {
     let (path, kind) = field.split_once(' ').expect("a path and a type");
     let start = format!("{path} ");

@@ -1,0 +1,22 @@
+//! Texts that nothing shows any more, but that were public fields in a release.
+
+use highwater_words::{Lang, texts};
+
+#[test]
+fn deprecated_texts_are_there_in_every_language() {
+    for (lang, tag) in Lang::ALL {
+        let (page, verdict) = (texts(lang).page, texts(lang).verdict);
+        let all = [
+            page.advice_none,
+            verdict.head_empty,
+            verdict.head_failed,
+            verdict.head_good,
+            verdict.head_lost,
+            verdict.head_no_writes,
+            verdict.head_stopped,
+            verdict.head_stopped_of,
+            verdict.head_waited,
+        ];
+        assert!(all.iter().all(|text| !text.is_empty()), "{tag}");
+    }
+}
