@@ -27,13 +27,13 @@ use crate::AttrValue;
 use crate::engine::{Done, Job, Preset, Script};
 use crate::filter::Listing;
 use crate::i18n::{self, Lang, Texts};
+use crate::library;
 use crate::msg::{Effect, Msg, Overlay, SPEED_ONE, Share, Tab, Theme};
 use crate::shared::Shared;
 use crate::view::{Appearance, Asked, Filter, Note, Refused, Zoom};
 use crate::wire::Opening;
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::ClusterView;
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
 #[derive(Default)]

@@ -32,7 +32,9 @@ impl Browser {
         let (on, store) = (self.on.clone(), &self.store);
         match effect {
             Effect::NextFrame => clock::next_frame(move |now| on.emit(Msg::Frame(now))),
-            Effect::After(millis, msg) => clock::after(millis, move || on.emit(msg)),
+            Effect::After(millis, msg) => {
+                clock::after(millis, move || on.emit(msg));
+            }
             // What the reader has typed since counts: the engine is about to read it.
             Effect::Replace(..)
             | Effect::Amend(..)

@@ -25,7 +25,7 @@ const ALLOWED: &[(&str, &str)] = &[
         "cli",
         "words protocol sim scenario search compare explain report lesson chart conformance wasm",
     ),
-    ("web-messages", "words protocol scenario explain chart"),
+    ("web-messages", "words protocol scenario explain lesson chart"),
     (
         "web-engine",
         "words protocol sim scenario search compare explain report lesson chart web-messages",
