@@ -1,6 +1,8 @@
-//! Makes the tables of texts from `texts/*.ftl`.
-#![allow(clippy::print_stdout)] // this is how a build script speaks to Cargo
+//! Generates the tables of texts from `texts/*.ftl`.
+#![allow(clippy::print_stdout)] // Cargo reads a build script's standard output
 
+#[path = "build/generate.rs"]
+mod generate;
 #[path = "build/tables.rs"]
 mod tables;
 #[path = "build/template.rs"]
@@ -23,10 +25,10 @@ fn main() {
             let write = |name, text: String| {
                 fs::write(Path::new(&folder).join(name), text).expect("Cargo has made the folder");
             };
-            write("texts.rs", tables::code(&tables));
-            write("en.txt", tables::file(&tables, 0));
-            write("zh-Hans.txt", tables::file(&tables, 1));
-            write("zh-Hant.txt", tables::file(&tables, 2));
+            write("texts.rs", generate::code(&tables));
+            write("en.txt", generate::file(&tables, 0));
+            write("zh-Hans.txt", generate::file(&tables, 1));
+            write("zh-Hant.txt", generate::file(&tables, 2));
         }
         Err(problems) => {
             problems.iter().for_each(|problem| println!("cargo::error={problem}"));

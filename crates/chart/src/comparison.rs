@@ -9,7 +9,7 @@ use crate::pyramid::{Cache, Pyramid};
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Panel, Picture, Rect, Shape};
 use crate::text::text_width;
-use crate::words::{fill, fill_all, listed, says};
+use crate::words::{listed, says};
 use highwater_protocol::{FactId, Micros, Time};
 use highwater_sim::{History, Schedule, Series};
 use highwater_words::count as thousands;
@@ -59,7 +59,7 @@ impl Picture {
         let lengths = if frame.compact { 0.3 } else { 0.26 };
         let split = (picture.width * (1.0 - lengths)).floor();
         (picture.axis.x0, picture.axis.x1) = (MARGIN, split - GUTTER);
-        picture.title = fill(frame.words.compared, subject);
+        picture.title = frame.words.compared(subject);
         frame.picture.description = description(&frame, rows);
         let marks = actions::heights(&frame).1;
         let axis = frame.picture.axis;
@@ -107,7 +107,7 @@ fn draw_chart(frame: &mut Frame, row: &SchemeRow<'_>, strip: Rect) {
         let (left, right) = (axis.x_clamped(*from), axis.x_clamped(*to));
         let rect = Rect::from_edges(left, strip.y, right.max(left + 1.0), strip.bottom());
         let length = seconds(to.since(*from));
-        let stalled = fill(frame.words.stalled, length);
+        let stalled = frame.words.stalled(&length);
         let note = says(frame.words, frame.time_text(*from), stalled);
         frame.noted(Class::Waiting, Shape::Rect(rect), note);
     }
@@ -150,14 +150,14 @@ fn remarks(frame: &Frame, row: &SchemeRow<'_>) -> Vec<(Class, String)> {
     let acknowledged = row.acknowledged.last().map_or(0, |(_, total)| *total);
     let mut remarks = Vec::new();
     if row.lost > 0 {
-        remarks.push((Class::RefusedLabel, fill(words.lost, thousands(row.lost as i64))));
+        remarks.push((Class::RefusedLabel, words.lost(&thousands(row.lost as i64))));
     }
     let stalled: u64 = row.stalls.iter().map(|(from, to)| to.since(*from).0).sum();
     if stalled > 0 {
-        remarks.push((Class::WaitingLabel, fill(words.stalled, seconds(Micros(stalled)))));
+        remarks.push((Class::WaitingLabel, words.stalled(&seconds(Micros(stalled)))));
     }
-    let values = [thousands(acknowledged as i64), thousands(row.produced as i64)];
-    remarks.push((Class::AcknowledgedLabel, fill_all(words.acked_of, &values)));
+    let acked = words.acked_of(&thousands(acknowledged as i64), &thousands(row.produced as i64));
+    remarks.push((Class::AcknowledgedLabel, acked));
     remarks
 }
 
@@ -166,8 +166,7 @@ fn description(frame: &Frame, rows: &[SchemeRow<'_>]) -> String {
         let said = remarks(frame, row).into_iter().rev().map(|(_, said)| said);
         let said = said.reduce(|before, said| listed(frame.words, before, said));
         let (p50, p99) = row.latency.map_or(("-".into(), "-".into()), lengths);
-        let values = [row.name.clone(), said.unwrap_or_default(), p50, p99];
-        fill_all(frame.words.desc_scheme, &values)
+        frame.words.desc_scheme(&row.name, &said.unwrap_or_default(), &p50, &p99)
     });
     each.collect::<Vec<String>>().join(" ")
 }

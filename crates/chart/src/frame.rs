@@ -8,7 +8,6 @@ use crate::readout::leaderships;
 use crate::scale::{TimeAxis, ValueScale, time_label};
 use crate::scene::{Anchor, Class, Item, Panel, Picture, Rect, Shape};
 use crate::text::text_width;
-use crate::words::{fill, fill_all};
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::{History, PartitionHistory, Schedule};
 use highwater_words::{ChartTexts, count as thousands};
@@ -199,7 +198,8 @@ impl<'a> Frame<'a> {
         }
         if history.partitions.len() > 1 {
             // Names and counts of the panel of partitions led.
-            let names = [fill(self.words.brokers, history.brokers.len()), "broker 100".to_string()];
+            let names =
+                [self.words.brokers(&history.brokers.len().to_string()), "broker 100".to_string()];
             let widest = names.iter().map(|name| text_width(name, 11.0, false)).fold(0.0, f64::max);
             right = right.max(SAMPLE + 6.0 + if self.compact { 22.0 } else { widest } + 30.0);
         }
@@ -209,7 +209,7 @@ impl<'a> Frame<'a> {
 
     /// A broker's name as the gutter has room for.
     pub fn broker_name(&self, broker: NodeId) -> String {
-        if self.compact { broker.to_string() } else { fill(self.words.broker, broker) }
+        if self.compact { broker.to_string() } else { self.words.broker(&broker.to_string()) }
     }
 
     /// A partition's name in a row of its own: its number where it can be no other topic's.
@@ -231,7 +231,7 @@ impl<'a> Frame<'a> {
 
     fn title(&self) -> String {
         match self.partition {
-            Some(p) => fill(self.words.title, self.names.partition(p.partition)),
+            Some(p) => self.words.title(&self.names.partition(p.partition)),
             None => self.words.nothing.to_string(),
         }
     }
@@ -241,8 +241,7 @@ impl<'a> Frame<'a> {
         const SENTENCES_MAX: usize = 12;
         let (words, axis) = (self.words, self.picture.axis);
         let at = |time: Time| time_label(time.0, 1_000, axis.to.0.max(1_000_000));
-        let range = [at(axis.from), at(self.end)];
-        let mut sentences = vec![fill_all(words.desc_range, &range)];
+        let mut sentences = vec![words.desc_range(&at(axis.from), &at(self.end))];
         let Some(partition) = self.partition else { return sentences.remove(0) };
         let mut before = None;
         let mut more = 0;
@@ -257,21 +256,21 @@ impl<'a> Frame<'a> {
             }
             let members: Vec<String> = isr.iter().map(NodeId::to_string).collect();
             let leader = leader.map_or(words.desc_none.to_string(), |l| l.to_string());
-            let values = [at(time), leader, epoch.to_string(), members.join(", ")];
-            sentences.push(fill_all(words.desc_leader, &values));
+            let (epoch, members) = (epoch.to_string(), members.join(", "));
+            sentences.push(words.desc_leader(&at(time), &leader, &epoch, &members));
         }
         if more > 0 {
-            sentences.push(fill(words.desc_more, more));
+            sentences.push(words.desc_more(&more.to_string()));
         }
         if let Some(value) = partition.high_watermark.at(self.end) {
-            sentences.push(fill(words.desc_high_watermark, thousands(value)));
+            sentences.push(words.desc_high_watermark(&thousands(value)));
         }
         for (index, producer) in self.names.history.producers.iter().enumerate() {
             let count =
                 |series: &highwater_sim::Series| thousands(series.at(self.end).unwrap_or(0));
             let name = self.names.producer(index).to_string();
             let (acknowledged, refused) = (count(&producer.acknowledged), count(&producer.refused));
-            sentences.push(fill_all(words.desc_producer, &[name, acknowledged, refused]));
+            sentences.push(words.desc_producer(&name, &acknowledged, &refused));
         }
         sentences.join(" ")
     }
@@ -332,8 +331,7 @@ impl<'a> Frame<'a> {
 
     /// A state with the time that it lasted: `leader (5 s – 13.5 s)`.
     pub fn during(&self, what: impl ToString, from: Time, to: Time) -> String {
-        let values = [what.to_string(), self.time_text(from), self.time_text(to)];
-        fill_all(self.words.during, &values)
+        self.words.during(&what.to_string(), &self.time_text(from), &self.time_text(to))
     }
 
     /// A panel's heading, with a quieter remark after it.

@@ -5,7 +5,7 @@ mod texts;
 
 use crate::panel::replicas::label_class;
 use crate::scene::{Anchor, Class, Glyph, Item, Rect, Shape};
-use crate::words::{BANDS, Band, band_names, fill};
+use crate::words::{BANDS, band_names};
 use highwater_protocol::NodeId;
 use highwater_words::Lang;
 use texts::{Mark, SECTIONS, Text};
@@ -35,17 +35,18 @@ pub struct LegendSection {
 pub fn legend(lang: Lang) -> Vec<LegendSection> {
     let all = highwater_words::texts(lang);
     let pick = |text: Text| text(all.legend);
-    let band = |(class, _, text): &Band| LegendEntry {
-        sample: band_sample(*class, band_names(all.chart, *class).pop().unwrap_or_default()),
-        name: fill(band_names(all.chart, *class)[0], "N"),
-        text: pick(*text),
+    let band = |class: Class, text: &'static str| {
+        let names = band_names(all.chart, class, "N");
+        let letter = names.last().map_or("", String::as_str);
+        LegendEntry { sample: band_sample(class, letter), name: names[0].clone(), text }
     };
     let mark = |(mark, text): &(Mark, Text)| LegendEntry {
         sample: mark.sample(),
         name: String::new(),
         text: pick(*text),
     };
-    let bands = BANDS.iter().map(band).collect();
+    let bands = BANDS.iter().map(|(class, _, text)| band(*class, pick(*text)));
+    let bands = bands.chain([band(Class::Mixed, all.legend.mixed)]).collect();
     let mut sections = vec![LegendSection { title: all.legend.replicas_heading, entries: bands }];
     sections.extend(SECTIONS.iter().map(|(title, marks)| LegendSection {
         title: pick(*title),

@@ -1,6 +1,5 @@
 //! What things are called: the script's names, found by the history's numbers.
 
-use crate::words::{fill, fill_all};
 use highwater_protocol::message::ElectionType;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
@@ -40,40 +39,41 @@ impl<'a> Names<'a> {
     pub fn action(&self, action: &Action, more: &[NodeId]) -> [String; 2] {
         use Action::*;
         let words = self.words;
-        let named = |template: &str, name: String| [fill(template, &name), name];
-        let node = |template: &str, node: &NodeId| named(template, self.nodes(*node, more));
-        let with = |template: &str, node: &NodeId, value: String| {
+        type Text = fn(&ChartTexts, &str) -> String;
+        let named = |text: Text, name: String| [text(words, &name), name];
+        let node = |text: Text, node: &NodeId| named(text, self.nodes(*node, more));
+        let with = |text: fn(&ChartTexts, &str, &str) -> String, node: &NodeId, value: String| {
             let name = self.nodes(*node, &[]);
-            [fill_all(template, &[name.clone(), value]), name]
+            [text(words, &name, &value), name]
         };
         match action {
-            Crash(id) => node(words.crash, id),
-            PowerLoss(id) | LoseTail { node: id, .. } => node(words.power_loss, id),
-            Stop(id) => node(words.stop, id),
-            Start(id) => node(words.start, id),
-            Restart { node: id, .. } => node(words.restart, id),
-            Pause(id) => node(words.pause, id),
-            Resume(id) => node(words.resume, id),
-            Wipe(id) => node(words.wipe, id),
+            Crash(id) => node(ChartTexts::crash, id),
+            PowerLoss(id) | LoseTail { node: id, .. } => node(ChartTexts::power_loss, id),
+            Stop(id) => node(ChartTexts::stop, id),
+            Start(id) => node(ChartTexts::start, id),
+            Restart { node: id, .. } => node(ChartTexts::restart, id),
+            Pause(id) => node(ChartTexts::pause, id),
+            Resume(id) => node(ChartTexts::resume, id),
+            Wipe(id) => node(ChartTexts::wipe, id),
             FailLogDir { node, dir } => {
-                with(words.fail, node, self.log_dir(*node, *dir).to_string())
+                with(ChartTexts::fail, node, self.log_dir(*node, *dir).to_string())
             }
             ReplaceLogDir { node, dir } => {
-                with(words.replace, node, self.log_dir(*node, *dir).to_string())
+                with(ChartTexts::replace, node, self.log_dir(*node, *dir).to_string())
             }
-            Cut(link) => named(words.cut, self.link(link)),
-            Heal(link) => named(words.heal, self.link(link)),
-            CutConnections(connections) => named(words.cut, self.link(&connections.link())),
-            HealConnections(connections) => named(words.heal, self.link(&connections.link())),
+            Cut(link) => named(ChartTexts::cut, self.link(link)),
+            Heal(link) => named(ChartTexts::heal, self.link(link)),
+            CutConnections(connections) => named(ChartTexts::cut, self.link(&connections.link())),
+            HealConnections(connections) => named(ChartTexts::heal, self.link(&connections.link())),
             HealAll => [words.heal_all, words.everyone].map(str::to_string),
             Slow(link, latency) => {
                 let link = self.link(link);
-                [fill_all(words.slow, &[link.clone(), latency.to_string()]), link]
+                [words.slow(&link, &latency.to_string()), link]
             }
-            SlowDisk(id, Micros::ZERO) => node(words.usual_disk, id),
-            SlowDisk(id, latency) => with(words.slow_disk, id, latency.to_string()),
-            SlowBroker(id, 1) => node(words.usual_pace, id),
-            SlowBroker(id, factor) => with(words.slow_broker, id, factor.to_string()),
+            SlowDisk(id, Micros::ZERO) => node(ChartTexts::usual_disk, id),
+            SlowDisk(id, latency) => with(ChartTexts::slow_disk, id, latency.to_string()),
+            SlowBroker(id, 1) => node(ChartTexts::usual_pace, id),
+            SlowBroker(id, factor) => with(ChartTexts::slow_broker, id, factor.to_string()),
             ElectLeaders { election_type, .. } => {
                 let kind = match election_type {
                     ElectionType::Preferred => words.elect_preferred,
@@ -82,26 +82,26 @@ impl<'a> Names<'a> {
                 [kind, words.election].map(str::to_string)
             }
             SetTopicConfig { key, value, .. } | SetClusterConfig { key, value } => {
-                named(words.set, setting(*key, *value, words))
+                named(ChartTexts::set, setting(*key, *value, words))
             }
             Produce { producer, count, .. } => {
                 let name = self.producer(usize::from(*producer)).to_string();
-                [fill_all(words.produce, &[name, count.to_string()]), format!("+{count}")]
+                [words.produce(&name, &count.to_string()), format!("+{count}")]
             }
             SetRate { producer, interval, fraction } => {
                 let name = self.producer(usize::from(*producer)).to_string();
                 let period = interval.map(|whole| Period { whole, fraction: *fraction });
                 let rate = period.map_or(0, Period::thousandths_per_second) as f64 / 1_000.0;
-                [fill_all(words.rate, &[name, rate.to_string()]), format!("{rate}/s")]
+                [words.rate(&name, &rate.to_string()), format!("{rate}/s")]
             }
             SetConsuming { consumer, on } => {
                 let name = self.consumer(usize::from(*consumer)).to_string();
-                named(if *on { words.resume } else { words.pause }, name)
+                named(if *on { ChartTexts::resume } else { ChartTexts::pause }, name)
             }
             Reassign { topic, partition, .. } => {
-                named(words.reassign, format!("{}-{partition}", self.topic(TopicId(*topic))))
+                named(ChartTexts::reassign, format!("{}-{partition}", self.topic(TopicId(*topic))))
             }
-            CreateTopic(spec) => named(words.create, spec.name.clone()),
+            CreateTopic(spec) => named(ChartTexts::create, spec.name.clone()),
         }
     }
 
@@ -125,7 +125,7 @@ impl<'a> Names<'a> {
     fn nodes(&self, node: NodeId, more: &[NodeId]) -> String {
         if self.is_broker(node) {
             let all: Vec<String> = [node].iter().chain(more).map(NodeId::to_string).collect();
-            return fill_all(self.words.named_brokers, &[all.join(", "), all.len().to_string()]);
+            return self.words.named_brokers(&all.join(", "), &all.len().to_string());
         }
         match self.schedule.voters.contains(&node) {
             true => format!("{} {node}", self.words.controller),

@@ -7,7 +7,8 @@ use std::fmt::Display;
 /// A band of a replica's row: what it is called, and what it means.
 pub(crate) type Band = (Class, fn(&ChartTexts) -> &'static str, fn(&LegendTexts) -> &'static str);
 
-pub(crate) const BANDS: [Band; 17] = [
+/// Every band but `Class::Mixed`, whose name includes a number.
+pub(crate) const BANDS: [Band; 16] = [
     (Class::Leader, |t| t.leader, |t| t.leader),
     (Class::InSync, |t| t.in_sync, |t| t.in_sync),
     (Class::CatchingUp, |t| t.catching_up, |t| t.catching_up),
@@ -24,35 +25,38 @@ pub(crate) const BANDS: [Band; 17] = [
     (Class::Fenced, |t| t.fenced, |t| t.fenced),
     (Class::Unregistered, |t| t.unregistered, |t| t.unregistered),
     (Class::Offline, |t| t.offline, |t| t.offline),
-    (Class::Mixed, |t| t.mixed, |t| t.mixed),
 ];
 
 /// What a band of `class` is called: the longest text first, a letter last; empty for what is
-/// no band.
-pub(crate) fn band_names(words: &ChartTexts, class: Class) -> Vec<&'static str> {
+/// no band. A mixed band is named after its number of `changes`.
+pub(crate) fn band_names(words: &ChartTexts, class: Class, changes: &str) -> Vec<String> {
+    let split = |names: &str| names.split('|').map(str::to_owned).collect();
+    match class {
+        Class::Mixed => split(&words.mixed(changes)),
+        _ => split(fixed_names(words, class)),
+    }
+}
+
+/// The names of one of the [`BANDS`], separated by `|`.
+fn fixed_names(words: &ChartTexts, class: Class) -> &'static str {
     let band = BANDS.iter().find(|(band, ..)| *band == class);
-    band.map_or("", |(_, name, _)| name(words)).split('|').collect()
-}
-
-pub(crate) fn fill(template: &str, value: impl Display) -> String {
-    fill_all(template, &[value.to_string()])
-}
-
-pub(crate) fn fill_all(template: &str, values: &[String]) -> String {
-    highwater_words::fill(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
+    band.map_or("", |(_, name, _)| name(words))
 }
 
 /// `broker 1: paused`.
 pub(crate) fn says(words: &ChartTexts, name: impl Display, text: impl Display) -> String {
-    fill_all(words.says, &[name.to_string(), text.to_string()])
+    words.says(&name.to_string(), &text.to_string())
 }
 
 /// Two remarks, with a comma between them.
 pub(crate) fn listed(words: &ChartTexts, one: impl Display, other: impl Display) -> String {
-    fill_all(words.listed, &[one.to_string(), other.to_string()])
+    words.listed(&one.to_string(), &other.to_string())
 }
 
 /// What a replica's band of `class` is called, such as `paused, still in the ISR`.
 pub fn band_name(class: Class, lang: Lang) -> &'static str {
-    band_names(highwater_words::chart(lang), class)[0]
+    match class {
+        Class::Mixed => highwater_words::legend(lang).mixed,
+        _ => fixed_names(highwater_words::chart(lang), class).split('|').next().unwrap_or_default(),
+    }
 }

@@ -19,7 +19,6 @@ use gallery::{Found, Gallery};
 use highwater_chart::{Cache, Options, Picture, svg};
 use highwater_explain::Verdict;
 use highwater_explain::message::figures::count;
-use highwater_explain::message::fill;
 use highwater_report::Report;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
@@ -45,10 +44,10 @@ pub fn run(options: &Docs, lang: Lang, out: &mut impl Write) -> Answer {
     let (x, done) = (style.texts().docs, found.and(checked));
     let Counts { scripts, problems, drawn, plain } = work.counts;
     if done.is_ok() || scripts > 0 {
-        writeln!(out, "{}", fill(x.summary, &[&count(scripts), &count(problems), &count(drawn)]))?;
+        writeln!(out, "{}", x.summary(&count(scripts), &count(problems), &count(drawn)))?;
     }
     if plain > 0 && !options.check {
-        writeln!(out, "{}", fill(x.plain, &[&count(plain)]))?;
+        writeln!(out, "{}", x.plain(&count(plain)))?;
     }
     done.map(|_| problems == 0)
 }
@@ -102,7 +101,7 @@ impl<W: Write> Work<'_, W> {
                 Some(picture) => {
                     let file = gallery::beside(path, &picture);
                     if self.renew(&file, &drawing)? && !block.is_described_by(&drawing.sentence) {
-                        writeln!(self.out, "  {}", fill(x.describe, &[&drawing.sentence]))?;
+                        writeln!(self.out, "  {}", x.describe(&drawing.sentence))?;
                     }
                 }
                 None if self.options.add_pictures => {
@@ -145,7 +144,7 @@ impl<W: Write> Work<'_, W> {
         }
         for expect in failed.into_iter().filter(|_| !block.fails()) {
             let place = format!("{document}:{}", expect.line);
-            let what = fill(x.unmet, &[&expect.text, &expect.found]);
+            let what = x.unmet(&expect.text, &expect.found);
             let (first, reasons) = run::reasons(&verdict, &plan, expect);
             self.problem(&place, &what, &format!("{first}\n{}", reasons.join("\n")))?;
         }
@@ -162,21 +161,21 @@ impl<W: Write> Work<'_, W> {
             (self.style.texts().docs, file.display().to_string(), &drawing.place);
         let found = gallery::compare(file, &drawing.svg);
         if found == Found::Foreign {
-            writeln!(self.out, "{place}: {}", fill(x.foreign, &[&name]))?;
+            writeln!(self.out, "{place}: {}", x.foreign(&name))?;
             return Ok(false);
         }
         let earlier = self.gallery.claim(file, place);
         let (what, help) = match (found, earlier) {
             (Found::Same, _) => return Ok(false),
-            _ if !self.gallery.contains(file) => (fill(x.outside, &[&name]), x.outside_help),
-            (Found::Outdated, Some(earlier)) => (fill(x.shared, &[&name, &earlier]), x.shared_help),
-            (Found::Outdated, _) if self.options.check => (fill(x.outdated, &[&name]), x.renew),
-            _ if self.options.check => (fill(x.missing, &[&name]), x.renew),
+            _ if !self.gallery.contains(file) => (x.outside(&name), x.outside_help),
+            (Found::Outdated, Some(earlier)) => (x.shared(&name, &earlier), x.shared_help),
+            (Found::Outdated, _) if self.options.check => (x.outdated(&name), x.renew),
+            _ if self.options.check => (x.missing(&name), x.renew),
             _ => {
                 files::output(file, &drawing.svg, pictures::is_usual)
                     .map_err(|it| it.about(file))?;
                 self.counts.drawn += 1;
-                writeln!(self.out, "{place}: {}", fill(x.drew, &[&name]))?;
+                writeln!(self.out, "{place}: {}", x.drew(&name))?;
                 return Ok(true);
             }
         };

@@ -5,7 +5,7 @@ use crate::failure::Failure;
 use crate::run::{Checks, Ran, ran};
 use crate::source::Source;
 use highwater_explain::Verdict;
-use highwater_explain::message::{figures::short_instant, fill};
+use highwater_explain::message::figures::short_instant;
 use highwater_search::{FUTURES, odds};
 use highwater_sim::Recording;
 use highwater_words::texts;
@@ -19,7 +19,7 @@ pub fn run(source: &Source, out: &mut impl Write) -> Answer {
         return Err(Failure::new(t.odds_nothing, t.odds_nothing_help));
     };
     writeln!(out, "{}", Verdict::new(&run, lang).in_short().join(" "))?;
-    writeln!(out, "{}", fill(t.odds, &[&FUTURES.to_string()]))?;
+    writeln!(out, "{}", t.odds(&FUTURES.to_string()))?;
     for moment in &odds.moments {
         let share = format!("{}%", odds.percent(moment));
         let (time, faults) = (short_instant(moment.time), moment.faults.join(", "));
@@ -27,7 +27,7 @@ pub fn run(source: &Source, out: &mut impl Write) -> Answer {
         writeln!(out, "{}", line.trim_end())?;
     }
     if let Some(time) = odds.decided() {
-        writeln!(out, "{}", fill(t.odds_decided, &[&short_instant(time)]))?;
+        writeln!(out, "{}", t.odds_decided(&short_instant(time)))?;
     }
     Ok(true)
 }

@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::{Answer, files, progress, source, terminal};
 use highwater_lesson::is_lesson;
 use highwater_scenario::link::{self, LinkError};
-use highwater_words::{Lang, fill, texts};
+use highwater_words::{Lang, texts};
 use include_dir::Dir;
 use script_file::ScriptFile;
 use server::Server;
@@ -49,15 +49,15 @@ pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
         writeln!(out, "{address}")?;
     } else {
         let opened = open::that_detached(&address).is_ok();
-        writeln!(out, "{}", fill(if opened { x.at } else { x.by_hand }, &[&address]))?;
+        writeln!(out, "{}", if opened { x.at(&address) } else { x.by_hand(&address) })?;
         if let Some(name) = saved_to {
-            writeln!(out, "{}", fill(x.saves, &[&name]))?;
+            writeln!(out, "{}", x.saves(&name))?;
         }
         writeln!(out, "{}", x.stop)?;
     }
     out.flush()?;
     if let Some(name) = read_only {
-        terminal::complain(&(fill(x.read_only, &[&name]) + "\n"));
+        terminal::complain(&(x.read_only(&name) + "\n"));
     }
     server.run().map_err(|error| format!("can't serve the playground: {error}"))?;
     Ok(true)

@@ -27,7 +27,7 @@ pub fn is_usual(svg: &str) -> bool {
     let title = svg.split_once("</title>").map_or("", |(before, _)| before);
     let is_charts = |(lang, _): &(Lang, &str)| {
         let x = texts(*lang).chart;
-        title.ends_with(x.title.trim_start_matches("{0}")) || title.ends_with(x.nothing)
+        title.ends_with(&x.title("")) || title.ends_with(x.nothing)
     };
     is_ours(svg) && !root(svg).contains(CUSTOM) && Lang::ALL.iter().any(is_charts)
 }

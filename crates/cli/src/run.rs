@@ -9,7 +9,7 @@ use crate::source::{self, Source};
 use crate::style::Style;
 use crate::{Answer, excerpt, for_each, json, summary, terminal};
 use highwater_explain::message::figures::{count, instant, short_instant};
-use highwater_explain::message::{self, Names, fill};
+use highwater_explain::message::{self, Names};
 use highwater_explain::{Rolling, Verdict};
 use highwater_protocol::{FactId, Time};
 use highwater_report::{ExpectReport, Report};
@@ -191,8 +191,8 @@ pub fn ran(
 fn too_much(run: &Run, limit: Limit, lang: Lang) -> Failure {
     let (texts, now) = (highwater_words::texts(lang).page, short_instant(run.now()));
     match limit {
-        Limit::Events(events) => fill(texts.cut_short, &[&now, &count(events)]).into(),
-        Limit::Bytes(bytes) => fill(texts.too_large, &[&now, &count(bytes / 1_000_000)]).into(),
+        Limit::Events(events) => texts.cut_short(&now, &count(events)).into(),
+        Limit::Bytes(bytes) => texts.too_large(&now, &count(bytes / 1_000_000)).into(),
     }
 }
 

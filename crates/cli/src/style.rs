@@ -1,7 +1,6 @@
 //! How text for people is written: in which language, and whether in colours.
 
 use crate::paint::Paint;
-use highwater_explain::message::fill;
 use highwater_report::ExpectReport;
 use highwater_scenario::Lang;
 use highwater_words::Texts;
@@ -28,8 +27,8 @@ impl Style {
     pub fn expectation(self, expect: &ExpectReport) -> String {
         let (x, line) = (self.texts().summary, expect.line.to_string());
         match expect.held {
-            true => fill(x.expected, &[&line, &expect.text]),
-            false => fill(x.unmet, &[&line, &expect.text, &expect.found]),
+            true => x.expected(&line, &expect.text),
+            false => x.unmet(&line, &expect.text, &expect.found),
         }
     }
 }

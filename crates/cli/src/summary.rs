@@ -7,7 +7,6 @@ mod timeline;
 use crate::paint::Paint;
 use crate::style::{Style, pad};
 use highwater_explain::message::figures::{count, duration, instant, list, rough_duration};
-use highwater_explain::message::fill;
 use highwater_explain::message::verdict::{counted, guarantee_texts};
 use highwater_protocol::{LeaderRecoveryState, Micros, NodeId, Time};
 use highwater_report::guarantee::GuaranteeState;
@@ -16,6 +15,7 @@ use highwater_report::{
     RegistrationReport, Report,
 };
 use highwater_sim::{Process, Run};
+use highwater_words::SummaryTexts;
 use std::io::{self, Write};
 
 pub struct Extras<'a> {
@@ -41,7 +41,7 @@ pub fn write(
         writeln!(out, "{}", style.paint.bold(headline))?;
         cause.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
         if report.tone.is_harmful() {
-            writeln!(out, "  {}", fill(x.advise, &[extras.advise]))?;
+            writeln!(out, "  {}", x.advise(extras.advise))?;
         }
     }
     if !extras.restarts.is_empty() {
@@ -55,14 +55,14 @@ pub fn write(
     clients::write(report, style, out)?;
     writeln!(out)?;
     guarantees(report, run, style).iter().try_for_each(|line| writeln!(out, "{line}"))?;
-    writeln!(out, "{}", fill(x.simulated, &[&duration(Micros(report.end_us)), &report.seed]))?;
+    writeln!(out, "{}", x.simulated(&duration(Micros(report.end_us)), &report.seed))?;
     style.heading(x.partitions, out)?;
     for (partition, served) in report.partitions.iter().zip(&report.availability) {
         self::partition(partition, &report.brokers, style, out)?;
         availability(served, style, out)?;
     }
     if let Some(state) = &report.state {
-        style.heading(&fill(x.partitions_at, &[&instant(Time(state.time_us))]), out)?;
+        style.heading(&x.partitions_at(&instant(Time(state.time_us))), out)?;
         state.partitions.iter().try_for_each(|each| partition(each, &state.brokers, style, out))?;
     }
     if extras.metrics {
@@ -77,18 +77,18 @@ pub fn write(
 /// Which of Kafka's guarantees did not hold, and how many did.
 fn guarantees(report: &Report, run: &Run, style: Style) -> Vec<String> {
     let texts = style.texts().verdict;
-    let lines = |guarantee: &&GuaranteeReport, template| {
+    let line = |guarantee: &GuaranteeReport| {
         let first = guarantee.first_us.map(Time);
         let [_, says] = guarantee_texts(guarantee.id, style.lang);
-        fill(template, &[says, &counted(guarantee.id, guarantee.count, first, texts)])
+        texts.broken(says, &counted(guarantee.id, guarantee.count, first, texts))
     };
     let with = |state| report.promises.iter().filter(move |guarantee| guarantee.state == state);
-    let broken = with(GuaranteeState::Broken).map(|guarantee| lines(&guarantee, texts.broken));
+    let broken = with(GuaranteeState::Broken).map(line);
     // The verdict already reports records that were lost without a guarantee (I12).
     let others = with(GuaranteeState::NotGuaranteed).filter(|guarantee| guarantee.id != "I12");
     let others = others.map(|guarantee| guarantee.not_guaranteed(run, style.lang));
     let held = with(GuaranteeState::Kept).count();
-    let held = (held > 0).then(|| fill(texts.kept, &[&held.to_string()]));
+    let held = (held > 0).then(|| texts.kept(&held.to_string()));
     broken.chain(others).chain(held).collect()
 }
 
@@ -97,13 +97,14 @@ fn availability(served: &AvailabilityReport, style: Style, out: &mut impl Write)
     let x = style.texts().summary;
     let stopped =
         if served.writes_stopped == served.stalled { 0 } else { served.writes_stopped_us };
-    let times = [
-        (served.no_working_leader_us, x.leaderless),
-        (served.stalled_us, x.stalled),
-        (stopped, x.writes_stopped),
+    type Text = fn(&SummaryTexts, &str) -> String;
+    let times: [(_, Text); 3] = [
+        (served.no_working_leader_us, SummaryTexts::leaderless),
+        (served.stalled_us, SummaryTexts::stalled),
+        (stopped, SummaryTexts::writes_stopped),
     ];
     let times = times.into_iter().filter(|(time, _)| *time > 0);
-    let said = times.map(|(time, text)| fill(text, &[&rough_duration(Micros(time))]));
+    let said = times.map(|(time, text)| text(x, &rough_duration(Micros(time))));
     let said = said.collect::<Vec<_>>().join(style.texts().verdict.list);
     if said.is_empty() { Ok(()) } else { writeln!(out, "    {said}") }
 }
@@ -115,19 +116,18 @@ fn partition(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let x = style.texts().summary;
-    let of = |template, value: &str| fill(template, &[value]);
     let nodes = |ids: &[u16]| list(&ids.iter().map(|id| NodeId(*id)).collect::<Vec<_>>());
     let known = &partition.registration;
     let mut parts = vec![match known.leader {
         -1 => x.no_leader.to_owned(),
-        leader => of(x.leader, &leader.to_string()),
+        leader => x.leader(&leader.to_string()),
     }];
-    parts.push(of(x.leader_epoch, &known.leader_epoch.to_string()));
-    parts.push(of(x.isr, &nodes(&known.isr)));
+    parts.push(x.leader_epoch(&known.leader_epoch.to_string()));
+    parts.push(x.isr(&nodes(&known.isr)));
     if !known.elr.is_empty() {
-        parts.push(of(x.elr, &nodes(&known.elr)));
+        parts.push(x.elr(&nodes(&known.elr)));
     }
-    parts.push(of(x.high_watermark, &count(partition.high_watermark)));
+    parts.push(x.high_watermark(&count(partition.high_watermark)));
     if known.leader_recovery_state == LeaderRecoveryState::Recovering {
         parts.push(x.recovering.to_owned());
     }
@@ -136,9 +136,9 @@ fn partition(
     for replica in &partition.replicas {
         let broker = brokers.iter().find(|broker| broker.broker == replica.broker);
         let state = state(known, replica.broker, broker, style);
-        let name = of(style.texts().page.broker, &replica.broker.to_string());
-        let end = of(x.log_end, &count(replica.log_end_offset));
-        let high_watermark = of(x.high_watermark, &count(replica.high_watermark));
+        let name = style.texts().page.broker(&replica.broker.to_string());
+        let end = x.log_end(&count(replica.log_end_offset));
+        let high_watermark = x.high_watermark(&count(replica.high_watermark));
         let columns = [(name, 11), (state, 22), (end, 18)].map(|(text, width)| pad(&text, width));
         writeln!(out, "    {} {high_watermark}", columns.join(" "))?;
     }

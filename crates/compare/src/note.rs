@@ -4,7 +4,6 @@ use crate::variants::Subject;
 use highwater_protocol::Time;
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{Action, Schedule};
-use highwater_words::fill;
 
 /// A remark on a comparison. Actions and producers are given by their index in the schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -60,14 +59,14 @@ impl Note {
         };
         let t = highwater_words::texts(lang).compare;
         match *self {
-            Note::NotForRaft(index) => fill(t.not_for_raft, &[&action(index)]),
-            Note::MonitorFault(index) => fill(t.monitor_fault, &[&action(index)]),
+            Note::NotForRaft(index) => t.not_for_raft(&action(index)),
+            Note::MonitorFault(index) => t.monitor_fault(&action(index)),
             Note::Share { producer, partitions } => {
                 let name = &schedule.producers[usize::from(producer)].name;
-                fill(t.share, &[name, &partitions.to_string()])
+                t.share(name, &partitions.to_string())
             }
-            Note::OtherPartitions(count) => fill(t.other_partitions, &[&count.to_string()]),
-            Note::CutShort(time) => fill(t.cut_short, &[&time.to_string()]),
+            Note::OtherPartitions(count) => t.other_partitions(&count.to_string()),
+            Note::CutShort(time) => t.cut_short(&time.to_string()),
             Note::NoConsumers => t.no_consumers.to_owned(),
         }
     }

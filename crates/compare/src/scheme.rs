@@ -2,7 +2,6 @@
 
 use highwater_protocol::Acks;
 use highwater_scenario::Lang;
-use highwater_words::fill;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Scheme {
@@ -42,7 +41,7 @@ impl OwnAcks {
         let values: Vec<String> = self.0.iter().flatten().map(ToString::to_string).collect();
         match values.len() {
             0 | 1 => format!("acks={}", self.weakest()),
-            _ => fill(highwater_words::texts(lang).compare.own_acks, &[&values.join("/")]),
+            _ => highwater_words::texts(lang).compare.own_acks(&values.join("/")),
         }
     }
 }

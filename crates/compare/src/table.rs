@@ -4,7 +4,7 @@ use crate::{Comparison, Note, Row};
 use highwater_protocol::Micros;
 use highwater_scenario::Lang;
 use highwater_sim::Schedule;
-use highwater_words::{fill, texts};
+use highwater_words::texts;
 
 /// The comparison as a table, with the remarks below. `schedule` is the one compared.
 pub fn table(comparison: &Comparison, schedule: &Schedule, lang: Lang) -> String {
@@ -49,8 +49,7 @@ fn title(comparison: &Comparison, schedule: &Schedule, lang: Lang) -> String {
     let produced = comparison.rows.iter().map(|row| row.figures.produced).max().unwrap_or(0);
     let (copies, produced) = (copies.join(", "), produced.to_string());
     let (length, seed) = (schedule.end.to_string(), schedule.seed.to_string());
-    let values = [&comparison.partition, &copies, &produced, &length, &seed];
-    fill(texts(lang).compare.title, &values.map(String::as_str))
+    texts(lang).compare.title(&comparison.partition, &copies, &produced, &length, &seed)
 }
 
 fn cells(row: &Row, lang: Lang) -> Vec<String> {

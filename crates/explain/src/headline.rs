@@ -3,7 +3,7 @@
 
 use crate::assessment::Assessment;
 use crate::message::figures::{count, rough_duration};
-use crate::message::{fill, headline};
+use crate::message::headline;
 use highwater_protocol::{Acks, Micros, Time};
 use highwater_scenario::Lang;
 use highwater_sim::history::Interval;
@@ -192,11 +192,11 @@ impl Waits {
         let (from, to) = self.longest;
         let rough = |time: Time| rough_duration(Micros(time.0));
         let clause = match self.times {
-            1 => fill(texts.no_acks, &[&rough(from), &rough(to)]),
-            times => fill(texts.no_acks_often, &[&rough_duration(to.since(from)), &count(times)]),
+            1 => texts.no_acks(&rough(from), &rough(to)),
+            times => texts.no_acks_often(&rough_duration(to.since(from)), &count(times)),
         };
         match &self.of {
-            Some(name) => fill(words.why.producer, &[name]) + words.page.colon + &clause,
+            Some(name) => words.why.producer(name) + words.page.colon + &clause,
             None => clause,
         }
     }
@@ -216,8 +216,8 @@ impl Late {
     }
 
     pub fn clause(&self, lang: Lang) -> String {
-        let text = highwater_words::texts(lang).verdict.late;
-        fill(text, &[&count(self.records), &rough_duration(self.longest)])
+        let t = highwater_words::texts(lang).verdict;
+        t.late(&count(self.records), &rough_duration(self.longest))
     }
 }
 

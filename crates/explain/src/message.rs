@@ -14,7 +14,9 @@ mod roster;
 pub mod verdict;
 pub mod why;
 
-pub use highwater_words::{WhyTexts as Texts, fill};
+pub use highwater_words::WhyTexts as Texts;
+#[expect(deprecated, reason = "it is part of the public API")]
+pub use highwater_words::fill;
 pub use names::Names;
 pub use roster::Roster;
 pub use why::Sentences;

@@ -4,7 +4,7 @@
 use crate::assessment::{Assessment, Part};
 use crate::headline::{Headline, Totals};
 use crate::message::figures::count;
-use crate::message::{Sentences, fill, headline};
+use crate::message::{Sentences, headline};
 use crate::why::{self, Explanation, What, Why};
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
@@ -72,11 +72,11 @@ impl<'a> Verdict<'a> {
             Headline::WriteOutage(outage) | Headline::ReadOutage(outage)
                 if outage.intervals.len() > 1 =>
             {
-                lines.iter_mut().take(1).for_each(|line| *line = fill(texts.longest, &[line]));
+                lines.iter_mut().take(1).for_each(|line| *line = texts.longest(line));
             }
             Headline::Lost(all) => {
                 let alike = self.lost_alike(worst);
-                lines.extend((alike < *all).then(|| fill(texts.explains, &[&count(alike)])));
+                lines.extend((alike < *all).then(|| texts.explains(&count(alike))));
             }
             _ => {}
         }

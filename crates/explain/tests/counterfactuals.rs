@@ -68,7 +68,7 @@ fn weaker_durability_is_never_free() {
             let writer = advised.writer(lang);
             for advice in &advised.advice {
                 let output = writer.advice(advice);
-                let listed = output.iter().filter(|line| !is_remark(line, texts));
+                let listed = output.iter().filter(|line| !is_remark(line, advice, texts));
                 let marked: Vec<bool> = listed.map(|line| line.starts_with('⚠')).skip(1).collect();
                 let singles = &marked[..advice.singles.len()];
                 assert!(singles.is_sorted(), "{}: {output:#?}", preset.id);
@@ -90,8 +90,9 @@ fn weaker_durability_is_never_free() {
     assert!(weaker > 50, "{weaker}");
 }
 
-fn is_remark(line: &str, texts: &highwater_words::AdviceTexts) -> bool {
-    [texts.no_single, texts.no_pair, texts.nothing_to_try, texts.incomplete].contains(&line)
+fn is_remark(line: &str, advice: &Advice, texts: &highwater_words::AdviceTexts) -> bool {
+    let no_single = texts.no_single(&highwater_words::count(advice.singles.len()));
+    [no_single.as_str(), texts.no_pair, texts.nothing_to_try, texts.incomplete].contains(&line)
 }
 
 /// The changes that the examples' advice tries and that weaken durability there.

@@ -4,7 +4,7 @@ use highwater_explain::message::figures::{count, duration};
 use highwater_protocol::Micros;
 use highwater_scenario::ast::{Comparison, Content, Expect, Expected, Measure, Statement};
 use highwater_scenario::{Lang, parse};
-use highwater_words::{GoalTexts, fill, texts};
+use highwater_words::{GoalTexts, texts};
 
 /// One line of a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,21 +55,21 @@ pub fn shown(measure: Measure, value: &str, lang: Lang) -> String {
 fn sentence(expect: &Expect, lang: Lang) -> String {
     let x = texts(lang).goal;
     let measure = expect.measure.value;
-    let what = name(measure, lang);
+    let what = name(measure);
     let subject = expect.subject.as_ref().map(|subject| subject.value.to_string());
     let said = if measure.counts_records() {
-        let said = fill(what, &[&amount(expect, x)]);
+        let said = what(x, &amount(expect, x));
         subject.map_or(said.clone(), |producer| format!("{said} ({producer})"))
     } else {
         let mut subject = subject.unwrap_or_else(|| x.cluster.to_owned());
         if let Some(broker) = &expect.broker {
-            subject = fill(x.on_broker, &[&subject, &broker.value.to_string()]);
+            subject = x.on_broker(&subject, &broker.value.to_string());
         }
-        compared(expect, &fill(what, &[&subject]), lang)
+        compared(expect, &what(x, &subject), lang)
     };
     match &expect.at {
-        Some(at) => fill(x.at, &[&said, &duration(Micros(at.value.micros))]),
-        None if changes(measure) => fill(x.at_end, &[&said]),
+        Some(at) => x.at(&said, &duration(Micros(at.value.micros))),
+        None if changes(measure) => x.at_end(&said),
         None => said,
     }
 }
@@ -82,17 +82,19 @@ fn changes(measure: Measure) -> bool {
 /// How many records: "More than 100 records".
 fn amount(expect: &Expect, x: &GoalTexts) -> String {
     let number = if let Expected::Number(number) = expect.value.value { number } else { 0 };
-    let text = match (expect.comparison, number) {
-        (Comparison::Equal | Comparison::AtMost, 0) | (Comparison::Less, 1) => x.none,
-        (Comparison::Greater | Comparison::NotEqual, 0) | (Comparison::AtLeast, 1) => x.some,
-        (Comparison::NotEqual, _) => x.not_exactly,
-        (Comparison::Less, _) => x.fewer,
-        (Comparison::AtMost, _) => x.up_to,
-        (Comparison::Greater, _) => x.more,
-        (Comparison::AtLeast, _) => x.no_fewer,
-        _ => x.exactly,
-    };
-    fill(text, &[&count(number)])
+    let records = &count(number);
+    match (expect.comparison, number) {
+        (Comparison::Equal | Comparison::AtMost, 0) | (Comparison::Less, 1) => x.none.to_owned(),
+        (Comparison::Greater | Comparison::NotEqual, 0) | (Comparison::AtLeast, 1) => {
+            x.some.to_owned()
+        }
+        (Comparison::NotEqual, _) => x.not_exactly(records),
+        (Comparison::Less, _) => x.fewer(records),
+        (Comparison::AtMost, _) => x.up_to(records),
+        (Comparison::Greater, _) => x.more(records),
+        (Comparison::AtLeast, _) => x.no_fewer(records),
+        _ => x.exactly(records),
+    }
 }
 
 fn compared(expect: &Expect, what: &str, lang: Lang) -> String {
@@ -105,27 +107,51 @@ fn compared(expect: &Expect, what: &str, lang: Lang) -> String {
         Expected::Number(broker) if one_of => format!("broker {broker}"),
         value => shown(measure, &value.to_string(), lang),
     };
-    let text = match expect.comparison {
-        Comparison::Equal if is_none => x.is_none,
-        Comparison::NotEqual if is_none => x.is_some,
-        Comparison::Equal => x.is,
-        Comparison::NotEqual => x.is_not,
-        Comparison::Less => x.below,
-        Comparison::AtMost => x.at_most,
-        Comparison::Greater => x.above,
-        Comparison::AtLeast => x.at_least,
-        Comparison::Include => x.includes,
-        Comparison::Exclude => x.excludes,
-    };
-    fill(text, &[what, &value])
+    match expect.comparison {
+        Comparison::Equal if is_none => x.is_none(what),
+        Comparison::NotEqual if is_none => x.is_some(what),
+        Comparison::Equal => x.is(what, &value),
+        Comparison::NotEqual => x.is_not(what, &value),
+        Comparison::Less => x.below(what, &value),
+        Comparison::AtMost => x.at_most(what, &value),
+        Comparison::Greater => x.above(what, &value),
+        Comparison::AtLeast => x.at_least(what, &value),
+        Comparison::Include => x.includes(what, &value),
+        Comparison::Exclude => x.excludes(what, &value),
+    }
 }
 
-/// What is counted, with a place for the amount; or what is compared, with one for whom it is of.
-fn name(measure: Measure, lang: Lang) -> &'static str {
-    texts(lang).goal.get(&measure.word().replace(' ', "_")).unwrap_or_default()
-}
-
-#[test]
-fn every_measure_has_a_name() {
-    assert!(Measure::ALL.iter().all(|(measure, _)| !name(*measure, Lang::En).is_empty()));
+/// The text that names a measure. It takes the amount if the measure counts records, and otherwise
+/// the subject.
+fn name(measure: Measure) -> fn(&GoalTexts, &str) -> String {
+    match measure {
+        Measure::Produced => GoalTexts::produced,
+        Measure::Acknowledged => GoalTexts::acknowledged,
+        Measure::Refused => GoalTexts::refused,
+        Measure::TimedOut => GoalTexts::timed_out,
+        Measure::Pending => GoalTexts::pending,
+        Measure::Lost => GoalTexts::lost,
+        Measure::Duplicated => GoalTexts::duplicated,
+        Measure::FailedButPresent => GoalTexts::failed_but_present,
+        Measure::LostValues => GoalTexts::lost_values,
+        Measure::DuplicatedValues => GoalTexts::duplicated_values,
+        Measure::Errors => GoalTexts::errors,
+        Measure::Leader => GoalTexts::leader,
+        Measure::LeaderEpoch => GoalTexts::leader_epoch,
+        Measure::PartitionEpoch => GoalTexts::partition_epoch,
+        Measure::Isr => GoalTexts::isr,
+        Measure::Elr => GoalTexts::elr,
+        Measure::Replicas => GoalTexts::replicas,
+        Measure::IsrSize => GoalTexts::isr_size,
+        Measure::HighWatermark => GoalTexts::high_watermark,
+        Measure::LogEnd => GoalTexts::log_end,
+        Measure::Truncated => GoalTexts::truncated,
+        Measure::Leaderless => GoalTexts::leaderless,
+        Measure::Leaders => GoalTexts::leaders,
+        Measure::UncleanElections => GoalTexts::unclean_elections,
+        Measure::Diverged => GoalTexts::diverged,
+        Measure::Position => GoalTexts::position,
+        Measure::Read => GoalTexts::read,
+        Measure::AtRisk => GoalTexts::at_risk,
+    }
 }

@@ -2,7 +2,7 @@
 
 use crate::LESSON_MAX;
 use highwater_scenario::{Diagnostic, Lang};
-use highwater_words::{fill, texts};
+use highwater_words::texts;
 
 /// Something wrong with a lesson, and where.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,12 +53,10 @@ pub enum Problem {
 impl Problem {
     /// A sentence without full stop.
     pub fn message(&self, lang: Lang) -> String {
-        let (problem, _, found) = match self {
-            Problem::Script(diagnostic) => return diagnostic.message(lang),
-            Problem::TooLarge => return fill(self.texts(lang).0, &[&LESSON_MAX.to_string()]),
-            _ => self.texts(lang),
-        };
-        fill(problem, &[found])
+        match self {
+            Problem::Script(diagnostic) => diagnostic.message(lang),
+            _ => self.texts(lang).0,
+        }
     }
 
     /// What to do about it.
@@ -69,30 +67,30 @@ impl Problem {
         }
     }
 
-    /// What is wrong, what to do about it, and what was found in the lesson or the run.
-    fn texts(&self, lang: Lang) -> (&'static str, &'static str, &str) {
+    /// What is wrong, and what to do about it.
+    fn texts(&self, lang: Lang) -> (String, &'static str) {
         let x = texts(lang).lesson;
         match self {
-            Problem::NoTitle => (x.no_title, x.no_title_help, ""),
-            Problem::SecondTitle => (x.second_title, x.second_help, ""),
-            Problem::Markup => (x.markup, x.markup_help, ""),
-            Problem::UnknownBlock(info) => (x.unknown_block, x.block_help, info),
-            Problem::SecondBlock(info) => (x.second_block, x.second_help, info),
-            Problem::OpenBlock => (x.open_block, x.open_block_help, ""),
-            Problem::Heading => (x.heading, x.heading_help, ""),
-            Problem::NoScript => (x.no_script, x.block_help, ""),
-            Problem::NoGoal => (x.no_goal, x.no_goal_help, ""),
-            Problem::NoSolution => (x.no_solution, x.no_solution_help, ""),
-            Problem::NotExpect => (x.not_expect, x.not_expect_help, ""),
-            Problem::GoalMetAtStart => (x.met_at_start, x.met_at_start_help, ""),
-            Problem::GoalMissed(found) => (x.missed, x.missed_help, found),
-            Problem::NoMeasure => (x.no_measure, x.no_measure_help, ""),
-            Problem::SeveralAnswers => (x.several_answers, x.several_answers_help, ""),
-            Problem::WrongAnswer(found) => (x.wrong_answer, x.wrong_answer_help, found),
-            Problem::NotListed(value) => (x.not_listed, x.not_listed_help, value),
-            Problem::TooLong => (x.too_long, x.too_long_help, ""),
-            Problem::TooLarge => (x.too_large, x.too_large_help, ""),
-            Problem::Script(_) => ("", "", ""),
+            Problem::NoTitle => (x.no_title.to_owned(), x.no_title_help),
+            Problem::SecondTitle => (x.second_title.to_owned(), x.second_help),
+            Problem::Markup => (x.markup.to_owned(), x.markup_help),
+            Problem::UnknownBlock(info) => (x.unknown_block(info), x.block_help),
+            Problem::SecondBlock(info) => (x.second_block(info), x.second_help),
+            Problem::OpenBlock => (x.open_block.to_owned(), x.open_block_help),
+            Problem::Heading => (x.heading.to_owned(), x.heading_help),
+            Problem::NoScript => (x.no_script.to_owned(), x.block_help),
+            Problem::NoGoal => (x.no_goal.to_owned(), x.no_goal_help),
+            Problem::NoSolution => (x.no_solution.to_owned(), x.no_solution_help),
+            Problem::NotExpect => (x.not_expect.to_owned(), x.not_expect_help),
+            Problem::GoalMetAtStart => (x.met_at_start.to_owned(), x.met_at_start_help),
+            Problem::GoalMissed(found) => (x.missed(found), x.missed_help),
+            Problem::NoMeasure => (x.no_measure.to_owned(), x.no_measure_help),
+            Problem::SeveralAnswers => (x.several_answers.to_owned(), x.several_answers_help),
+            Problem::WrongAnswer(found) => (x.wrong_answer(found), x.wrong_answer_help),
+            Problem::NotListed(value) => (x.not_listed(value), x.not_listed_help),
+            Problem::TooLong => (x.too_long.to_owned(), x.too_long_help),
+            Problem::TooLarge => (x.too_large(&LESSON_MAX.to_string()), x.too_large_help),
+            Problem::Script(_) => (String::new(), ""),
         }
     }
 }

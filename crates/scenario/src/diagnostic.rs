@@ -5,7 +5,7 @@ mod message;
 use crate::keys::{Kind, Levels};
 use crate::span::{Position, Span};
 use highwater_protocol::order;
-use highwater_words::{Texts, fill, texts};
+use highwater_words::{Texts, texts};
 use message::Say;
 use std::fmt;
 
@@ -104,7 +104,7 @@ macro_rules! problems {
                 let t = texts.problem;
                 match self {
                     $(Problem::$name { $($($value,)*)? .. } => {
-                        fill(t.$text, &[$($(&$value.say(texts)),*)?])
+                        String::from(t.$text $(($(&$value.say(texts)),*))?)
                     })*
                 }
             }

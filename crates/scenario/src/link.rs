@@ -14,7 +14,6 @@ use crate::diagnostic::Lang;
 use crate::{parse, print, print_compact};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use highwater_words::fill;
 use percent_encoding::{
     AsciiSet, CONTROLS, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode,
 };
@@ -237,11 +236,11 @@ impl LinkError {
         let text = match self {
             LinkError::Empty => t.empty,
             LinkError::TooLong { bytes } => {
-                return fill(t.too_long, &[&bytes.div_ceil(1_000_000).to_string()]);
+                return t.too_long(&bytes.div_ceil(1_000_000).to_string());
             }
             LinkError::NoTag => t.no_tag,
             LinkError::UnknownTag { tag } => {
-                return fill(t.unknown_tag, &[&tag.chars().take(16).collect::<String>()]);
+                return t.unknown_tag(&tag.chars().take(16).collect::<String>());
             }
             LinkError::Truncated => t.truncated,
             LinkError::Damaged => t.damaged,

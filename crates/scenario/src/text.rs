@@ -2,7 +2,7 @@
 //!
 //! The tool and the page read every file through [`Text::decode`].
 
-use highwater_words::{Lang, fill, texts};
+use highwater_words::{Lang, texts};
 
 /// The largest file that is read, in bytes. Scripts are short; longer files are something else.
 pub const FILE_MAX: usize = 16 << 20;
@@ -145,8 +145,8 @@ impl TextError {
     pub fn message(self, lang: Lang) -> String {
         let t = texts(lang).unreadable;
         match self {
-            TextError::TooLarge => fill(t.too_large, &[&(FILE_MAX >> 20).to_string()]),
-            TextError::Encoding { line } => fill(t.encoding, &[&line.to_string()]),
+            TextError::TooLarge => t.too_large(&(FILE_MAX >> 20).to_string()),
+            TextError::Encoding { line } => t.encoding(&line.to_string()),
         }
     }
 

@@ -8,7 +8,6 @@ use highwater_explain::counterfactual::{AdviceWriter, Trial};
 use highwater_explain::headline::failover;
 use highwater_explain::message::{
     figures::{count, duration},
-    fill,
     verdict::guarantee_texts,
 };
 use highwater_protocol::Micros;
@@ -36,10 +35,10 @@ impl Finding {
             Harm::Lost(_) => {}
             Harm::Violated(violation) => {
                 let [name, _] = guarantee_texts(violation.check, lang);
-                let what = fill(t.violated, &[name, &violation.time.to_string(), &violation.what]);
+                let what = t.violated(name, &violation.time.to_string(), &violation.what);
                 sentences.insert(0, what);
             }
-            Harm::Unmet(text) => sentences.insert(0, fill(t.unmet, &[text])),
+            Harm::Unmet(text) => sentences.insert(0, t.unmet(text)),
         }
         sentences.truncate(2);
         sentences
@@ -51,23 +50,21 @@ impl Budget {
     fn in_words(&self, lang: Lang) -> String {
         let (t, why) = (texts(lang).search, texts(lang).why);
         let part = |(kind, most): &(Kind, u32)| {
-            let template = match kind {
-                Kind::Crash => t.crashes,
-                Kind::PowerLoss => t.power_losses,
-                Kind::Restart => t.restarts,
-                Kind::Pause => t.pauses,
-                Kind::Cut => t.cuts,
-                Kind::Slow => t.slow_links,
-                Kind::SlowDisk => t.slow_disks,
-                Kind::Burst => t.bursts,
-            };
-            fill(template, &[&most.to_string()])
+            let most = &most.to_string();
+            match kind {
+                Kind::Crash => t.crashes(most),
+                Kind::PowerLoss => t.power_losses(most),
+                Kind::Restart => t.restarts(most),
+                Kind::Pause => t.pauses(most),
+                Kind::Cut => t.cuts(most),
+                Kind::Slow => t.slow_links(most),
+                Kind::SlowDisk => t.slow_disks(most),
+                Kind::Burst => t.bursts(most),
+            }
         };
         let parts: Vec<String> = self.0.iter().map(part).collect();
         match parts.split_last() {
-            Some((last, others)) if !others.is_empty() => {
-                fill(why.and, &[&others.join(why.list), last])
-            }
+            Some((last, others)) if !others.is_empty() => why.and(&others.join(why.list), last),
             _ => parts.concat(),
         }
     }
@@ -83,8 +80,10 @@ impl Remedies {
         let (t, writer, faults) =
             (texts(lang).advice, self.writer(lang), self.budget.in_words(lang));
         let told = |(trial, report): &(Trial, Report)| {
-            let template = if report.findings.is_empty() { t.safe } else { t.not_safe };
-            let result = fill(template, &[&count(report.schedules), &faults]);
+            let result = match report.findings.is_empty() {
+                true => t.safe(&count(report.schedules), &faults),
+                false => t.not_safe(&count(report.schedules), &faults),
+            };
             [writer.trial(&self.advice, trial), result]
         };
         self.tried.iter().map(told).collect()
@@ -103,25 +102,25 @@ impl Search {
         let t = texts(lang).search;
         let schedules = count(report.schedules);
         match (report.findings.len(), &self.space) {
-            (0, Space::Random { .. }) => vec![fill(t.nothing_random, &[&schedules])],
+            (0, Space::Random { .. }) => vec![t.nothing_random(&schedules)],
             (0, Space::Script { budget, script }) => {
                 let figures = &report.covered;
                 let own = [figures.elections, figures.isr_changes, figures.truncations].map(count);
                 let [elections, changes, truncations] = own;
                 let courses = count(figures.courses.len() as u64);
-                let nothing = fill(t.nothing, &[&schedules, &budget.in_words(lang)]);
-                let covered = fill(t.covered, &[&elections, &changes, &truncations, &courses]);
+                let nothing = t.nothing(&schedules, &budget.in_words(lang));
+                let covered = t.covered(&elections, &changes, &truncations, &courses);
                 let schedule = compile(script).plan.map(|plan| plan.schedule);
                 let needed = schedule.as_ref().filter(|_| figures.elections == 0);
                 let needed = needed.and_then(|own| needed_for_failover(own, budget));
-                let too_short = needed.map(|needed| fill(t.too_short, &[&duration(needed)]));
+                let too_short = needed.map(|needed| t.too_short(&duration(needed)));
                 let weak = schedule.filter(has_weak_acks).map(|_| t.weak.to_owned());
                 let power_loss = budget.0.iter().any(|(kind, _)| *kind == Kind::PowerLoss);
                 let without = (!power_loss).then(|| t.without_power_loss.to_owned());
                 let all = [Some(nothing), too_short, without, Some(covered), weak];
                 all.into_iter().flatten().collect()
             }
-            _ => vec![fill(t.found, &[&schedules])],
+            _ => vec![t.found(&schedules)],
         }
     }
 }

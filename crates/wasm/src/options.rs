@@ -12,7 +12,7 @@ use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::Lang;
 use highwater_scenario::Names;
 use highwater_sim::Run;
-use highwater_words::{fill, texts};
+use highwater_words::texts;
 use serde::{Deserialize, Serialize};
 
 /// The time between two options; by default from the start of a run to its current end.
@@ -160,7 +160,7 @@ impl Reading {
     /// Describes a replica in this language.
     pub fn new(replica: &ReplicaReadout, lang: Lang) -> Reading {
         let broker = replica.broker.0;
-        let name = fill(texts(lang).chart.broker, &[&broker.to_string()]);
+        let name = texts(lang).chart.broker(&broker.to_string());
         Reading {
             broker,
             name,

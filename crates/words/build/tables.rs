@@ -1,12 +1,9 @@
-//! From the files of texts to Rust: a struct of texts for each part of the program, and all of
-//! them for each language.
+//! Parses and validates the Fluent files, and groups their texts into tables by id prefix.
 
 use super::template::{Template, template, variables};
 use fluent_syntax::ast::{Entry, Message};
 use fluent_syntax::parser;
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 pub struct Source {
     pub name: &'static str,
@@ -15,10 +12,22 @@ pub struct Source {
 
 type Messages<'a> = BTreeMap<&'a str, (usize, Message<&'a str>)>;
 
-/// By part of the program and name there, the templates in the order of the languages.
-pub type Tables = BTreeMap<String, BTreeMap<String, Vec<String>>>;
+/// One text in all languages.
+#[derive(Debug, Hash)]
+pub struct Text {
+    /// The names of its variables, in parameter order.
+    pub variables: Vec<String>,
+    /// One template per language, English first.
+    pub templates: Vec<String>,
+}
 
-/// The texts of `languages`, English first, or everything that is wrong with them.
+/// The texts that share an id prefix, by field name.
+pub type Table = BTreeMap<String, Text>;
+
+/// All tables by prefix: `page-crash-leader` is `tables["page"]["crash_leader"]`.
+pub type Tables = BTreeMap<String, Table>;
+
+/// Returns the tables, or every error found. The first of `languages` must be English.
 pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
     let mut problems = Vec::new();
     let read: Vec<Messages> = languages.iter().map(|source| read(source, &mut problems)).collect();
@@ -39,7 +48,7 @@ pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
                 continue;
             }
         };
-        let (mut texts, mut shown) = (Vec::new(), None);
+        let (mut templates, mut shown) = (Vec::new(), None);
         for (source, messages) in languages.iter().zip(&read) {
             let Some((line, message)) = messages.get(id) else {
                 problems.push(format!("{}: {id} is missing", source.name));
@@ -47,7 +56,7 @@ pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
             };
             match text(message, &variables) {
                 Ok(template) if *shown.get_or_insert(template.shown.clone()) == template.shown => {
-                    texts.push(template.text);
+                    templates.push(template.text);
                 }
                 Ok(_) => {
                     problems.push(about(source, *line, "the English text shows other variables"))
@@ -64,7 +73,8 @@ pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
             ));
         }
         let names = tables.entry(table.to_owned()).or_default();
-        names.insert(name.replace('-', "_"), texts);
+        let variables = variables.into_iter().map(str::to_owned).collect();
+        names.insert(name.replace('-', "_"), Text { variables, templates });
     }
     if problems.is_empty() { Ok(tables) } else { Err(problems) }
 }
@@ -90,8 +100,8 @@ fn read<'a>(source: &'a Source, problems: &mut Vec<String>) -> Messages<'a> {
     messages
 }
 
-/// The variables of an English text, in the order in which the program gives their values: that of
-/// the comment where there are several, since the words may change theirs.
+/// The variables of an English text, in parameter order. A text with several variables must list
+/// them in its comment, so that rewording it can't reorder the parameters.
 fn arguments<'a>(message: &Message<&'a str>) -> Result<Vec<&'a str>, String> {
     let mut used = message.value.as_ref().map(variables).unwrap_or_default();
     used.sort_unstable();
@@ -117,99 +127,4 @@ fn text(message: &Message<&str>, variables: &[&str]) -> Result<Template, String>
         Some(pattern) if message.attributes.is_empty() => template(pattern, variables),
         _ => Err("a text has a value and no attributes".to_owned()),
     }
-}
-
-/// `broker_id` as the name of a type or variant: `BrokerId`.
-fn camel_case(name: &str) -> String {
-    let words = name.split('_').filter(|word| !word.is_empty());
-    words.map(|word| word[..1].to_ascii_uppercase() + &word[1..]).collect()
-}
-
-/// The type for the texts of `why`: `WhyTexts`.
-fn type_name(table: &str) -> String {
-    camel_case(table) + "Texts"
-}
-
-const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
-
-/// Parts of the program that also look their texts up by name.
-const BY_NAME: [&str; 4] = ["error", "goal", "guarantee", "word"];
-
-/// Parts whose texts the program picks as values: each has an enum with a variant for each text.
-const AS_ENUM: [&str; 3] = ["group", "thing", "wanted"];
-
-/// The code for `tables`: for each a struct, and a function that returns it in a language.
-pub fn code(tables: &Tables) -> String {
-    let (mut out, mut all, mut each) = (String::new(), String::new(), String::new());
-    let mut before = 0;
-    for (table, texts) in tables {
-        let name = type_name(table);
-        let _ = writeln!(out, "/// The texts `{table}-...`.\n{DERIVED}\n#[repr(C)]");
-        let _ = writeln!(out, "pub struct {name} {{");
-        let _ = writeln!(all, "/// The texts `{table}-...`.\npub {table}: &'static {name},");
-        let _ = writeln!(each, "{table}: {table}(lang),");
-        for (field, texts) in texts {
-            let _ = writeln!(out, "#[doc = {:?}]\npub {field}: &'static str,", texts[0]);
-        }
-        let _ = writeln!(
-            out,
-            "}}\n\n/// The texts `{table}-...` in a language.\n\
-             pub fn {table}(lang: Lang) -> &'static {name} {{\n\
-             unsafe {{ table(lang, {before}) }}\n}}\n",
-        );
-        before += texts.len();
-        if BY_NAME.contains(&&**table) {
-            out.push_str(&by_name(&name, texts.keys()));
-        }
-        if AS_ENUM.contains(&&**table) {
-            out.push_str(&as_enum(table, texts));
-        }
-    }
-    format!(
-        "{out}/// All texts in one language.\n{DERIVED}\npub struct Texts {{\n{all}}}\n\n\
-         fn all(lang: Lang) -> Texts {{\nTexts {{\n{each}}}\n}}\n\n\
-         /// Which texts these are: the files of languages begin with it.\n\
-         const EDITION: &str = {:?};\nconst COUNT: usize = {before};\n",
-        edition(tables),
-    )
-}
-
-/// The code that finds texts of the struct `name` by their names.
-fn by_name<'a>(name: &str, fields: impl Iterator<Item = &'a String>) -> String {
-    let arms: String = fields.map(|field| format!("{field:?} => self.{field},\n")).collect();
-    format!(
-        "impl {name} {{\n/// The text of this name.\n\
-         pub fn get(&self, name: &str) -> Option<&'static str> {{\n\
-         Some(match name {{\n{arms}_ => return None,\n}})\n}}\n}}\n\n"
-    )
-}
-
-/// The code of an enum that stands for the texts of a table.
-fn as_enum(table: &str, texts: &BTreeMap<String, Vec<String>>) -> String {
-    let (name, struct_name) = (camel_case(table), type_name(table));
-    let (mut variants, mut arms) = (String::new(), String::new());
-    for (field, texts) in texts {
-        let variant = camel_case(field);
-        let _ = writeln!(variants, "#[doc = {:?}]\n{variant},", texts[0]);
-        let _ = writeln!(arms, "{name}::{variant} => self.{field},");
-    }
-    format!(
-        "/// One of the texts `{table}-...`.\n#[derive(Clone, Copy, PartialEq, Eq, Debug)]\n\
-         pub enum {name} {{\n{variants}}}\n\nimpl {struct_name} {{\n\
-         pub fn get(&self, text: {name}) -> &'static str {{\nmatch text {{\n{arms}}}\n}}\n}}\n\n"
-    )
-}
-
-/// A language as a file for the program: what texts it is made for, then a line for each.
-pub fn file(tables: &Tables, language: usize) -> String {
-    let texts = tables.values().flat_map(BTreeMap::values);
-    let lines = texts.flat_map(|texts| [&texts[language], "\n"]);
-    format!("{}\n", edition(tables)) + &lines.collect::<String>()
-}
-
-/// Changes with the texts: a file fits only the program that was built with it.
-fn edition(tables: &Tables) -> String {
-    let mut hasher = DefaultHasher::new();
-    tables.hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
 }

@@ -1,15 +1,16 @@
-//! From a text in Fluent's syntax to a template of `fill`.
+//! Converts a Fluent pattern into a template for `fill`.
 
 use fluent_syntax::ast::{Expression, InlineExpression, Pattern, PatternElement, Variant};
 
-/// A text with its places numbered.
+/// A text with numbered placeholders.
 pub struct Template {
     /// As `fill` reads it: `{0}`, `{0|one|many}`.
     pub text: String,
+    /// The indices of the variables that are printed, not just used to select a plural form.
     pub shown: Vec<usize>,
 }
 
-/// Makes a template of `pattern`; `variables` are in the order of the arguments.
+/// Converts `pattern` into a template. `variables` are in parameter order.
 pub fn template(pattern: &Pattern<&str>, variables: &[&str]) -> Result<Template, String> {
     let mut template = Template { text: String::new(), shown: Vec::new() };
     template.add(pattern, variables)?;
@@ -18,7 +19,7 @@ pub fn template(pattern: &Pattern<&str>, variables: &[&str]) -> Result<Template,
     Ok(template)
 }
 
-/// The variables of a text, in the order in which they stand there.
+/// The variables of a text, in order of appearance.
 pub fn variables<'a>(pattern: &Pattern<&'a str>) -> Vec<&'a str> {
     let mut found = Vec::new();
     for element in &pattern.elements {
@@ -85,7 +86,7 @@ impl Template {
     }
 }
 
-/// The two variants of a number, in the order of a template.
+/// The singular and plural variants, in that order.
 fn one_and_other<'a, 'b>(
     variants: &'a [Variant<&'b str>],
 ) -> Result<[&'a Variant<&'b str>; 2], String> {

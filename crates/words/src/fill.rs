@@ -1,7 +1,8 @@
-//! Templates, as the build makes them of the texts: `{0}` is the first argument, and
-//! `{0|{0} record|{0} records}` has words for one and for many.
+//! Fills in the templates that the build generates. `{0}` is the first argument, and
+//! `{0|{0} record|{0} records}` selects the singular or the plural.
 
-/// Fills the places of `template` with `args`. A place without an argument stays empty.
+/// Replaces the placeholders of `template` with `args`. One without an argument prints nothing.
+#[deprecated(note = "call the text's method, which takes one parameter per variable")]
 pub fn fill(template: &str, args: &[&str]) -> String {
     let mut out = String::with_capacity(template.len() + 16);
     add(template, args, &mut out);
@@ -11,7 +12,7 @@ pub fn fill(template: &str, args: &[&str]) -> String {
 fn add(template: &str, args: &[&str], out: &mut String) {
     let mut rest = template;
     while let Some(open) = rest.find('{') {
-        let Some(length) = place_length(&rest[open..]) else { break };
+        let Some(length) = placeholder_length(&rest[open..]) else { break };
         let (text, place) = (&rest[..open], &rest[open + 1..open + length - 1]);
         join(text, out);
         let mut parts = place.splitn(3, '|');
@@ -26,8 +27,8 @@ fn add(template: &str, args: &[&str], out: &mut String) {
     join(rest, out);
 }
 
-/// How long the place is with which `text` begins, up to its closing brace.
-fn place_length(text: &str) -> Option<usize> {
+/// The length of the placeholder at the start of `text`, including its closing brace.
+fn placeholder_length(text: &str) -> Option<usize> {
     let mut depth = 0;
     let end = text.bytes().position(|byte| {
         match byte {
@@ -40,8 +41,8 @@ fn place_length(text: &str) -> Option<usize> {
     end.map(|last| last + 1)
 }
 
-/// Puts `text` behind `out`. Spaces stand around names and numbers in Chinese texts, not between
-/// two Chinese characters, and not beside their punctuation.
+/// Appends `text` to `out`. Chinese texts have spaces around names and numbers, but not between two
+/// Chinese characters or next to full-width punctuation, so those spaces are dropped.
 fn join(text: &str, out: &mut String) {
     let (before, after) = (out.trim_end_matches(' '), text.trim_start_matches(' '));
     let is_tight = match (before.chars().next_back(), after.chars().next()) {
@@ -66,7 +67,7 @@ fn is_full_width(char: char) -> bool {
     matches!(char, '\u{3001}'..='\u{303f}' | '\u{ff01}'..='\u{ff5e}')
 }
 
-/// A number of things, thousands set off: `1,046`.
+/// Formats a number with thousands separators: `1,046`.
 pub fn count(number: impl TryInto<i128>) -> String {
     let number: i128 = number.try_into().unwrap_or(i128::MAX);
     let digits = number.unsigned_abs().to_string();
@@ -84,11 +85,12 @@ pub fn count(number: impl TryInto<i128>) -> String {
 }
 
 #[cfg(test)]
+#[expect(deprecated, reason = "the generated methods call `fill`")]
 mod tests {
     use super::{count, fill};
 
     #[test]
-    fn thousands_are_set_off() {
+    fn thousands_are_separated() {
         assert_eq!(count(0), "0");
         assert_eq!(count(999), "999");
         assert_eq!(count(1_046), "1,046");
@@ -97,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn places_are_filled_in_any_order() {
+    fn placeholders_are_filled_in_any_order() {
         assert_eq!(fill("{1} after {0}", &["a", "b"]), "b after a");
         assert_eq!(fill("nothing to fill", &[]), "nothing to fill");
         assert_eq!(fill("{7}", &["a"]), "");
@@ -105,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn chinese_characters_stand_together() {
+    fn no_space_separates_chinese_characters() {
         assert_eq!(fill("{0} 在 {1} 崩溃", &["它", "4 s"]), "它在 4 s 崩溃");
         assert_eq!(fill("{0} 崩溃，{1}", &["broker 1", "{0}"]), "broker 1 崩溃，{0}");
         assert_eq!(fill("因此 {0}，而 {1}", &["broker 2", "3"]), "因此 broker 2，而 3");

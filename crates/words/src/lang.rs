@@ -1,6 +1,6 @@
 //! The languages.
 
-/// A language of the people who read the messages.
+/// A language that the texts are available in.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Lang {
@@ -19,7 +19,7 @@ impl Lang {
         Self::ALL[self as usize].1
     }
 
-    /// The language of a tag; `zh-CN`, `zh-TW` and their like count too.
+    /// Parses a language tag. Regional tags such as `zh-CN` and `zh-TW` are accepted too.
     pub fn from_tag(tag: &str) -> Option<Lang> {
         let tag = tag.to_ascii_lowercase();
         let traditional = ["hant", "-tw", "-hk", "-mo"].iter().any(|part| tag.contains(part));

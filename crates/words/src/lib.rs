@@ -1,41 +1,61 @@
 //! Every text that readers see, in each language.
 //!
-//! The texts are data: `texts/en.ftl` and a file beside it for each other language. The build makes
-//! a struct of them with a field for each, and fails where a language lacks one, has one too many,
-//! or shows other values than English.
+//! The texts are data: `texts/en.ftl`, and one file for each other language. The build generates a
+//! struct for each id prefix. A text without variables is a field, and a text with variables is a
+//! method with one parameter per variable:
+//!
+//! ```
+//! let page = highwater_words::page(highwater_words::Lang::En);
+//! assert_eq!(page.close, "Close");
+//! assert_eq!(page.broker_count("3"), "3 brokers");
+//! ```
+//!
+//! A missing argument is a compile error:
+//!
+//! ```compile_fail,E0061
+//! highwater_words::page(highwater_words::Lang::En).broker_count();
+//! ```
+//!
+//! The build fails if a translation lacks a text, has an extra one, or prints different variables.
 //!
 //! Programs contain every language. The page contains none (the feature `files`), and [`load`]s
 //! the one that its reader chooses.
-
-#![allow(clippy::too_many_lines)] // the build makes a table of all texts
-#![expect(unsafe_code, reason = "`table` takes a list of texts for a struct of them")]
 
 mod fill;
 mod lang;
 mod text;
 mod words;
 
-pub use fill::{count, fill, is_ideograph};
+#[expect(deprecated, reason = "it is part of the public API")]
+pub use fill::fill;
+pub use fill::{count, is_ideograph};
+pub use generated::*;
 pub use lang::Lang;
 pub use text::Text;
 
 use std::sync::OnceLock;
 
-include!(concat!(env!("OUT_DIR"), "/texts.rs"));
+#[expect(deprecated, reason = "the methods wrap the raw templates")]
+#[allow(clippy::too_many_lines, clippy::too_many_arguments, clippy::wrong_self_convention)]
+mod generated {
+    use super::{ByLang, Lang, OnceLock, fill, table};
 
-/// The languages as the build writes them, in the order of [`Lang`].
+    include!(concat!(env!("OUT_DIR"), "/texts.rs"));
+}
+
+/// The generated language files, in the order of [`Lang`].
 pub const FILES: [&str; 3] = [
     include_str!(concat!(env!("OUT_DIR"), "/en.txt")),
     include_str!(concat!(env!("OUT_DIR"), "/zh-Hans.txt")),
     include_str!(concat!(env!("OUT_DIR"), "/zh-Hant.txt")),
 ];
 
-/// Something for each language, once it is needed, in the order of [`Lang`].
+/// One lazily initialised value per language, indexed by [`Lang`].
 type ByLang<T> = [OnceLock<T>; 3];
 
 static LOADED: ByLang<&'static str> = [const { OnceLock::new() }; 3];
 
-/// All texts in a language; in another one while that is not loaded.
+/// All texts in `lang`. Falls back to a loaded language until `lang` is loaded.
 ///
 /// # Panics
 /// If no language is loaded.
@@ -49,8 +69,7 @@ pub fn is_loaded(lang: Lang) -> bool {
     file(lang).is_some()
 }
 
-/// Takes the texts of a language from its file. False if that is cut short, or was made for
-/// another program.
+/// Loads a language from its file. Returns false if the file is truncated or from another build.
 pub fn load(lang: Lang, text: &'static str) -> bool {
     let mut lines = text.lines();
     let fits = lines.next() == Some(EDITION) && lines.count() == COUNT;
@@ -68,26 +87,29 @@ fn file(lang: Lang) -> Option<&'static str> {
     }
 }
 
-/// This language, or else the first that is loaded, with its file.
+/// `lang` if it is loaded, otherwise the first loaded language, with its file.
 fn available(lang: Lang) -> (Lang, &'static str) {
     let mut choice = std::iter::once(lang).chain(Lang::ALL.map(|(lang, _)| lang));
     choice.find_map(|lang| Some((lang, file(lang)?))).expect("a language is loaded")
 }
 
-/// One part's texts in a language. In its file, `before` texts stand before them. Code that filled
-/// each field by itself would add 6 kB to what the page loads first.
-///
-/// # Safety
-/// `T` is a `#[repr(C)]` struct whose fields are all `&'static str`.
-unsafe fn table<T>(lang: Lang, before: usize) -> &'static T {
-    let texts = &lines(lang)[before..][..size_of::<T>() / size_of::<&str>()];
-    // SAFETY: such a struct is laid out like an array, and there is a text for each field.
-    unsafe { &*texts.as_ptr().cast() }
+/// Returns a table from `cache`, building it on first use from the `N` texts at index `start` of
+/// the language file. Tables are boxed to keep the empty caches out of the program's data.
+fn table<T, const N: usize>(
+    cache: &'static ByLang<Box<T>>,
+    lang: Lang,
+    start: usize,
+    build: fn(&[&'static str; N]) -> T,
+) -> &'static T {
+    let (lang, file) = available(lang);
+    cache[lang as usize].get_or_init(|| {
+        let lines = lines(lang, file)[start..].first_chunk();
+        Box::new(build(lines.expect("a language file has a line for every text")))
+    })
 }
 
-fn lines(lang: Lang) -> &'static [&'static str] {
+/// The templates in a language's file, without the edition on its first line.
+fn lines(lang: Lang, file: &'static str) -> &'static [&'static str] {
     static LINES: ByLang<Vec<&str>> = [const { OnceLock::new() }; 3];
-    let (lang, file) = available(lang);
-    // The first line says which texts they are.
     LINES[lang as usize].get_or_init(|| file.lines().skip(1).collect())
 }

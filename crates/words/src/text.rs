@@ -1,4 +1,4 @@
-//! Which text: so data that is shown in the reader's language refers to it.
+//! A reference to a text, for data that is later shown in the reader's language.
 
 use crate::{Lang, Texts, texts};
 use std::fmt;

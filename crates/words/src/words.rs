@@ -1,4 +1,4 @@
-//! Enums whose variants stand for words that people write.
+//! Enums whose variants correspond to keywords.
 
 /// Declares enums with a word for each variant: `ALL` lists both.
 #[macro_export]

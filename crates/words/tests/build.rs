@@ -1,6 +1,4 @@
-//! What is wrong with the files of texts stops the build, with the place.
-
-#![allow(dead_code)] // as the build makes code too
+//! Errors in the Fluent files stop the build, and are reported with file and line.
 
 #[path = "../build/tables.rs"]
 mod tables;
@@ -9,7 +7,7 @@ mod template;
 
 use tables::{Source, tables};
 
-/// What the build says about an English and a Chinese file.
+/// The errors that the build reports for an English and a Chinese file.
 fn problems(english: &str, chinese: &str) -> Vec<String> {
     let source = |name, text: &str| Source { name, text: text.to_owned() };
     tables(&[source("en", english), source("zh", chinese)]).err().unwrap_or_default()
@@ -28,8 +26,9 @@ why-list = ,{ \" \" }
 ";
     let source = Source { name: "en", text: english.to_owned() };
     let tables = tables(&[source]).expect("it is right");
-    assert_eq!(tables["why"]["at"], ["{1|{0} has {1} record|{0} has {1} records}"]);
-    assert_eq!(tables["why"]["list"], [", "]);
+    assert_eq!(tables["why"]["at"].templates, ["{1|{0} has {1} record|{0} has {1} records}"]);
+    assert_eq!(tables["why"]["at"].variables, ["replica", "end"]);
+    assert_eq!(tables["why"]["list"].templates, [", "]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
-//! Every text in every language against the glossary, docs/glossary.md, and the rules for Chinese.
+//! Checks every text against the glossary (docs/glossary.md) and the rules for Chinese.
 
-#![allow(dead_code)] // the tests need only the reading half of the build
+#![allow(dead_code)] // these tests don't read the names of variables
 
 #[path = "../build/tables.rs"]
 mod tables;
@@ -23,12 +23,12 @@ fn texts() -> Vec<Text> {
     let languages = ["texts/en.ftl", "texts/zh-Hans.ftl", "texts/zh-Hant.ftl"].map(read);
     let tables = tables::tables(&languages).expect("the crate is built");
     let named = tables.into_iter().flat_map(|(table, texts)| {
-        texts.into_iter().map(move |(name, texts)| (format!("{table}-{name}"), texts))
+        texts.into_iter().map(move |(name, text)| (format!("{table}-{name}"), text.templates))
     });
     named.map(|(id, texts)| Text { id, in_each: texts.try_into().expect("three") }).collect()
 }
 
-/// A term in English; where a Chinese cell has several words, any may stand.
+/// A glossary entry. If a Chinese cell lists several words, any of them is allowed.
 struct Term {
     en: String,
     chinese: [Vec<String>; 2],
@@ -47,7 +47,7 @@ fn glossary() -> Vec<Term> {
     rows.map(term).collect()
 }
 
-/// A text without the names of settings and errors, in small letters.
+/// A text without the names of settings and errors, in lower case.
 fn plain(text: &str) -> String {
     let is_name = |word: &&str| {
         let inner = word.trim_matches(|c: char| !c.is_alphanumeric());
@@ -115,7 +115,7 @@ fn scripts_do_not_mix() {
     }
 }
 
-/// Words that other regions use do not stand in Traditional Chinese texts.
+/// Traditional Chinese texts avoid the vocabulary of other regions.
 #[test]
 fn traditional_texts_are_those_of_taiwan() {
     let elsewhere = [

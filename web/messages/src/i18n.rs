@@ -1,6 +1,6 @@
 //! The texts of the page in its languages.
 
-pub use highwater_words::{Lang, PageTexts as Texts, fill, is_loaded, load};
+pub use highwater_words::{Lang, PageTexts as Texts, is_loaded, load};
 
 pub fn texts(lang: Lang) -> &'static Texts {
     highwater_words::page(lang)

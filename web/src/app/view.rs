@@ -8,7 +8,7 @@ use crate::components::{
     overview_card::OverviewCard, problems::*, records::RecordsPanel, release::Release,
     settings::Settings, stage::Stage, transport::Transport, verdict::Verdict, why_card::WhyCard,
 };
-use crate::i18n::{self, Texts, fill};
+use crate::i18n::{self, Texts};
 use crate::msg::{Msg, Overlay};
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_page, use_root};
@@ -178,7 +178,7 @@ impl Layout<'_> {
             <>
                 if let Some(why) = &page.bad_link {
                     <div class="panel banner" role="alert" data-testid="bad-link">
-                        <span>{ fill(x.link_bad, &[why]) }{ " " }
+                        <span>{ x.link_bad(why) }{ " " }
                             <span class="muted">{ x.link_bad_help }</span></span>
                     </div>
                 }
@@ -198,7 +198,7 @@ impl Layout<'_> {
         html! {
             <div class={classes!("running", self.page.run.is_some().then_some("covers"))}>
                 <div class="panel banner" data-testid="progress">
-                    <span>{ fill(x.running, &[&coarse_instant(now), &coarse_instant(end)]) }</span>
+                    <span>{ x.running(&coarse_instant(now), &coarse_instant(end)) }</span>
                     <progress max={end.0.to_string()} value={now.0.to_string()}></progress>
                     <button onclick={stop} data-testid="stop-run">{ x.compare_stop }</button>
                 </div>

@@ -3,7 +3,7 @@
 
 use super::drop::{Popup, dropdown};
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Advice, Harm, Helps, Next, Query, Suggestion, View};
@@ -21,9 +21,7 @@ pub fn advice(ui: &Ui, open: bool, x: &'static Texts) -> Html {
 /// One click that prevents the worst that came of the run, or for a long run one that looks for it.
 pub fn fix_button(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
     let (ask, title, id, words) = match next {
-        Next::Prevent(fix) => {
-            (make(ui, fix), fix.words.clone(), "cure", fill(x.cure, &[&fix.label]))
-        }
+        Next::Prevent(fix) => (make(ui, fix), fix.words.clone(), "cure", x.cure(&fix.label)),
         Next::Ask => {
             let (help, words) = (x.advice_help.to_owned(), x.advice_ask.to_owned());
             (ui.say(Msg::Advise), help, "cure-ask", words)
@@ -51,8 +49,8 @@ fn List() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Advice);
     let View::Advice(Advice { tried, finished, harms }) = &*view else { return Html::default() };
-    let state = if *finished { x.advice_done } else { x.advice_trying };
-    let status = fill(state, &[&tried.to_string()]);
+    let tried = tried.to_string();
+    let status = if *finished { x.advice_done(&tried) } else { x.advice_trying(&tried) };
     html! {
         <Popup id="advice" button="advise" title={x.advice} {status} finished={*finished}>
             if !finished { <progress aria-label={x.advice}></progress> }
@@ -78,7 +76,7 @@ fn tried_against(ui: &Ui, harm: &Harm, x: &'static Texts) -> Html {
             </ul>
             if !useless.is_empty() {
                 <details>
-                    <summary>{ fill(x.advice_useless, &[&useless.len().to_string()]) }</summary>
+                    <summary>{ x.advice_useless(&useless.len().to_string()) }</summary>
                     <ul>{ for useless.into_iter().map(|tried| item(ui, tried, x)) }</ul>
                 </details>
             }

@@ -1,7 +1,6 @@
 //! Cards beside the stage: the controller or ZooKeeper, and the clients.
 
 use super::colour;
-use crate::i18n;
 use crate::store::{use_ui, use_view};
 use crate::text::{Num, count};
 use crate::view::{Message, NetworkNode, Producer, Query, Row, Session, View};
@@ -134,7 +133,7 @@ pub fn NetworkCard() -> Html {
                 <ul class="flight">
                     { for card.told.iter().map(told) }
                     if more > 0 {
-                        <li class="muted">{ i18n::fill(x.network_more, &[&more.to_string()]) }</li>
+                        <li class="muted">{ x.network_more(&more.to_string()) }</li>
                     }
                     if card.count == 0 { <li class="muted">{ x.network_quiet }</li> }
                 </ul>

@@ -6,7 +6,7 @@ mod table;
 use super::charts::size::use_size;
 use super::fold;
 use super::stage::PartitionPicker;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Compared, Comparison, Query, View};
@@ -49,7 +49,7 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
 
 /// The progress, and buttons to start or stop.
 fn tools(ui: &Ui, found: &Comparison, x: &'static Texts) -> Html {
-    let ask = fill(x.compare_ask, &[&found.partition]);
+    let ask = x.compare_ask(&found.partition);
     let picker = html! { <PartitionPicker compared={found.partition.clone()} /> };
     let [rows, wanted] = found.count;
     match &found.stage {
@@ -58,7 +58,7 @@ fn tools(ui: &Ui, found: &Comparison, x: &'static Texts) -> Html {
         }
         Compared::Nothing => html! {
             <>
-                <p role="status">{ fill(x.compare_none, &[&found.of]) }</p>
+                <p role="status">{ x.compare_none(&found.of) }</p>
                 { picker }
                 { run(ui, ask, false, x) }
             </>
@@ -69,7 +69,7 @@ fn tools(ui: &Ui, found: &Comparison, x: &'static Texts) -> Html {
             html! {
                 <>
                     <span role="status">
-                        { fill(x.compare_running, &[&place[0], &place[1], current]) }
+                        { x.compare_running(&place[0], &place[1], current) }
                     </span>
                     <progress max="1000" value={thousandths.to_string()}
                         aria-label={x.compare}></progress>
@@ -86,7 +86,7 @@ fn tools(ui: &Ui, found: &Comparison, x: &'static Texts) -> Html {
                         <span class="mark" role="status">{ x.compare_stale }</span>
                     } else if rows < wanted {
                         <span role="status">
-                            { fill(x.compare_stopped, &[&known[0], &known[1]]) }
+                            { x.compare_stopped(&known[0], &known[1]) }
                         </span>
                     }
                     { picker }

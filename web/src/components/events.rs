@@ -1,7 +1,7 @@
 //! The list of events: facts as sentences, filtered; a click goes to the instant.
 
 use super::options;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::figures::{count, instant};
@@ -40,13 +40,17 @@ pub fn Events(props: &EventsProps) -> Html {
             data-count={listed.to_string()}>
             <div class="phead">
                 <h2>{ x.events }</h2>
-                <span class="muted">{ fill(x.events_count, &[&count(listed), &count(all)]) }</span>
+                <span class="muted">{ x.events_count(&count(listed), &count(all)) }</span>
             </div>
             { tools(&ui, props, x) }
             <ol ref={list} tabindex="-1">
-                if let Some(hidden) = events.earlier { { more(&ui, hidden, x.events_earlier) } }
+                if let Some((hidden, time)) = events.earlier {
+                    { more(&ui, time, x.events_earlier(&count(hidden))) }
+                }
                 { for rows.map(row) }
-                if let Some(hidden) = events.later { { more(&ui, hidden, x.events_later) } }
+                if let Some((hidden, time)) = events.later {
+                    { more(&ui, time, x.events_later(&count(hidden))) }
+                }
                 if listed == 0 { <li class="muted">{ x.events_none }</li> }
             </ol>
         </section>
@@ -88,9 +92,9 @@ fn tools(ui: &Ui, props: &EventsProps, x: &'static Texts) -> Html {
 }
 
 /// A row for the events that are not drawn: how many there are, and a click shows the next.
-fn more(ui: &Ui, (hidden, time): (usize, Time), words: &str) -> Html {
+fn more(ui: &Ui, time: Time, words: String) -> Html {
     let go = ui.say(Msg::Seek(time));
-    html! { <li><button class="more" onclick={go}>{ fill(words, &[&count(hidden)]) }</button></li> }
+    html! { <li><button class="more" onclick={go}>{ words }</button></li> }
 }
 
 #[derive(Properties, PartialEq)]

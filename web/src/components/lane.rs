@@ -5,7 +5,7 @@ use super::icon::icon;
 use super::menu::Menu;
 use super::stage::left;
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay};
 use crate::store::{Ui, use_ui};
 use crate::text::count;
@@ -46,7 +46,7 @@ fn who(ui: &Ui, lane: &Lane, bare: bool, x: &'static Texts) -> Html {
                 aria-expanded={lane.menu.is_some().to_string()}
                 data-testid={format!("menu-{broker}")}>
                 <span class="sign" aria-hidden="true">{ &lane.sign }</span>
-                { fill(x.broker, &[&broker.to_string()]) }
+                { x.broker(&broker.to_string()) }
                 if !lane.slow.is_empty() {
                     <span class="slow" role="img" title={lane.slow.clone()}
                         aria-label={lane.slow.clone()} data-testid={format!("slow-{broker}")}>

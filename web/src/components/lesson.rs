@@ -3,7 +3,7 @@
 use super::icon::icon;
 use super::options;
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::{Learn, Msg};
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Bet, Block, Goal, Icon, Inline, Lesson, Query, Style, View};
@@ -61,7 +61,7 @@ pub fn LessonPanel() -> Html {
             data-finished={lesson.finished.to_string()} ref={panel}>
             { head(&ui, lesson, x) }
             if steps > 1 {
-                <small>{ fill(x.lesson_step, &[&number.to_string(), &steps.to_string()]) }</small>
+                <small>{ x.lesson_step(&number.to_string(), &steps.to_string()) }</small>
             }
             <h2 tabindex="-1">{ &lesson.title }</h2>
             { blocks(&lesson.text) }
@@ -142,7 +142,7 @@ fn question(ui: &Ui, place: usize, (bet, guess): &(Bet, Option<usize>), x: &'sta
     };
     let answer = guess.map(|guess| match guess == bet.right {
         true => x.lesson_right.to_owned(),
-        false => fill(x.lesson_wrong, &[&bet.choices[bet.right]]),
+        false => x.lesson_wrong(&bet.choices[bet.right]),
     });
     html! {
         <fieldset class="bet" data-testid="bet">
@@ -160,7 +160,7 @@ fn goal_line(goal: &Goal, x: &'static Texts) -> Html {
             <span aria-hidden="true">{ sign }</span>
             <span>{ &goal.text }</span>
             if !goal.found.is_empty() {
-                <small>{ fill(x.lesson_found, &[&goal.found]) }</small>
+                <small>{ x.lesson_found(&goal.found) }</small>
             }
         </li>
     }

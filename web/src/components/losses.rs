@@ -5,7 +5,7 @@ use super::drop::{Popup, dropdown};
 use super::number::Number;
 use super::prose;
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay};
 use crate::store::{Ui, use_switch, use_ui, use_view};
 use crate::text::count;
@@ -146,7 +146,7 @@ fn progress((tried, all): (u64, u64), of: &'static str, x: &'static Texts) -> Ht
     html! {
         <>
             <progress max={all.to_string()} value={tried.to_string()} aria-label={of}></progress>
-            <span>{ fill(x.losses_tried, &[&count(tried), &count(all)]) }</span>
+            <span>{ x.losses_tried(&count(tried), &count(all)) }</span>
         </>
     }
 }

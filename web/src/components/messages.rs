@@ -3,7 +3,7 @@
 use super::charts::size::use_size;
 use super::{fold, options};
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_store, use_switch, use_ui, use_view};
 use crate::text::{Num, count};
@@ -89,7 +89,7 @@ fn picture(drawn: &Messages, width: u32, x: &'static Texts) -> Html {
             </>
         },
         None if width > 0 => {
-            html! { <p class="muted">{ fill(x.messages_many, &[&count(drawn.count)]) }</p> }
+            html! { <p class="muted">{ x.messages_many(&count(drawn.count)) }</p> }
         }
         None => Html::default(),
     }

@@ -1,7 +1,7 @@
 //! Kafka's own metrics at the instant shown, behind a click: what monitoring would have said.
 
 use super::fold;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_switch, use_ui, use_view};
 use crate::text::figures::short_instant;
@@ -73,7 +73,7 @@ fn row(ui: &Ui, reading: &Metric, metric: &str, x: &'static Texts) -> Html {
         None => html! { <span class="muted">{ x.metrics_start }</span> },
     };
     let next = reading.next.as_ref();
-    let next = next.map(|(at, words)| seek(*at, fill(x.metrics_at, &[words, &short_instant(*at)])));
+    let next = next.map(|(at, words)| seek(*at, x.metrics_at(words, &short_instant(*at))));
     html! {
         <tr data-metric={metric.to_owned()} data-node={reading.node.to_string()}
             data-value={reading.value.map_or(String::new(), |value| value.to_string())}>

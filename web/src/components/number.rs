@@ -1,7 +1,7 @@
 //! A field for a number, with buttons beside it that change it by one.
 
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ impl Number {
     pub fn draw(&self, set: &Callback<String>, x: &'static Texts) -> Html {
         let Number { id, label, value, range: (min, max), disabled, .. } = *self;
         let field = NodeRef::default();
-        let button = |sign: i64, template, words: &'static str| {
+        let button = |sign: i64, help: String, words: &'static str| {
             let next = value.and_then(|now| now.checked_add_signed(sign));
             let next = next.filter(|next| (min..=max).contains(next));
             let (field, set) = (field.clone(), set.clone());
@@ -29,18 +29,18 @@ impl Number {
             });
             html! {
                 <button onclick={step} disabled={disabled || next.is_none()} tabindex="-1"
-                    aria-label={fill(template, &[label])}>{ words }</button>
+                    aria-label={help}>{ words }</button>
             }
         };
         let change = set.reform(|event: Event| dom::value(&event));
         html! {
             <span class="count">
-                { button(-1, x.set_less, "−") }
+                { button(-1, x.set_less(label), "−") }
                 <input {id} ref={&field} type="number" min={min.to_string()} max={max.to_string()}
                     value={value.map(|value| value.to_string())} onchange={change}
                     onkeydown={stepped_by_key(set)} {disabled}
                     aria-describedby={self.described.clone()} data-testid={id} />
-                { button(1, x.set_more, "+") }
+                { button(1, x.set_more(label), "+") }
             </span>
         }
     }

@@ -2,7 +2,7 @@
 
 use super::colour;
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::figures::count;
@@ -32,7 +32,7 @@ pub fn OverviewCard() -> Html {
         })
     };
     let next = shown.more.then_some(shown.page + 1);
-    let range = shown.range.map(|n| count(n as u64));
+    let [first, last, all] = shown.range.map(|n| count(n as u64));
     html! {
         <section class="panel card" aria-label={x.all_partitions} data-testid="overview">
             <div class="phead">
@@ -47,7 +47,7 @@ pub fn OverviewCard() -> Html {
                     { turn(shown.page.checked_sub(1), "‹", x.partitions_before) }
                     <span class="muted" role="status">
                         if shown.rows.is_empty() { { x.partitions_none } }
-                        else { { fill(x.partitions_shown, &range.each_ref().map(String::as_str)) } }
+                        else { { x.partitions_shown(&first, &last, &all) } }
                     </span>
                     { turn(next, "›", x.partitions_after) }
                 </div>
@@ -93,7 +93,7 @@ fn table(ui: &Ui, shown: &Overview, x: &'static Texts) -> Html {
 
 fn head(broker: &OverviewBroker, x: &'static Texts) -> Html {
     let OverviewBroker { id, down, leads } = broker;
-    let title = fill(x.leaders_per_broker, &[&leads.to_string()]);
+    let title = x.leaders_per_broker(&leads.to_string());
     html! {
         <th scope="col" class={classes!("r", colour(*id))} title={title}
             data-broker={id.to_string()} data-leads={leads.to_string()}>

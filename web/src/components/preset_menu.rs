@@ -4,7 +4,7 @@ mod own;
 
 use super::icon::icon;
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::{Learn, Msg, Overlay, Own};
 use crate::store::{Ui, use_popup, use_ui, use_view};
 use crate::view::{self, Example, Icon, Query, Scripts, View};
@@ -27,7 +27,7 @@ pub fn PresetMenu(props: &PresetMenuProps) -> Html {
     let (ui, x) = use_ui();
     let other = (!props.open).then_some(Overlay::Presets);
     // A name that is too long loses its end, but not this mark.
-    let mark = fill(x.edited, &[""]);
+    let mark = x.edited("");
     let edited = props.name.strip_suffix(&mark);
     html! {
         <div class="presets">

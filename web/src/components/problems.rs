@@ -1,7 +1,7 @@
 //! What is wrong with the script, below it.
 
 use super::prose;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Problem, Query, View};
@@ -16,13 +16,13 @@ pub fn Problems() -> Html {
     let all = found.list.len();
     let (class, words) = match (found.errors, all) {
         (0, 0) => ("ok", x.no_problems.to_owned()),
-        (0, _) => ("warn", fill(x.problem_count, &[&all.to_string()])),
-        _ => ("bad", fill(x.problem_count, &[&all.to_string()])),
+        (0, _) => ("warn", x.problem_count(&all.to_string())),
+        _ => ("bad", x.problem_count(&all.to_string())),
     };
-    let mut figures = fill(x.line_count, &[&found.lines.to_string()]);
+    let mut figures = x.line_count(&found.lines.to_string());
     if let Some(length) = found.link_length {
         figures.push_str(" · ");
-        figures.push_str(&fill(x.link_length, &[&length.to_string()]));
+        figures.push_str(&x.link_length(&length.to_string()));
     }
     html! {
         <div class="problems" data-testid="problems" data-count={all.to_string()}>
@@ -46,7 +46,7 @@ fn reset(ui: &Ui, preset: &AttrValue, x: &'static Texts) -> Html {
 /// A problem with a link to its place in the editor, and a button that corrects it.
 fn problem(ui: &Ui, problem: &Problem, x: &'static Texts) -> Html {
     let jump = ui.say(Msg::Jump(problem.line, problem.column));
-    let place = fill(x.problem_at, &[&problem.line.to_string(), &problem.column.to_string()]);
+    let place = x.problem_at(&problem.line.to_string(), &problem.column.to_string());
     let correct = ui.say(Msg::Correct(problem.from));
     let help = match (&problem.help, &problem.suggestion) {
         (Some(help), Some(_)) => html! {

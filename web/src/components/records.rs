@@ -4,7 +4,7 @@
 mod service;
 
 use super::fold;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::{count, numbers};
@@ -60,7 +60,7 @@ fn Opened(props: &RecordsProps) -> Html {
                 { for records.rows.iter().map(|found| row(&ui, found, x)) }
                 if hidden > 0 {
                     <li><button class="more quiet" onclick={more} data-testid="records-more">
-                        { fill(x.fate_more, &[&count(hidden)]) }
+                        { x.fate_more(&count(hidden)) }
                     </button></li>
                 }
             </ol>
@@ -104,7 +104,7 @@ fn row(ui: &Ui, row: &RecordRow, x: &'static Texts) -> Html {
                 data-count={how_many.to_string()}>
                 <span class="which">
                     <b>{ producer }{ " " }{ numbers(*first, *how_many) }</b>
-                    <span class="muted">{ fill(x.fate_count, &[&count(*how_many)]) }</span>
+                    <span class="muted">{ x.fate_count(&count(*how_many)) }</span>
                     <span class="muted">{ place }</span>
                 </span>
                 <span class="marks">{ for fates.iter().map(mark) }</span>

@@ -4,7 +4,7 @@ use super::icon::icon;
 use super::number::{Number, stepped_by_key};
 use super::options;
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::{Control, Msg};
 use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
@@ -195,7 +195,7 @@ impl Fields<'_> {
     fn refusal(&self, refused: &Refused) -> Html {
         let jump = refused.line.map(|line| {
             let jump = self.ui.say(Msg::Jump(line, 1));
-            let words = fill(self.x.set_jump, &[&line.to_string()]);
+            let words = self.x.set_jump(&line.to_string());
             html! { <button class="quiet" onclick={jump}>{ words }</button> }
         });
         html! {

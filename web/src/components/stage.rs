@@ -2,7 +2,7 @@
 
 use super::{lane::LaneRow, options};
 use crate::browser::dom;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::figures::instant;
@@ -29,7 +29,7 @@ pub fn Stage() -> Html {
             data-leader-epoch={stage.leader_epoch.to_string()}
             data-hw={stage.high_watermark.to_string()}>
             <div class="phead">
-                <h2>{ fill(x.cluster_at, &[&instant(stage.time)]) }</h2>
+                <h2>{ x.cluster_at(&instant(stage.time)) }</h2>
                 <span class="muted">{ x.stage_help }</span>
                 <span class="grow"></span>
                 <PartitionPicker />

@@ -5,7 +5,7 @@ use super::icon::icon;
 use super::options;
 use super::scrub::Scrub;
 use crate::browser::{clock, dom};
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay, SPEEDS, Step};
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::instant;
@@ -36,7 +36,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         true => (Icon::Pause, x.pause),
         false => (Icon::Play, x.play),
     };
-    let full = fill(x.time_of, &[&instant(props.time), &instant(props.end)]);
+    let full = x.time_of(&instant(props.time), &instant(props.end));
     html! {
         <section class="panel transport" aria-label={x.transport}>
             { step(Icon::Start, x.to_start, Step::Start, "far", "to-start") }

@@ -8,9 +8,10 @@ use crate::frame::Frame;
 use crate::place::Occupied;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
 use crate::text::text_width;
-use crate::words::{fill, fill_all, listed};
+use crate::words::listed;
 use highwater_protocol::{FactId, NodeId, PartitionId, Time};
 use highwater_sim::{Mail, MailFate};
+use highwater_words::ChartTexts;
 
 /// Messages of a kind nearer than this are drawn as one.
 const BUNDLE: f64 = 5.0;
@@ -166,21 +167,21 @@ impl Arrow {
         let words = frame.words;
         let name = self.mail.envelope.message.name();
         let more = if self.count > 1 { format!(" ×{}", self.count) } else { String::new() };
-        let template = match self.mail.fate {
-            MailFate::Taken(..) => words.sent_taken,
-            MailFate::Lost(_) => words.sent_lost,
-            MailFate::UnderWay => words.sent_waits,
+        let text = match self.mail.fate {
+            MailFate::Taken(..) => ChartTexts::sent_taken,
+            MailFate::Lost(_) => ChartTexts::sent_lost,
+            MailFate::UnderWay => ChartTexts::sent_waits,
         };
-        let values = [
+        let [message, from, to, sent, ended] = [
             format!("{name} ({}){more}", self.text),
             name_of(frame, traffic, self.from),
             name_of(frame, traffic, self.to),
             exact(self.mail.sent),
             self.mail.ended().map_or(String::new(), exact),
         ];
-        let mut note = fill_all(template, &values);
+        let mut note = text(words, &message, &from, &to, &sent, &ended);
         if let Some(held) = self.mail.held.or(self.mail.waited) {
-            note = listed(words, note, fill(words.held_back, exact(held)));
+            note = listed(words, note, words.held_back(&exact(held)));
         }
         note
     }

@@ -11,7 +11,7 @@ use crate::panel::{actions, replicas};
 use crate::place::Occupied;
 use crate::scene::{Anchor, Class, Glyph, Panel, Rect, Shape};
 use crate::text::text_width;
-use crate::words::{fill, fill_all, says};
+use crate::words::says;
 use highwater_protocol::{FactId, NodeId, order};
 use highwater_sim::{Fact, MailFate, Node, PartitionHistory};
 
@@ -171,7 +171,7 @@ impl<'a> Drawing<'a> {
         frame.picture.panels = kinds.map(panel).to_vec();
         frame.time_axis(bottom);
         let heading = Rect { y: MARGIN + LABEL + 4.0, ..edges(0.0, 0.0) };
-        let titles = self.subject.titles().map(|title| fill(frame.words.messages, title));
+        let titles = self.subject.titles().map(|title| frame.words.messages(&title));
         let fits = |title: &&String| {
             let text_size = Class::Heading.text_size();
             text_width(title, text_size, true) <= width - 2.0 * MARGIN
@@ -187,13 +187,12 @@ impl<'a> Drawing<'a> {
         let frame = &mut self.frame;
         let words = frame.words;
         let axis = frame.picture.axis;
-        let range = [axis.from, axis.to].map(|time| frame.time_text(time));
+        let [from, to] = [axis.from, axis.to].map(|time| frame.time_text(time));
         let mail = self.traffic.mail;
         let lost = mail.iter().filter(|mail| matches!(mail.fate, MailFate::Lost(_))).count();
         let held = mail.iter().filter(|mail| mail.held.or(mail.waited).is_some()).count();
-        let counts = [mail.len(), held, lost].map(|count| count.to_string());
-        let mut said =
-            vec![fill_all(words.desc_range, &range), fill_all(words.messages_count, &counts)];
+        let [all, held, lost] = [mail.len(), held, lost].map(|count| count.to_string());
+        let mut said = vec![words.desc_range(&from, &to), words.messages_count(&all, &held, &lost)];
         let visible = dots.iter().filter(|dot| !dot.is_routine());
         for (i, dot) in visible.enumerate() {
             if i == ACTIONS_MAX {
@@ -201,7 +200,7 @@ impl<'a> Drawing<'a> {
             }
             let node = name_of(frame, self.traffic, dot.fact.node);
             let what = says(words, node, &dot.node_action.text);
-            said.push(fill_all(words.happens_at, &[frame.time_text(dot.fact.time), what]));
+            said.push(words.happens_at(&frame.time_text(dot.fact.time), &what));
         }
         frame.picture.description = said.join(" ");
     }
@@ -252,7 +251,7 @@ impl<'a> Drawing<'a> {
             let band = Rect::from_edges(from, line.y, to.max(from + 1.0), line.bottom());
             let said = replicas::texts(frame, segment).swap_remove(0);
             let state = self.subject.tagged(partition.partition, said.clone());
-            let note = says(frame.words, fill(frame.words.broker, broker), state);
+            let note = says(frame.words, frame.words.broker(&broker.to_string()), state);
             frame.of_broker(segment.class, broker, Shape::Rect(band), Some(note));
             let width = text_width(&said, 11.0, false);
             let label = Rect { x: from + 4.0, y: line.bottom() + 2.0, width, height: LABEL };
@@ -293,7 +292,7 @@ impl<'a> Drawing<'a> {
             let time = self.frame.time_text(dot.fact.time);
             let words = self.frame.words;
             let what = says(words, node, &dot.node_action.text);
-            let note = fill_all(words.happens_at, &[time, what]);
+            let note = words.happens_at(&time, &what);
             if !dot.is_routine() {
                 let shape = Shape::Glyph(Glyph::Dot, x, y);
                 self.frame.noted(dot.node_action.class, shape, note.clone());
@@ -380,7 +379,7 @@ fn name(frame: &Frame, who: Node) -> String {
 pub(super) fn name_of(frame: &Frame, traffic: Traffic<'_>, node: NodeId) -> String {
     let who = traffic.nodes.iter().find(|(other, _)| *other == node);
     match who {
-        Some((_, Node::Broker(broker))) => fill(frame.words.broker, broker),
+        Some((_, Node::Broker(broker))) => frame.words.broker(&broker.to_string()),
         Some((_, who)) => name(frame, *who),
         None => node.to_string(),
     }

@@ -4,7 +4,6 @@ use super::caption::registered;
 use super::subject::Subject;
 use crate::names::Names;
 use crate::scene::Class;
-use crate::words::fill;
 use highwater_protocol::{ErrorCode, Event, FactId};
 use highwater_sim::{Fact, TraceEvent, WorldEvent};
 use highwater_words::ChartTexts;
@@ -55,20 +54,22 @@ fn describe(words: &ChartTexts, event: Event) -> Option<(Class, String)> {
         Event::HighWatermark { high_watermark, .. } => (DotFaint, format!("hw={high_watermark}")),
         Event::Acknowledged { first, count, .. } => (DotFaint, format!("ack {first} +{count}")),
         Event::Consumed { position, count, .. } => (DotFaint, format!("+{count} @{position}")),
-        Event::Truncated { to, .. } => (DotGrave, fill(words.cut_to, to)),
-        Event::LogLoaded { end, .. } => (Dot, fill(words.log_loaded, end)),
-        Event::BecameLeader { leader_epoch, .. } => (Dot, fill(words.leads, leader_epoch)),
-        Event::BecameFollower { leader_epoch, .. } => (Dot, fill(words.follows, leader_epoch)),
-        Event::IsrShrinkProposed { replica, .. } => (Dot, fill(words.shrinks, replica)),
-        Event::IsrExpandProposed { replica, .. } => (Dot, fill(words.expands, replica)),
-        Event::Diverged { end, .. } => (Dot, fill(words.diverges, end)),
-        Event::BrokerRegistered { broker } => (Dot, fill(words.registers, broker)),
-        Event::BrokerFenced { broker } => (DotGrave, fill(words.is_fenced, broker)),
-        Event::BrokerUnfenced { broker } => (Dot, fill(words.is_unfenced, broker)),
-        Event::SessionExpired { broker, .. } => (DotGrave, fill(words.session_over, broker)),
+        Event::Truncated { to, .. } => (DotGrave, words.cut_to(&to.to_string())),
+        Event::LogLoaded { end, .. } => (Dot, words.log_loaded(&end.to_string())),
+        Event::BecameLeader { leader_epoch, .. } => (Dot, words.leads(&leader_epoch.to_string())),
+        Event::BecameFollower { leader_epoch, .. } => {
+            (Dot, words.follows(&leader_epoch.to_string()))
+        }
+        Event::IsrShrinkProposed { replica, .. } => (Dot, words.shrinks(&replica.to_string())),
+        Event::IsrExpandProposed { replica, .. } => (Dot, words.expands(&replica.to_string())),
+        Event::Diverged { end, .. } => (Dot, words.diverges(&end.to_string())),
+        Event::BrokerRegistered { broker } => (Dot, words.registers(&broker.to_string())),
+        Event::BrokerFenced { broker } => (DotGrave, words.is_fenced(&broker.to_string())),
+        Event::BrokerUnfenced { broker } => (Dot, words.is_unfenced(&broker.to_string())),
+        Event::SessionExpired { broker, .. } => (DotGrave, words.session_over(&broker.to_string())),
         Event::BrokerRunning => (Dot, words.serves.to_string()),
-        Event::Disconnected { peer } => (Dot, fill(words.lost_peer, peer)),
-        Event::RequestTimedOut { peer } => (DotGrave, fill(words.gave_up_on, peer)),
+        Event::Disconnected { peer } => (Dot, words.lost_peer(&peer.to_string())),
+        Event::RequestTimedOut { peer } => (DotGrave, words.gave_up_on(&peer.to_string())),
         Event::FetchFailed { error, .. }
         | Event::Retried { error, .. }
         | Event::Refused { error, .. }
@@ -93,7 +94,7 @@ fn of_the_world(words: &ChartTexts, subject: &Subject, event: WorldEvent) -> Opt
         }
         WorldEvent::LogLost { partition, removed }
         | WorldEvent::PowerLost { partition, removed } => {
-            let text = subject.tagged(partition, fill(words.power_took, removed));
+            let text = subject.tagged(partition, words.power_took(&removed.to_string()));
             subject.contains(partition).then_some(NodeAction { class: Class::DotGrave, text })
         }
         // Actions have signs of their own above the lines.

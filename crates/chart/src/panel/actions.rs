@@ -6,7 +6,6 @@ use crate::place::Occupied;
 use crate::scale::TimeAxis;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
 use crate::text::text_width;
-use crate::words::fill_all;
 use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_sim::{Action, History, Schedule};
 
@@ -153,7 +152,7 @@ fn mark(frame: &Frame, sign: ActionSign) -> Mark {
     let said = |event: &Event| names.action(event.action, &event.more);
     let line = |event: &Event| {
         let [what, _] = said(event);
-        fill_all(words.happens_at, &[frame.time_text(event.time), what])
+        words.happens_at(&frame.time_text(event.time), &what)
     };
     let note = events.iter().take(LINES_MAX).map(line).collect::<Vec<_>>().join("\n");
     let gravest = events.iter().min_by_key(|event| look(event.action).0);
@@ -162,7 +161,7 @@ fn mark(frame: &Frame, sign: ActionSign) -> Mark {
     let others = count - gravest.map_or(0, |event| 1 + event.more.len());
     let long = match others {
         0 => long,
-        _ => fill_all(words.and_more, &[long, others.to_string()]),
+        _ => words.and_more(&long, &others.to_string()),
     };
     let short = if count == 1 { short } else { format!("×{count}") };
     Mark { labels: [long, short], note, sign }

@@ -3,7 +3,7 @@
 use super::leaders::draw_stretch;
 use crate::frame::Frame;
 use crate::scene::Class;
-use crate::words::{fill, listed};
+use crate::words::listed;
 
 pub(crate) const HEIGHTS: (f64, f64) = (11.0, 15.0);
 
@@ -15,7 +15,7 @@ pub(crate) fn draw(frame: &mut Frame, index: usize) {
     for (i, (from, active, epoch)) in controllers.iter().enumerate() {
         let from = (*from).max(frame.picture.axis.from);
         let to = controllers.get(i + 1).map_or(frame.end, |next| next.0).min(frame.end);
-        let in_epoch = fill(words.epoch, epoch);
+        let in_epoch = words.epoch(&epoch.to_string());
         let (classes, texts) = match active {
             Some(id) => {
                 let texts = vec![listed(words, id, in_epoch), id.to_string()];

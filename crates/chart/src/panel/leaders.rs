@@ -7,7 +7,7 @@ use crate::pyramid::Pyramid;
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Rect, Shape};
 use crate::text::text_width;
-use crate::words::{fill, says};
+use crate::words::says;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::{PartitionHistory, Series};
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ pub(crate) fn draw(frame: &mut Frame, index: usize) {
     let hidden = partitions.len().saturating_sub(ROWS_MAX);
     let remark = match hidden {
         0 => frame.words.leaders_note.to_string(),
-        n => fill(frame.words.leaders_more, n),
+        n => frame.words.leaders_more(&n.to_string()),
     };
     frame.heading(rect, frame.words.leaders, &remark);
     let rows = partitions.len().clamp(1, ROWS_MAX);
@@ -165,7 +165,7 @@ pub(crate) fn draw_count(frame: &mut Frame, index: usize) {
             let value = series.at(end).unwrap_or(0);
             ends.push(End { point: *point, broker: *broker, value, brokers: 1 });
         }
-        let note = Some(fill(frame.words.broker, broker));
+        let note = Some(frame.words.broker(&broker.to_string()));
         frame.of_broker(Class::LeaderCount, *broker, Shape::Line(points), note);
     }
     if ends.len() > LABELS_MAX {
@@ -211,7 +211,7 @@ fn label_ends(frame: &mut Frame, rect: Rect, ends: &[End]) {
         } else {
             let text = match frame.compact {
                 true => format!("×{}", end.brokers),
-                false => fill(frame.words.brokers, end.brokers),
+                false => frame.words.brokers(&end.brokers.to_string()),
             };
             frame.picture.push(Class::EndName, name(text));
         }

@@ -10,7 +10,7 @@ use crate::pyramid::SeriesKey;
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
 use crate::text::{shortened, text_width};
-use crate::words::{fill, fill_all, says};
+use crate::words::says;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::{Process, Series};
 use highwater_words::count as thousands;
@@ -53,7 +53,7 @@ pub(crate) fn lines<'a>(frame: &Frame<'a>) -> Vec<OffsetLine<'a>> {
         class: Class::LogEnd,
         broker: Some(replica.broker),
         name: frame.broker_name(replica.broker),
-        note: fill(words.log_end, replica.broker),
+        note: words.log_end(&replica.broker.to_string()),
         strong: false,
         value: replica.log_end_offset.at(frame.end),
     }));
@@ -65,7 +65,7 @@ pub(crate) fn lines<'a>(frame: &Frame<'a>) -> Vec<OffsetLine<'a>> {
             class: if index % 2 == 0 { Class::Position } else { Class::PositionOther },
             broker: None,
             name: short(frame.names.consumer(index)),
-            note: fill(words.position, frame.names.consumer(index)),
+            note: words.position(frame.names.consumer(index)),
             strong: false,
             value: series.at(frame.end),
         });
@@ -178,10 +178,10 @@ fn truncations(frame: &mut Frame, scale: &ValueScale, rect: Rect, lines: &[Vec<(
         let top = scale.y_of(to + i64::from(count)).clamp(rect.y, rect.bottom());
         let bottom = scale.y_of(to).clamp(top, rect.bottom()).max(top + 2.0);
         let cut = Rect::from_edges(x - 2.5, top, x + 2.5, bottom);
-        let text = fill(frame.words.truncated, thousands(i64::from(count)));
-        let name = fill(frame.words.broker, broker);
+        let text = frame.words.truncated(&thousands(i64::from(count)));
+        let name = frame.words.broker(&broker.to_string());
         let said = says(frame.words, name, &text);
-        let note = fill_all(frame.words.happens_at, &[frame.time_text(time), said.clone()]);
+        let note = frame.words.happens_at(&frame.time_text(time), &said);
         frame.of_broker(Class::Cut, broker, Shape::Rect(cut), Some(note.clone()));
         let glyph = Shape::Glyph(Glyph::Down, x, (bottom + 6.0).min(rect.bottom() - 4.0));
         frame.of_broker(Class::Cut, broker, glyph, Some(note));

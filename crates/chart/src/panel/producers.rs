@@ -4,7 +4,6 @@ use crate::frame::{Frame, MARGIN};
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Rect, Shape};
 use crate::text::{shortened, text_width};
-use crate::words::fill;
 use highwater_protocol::Time;
 use highwater_sim::Series;
 use highwater_sim::history::ProducerHistory;
@@ -69,7 +68,7 @@ pub(crate) fn draw(frame: &mut Frame, index: usize) {
     let tallest = tallest(&bins);
     let remark = match history.producers.len() - count {
         0 => String::new(),
-        hidden => fill(frame.words.producers_more, hidden),
+        hidden => frame.words.producers_more(&hidden.to_string()),
     };
     frame.heading(rect, frame.words.producers, &remark);
     let height = (rect.height + GAP) / count.max(1) as f64 - GAP;

@@ -4,7 +4,7 @@
 use crate::frame::{Frame, MARGIN};
 use crate::scene::{Anchor, Class, Rect, Shape};
 use crate::text::text_width;
-use crate::words::{band_names, fill, listed, says};
+use crate::words::{band_names, listed, says};
 use highwater_protocol::{LeaderEpoch, NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
 
@@ -31,7 +31,7 @@ pub(crate) fn heights(frame: &Frame) -> (f64, f64) {
 pub(crate) fn draw(frame: &mut Frame, index: usize) {
     let rect = frame.picture.panels[index].rect;
     let Some(partition) = frame.partition else { return };
-    let heading = fill(frame.words.replicas, frame.names.partition(partition.partition));
+    let heading = frame.words.replicas(&frame.names.partition(partition.partition));
     frame.heading(rect, &heading, "");
     let rows = partition.replicas.len() as f64;
     let height = (rect.height + GAP) / rows - GAP;
@@ -186,7 +186,7 @@ fn draw_segment(frame: &mut Frame, row: Rect, broker: NodeId, segment: Segment) 
     let (x0, x1) = (axis.x_clamped(segment.from), axis.x_clamped(segment.to));
     let rect = Rect::from_edges(x0, row.y, (x1 - 0.5).max(x0 + 1.0), row.bottom());
     let texts = texts(frame, segment);
-    let said = says(frame.words, fill(frame.words.broker, broker), &texts[0]);
+    let said = says(frame.words, frame.words.broker(&broker.to_string()), &texts[0]);
     let note = frame.during(said, segment.from, segment.to);
     frame.of_broker(segment.class, broker, Shape::Rect(rect), Some(note));
     let class = label_class(segment.class);
@@ -215,13 +215,13 @@ pub(crate) fn label_class(band: Class) -> Class {
 /// What a segment is called, the longest first, one letter last.
 pub(crate) fn texts(frame: &Frame, segment: Segment) -> Vec<String> {
     let words = frame.words;
-    let named = band_names(words, segment.class);
+    let named = band_names(words, segment.class, &segment.changes.to_string());
     match (segment.class, segment.epoch, &named[..]) {
         (Class::Leader, Some(epoch), [long, letter]) => {
-            let in_epoch = fill(words.epoch, epoch);
+            let in_epoch = words.epoch(&epoch.to_string());
             let texts = [long, letter].map(|name| listed(words, name, &in_epoch));
             texts.into_iter().chain([long, letter].map(ToString::to_string)).collect()
         }
-        _ => named.into_iter().map(|text| fill(text, segment.changes)).collect(),
+        _ => named,
     }
 }

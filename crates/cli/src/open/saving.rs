@@ -4,7 +4,7 @@ use super::script_file::{Saved, ScriptFile};
 use crate::failure::Failure;
 use crate::files::WriteError;
 use crate::terminal;
-use highwater_words::{Lang, fill, texts};
+use highwater_words::{Lang, texts};
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
@@ -63,9 +63,10 @@ impl Files {
             if let Saved::Beside(copy, reason) = saved {
                 let told = |lang| {
                     let x = texts(lang).open;
-                    let is_read_only = matches!(reason, WriteError::ReadOnly);
-                    let template = if is_read_only { x.copied_read_only } else { x.copied };
-                    fill(template, &[&file.name(), &copy.name()])
+                    match reason {
+                        WriteError::ReadOnly => x.copied_read_only(&file.name(), &copy.name()),
+                        _ => x.copied(&file.name(), &copy.name()),
+                    }
                 };
                 // A page that is closing can't show it.
                 terminal::complain(&(told(Lang::En) + "\n"));

@@ -11,7 +11,7 @@ use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use highwater_scenario::link;
 use highwater_scenario::text::FILE_MAX;
-use highwater_words::{Lang, fill, texts};
+use highwater_words::{Lang, texts};
 use include_dir::Dir;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -134,8 +134,7 @@ fn read(file: &ScriptFile) -> Result<String, Failure> {
 /// The script that connects the page with a file.
 fn connection(file: &ScriptFile) -> Result<String, Failure> {
     let name = file.name();
-    let lost =
-        |(lang, tag): &(Lang, &'static str)| (*tag, fill(texts(*lang).open.not_saved, &[&name]));
+    let lost = |(lang, tag): &(Lang, &'static str)| (*tag, texts(*lang).open.not_saved(&name));
     let lost: BTreeMap<_, _> = Lang::ALL.iter().map(lost).collect();
     let text = read(file)?;
     let opened = json!({ "address": address(0), "name": name, "text": text, "lost": lost });

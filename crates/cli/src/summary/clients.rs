@@ -2,7 +2,6 @@
 
 use crate::style::Style;
 use highwater_explain::message::figures::{count, duration, runs};
-use highwater_explain::message::fill;
 use highwater_protocol::Micros;
 use highwater_report::{ConsumerReport, ProducerReport, Report};
 use std::io::{self, Write};
@@ -14,7 +13,7 @@ const RUNS_MAX: usize = 20;
 pub fn write(report: &Report, style: Style, out: &mut impl Write) -> io::Result<()> {
     let x = style.texts().summary;
     for producer in &report.producers {
-        style.heading(&fill(x.producer, &[&producer.name, &producer.acks]), out)?;
+        style.heading(&x.producer(&producer.name, &producer.acks), out)?;
         fate_lines(producer, style).iter().try_for_each(|line| writeln!(out, "  {line}"))?;
     }
     if !report.consumers.is_empty() {
@@ -29,7 +28,7 @@ fn fate_lines(producer: &ProducerReport, style: Style) -> Vec<String> {
     let (texts, x) = (style.texts(), style.texts().page);
     let join = |parts: Vec<String>| parts.join(texts.verdict.list);
     let of = |(records, what): &(u64, &str)| {
-        (*records > 0).then(|| fill(texts.summary.of, &[&count(*records), what]))
+        (*records > 0).then(|| texts.summary.of(&count(*records), what))
     };
     let answers = [
         (producer.acknowledged, x.acknowledged),
@@ -38,26 +37,30 @@ fn fate_lines(producer: &ProducerReport, style: Style) -> Vec<String> {
         (producer.pending, x.pending),
     ];
     let answers = join(answers.iter().filter_map(of).collect());
-    let sent = fill(texts.summary.sent, &[&count(producer.produced), &producer.topic]);
+    let sent = texts.summary.sent(&count(producer.produced), &producer.topic);
     let mut lines = vec![match answers.is_empty() {
         true => sent,
-        false => fill(texts.summary.answered, &[&sent, &answers]),
+        false => texts.summary.answered(&sent, &answers),
     }];
     let errors = producer.errors.iter();
     let errors = errors.map(|(error, records)| format!("{error} ({})", count(*records)));
     let errors = join(errors.collect());
     if !errors.is_empty() {
-        lines.push(fill(texts.summary.errors, &[&errors]));
+        lines.push(texts.summary.errors(&errors));
     }
-    let values = [
-        (x.lost_values, &producer.lost_values),
-        (x.at_risk_values, &producer.at_risk_values),
-        (texts.summary.duplicated, &producer.duplicated_values),
+    type Text<'a> = &'a dyn Fn(&str, &str) -> String;
+    let values: [(Text, _); 3] = [
+        (&|runs, records| x.lost_values(name, runs, records), &producer.lost_values),
+        (&|runs, records| x.at_risk_values(name, runs, records), &producer.at_risk_values),
+        (
+            &|runs, records| texts.summary.duplicated(name, runs, records),
+            &producer.duplicated_values,
+        ),
     ];
-    for (template, values) in values.into_iter().filter(|(_, values)| !values.is_empty()) {
+    for (text, values) in values.into_iter().filter(|(_, values)| !values.is_empty()) {
         let values: Vec<_> = values.iter().map(|[first, length]| (*first, *length)).collect();
         let records = count(values.iter().map(|(_, length)| length).sum::<u64>());
-        lines.push(fill(template, &[name, &runs(&values, RUNS_MAX), &records]));
+        lines.push(text(&runs(&values, RUNS_MAX), &records));
     }
     let others = [
         (producer.read_and_gone, x.fate_read_and_gone),
@@ -68,8 +71,8 @@ fn fate_lines(producer: &ProducerReport, style: Style) -> Vec<String> {
     lines.extend(others.iter().filter_map(of));
     if producer.acknowledged > 0 {
         let times = [latency.p50_us, latency.p95_us, latency.p99_us, latency.max_us];
-        let times = times.map(|time| duration(two_digits(Micros(time))));
-        lines.push(fill(texts.summary.latency, &times.each_ref().map(String::as_str)));
+        let [p50, p95, p99, max] = times.map(|time| duration(two_digits(Micros(time))));
+        lines.push(texts.summary.latency(&p50, &p95, &p99, &max));
     }
     lines
 }
@@ -89,8 +92,8 @@ fn consumer(consumer: &ConsumerReport, style: Style, out: &mut impl Write) -> io
     for place in &consumer.positions {
         let partition = format!("{}/{}", place.topic, place.partition);
         let (position, behind) = (count(place.position), count(place.behind));
-        let values = [&*consumer.name, &position, &partition, &behind];
-        writeln!(out, "  {}", fill(style.texts().summary.position, &values))?;
+        let line = style.texts().summary.position(&consumer.name, &position, &partition, &behind);
+        writeln!(out, "  {line}")?;
     }
     Ok(())
 }

@@ -2,7 +2,6 @@
 
 use crate::style::{Style, pad};
 use highwater_explain::message::figures::{count, instant};
-use highwater_explain::message::fill;
 use highwater_protocol::Time;
 use highwater_report::MetricReport;
 use std::io::{self, Write};
@@ -36,12 +35,11 @@ fn values(points: &[[i64; 2]], style: Style) -> String {
     if points.len() > POINTS_MAX {
         let mut values = points.iter().map(|[_, value]| *value);
         let (most, last) = (values.clone().max().unwrap_or(0), values.next_back().unwrap_or(0));
-        let figures = [count(points.len() - 1), count(most), text(last)];
-        return fill(texts.summary.many_values, &figures.each_ref().map(String::as_str));
+        return texts.summary.many_values(&count(points.len() - 1), &count(most), &text(last));
     }
     let value = |(place, [time, value]): (usize, &[i64; 2])| match place {
         0 => text(*value),
-        _ => fill(texts.page.metrics_at, &[&text(*value), &instant(Time(time.unsigned_abs()))]),
+        _ => texts.page.metrics_at(&text(*value), &instant(Time(time.unsigned_abs()))),
     };
     points.iter().enumerate().map(value).collect::<Vec<_>>().join(texts.verdict.list)
 }

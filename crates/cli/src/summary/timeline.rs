@@ -1,9 +1,9 @@
 //! What happened, in order of time.
 
 use crate::style::{Style, pad};
+use highwater_explain::message::Names;
 use highwater_explain::message::facts::{FactWriter, KeyFacts};
 use highwater_explain::message::figures::{count, instant};
-use highwater_explain::message::{Names, fill};
 use highwater_protocol::Time;
 use highwater_report::FactReport;
 use highwater_sim::Run;
@@ -22,14 +22,13 @@ pub fn write(run: &Run, style: Style, out: &mut impl Write) -> io::Result<()> {
     for (id, fact) in facts.iter().take(LINES_MAX) {
         let (time, sentence) = (instant(fact.time), writer.sentence(*id, fact));
         let cause = writer.cause(*id, fact);
-        let cause =
-            cause.map_or(String::new(), |cause| fill(style.texts().summary.cause, &[&cause]));
+        let cause = cause.map_or(String::new(), |cause| style.texts().summary.cause(&cause));
         let cause = style.paint.dim(&cause);
         writeln!(out, "  {time:>12}  {sentence}{cause}")?;
     }
     match facts.len().saturating_sub(LINES_MAX) {
         0 => Ok(()),
-        more => writeln!(out, "  {}", fill(style.texts().summary.more, &[&count(more)])),
+        more => writeln!(out, "  {}", style.texts().summary.more(&count(more))),
     }
 }
 

@@ -1,7 +1,6 @@
 //! A setting, or what an operator did, as it might have been.
 
 use super::settings::{is_timeout, topic_named};
-use crate::message::fill;
 use highwater_protocol::{Acks, Time};
 use highwater_scenario::ast::Ids;
 use highwater_scenario::edit;
@@ -154,11 +153,11 @@ impl Change {
             Change::RestartInSync => texts.restart_in_sync.to_owned(),
             Change::ThreeControllers { .. } => texts.three_controllers.to_owned(),
             Change::AnotherBroker { topic, factor, .. } => {
-                fill(texts.another_broker, &[topic, &factor.to_string()])
+                texts.another_broker(topic, &factor.to_string())
             }
-            Change::SpreadOverRacks { topic, .. } => fill(texts.spread, &[topic]),
+            Change::SpreadOverRacks { topic, .. } => texts.spread(topic),
             Change::Reassign { brokers, .. } => {
-                fill(texts.reassign, &[&ids(brokers), &brokers.len().to_string()])
+                texts.reassign(&ids(brokers), &brokers.len().to_string())
             }
             _ => return None,
         })

@@ -3,7 +3,6 @@
 use super::writer::{named, price_of};
 use super::{AdviceWriter, Change, Figures, Harm, HarmKind, Price, ProducerFigures};
 use crate::message::figures::{count, rough_duration};
-use crate::message::fill;
 use highwater_protocol::Micros;
 use highwater_words::{AdviceTexts, Thing, texts};
 
@@ -48,7 +47,7 @@ impl AdviceWriter<'_> {
         };
         // `effects` has already named every trade-off except the latency.
         let price = Price { latency: Price::new(harm, before, after).latency, ..Price::default() };
-        fill(texts.effect, &[&what, &effects]) + &price_of(&price, false, texts)
+        texts.effect(&what, &effects) + &price_of(&price, false, texts)
     }
 
     /// Whether no other topic or client has such a setting.
@@ -66,18 +65,19 @@ impl AdviceWriter<'_> {
 fn effects(harm: Harm, before: &Figures, after: &Figures, texts: &AdviceTexts) -> Vec<String> {
     let is_failed = harm.kind == HarmKind::Failed;
     type Of = fn(&ProducerFigures) -> u64;
-    let records: [(bool, Of, &str); 6] = [
-        (harm.kind == HarmKind::Lost, |own| own.lost, texts.effect_lost),
-        (harm.kind == HarmKind::AtRisk, |own| own.at_risk, texts.effect_at_risk),
-        (harm.kind == HarmKind::Duplicated, |own| own.duplicated, texts.effect_duplicated),
-        (is_failed, |own| own.refused, texts.effect_refused),
-        (is_failed, |own| own.timed_out, texts.effect_timed_out),
-        (is_failed, |own| own.pending, texts.effect_pending),
+    type Text = fn(&AdviceTexts, &str, &str) -> String;
+    let records: [(bool, Of, Text); 6] = [
+        (harm.kind == HarmKind::Lost, |own| own.lost, AdviceTexts::effect_lost),
+        (harm.kind == HarmKind::AtRisk, |own| own.at_risk, AdviceTexts::effect_at_risk),
+        (harm.kind == HarmKind::Duplicated, |own| own.duplicated, AdviceTexts::effect_duplicated),
+        (is_failed, |own| own.refused, AdviceTexts::effect_refused),
+        (is_failed, |own| own.timed_out, AdviceTexts::effect_timed_out),
+        (is_failed, |own| own.pending, AdviceTexts::effect_pending),
     ];
     let (mut against, mut worse) = (Vec::new(), Vec::new());
-    for (selected, of, template) in records {
+    for (selected, of, text) in records {
         let (before, after) = (before.sum(of), after.sum(of));
-        let written = || fill(template, &[&count(before), &count(after)]);
+        let written = || text(texts, &count(before), &count(after));
         match selected {
             true if before > 0 => against.push(written()),
             _ if after > before => worse.push(written()),
@@ -85,13 +85,15 @@ fn effects(harm: Harm, before: &Figures, after: &Figures, texts: &AdviceTexts) -
         }
     }
     let time = |(before, after): (Micros, Micros)| {
-        fill(texts.effect_leaderless, &[&rough_duration(before), &rough_duration(after)])
+        texts.effect_leaderless(&rough_duration(before), &rough_duration(after))
     };
     if matches!(harm.kind, HarmKind::Waited | HarmKind::Unread) {
         let of = |figures: &Figures| rough_duration(Micros(figures.amount(harm)));
-        let template =
-            if harm.kind == HarmKind::Waited { texts.effect_waited } else { texts.effect_unread };
-        against.push(fill(template, &[&of(before), &of(after)]));
+        let (before, after) = (of(before), of(after));
+        against.push(match harm.kind {
+            HarmKind::Waited => texts.effect_waited(&before, &after),
+            _ => texts.effect_unread(&before, &after),
+        });
     }
     if harm.kind == HarmKind::Leaderless {
         against.push(time((Micros(before.amount(harm)), Micros(after.amount(harm)))));

@@ -2,7 +2,7 @@
 
 use super::{Advice, Burden, Change, Harm, HarmKind, Helps, Price, Trial};
 use crate::message::figures::{count, rough_duration};
-use crate::message::{fill, join};
+use crate::message::join;
 use highwater_protocol::{Micros, PartitionId};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{History, Schedule};
@@ -42,14 +42,10 @@ impl AdviceWriter<'_> {
         let producer = advice.before.producers.get(usize::from(harm.of));
         let said = match harm.kind == HarmKind::Waited && producer.is_some_and(|it| it.has_stopped)
         {
-            true => fill(texts.stopped, &[&self.amount(harm, advice.amount), &self.subject(harm)]),
+            true => texts.stopped(&self.amount(harm, advice.amount), &self.subject(harm)),
             false => self.harm(harm, advice.amount),
         };
-        if others == 0 {
-            said
-        } else {
-            join(&said, &fill(texts.more_partitions, &[&count(others)]))
-        }
+        if others == 0 { said } else { join(&said, &texts.more_partitions(&count(others))) }
     }
 
     /// What was tried in vain, if no single change prevents the harm.
@@ -58,22 +54,22 @@ impl AdviceWriter<'_> {
         let helps = advice.singles.iter().any(|trial| trial.helps == Helps::Fully);
         (!helps).then(|| match advice.singles.len() {
             0 => texts.nothing_to_try.to_owned(),
-            tried => fill(texts.no_single, &[&count(tried)]),
+            tried => texts.no_single(&count(tried)),
         })
     }
 
     pub fn harm(&self, harm: Harm, amount: u64) -> String {
         let texts = texts(self.lang).advice;
-        let template = match harm.kind {
-            HarmKind::Lost => texts.lost,
-            HarmKind::Duplicated => texts.duplicated,
-            HarmKind::Failed => texts.failed,
-            HarmKind::Waited => texts.waited,
-            HarmKind::Leaderless => texts.leaderless,
-            HarmKind::AtRisk => texts.at_risk,
-            HarmKind::Unread => texts.unread,
+        let text = match harm.kind {
+            HarmKind::Lost => AdviceTexts::lost,
+            HarmKind::Duplicated => AdviceTexts::duplicated,
+            HarmKind::Failed => AdviceTexts::failed,
+            HarmKind::Waited => AdviceTexts::waited,
+            HarmKind::Leaderless => AdviceTexts::leaderless,
+            HarmKind::AtRisk => AdviceTexts::at_risk,
+            HarmKind::Unread => AdviceTexts::unread,
         };
-        fill(template, &[&self.amount(harm, amount), &self.subject(harm)])
+        text(texts, &self.amount(harm, amount), &self.subject(harm))
     }
 
     /// So many records, or so long without a leader.
@@ -109,15 +105,14 @@ impl AdviceWriter<'_> {
         let texts = texts(self.lang).advice;
         let what = self.changes(&trial.changes);
         let left = trial.figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before));
-        let template = match (left, trial.helps) {
-            (None, _) => texts.cut_short,
-            (_, Helps::Fully) => texts.helps,
-            (_, Helps::Not) => texts.no_use,
-            (_, Helps::Partly) if advice.harm.kind.is_time() => texts.partly_time,
-            (_, Helps::Partly) => texts.partly_records,
+        let amount = left.map(|left| self.amount(advice.harm, left)).unwrap_or_default();
+        let verdict = match (left, trial.helps) {
+            (None, _) => texts.cut_short(&what),
+            (_, Helps::Fully) => texts.helps(&what),
+            (_, Helps::Not) => texts.no_use(&what),
+            (_, Helps::Partly) if advice.harm.kind.is_time() => texts.partly_time(&what, &amount),
+            (_, Helps::Partly) => texts.partly_records(&what, &amount),
         };
-        let left = left.map(|left| self.amount(advice.harm, left)).unwrap_or_default();
-        let verdict = fill(template, &[&what, &left]);
         let weaker = if trial.weakens_durability { texts.weaker } else { "" };
         if trial.helps == Helps::Not {
             return format!("{verdict}{weaker}");
@@ -148,13 +143,13 @@ impl AdviceWriter<'_> {
             let setting = format!("{key}={value}");
             match change {
                 Change::Idempotence { acks: true, producer } => {
-                    fill(texts.of_idempotence, &[&setting, producer])
+                    texts.of_idempotence(&setting, producer)
                 }
                 _ => named(change, setting, texts),
             }
         });
         let first = named.next().unwrap_or_default();
-        named.fold(first, |all, next| fill(texts.both, &[&all, &next]))
+        named.fold(first, |all, next| texts.both(&all, &next))
     }
 }
 
@@ -162,36 +157,40 @@ pub(super) fn named(change: &Change, setting: String, texts: &AdviceTexts) -> St
     if let Some(conduct) = change.conduct(texts) {
         return conduct;
     }
-    let template = match change.whose() {
-        Some((Thing::Producer, _)) => texts.of_producer,
-        Some((Thing::Consumer, _)) => texts.of_consumer,
-        Some(_) => texts.of_topic,
-        None => texts.of_cluster,
-    };
-    fill(template, &[&setting, change.owner().unwrap_or_default()])
+    let owner = change.owner().unwrap_or_default();
+    match change.whose() {
+        Some((Thing::Producer, _)) => texts.of_producer(&setting, owner),
+        Some((Thing::Consumer, _)) => texts.of_consumer(&setting, owner),
+        Some(_) => texts.of_topic(&setting, owner),
+        None => texts.of_cluster(&setting),
+    }
 }
 
 /// What was worse with a change; empty if nothing was. With `several` partitions, times are sums.
 pub(super) fn price_of(price: &Price, several: bool, texts: &AdviceTexts) -> String {
     let mut parts = Vec::new();
-    let records = [
-        (price.lost, texts.price_lost),
-        (price.failed, texts.price_failed),
-        (price.duplicated, texts.price_duplicated),
+    type Text = fn(&AdviceTexts, &str) -> String;
+    let records: [(_, Text); 3] = [
+        (price.lost, AdviceTexts::price_lost),
+        (price.failed, AdviceTexts::price_failed),
+        (price.duplicated, AdviceTexts::price_duplicated),
     ];
-    for (records, template) in records.into_iter().filter(|(records, _)| *records > 0) {
-        parts.push(fill(template, &[&count(records)]));
+    for (records, text) in records.into_iter().filter(|(records, _)| *records > 0) {
+        parts.push(text(texts, &count(records)));
     }
-    let times = [(price.leaderless, texts.price_leaderless), (price.stalled, texts.price_stalled)];
-    for (time, template) in times.into_iter().filter(|(time, _)| *time > Micros::ZERO) {
-        let part = fill(template, &[&rough_duration(time)]);
-        parts.push(if several { fill(texts.price_of_all, &[&part]) } else { part });
+    let times: [(_, Text); 2] = [
+        (price.leaderless, AdviceTexts::price_leaderless),
+        (price.stalled, AdviceTexts::price_stalled),
+    ];
+    for (time, text) in times.into_iter().filter(|(time, _)| *time > Micros::ZERO) {
+        let part = text(texts, &rough_duration(time));
+        parts.push(if several { texts.price_of_all(&part) } else { part });
     }
     if let Some((before, after)) = price.latency {
-        parts.push(fill(texts.price_latency, &[&rough_duration(before), &rough_duration(after)]));
+        parts.push(texts.price_latency(&rough_duration(before), &rough_duration(after)));
     }
     match parts.is_empty() {
         true => String::new(),
-        false => fill(texts.price, &[&parts.join(texts.separator)]),
+        false => texts.price(&parts.join(texts.separator)),
     }
 }

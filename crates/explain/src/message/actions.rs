@@ -12,36 +12,36 @@ use highwater_sim::Action;
 pub fn sentence(action: &Action, names: &Names) -> String {
     use Action::*;
     let t = names.texts;
-    let say = |template: &str, values: &[&dyn Say]| names.say(template, values);
+    let say = |value: &dyn Say| value.say(names);
     match action {
-        Crash(node) => say(t.act_crash, &[node]),
-        PowerLoss(node) | LoseTail { node, .. } => say(t.act_power_loss, &[node]),
-        Stop(node) => say(t.act_stop, &[node]),
-        Start(node) => say(t.act_start, &[node]),
-        Restart { node, .. } => say(t.act_restart, &[node]),
-        Pause(node) => say(t.act_pause, &[node]),
-        Resume(node) => say(t.act_resume, &[node]),
-        Wipe(node) => say(t.act_wipe, &[node]),
-        FailLogDir { node, dir } => say(t.act_fail_log_dir, &[node, &names.log_dir(*node, *dir)]),
+        Crash(node) => t.act_crash(&say(node)),
+        PowerLoss(node) | LoseTail { node, .. } => t.act_power_loss(&say(node)),
+        Stop(node) => t.act_stop(&say(node)),
+        Start(node) => t.act_start(&say(node)),
+        Restart { node, .. } => t.act_restart(&say(node)),
+        Pause(node) => t.act_pause(&say(node)),
+        Resume(node) => t.act_resume(&say(node)),
+        Wipe(node) => t.act_wipe(&say(node)),
+        FailLogDir { node, dir } => t.act_fail_log_dir(&say(node), names.log_dir(*node, *dir)),
         ReplaceLogDir { node, dir } => {
-            say(t.act_replace_log_dir, &[node, &names.log_dir(*node, *dir)])
+            t.act_replace_log_dir(&say(node), names.log_dir(*node, *dir))
         }
-        Cut(link) => say(t.act_cut, &[&names.link(*link)]),
-        Heal(link) => say(t.act_heal, &[&names.link(*link)]),
-        CutConnections(some) => say(t.act_cut, &[&names.link(some.link())]),
-        HealConnections(some) => say(t.act_heal, &[&names.link(some.link())]),
+        Cut(link) => t.act_cut(&names.link(*link)),
+        Heal(link) => t.act_heal(&names.link(*link)),
+        CutConnections(some) => t.act_cut(&names.link(some.link())),
+        HealConnections(some) => t.act_heal(&names.link(some.link())),
         HealAll => t.act_heal_all.to_owned(),
-        Slow(link, latency) => say(t.act_slow, &[&names.link(*link), latency]),
-        SlowDisk(node, Micros::ZERO) => say(t.act_usual_disk, &[node]),
-        SlowDisk(node, latency) => say(t.act_slow_disk, &[node, latency]),
-        SlowBroker(node, 1) => say(t.act_usual_pace, &[node]),
-        SlowBroker(node, by) => say(t.act_slow_broker, &[node, &by.to_string()]),
+        Slow(link, latency) => t.act_slow(&names.link(*link), &say(latency)),
+        SlowDisk(node, Micros::ZERO) => t.act_usual_disk(&say(node)),
+        SlowDisk(node, latency) => t.act_slow_disk(&say(node), &say(latency)),
+        SlowBroker(node, 1) => t.act_usual_pace(&say(node)),
+        SlowBroker(node, by) => t.act_slow_broker(&say(node), &by.to_string()),
         ElectLeaders { election_type, topic, partition } => {
-            let template = match election_type {
-                ElectionType::Preferred => t.act_elect_preferred,
-                ElectionType::Unclean => t.act_elect_unclean,
-            };
-            say(template, &[&subject(*topic, *partition, names)])
+            let subject = subject(*topic, *partition, names);
+            match election_type {
+                ElectionType::Preferred => t.act_elect_preferred(&subject),
+                ElectionType::Unclean => t.act_elect_unclean(&subject),
+            }
         }
         SetTopicConfig { topic, key, value } => {
             set(names.topic(TopicId(*topic)), *key, *value, names)
@@ -50,20 +50,18 @@ pub fn sentence(action: &Action, names: &Names) -> String {
         Reassign { topic, partition, replicas } => {
             let subject = subject(Some(*topic), Some(*partition), names);
             match replicas {
-                Some(replicas) => say(t.act_reassign, &[&subject, replicas]),
-                None => say(t.act_reassign_cancel, &[&subject]),
+                Some(replicas) => t.act_reassign(&subject, &say(replicas)),
+                None => t.act_reassign_cancel(&subject),
             }
         }
-        CreateTopic(topic) => say(t.act_create_topic, &[&topic.name]),
-        Produce { producer, count, .. } => say(t.act_produce, &[&names.producer(*producer), count]),
-        SetRate { producer, interval, .. } => {
-            let template = if interval.is_some() { t.act_rate } else { t.act_rate_stop };
-            say(template, &[&names.producer(*producer), interval])
-        }
-        SetConsuming { consumer, on } => {
-            let template = if *on { t.act_consume } else { t.act_consume_stop };
-            say(template, &[&names.consumer(*consumer)])
-        }
+        CreateTopic(topic) => t.act_create_topic(&topic.name),
+        Produce { producer, count, .. } => t.act_produce(&names.producer(*producer), &say(count)),
+        SetRate { producer, interval, .. } => match interval {
+            Some(interval) => t.act_rate(&names.producer(*producer), &say(interval)),
+            None => t.act_rate_stop(&names.producer(*producer)),
+        },
+        SetConsuming { consumer, on: true } => t.act_consume(&names.consumer(*consumer)),
+        SetConsuming { consumer, on: false } => t.act_consume_stop(&names.consumer(*consumer)),
     }
 }
 
@@ -76,9 +74,10 @@ fn subject(topic: Option<u16>, partition: Option<u16>, names: &Names) -> String 
 }
 
 fn set(target: &str, key: ConfigKey, value: Option<i64>, names: &Names) -> String {
-    let template = if value.is_some() { names.texts.act_set } else { names.texts.act_unset };
-    let value = value.map(|value| config_value(key, value));
-    names.say(template, &[&target, &key.name(), &value])
+    match value {
+        Some(value) => names.texts.act_set(target, key.name(), &config_value(key, value)),
+        None => names.texts.act_unset(target, key.name()),
+    }
 }
 
 fn config_value(key: ConfigKey, value: i64) -> String {

@@ -1,5 +1,6 @@
 //! The causes of the worst harm in a run, in short: the leader, the faults, the next leader.
 
+use super::names::Say;
 use super::{Sentences, capital, join};
 use crate::why::{Because, Explanation, Point, Reason, What};
 use highwater_protocol::Acks;
@@ -38,11 +39,11 @@ impl Sentences {
                     let is_unclean =
                         |reason: &Reason| matches!(reason.because, Because::UncleanAllowed { .. });
                     let t = self.gists();
-                    let template = match explanation.reasons.iter().any(is_unclean) {
-                        true => t.led_unclean,
-                        false => t.led_without,
+                    let (leader, time) = (leader.say(self.names()), time.say(self.names()));
+                    let led = match explanation.reasons.iter().any(is_unclean) {
+                        true => t.led_unclean(&leader, &time, &count.to_string()),
+                        false => t.led_without(&leader, &time, &count.to_string()),
                     };
-                    let led = self.names().say(template, &[&leader, &time, &count.to_string()]);
                     sentences.push(capital(led + self.full_stop()));
                     break; // Whatever came later is not a cause.
                 }
@@ -62,13 +63,13 @@ impl Sentences {
         let (t, names) = (self.gists(), self.names());
         let sentence = reasons.find_map(|because| match because {
             Because::AcknowledgedBy { acks: Acks::None, .. } => {
-                Some(names.say(t.acknowledged_unasked, &[leader]))
+                Some(t.acknowledged_unasked(&leader.say(names)))
             }
             Because::AcknowledgedBy { acks: Acks::All, isr, .. } => {
-                Some(names.say(t.acknowledged_by_isr, &[leader, isr]))
+                Some(t.acknowledged_by_isr(&leader.say(names), &isr.say(names)))
             }
             Because::AcknowledgedBy { acks: Acks::Leader, .. } => {
-                Some(names.say(t.acknowledged_alone, &[leader, &records.to_string()]))
+                Some(t.acknowledged_alone(&leader.say(names), &records.to_string()))
             }
             _ => None,
         });

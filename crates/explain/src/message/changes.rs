@@ -1,9 +1,9 @@
 //! Changes of a partition's registration, as sentences: what changed, and why.
 
-use super::Names;
 use super::names::Say;
+use super::{Names, Texts};
 use highwater_protocol::metadata::PartitionRegistration as Registration;
-use highwater_protocol::{ChangeCause, LeaderRecoveryState, PartitionChange};
+use highwater_protocol::{ChangeCause, LeaderRecoveryState, NodeId, PartitionChange};
 
 /// What changed against the registration `before`, without the cause.
 pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: &Names) -> String {
@@ -11,20 +11,21 @@ pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: 
     let epoch = &after.leader_epoch.to_string();
     let Some(before) = before else {
         let leader: &dyn Say = after.leader.as_ref().map_or(&t.nobody, |leader| leader);
-        return names.say(t.ch_created, &[partition, leader, &after.isr]);
+        return t.ch_created(&partition.say(names), &leader.say(names), &after.isr.say(names));
     };
     let leader = (before.leader != after.leader).then(|| match &after.leader {
-        Some(leader) => names.say(t.ch_leader, &[partition, leader, epoch]),
-        None => names.say(t.ch_no_leader, &[partition, epoch]),
+        Some(leader) => t.ch_leader(&partition.say(names), &leader.say(names), epoch),
+        None => t.ch_no_leader(&partition.say(names), epoch),
     });
-    let lists = [
-        (t.ch_isr, &before.isr, &after.isr),
-        (t.ch_elr, &before.elr, &after.elr),
-        (t.ch_replicas, &before.replicas, &after.replicas),
+    type Text = fn(&Texts, &str, &str) -> String;
+    let lists: [(Text, _, _); 3] = [
+        (Texts::ch_isr, &before.isr, &after.isr),
+        (Texts::ch_elr, &before.elr, &after.elr),
+        (Texts::ch_replicas, &before.replicas, &after.replicas),
     ];
     let changed = lists.into_iter().filter(|(_, old, new)| old != new);
     let mut parts: Vec<String> =
-        changed.map(|(template, old, new)| names.say(template, &[old, new])).collect();
+        changed.map(|(text, old, new)| text(t, &old.say(names), &new.say(names))).collect();
     match (before.leader_recovery_state, after.leader_recovery_state) {
         (LeaderRecoveryState::Recovered, LeaderRecoveryState::Recovering) => {
             parts.push(t.ch_unclean.to_owned());
@@ -38,9 +39,9 @@ pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: 
     match (leader, parts.is_empty()) {
         (Some(leader), true) => leader,
         (Some(leader), false) => format!("{leader}{}{rest}", t.semicolon),
-        (None, false) => names.say(t.ch_subject, &[partition, &rest]),
+        (None, false) => t.ch_subject(&partition.say(names), &rest),
         (None, true) => {
-            names.say(t.ch_other, &[partition, epoch, &after.partition_epoch.to_string()])
+            t.ch_other(&partition.say(names), epoch, &after.partition_epoch.to_string())
         }
     }
 }
@@ -48,16 +49,16 @@ pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: 
 /// Why the controller made a change; `None` where the sentence says it all.
 pub fn cause(cause: ChangeCause, names: &Names) -> Option<String> {
     let t = names.texts;
-    let of = |template, broker| Some(names.say(template, &[&broker]));
+    let of = |text: fn(&Texts, &str) -> String, broker: NodeId| Some(text(t, &broker.say(names)));
     match cause {
         ChangeCause::TopicCreated => None,
-        ChangeCause::BrokerFenced(broker) if names.zookeeper() => of(t.cause_gone, broker),
-        ChangeCause::BrokerUnfenced(broker) if names.zookeeper() => of(t.cause_back, broker),
-        ChangeCause::BrokerFenced(broker) => of(t.cause_fenced, broker),
-        ChangeCause::BrokerUnfenced(broker) => of(t.cause_unfenced, broker),
-        ChangeCause::BrokerRegistered(broker) => of(t.cause_registered, broker),
-        ChangeCause::ControlledShutdown(broker) => of(t.cause_shutdown, broker),
-        ChangeCause::LogDirFailed(broker) => of(t.cause_log_dir, broker),
+        ChangeCause::BrokerFenced(broker) if names.zookeeper() => of(Texts::cause_gone, broker),
+        ChangeCause::BrokerUnfenced(broker) if names.zookeeper() => of(Texts::cause_back, broker),
+        ChangeCause::BrokerFenced(broker) => of(Texts::cause_fenced, broker),
+        ChangeCause::BrokerUnfenced(broker) => of(Texts::cause_unfenced, broker),
+        ChangeCause::BrokerRegistered(broker) => of(Texts::cause_registered, broker),
+        ChangeCause::ControlledShutdown(broker) => of(Texts::cause_shutdown, broker),
+        ChangeCause::LogDirFailed(broker) => of(Texts::cause_log_dir, broker),
         ChangeCause::IsrShrink => Some(t.cause_shrink.to_owned()),
         ChangeCause::IsrExpand => Some(t.cause_expand.to_owned()),
         ChangeCause::LeaderRecovered => Some(t.cause_recovered.to_owned()),

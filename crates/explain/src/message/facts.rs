@@ -6,6 +6,7 @@ mod key;
 pub use events::{Kind, kind};
 pub use key::KeyFacts;
 
+use super::names::Say;
 use super::{Names, actions, capital, changes};
 use highwater_protocol::{ChangeCause, Event, FactId, NodeId, PartitionId};
 use highwater_sim::history::PartitionHistory;
@@ -25,7 +26,7 @@ impl FactWriter<'_> {
             TraceEvent::Node(Event::BrokerStopped)
                 if !self.history.was_asked_to_stop(self.schedule, fact.node, fact.time) =>
             {
-                self.names.say(self.names.texts.ev_stopped_itself, &[&fact.node])
+                self.names.texts.ev_stopped_itself(&fact.node.say(&self.names))
             }
             TraceEvent::Node(event) => events::sentence(self, id, fact.node, event),
             TraceEvent::World(event) => self.world(fact.node, event),
@@ -42,7 +43,7 @@ impl FactWriter<'_> {
             ChangeCause::BrokerFenced(broker)
                 if self.history.was_asked_to_stop(self.schedule, broker, fact.time) =>
             {
-                Some(self.names.say(self.names.texts.cause_stopped, &[&broker]))
+                Some(self.names.texts.cause_stopped(&broker.say(&self.names)))
             }
             cause => changes::cause(cause, &self.names),
         }
@@ -52,15 +53,15 @@ impl FactWriter<'_> {
         let (t, names) = (self.names.texts, &self.names);
         match event {
             WorldEvent::Action(index) => self.action(index),
-            WorldEvent::ActionIgnored(index) => names.say(t.act_ignored, &[&self.action(index)]),
-            WorldEvent::ActionWaits(_) => names.say(t.act_start_waits, &[&node]),
-            WorldEvent::ProcessDown => names.say(t.ev_process_down, &[&node]),
-            WorldEvent::ProcessUp => names.say(t.ev_process_up, &[&node]),
+            WorldEvent::ActionIgnored(index) => t.act_ignored(&self.action(index)),
+            WorldEvent::ActionWaits(_) => t.act_start_waits(&node.say(names)),
+            WorldEvent::ProcessDown => t.ev_process_down(&node.say(names)),
+            WorldEvent::ProcessUp => t.ev_process_up(&node.say(names)),
             WorldEvent::LogLost { partition, removed } => {
-                names.say(t.ev_log_lost, &[&node, &removed, &partition])
+                t.ev_log_lost(&node.say(names), &removed.say(names), &partition.say(names))
             }
             WorldEvent::PowerLost { partition, removed } => {
-                names.say(t.ev_power_lost, &[&node, &removed, &partition])
+                t.ev_power_lost(&node.say(names), &removed.say(names), &partition.say(names))
             }
         }
     }

@@ -1,11 +1,14 @@
 //! The reason in one sentence, in words.
 
 use super::names::Say;
-use super::{Sentences, capital, fill, join};
+use super::{Sentences, capital, join};
 use crate::why::{Explanation, Fault, FaultKind, Gist, Point, Subject, What};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::ledger::{DependsOn, Risk};
 use highwater_words::GistTexts;
+
+/// The method of a text with three variables.
+type Text = fn(&GistTexts, &str, &str, &str) -> String;
 
 impl Sentences {
     /// The most important reason, in one sentence; more if something else went wrong before or
@@ -26,8 +29,8 @@ impl Sentences {
         let clause = match self.point(gist, subject) {
             point if point.is_empty() => set_off,
             point if set_off.is_empty() => point,
-            point if gist.point.follows() => fill(t.so, &[&set_off, &point]),
-            point => fill(t.and_so, &[&set_off, &point]),
+            point if gist.point.follows() => t.so(&set_off, &point),
+            point => t.and_so(&set_off, &point),
         };
         capital(clause + self.full_stop())
     }
@@ -65,10 +68,10 @@ impl Sentences {
         };
         let holders = self.names().nodes(replicas);
         let is_told_why = !gist.faults.is_empty() || !gist.slow.is_empty();
-        let template = if is_told_why { t.only_had_when } else { t.only_had };
-        let sentence = fill(template, &[&holders, &ended, &records(subject)]);
+        let text = if is_told_why { GistTexts::only_had_when } else { GistTexts::only_had };
+        let sentence = text(t, &holders, &ended, &records(subject));
         match unclean {
-            Some(leader) => fill(t.then_unclean, &[&sentence, &self.node(leader)]),
+            Some(leader) => t.then_unclean(&sentence, &self.node(leader)),
             None => sentence,
         }
     }
@@ -86,12 +89,12 @@ impl Sentences {
     /// What the fate of so many records depends on, as a clause.
     pub(super) fn depends_on(&self, risk: &Risk, records: &str) -> String {
         let (t, names) = (self.gists(), self.names());
-        let template = match risk.depends_on {
-            DependsOn::Election => t.depends_on_election,
-            DependsOn::Operator => t.depends_on_operator,
-            DependsOn::Delivery => t.depends_on_delivery,
+        let text = match risk.depends_on {
+            DependsOn::Election => GistTexts::depends_on_election,
+            DependsOn::Operator => GistTexts::depends_on_operator,
+            DependsOn::Delivery => GistTexts::depends_on_delivery,
         };
-        fill(template, &[&names.any_of(&risk.holders), &names.any_of(&risk.lacking), records])
+        text(t, &names.any_of(&risk.holders), &names.any_of(&risk.lacking), records)
     }
 
     /// What it means that these of so many controllers are down, as a clause.
@@ -100,7 +103,7 @@ impl Sentences {
         match down.len() {
             _ if of == 1 => t.no_controller.to_owned(),
             0 => t.no_active_controller.to_owned(),
-            down => fill(t.no_majority, &[&(of - down).to_string(), &of.to_string()]),
+            down => t.no_majority(&(of - down).to_string(), &of.to_string()),
         }
     }
 
@@ -108,12 +111,11 @@ impl Sentences {
     fn point(&self, gist: &Gist, subject: &Subject) -> String {
         use Point::*;
         let (t, records) = (self.gists(), &records(subject));
-        let say = |template: &str, values: &[&dyn Say]| self.names().say(template, values);
-        let about = |template, node: &NodeId, time: &Time| {
-            say(template, &[&self.again(gist, &[*node]), time, records])
-        };
-        let nodes = |template, nodes: &[NodeId], more: &dyn Say| {
-            say(template, &[&self.again(gist, nodes), more, &nodes.len().to_string()])
+        let say = |value: &dyn Say| value.say(self.names());
+        let one = |node: &NodeId| self.again(gist, &[*node]);
+        let about = |text: Text, node, time: &Time| text(t, &one(node), &say(time), records);
+        let nodes = |text: Text, nodes: &[NodeId], more: &dyn Say| {
+            text(t, &self.again(gist, nodes), &say(more), &nodes.len().to_string())
         };
         match &gist.point {
             Nothing => String::new(),
@@ -121,55 +123,55 @@ impl Sentences {
             OnlyHad { replicas, ended, unclean } => {
                 self.only_had(gist, replicas, ended, *unclean, subject)
             }
-            LedWithout { leader, time, unclean } => {
-                about(if *unclean { t.led_unclean } else { t.led_without }, leader, time)
+            LedWithout { leader, time, unclean: true } => {
+                about(GistTexts::led_unclean, leader, time)
             }
-            JoinedWithout { replica, time } => about(t.joined_without, replica, time),
-            TruncatedFirst { replica, time } => about(t.truncated_first, replica, time),
-            NotWaitedFor { leader, replica } => say(t.not_waited_for, &[leader, replica, records]),
-            Deposed { leader, since } => about(t.deposed, leader, since),
-            NeverWritten => say(t.never_written, &[records]),
-            Unflushed => say(t.unflushed, &[records]),
-            SentAgain { producer, idempotent } => {
-                let template = if *idempotent { t.sent_again } else { t.sent_again_unnoticed };
-                say(template, &[producer, records])
+            LedWithout { leader, time, .. } => about(GistTexts::led_without, leader, time),
+            JoinedWithout { replica, time } => about(GistTexts::joined_without, replica, time),
+            TruncatedFirst { replica, time } => about(GistTexts::truncated_first, replica, time),
+            NotWaitedFor { leader, replica } => {
+                t.not_waited_for(&say(leader), &say(replica), records)
             }
-            BelowPosition { position, end } => say(t.below_position, &[position, end]),
+            Deposed { leader, since } => about(GistTexts::deposed, leader, since),
+            NeverWritten => t.never_written(records),
+            Unflushed => t.unflushed(records),
+            SentAgain { producer, idempotent: true } => t.sent_again(&say(producer), records),
+            SentAgain { producer, .. } => t.sent_again_unnoticed(&say(producer), records),
+            BelowPosition { position, end } => t.below_position(&say(position), &say(end)),
             TooFewInSync { isr, .. } if isr.is_empty() => t.none_in_sync.to_owned(),
-            TooFewInSync { isr, minimum } => nodes(t.too_few, isr, minimum),
-            NoLeader { since, until: None } => say(t.no_leader, &[&subject.partition, since]),
+            TooFewInSync { isr, minimum } => nodes(GistTexts::too_few, isr, minimum),
+            NoLeader { since, until: None } => t.no_leader(&say(&subject.partition), &say(since)),
             NoLeader { since, until } => {
-                say(t.no_leader_until, &[&subject.partition, since, until])
+                t.no_leader_until(&say(&subject.partition), &say(since), &say(until))
             }
-            TooFewForAcks { acks, isr } => nodes(t.too_few_for_acks, isr, &acks.to_string()),
+            TooFewForAcks { acks, isr } => {
+                nodes(GistTexts::too_few_for_acks, isr, &acks.to_string())
+            }
             DependsOn(risk) => self.depends_on(risk, records),
             NoController { down, of } => self.no_controller(down, *of),
-            CutOff { client } => say(t.cut_off, &[client]),
+            CutOff { client } => t.cut_off(&say(client)),
             Unanswered { broker, timeout } if self.missing.contains(&"request.timeout.ms") => {
-                nodes(t.waited_for_response, &[*broker], timeout)
+                nodes(GistTexts::waited_for_response, &[*broker], timeout)
             }
-            Unanswered { broker, timeout } => nodes(t.unanswered, &[*broker], timeout),
+            Unanswered { broker, timeout } => nodes(GistTexts::unanswered, &[*broker], timeout),
             LeaderGone { replaced: None } => t.leader_gone.to_owned(),
-            LeaderGone { replaced } => say(t.leader_gone_until, &[replaced]),
-            WaitedFor { replicas } => say(t.waited_for, &[&self.again(gist, replicas)]),
-            LeaderMoved { leader, time } => nodes(t.leader_moved, &[*leader], time),
-            FirstEligible { leader } => nodes(t.first_eligible, &[*leader], &""),
+            LeaderGone { replaced } => t.leader_gone_until(&say(replaced)),
+            WaitedFor { replicas } => t.waited_for(&self.again(gist, replicas)),
+            LeaderMoved { leader, time } => t.leader_moved(&one(leader), &say(time)),
+            FirstEligible { leader } => t.first_eligible(&one(leader)),
             NobodyInSync { others } if others.is_empty() => t.nobody_in_sync.to_owned(),
-            NobodyInSync { others } => nodes(t.only_out_of_sync, others, &""),
-            FellBehind { replicas, lag } => nodes(t.fell_behind, replicas, lag),
-            CaughtUp { replica, started } => {
-                let template =
-                    if started.is_some() { t.caught_up_since_start } else { t.caught_up };
-                nodes(template, &[*replica], started)
-            }
+            NobodyInSync { others } => nodes(GistTexts::only_out_of_sync, others, &""),
+            FellBehind { replicas, lag } => nodes(GistTexts::fell_behind, replicas, lag),
+            CaughtUp { replica, started: None } => t.caught_up(&one(replica), "", "1"),
+            CaughtUp { replica, started } => t.caught_up_since_start(&one(replica), &say(started)),
             TooFarBehind { replica, behind, allowed } => {
-                say(t.too_far_behind, &[replica, behind, allowed])
+                t.too_far_behind(&say(replica), &say(behind), &say(allowed))
             }
-            LastKnownLeader { leader } => nodes(t.last_known_leader, &[*leader], &""),
+            LastKnownLeader { leader } => t.last_known_leader(&one(leader)),
             Silent { broker, last_contact, timeout } => {
-                say(t.silent, &[broker, last_contact, timeout])
+                t.silent(&say(broker), &say(last_contact), &say(timeout))
             }
-            OldSession { broker } => nodes(t.old_session, &[*broker], &""),
+            OldSession { broker } => t.old_session(&one(broker)),
             TruncatesToHighWatermark => t.truncates_to_high_watermark.to_owned(),
         }
     }

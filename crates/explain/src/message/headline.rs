@@ -1,7 +1,7 @@
 //! The statements of a verdict, in words.
 
 use super::figures::{count, rough_duration, short_instant};
-use super::{Names, capital, fill, join, texts};
+use super::{Names, capital, join, texts};
 use crate::assessment::{Assessment, Part};
 use crate::headline::{Headline, Outage, Tone};
 use crate::unfinished::Unfinished;
@@ -15,14 +15,14 @@ use highwater_words::VerdictTexts;
 pub(crate) fn first_sentence(statement: &Headline, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
     match statement {
-        Headline::NotGuaranteed(acks) => fill(t.head_not_guaranteed, &[&acks.to_string()]),
-        Headline::Duplicated(records) => fill(t.head_duplicated, &[&count(*records)]),
+        Headline::NotGuaranteed(acks) => t.head_not_guaranteed(&acks.to_string()),
+        Headline::Duplicated(records) => t.head_duplicated(&count(*records)),
         Headline::Lost(_)
         | Headline::AtRisk(_)
         | Headline::NoWrites
         | Headline::Good
         | Headline::Empty => sentence(statement, lang),
-        _ => fill(t.head_but, &[&clause(statement, lang)]),
+        _ => t.head_but(&clause(statement, lang)),
     }
 }
 
@@ -49,31 +49,26 @@ pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
 fn clause(statement: &Headline, lang: Lang) -> String {
     use Headline::*;
     let t = highwater_words::texts(lang).verdict;
-    let of = |template, records: &u64| fill(template, &[&count(*records)]);
     match statement {
-        Lost(records) => of(t.lost, records),
-        AtRisk(records) => of(t.at_risk, records),
+        Lost(records) => t.lost(&count(*records)),
+        AtRisk(records) => t.at_risk(&count(*records)),
         NoWrites => t.no_writes.to_owned(),
-        WritesStopped { since, of } if of.is_empty() => fill(t.stopped, &[&short_instant(*since)]),
+        WritesStopped { since, of } if of.is_empty() => t.stopped(&short_instant(*since)),
         WritesStopped { since, of } => {
-            fill(t.stopped_of, &[&short_instant(*since), &of.join(texts(lang).list)])
+            t.stopped_of(&short_instant(*since), &of.join(texts(lang).list))
         }
-        Diverged { partition, others } => fill(t.diverged, &[&and_more(partition, *others, t)]),
-        Duplicated(records) => of(t.duplicated, records),
-        Missed { consumer, records } => fill(t.missed, &[consumer, &count(*records)]),
-        Failed(records) => of(t.failed, records),
+        Diverged { partition, others } => t.diverged(&and_more(partition, *others, t)),
+        Duplicated(records) => t.duplicated(&count(*records)),
+        Missed { consumer, records } => t.missed(consumer, &count(*records)),
+        Failed(records) => t.failed(&count(*records)),
         WriteOutage(outage) => write_outage(outage, t),
         ReadOutage(outage) => read_outage(outage, t),
-        Reordered(records) => of(t.reordered, records),
-        Waited(length) => fill(t.waited, &[&rough_duration(*length)]),
-        NoLeader { partition, time, others: 0 } => {
-            fill(t.no_leader, &[partition, &rough_duration(*time)])
-        }
-        NoLeader { time, others, .. } => {
-            fill(t.no_leaders, &[&count(others + 1), &rough_duration(*time)])
-        }
-        ReadAndGone(records) => of(t.read_and_gone, records),
-        NotGuaranteed(acks) => fill(t.not_guaranteed, &[&acks.to_string()]),
+        Reordered(records) => t.reordered(&count(*records)),
+        Waited(length) => t.waited(&rough_duration(*length)),
+        NoLeader { partition, time, others: 0 } => t.no_leader(partition, &rough_duration(*time)),
+        NoLeader { time, others, .. } => t.no_leaders(&count(others + 1), &rough_duration(*time)),
+        ReadAndGone(records) => t.read_and_gone(&count(*records)),
+        NotGuaranteed(acks) => t.not_guaranteed(&acks.to_string()),
         Good => t.good.to_owned(),
         Empty => t.empty.to_owned(),
     }
@@ -82,36 +77,34 @@ fn clause(statement: &Headline, lang: Lang) -> String {
 fn and_more(partition: &str, others: usize, t: &VerdictTexts) -> String {
     match others {
         0 => partition.to_owned(),
-        _ => fill(t.more_partitions, &[partition, &count(others)]),
+        _ => t.more_partitions(partition, &count(others)),
     }
 }
 
 fn write_outage(outage: &Outage, t: &VerdictTexts) -> String {
     let (name, length) = (outage.name.as_deref().unwrap_or_default(), length(outage, t));
-    let template = match (&outage.name, &outage.partitions) {
-        (None, None) => t.write_outage,
-        (Some(_), None) => t.write_outage_of,
-        (None, Some(_)) => t.write_outage_in,
-        (Some(_), Some(_)) => t.write_outage_of_in,
+    let text = match (&outage.name, &outage.partitions) {
+        (None, None) => VerdictTexts::write_outage,
+        (Some(_), None) => VerdictTexts::write_outage_of,
+        (None, Some(_)) => VerdictTexts::write_outage_in,
+        (Some(_), Some(_)) => VerdictTexts::write_outage_of_in,
     };
-    let said = fill(template, &[name, &partitions(outage, t), &length]);
-    with_others(said, outage.others, t.more_producers)
+    let said = text(t, name, &partitions(outage, t), &length);
+    if outage.others == 0 { said } else { t.more_producers(&said, &count(outage.others)) }
 }
 
 fn read_outage(outage: &Outage, t: &VerdictTexts) -> String {
     let (name, length) = (outage.name.as_deref().unwrap_or_default(), length(outage, t));
-    let template = if outage.partitions.is_some() { t.read_outage_in } else { t.read_outage };
-    let said = fill(template, &[name, &partitions(outage, t), &length]);
-    with_others(said, outage.others, t.more_consumers)
-}
-
-fn with_others(said: String, others: usize, template: &str) -> String {
-    if others == 0 { said } else { fill(template, &[&said, &count(others)]) }
+    let said = match outage.partitions {
+        Some(_) => t.read_outage_in(name, &partitions(outage, t), &length),
+        None => t.read_outage(name, "", &length),
+    };
+    if outage.others == 0 { said } else { t.more_consumers(&said, &count(outage.others)) }
 }
 
 fn partitions(outage: &Outage, t: &VerdictTexts) -> String {
     match &outage.partitions {
-        Some(affected) if affected.count > 1 => fill(t.partitions, &[&count(affected.count)]),
+        Some(affected) if affected.count > 1 => t.partitions(&count(affected.count)),
         Some(affected) => affected.worst.clone(),
         None => String::new(),
     }
@@ -122,30 +115,34 @@ fn length(outage: &Outage, t: &VerdictTexts) -> String {
     let rough = |time: Time| rough_duration(Micros(time.0));
     let all = rough_duration(total(&outage.intervals));
     match outage.intervals[..] {
-        _ if outage.partitions.as_ref().is_some_and(|it| it.count > 1) => {
-            fill(t.for_up_to, &[&all])
-        }
-        [(from, to)] if to == outage.end => fill(t.for_the_rest, &[&all, &rough(from)]),
-        [(from, to)] => fill(t.for_once, &[&all, &rough(from), &rough(to)]),
-        _ => fill(t.for_often, &[&all, &rough(outage.end), &count(outage.intervals.len())]),
+        _ if outage.partitions.as_ref().is_some_and(|it| it.count > 1) => t.for_up_to(&all),
+        [(from, to)] if to == outage.end => t.for_the_rest(&all, &rough(from)),
+        [(from, to)] => t.for_once(&all, &rough(from), &rough(to)),
+        _ => t.for_often(&all, &rough(outage.end), &count(outage.intervals.len())),
     }
 }
 
 /// That a run ends in the middle of a failure, and which one.
 pub fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
     let t = highwater_words::texts(names.lang).verdict;
-    let state = |template, of: fn(&Action) -> Option<NodeId>| {
+    let state = |text: fn(&VerdictTexts, &str, &str) -> String,
+                 of: fn(&Action) -> Option<NodeId>| {
         let nodes: Vec<NodeId> = unfinished.repairs.iter().filter_map(of).collect();
-        (!nodes.is_empty()).then(|| fill(template, &[&names.nodes(&nodes), &count(nodes.len())]))
+        (!nodes.is_empty()).then(|| text(t, &names.nodes(&nodes), &count(nodes.len())))
     };
-    let down = state(t.is_down, |it| if let Action::Start(node) = it { Some(*node) } else { None });
-    let paused =
-        state(t.is_paused, |it| if let Action::Resume(node) = it { Some(*node) } else { None });
+    let down =
+        state(
+            VerdictTexts::is_down,
+            |it| if let Action::Start(node) = it { Some(*node) } else { None },
+        );
+    let paused = state(VerdictTexts::is_paused, |it| {
+        if let Action::Resume(node) = it { Some(*node) } else { None }
+    });
     let links = unfinished.repairs.contains(&Action::HealAll).then(|| t.link_fails.to_owned());
     let states: Vec<String> = [down, paused, links].into_iter().flatten().collect();
     match states.is_empty() {
         true => t.unrecovered.to_owned(),
-        false => fill(t.unfinished, &[&names.clauses(states)]),
+        false => t.unfinished(&names.clauses(states)),
     }
 }
 
@@ -153,8 +150,8 @@ pub fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
 pub fn run_on(unfinished: &Unfinished, schedule: &Schedule, names: &Names) -> String {
     let t = highwater_words::texts(names.lang).verdict;
     let lines = unfinished.lines(schedule).into_iter().map(|line| format!("`{line}`"));
-    let template = if unfinished.is_stuck { t.repair_and_run_on } else { t.run_on };
-    fill(template, &[&names.list(lines.collect())])
+    let lines = names.list(lines.collect());
+    if unfinished.is_stuck { t.repair_and_run_on(&lines) } else { t.run_on(&lines) }
 }
 
 /// The settings that could decide the result and aren't simulated: a sentence for each part of
@@ -170,7 +167,7 @@ pub fn not_simulated(schedule: &Schedule, names: &Names) -> Vec<String> {
         }
     }
     let sentence = |(part, keys): (Unsimulated, Vec<String>)| {
-        fill(words.verdict.not_simulated, &[&names.list(keys), part.consequence(words)])
+        words.verdict.not_simulated(&names.list(keys), part.consequence(words))
     };
     parts.into_iter().map(sentence).collect()
 }

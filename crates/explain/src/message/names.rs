@@ -1,7 +1,7 @@
 //! What nodes, links and partitions are called in a language.
 
 use super::figures::{count, duration, list, short_instant};
-use super::{Roster, Texts, fill, texts};
+use super::{Roster, Texts, texts};
 use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, Time};
 use highwater_scenario::Lang;
 use highwater_sim::Run;
@@ -17,6 +17,9 @@ pub struct Names {
     pub(super) lang: Lang,
     roster: Rc<Roster>,
 }
+
+/// The method of a text that joins the last two items of a list.
+type Pair = fn(&Texts, &str, &str) -> String;
 
 /// What can stand in a sentence: it knows how it is written there.
 pub trait Say {
@@ -74,10 +77,12 @@ impl Names {
         Names { texts: texts(lang), lang, roster }
     }
 
-    /// A text with its places filled.
+    /// Fills in a raw template.
+    #[deprecated(note = "call the text's method, which takes one parameter per variable")]
+    #[expect(deprecated, reason = "it is deprecated along with `fill`")]
     pub fn say(&self, template: &str, values: &[&dyn Say]) -> String {
         let values: Vec<String> = values.iter().map(|value| value.say(self)).collect();
-        fill(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
+        highwater_words::fill(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
     /// A node, within a sentence: `the controller`.
@@ -92,7 +97,7 @@ impl Names {
 
     fn named(&self, node: NodeId, controller: &str, administrator: &str) -> String {
         if self.roster.voters.contains(&node) {
-            return fill(self.texts.one_controller, &[&node.to_string()]);
+            return self.texts.one_controller(&node.to_string());
         }
         if node == self.roster.controller || node == ACTIVE_CONTROLLER {
             return if self.zookeeper() { "ZooKeeper" } else { controller }.to_owned();
@@ -100,10 +105,10 @@ impl Names {
         if node == self.administrator {
             return administrator.to_owned();
         }
-        let client = |list, template| name_in(list, node).map(|name| fill(template, &[name]));
-        client(&self.producers, self.texts.producer)
-            .or_else(|| client(&self.consumers, self.texts.consumer))
-            .unwrap_or_else(|| fill(self.texts.broker, &[&node.to_string()]))
+        let producer = name_in(&self.producers, node).map(|name| self.texts.producer(name));
+        producer
+            .or_else(|| name_in(&self.consumers, node).map(|name| self.texts.consumer(name)))
+            .unwrap_or_else(|| self.texts.broker(&node.to_string()))
     }
 
     /// A node where there is little room: a client by its bare name, cut if need be.
@@ -118,21 +123,21 @@ impl Names {
 
     /// Several nodes: `brokers 1, 2 and 3`.
     pub fn nodes(&self, nodes: &[NodeId]) -> String {
-        self.all(self.texts.brokers, self.texts.and, nodes)
+        self.all(Texts::brokers, Texts::and, nodes)
     }
 
     /// One of several nodes: `broker 1 or 2`.
     pub fn any_of(&self, nodes: &[NodeId]) -> String {
-        self.all(self.texts.broker, self.texts.or, nodes)
+        self.all(Texts::broker, Texts::or, nodes)
     }
 
-    fn all(&self, brokers: &str, last_two: &str, nodes: &[NodeId]) -> String {
+    fn all(&self, brokers: fn(&Texts, &str) -> String, last_two: Pair, nodes: &[NodeId]) -> String {
         match nodes {
             [] => self.texts.nobody.to_owned(),
             [node] => self.node(*node),
             several if several.iter().all(|node| self.is_broker(*node)) => {
                 let numbers = several.iter().map(NodeId::to_string).collect();
-                fill(brokers, &[&self.joined(self.texts.list, last_two, numbers)])
+                brokers(self.texts, &self.joined(self.texts.list, last_two, numbers))
             }
             several => self.joined(
                 self.texts.list,
@@ -144,17 +149,17 @@ impl Names {
 
     /// A list: `a, b and c`.
     pub(super) fn list(&self, parts: Vec<String>) -> String {
-        self.joined(self.texts.list, self.texts.and, parts)
+        self.joined(self.texts.list, Texts::and, parts)
     }
 
     /// Clauses with verbs of their own, which Chinese joins by commas alone.
     pub(super) fn clauses(&self, parts: Vec<String>) -> String {
-        self.joined(self.texts.clause_list, self.texts.clause_and, parts)
+        self.joined(self.texts.clause_list, Texts::clause_and, parts)
     }
 
-    fn joined(&self, between: &str, last_two: &str, mut parts: Vec<String>) -> String {
+    fn joined(&self, between: &str, last_two: Pair, mut parts: Vec<String>) -> String {
         let last = parts.pop().unwrap_or_default();
-        if parts.is_empty() { last } else { fill(last_two, &[&parts.join(between), &last]) }
+        if parts.is_empty() { last } else { last_two(self.texts, &parts.join(between), &last) }
     }
 
     /// A producer, by its index in the schedule.
@@ -205,8 +210,7 @@ impl Names {
 
     /// A link in both directions, or from `one` to the `other`.
     fn between(&self, both: bool, one: &str, other: &str) -> String {
-        let text = if both { self.texts.link_between } else { self.texts.link_from_to };
-        fill(text, &[one, other])
+        if both { self.texts.link_between(one, other) } else { self.texts.link_from_to(one, other) }
     }
 
     fn endpoint(&self, end: Endpoint) -> String {

@@ -1,7 +1,7 @@
 //! What rolling restarts did to writes, in words.
 
 use super::figures::{rough_duration, short_instant};
-use super::{Names, capital, fill, join};
+use super::{Names, capital, join};
 use crate::rolling::{Restart, Rolling};
 use highwater_words::VerdictTexts;
 
@@ -14,7 +14,7 @@ pub fn lines(rolling: &Rolling, names: &Names) -> Vec<String> {
     let mut lines: Vec<String> = rolling.restarts.iter().map(|r| line(r, names, t)).collect();
     if !rolling.waiting.is_empty() {
         let (brokers, many) = (names.nodes(&rolling.waiting), rolling.waiting.len().to_string());
-        lines.push(capital(fill(t.roll_waiting, &[&brokers, &many])));
+        lines.push(capital(t.roll_waiting(&brokers, &many)));
     }
     lines
 }
@@ -25,19 +25,19 @@ fn line(restart: &Restart, names: &Names, t: &VerdictTexts) -> String {
     let restarted = match restart.back {
         Some(back) => {
             let length = rough_duration(back.since(restart.time));
-            fill(t.roll_back, &[&brokers, &time, &length, &many])
+            t.roll_back(&brokers, &time, &length, &many)
         }
-        None => fill(t.roll_not_back, &[&brokers, &time, &many]),
+        None => t.roll_not_back(&brokers, &time, &many),
     };
     let shown = restart.stalled.iter().take(PARTITIONS_MAX);
     let shown: Vec<&str> = shown.map(|(partition, _)| names.partition(*partition)).collect();
     let partitions = match restart.stalled.len().saturating_sub(PARTITIONS_MAX) {
         0 => names.list(shown.into_iter().map(str::to_owned).collect()),
-        more => fill(t.roll_more, &[&shown.join(t.list), &more.to_string()]),
+        more => t.roll_more(&shown.join(t.list), &more.to_string()),
     };
     let writes = match restart.stalled.is_empty() {
         true => t.roll_calm.to_owned(),
-        false => fill(t.roll_stopped, &[&rough_duration(restart.time_stalled), &partitions]),
+        false => t.roll_stopped(&rough_duration(restart.time_stalled), &partitions),
     };
     join(&capital(restarted), &writes)
 }

@@ -1,7 +1,6 @@
 //! What became of Kafka's guarantees, in words.
 
 use super::figures::{count, instant};
-use super::fill;
 use highwater_protocol::Time;
 use highwater_scenario::Lang;
 use highwater_words::VerdictTexts;
@@ -14,9 +13,10 @@ pub fn guarantee_texts(id: &str, lang: Lang) -> [&'static str; 2] {
 /// How often a guarantee did not hold, and when first, as far as that is known.
 pub fn counted(id: &str, times: u64, first: Option<Time>, texts: &VerdictTexts) -> String {
     let is_of_records = matches!(id, "I11" | "I12" | "I13" | "I15" | "I22");
-    let template = if is_of_records { texts.of_records } else { texts.of_times };
-    let first = first.map(|at| fill(texts.first_at, &[&instant(at)]));
-    fill(template, &[&count(times)]) + &first.unwrap_or_default()
+    let times = count(times);
+    let said = if is_of_records { texts.of_records(&times) } else { texts.of_times(&times) };
+    let first = first.map(|at| texts.first_at(&instant(at)));
+    said + &first.unwrap_or_default()
 }
 
 /// In a sentence, that a guarantee did not hold where Kafka doesn't give it. `is_idempotent` says
@@ -31,9 +31,9 @@ pub fn not_guaranteed(
     let texts = highwater_words::texts(lang).verdict;
     let counted = counted(id, count, first, texts);
     match id {
-        "I12" => fill(texts.weak_acks, &[&counted]),
-        "I22" if !is_idempotent => fill(texts.without_idempotence, &[&counted]),
-        id => fill(texts.not_promised, &[guarantee_texts(id, lang)[1], &counted]),
+        "I12" => texts.weak_acks(&counted),
+        "I22" if !is_idempotent => texts.without_idempotence(&counted),
+        id => texts.not_promised(guarantee_texts(id, lang)[1], &counted),
     }
 }
 

@@ -5,7 +5,7 @@ mod reasons;
 
 use super::figures::{count, duration, rough_duration, runs};
 use super::names::Say;
-use super::{Names, Texts, capital, fill};
+use super::{Names, Texts, capital};
 use crate::why::{
     Because, Explanation, Fault, Reason, Setting, Slow, Source, Subject, Value, What,
 };
@@ -68,106 +68,123 @@ impl Sentences {
     #[expect(clippy::too_many_lines, reason = "a flat match over all subjects")]
     pub fn subject(&self, subject: &Subject) -> String {
         let t = self.texts();
-        let say = |template: &str, values: &[&dyn Say]| self.names.say(template, values);
+        let say = |value: &dyn Say| value.say(&self.names);
         let partition = &subject.partition;
         let sentence = match &subject.what {
             What::Elected { leader, before, epoch, unclean, .. } => {
-                let template = match before {
-                    _ if *unclean => t.elected_unclean,
-                    Some(_) => t.elected,
-                    None => t.elected_first,
+                let text = match before {
+                    _ if *unclean => Texts::elected_unclean,
+                    Some(_) => Texts::elected,
+                    None => Texts::elected_first,
                 };
-                say(template, &[partition, leader, before, &epoch.to_string()])
+                text(t, &say(partition), &say(leader), &say(before), &epoch.to_string())
             }
-            What::AtRisk { producer, first, count } => {
-                say(t.at_risk, &[partition, producer, count, &runs(&[(*first, *count)], 1)])
-            }
+            What::AtRisk { producer, first, count } => t.at_risk(
+                &say(partition),
+                &say(producer),
+                &say(count),
+                &runs(&[(*first, *count)], 1),
+            ),
             What::NoController { down, of } => {
-                let template = match down[..] {
-                    [] => t.no_active_controller,
-                    [_] if *of == 1 => t.no_controller,
-                    _ => t.no_majority,
+                let text = match down[..] {
+                    [] => Texts::no_active_controller,
+                    [_] if *of == 1 => Texts::no_controller,
+                    _ => Texts::no_majority,
                 };
-                say(template, &[&self.names.nodes(down), &subject.time, &interval(subject)])
+                text(t, &self.names.nodes(down), &say(&subject.time), &interval(subject))
             }
-            What::StoppedItself { broker } => say(t.stopped_itself, &[broker, &subject.time]),
+            What::StoppedItself { broker } => t.stopped_itself(&say(broker), &say(&subject.time)),
             What::Diverged { replicas, offsets: (first, last) } => {
                 let replicas = self.names.nodes(replicas);
                 let (first, last) = (first.to_string(), last.to_string());
                 match first == last {
-                    true => say(t.log_differs, &[partition, &replicas, &first]),
-                    false => say(t.logs_differ, &[partition, &replicas, &first, &last]),
+                    true => t.log_differs(&say(partition), &replicas, &first),
+                    false => t.logs_differ(&say(partition), &replicas, &first, &last),
                 }
             }
             What::ReadsStopped { consumer } => {
-                say(t.reads_stopped, &[partition, consumer, &interval(subject)])
+                t.reads_stopped(&say(partition), &say(consumer), &interval(subject))
             }
-            What::Missed { consumer, records } => say(t.missed, &[partition, consumer, records]),
-            What::Unavailable => say(t.unavailable, &[partition, &interval(subject)]),
+            What::Missed { consumer, records } => {
+                t.missed(&say(partition), &say(consumer), &say(records))
+            }
+            What::Unavailable => t.unavailable(&say(partition), &interval(subject)),
             What::ProposalRefused { leader, .. } if !self.features.alter_partition => {
-                say(t.isr_write_failed, &[partition, leader])
+                t.isr_write_failed(&say(partition), &say(leader))
             }
             What::LeaderLost { before, epoch, .. } => {
-                say(t.leader_lost, &[partition, before, &epoch.to_string()])
+                t.leader_lost(&say(partition), &say(before), &epoch.to_string())
             }
             What::IsrShrunk { left, isr } => {
-                say(t.isr_shrunk, &[partition, &self.names.nodes(left), &isr.0, &isr.1])
+                t.isr_shrunk(&say(partition), &self.names.nodes(left), &say(&isr.0), &say(&isr.1))
             }
-            What::IsrExpanded { joined, isr } => {
-                say(t.isr_expanded, &[partition, &self.names.nodes(joined), &isr.0, &isr.1])
-            }
+            What::IsrExpanded { joined, isr } => t.isr_expanded(
+                &say(partition),
+                &self.names.nodes(joined),
+                &say(&isr.0),
+                &say(&isr.1),
+            ),
             What::ElrShrunk { left, elr } => {
-                say(t.elr_shrunk, &[partition, &self.names.nodes(left), &elr.0, &elr.1])
+                t.elr_shrunk(&say(partition), &self.names.nodes(left), &say(&elr.0), &say(&elr.1))
             }
-            What::NodeDeleted { broker } => say(t.node_deleted, &[broker]),
-            What::NodeCreated { broker } => say(t.node_created, &[broker]),
+            What::NodeDeleted { broker } => t.node_deleted(&say(broker)),
+            What::NodeCreated { broker } => t.node_created(&say(broker)),
             What::Reassigned { replicas, .. } => {
-                say(t.reassigned, &[partition, &replicas.0, &replicas.1])
+                t.reassigned(&say(partition), &say(&replicas.0), &say(&replicas.1))
             }
             What::ProposalRefused { leader, error } => {
-                say(t.proposal_refused, &[partition, leader, error])
+                t.proposal_refused(&say(partition), &say(leader), &say(error))
             }
-            What::Fenced { broker } => say(t.fenced, &[broker]),
-            What::Unfenced { broker } => say(t.unfenced, &[broker]),
-            What::ShuttingDown { broker } => say(t.shutting_down, &[broker]),
+            What::Fenced { broker } => t.fenced(&say(broker)),
+            What::Unfenced { broker } => t.unfenced(&say(broker)),
+            What::ShuttingDown { broker } => t.shutting_down(&say(broker)),
             What::RegistrationRefused { broker, error, times } => {
-                say(t.registration_refused, &[broker, error, &times.to_string()])
+                t.registration_refused(&say(broker), &say(error), &times.to_string())
             }
-            What::HighWatermarkHeld { leader, high_watermark, end } => {
-                say(t.held, &[partition, high_watermark, &interval(subject), leader, end])
-            }
+            What::HighWatermarkHeld { leader, high_watermark, end } => t.held(
+                &say(partition),
+                &say(high_watermark),
+                &interval(subject),
+                &say(leader),
+                &say(end),
+            ),
             What::Truncated { replica, to, removed } => {
-                say(t.truncated, &[partition, replica, to, removed])
+                t.truncated(&say(partition), &say(replica), &say(to), &say(removed))
+            }
+            What::PowerLost { replica, to: None, removed } => {
+                t.power_lost(&say(partition), &say(replica), &say(removed))
             }
             What::PowerLost { replica, to, removed } => {
-                let template = if to.is_some() { t.power_lost_to } else { t.power_lost };
-                say(template, &[partition, replica, removed, to])
+                t.power_lost_to(&say(partition), &say(replica), &say(removed), &say(to))
             }
             What::Refused { producer, error, records } => {
-                say(t.refused, &[partition, producer, records, error])
+                t.refused(&say(partition), &say(producer), &say(records), &say(error))
             }
             What::Retried { producer, error, batches } => {
-                say(t.retried, &[partition, producer, batches, error])
+                t.retried(&say(partition), &say(producer), &say(batches), &say(error))
             }
             What::PositionReset { consumer, from, to } => {
                 let from = from.map_or_else(|| "?".to_owned(), count);
-                say(t.position_reset, &[partition, consumer, to, &from])
+                t.position_reset(&say(partition), &say(consumer), &say(to), &from)
             }
             What::ConsumerFailed { consumer, error } => {
-                say(t.consumer_failed, &[partition, consumer, error])
+                t.consumer_failed(&say(partition), &say(consumer), &say(error))
             }
             What::Lost { producer, first, count } => {
-                say(t.lost, &[partition, producer, count, &runs(&[(*first, *count)], 1)])
+                t.lost(&say(partition), &say(producer), &say(count), &runs(&[(*first, *count)], 1))
             }
-            What::Duplicated { producer, first, count } => {
-                say(t.duplicated, &[partition, producer, count, &runs(&[(*first, *count)], 1)])
-            }
+            What::Duplicated { producer, first, count } => t.duplicated(
+                &say(partition),
+                &say(producer),
+                &say(count),
+                &runs(&[(*first, *count)], 1),
+            ),
             What::Late { producer, values, longest } => {
                 let (many, longest) = (many(values), rough_duration(*longest));
-                say(t.late, &[partition, producer, &many, &runs(values, 3), &longest])
+                t.late(&say(partition), &say(producer), &say(&many), &runs(values, 3), &longest)
             }
             What::Pending { producer, values } => {
-                say(t.pending, &[producer, &many(values), &runs(values, 3), partition])
+                t.pending(&say(producer), &say(&many(values)), &runs(values, 3), &say(partition))
             }
         };
         let isr = match &subject.what {
@@ -177,7 +194,7 @@ impl Sentences {
             _ => None,
         };
         capital(match isr {
-            Some((before, after)) => say(t.with_isr, &[&sentence, before, after]),
+            Some((before, after)) => t.with_isr(&sentence, &say(before), &say(after)),
             None => sentence,
         })
     }
@@ -211,7 +228,7 @@ impl Sentences {
         let t = self.texts();
         match setting.source {
             Source::Default => t.source_default.to_owned(),
-            Source::Topic(topic) => fill(t.source_topic, &[self.names.topic(topic)]),
+            Source::Topic(topic) => t.source_topic(self.names.topic(topic)),
             Source::Cluster => t.source_cluster.to_owned(),
             Source::Controller => t.controller.to_owned(),
             Source::Broker(node) | Source::Client(node) => self.node(node),

@@ -4,7 +4,7 @@ use super::{Problem, Thing, Wanted};
 use crate::ast::Measure;
 use crate::keys::{Kind, Levels, Unsimulated};
 use crate::parse::has_large_id;
-use highwater_words::{Texts, fill};
+use highwater_words::Texts;
 
 /// A value in a message.
 pub(super) trait Say {
@@ -50,10 +50,10 @@ impl Say for Kind {
             Kind::Bool => t.bool,
             Kind::Switch => t.switch,
             Kind::Count { min, max } if max < i32::MAX as u64 => {
-                return fill(t.count_to, &[&min.to_string(), &max.to_string()]);
+                return t.count_to(&min.to_string(), &max.to_string());
             }
-            Kind::Count { min, .. } => return fill(t.count, &[&min.to_string()]),
-            Kind::Bytes { min, .. } => return fill(t.bytes, &[&min.to_string()]),
+            Kind::Count { min, .. } => return t.count(&min.to_string()),
+            Kind::Bytes { min, .. } => return t.bytes(&min.to_string()),
             Kind::Millis { min: 0 } => t.millis,
             Kind::Millis { .. } => t.millis_above_0,
             Kind::Seconds => t.seconds,
@@ -64,7 +64,7 @@ impl Say for Kind {
             Kind::Acks => t.acks,
             Kind::Choice(words) => return either(words, texts),
             Kind::Text => t.text,
-            Kind::Names { max } => return fill(t.names, &[&max.to_string()]),
+            Kind::Names { max } => return t.names(&max.to_string()),
             Kind::Replicas => t.replicas,
         };
         text.to_owned()
@@ -75,51 +75,51 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
     use Problem::*;
     let t = &texts.fix;
     if let Some(name) = problem.suggestion() {
-        return Some(fill(t.did_you_mean, &[name]));
+        return Some(t.did_you_mean(name));
     }
     Some(match problem {
         UnknownStatement { word, .. } if crate::parse::ACTION_WORDS.contains(&word.as_str()) => {
-            fill(t.say_when, &[word])
+            t.say_when(word)
         }
-        UnknownStatement { .. } => fill(t.statements, &[&crate::parse::STATEMENT_WORDS.join(", ")]),
+        UnknownStatement { .. } => t.statements(&crate::parse::STATEMENT_WORDS.join(", ")),
         UnknownMeasure { .. } => {
             let phrases = Measure::ALL.iter().map(|(_, phrase)| *phrase);
-            fill(t.measures, &[&phrases.collect::<Vec<_>>().join(", ")])
+            t.measures(&phrases.collect::<Vec<_>>().join(", "))
         }
-        UnknownAction { .. } => fill(t.actions, &[&crate::parse::ACTION_WORDS.join(", ")]),
+        UnknownAction { .. } => t.actions(&crate::parse::ACTION_WORDS.join(", ")),
         TooLong { .. } => t.longest.to_owned(),
         Invisible { .. } | InvisibleInValue { .. } => t.invisible.to_owned(),
         SecondBlock => t.second_block.to_owned(),
         CrowdedFence => t.crowded_fence.to_owned(),
         IdTooLarge { .. } => t.smaller_ids.to_owned(),
-        CheckedAfterEnd { time, .. } => fill(t.run_longer, &[time]),
+        CheckedAfterEnd { time, .. } => t.run_longer(time),
         BadDuration { found } | BadValue { value: found, .. } if is_number_with_comma(found) => {
-            fill(t.did_you_mean, &[&without_comma(found)])
+            t.did_you_mean(&without_comma(found))
         }
         BadValue { kind: Kind::Replicas, value, .. } if is_whole(value) => {
-            fill(t.replication_factor, &[value])
+            t.replication_factor(value)
         }
         BadValue { kind: Kind::Replicas, value, .. } if has_large_id(value) => {
             t.smaller_ids.to_owned()
         }
-        BadDuration { found } if is_whole(found) => fill(t.say_unit, &[found]),
+        BadDuration { found } if is_whole(found) => t.say_unit(found),
         BadValue { kind: Kind::Rate, value, .. } | Wrong { wanted: Wanted::Rate, found: value }
             if is_whole(value) =>
         {
-            fill(t.say_rate, &[value])
+            t.say_rate(value)
         }
         BadDuration { .. }
         | Missing { wanted: Wanted::Duration }
         | Wrong { wanted: Wanted::Duration, .. } => t.units.to_owned(),
         Unexpected { .. } => t.key_value.to_owned(),
-        Role { found } => fill(t.role, &[found]),
+        Role { found } => t.role(found),
         Missing { wanted: Wanted::Node } | Wrong { wanted: Wanted::Node, .. } => t.nodes.to_owned(),
-        KeyNotHere { belongs, .. } => fill(t.belongs, &[&belongs.say(texts)]),
+        KeyNotHere { belongs, .. } => t.belongs(&belongs.say(texts)),
         IdempotenceNeedsFewInFlight => t.idempotence_off.to_owned(),
         IdempotenceNeedsAcksAll | IdempotenceNeedsRetries => t.idempotence_left_out.to_owned(),
         IllegalName { .. } => t.names.to_owned(),
         KeySince { instead: Some(instead), .. } | KeyUntil { instead: Some(instead), .. } => {
-            fill(t.instead, &[instead])
+            t.instead(instead)
         }
         IgnoredKey { key } => Unsimulated::of(key)?.consequence(texts).to_owned(),
         OfOtherClient { .. } => t.of_other_client.to_owned(),
@@ -128,13 +128,13 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         NoTopic | NoTopicYet => t.topic_line.to_owned(),
         SendsNothing => t.add_rate.to_owned(),
         SameRack { partitions, factor, .. } => {
-            fill(t.spread, &[&partitions.to_string(), &factor.to_string()])
+            t.spread(&partitions.to_string(), &factor.to_string())
         }
-        MinIsrOfBrokers { min } => fill(t.min_isr_of_controller, &[min]),
+        MinIsrOfBrokers { min } => t.min_isr_of_controller(min),
         NoControllerHere { .. } => t.no_controller_here.to_owned(),
         OneLogDirHere { .. } => t.one_log_dir_here.to_owned(),
         NoZooKeeperHere { .. } => t.no_zookeeper_here.to_owned(),
-        UnknownGeneration { .. } => fill(t.generations, &[&crate::generation::known().join(", ")]),
+        UnknownGeneration { .. } => t.generations(&crate::generation::known().join(", ")),
         _ => return None,
     })
 }
@@ -161,7 +161,7 @@ fn without_comma(text: &str) -> String {
 fn either(words: &[&str], texts: &Texts) -> String {
     let words: Vec<String> = words.iter().map(|word| format!("`{word}`")).collect();
     match words.split_last() {
-        Some((last, rest)) if !rest.is_empty() => fill(texts.why.or, &[&rest.join(", "), last]),
+        Some((last, rest)) if !rest.is_empty() => texts.why.or(&rest.join(", "), last),
         _ => words.join(""),
     }
 }

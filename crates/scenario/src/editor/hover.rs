@@ -7,7 +7,7 @@ use crate::generation::Generation;
 use crate::keys::{self, Key};
 use crate::lex::TokenKind;
 use crate::parse::{ACTION_WORDS, STATEMENT_WORDS, parse};
-use highwater_words::{fill, texts};
+use highwater_words::texts;
 use std::ops::Range;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -51,7 +51,7 @@ pub fn explain(word: &str, script: &Script, lang: Lang) -> Option<Hover> {
 /// What a statement or an action does, by its first word.
 pub(super) fn describe(word: &str, lang: Lang) -> Option<&'static str> {
     STATEMENT_WORDS.iter().chain(ACTION_WORDS).find(|known| **known == word)?;
-    texts(lang).word.get(&word.replace('-', "_"))
+    texts(lang).word.get_plain(&word.replace('-', "_"))
 }
 
 fn of_word(word: &str, range: Range<usize>, lang: Lang) -> Option<Hover> {
@@ -70,7 +70,7 @@ pub(super) fn detail(key: &Key, generation: Generation, lang: Lang) -> String {
     let default = generation.default_of(key);
     match default {
         "-" => values,
-        default => fill(texts(lang).word.default, &[&values, default]),
+        default => texts(lang).word.default(&values, default),
     }
 }
 

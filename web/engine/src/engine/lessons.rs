@@ -1,6 +1,6 @@
 //! The lessons of `docs/lessons`.
 
-use crate::i18n::{self, Lang, fill};
+use crate::i18n::{self, Lang};
 use highwater_lesson::{Fault, Inline, parse, play};
 
 pub use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
@@ -29,9 +29,9 @@ pub fn authors_lesson(text: &str, lang: Lang) -> Lesson {
 
 fn told(fault: &Fault, lang: Lang) -> String {
     let x = i18n::texts(lang);
-    let problem = fill(x.lesson_fault, &[&fault.line.to_string(), &fault.problem.message(lang)]);
+    let problem = x.lesson_fault(&fault.line.to_string(), &fault.problem.message(lang));
     match fault.problem.help(lang) {
-        Some(help) => format!("{problem} {}", fill(x.lesson_fault_help, &[&help])),
+        Some(help) => format!("{problem} {}", x.lesson_fault_help(&help)),
         None => problem,
     }
 }

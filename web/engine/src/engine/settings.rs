@@ -3,7 +3,7 @@
 use super::language::explain;
 use super::presets::first_preset;
 use super::script::{Edit, Script, edit_between};
-use crate::i18n::{self, Lang, fill};
+use crate::i18n::{self, Lang};
 use crate::view::{Refused, Setting, Settings};
 use highwater_protocol::PartitionId;
 use highwater_scenario::edit::{self, Control, Refusal, Source};
@@ -78,8 +78,8 @@ fn setting(
     let (key, value) = (control.key(source.plan), source.value(control, of));
     let (exists, is_default) = (source.has(control), !source.is_written(control, of));
     let note = match source.changed_later(control, of) {
-        _ if !exists => fill(x.set_missing, &[&eras::release(script.lines_read())]),
-        Some(line) => fill(x.set_later, &[&line.to_string()]),
+        _ if !exists => x.set_missing(&eras::release(script.lines_read())),
+        Some(line) => x.set_later(&line.to_string()),
         None if is_default && (value.is_some() || control != Control::Rate) => {
             x.set_default.to_owned()
         }
@@ -148,17 +148,15 @@ fn refused(control: Control, refusal: Refusal, lang: Lang) -> Refused {
     let x = i18n::texts(lang);
     let mut line = None;
     let why = match refusal {
-        Refusal::Count(_, max) if control == Control::Replicas => {
-            fill(x.set_replicas, &[&max.to_string()])
-        }
-        Refusal::Count(min, max) => fill(x.set_count, &[&min.to_string(), &max.to_string()]),
+        Refusal::Count(_, max) if control == Control::Replicas => x.set_replicas(&max.to_string()),
+        Refusal::Count(min, max) => x.set_count(&min.to_string(), &max.to_string()),
         Refusal::Rate => x.set_rate.to_owned(),
         Refusal::Seconds => x.set_seconds.to_owned(),
         Refusal::Differs => x.set_differs.to_owned(),
-        Refusal::Missing(kafka) => fill(x.set_missing, &[&kafka.to_string()]),
+        Refusal::Missing(kafka) => x.set_missing(&kafka.to_string()),
         Refusal::Error(number, error) => {
             line = Some(number);
-            fill(x.set_error, &[&number.to_string(), &error.message(lang)])
+            x.set_error(&number.to_string(), &error.message(lang))
         }
     };
     Refused { control, why, line }

@@ -1,7 +1,7 @@
 //! What a script is called as long as nobody has named it.
 
 use super::presets::{Preset, is_origin_of, preset_of, presets};
-use crate::i18n::{self, Lang, fill};
+use crate::i18n::{self, Lang};
 use highwater_lesson::is_lesson;
 use highwater_protocol::order;
 use highwater_scenario::ast::{Content, Setting, Statement};
@@ -36,7 +36,7 @@ pub fn name(text: &str, example: Option<&'static Preset>, lang: Lang) -> String 
     match example {
         _ if text.trim().is_empty() => x.new_script.to_owned(),
         Some(preset) if preset_of(text) == example => preset.title.get(lang).to_owned(),
-        Some(preset) if has_heading_of(text, preset) => fill(x.edited, &[preset.title.get(lang)]),
+        Some(preset) if has_heading_of(text, preset) => x.edited(preset.title.get(lang)),
         _ => title(text, lang),
     }
 }
@@ -88,7 +88,7 @@ pub fn gist(text: &str, lang: Lang) -> String {
     acks.dedup();
     let mut parts = topics;
     if !brokers.is_empty() {
-        parts.push(fill(x.broker_count, &[&brokers.len().to_string()]));
+        parts.push(x.broker_count(&brokers.len().to_string()));
     }
     parts.extend(acks);
     match parts.is_empty() {

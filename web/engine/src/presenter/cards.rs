@@ -1,7 +1,6 @@
 //! The cards beside the stage.
 
 use super::Snapshot;
-use crate::i18n::fill;
 use crate::stage::Status;
 use crate::stage::network::{HEIGHT, Map, WIDTH};
 use crate::text::figures::{list, rough_duration};
@@ -97,7 +96,7 @@ impl Snapshot<'_> {
             (Process::Paused, _) => state_name(Class::Paused, self.lang),
             _ => state_name(Class::Down, self.lang),
         };
-        let epoch = fill(x.epoch, &[&view.voter.epoch.to_string()]);
+        let epoch = x.epoch(&view.voter.epoch.to_string());
         Row {
             name: self.done.names(self.lang).label(view.controller),
             value: format!("{role} · {epoch}"),
@@ -110,7 +109,7 @@ impl Snapshot<'_> {
         let x = self.x;
         let Some(zookeeper) = &self.view.zookeeper else { return View::Nothing };
         let node = |id: NodeId| self.done.names(self.lang).label(id);
-        let epoch = fill(x.epoch, &[&zookeeper.controller_epoch.to_string()]);
+        let epoch = x.epoch(&zookeeper.controller_epoch.to_string());
         let controller = match zookeeper.controller {
             Some(id) => format!("{} · {epoch}", node(id)),
             None => x.no_leader.to_owned(),
@@ -121,7 +120,7 @@ impl Snapshot<'_> {
         let stale = others.filter(|(id, _)| Some(*id) != zookeeper.controller);
         let stale = stale.map(|(id, epoch)| Row {
             name: String::new(),
-            value: fill(x.zookeeper_stale, &[&node(*id), &epoch.to_string()]),
+            value: x.zookeeper_stale(&node(*id), &epoch.to_string()),
             alert: true,
         });
         View::ZooKeeper(ZooKeeper {
@@ -146,7 +145,7 @@ impl Snapshot<'_> {
             name: self.done.names(self.lang).label(session.broker),
             silent: silent.0,
             timeout: session.timeout.0,
-            words: fill(x.zookeeper_silent, &[&times[0], &times[1]]),
+            words: x.zookeeper_silent(&times[0], &times[1]),
             state: state.to_owned(),
         }
     }
@@ -173,7 +172,7 @@ impl Snapshot<'_> {
             (names.consumer(i as u16), position)
         };
         let consumers = (0..schedule.consumers.len()).map(consumer).collect();
-        let until = fill(self.x.until, &[&instant(self.view.time)]);
+        let until = self.x.until(&instant(self.view.time));
         View::Clients(Clients { until, producers: producers.collect(), consumers })
     }
 

@@ -2,7 +2,6 @@
 
 use super::Snapshot;
 use crate::engine::drawing;
-use crate::i18n::fill;
 use crate::text::figures::{count, instant, list};
 use crate::text::state_name;
 use crate::view::{ChartPoint, ChartsRow, ChartsTable, Readout, Size, View};
@@ -31,7 +30,7 @@ impl Snapshot<'_> {
         let read = readout(self.done.run.history(), self.partition, time);
         let Some(read) = read else { return View::Nothing };
         let note = pointed.y().and_then(|y| picture.note_at(across, y)).map(str::to_owned);
-        let broker = |id: &dyn ToString| fill(x.broker, &[&id.to_string()]);
+        let broker = |id: &dyn ToString| x.broker(&id.to_string());
         let replica = |replica: &ReplicaReadout| {
             let band = replica.band.map_or("", |band| state_name(band, self.lang));
             (replica.broker, band.to_owned(), offset(replica.log_end_offset))
@@ -74,13 +73,12 @@ impl Snapshot<'_> {
         let leader =
             read.leader.map_or_else(|| x.no_leader.to_owned(), |id| format!("{} {id}", x.leader));
         let committed = count(read.high_watermark.unwrap_or(0));
-        let said = [instant(time), leader, list(&read.isr), committed];
-        let partition = fill(x.state_said, &said.each_ref().map(String::as_str));
+        let partition = x.state_said(&instant(time), &leader, &list(&read.isr), &committed);
         let troubled = read.replicas.iter().filter_map(|replica| {
             let fine = |band: &Class| matches!(band, Class::Leader | Class::InSync);
             let band = replica.band.filter(|band| !fine(band))?;
-            let broker = fill(x.broker, &[&replica.broker.to_string()]);
-            Some(fill(x.state_said_of, &[&broker, state_name(band, self.lang)]))
+            let broker = x.broker(&replica.broker.to_string());
+            Some(x.state_said_of(&broker, state_name(band, self.lang)))
         });
         View::State([partition].into_iter().chain(troubled).collect::<Vec<_>>().join(" "))
     }

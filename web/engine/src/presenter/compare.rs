@@ -3,7 +3,6 @@
 use super::Snapshot;
 use crate::AttrValue;
 use crate::engine::{CopiesNeeded, scheme_name};
-use crate::i18n::fill;
 use crate::state::{Stage, State};
 use crate::text::figures::{duration, rough_duration, short_instant};
 use crate::text::{count, share};
@@ -52,9 +51,9 @@ impl Snapshot<'_> {
         let (records, end, seed) = found.subject();
         let copies: Vec<String> = found.comparison.copies.iter().map(ToString::to_string).collect();
         let said = [copies.join(", "), count(records), short_instant(end), seed.to_string()];
-        let [copies, records, until, seed] = said.each_ref().map(String::as_str);
-        let subject = [&*found.comparison.partition, copies, records, until, seed];
-        view.subject = fill(self.x.compare_subject, &subject);
+        let [copies, records, until, seed] = &said;
+        view.subject =
+            self.x.compare_subject(&found.comparison.partition, copies, records, until, seed);
         view.of = found.comparison.partition.clone();
         view.count = [found.comparison.rows.len(), found.wanted];
         let copies = found.comparison.copies.len();
@@ -81,7 +80,7 @@ impl Snapshot<'_> {
         let works = u128::from(end.0.saturating_sub(stalled.0));
         // Keep the sign and its number on one line in narrow cells.
         let part = share((works * 1_000_000 / u128::from(end.0.max(1))) as u64);
-        let available = fill(x.compare_available, &[&part.replace(' ', "\u{a0}")]);
+        let available = x.compare_available(&part.replace(' ', "\u{a0}"));
         let unknown = || "–".to_owned();
         let length = |length: Option<Micros>| length.map_or_else(unknown, latency);
         let messages = figures.messages_per_record().map_or_else(unknown, |hundredths| {
@@ -89,7 +88,7 @@ impl Snapshot<'_> {
             format!("{}.{}", tenths / 10, tenths % 10)
         });
         let needed = scheme.copies_needed();
-        let at_least = |least: u16| fill(x.compare_at_least, &[&least.to_string()]);
+        let at_least = |least: u16| x.compare_at_least(&least.to_string());
         let least = match needed {
             CopiesNeeded::None => x.compare_no_number.to_owned(),
             _ => scheme.least_copies(copies).map_or_else(String::new, at_least),

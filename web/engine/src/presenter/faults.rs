@@ -3,7 +3,7 @@
 use super::Snapshot;
 use super::look::look;
 use crate::engine::{self, Fault, Script};
-use crate::i18n::{self, Lang, fill};
+use crate::i18n::{self, Lang};
 use crate::msg::{FaultChange, Msg};
 use crate::text::duration;
 use crate::view::{self, Entry, FaultChoices, Icon, View};
@@ -94,7 +94,7 @@ fn changes(fault: &Fault, embed: bool, lang: Lang) -> Vec<Entry> {
         let msg = change(FaultChange::Length(None));
         entries.push(entry("Endless", Icon::End, x.fault_endless.to_owned(), "", msg));
     } else if can_end(&fault.action) {
-        let words = fill(x.fault_ends, &[&duration(LENGTH)]);
+        let words = x.fault_ends(&duration(LENGTH));
         let msg = change(FaultChange::Length(Some(LENGTH)));
         entries.push(entry("Length", Icon::End, words, x.fault_ends_help, msg));
     }

@@ -1,6 +1,6 @@
 //! What an action of the script is called, and its picture: the same in menus and on the time axis.
 
-use crate::i18n::{self, Lang, fill};
+use crate::i18n::{self, Lang};
 use crate::text::duration;
 use crate::view::{Icon, Look};
 use highwater_explain::message;
@@ -12,53 +12,56 @@ pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
     let x = i18n::texts(lang);
     let mut look = match action {
         Action::Process { verb, node } => {
+            let who = &name(&node.value, lang);
             let (icon, words) = match verb {
-                ProcessVerb::Crash => (Icon::Crash, x.do_crash),
-                ProcessVerb::PowerLoss => (Icon::Power, x.do_power_loss),
-                ProcessVerb::Stop => (Icon::Stop, x.do_stop),
-                ProcessVerb::Start => (Icon::Play, x.do_start),
-                ProcessVerb::Pause => (Icon::Pause, x.do_pause),
-                ProcessVerb::Resume => (Icon::Play, x.do_resume),
-                ProcessVerb::Wipe => (Icon::Disk, x.do_wipe),
+                ProcessVerb::Crash => (Icon::Crash, x.do_crash(who)),
+                ProcessVerb::PowerLoss => (Icon::Power, x.do_power_loss(who)),
+                ProcessVerb::Stop => (Icon::Stop, x.do_stop(who)),
+                ProcessVerb::Start => (Icon::Play, x.do_start(who)),
+                ProcessVerb::Pause => (Icon::Pause, x.do_pause(who)),
+                ProcessVerb::Resume => (Icon::Play, x.do_resume(who)),
+                ProcessVerb::Wipe => (Icon::Disk, x.do_wipe(who)),
             };
-            of_node(icon, &node.value, fill(words, &[&name(&node.value, lang)]))
+            of_node(icon, &node.value, words)
         }
         Action::Roll { node, .. } => {
-            let words = fill(x.do_roll, &[&name(&node.value, lang)]);
+            let words = x.do_roll(&name(&node.value, lang));
             of_node(Icon::Restart, &node.value, words)
         }
         Action::LogDir { verb, dir, node } => {
+            let who = &name(&node.value, lang);
             let words = match verb {
-                LogDirVerb::Fail => x.do_fail_dir,
-                LogDirVerb::Replace => x.do_replace_dir,
+                LogDirVerb::Fail => x.do_fail_dir(who, &dir.value),
+                LogDirVerb::Replace => x.do_replace_dir(who, &dir.value),
             };
-            let words = fill(words, &[&name(&node.value, lang), &dir.value]);
             of_node(Icon::Disk, &node.value, words)
         }
         Action::Link { verb, link, .. } => {
+            let link = &link_name(link, lang);
             let (icon, words) = match verb {
-                LinkVerb::Cut => (Icon::Cut, x.do_cut),
-                LinkVerb::Slow => (Icon::Slow, x.do_slow),
-                LinkVerb::Heal => (Icon::Heal, x.do_heal),
+                LinkVerb::Cut => (Icon::Cut, x.do_cut(link)),
+                LinkVerb::Slow => (Icon::Slow, x.do_slow(link)),
+                LinkVerb::Heal => (Icon::Heal, x.do_heal(link)),
             };
-            plain(icon, fill(words, &[&link_name(link, lang)]))
+            plain(icon, words)
         }
         Action::SlowDisk { node, .. } => {
-            of_node(Icon::Slow, &node.value, fill(x.do_slow_disk, &[&name(&node.value, lang)]))
+            of_node(Icon::Slow, &node.value, x.do_slow_disk(&name(&node.value, lang)))
         }
         Action::SlowBroker { node, .. } => {
-            of_node(Icon::Slow, &node.value, fill(x.do_slow_broker, &[&name(&node.value, lang)]))
+            of_node(Icon::Slow, &node.value, x.do_slow_broker(&name(&node.value, lang)))
         }
         Action::HealNode { disk, node } => {
-            let words = if *disk { x.do_heal_disk } else { x.do_heal_broker };
-            of_node(Icon::Heal, &node.value, fill(words, &[&name(&node.value, lang)]))
+            let who = &name(&node.value, lang);
+            let words = if *disk { x.do_heal_disk(who) } else { x.do_heal_broker(who) };
+            of_node(Icon::Heal, &node.value, words)
         }
         Action::HealAll => plain(Icon::Heal, x.do_heal_all.to_owned()),
         // What is no fault speaks for itself.
         other => plain(Icon::Next, other.to_string()),
     };
     if let Some(length) = length {
-        look.words = fill(x.fault_for, &[&look.words, &duration(length)]);
+        look.words = x.fault_for(&look.words, &duration(length));
     }
     look
 }
@@ -85,13 +88,13 @@ fn link_name(link: &LinkRef, lang: Lang) -> String {
 fn name(node: &NodeRef, lang: Lang) -> String {
     let x = message::texts(lang);
     match node {
-        NodeRef::Brokers(ids) if ids.is_single() => fill(x.broker, &[&ids.to_string()]),
-        NodeRef::Brokers(ids) => fill(i18n::texts(lang).brokers, &[&ids.to_string()]),
+        NodeRef::Brokers(ids) if ids.is_single() => x.broker(&ids.to_string()),
+        NodeRef::Brokers(ids) => i18n::texts(lang).brokers(&ids.to_string()),
         NodeRef::Controller => x.controller.to_owned(),
-        NodeRef::Controllers(ids) => fill(x.one_controller, &[&ids.to_string()]),
+        NodeRef::Controllers(ids) => x.one_controller(&ids.to_string()),
         NodeRef::ZooKeeper => "ZooKeeper".to_owned(),
-        NodeRef::Producer(name) => fill(x.producer, &[name]),
-        NodeRef::Consumer(name) => fill(x.consumer, &[name]),
+        NodeRef::Producer(name) => x.producer(name),
+        NodeRef::Consumer(name) => x.consumer(name),
         NodeRef::All => x.everyone.to_owned(),
     }
 }

@@ -2,7 +2,6 @@
 
 use crate::AttrValue;
 use crate::engine::{CutShort, Done, Limit};
-use crate::i18n::fill;
 use crate::state::State;
 use crate::text::count;
 use crate::text::figures::coarse_instant;
@@ -53,12 +52,10 @@ impl State {
         let x = self.texts();
         let (now, end) = (coarse_instant(done.end()), coarse_instant(done.plan.schedule.end));
         let (words, by_reader) = match done.cut_short? {
-            CutShort::Reader => (fill(x.stopped, &[&now, &end]), true),
-            CutShort::Limit(Limit::Events(events)) => {
-                (fill(x.cut_short, &[&now, &count(events)]), false)
-            }
+            CutShort::Reader => (x.stopped(&now, &end), true),
+            CutShort::Limit(Limit::Events(events)) => (x.cut_short(&now, &count(events)), false),
             CutShort::Limit(Limit::Bytes(bytes)) => {
-                (fill(x.too_large, &[&now, &count(bytes / 1_000_000)]), false)
+                (x.too_large(&now, &count(bytes / 1_000_000)), false)
             }
         };
         Some((words, by_reader && self.script.runs() && self.progress().is_none()))

@@ -2,7 +2,6 @@
 
 use super::Snapshot;
 use crate::fates::{Listed, listed, occurred, sums};
-use crate::i18n::fill;
 use crate::state::Records;
 use crate::text::figures::{rough_duration, short_instant};
 use crate::text::share;
@@ -71,8 +70,7 @@ impl Snapshot<'_> {
 
     /// A share of the run, and the intervals that are missing.
     fn served(&self, ppm: u64, intervals: &[Interval]) -> Served {
-        let without =
-            fill(self.x.availability_without, &[&rough_duration(ledger::total(intervals))]);
+        let without = self.x.availability_without(&rough_duration(ledger::total(intervals)));
         let stretch = |(from, to): &Interval| {
             let first = short_instant(*from);
             (*from, format!("{}–{}", first.trim_end_matches(" s"), short_instant(*to)))

@@ -1,7 +1,6 @@
 //! The cluster at the instant shown.
 
 use super::Snapshot;
-use crate::i18n::fill;
 use crate::stage::{self, Part, Scale, Status, lanes, leaders_log};
 use crate::text::{count, duration, instant};
 use crate::view::{Label, Lane, Log, Segment, Stage, View, Zoom};
@@ -67,7 +66,7 @@ impl Snapshot<'_> {
 
     fn lane(&self, lane: &stage::Lane<'_>, scale: Scale, committed: Offset, open: bool) -> Lane {
         let (x, process, broker) = (self.x, lane.broker.process, lane.broker.broker);
-        let title = || fill(x.broker_actions, &[&broker.to_string(), &instant(self.view.time)]);
+        let title = || x.broker_actions(&broker.to_string(), &instant(self.view.time));
         // Without a replica, only the process is described.
         let sign = match (lane.is_bare(), process) {
             (true, Process::Down) => Status::Down(Role::OutOfSync).sign(),
@@ -93,10 +92,8 @@ impl Snapshot<'_> {
     fn slowness(&self, pace: Pace) -> String {
         match pace {
             Pace { write: Micros::ZERO, handling: Micros::ZERO } => String::new(),
-            Pace { write: Micros::ZERO, handling } => {
-                fill(self.x.slow_requests, &[&duration(handling)])
-            }
-            Pace { write, .. } => fill(self.x.slow_writes, &[&duration(write)]),
+            Pace { write: Micros::ZERO, handling } => self.x.slow_requests(&duration(handling)),
+            Pace { write, .. } => self.x.slow_writes(&duration(write)),
         }
     }
 
@@ -105,7 +102,7 @@ impl Snapshot<'_> {
         let (x, end) = (self.x, log.log_end_offset);
         let differs: Offset = lane.differing().map(|segment| segment.to - segment.from).sum();
         if differs > 0 {
-            return fill(x.will_be_cut, &[&count(differs)]);
+            return x.will_be_cut(&count(differs));
         }
         if lane.broker.pace != Pace::default() {
             return self.slowness(lane.broker.pace);
@@ -113,17 +110,15 @@ impl Snapshot<'_> {
         let leader = leaders_log(self.view, self.partition).map(|leader| leader.log_end_offset);
         match (lane.status, leader) {
             (Status::NoReplica, _) => String::new(),
-            (Status::Leader, _) if end > committed => {
-                fill(x.not_replicated, &[&count(end - committed)])
-            }
+            (Status::Leader, _) if end > committed => x.not_replicated(&count(end - committed)),
             (_, Some(leader)) if leader > end => {
                 let behind = count(leader - end);
                 match self.coming_to(lane.broker.broker).unwrap_or(end) - end {
-                    ..=0 => fill(x.behind, &[&behind]),
-                    coming => fill(x.behind_and_coming, &[&behind, &count(coming)]),
+                    ..=0 => x.behind(&behind),
+                    coming => x.behind_and_coming(&behind, &count(coming)),
                 }
             }
-            _ if lane.since.0 > 0 => fill(x.since, &[&instant(lane.since)]),
+            _ if lane.since.0 > 0 => x.since(&instant(lane.since)),
             _ => String::new(),
         }
     }
@@ -144,7 +139,7 @@ impl Snapshot<'_> {
         committed: Offset,
     ) -> Log {
         let (x, end, own) = (self.x, log.log_end_offset, log.high_watermark);
-        let told = [fill(x.broker, &[&lane.broker.broker.to_string()]), count(end), count(own)];
+        let broker = x.broker(&lane.broker.broker.to_string());
         let is_own = lane.status != Status::Leader && own >= scale.from;
         // Before the first election, "e0" tells nothing apart and puzzles newcomers.
         let registration = self.view.metadata.partition(self.partition);
@@ -152,7 +147,7 @@ impl Snapshot<'_> {
         let mut before = None;
         let shown = lane.segments.iter().filter(|segment| segment.to > scale.from);
         let segment = |segment: &stage::Segment| {
-            let epoch = fill(x.epoch, &[&segment.epoch.to_string()]);
+            let epoch = x.epoch(&segment.epoch.to_string());
             let (part, words) = match segment.part {
                 Part::Committed => ("committed", x.legend_committed),
                 Part::Above => ("above", x.legend_uncommitted),
@@ -165,12 +160,12 @@ impl Snapshot<'_> {
                 part: part.to_owned(),
                 next: before.replace(segment.epoch).is_some_and(|epoch| epoch != segment.epoch),
                 at: (scale.percent(segment.from), scale.width(segment.from, segment.to)),
-                title: fill(x.segment, &[&first, &last, &epoch, words]),
+                title: x.segment(&first, &last, &epoch, words),
                 epoch: [epoch, short.unwrap_or_default()],
             }
         };
         Log {
-            label: fill(x.log_of, &told.each_ref().map(String::as_str)),
+            label: x.log_of(&broker, &count(end), &count(own)),
             end,
             end_at: scale.percent(end),
             committed_at: scale.percent(committed),

@@ -3,7 +3,7 @@
 
 use super::Snapshot;
 use crate::engine::{self, Advised, Odds, SCHEDULES, has_failures, join};
-use crate::i18n::fill;
+use crate::i18n::Texts;
 use crate::state::{self, LossSearch, State};
 use crate::text::count;
 use crate::text::figures::{runs, short_instant};
@@ -35,13 +35,14 @@ impl Snapshot<'_> {
         let lost = |(i, own): (usize, &ProducerOutcome)| {
             let name = done.names(self.lang).producer(i as u16);
             let acks = done.plan.schedule.producers[i].config.acks;
-            let all = [
-                (x.lost_values, own.lost, &own.lost_values),
-                (x.at_risk_values, own.at_risk, &own.at_risk_values),
+            type Text = fn(&Texts, &str, &str, &str) -> String;
+            let all: [(Text, _, _); 2] = [
+                (Texts::lost_values, own.lost, &own.lost_values),
+                (Texts::at_risk_values, own.at_risk, &own.at_risk_values),
             ];
             let any = all.into_iter().filter(|(_, records, _)| *records > 0);
             let words = any.map(|(text, records, values)| {
-                format!("{} (acks={acks})", fill(text, &[&name, &runs(values, 8), &count(records)]))
+                format!("{} (acks={acks})", text(x, &name, &runs(values, 8), &count(records)))
             });
             words.collect::<Vec<String>>()
         };
@@ -118,8 +119,8 @@ impl Snapshot<'_> {
             return View::Decided(view);
         };
         let t = texts(self.lang).search;
-        view.varied = fill(t.odds, &[&odds.futures.to_string()]);
-        let decided = odds.decided().map(|time| fill(t.odds_decided, &[&short_instant(time)]));
+        view.varied = t.odds(&odds.futures.to_string());
+        let decided = odds.decided().map(|time| t.odds_decided(&short_instant(time)));
         view.result = decided;
         let moment = |moment: &Repeated| Moment {
             time: moment.time,
@@ -143,7 +144,7 @@ impl State {
             LossSearch::Idle => LossesStage::Idle,
             LossSearch::Running(tried) => LossesStage::Running(*tried, SCHEDULES),
             LossSearch::Stopped(tried) => {
-                let stopped = fill(self.texts().losses_stopped, &[&count(*tried)]);
+                let stopped = self.texts().losses_stopped(&count(*tried));
                 LossesStage::Done(found(vec![stopped]))
             }
             LossSearch::Done(searched) => LossesStage::Done(LossesFound {

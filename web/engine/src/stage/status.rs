@@ -1,6 +1,6 @@
 //! What a broker is to a partition, in one word and one sign.
 
-use crate::i18n::{Lang, fill, texts};
+use crate::i18n::{Lang, texts};
 use crate::text::state_name;
 use highwater_chart::Class;
 use highwater_protocol::LeaderEpoch;
@@ -103,9 +103,7 @@ impl Status {
     /// Its name for people: that of its band in the charts.
     pub fn words(self, lang: Lang) -> String {
         match self {
-            Status::StaleLeader(epoch) => {
-                fill(texts(lang).state_stale_leader, &[&epoch.to_string()])
-            }
+            Status::StaleLeader(epoch) => texts(lang).state_stale_leader(&epoch.to_string()),
             Status::NoReplica => texts(lang).role_none.to_owned(),
             _ => state_name(self.parts().2, lang).to_owned(),
         }

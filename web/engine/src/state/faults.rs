@@ -3,7 +3,6 @@
 use super::{State, Work};
 use crate::AttrValue;
 use crate::engine;
-use crate::i18n::fill;
 use crate::msg::{DragHandle, Effect, FaultChange, Overlay};
 use highwater_protocol::Time;
 use highwater_scenario::edit;
@@ -28,27 +27,28 @@ impl State {
         self.playing = None;
         self.read_now();
         let edit = engine::insert_action(&self.script, time, action);
-        self.say(fill(self.texts().line_added, &[&edit.line]), true);
+        self.say(self.texts().line_added(&edit.line), true);
         self.change(edit);
     }
 
     pub(super) fn change_fault(&mut self, line: u32, change: FaultChange) {
         self.overlay = None;
         self.playing = None;
-        let texts = self.texts();
-        let (new, template) = match change {
-            FaultChange::Remove => (edit::remove_line(&self.text, line), texts.line_removed),
-            FaultChange::Verb(verb) => (edit::set_verb(&self.text, line, verb), texts.line_changed),
-            FaultChange::Length(length) => {
-                (edit::set_length(&self.text, line, length), texts.line_changed)
-            }
+        let new = match change {
+            FaultChange::Remove => edit::remove_line(&self.text, line),
+            FaultChange::Verb(verb) => edit::set_verb(&self.text, line, verb),
+            FaultChange::Length(length) => edit::set_length(&self.text, line, length),
         };
         if *new == *self.text {
             return;
         }
         let shown = if change == FaultChange::Remove { &*self.text } else { &new };
         let edit = engine::edit_between(&self.text, &new, line_of(shown, line));
-        self.say(fill(template, &[&edit.line]), true);
+        let said = match change {
+            FaultChange::Remove => self.texts().line_removed(&edit.line),
+            _ => self.texts().line_changed(&edit.line),
+        };
+        self.say(said, true);
         self.change(edit);
     }
 
@@ -101,7 +101,7 @@ impl State {
         }
         if keep && hold.written != hold.base {
             let line = line_of(&hold.written, hold.grip.line);
-            self.say(fill(self.texts().line_changed, &[&line]), true);
+            self.say(self.texts().line_changed(&line), true);
         } else {
             self.take_back();
         }

@@ -4,7 +4,7 @@
 use super::State;
 use crate::AttrValue;
 use crate::engine::{self, Preset};
-use crate::i18n::{Lang, fill};
+use crate::i18n::Lang;
 use crate::library::{Change, Library, OwnScript, ScriptId, TEXT_MAX};
 use crate::msg::{Effect, Own};
 use crate::shared::Shared;
@@ -89,7 +89,7 @@ impl State {
                 Ok(text) => return self.own(Own::Import(text.normalized())),
                 Err(error) => {
                     let (reason, help) = (error.message(self.lang), error.help(self.lang));
-                    self.say(fill(self.texts().file_unreadable, &[&reason, help]), false);
+                    self.say(self.texts().file_unreadable(&reason, help), false);
                 }
             },
             Own::Stored(stored) => self.learn(Library::read(&stored)),

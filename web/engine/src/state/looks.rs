@@ -3,7 +3,7 @@
 use super::State;
 use super::keeping::Origin;
 use crate::filter::Listing;
-use crate::i18n::{self, Lang, fill};
+use crate::i18n::{self, Lang};
 use crate::msg::{Effect, Msg, Tab, Theme};
 use crate::shared::Shared;
 use crate::storage;
@@ -45,7 +45,7 @@ impl State {
     }
 
     pub(super) fn miss_texts(&mut self, lang: Lang) {
-        self.say(fill(self.texts().no_texts, &[i18n::name(lang)]), false);
+        self.say(self.texts().no_texts(i18n::name(lang)), false);
         self.effects.push(self.dress());
     }
 

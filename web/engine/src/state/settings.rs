@@ -2,7 +2,6 @@
 
 use super::{Arrival, State};
 use crate::engine;
-use crate::i18n::fill;
 use crate::msg::{Control, Effect};
 
 impl State {
@@ -23,8 +22,8 @@ impl State {
             self.arrival = Some(Arrival::default());
         }
         let note = match &written.removed[..] {
-            [] => fill(self.texts().line_changed, &[&written.edit.line]),
-            removed => fill(self.texts().line_removed, &[&removed.join("; ")]),
+            [] => self.texts().line_changed(&written.edit.line),
+            removed => self.texts().line_removed(&removed.join("; ")),
         };
         self.say(note, true);
         self.change(written.edit);

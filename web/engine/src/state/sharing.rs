@@ -2,7 +2,7 @@
 
 use super::{Arrival, State};
 use crate::engine::{self, Heading, PictureTheme, join};
-use crate::i18n::{Lang, fill};
+use crate::i18n::Lang;
 use crate::msg::{Effect, Overlay, Saved, Share, Theme};
 use crate::text::{instant, snippet};
 use highwater_scenario::link::{self, LinkError, Selection, View};
@@ -110,7 +110,7 @@ impl State {
     fn shared_text(&self, form: Share, (query, height): Frame, fragment: &str) -> String {
         let link = format!("{}{fragment}", self.address);
         let frame = format!("{}{query}{fragment}", self.address);
-        let title = || fill(self.texts().frame_title, &[&self.name]);
+        let title = || self.texts().frame_title(&self.name);
         match form {
             Share::Html | Share::Mdx => {
                 snippet::frame(&frame, &title(), height, form == Share::Mdx)
@@ -132,10 +132,10 @@ impl State {
         }
         let x = self.texts();
         let said = match form {
-            Share::Markdown => fill(x.markdown_copied, &[&self.picture_name(form)]),
+            Share::Markdown => x.markdown_copied(&self.picture_name(form)),
             _ if self.lessons.place.is_some() => x.lesson_copied.to_owned(),
-            Share::Html | Share::Mdx => fill(x.embed_copied, &[&instant(self.time)]),
-            Share::Link | Share::Svg | Share::Png => fill(x.link_copied, &[&instant(self.time)]),
+            Share::Html | Share::Mdx => x.embed_copied(&instant(self.time)),
+            Share::Link | Share::Svg | Share::Png => x.link_copied(&instant(self.time)),
         };
         let host = self.address.split('/').nth(2).unwrap_or_default();
         let is_local = ["127.0.0.1", "localhost", "[::1]"].iter().any(|it| host.starts_with(it));
@@ -176,7 +176,7 @@ impl State {
             // The note on the text that was copied names the picture too.
             (Share::Markdown, _) => {}
             (_, Saved::File) => {
-                let said = fill(self.texts().picture_saved, &[&self.picture_name(form)]);
+                let said = self.texts().picture_saved(&self.picture_name(form));
                 self.say(said, false);
             }
             (_, Saved::Blocked(picture)) => self.overlay = Some(Overlay::Picture(picture)),

@@ -3,7 +3,7 @@
 use super::figures::{rough_duration, short_instant};
 use super::{Names, numbers};
 use crate::fates::Listed;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use highwater_protocol::{Event, Offset, Time, order};
 use highwater_sim::ledger::{Answer, Copy, Loss, Presence, RecordRun, Span};
 use highwater_sim::{Run, TraceEvent};
@@ -33,10 +33,10 @@ impl FateWriter<'_> {
             let without_gaps = last - place.offset < records.count as Offset;
             let between = if without_gaps { "–" } else { " … " };
             match last == place.offset {
-                true => fill(self.texts.fate_offsets, &[&last.to_string()]),
+                true => self.texts.fate_offsets(&last.to_string()),
                 false => {
                     let offsets = format!("{}{between}{last}", place.offset);
-                    fill(self.texts.fate_offsets, &[&offsets])
+                    self.texts.fate_offsets(&offsets)
                 }
             }
         });
@@ -46,7 +46,7 @@ impl FateWriter<'_> {
 
     fn offsets(&self, first: Offset, how_many: u64) -> String {
         let first = u64::try_from(first).unwrap_or(0);
-        fill(self.texts.fate_offsets, &[&numbers(first, how_many)])
+        self.texts.fate_offsets(&numbers(first, how_many))
     }
 
     pub fn story(&self, records: &RecordRun) -> String {
@@ -55,12 +55,12 @@ impl FateWriter<'_> {
         let mut then = vec![(at(records.answered), self.answer(records))];
         then.extend(records.read.iter().map(|(consumer, span_read)| {
             let who = self.names.consumer(*consumer);
-            (span_read.0, fill(x.fate_read, &[&who, &span(*span_read)]))
+            (span_read.0, x.fate_read(&who, &span(*span_read)))
         }));
         let copies = records.copies.iter();
         then.extend(copies.map(|c| (at(c.place.appended), self.copy(c, records.count))));
         order::sort_by_key(&mut then, |(time, _)| *time);
-        let mut sentences = vec![fill(x.fate_sent, &[&span(records.produced)])];
+        let mut sentences = vec![x.fate_sent(&span(records.produced))];
         sentences.extend(then.into_iter().map(|(_, words)| words));
         if records.out_of_order {
             sentences.push(x.fate_after_later.to_owned());
@@ -74,13 +74,11 @@ impl FateWriter<'_> {
         let at = records.answered.map(span).unwrap_or_default();
         match records.answer {
             Answer::Acknowledged => match records.late {
-                Some(late) => {
-                    fill(x.fate_acknowledged_late, &[&at, &rough_duration(late.latency())])
-                }
-                None => fill(x.fate_acknowledged, &[&at]),
+                Some(late) => x.fate_acknowledged_late(&at, &rough_duration(late.latency())),
+                None => x.fate_acknowledged(&at),
             },
-            Answer::Refused(error) => fill(x.fate_refused, &[&at, error.name()]),
-            Answer::TimedOut => fill(x.fate_given_up, &[&at]),
+            Answer::Refused(error) => x.fate_refused(&at, error.name()),
+            Answer::TimedOut => x.fate_given_up(&at),
             Answer::Pending => x.fate_unanswered.to_owned(),
         }
     }
@@ -89,8 +87,10 @@ impl FateWriter<'_> {
         let at = copy.place.appended.map(span).unwrap_or_default();
         let offsets = self.offsets(copy.place.offset, how_many);
         let x = self.texts;
-        let template = if copy.retry.is_some() { x.fate_retried } else { x.fate_again };
-        fill(template, &[&at, &offsets])
+        match copy.retry {
+            Some(_) => x.fate_retried(&at, &offsets),
+            None => x.fate_again(&at, &offsets),
+        }
     }
 
     /// Where they are in the end, if that is worth a word.
@@ -122,27 +122,30 @@ impl FateWriter<'_> {
                 // They were sent to somebody who did not know that it leads no more.
                 Some(wrote) => {
                     let wrote = self.names.label(wrote);
-                    fill(x.fate_gone_astray, &[&at, &leader, &epoch, &wrote])
+                    x.fate_gone_astray(&at, &leader, &epoch, &wrote)
                 }
-                None if election.unclean => fill(x.fate_gone_unclean, &[&at, &leader, &epoch]),
-                None => fill(x.fate_gone_elected, &[&at, &leader, &epoch]),
+                None if election.unclean => x.fate_gone_unclean(&at, &leader, &epoch),
+                None => x.fate_gone_elected(&at, &leader, &epoch),
             });
         }
         for id in &loss.cuts {
             let Some(fact) = self.run.trace().get(*id) else { continue };
-            let template = match fact.event {
-                TraceEvent::Node(Event::ReplicaDeleted { .. }) => x.fate_replica_deleted,
-                TraceEvent::Node(_) => x.fate_truncated,
-                TraceEvent::World(highwater_sim::WorldEvent::PowerLost { .. }) => x.fate_power_lost,
-                TraceEvent::World(_) => x.fate_wiped,
-            };
-            let node = self.names.label(fact.node);
-            sentences.push(fill(template, &[&node, &short_instant(fact.time)]));
+            let (node, time) = (&self.names.label(fact.node), &short_instant(fact.time));
+            sentences.push(match fact.event {
+                TraceEvent::Node(Event::ReplicaDeleted { .. }) => {
+                    x.fate_replica_deleted(node, time)
+                }
+                TraceEvent::Node(_) => x.fate_truncated(node, time),
+                TraceEvent::World(highwater_sim::WorldEvent::PowerLost { .. }) => {
+                    x.fate_power_lost(node, time)
+                }
+                TraceEvent::World(_) => x.fate_wiped(node, time),
+            });
         }
         if !loss.stranded.is_empty() {
             let nodes = loss.stranded.iter().map(|node| self.names.label(*node));
             let nodes: Vec<String> = nodes.collect();
-            sentences.push(fill(x.fate_stranded, &[&nodes.join(", ")]));
+            sentences.push(x.fate_stranded(&nodes.join(", ")));
         }
         if sentences.is_empty() {
             sentences.push(x.fate_gone.to_owned());

@@ -1,7 +1,7 @@
 //! What the charts say at one instant: the thing pointed at, the partition, each broker.
 
 use crate::components::colour;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::text::instant;
 use crate::view::{Drawing, Readout};
 use highwater_protocol::NodeId;
@@ -16,7 +16,7 @@ pub fn readout(drawing: &Drawing, read: &Readout, y: Option<f64>, x: &'static Te
     let replica = |(broker, state, end): &(NodeId, String, String)| {
         html! {
             <tr class={colour(*broker)}>
-                <th scope="row">{ fill(x.broker, &[&broker.to_string()]) }</th>
+                <th scope="row">{ x.broker(&broker.to_string()) }</th>
                 <td>{ state }</td>
                 <td>{ end }</td>
             </tr>

@@ -1,6 +1,5 @@
 //! The charts as a table, for those who do not see the picture or want the figures.
 
-use crate::i18n::fill;
 use crate::msg::Msg;
 use crate::store::{use_ui, use_view};
 use crate::text::figures::{count, instant};
@@ -39,7 +38,7 @@ pub fn Table(props: &TableProps) -> Html {
         <div class="as-table" tabindex="0" role="region" aria-label={x.charts_table}
             data-testid="charts-rows">
             <table>
-                <caption class="muted">{ fill(x.charts_table_of, &[partition]) }</caption>
+                <caption class="muted">{ x.charts_table_of(partition) }</caption>
                 <thead><tr>
                     { for [x.charts_when, x.charts_what, x.leader, x.isr, x.high_watermark]
                         .map(|name| html! { <th scope="col">{ name }</th> }) }
@@ -47,7 +46,7 @@ pub fn Table(props: &TableProps) -> Html {
                 <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
             </table>
             if let Some((more, _)) = hidden {
-                <p class="muted">{ fill(x.charts_more, &[&count(*more)]) }</p>
+                <p class="muted">{ x.charts_more(&count(*more)) }</p>
             }
         </div>
     }

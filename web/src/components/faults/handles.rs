@@ -5,7 +5,7 @@ use super::track::{Event, Track};
 use crate::components::colour;
 use crate::components::icon::icon;
 use crate::components::menu::Menu;
-use crate::i18n::{self, fill};
+use crate::i18n;
 use crate::msg::{DragHandle, Msg, Overlay};
 use crate::text::Num;
 use crate::text::figures::short_instant;
@@ -84,12 +84,12 @@ impl Track {
     ) -> Html {
         let (x, link) = (i18n::texts(ctx.props().ui.lang), ctx.link());
         let time = self.time_of(grip).unwrap_or_default();
-        let when = fill(x.fault_when, &[&short_instant(time)]);
+        let when = x.fault_when(&short_instant(time));
         let whose = match grip.end {
-            true => fill(x.fault_end, &[&look.words]),
+            true => x.fault_end(&look.words),
             false => look.words.clone(),
         };
-        let said = fill(x.fault_at, &[&whose, &short_instant(time)]);
+        let said = x.fault_at(&whose, &short_instant(time));
         let held =
             self.held.filter(|held| !held.free && held.grip.line == grip.line).map(|_| "held");
         let kind = if grip.end { "end" } else { "start" };
@@ -126,7 +126,7 @@ impl Track {
         let (x, link) = (i18n::texts(ctx.props().ui.lang), ctx.link());
         let grip = DragHandle { line: first.line, end: false };
         let count = spot.lines.len().to_string();
-        let words = fill(x.faults_together, &[&count, &short_instant(first.time)]);
+        let words = x.faults_together(&count, &short_instant(first.time));
         html! {
             <button key={first.line} class="fault together" tabindex={tabindex(tab, grip)}
                 aria-haspopup="menu" aria-label={words.clone()} title={words}
@@ -146,7 +146,7 @@ impl Track {
         let (line, title, entries) = match &props.overlay {
             Some(Overlay::Fault(line)) => {
                 let Some(fault) = self.fault(*line) else { return Html::default() };
-                let title = fill(x.fault_at, &[&fault.look.words, &short_instant(fault.time)]);
+                let title = x.fault_at(&fault.look.words, &short_instant(fault.time));
                 (*line, title, fault.changes.clone())
             }
             Some(Overlay::Bundle(lines)) => {

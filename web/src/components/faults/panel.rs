@@ -4,7 +4,7 @@
 use crate::browser::dom;
 use crate::components::menu::button;
 use crate::components::options;
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::store::{Ui, use_popup, use_ui, use_view};
 use crate::text::figures::short_instant;
 use crate::view::{Entry, FaultChoices, Query, View};
@@ -41,7 +41,7 @@ pub fn FaultPanel(props: &FaultPanelProps) -> Html {
         <div class="popup actions floats fault-panel" role="dialog"
             aria-labelledby="fault-panel-title" tabindex="-1" ref={node}
             data-opener={props.opener.clone()} data-testid="fault-panel">
-            <h2 id="fault-panel-title">{ fill(x.add_fault_at, &[&short_instant(props.time)]) }</h2>
+            <h2 id="fault-panel-title">{ x.add_fault_at(&short_instant(props.time)) }</h2>
             <div class="groups">{ groups }</div>
         </div>
     }

@@ -2,7 +2,6 @@
 
 use crate::browser::dom;
 use crate::components::icon::icon;
-use crate::i18n::fill;
 use crate::msg::{Msg, Own};
 use crate::store::use_ui;
 use crate::view::{self, Icon};
@@ -50,7 +49,7 @@ pub fn OwnRow(props: &OwnRowProps) -> Html {
             on.emit(Msg::Own(Own::Delete(id)));
         })
     };
-    let (rename_it, delete_it) = (fill(x.rename_script, &[&name]), fill(x.delete_script, &[&name]));
+    let (rename_it, delete_it) = (x.rename_script(&name), x.delete_script(&name));
     html! {
         <li>
             <button onclick={open} data-own="" data-item="" data-found={props.found.then_some("")}>
@@ -122,7 +121,7 @@ pub fn Deleted(props: &DeletedProps) -> Html {
     });
     html! {
         <li>
-            <p role="status">{ fill(x.script_deleted, &[&props.name]) }</p>
+            <p role="status">{ x.script_deleted(&props.name) }</p>
             <button ref={button} onclick={restore} data-item="" data-testid="restore">
                 { x.undo }
             </button>

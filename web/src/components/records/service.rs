@@ -1,6 +1,6 @@
 //! How well partitions served, and how long producers waited.
 
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::Ui;
 use crate::text::count;
@@ -42,7 +42,7 @@ pub fn availability(ui: &Ui, records: &Records, x: &'static Texts) -> Html {
                 </table>
             }
             if records.always > 0 {
-                <p class="muted">{ fill(x.availability_full, &[&count(records.always)]) }</p>
+                <p class="muted">{ x.availability_full(&count(records.always)) }</p>
             }
         </section>
     }
@@ -72,7 +72,7 @@ fn cell(ui: &Ui, served: &Served, x: &'static Texts) -> Html {
 
 /// How long acknowledgements took, a producer a row.
 pub fn latencies(records: &Records, x: &'static Texts) -> Html {
-    let of = |percent: &str| fill(x.latency_of, &[percent]);
+    let of = |percent: &str| x.latency_of(percent);
     let row = |Latency { producer, records, within }: &Latency| {
         html! {
             <tr>

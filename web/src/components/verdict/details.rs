@@ -1,7 +1,7 @@
 //! What stands behind the verdict: the script's own expectations and Kafka's guarantees. Each opens
 //! over what is below.
 
-use crate::i18n::{Texts, fill};
+use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Expectation, Guarantee, Query, VerdictView, View};
@@ -20,9 +20,9 @@ pub(super) fn details(
     let failed = verdict.expectations.iter().filter(|e| e.observed.is_some()).count();
     let [of_failed, of_expected] = [failed, expected].map(|number| number.to_string());
     let (class, words) = if verdict.violated > 0 {
-        ("fails", fill(x.promises_broken, &[&verdict.violated.to_string()]))
+        ("fails", x.promises_broken(&verdict.violated.to_string()))
     } else if failed > 0 && !verdict.edited {
-        ("fails", fill(x.expect_failed, &[&of_failed, &of_expected]))
+        ("fails", x.expect_failed(&of_failed, &of_expected))
     } else {
         ("", x.details.to_owned())
     };
@@ -45,7 +45,7 @@ pub(super) fn details(
                 if expected > 0 {
                     <h2 data-testid="expectations" data-held={held.clone()}
                         data-expected={of_expected.clone()}>
-                        { fill(x.expect_summary, &[&held, &of_expected]) }
+                        { x.expect_summary(&held, &of_expected) }
                     </h2>
                     <ul>{ for verdict.expectations.iter().map(|e| expectation(ui, e, x)) }</ul>
                 }
@@ -82,7 +82,7 @@ fn Guarantees() -> Html {
     html! {
         <>
             <h2 data-testid="promises" data-kept={held.clone()} data-broken={violated}>
-                { fill(x.promises_kept, &[&held]) }
+                { x.promises_kept(&held) }
             </h2>
             <ul class="guarantees" aria-label={x.promises}>
                 { for guarantees.iter().map(|guarantee| item(guarantee, x)) }

@@ -11,118 +11,142 @@ use highwater_sim::TraceEvent;
 pub fn sentence(t: &FactWriter, id: FactId, who: NodeId, event: Event) -> String {
     use Event::*;
     let (x, who) = (t.names.texts, &who);
-    let say = |template: &str, values: &[&dyn Say]| t.names.say(template, values);
+    let say = |value: &dyn Say| value.say(&t.names);
     match &event {
         PartitionChanged { partition, .. } => t.partition_changed(id, *partition),
-        Appended { partition, end, count } => say(x.ev_appended, &[who, count, partition, end]),
-        Replicated { partition, end, count } => say(x.ev_replicated, &[who, count, partition, end]),
+        Appended { partition, end, count } => {
+            x.ev_appended(&say(who), &say(count), &say(partition), &say(end))
+        }
+        Replicated { partition, end, count } => {
+            x.ev_replicated(&say(who), &say(count), &say(partition), &say(end))
+        }
         HighWatermark { partition, high_watermark } => {
-            say(x.ev_high_watermark, &[who, partition, high_watermark])
+            x.ev_high_watermark(&say(who), &say(partition), &say(high_watermark))
         }
-        Truncated { partition, to, removed } => say(x.ev_truncated, &[who, partition, to, removed]),
-        LogLoaded { partition, end } => say(x.ev_log_loaded, &[who, partition, end]),
-        ReplicaDeleted { partition } => say(x.ev_replica_deleted, &[who, partition]),
-        ReplicaOffline { partition } => say(x.ev_replica_offline, &[who, partition]),
+        Truncated { partition, to, removed } => {
+            x.ev_truncated(&say(who), &say(partition), &say(to), &say(removed))
+        }
+        LogLoaded { partition, end } => x.ev_log_loaded(&say(who), &say(partition), &say(end)),
+        ReplicaDeleted { partition } => x.ev_replica_deleted(&say(who), &say(partition)),
+        ReplicaOffline { partition } => x.ev_replica_offline(&say(who), &say(partition)),
         BecameLeader { partition, leader_epoch, start } => {
-            say(x.ev_became_leader, &[who, partition, &leader_epoch.to_string(), start])
+            x.ev_became_leader(&say(who), &say(partition), &leader_epoch.to_string(), &say(start))
         }
-        BecameFollower { partition, leader_epoch, leader: Some(leader) } => {
-            say(x.ev_became_follower, &[who, leader, partition, &leader_epoch.to_string()])
-        }
+        BecameFollower { partition, leader_epoch, leader: Some(leader) } => x.ev_became_follower(
+            &say(who),
+            &say(leader),
+            &say(partition),
+            &leader_epoch.to_string(),
+        ),
         BecameFollower { partition, leader_epoch, leader: None } => {
-            say(x.ev_became_orphan, &[who, partition, &leader_epoch.to_string()])
+            x.ev_became_orphan(&say(who), &say(partition), &leader_epoch.to_string())
         }
         IsrShrinkProposed { partition, replica, caught_up } => {
-            say(x.ev_isr_shrink, &[who, replica, partition, &instant(*caught_up)])
+            x.ev_isr_shrink(&say(who), &say(replica), &say(partition), &instant(*caught_up))
         }
         IsrExpandProposed { partition, replica, .. } => {
-            say(x.ev_isr_expand, &[who, replica, partition])
+            x.ev_isr_expand(&say(who), &say(replica), &say(partition))
         }
         Fetched { partition, replica, offset } => {
-            say(x.ev_fetched, &[who, replica, partition, offset])
+            x.ev_fetched(&say(who), &say(replica), &say(partition), &say(offset))
         }
-        IsrExpandForgotten { partition, replica, partition_epoch } => {
-            say(x.ev_isr_forgotten, &[who, replica, partition, &partition_epoch.to_string()])
+        IsrExpandForgotten { partition, replica, partition_epoch } => x.ev_isr_forgotten(
+            &say(who),
+            &say(replica),
+            &say(partition),
+            &partition_epoch.to_string(),
+        ),
+        IsrProposalRefused { partition, error } => {
+            x.ev_isr_refused(&say(who), &say(partition), &say(error))
         }
-        IsrProposalRefused { partition, error } => say(x.ev_isr_refused, &[who, partition, error]),
         FetchFailed { partition, leader, error } => {
-            say(x.ev_fetch_failed, &[who, partition, leader, error])
+            x.ev_fetch_failed(&say(who), &say(partition), &say(leader), &say(error))
         }
         Diverged { partition, leader_epoch, end } => {
-            say(x.ev_diverged, &[who, partition, &leader_epoch.to_string(), end])
+            x.ev_diverged(&say(who), &say(partition), &leader_epoch.to_string(), &say(end))
         }
-        BrokerRegistered { broker } => say(x.ev_broker_registered, &[broker]),
-        RegistrationRefused { broker, error } => say(x.ev_registration_refused, &[broker, error]),
-        BrokerFenced { broker } => say(x.ev_broker_fenced, &[broker]),
-        BrokerUnfenced { broker } => say(x.ev_broker_unfenced, &[broker]),
-        BrokerInControlledShutdown { broker } => say(x.ev_in_controlled_shutdown, &[broker]),
+        BrokerRegistered { broker } => x.ev_broker_registered(&say(broker)),
+        RegistrationRefused { broker, error } => {
+            x.ev_registration_refused(&say(broker), &say(error))
+        }
+        BrokerFenced { broker } => x.ev_broker_fenced(&say(broker)),
+        BrokerUnfenced { broker } => x.ev_broker_unfenced(&say(broker)),
+        BrokerInControlledShutdown { broker } => x.ev_in_controlled_shutdown(&say(broker)),
         SessionExpired { broker, last_contact } => {
-            say(x.ev_session_expired, &[broker, &instant(*last_contact)])
+            x.ev_session_expired(&say(broker), &instant(*last_contact))
         }
-        ConfigChanged { key, .. } => say(x.ev_config_changed, &[&key.name()]),
+        ConfigChanged { key, .. } => x.ev_config_changed(key.name()),
         AdminAnswered { error } if error.is_none() => x.ev_admin_done.to_owned(),
-        AdminAnswered { error } => say(x.ev_admin_refused, &[error]),
-        BrokerRunning => say(x.ev_broker_running, &[who]),
-        ControlledShutdownStarted => say(x.ev_shutdown_started, &[who]),
+        AdminAnswered { error } => x.ev_admin_refused(&say(error)),
+        BrokerRunning => x.ev_broker_running(&say(who)),
+        ControlledShutdownStarted => x.ev_shutdown_started(&say(who)),
         LogDirFailed { directory } => {
-            say(x.ev_log_dir_failed, &[who, &t.names.log_dir(*who, *directory)])
+            x.ev_log_dir_failed(&say(who), t.names.log_dir(*who, *directory))
         }
         LogDirOffline { broker, directory } => {
             let dir = t.names.log_dir(*broker, highwater_sim::log_dir_of(*directory));
-            say(x.ev_log_dir_offline, &[broker, &dir])
+            x.ev_log_dir_offline(&say(broker), dir)
         }
-        BrokerHalted => say(x.ev_halted, &[who]),
-        BrokerStopped => say(x.ev_broker_stopped, &[who]),
-        SessionCreated { broker } => say(x.ev_session_created, &[broker]),
-        SessionClosed { broker } => say(x.ev_session_closed, &[broker]),
-        BrokerNodeCreated { broker } => say(x.ev_node_created, &[broker]),
-        BrokerNodeDeleted { broker } => say(x.ev_node_deleted, &[broker]),
+        BrokerHalted => x.ev_halted(&say(who)),
+        BrokerStopped => x.ev_broker_stopped(&say(who)),
+        SessionCreated { broker } => x.ev_session_created(&say(broker)),
+        SessionClosed { broker } => x.ev_session_closed(&say(broker)),
+        BrokerNodeCreated { broker } => x.ev_node_created(&say(broker)),
+        BrokerNodeDeleted { broker } => x.ev_node_deleted(&say(broker)),
         ControllerElected { broker, controller_epoch } => {
-            say(x.ev_controller_elected, &[broker, &controller_epoch.to_string()])
+            x.ev_controller_elected(&say(broker), &controller_epoch.to_string())
         }
-        ControllerNodeDeleted { broker } => say(x.ev_controller_gone, &[broker]),
-        SessionLost => say(x.ev_session_lost, &[who]),
+        ControllerNodeDeleted { broker } => x.ev_controller_gone(&say(broker)),
+        SessionLost => x.ev_session_lost(&say(who)),
         ControllerElectionStarted { epoch } => {
-            say(x.ev_controller_election, &[who, &epoch.to_string()])
+            x.ev_controller_election(&say(who), &epoch.to_string())
         }
-        ControllerActivated { epoch } => say(x.ev_controller_active, &[who, &epoch.to_string()]),
-        ControllerDeactivated { .. } => say(x.ev_controller_inactive, &[who]),
-        MetadataTruncated { removed, .. } => say(x.ev_metadata_truncated, &[who, removed]),
+        ControllerActivated { epoch } => x.ev_controller_active(&say(who), &epoch.to_string()),
+        ControllerDeactivated { .. } => x.ev_controller_inactive(&say(who)),
+        MetadataTruncated { removed, .. } => x.ev_metadata_truncated(&say(who), &say(removed)),
         ControlRequestRefused { controller, error } => {
-            say(x.ev_control_refused, &[who, controller, error])
+            x.ev_control_refused(&say(who), &say(controller), &say(error))
         }
-        Produced { partition, count, .. } => say(x.ev_produced, &[who, count, partition]),
-        Sent { partition, attempt, .. } => say(x.ev_sent, &[who, partition, &attempt.to_string()]),
+        Produced { partition, count, .. } => x.ev_produced(&say(who), &say(count), &say(partition)),
+        Sent { partition, attempt, .. } => {
+            x.ev_sent(&say(who), &say(partition), &attempt.to_string())
+        }
         Acknowledged { partition, count, acks, .. } => {
-            say(x.ev_acknowledged, &[who, count, partition, &acks.to_string()])
+            x.ev_acknowledged(&say(who), &say(count), &say(partition), &acks.to_string())
         }
-        Retried { partition, error, .. } => say(x.ev_retried, &[who, partition, error]),
+        Retried { partition, error, .. } => x.ev_retried(&say(who), &say(partition), &say(error)),
         Refused { partition, count, error, .. } => {
-            say(x.ev_refused, &[who, count, partition, error])
+            x.ev_refused(&say(who), &say(count), &say(partition), &say(error))
         }
         ProducerEpochBumped { producer_epoch } => {
-            say(x.ev_producer_epoch, &[who, &producer_epoch.to_string()])
+            x.ev_producer_epoch(&say(who), &producer_epoch.to_string())
         }
         ProduceRefused { partition, producer, error } => {
-            say(x.ev_produce_refused, &[who, producer, partition, error])
+            x.ev_produce_refused(&say(who), &say(producer), &say(partition), &say(error))
         }
         AppendUnconfirmed { partition, base, error } => {
-            say(x.ev_append_unconfirmed, &[who, partition, base, error])
+            x.ev_append_unconfirmed(&say(who), &say(partition), &say(base), &say(error))
         }
         DuplicateDropped { partition, producer, base } => {
-            say(x.ev_duplicate_dropped, &[who, producer, partition, base])
+            x.ev_duplicate_dropped(&say(who), &say(producer), &say(partition), &say(base))
         }
         Consumed { partition, position, count } => {
-            say(x.ev_consumed, &[who, count, partition, position])
+            x.ev_consumed(&say(who), &say(count), &say(partition), &say(position))
         }
-        PositionReset { partition, to } => say(x.ev_position_reset, &[who, partition, to]),
-        OffsetRefused { partition, error } => say(x.ev_offset_refused, &[who, partition, error]),
-        ConsumerFailed { partition, error } => say(x.ev_consumer_failed, &[who, partition, error]),
-        Disconnected { peer } => say(x.ev_disconnected, &[who, peer]),
-        RequestTimedOut { peer } => say(x.ev_request_timed_out, &[who, peer]),
+        PositionReset { partition, to } => {
+            x.ev_position_reset(&say(who), &say(partition), &say(to))
+        }
+        OffsetRefused { partition, error } => {
+            x.ev_offset_refused(&say(who), &say(partition), &say(error))
+        }
+        ConsumerFailed { partition, error } => {
+            x.ev_consumer_failed(&say(who), &say(partition), &say(error))
+        }
+        Disconnected { peer } => x.ev_disconnected(&say(who), &say(peer)),
+        RequestTimedOut { peer } => x.ev_request_timed_out(&say(who), &say(peer)),
         Worked { work, waited, worked } => {
             let length = &duration(Micros((*worked).into()));
-            let work = &match work {
+            let work = match work {
                 Work::Produce => x.work_produce,
                 Work::FollowerFetch => x.work_follower_fetch,
                 Work::ConsumerFetch => x.work_consumer_fetch,
@@ -131,8 +155,8 @@ pub fn sentence(t: &FactWriter, id: FactId, who: NodeId, event: Event) -> String
                 Work::Metadata => x.work_metadata,
             };
             match *waited {
-                Micros::ZERO => say(x.ev_worked, &[who, length, work]),
-                _ => say(x.ev_worked_later, &[who, length, work, waited]),
+                Micros::ZERO => x.ev_worked(&say(who), &say(length), work),
+                _ => x.ev_worked_later(&say(who), &say(length), work, &say(waited)),
             }
         }
     }

@@ -1,6 +1,7 @@
 //! What happened to nodes and links, in words that stand alone or within a longer sentence.
 
 use super::Sentences;
+use crate::message::Texts;
 use crate::message::names::Say;
 use crate::why::{Fault, FaultKind, Slow};
 use highwater_protocol::NodeId;
@@ -22,27 +23,29 @@ impl Sentences {
             false => pronoun.map_or_else(|| self.names.nodes(&nodes), str::to_owned),
         };
         let ended = first.until.is_some();
-        let (template, how_slow): (_, &dyn Say) = match &first.kind {
-            FaultKind::Crashed(_) => (t.crashed, &""),
-            FaultKind::LostPower(_) => (t.lost_power, &""),
-            FaultKind::Wiped(_) => (t.wiped, &""),
-            FaultKind::LogDirFailed(_) => (t.log_dir_failed, &""),
-            FaultKind::LostTail(_) => (t.lost_tail, &""),
-            FaultKind::Stopped(_) => (t.stopped, &""),
-            FaultKind::Restarted(_) => (t.restarted, &""),
-            FaultKind::Paused(_) if ended => (t.paused_until, &""),
-            FaultKind::Paused(_) => (t.paused, &""),
-            FaultKind::Cut(_) if ended => (t.cut_until, &""),
-            FaultKind::Cut(_) => (t.cut, &""),
-            FaultKind::SlowDisk(_, latency) if ended => (t.slow_disk_until, latency),
-            FaultKind::SlowDisk(_, latency) => (t.slow_disk, latency),
-            FaultKind::SlowBroker(_, factor) if ended => (t.slow_broker_until, factor),
-            FaultKind::SlowBroker(_, factor) => (t.slow_broker, factor),
-            FaultKind::Slowed(_, latency) if ended => (t.slowed_until, latency),
-            FaultKind::Slowed(_, latency) => (t.slowed, latency),
+        type Text = fn(&Texts, &str, &str, &str, &str, &str) -> String;
+        let (text, how_slow): (Text, &dyn Say) = match &first.kind {
+            FaultKind::Crashed(_) => (Texts::crashed, &""),
+            FaultKind::LostPower(_) => (Texts::lost_power, &""),
+            FaultKind::Wiped(_) => (Texts::wiped, &""),
+            FaultKind::LogDirFailed(_) => (Texts::log_dir_failed, &""),
+            FaultKind::LostTail(_) => (Texts::lost_tail, &""),
+            FaultKind::Stopped(_) => (Texts::stopped, &""),
+            FaultKind::Restarted(_) => (Texts::restarted, &""),
+            FaultKind::Paused(_) if ended => (Texts::paused_until, &""),
+            FaultKind::Paused(_) => (Texts::paused, &""),
+            FaultKind::Cut(_) if ended => (Texts::cut_until, &""),
+            FaultKind::Cut(_) => (Texts::cut, &""),
+            FaultKind::SlowDisk(_, latency) if ended => (Texts::slow_disk_until, latency),
+            FaultKind::SlowDisk(_, latency) => (Texts::slow_disk, latency),
+            FaultKind::SlowBroker(_, factor) if ended => (Texts::slow_broker_until, factor),
+            FaultKind::SlowBroker(_, factor) => (Texts::slow_broker, factor),
+            FaultKind::Slowed(_, latency) if ended => (Texts::slowed_until, latency),
+            FaultKind::Slowed(_, latency) => (Texts::slowed, latency),
         };
         let many = similar.len().to_string();
-        self.names.say(template, &[&names, &first.time, &first.until, how_slow, &many])
+        let say = |value: &dyn Say| value.say(&self.names);
+        text(t, &names, &say(&first.time), &say(&first.until), &say(how_slow), &many)
     }
 
     /// What the script makes slow from the start: one clause per latency, without a full stop.
@@ -53,10 +56,10 @@ impl Sentences {
             let many = links.len().to_string();
             match similar[0] {
                 Slow::Link(_, latency) => {
-                    self.names.say(t.slow_link, &[&self.names.links(&links), &latency, &many])
+                    t.slow_link(&self.names.links(&links), &latency.say(&self.names), &many)
                 }
                 Slow::Answers(leader, length) => {
-                    self.names.say(t.slow_answers, &[&leader, &length])
+                    t.slow_answers(&leader.say(&self.names), &length.say(&self.names))
                 }
             }
         };

@@ -2,8 +2,8 @@
 
 use super::{Sentences, value};
 use crate::message::figures::{rough_duration, runs, short_instant};
-use crate::message::join;
 use crate::message::names::Say;
+use crate::message::{Texts, join};
 use crate::why::{Because, Eligibility, Fault, FaultKind, JoinRule, Reason, Unclean};
 use highwater_protocol::{Acks, Micros, NodeId, Offset, Time};
 
@@ -13,253 +13,290 @@ impl Sentences {
     pub(super) fn because(&self, reason: &Reason) -> String {
         use Because::*;
         let t = self.texts();
-        let say = |template: &str, values: &[&dyn Say]| self.names.say(template, values);
+        let say = |value: &dyn Say| value.say(&self.names);
         let setting = &reason.settings.first().map(value).unwrap_or_default();
         let key = reason.settings.first().map_or("", |setting| setting.key);
         let found = &reason.time;
         // An old release behaves the same without having the setting.
-        let by_setting = |with, without| if setting.is_empty() { without } else { with };
+        let has_setting = !setting.is_empty();
         match &reason.because {
             Fault(_) | SlowLink { .. } | SlowAnswers { .. } => self.together(&[reason]),
             SessionEnded { broker, last_contact, noticed, new_by } => {
                 let checks = reason.settings.first().map_or(0, |setting| setting.number() / 8);
-                let checks = &Micros(checks);
-                let values: [&dyn Say; 5] = [broker, last_contact, setting, checks, noticed];
+                let (broker, heard) = (&say(broker), &say(last_contact));
+                let (checks, noticed) = (&say(&Micros(checks)), &say(noticed));
                 match new_by {
-                    None => say(t.session_ended, &values),
-                    Some(controller) => {
-                        say(t.new_session_ended, &[&[controller as &dyn Say], &values[..]].concat())
+                    None => t.session_ended(broker, heard, setting, checks, noticed),
+                    Some(by) => {
+                        t.new_session_ended(&say(by), broker, heard, setting, checks, noticed)
                     }
                 }
             }
-            FencedLeavesIsr { broker } => say(t.fenced_leaves_isr, &[broker]),
-            NodeGone { broker } => say(t.node_gone, &[broker]),
-            ShutdownAsked { broker, time } => say(t.shutdown_asked, &[broker, time]),
+            FencedLeavesIsr { broker } => t.fenced_leaves_isr(&say(broker)),
+            NodeGone { broker } => t.node_gone(&say(broker)),
+            ShutdownAsked { broker, time } => t.shutdown_asked(&say(broker), &say(time)),
             UncleanRestart { broker } if self.features.eligible_leader_replicas => {
-                say(t.unclean_restart, &[broker])
+                t.unclean_restart(&say(broker))
             }
-            UncleanRestart { broker } => say(t.registered_again, &[broker]),
+            UncleanRestart { broker } => t.registered_again(&say(broker)),
             SessionLives { broker, last_contact: at, .. } => {
-                let template = if at.is_some() { t.session_lives } else { t.session_lives_unknown };
-                say(template, &[broker, at, setting, &key])
+                let text =
+                    if at.is_some() { Texts::session_lives } else { Texts::session_lives_unknown };
+                text(t, &say(broker), &say(at), setting, key)
             }
             Recovered(fault) => self.recovered(fault),
             NotCaughtUp { replica, leader, since, checks } => {
-                let template = if since.is_some() { t.not_caught_up } else { t.never_caught_up };
-                say(template, &[replica, leader, since, setting, checks, found])
+                let text =
+                    if since.is_some() { Texts::not_caught_up } else { Texts::never_caught_up };
+                text(
+                    t,
+                    &say(replica),
+                    &say(leader),
+                    &say(since),
+                    setting,
+                    &say(checks),
+                    &say(found),
+                )
             }
-            OnlyTheEndCounts { replica } => say(t.only_the_end_counts, &[replica]),
-            TooFarBehind { replica, leader, behind, checks } => {
-                say(t.too_far_behind, &[replica, leader, behind, setting, checks, found])
-            }
+            OnlyTheEndCounts { replica } => t.only_the_end_counts(&say(replica)),
+            TooFarBehind { replica, leader, behind, checks } => t.too_far_behind(
+                &say(replica),
+                &say(leader),
+                &say(behind),
+                setting,
+                &say(checks),
+                &say(found),
+            ),
             Silent { replica, leader, checks } => {
-                say(t.silent, &[replica, leader, setting, checks, found])
+                t.silent(&say(replica), &say(leader), setting, &say(checks), &say(found))
             }
             SessionExpired { broker, last_contact, noticed, agreed, tick } => {
                 let agreed = &self.agreed_on(reason, *agreed);
-                say(t.session_expired, &[broker, last_contact, setting, agreed, tick, noticed])
+                t.session_expired(
+                    &say(broker),
+                    &say(last_contact),
+                    setting,
+                    agreed,
+                    &say(tick),
+                    &say(noticed),
+                )
             }
-            SessionClosed { broker } => say(t.session_closed, &[broker]),
+            SessionClosed { broker } => t.session_closed(&say(broker)),
             CameBack { broker, started, unfenced } => self.came_back(*broker, *started, *unfenced),
             CaughtUp { replica, leader, offset, high_watermark, epoch, start, asked } => {
-                let template = match asked {
-                    JoinRule::HighWatermark => t.caught_up_to_mark,
-                    JoinRule::EpochStart => t.caught_up_to_start,
-                    JoinRule::Active => t.caught_up,
+                let text = match asked {
+                    JoinRule::HighWatermark => Texts::caught_up_to_mark,
+                    JoinRule::EpochStart => Texts::caught_up_to_start,
+                    JoinRule::Active => Texts::caught_up,
                 };
-                say(template, &[replica, leader, offset, high_watermark, epoch, start])
+                text(
+                    t,
+                    &say(replica),
+                    &say(leader),
+                    &say(offset),
+                    &say(high_watermark),
+                    &say(epoch),
+                    &say(start),
+                )
             }
             BelowEpochStart { replica, epoch, start, offset } => {
-                say(t.below_epoch_start, &[replica, epoch, start, offset])
+                t.below_epoch_start(&say(replica), &say(epoch), &say(start), &say(offset))
             }
-            FencedJoins { replica, since } => say(t.fenced_joins, &[replica, since]),
+            FencedJoins { replica, since } => t.fenced_joins(&say(replica), &say(since)),
             StaleProposal { replica, leader, proposed, restarted } => {
-                say(t.stale_proposal, &[replica, leader, proposed, restarted])
+                t.stale_proposal(&say(replica), &say(leader), &say(proposed), &say(restarted))
             }
-            JoinedIsr { replica, time } => say(t.joined_isr, &[replica, time]),
-            WasOut { replica, since } => say(t.was_out, &[replica, since]),
+            JoinedIsr { replica, time } => t.joined_isr(&say(replica), &say(time)),
+            WasOut { replica, since } => t.was_out(&say(replica), &say(since)),
             Candidates { replicas, chosen, by_isr } => self.candidates(replicas, *chosen, *by_isr),
             LongestLog { ends, leader } => {
-                say(t.longest_log, &[&self.offsets(t.log_of, ends), leader])
+                t.longest_log(&self.offsets(Texts::log_of, ends), &say(leader))
             }
-            LastMemberStays { broker } => say(t.last_member_stays, &[broker]),
-            EntersElr { replicas } => say(t.enters_elr, &[&self.names.nodes(replicas), setting]),
-            LogDirLost { broker } => say(t.log_dir_lost, &[broker]),
-            UncleanAllowed { by, leader } => {
-                let template = match by {
-                    Unclean::Setting => by_setting(t.unclean_setting, t.unclean_always),
-                    Unclean::Administrator => t.unclean_administrator,
-                    Unclean::LastKnownLeader => t.unclean_last_known,
-                };
-                say(template, &[leader])
-            }
-            WaitsFor { anybody: true, .. } => {
-                by_setting(t.waits_for_anybody, t.waits_for_first).to_owned()
-            }
-            WaitsFor { replicas, .. } if replicas.is_empty() => {
-                say(t.waits_for_nobody, &[&"", setting])
-            }
-            WaitsFor { replicas, .. } => say(t.waits_for, &[&self.names.any_of(replicas), setting]),
-            Preferred { leader, asked: true } => say(t.preferred_asked, &[leader]),
-            Preferred { leader, .. } => say(t.preferred_timer, &[leader, setting]),
+            LastMemberStays { broker } => t.last_member_stays(&say(broker)),
+            EntersElr { replicas } => t.enters_elr(&self.names.nodes(replicas), setting),
+            LogDirLost { broker } => t.log_dir_lost(&say(broker)),
+            UncleanAllowed { by, leader } => match by {
+                Unclean::Setting if has_setting => t.unclean_setting(&say(leader)),
+                Unclean::Setting => t.unclean_always(&say(leader)),
+                Unclean::Administrator => t.unclean_administrator(&say(leader)),
+                Unclean::LastKnownLeader => t.unclean_last_known(&say(leader)),
+            },
+            WaitsFor { anybody: true, .. } if has_setting => t.waits_for_anybody.to_owned(),
+            WaitsFor { anybody: true, .. } => t.waits_for_first.to_owned(),
+            WaitsFor { replicas, .. } if replicas.is_empty() => t.waits_for_nobody("", setting),
+            WaitsFor { replicas, .. } => t.waits_for(&self.names.any_of(replicas), setting),
+            Preferred { leader, asked: true } => t.preferred_asked(&say(leader)),
+            Preferred { leader, .. } => t.preferred_timer(&say(leader), setting),
             Asked => t.asked.to_owned(),
-            ReassignmentComplete { added } => {
-                say(t.reassignment_complete, &[&self.names.nodes(added)])
-            }
-            HeldBy { replicas } => say(t.held_by, &[&self.offsets(t.held_member, replicas)]),
-            UnheardOf { replicas } => say(t.unheard_of, &[&self.names.nodes(replicas)]),
-            FencedMember { replica, since } => say(t.fenced_member, &[replica, since, setting]),
+            ReassignmentComplete { added } => t.reassignment_complete(&self.names.nodes(added)),
+            HeldBy { replicas } => t.held_by(&self.offsets(Texts::held_member, replicas)),
+            UnheardOf { replicas } => t.unheard_of(&self.names.nodes(replicas)),
+            FencedMember { replica, since } => t.fenced_member(&say(replica), &say(since), setting),
             NotFetchedYet { replica, leader, epoch } => {
-                say(t.not_fetched_yet, &[replica, leader, epoch])
+                t.not_fetched_yet(&say(replica), &say(leader), &say(epoch))
             }
-            OutsiderHolds { replica, leader, caught_up, offset } => {
-                say(t.outsider_holds, &[replica, leader, caught_up, setting, offset])
-            }
-            LeaderStarting { leader } => say(t.leader_starting, &[leader]),
-            BelowMinIsr { isr } => say(t.below_min_isr, &[isr, setting]),
-            OthersWaited { leader } => say(t.others_waited, &[leader]),
-            QueuedBehind { partition, leader } => say(t.queued_behind, &[partition, leader]),
-            MovedOnWithIsr { isr, time } => say(t.moved_on_with_isr, &[isr, time]),
-            IsrSince { isr, time } => say(t.isr_since, &[isr, time]),
-            Unflushed { replica } => say(t.unflushed, &[replica, setting, &key]),
+            OutsiderHolds { replica, leader, caught_up, offset } => t.outsider_holds(
+                &say(replica),
+                &say(leader),
+                &say(caught_up),
+                setting,
+                &say(offset),
+            ),
+            LeaderStarting { leader } => t.leader_starting(&say(leader)),
+            BelowMinIsr { isr } => t.below_min_isr(&say(isr), setting),
+            OthersWaited { leader } => t.others_waited(&say(leader)),
+            QueuedBehind { partition, leader } => t.queued_behind(&say(partition), &say(leader)),
+            MovedOnWithIsr { isr, time } => t.moved_on_with_isr(&say(isr), &say(time)),
+            IsrSince { isr, time } => t.isr_since(&say(isr), &say(time)),
+            Unflushed { replica } => t.unflushed(&say(replica), setting, key),
             Diverged { replica, leader, epoch, end, own_end } => {
-                say(t.diverged, &[replica, leader, own_end, epoch, end])
+                t.diverged(&say(replica), &say(leader), &say(own_end), &say(epoch), &say(end))
             }
             CutAtHighWatermark { replica, leader, high_watermark, end } => {
                 let had = end > high_watermark;
-                let template =
-                    if had { t.cut_at_high_watermark_had } else { t.cut_at_high_watermark };
-                say(template, &[replica, leader, high_watermark, end])
+                let text = if had {
+                    Texts::cut_at_high_watermark_had
+                } else {
+                    Texts::cut_at_high_watermark
+                };
+                text(t, &say(replica), &say(leader), &say(high_watermark), &say(end))
             }
             AskedEpochEnd { replica, leader, to, own_epochs } => {
-                let template = if *own_epochs { t.asked_epoch_end_both } else { t.asked_epoch_end };
-                say(template, &[replica, leader, to])
+                let text =
+                    if *own_epochs { Texts::asked_epoch_end_both } else { Texts::asked_epoch_end };
+                text(t, &say(replica), &say(leader), &say(to))
             }
             BeyondLeadersEnd { replica, leader, own_end, end } => {
-                say(t.beyond_leaders_end, &[replica, leader, own_end, end])
+                t.beyond_leaders_end(&say(replica), &say(leader), &say(own_end), &say(end))
             }
-            HeardLate { replica, epoch, since } => say(t.heard_late, &[replica, epoch, since]),
-            HadOnce { leader, time, to } => say(t.had_once, &[leader, time, to]),
+            HeardLate { replica, epoch, since } => {
+                t.heard_late(&say(replica), &say(epoch), &say(since))
+            }
+            HadOnce { leader, time, to } => t.had_once(&say(leader), &say(time), &say(to)),
             WroteAlone { replica, epoch, from, leader } => {
-                say(t.wrote_alone, &[replica, epoch, from, leader])
+                t.wrote_alone(&say(replica), &say(epoch), &say(from), &say(leader))
             }
             ElectedWithout { leader, time, epoch, end } => {
-                say(t.elected_without, &[leader, time, end, epoch])
+                t.elected_without(&say(leader), &say(time), &say(end), &say(epoch))
             }
-            NoElr => say(by_setting(t.no_elr, t.only_isr_members), &[setting]),
-            RefusedBecause { error } => say(t.refused_because, &[error]),
-            IsrTooSmall { leader, isr } => say(t.isr_too_small, &[leader, isr, setting]),
-            NoLeader { since, until: None } => say(t.no_leader, &[since]),
-            NoLeader { since, until } => say(t.no_leader_until, &[since, until]),
+            NoElr if has_setting => t.no_elr(setting),
+            NoElr => t.only_isr_members.to_owned(),
+            RefusedBecause { error } => t.refused_because(&say(error)),
+            IsrTooSmall { leader, isr } => t.isr_too_small(&say(leader), &say(isr), setting),
+            NoLeader { since, until: None } => t.no_leader(&say(since)),
+            NoLeader { since, until } => t.no_leader_until(&say(since), &say(until)),
             LeaderGone { leader, replaced: at } => {
-                let template = if at.is_some() { t.leader_gone_until } else { t.leader_gone };
-                say(template, &[leader, at])
+                let text = if at.is_some() { Texts::leader_gone_until } else { Texts::leader_gone };
+                text(t, &say(leader), &say(at))
             }
-            NotLeading { broker } => say(t.not_leading, &[broker]),
-            LeaderMoved { leader: Some(leader), time } => say(t.leader_moved, &[leader, time]),
-            LeaderMoved { leader: None, time } => say(t.leader_moved, &[&t.nobody, time]),
-            ConnectionLost { broker } => say(t.connection_lost, &[broker]),
-            Unanswered { broker } => {
-                say(by_setting(t.unanswered, t.unanswered_in_time), &[broker, setting])
+            NotLeading { broker } => t.not_leading(&say(broker)),
+            LeaderMoved { leader: Some(leader), time } => t.leader_moved(&say(leader), &say(time)),
+            LeaderMoved { leader: None, time } => t.leader_moved(t.nobody, &say(time)),
+            ConnectionLost { broker } => t.connection_lost(&say(broker)),
+            Unanswered { broker } if has_setting => t.unanswered(&say(broker), setting),
+            Unanswered { broker } => t.unanswered_in_time(&say(broker), setting),
+            NotCommittedInTime { leader, base } => {
+                t.not_committed_in_time(&say(leader), &say(base))
             }
-            NotCommittedInTime { leader, base } => say(t.not_committed_in_time, &[leader, base]),
-            SequenceGap { leader } => say(t.sequence_gap, &[leader]),
-            DeliveryTimeout { producer } => {
-                say(by_setting(t.delivery_timeout, t.expired), &[producer, setting])
+            SequenceGap { leader } => t.sequence_gap(&say(leader)),
+            DeliveryTimeout { producer } if has_setting => {
+                t.delivery_timeout(&say(producer), setting)
             }
-            NoRetry { producer, error } => {
-                let template = if setting.is_empty() { t.no_retry } else { t.no_retry_setting };
-                say(template, &[producer, error])
+            DeliveryTimeout { producer } => t.expired(&say(producer), setting),
+            NoRetry { producer, error } if has_setting => {
+                t.no_retry_setting(&say(producer), &say(error))
             }
-            HighWatermarkStood { at, from } => say(t.high_watermark_stood, &[at, from]),
-            CutBelowPosition { position, end } => say(t.cut_below_position, &[position, end]),
+            NoRetry { producer, error } => t.no_retry(&say(producer), &say(error)),
+            HighWatermarkStood { at, from } => t.high_watermark_stood(&say(at), &say(from)),
+            CutBelowPosition { position, end } => t.cut_below_position(&say(position), &say(end)),
             OutOfRange { position: None } => t.out_of_range.to_owned(),
-            OutOfRange { position } => say(t.out_of_range_at, &[position]),
+            OutOfRange { position } => t.out_of_range_at(&say(position)),
             GoesOnAt { to, parted } => {
-                let template = if *parted { t.goes_on_where_parted } else { t.goes_on_at };
-                say(template, &[to, setting])
+                let text = if *parted { Texts::goes_on_where_parted } else { Texts::goes_on_at };
+                text(t, &say(to), setting)
             }
             NoResetPolicy => t.no_reset_policy.to_owned(),
             AppendedBy { leader, epoch, offsets: (first, last), time, until } => {
                 let run = (first.unsigned_abs(), (last - first + 1).unsigned_abs());
                 let at = &self.when(*time, *until);
-                say(t.appended_by, &[leader, epoch, &runs(&[run], 1), at, &run.1])
+                t.appended_by(&say(leader), &say(epoch), &runs(&[run], 1), at, &say(&run.1))
             }
             AcknowledgedBy { acks, time, until, isr } => {
-                let template = match *acks {
-                    Acks::None => t.nobody_asked,
-                    Acks::Leader => t.acknowledged_by_leader,
-                    _ => t.acknowledged_by,
+                let text = match *acks {
+                    Acks::None => Texts::nobody_asked,
+                    Acks::Leader => Texts::acknowledged_by_leader,
+                    _ => Texts::acknowledged_by,
                 };
-                say(template, &[&acks.to_string(), &self.when(*time, *until), isr])
+                text(t, &acks.to_string(), &self.when(*time, *until), &say(isr))
             }
-            Deposed { leader, since } => say(t.deposed, &[leader, since]),
-            SmallIsrIsEnough { isr } => {
-                say(by_setting(t.small_isr_is_enough, t.any_isr_is_enough), &[isr, setting])
+            Deposed { leader, since } => t.deposed(&say(leader), &say(since)),
+            SmallIsrIsEnough { isr } if has_setting => t.small_isr_is_enough(&say(isr), setting),
+            SmallIsrIsEnough { isr } => t.any_isr_is_enough(&say(isr), setting),
+            NotCounted { replica, leader, since } => {
+                t.not_counted(&say(replica), &say(leader), &say(since))
             }
-            NotCounted { replica, leader, since } => say(t.not_counted, &[replica, leader, since]),
             ProposalForgotten { replica, leader, since, partition_epoch } => {
                 let epoch = partition_epoch.to_string();
-                say(t.proposal_forgotten, &[replica, leader, since, &epoch])
+                t.proposal_forgotten(&say(replica), &say(leader), &say(since), &epoch)
+            }
+            HadBy { time, replicas, missing } if missing.is_empty() => {
+                t.had_by_all(&say(time), &self.names.nodes(replicas))
             }
             HadBy { time, replicas, missing } => {
-                let template = if missing.is_empty() { t.had_by_all } else { t.had_by };
-                say(template, &[time, &self.names.nodes(replicas), &self.names.nodes(missing)])
+                t.had_by(&say(time), &self.names.nodes(replicas), &self.names.nodes(missing))
             }
-            CutAt { replica, time, to } => say(t.cut_at, &[replica, time, to]),
-            StillAt { replica } => say(t.still_at, &[replica]),
-            NotAppendedYet { records } => say(t.not_appended_yet, &[records]),
-            NeverAppended { producer } => say(t.never_appended, &[producer]),
+            CutAt { replica, time, to } => t.cut_at(&say(replica), &say(time), &say(to)),
+            StillAt { replica } => t.still_at(&say(replica)),
+            NotAppendedYet { records } => t.not_appended_yet(&say(records)),
+            NeverAppended { producer } => t.never_appended(&say(producer)),
             AppendedTwice { times } => {
-                let once =
-                    |(time, offset): &(Time, Offset)| say(t.appended_once_more, &[time, offset]);
+                let once = |(time, offset): &(Time, Offset)| {
+                    t.appended_once_more(&say(time), &say(offset))
+                };
                 let all: Vec<String> = times.iter().map(once).collect();
-                say(t.appended_twice, &[&all.join(t.list)])
+                t.appended_twice(&all.join(t.list))
             }
-            Waited { before, after } => {
-                say(t.waited, &[&rough_duration(*before), &rough_duration(*after)])
-            }
+            Waited { before, after } => t.waited(&rough_duration(*before), &rough_duration(*after)),
             TriedAgain { producer, error, batches } => {
-                say(t.tried_again, &[producer, batches, error])
+                t.tried_again(&say(producer), &say(batches), &say(error))
             }
-            NotIdempotent { producer } => {
-                say(by_setting(t.not_idempotent, t.no_idempotence), &[producer])
-            }
-            NewerInZooKeeper { leader } => say(t.newer_in_zookeeper, &[leader]),
-            ElectionFollows { isr } => say(t.election_follows, &[isr]),
-            TooFewForAcks { acks, isr } => say(t.too_few_for_acks, &[&acks.to_string(), isr]),
-            SendBlocked { producer } => {
-                say(by_setting(t.send_blocked, t.expired), &[producer, setting])
-            }
+            NotIdempotent { producer } if has_setting => t.not_idempotent(&say(producer)),
+            NotIdempotent { producer } => t.no_idempotence(&say(producer)),
+            NewerInZooKeeper { leader } => t.newer_in_zookeeper(&say(leader)),
+            ElectionFollows { isr } => t.election_follows(&say(isr)),
+            TooFewForAcks { acks, isr } => t.too_few_for_acks(&acks.to_string(), &say(isr)),
+            SendBlocked { producer } if has_setting => t.send_blocked(&say(producer), setting),
+            SendBlocked { producer } => t.expired(&say(producer), setting),
             DependsOn(risk) => self.depends_on(risk, "") + t.full_stop,
             NoController { down, of, .. } => self.no_controller(down, *of) + t.full_stop,
-            AheadOfLeader { replica, leader } => say(t.ahead_of_leader, &[replica, leader]),
-            NeedsLogDir { broker } => say(t.needs_log_dir, &[broker]),
+            AheadOfLeader { replica, leader } => t.ahead_of_leader(&say(replica), &say(leader)),
+            NeedsLogDir { broker } => t.needs_log_dir(&say(broker)),
             DifferenceUnnoticed { by_epochs: false } => t.difference_unnoticed.to_owned(),
             DifferenceUnnoticed { .. } => t.difference_unnoticed_by_epochs.to_owned(),
-            Unread { position, high_watermark } => say(t.unread, &[position, high_watermark]),
-            PositionKept { position } => say(t.position_kept, &[position]),
+            Unread { position, high_watermark } => t.unread(&say(position), &say(high_watermark)),
+            PositionKept { position } => t.position_kept(&say(position)),
         }
     }
 
-    /// Where logs end, each in the words of `template`.
-    fn offsets(&self, template: &str, ends: &[(NodeId, Offset)]) -> String {
-        let each = ends.iter().map(|(node, end)| self.names.say(template, &[node, end]));
-        each.collect::<Vec<String>>().join(self.texts().semicolon)
+    /// Where logs end, each in the words of `text`.
+    fn offsets(&self, text: fn(&Texts, &str, &str) -> String, ends: &[(NodeId, Offset)]) -> String {
+        let (t, names) = (self.texts(), &self.names);
+        let each = ends.iter().map(|(node, end)| text(t, &node.say(names), &end.say(names)));
+        each.collect::<Vec<String>>().join(t.semicolon)
     }
 
     fn recovered(&self, fault: &Fault) -> String {
         let t = self.texts();
-        let template = match fault.kind {
+        let text = match fault.kind {
             FaultKind::Cut(link) | FaultKind::Slowed(link, _) => {
-                return self.names.say(t.recovered, &[&self.names.link(link), &fault.until]);
+                return t.recovered(&self.names.link(link), &fault.until.say(&self.names));
             }
-            FaultKind::Paused(_) => t.recovered_node,
-            FaultKind::SlowDisk(..) => t.recovered_disk,
-            FaultKind::SlowBroker(..) => t.recovered_pace,
-            _ => t.recovered_process,
+            FaultKind::Paused(_) => Texts::recovered_node,
+            FaultKind::SlowDisk(..) => Texts::recovered_disk,
+            FaultKind::SlowBroker(..) => Texts::recovered_pace,
+            _ => Texts::recovered_process,
         };
-        self.names.say(template, &[&fault.kind.node(), &fault.until])
+        text(t, &fault.kind.node().say(&self.names), &fault.until.say(&self.names))
     }
 
     /// The session timeout that ZooKeeper granted; empty if it is the configured one.
@@ -267,19 +304,18 @@ impl Sentences {
         let asked = reason.settings.first().map(|setting| Micros(setting.number()));
         match asked == Some(agreed) {
             true => String::new(),
-            false => self.names.say(self.texts().session_agreed, &[&agreed]),
+            false => self.texts().session_agreed(&agreed.say(&self.names)),
         }
     }
 
     fn came_back(&self, broker: NodeId, started: Option<Time>, unfenced: Option<Time>) -> String {
         let t = self.texts();
-        let (back, again) = match self.names.zookeeper() {
-            true => (t.came_back_zookeeper, t.session_again),
-            false => (t.came_back, t.unfenced_again),
-        };
-        match started {
-            Some(started) => self.names.say(back, &[&broker, &started, &unfenced]),
-            None => self.names.say(again, &[&broker, &unfenced]),
+        let (broker, time) = (&broker.say(&self.names), &unfenced.say(&self.names));
+        match (started.map(|started| started.say(&self.names)), self.names.zookeeper()) {
+            (Some(started), true) => t.came_back_zookeeper(broker, &started, time),
+            (Some(started), false) => t.came_back(broker, &started, time),
+            (None, true) => t.session_again(broker, time),
+            (None, false) => t.unfenced_again(broker, time),
         }
     }
 
@@ -293,15 +329,15 @@ impl Sentences {
         let t = self.texts();
         let each: Vec<String> =
             replicas.iter().map(|(node, at)| self.eligibility(*node, *at)).collect();
-        let template = if by_isr { t.candidates_by_isr } else { t.candidates };
-        let all = self.names.say(template, &[&each.join(t.semicolon)]);
+        let each = each.join(t.semicolon);
+        let all = if by_isr { t.candidates_by_isr(&each) } else { t.candidates(&each) };
         let first = replicas
             .iter()
             .find(|(_, at)| matches!(at, Eligibility::Valid | Eligibility::ValidByElr));
         match chosen {
             // An election by another rule than the order has its own sentence.
             Some(leader) if first.is_none_or(|(node, _)| *node != leader) => all,
-            Some(leader) => join(&all, &self.names.say(t.chosen, &[&leader])),
+            Some(leader) => join(&all, &t.chosen(&leader.say(&self.names))),
             None => join(&all, t.chosen_nobody),
         }
     }
@@ -309,23 +345,23 @@ impl Sentences {
     fn when(&self, time: Time, until: Time) -> String {
         let t = self.texts();
         match short_instant(time) == short_instant(until) {
-            true => self.names.say(t.at, &[&time]),
-            false => self.names.say(t.from_to, &[&time, &until]),
+            true => t.at(&time.say(&self.names)),
+            false => t.from_to(&time.say(&self.names), &until.say(&self.names)),
         }
     }
 
     fn eligibility(&self, node: NodeId, eligibility: Eligibility) -> String {
         let t = self.texts();
-        let template = match eligibility {
-            Eligibility::Valid => t.st_valid,
-            Eligibility::ValidByElr => t.st_valid_elr,
-            Eligibility::OutOfSync => t.st_out_of_sync,
-            Eligibility::Fenced if self.names.zookeeper() => t.st_gone,
-            Eligibility::Fenced => t.st_fenced,
-            Eligibility::ShuttingDown => t.st_shutting_down,
-            Eligibility::RestartedUncleanly => t.st_restarted,
-            Eligibility::LogDirFailed => t.st_log_dir,
+        let text = match eligibility {
+            Eligibility::Valid => Texts::st_valid,
+            Eligibility::ValidByElr => Texts::st_valid_elr,
+            Eligibility::OutOfSync => Texts::st_out_of_sync,
+            Eligibility::Fenced if self.names.zookeeper() => Texts::st_gone,
+            Eligibility::Fenced => Texts::st_fenced,
+            Eligibility::ShuttingDown => Texts::st_shutting_down,
+            Eligibility::RestartedUncleanly => Texts::st_restarted,
+            Eligibility::LogDirFailed => Texts::st_log_dir,
         };
-        self.names.say(template, &[&node])
+        text(t, &node.say(&self.names))
     }
 }

@@ -1,0 +1,169 @@
+//! Generates the Rust code and the language files from validated tables.
+
+use super::tables::{Table, Tables, Text};
+use std::fmt::Write as _;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+
+const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
+
+/// Tables whose texts can also be looked up by name at run time.
+const BY_NAME: [&str; 4] = ["error", "goal", "guarantee", "word"];
+
+/// Tables that also get an enum with one variant per text.
+const AS_ENUM: [&str; 3] = ["group", "thing", "wanted"];
+
+/// The code for all tables, and for the struct `Texts` that holds them.
+pub fn code(tables: &Tables) -> String {
+    let (mut out, mut fields, mut values) = (String::new(), String::new(), String::new());
+    let mut count = 0;
+    for (prefix, table) in tables {
+        let name = type_name(prefix);
+        let _ = writeln!(fields, "/// The texts `{prefix}-...`.\npub {prefix}: &'static {name},");
+        let _ = writeln!(values, "{prefix}: {prefix}(lang),");
+        out += &structure(prefix, table);
+        out += &constructor(prefix, table, count);
+        out += &methods(prefix, table);
+        if BY_NAME.contains(&prefix.as_str()) {
+            out += &by_name(prefix, table);
+        }
+        if AS_ENUM.contains(&prefix.as_str()) {
+            out += &as_enum(prefix, table);
+        }
+        count += table.len();
+    }
+    format!(
+        "{out}/// All texts in one language.\n{DERIVED}\npub struct Texts {{\n{fields}}}\n\n\
+         pub(crate) fn all(lang: Lang) -> Texts {{\nTexts {{\n{values}}}\n}}\n\n\
+         /// A hash of all texts. It is the first line of every language file.\n\
+         pub(crate) const EDITION: &str = {:?};\npub(crate) const COUNT: usize = {count};\n",
+        edition(tables),
+    )
+}
+
+/// A table's struct. The field of a text with variables is deprecated in favour of its method.
+fn structure(prefix: &str, table: &Table) -> String {
+    let mut fields = String::new();
+    for (field, text) in table {
+        fields += &doc(text);
+        if !text.variables.is_empty() {
+            let _ = writeln!(fields, "#[deprecated(note = \"call the method `{field}`\")]");
+        }
+        let _ = writeln!(fields, "pub {field}: &'static str,");
+    }
+    let name = type_name(prefix);
+    format!("/// The texts `{prefix}-...`.\n{DERIVED}\npub struct {name} {{\n{fields}}}\n\n")
+}
+
+/// The function that returns a table in a language. `start` is the index of the table's first text
+/// in a language file. The lines are an array, so that no field needs a bounds check.
+fn constructor(prefix: &str, table: &Table, start: usize) -> String {
+    let (name, count) = (type_name(prefix), table.len());
+    let fields: String =
+        table.keys().enumerate().map(|(i, field)| format!("{field}: lines[{i}],\n")).collect();
+    format!(
+        "/// The texts `{prefix}-...` in a language.\n\
+         pub fn {prefix}(lang: Lang) -> &'static {name} {{\n\
+         static CACHE: ByLang<Box<{name}>> = [const {{ OnceLock::new() }}; 3];\n\
+         table(&CACHE, lang, {start}, |lines: &[&'static str; {count}]| {name} {{\n\
+         {fields}}})\n}}\n\n"
+    )
+}
+
+/// One method per text with variables, with one parameter per variable.
+fn methods(prefix: &str, table: &Table) -> String {
+    let mut methods = String::new();
+    for (field, text) in table.iter().filter(|(_, text)| !text.variables.is_empty()) {
+        // Raw identifiers let a variable be named after a keyword, such as `$type`.
+        let names: Vec<String> =
+            text.variables.iter().map(|name| format!("r#{}", name.replace('-', "_"))).collect();
+        let parameters: String = names.iter().map(|name| format!(", {name}: &str")).collect();
+        let _ = writeln!(
+            methods,
+            "{}#[inline]\n#[must_use]\npub fn {field}(&self{parameters}) -> String {{\n\
+             fill(self.{field}, &[{}])\n}}",
+            doc(text),
+            names.join(", "),
+        );
+    }
+    format!("impl {} {{\n{methods}}}\n\n", type_name(prefix))
+}
+
+/// The methods that look a text up by name. If the table has variables, `get` may return a raw
+/// template, so `get_plain` replaces it.
+fn by_name(prefix: &str, table: &Table) -> String {
+    let lookup = |method: &str, is_included: fn(&Text) -> bool| {
+        let fields = table.iter().filter(|(_, text)| is_included(text)).map(|(field, _)| field);
+        let arms: String = fields.map(|field| format!("{field:?} => self.{field},\n")).collect();
+        format!(
+            "pub fn {method}(&self, name: &str) -> Option<&'static str> {{\n\
+             Some(match name {{\n{arms}_ => return None,\n}})\n}}\n"
+        )
+    };
+    let mut methods = format!("/// The text with this name.\n{}", deprecation(table));
+    methods += &lookup("get", |_| true);
+    if has_variables(table) {
+        methods += "/// The text with this name, unless it has variables.\n";
+        methods += &lookup("get_plain", |text| text.variables.is_empty());
+    }
+    format!("impl {} {{\n{methods}}}\n\n", type_name(prefix))
+}
+
+fn has_variables(table: &Table) -> bool {
+    table.values().any(|text| !text.variables.is_empty())
+}
+
+/// The attribute for a method that can return any text of `table`.
+fn deprecation(table: &Table) -> &'static str {
+    if has_variables(table) {
+        "#[deprecated(note = \"it may return a raw template\")]\n"
+    } else {
+        ""
+    }
+}
+
+/// An enum with one variant per text, and the method that returns a variant's text.
+fn as_enum(prefix: &str, table: &Table) -> String {
+    let (name, struct_name) = (camel_case(prefix), type_name(prefix));
+    let (mut variants, mut arms) = (String::new(), String::new());
+    for (field, text) in table {
+        let variant = camel_case(field);
+        let _ = writeln!(variants, "{}{variant},", doc(text));
+        let _ = writeln!(arms, "{name}::{variant} => self.{field},");
+    }
+    format!(
+        "/// One of the texts `{prefix}-...`.\n#[derive(Clone, Copy, PartialEq, Eq, Debug)]\n\
+         pub enum {name} {{\n{variants}}}\n\nimpl {struct_name} {{\n\
+         {}pub fn get(&self, text: {name}) -> &'static str {{\nmatch text {{\n{arms}}}\n}}\n}}\n\n",
+        deprecation(table),
+    )
+}
+
+/// The English template as a doc attribute.
+fn doc(text: &Text) -> String {
+    format!("#[doc = {:?}]\n", text.templates[0])
+}
+
+/// Turns `broker_id` into `BrokerId`.
+fn camel_case(name: &str) -> String {
+    let words = name.split('_').filter(|word| !word.is_empty());
+    words.map(|word| word[..1].to_ascii_uppercase() + &word[1..]).collect()
+}
+
+/// The name of a table's struct: `WhyTexts` for `why`.
+fn type_name(prefix: &str) -> String {
+    camel_case(prefix) + "Texts"
+}
+
+/// A language file: the edition, then one template per line.
+pub fn file(tables: &Tables, language: usize) -> String {
+    let texts = tables.values().flat_map(Table::values);
+    let lines = texts.flat_map(|text| [&text.templates[language], "\n"]);
+    format!("{}\n", edition(tables)) + &lines.collect::<String>()
+}
+
+/// A hash of all texts, so that a program can reject a language file from another build.
+fn edition(tables: &Tables) -> String {
+    let mut hasher = DefaultHasher::new();
+    tables.hash(&mut hasher);
+    format!("{:016x}", hasher.finish())
+}
