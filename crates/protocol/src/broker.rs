@@ -29,7 +29,6 @@ pub use view::ReplicaView;
 use crate::config::{BrokerConfig, Features};
 use crate::controller::is_not_controller;
 use crate::event::FactId;
-use crate::hint::unlikely;
 use crate::io::{Command, Input, Outbox};
 use crate::message::{Channel, Connection, Envelope, LeaderAndEpoch};
 use crate::metadata::MetadataImage;
@@ -276,7 +275,6 @@ impl Broker {
             .collect()
     }
 
-    #[inline(never)]
     pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Message(envelope) => self.receive(envelope, out),
@@ -292,7 +290,6 @@ impl Broker {
         }
     }
 
-    #[cold]
     fn take_seldom(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Timeout => self.timeout(out),
@@ -378,13 +375,12 @@ impl Broker {
     }
 
     /// Takes a message, and reads it in place: copying it costs as much as using it.
-    #[inline(always)]
     fn receive(&mut self, envelope: &Envelope, out: &mut Outbox) {
         if envelope.message.is_request() {
             return self.receive_request(envelope, out);
         }
         let channel = envelope.connection.channel;
-        if unlikely(self.handlers.is_some())
+        if self.handlers.is_some()
             && matches!(channel, Channel::MetadataLog | Channel::Fetcher | Channel::Forwarding)
             && self.works_on_answer(envelope, out)
         {
@@ -394,7 +390,7 @@ impl Broker {
     }
 
     fn use_response(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        if unlikely(self.quorum.is_some()) && is_not_controller(&envelope.message) {
+        if self.quorum.is_some() && is_not_controller(&envelope.message) {
             // It sends the request again once it knows which one is active
             // (class `NodeToControllerRequestThread`).
             out.close(envelope.connection);
@@ -406,7 +402,6 @@ impl Broker {
         }
     }
 
-    #[cold]
     fn use_controllers_response(&mut self, envelope: &Envelope, out: &mut Outbox) {
         match envelope.connection.channel {
             Channel::Lifecycle if self.zookeeper.is_some() => {

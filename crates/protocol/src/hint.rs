@@ -1,4 +1,5 @@
-//! Tells the compiler what is rare in a long run, so that the usual code needs fewer jumps.
+//! Branch hints for data structures and the simulator's loop. Kafka's rules don't use them, so that
+//! they read like the code that they model.
 
 /// Like `core::hint::unlikely`, which isn't stable yet.
 #[inline(always)]

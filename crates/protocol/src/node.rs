@@ -21,39 +21,22 @@ pub enum Node {
 }
 
 impl Node {
-    /// Handles one input; effects and facts go into `out`, which tells the time. Returns when
-    /// [`Input::Timeout`] is due next.
-    #[inline(always)]
+    /// Handles one input at the time that `out` holds, and writes all effects and events to `out`.
+    /// Returns the time at which [`Input::Timeout`] is due next.
     pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) -> Time {
-        match self {
-            Node::Broker(node) => {
-                node.step(input, out);
-                node.next_timeout()
-            }
-            Node::Producer(node) => {
-                node.step(input, out);
-                node.next_timeout()
-            }
-            _ => self.step_other(input, out),
-        }
-    }
-
-    /// Most steps of a run are those of brokers and producers. Kept apart, the code of the others
-    /// takes no room in the processor's cache.
-    #[inline(never)]
-    fn step_other(&mut self, input: &Input<&Envelope>, out: &mut Outbox) -> Time {
         let owned = || input.map(|&envelope| envelope.clone());
         match self {
             Node::Controller(node) => node.step(owned(), out),
             Node::ZooKeeper(node) => node.step(owned(), out),
+            Node::Broker(node) => node.step(input, out),
+            Node::Producer(node) => node.step(input, out),
             Node::Consumer(node) => node.step(input, out),
             Node::Admin(node) => node.step(owned(), out),
-            Node::Broker(_) | Node::Producer(_) => unreachable!("they have made their step"),
         }
         self.next_timeout()
     }
 
-    /// When [`Input::Timeout`] is due next; [`Time::NEVER`] if nothing is waited for.
+    /// When [`Input::Timeout`] is due next; [`Time::NEVER`] if no timer is set.
     pub fn next_timeout(&self) -> Time {
         match self {
             Node::Controller(node) => node.next_timeout(),

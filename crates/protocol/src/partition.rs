@@ -14,7 +14,6 @@ pub use leader::{Appended, LeaderState};
 pub use remote_replica::RemoteReplica;
 
 use crate::config::Features;
-use crate::hint::unlikely;
 use crate::log::UnifiedLog;
 use crate::message::LeaderAndEpoch;
 use crate::metadata::{MetadataImage, PartitionRegistration};
@@ -144,7 +143,7 @@ impl Partition {
 
     /// After an append: whether it was flushed at once (`flush.messages`).
     pub fn note_flush(&mut self, now: Time) {
-        if unlikely(self.log.flushed_offset() == self.log.log_end_offset()) {
+        if self.log.flushed_offset() == self.log.log_end_offset() {
             self.flushed_at = now;
         }
     }

@@ -128,7 +128,6 @@ impl Producer {
         batches.chain(blocked)
     }
 
-    #[inline(never)]
     pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Start | Input::Timeout => {}
@@ -142,7 +141,6 @@ impl Producer {
         self.run(out);
     }
 
-    #[cold]
     fn take_seldom(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Disconnected(connection) => self.network.disconnected(*connection, out),

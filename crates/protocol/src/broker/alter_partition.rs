@@ -69,7 +69,6 @@ impl AlterPartitionManager {
 
 impl Broker {
     /// Queues a proposal, which its partition has entered as pending.
-    #[cold]
     pub(super) fn submit_alter_partition(&mut self, proposal: AlterPartition, out: &mut Outbox) {
         if self.zookeeper.is_some() && !self.known.features.alter_partition {
             self.write_isr(proposal, out);

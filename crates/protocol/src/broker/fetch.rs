@@ -5,7 +5,6 @@ use super::Broker;
 use super::purgatory::DelayedFetch;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::likely;
 use crate::io::Outbox;
 use crate::message::{
     FetchPartition, FetchPartitionResponse, FetchRequest, LeaderAndEpoch, ReplicaState, RequestId,
@@ -74,7 +73,6 @@ impl Broker {
 
     /// Reads every partition of a request. `counts`: whether a follower's fetch moves the leader's
     /// view of it.
-    #[inline(never)]
     fn read_partitions(
         &mut self,
         request: &FetchRequest,
@@ -164,7 +162,7 @@ impl Broker {
             let (partition, offset) = (fetch.partition, fetch.fetch_offset);
             out.emit(Event::Fetched { partition, replica: follower.replica_id, offset });
         }
-        let proposal = match likely(noted.is_member) {
+        let proposal = match noted.is_member {
             true => None,
             false => partition.propose_expand(follower.replica_id, own_epoch, &context),
         };
@@ -189,7 +187,6 @@ impl Broker {
     }
 
     /// Who leads, for a fetcher or a producer that was misled (KIP-951).
-    #[cold]
     pub(super) fn hint(&self, partition: PartitionId, error: ErrorCode) -> Option<LeaderAndEpoch> {
         let misled = matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
         let partition = self.partition(partition).filter(|_| misled)?;
@@ -197,7 +194,6 @@ impl Broker {
     }
 
     /// Whether a parked fetch need not wait any longer (R3.9).
-    #[inline(always)]
     pub(super) fn is_fetch_complete(&self, request: &FetchRequest) -> bool {
         let enough = u64::from(request.min_bytes);
         let mut bytes = 0;
@@ -211,7 +207,7 @@ impl Broker {
             // Mostly there are records, so they are looked for first.
             if fetch.fetch_offset < end {
                 bytes += log.records().bytes_between(fetch.fetch_offset, end, enough);
-                if likely(bytes >= enough) {
+                if bytes >= enough {
                     return true;
                 }
             }

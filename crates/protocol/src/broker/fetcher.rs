@@ -6,7 +6,6 @@ use super::requester::Requester;
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::message::{
     Channel, Connection, Envelope, EpochEndOffset, FetchPartition, FetchPartitionResponse,
@@ -17,7 +16,6 @@ use crate::one_or_many::OneOrMany;
 use crate::partition::{Partition, TruncationStep};
 use crate::time::Time;
 use crate::types::{LeaderEpoch, NodeId, Offset, PartitionId, UNKNOWN_EPOCH};
-use core::hint::cold_path;
 
 /// One fetcher thread: everything that this broker follows of one leader, with one request under
 /// way for all of it (R3.1).
@@ -62,7 +60,6 @@ impl Fetcher {
         if self.partitions.get(expected).is_some_and(is_it) {
             return Some(expected);
         }
-        cold_path();
         self.partitions.iter().position(is_it)
     }
 
@@ -71,7 +68,6 @@ impl Fetcher {
         if self.requester.in_flight {
             return self.requester.next_timeout();
         }
-        cold_path();
         let earliest = self.partitions.iter().map(|state| state.delayed_until).min();
         earliest.map_or(Time::NEVER, |at| at.max(self.requester.not_before))
     }
@@ -162,12 +158,11 @@ impl Broker {
     fn poll_fetcher(&mut self, i: usize, out: &mut Outbox) {
         let now = out.now();
         let fetcher = &self.fetchers[i];
-        if unlikely(!fetcher.requester.is_ready(now)) {
+        if !fetcher.requester.is_ready(now) {
             return;
         }
         let timeout = self.known.config.request_timeout_ms;
-        let asks =
-            |state: &FetchState| unlikely(state.asks.is_some()) && state.delayed_until <= now;
+        let asks = |state: &FetchState| state.asks.is_some() && state.delayed_until <= now;
         if let Some(at) = fetcher.partitions.iter().position(asks) {
             self.ask(i, at, out);
         } else {
@@ -178,7 +173,6 @@ impl Broker {
     }
 
     /// The leader is asked before anything is fetched on (R3.18, R3.20).
-    #[cold]
     fn ask(&mut self, i: usize, at: usize, out: &mut Outbox) {
         let state = &mut self.fetchers[i].partitions[at];
         state.sent = Some((state.fetch_offset, state.leader_epoch));
@@ -211,7 +205,7 @@ impl Broker {
         let hosted = &self.partitions;
         let mut partitions = OneOrMany::default();
         for state in &mut self.fetchers[i].partitions {
-            if unlikely(state.delayed_until > now || state.asks.is_some()) {
+            if state.delayed_until > now || state.asks.is_some() {
                 state.sent = None;
                 continue;
             }
@@ -228,7 +222,7 @@ impl Broker {
                 max_bytes: config.replica_fetch_max_bytes,
             });
         }
-        if unlikely(partitions.is_empty()) {
+        if partitions.is_empty() {
             return None;
         }
         let (replica_id, replica_epoch) = (self.known.id, self.lifecycle.broker_epoch);
@@ -290,13 +284,12 @@ impl Broker {
         let now = out.now();
         let state = &mut self.fetchers[i].partitions[at];
         let current = (state.fetch_offset, state.leader_epoch);
-        if unlikely(state.sent != Some(current) || state.delayed_until > now) {
+        if state.sent != Some(current) || state.delayed_until > now {
             return;
         }
         match answer.error {
             ErrorCode::None => self.use_answer(i, at, answer, out),
             ErrorCode::OffsetOutOfRange => {
-                cold_path();
                 state.asks = Some(Question::Offset(ListOffsetsTimestamp::Latest));
                 let (partition, leader) = (answer.partition, self.fetchers[i].leader());
                 out.emit(Event::FetchFailed { partition, leader, error: answer.error });
@@ -305,7 +298,6 @@ impl Broker {
         }
     }
 
-    #[cold]
     fn fetch_failed(&mut self, i: usize, id: PartitionId, error: ErrorCode, out: &mut Outbox) {
         let fetcher = &mut self.fetchers[i];
         let leader = fetcher.leader();
@@ -356,7 +348,6 @@ impl Broker {
         }
     }
 
-    #[cold]
     fn diverged(&mut self, i: usize, id: PartitionId, leaders: EpochEndOffset, out: &mut Outbox) {
         let (leader_epoch, end) = (leaders.leader_epoch, leaders.end_offset);
         out.emit(Event::Diverged { partition: id, leader_epoch, end });

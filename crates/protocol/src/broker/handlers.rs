@@ -100,7 +100,6 @@ impl Broker {
     }
 
     /// Puts a request into the queue of the request handlers.
-    #[cold]
     pub(super) fn queue_request(&mut self, envelope: Envelope, out: &mut Outbox) {
         let now = out.now();
         let handlers = self.handlers.as_mut().expect("looked at by the caller");
@@ -135,7 +134,6 @@ impl Broker {
 
     /// Whether an answer to one of this broker's own requests takes time. If so, its thread is at
     /// it from now on, and asks for nothing else.
-    #[cold]
     pub(super) fn works_on_answer(&mut self, envelope: &Envelope, out: &mut Outbox) -> bool {
         let now = out.now();
         let done = self.time_for(now, &envelope.message);

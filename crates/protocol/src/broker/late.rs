@@ -2,7 +2,6 @@
 //! log is read from the file only then (KAFKA-18723, S16).
 
 use super::{Broker, Timer};
-use crate::hint::likely;
 use crate::io::Outbox;
 use crate::message::{FetchPartitionResponse, FetchResponse, RequestId};
 use crate::one_or_many::OneOrMany;
@@ -19,7 +18,6 @@ pub(super) struct LateFetch {
 
 impl Broker {
     /// Answers a fetch, now or after `fetch_send_time`.
-    #[inline(always)]
     pub(super) fn answer_fetch(
         &mut self,
         to: RequestId,
@@ -27,7 +25,7 @@ impl Broker {
         out: &mut Outbox,
     ) {
         let wait = self.known.config.fetch_send_time;
-        if likely(wait == Micros::ZERO) {
+        if wait == Micros::ZERO {
             return self.respond(to, FetchResponse { partitions }, out);
         }
         let due = out.now() + wait;

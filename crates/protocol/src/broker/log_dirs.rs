@@ -6,12 +6,10 @@
 
 use super::{Broker, Timer};
 use crate::event::Event;
-use crate::hint::likely;
 use crate::io::Outbox;
 use crate::metadata::{Directories, UNASSIGNED_DIRECTORY};
 use crate::partition::Partition;
 use crate::types::PartitionId;
-use core::hint::cold_path;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum State {
@@ -36,7 +34,7 @@ impl LogDir {
     }
 
     pub fn works(&self) -> bool {
-        likely(self.state == State::Online)
+        self.state == State::Online
     }
 
     pub fn is_online(&self) -> bool {
@@ -145,7 +143,6 @@ impl Broker {
 
     /// `ReplicaManager.handleLogDirFailure`: its replicas are out of reach and not followed any
     /// more. Nobody looks at the requests that wait for them (R2.8).
-    #[cold]
     fn log_dir_failed(&mut self, dir: u8, out: &mut Outbox) {
         self.dirs[usize::from(dir)].state = State::Offline;
         let failed = out.emit(Event::LogDirFailed { directory: dir });
@@ -174,7 +171,6 @@ impl Broker {
     }
 
     /// The process ends as if killed (`Exit.halt`), once this step is through.
-    #[cold]
     pub(super) fn halt(&mut self, out: &mut Outbox) {
         let cause = out.cause();
         let fact = out.emit(Event::BrokerHalted);
@@ -185,7 +181,6 @@ impl Broker {
 
     pub(super) fn end_if_halted(&mut self, out: &mut Outbox) {
         if let Some(fact) = self.halted {
-            cold_path();
             self.timers = Default::default();
             out.resume(fact);
             out.exit();

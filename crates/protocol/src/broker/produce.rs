@@ -4,7 +4,6 @@ use super::Broker;
 use super::purgatory::{DelayedPartition, DelayedProduce};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::message::{
     ProducePartition, ProducePartitionResponse, ProduceRequest, ProduceResponse, RequestId,
@@ -12,7 +11,6 @@ use crate::message::{
 use crate::one_or_many::OneOrMany;
 use crate::partition::Appended;
 use crate::types::{Acks, PartitionId, UNKNOWN_OFFSET};
-use core::hint::cold_path;
 
 impl Broker {
     pub(super) fn handle_produce(
@@ -67,17 +65,15 @@ impl Broker {
         let features = &self.known.features;
         let known = acks.count().is_none_or(|count| count <= 1);
         let appended = match hosted {
-            _ if unlikely(!known) && features.acks_are_all_one_or_none => {
-                Err(ErrorCode::InvalidRequiredAcks)
-            }
-            Some(ref partition) if unlikely(!partition.is_leader()) => {
+            _ if !known && features.acks_are_all_one_or_none => Err(ErrorCode::InvalidRequiredAcks),
+            Some(ref partition) if !partition.is_leader() => {
                 response.current_leader = self.known.hint(partition);
                 Err(ErrorCode::NotLeaderOrFollower)
             }
             Some(partition) => {
                 let failing = !self.dirs[usize::from(partition.dir)].works();
                 let mut batch = produce.batch;
-                if unlikely(!features.duplicates_are_recognised) {
+                if !features.duplicates_are_recognised {
                     batch.producer_epoch = -1; // nothing is known of producers
                 }
                 let before = partition.log.log_end_offset();
@@ -101,7 +97,7 @@ impl Broker {
         };
         match appended {
             Ok(Appended { base_offset, required_offset, duplicate }) => {
-                if unlikely(duplicate) {
+                if duplicate {
                     let producer = produce.batch.producer;
                     out.emit(Event::DuplicateDropped {
                         partition: id,
@@ -115,7 +111,6 @@ impl Broker {
                 DelayedPartition { required_offset, waiting: true, response }
             }
             Err(error) => {
-                cold_path();
                 response.error = error;
                 let producer = produce.batch.producer;
                 out.emit(Event::ProduceRefused { partition: id, producer, error });
@@ -138,7 +133,6 @@ impl Broker {
     }
 
     /// Why a partition that is not hosted here cannot be served.
-    #[cold]
     pub(super) fn unknown_partition(&self, partition: PartitionId) -> ErrorCode {
         if self.is_offline(partition) {
             return ErrorCode::KafkaStorageError; // R8.10

@@ -3,7 +3,6 @@
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::message::{FetchRequest, ProducePartitionResponse, ProduceResponse, RequestId};
 use crate::one_or_many::OneOrMany;
@@ -52,7 +51,7 @@ impl DelayedProduce {
 impl Broker {
     /// Parks a produce request unless it is done already.
     pub(super) fn park_produce(&mut self, mut produce: DelayedProduce, out: &mut Outbox) {
-        if unlikely(self.try_complete_produce(&mut produce)) {
+        if self.try_complete_produce(&mut produce) {
             self.answer_produce(&produce, out);
             return;
         }
@@ -64,7 +63,7 @@ impl Broker {
     fn answer_produce(&mut self, produce: &DelayedProduce, out: &mut Outbox) {
         for DelayedPartition { response, .. } in produce.partitions.iter() {
             let ProducePartitionResponse { partition, error, base_offset: base, .. } = *response;
-            if unlikely(!error.is_none() && base != UNKNOWN_OFFSET) {
+            if !error.is_none() && base != UNKNOWN_OFFSET {
                 out.emit(Event::AppendUnconfirmed { partition, base, error });
             }
         }

@@ -55,14 +55,12 @@ impl Requester {
         if self.in_flight { self.deadline } else { self.not_before }
     }
 
-    #[inline(always)] // the message is made where it is to lie
     pub fn send(&mut self, timeout: Micros, message: impl Into<Message>, out: &mut Outbox) {
         let now = out.now();
         out.send(self.request(now, timeout, message));
     }
 
     /// A request to be sent now.
-    #[inline(always)]
     pub fn request(&mut self, now: Time, timeout: Micros, message: impl Into<Message>) -> Envelope {
         assert!(!self.in_flight, "one request at a time");
         self.correlation = self.correlation.wrapping_add(1);

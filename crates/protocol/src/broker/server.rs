@@ -1,10 +1,8 @@
 //! Serving requests: one at a time a connection (R2.1, class `SocketServer`'s muting).
 
 use super::Broker;
-use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::message::{ApiVersionsResponse, Connection, Envelope, Message, RequestId};
-use core::hint::cold_path;
 use std::collections::VecDeque;
 
 /// Connections that clients and followers have opened.
@@ -26,11 +24,10 @@ struct Accepted {
 }
 
 impl Server {
-    #[inline(always)]
     fn place(&mut self, connection: &Connection) -> Option<usize> {
         let is_it = |accepted: &Accepted| accepted.connection == *connection;
         let guess = &mut self.places[usize::from(connection.client.0) % self.places.len()];
-        if likely(self.connections.get(usize::from(*guess)).is_some_and(is_it)) {
+        if self.connections.get(usize::from(*guess)).is_some_and(is_it) {
             return Some(usize::from(*guess));
         }
         self.connections.iter().position(is_it).inspect(|place| *guess = *place as u8)
@@ -38,14 +35,12 @@ impl Server {
 
     /// The connection's state; a newer connection of the same client and channel replaces an
     /// older one. `None` for one that was replaced.
-    #[inline(always)]
     fn accepted(&mut self, connection: &Connection) -> Option<&mut Accepted> {
         let i = self.place(connection).or_else(|| self.accept(*connection))?;
         Some(&mut self.connections[i])
     }
 
     /// Takes in a new connection, in the place of an older one if there is one. Returns its place.
-    #[cold]
     fn accept(&mut self, connection: Connection) -> Option<usize> {
         let accepted = Accepted { connection, muted: false, waiting: VecDeque::new() };
         let Some(i) = self.connections.iter().position(|a| a.connection.is_like(&connection))
@@ -74,7 +69,6 @@ impl Server {
         self.connections.clear();
     }
 
-    #[inline(never)]
     fn next(&mut self) -> Option<Envelope> {
         for accepted in &mut self.connections {
             if !accepted.muted
@@ -90,13 +84,11 @@ impl Server {
 
 impl Broker {
     /// Serves a request now, or once those before it on its connection are answered.
-    #[inline(always)]
     pub(super) fn receive_request(&mut self, envelope: &Envelope, out: &mut Outbox) {
         let Some(accepted) = self.server.accepted(&envelope.connection) else {
             return; // left over from a connection that the client has closed
         };
         if accepted.muted {
-            cold_path();
             accepted.waiting.push_back(envelope.clone());
             return;
         }
@@ -105,19 +97,16 @@ impl Broker {
     }
 
     /// Serves a request at once, unless that takes time.
-    #[inline(always)]
     fn handle(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        if unlikely(self.handlers.is_some()) {
+        if self.handlers.is_some() {
             return self.queue_request(envelope.clone(), out);
         }
         self.serve(envelope, out);
     }
 
     /// Serves what has been waiting behind requests answered in this step.
-    #[inline(always)]
     pub(super) fn serve_waiting(&mut self, out: &mut Outbox) {
         while self.server.ready {
-            cold_path();
             match self.server.next() {
                 Some(envelope) => self.handle(&envelope, out),
                 None => self.server.ready = false,
@@ -139,7 +128,6 @@ impl Broker {
     }
 
     /// Serves every other request. They are rare.
-    #[cold]
     fn serve_seldom(&mut self, to: RequestId, request: &Message, out: &mut Outbox) {
         match request {
             Message::ApiVersionsRequest(_) => self.respond(to, ApiVersionsResponse, out),
@@ -162,7 +150,6 @@ impl Broker {
     }
 
     /// Answers a request; its connection is read again.
-    #[inline(always)]
     pub(super) fn respond(&mut self, to: RequestId, message: impl Into<Message>, out: &mut Outbox) {
         out.send(to.answer(message));
         self.unmute(to.connection);

@@ -138,7 +138,6 @@ impl Broker {
     }
 
     /// What this broker has sent to itself arrives at once.
-    #[cold]
     pub(super) fn serve_itself(&mut self, out: &mut Outbox) {
         while let Some(envelope) = out.take_local() {
             if self.lifecycle.state == BrokerState::ShuttingDown {

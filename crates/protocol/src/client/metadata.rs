@@ -2,7 +2,6 @@
 
 use super::BrokerIndex;
 use super::backoff::ExponentialBackoff;
-use crate::hint::unlikely;
 use crate::message::MetadataResponse;
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
@@ -89,7 +88,7 @@ impl Metadata {
     /// before the backoff since the last answer has passed.
     pub fn due(&self) -> Time {
         let old = self.last_success + self.max_age;
-        if unlikely(self.requested) {
+        if self.requested {
             // Growing old is no sign that answers are stale: it ends the longer backoff.
             return self.allowed.max(self.allowed_equivalent.min(old));
         }

@@ -6,7 +6,6 @@ use super::connection::{BrokerConnection, InFlight, Purpose, State};
 use super::metadata::Metadata;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::likely;
 use crate::io::Outbox;
 use crate::message::{ApiVersionsRequest, Connection, Envelope, LeaderAndEpoch, Message};
 use crate::random::SplitMix64;
@@ -91,7 +90,6 @@ impl NetworkClient {
     }
 
     /// Takes a leader hint in a broker's refusal (KIP-951).
-    #[cold]
     pub fn take_hint(&mut self, partition: usize, hint: Option<LeaderAndEpoch>) {
         if let Some(LeaderAndEpoch { leader: Some(leader), leader_epoch }) = hint {
             let broker = index_of(&mut self.connections, leader);
@@ -149,7 +147,6 @@ impl NetworkClient {
         }
     }
 
-    #[cold]
     fn close_overdue(&mut self, out: &mut Outbox) {
         let now = out.now();
         self.timers.stop(Timer::Request as usize);
@@ -167,7 +164,6 @@ impl NetworkClient {
     }
 
     /// Fails what is in flight on a connection that is gone.
-    #[cold]
     fn drop_connection(&mut self, at: usize, out: &mut Outbox) {
         let now = out.now();
         let broker = BrokerIndex(at as u16);
@@ -197,7 +193,7 @@ impl NetworkClient {
     /// Metadata that are due go first.
     pub fn ready(&mut self, broker: BrokerIndex, out: &mut Outbox) -> bool {
         let now = out.now();
-        if likely(self.can_send(broker)) {
+        if self.can_send(broker) {
             return self.updating.is_some() || now < self.metadata.due();
         }
         match self.connections[broker.position()].state {
@@ -227,7 +223,6 @@ impl NetworkClient {
     }
 
     /// Sends a request to a broker that is ready. Returns its number.
-    #[inline(always)] // so that the message is written in place
     pub fn send(&mut self, broker: BrokerIndex, message: Message, out: &mut Outbox) -> u32 {
         debug_assert!(self.can_send(broker));
         self.transmit(broker, message, Purpose::Owner, out)
@@ -240,7 +235,6 @@ impl NetworkClient {
         self.connections[broker.position()].in_flight.pop_back();
     }
 
-    #[inline(always)]
     pub(super) fn transmit(
         &mut self,
         broker: BrokerIndex,

@@ -9,7 +9,6 @@ use crate::time::Time;
 
 impl NetworkClient {
     /// Asks for metadata if they are due and somebody can be asked.
-    #[inline(always)]
     pub fn maybe_update_metadata(&mut self, out: &mut Outbox) {
         // While the timer is set, only a request makes the metadata due at another time.
         let is_planned = self.timers.get(Timer::Metadata as usize) != Time::NEVER;
@@ -20,7 +19,6 @@ impl NetworkClient {
         debug_assert!(self.updating.is_none());
     }
 
-    #[cold]
     fn plan_update(&mut self, out: &mut Outbox) {
         let now = out.now();
         if now >= self.timers.get(Timer::Reconnect as usize) {
@@ -38,7 +36,6 @@ impl NetworkClient {
         self.ask_for_metadata(out);
     }
 
-    #[cold]
     fn ask_for_metadata(&mut self, out: &mut Outbox) {
         let now = out.now();
         // From here on something else wakes the client: an answer, a disconnect, a reconnect.
@@ -103,7 +100,6 @@ impl NetworkClient {
         self.least_loaded(now)
     }
 
-    #[cold]
     pub(super) fn take_metadata(&mut self, response: &MetadataResponse, out: &mut Outbox) {
         let now = out.now();
         if response.brokers.is_empty() {

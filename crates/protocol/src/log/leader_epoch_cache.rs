@@ -30,7 +30,6 @@ impl LeaderEpochCache {
     }
 
     /// Adds an epoch and where it starts, dropping newer entries that contradict it (R1.3).
-    #[cold]
     pub fn assign(&mut self, epoch: LeaderEpoch, start: Offset) {
         assert!(epoch >= 0 && start >= 0, "an epoch and an offset");
         if self.absent {
@@ -68,7 +67,6 @@ impl LeaderEpochCache {
     }
 
     /// The same for any epoch but the latest.
-    #[cold]
     fn search(&self, epoch: LeaderEpoch) -> EpochEndOffset {
         let undefined = EpochEndOffset { leader_epoch: UNKNOWN_EPOCH, end_offset: UNKNOWN_OFFSET };
         if epoch == UNKNOWN_EPOCH {

@@ -3,7 +3,6 @@
 
 use super::newest::Newest;
 use crate::error_code::ErrorCode;
-use crate::hint::{likely, unlikely};
 use crate::types::{NodeId, Offset, RecordBatch, sequence_after};
 
 /// How many batches of a producer are remembered.
@@ -70,17 +69,17 @@ impl ProducerStates {
         let Some(entry) = self.entries.iter().find(|entry| entry.producer == batch.producer) else {
             return SequenceCheck::Append;
         };
-        if unlikely(batch.producer_epoch < entry.producer_epoch) {
+        if batch.producer_epoch < entry.producer_epoch {
             return SequenceCheck::Refuse(ErrorCode::InvalidProducerEpoch);
         }
         let (first, last) = (batch.base_sequence, batch.last_sequence());
         let same_epoch = batch.producer_epoch == entry.producer_epoch;
         let expected = match entry.batches.last() {
-            _ if unlikely(!same_epoch) => 0,
+            _ if !same_epoch => 0,
             Some(newest) => sequence_after(newest.last_sequence(), 1),
             None => return SequenceCheck::Append,
         };
-        if likely(first == expected) {
+        if first == expected {
             return SequenceCheck::Append;
         }
         match entry.batches.iter().find(|known| same_epoch && known.holds(first, last)) {
@@ -107,7 +106,6 @@ impl ProducerStates {
     }
 
     /// Remembers the first batch of a producer in an epoch, in the place of all earlier ones.
-    #[cold]
     fn begin_epoch(&mut self, first: &RecordBatch) {
         let RecordBatch { producer, producer_epoch, .. } = *first;
         let mut entry = ProducerStateEntry { producer, producer_epoch, batches: Newest::default() };

@@ -3,7 +3,6 @@
 
 use super::{LeaderEpochCache, ProducerStates, Records};
 use crate::config::Features;
-use crate::hint::unlikely;
 use crate::message::EpochEndOffset;
 use crate::types::{LeaderEpoch, Offset, RecordBatch};
 
@@ -77,7 +76,7 @@ impl UnifiedLog {
         }
         self.producers.update(&batch);
         self.records.append(batch);
-        if unlikely((self.records.end() - self.flushed) as u64 >= flush_messages) {
+        if (self.records.end() - self.flushed) as u64 >= flush_messages {
             self.flush();
         }
         self.assert_invariants();

@@ -2,10 +2,8 @@
 
 use super::{Context, Partition};
 use crate::error_code::ErrorCode;
-use crate::hint::{likely, unlikely};
 use crate::message::{FetchPartition, FetchPartitionResponse, ReplicaState};
 use crate::types::{NodeId, Offset, UNKNOWN_EPOCH};
-use core::hint::cold_path;
 
 /// What a follower's fetch moved at the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,20 +16,19 @@ pub struct FollowerFetch {
 impl Partition {
     /// Checks a client's or follower's view of the leadership (R3.6 steps 2 and 3).
     pub fn check_leader_epoch(&self, requested: i32, must_lead: bool) -> Result<(), ErrorCode> {
-        if unlikely(requested != self.leader_epoch) && requested != UNKNOWN_EPOCH {
+        if requested != self.leader_epoch && requested != UNKNOWN_EPOCH {
             return Err(match requested > self.leader_epoch {
                 true => ErrorCode::UnknownLeaderEpoch,
                 false => ErrorCode::FencedLeaderEpoch,
             });
         }
-        if unlikely(must_lead && !self.is_leader()) {
+        if must_lead && !self.is_leader() {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         Ok(())
     }
 
     /// Reads for a follower, steps 2 to 7 of R3.6.
-    #[inline(always)]
     pub fn read_for_follower(
         &self,
         follower: NodeId,
@@ -42,7 +39,7 @@ impl Partition {
             return FetchPartitionResponse::refused(fetch.partition, error);
         }
         let leading = self.leading.as_ref().expect("leadership was checked");
-        if unlikely(leading.remote(follower).is_none()) {
+        if leading.remote(follower).is_none() {
             let error = ErrorCode::UnknownLeaderEpoch;
             return FetchPartitionResponse::refused(fetch.partition, error);
         }
@@ -74,7 +71,6 @@ impl Partition {
     }
 
     /// High watermark and log start are those from before the read (R3.7).
-    #[inline(always)]
     fn read(&self, fetch: &FetchPartition, end: Offset, max_bytes: u64) -> FetchPartitionResponse {
         let log = &self.log;
         let mut result = FetchPartitionResponse {
@@ -82,21 +78,20 @@ impl Partition {
             log_start_offset: log.log_start_offset(),
             ..FetchPartitionResponse::refused(fetch.partition, ErrorCode::None)
         };
-        if likely(fetch.last_fetched_epoch != UNKNOWN_EPOCH) {
+        if fetch.last_fetched_epoch != UNKNOWN_EPOCH {
             let ours = log.end_offset_for_epoch(fetch.last_fetched_epoch);
-            if unlikely(ours.end_offset < 0 || fetch.fetch_offset < log.log_start_offset()) {
+            if ours.end_offset < 0 || fetch.fetch_offset < log.log_start_offset() {
                 result.error = ErrorCode::OffsetOutOfRange;
                 return result;
             }
             if ours.leader_epoch < fetch.last_fetched_epoch || ours.end_offset < fetch.fetch_offset
             {
-                cold_path();
                 result.diverging_epoch = Some(ours);
                 return result;
             }
         }
         let known = log.log_start_offset()..=log.log_end_offset();
-        if unlikely(!known.contains(&fetch.fetch_offset)) {
+        if !known.contains(&fetch.fetch_offset) {
             result.error = ErrorCode::OffsetOutOfRange;
         } else if fetch.fetch_offset < end {
             let max_bytes = max_bytes.min(u64::from(fetch.max_bytes));
@@ -125,7 +120,7 @@ impl Partition {
                 .image
                 .broker(follower.replica_id)
                 .is_some_and(|b| !b.fenced && b.epoch > follower.replica_epoch);
-        if unlikely(stale) {
+        if stale {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let Some(leading) = &mut self.leading else { return Ok(None) };

@@ -2,18 +2,16 @@
 
 use super::{Context, Partition, RemoteReplica};
 use crate::config::Features;
-use crate::hint::{likely, unlikely};
 use crate::types::NodeId;
 
 impl Partition {
     /// Raises the high watermark to what every replica that counts has (R4.1-R4.7). Returns
     /// whether it rose.
-    #[inline(always)]
     pub(super) fn maybe_increment_high_watermark(&mut self, context: &Context<'_>) -> bool {
         let Some(leading) = &self.leading else { return false };
         let features = context.features;
         // R4.2: below min.insync.replicas it stands still (3.7 and later).
-        if unlikely(leading.isr.committed.len() < self.effective_min_isr(features))
+        if leading.isr.committed.len() < self.effective_min_isr(features)
             && features.high_watermark_frozen_below_min_isr
         {
             return false;
@@ -40,7 +38,6 @@ impl Partition {
     }
 
     /// Whoever is caught up may join at any moment and counts too (R4.4).
-    #[cold]
     fn waits_for(&self, remote: &RemoteReplica, context: &Context<'_>) -> bool {
         let Context { features, image, now, replica_lag_time_max: lag_max, .. } = *context;
         features.high_watermark_waits_for_caught_up
@@ -51,11 +48,8 @@ impl Partition {
     /// R4.3: the maximal ISR counts. R4.6: whoever is to leave counts as well, until the controller
     /// has agreed.
     fn counts(&self, remote: &RemoteReplica, features: &Features) -> bool {
-        let member = if likely(features.maximal_isr) {
-            remote.in_maximal_isr
-        } else {
-            remote.in_committed_isr
-        };
+        let member =
+            if features.maximal_isr { remote.in_maximal_isr } else { remote.in_committed_isr };
         let leaving = || self.leading.as_ref().is_some_and(|l| l.isr.is_leaving(remote.broker));
         member && (features.pending_shrink_counts_old_isr || !leaving())
     }

@@ -29,7 +29,6 @@ impl IsrState {
         members.find(|member| !self.committed.contains(member))
     }
 
-    #[cold]
     pub fn is_leaving(&self, broker: NodeId) -> bool {
         let stays = |p: &AlterPartition| p.new_isr.iter().any(|member| member.0 == broker);
         self.committed.contains(&broker) && self.pending.as_ref().is_some_and(|p| !stays(p))

@@ -3,12 +3,10 @@
 use super::{Context, IsrState, Partition, RemoteReplica};
 use crate::config::Features;
 use crate::error_code::ErrorCode;
-use crate::hint::{likely, unlikely};
 use crate::log::SequenceCheck;
 use crate::message::AlterPartition;
 use crate::metadata::PartitionRegistration;
 use crate::types::{Acks, LeaderRecoveryState, NodeId, Offset, RecordBatch};
-use core::hint::cold_path;
 
 /// A leader's state, from its election to its deposition.
 ///
@@ -90,13 +88,10 @@ impl Partition {
     ///
     /// # Errors
     /// This broker doesn't lead, or the ISR is too small.
-    #[inline(always)]
     pub fn check_append(&self, acks: Acks, features: &Features) -> Result<(), ErrorCode> {
         let leading = self.leading.as_ref().ok_or(ErrorCode::NotLeaderOrFollower)?;
         // R2.4: the committed ISR counts here, never the maximal one.
-        if unlikely(leading.isr.committed.len() < self.effective_min_isr(features))
-            && acks == Acks::All
-        {
+        if leading.isr.committed.len() < self.effective_min_isr(features) && acks == Acks::All {
             return Err(ErrorCode::NotEnoughReplicas);
         }
         Ok(())
@@ -129,7 +124,6 @@ impl Partition {
 
     /// Whether a waiting request is finished for this partition, and with which error (R2.7);
     /// `None` while it waits.
-    #[inline(always)]
     pub fn check_enough_replicas(
         &self,
         required_offset: Offset,
@@ -139,17 +133,16 @@ impl Partition {
         let Some(leading) = &self.leading else { return Some(ErrorCode::NotLeaderOrFollower) };
         let all = leading.isr.committed.len();
         if let Some(wanted) = acks.count() {
-            cold_path();
             return (leading.with_records(required_offset) >= wanted).then_some(ErrorCode::None);
         }
-        if unlikely(!features.acks_all_waits_for_high_watermark) {
+        if !features.acks_all_waits_for_high_watermark {
             return (leading.with_records(required_offset) >= all).then_some(ErrorCode::None);
         }
         if self.log.high_watermark() < required_offset {
             return None;
         }
         let maximal_isr = leading.remotes.iter().filter(|remote| remote.in_maximal_isr).count() + 1;
-        match likely(self.effective_min_isr(features) <= maximal_isr) {
+        match self.effective_min_isr(features) <= maximal_isr {
             true => Some(ErrorCode::None),
             false => Some(ErrorCode::NotEnoughReplicasAfterAppend),
         }

@@ -2,7 +2,6 @@
 
 use super::Context;
 use crate::config::Features;
-use crate::hint::likely;
 use crate::metadata::MetadataImage;
 use crate::time::{Micros, Time};
 use crate::types::{BrokerEpoch, NodeId, Offset, UNKNOWN_OFFSET};
@@ -53,7 +52,7 @@ impl RemoteReplica {
         now: Time,
         features: &Features,
     ) -> bool {
-        if likely(offset >= leader_end) {
+        if offset >= leader_end {
             self.last_caught_up_time = Some(now);
         } else if features.caught_up_by_previous_fetch
             && offset >= self.last_fetch_leader_log_end_offset

@@ -4,10 +4,8 @@ use super::{Producer, Timer};
 use crate::config::ProducerConfig;
 use crate::error_code::ErrorCode;
 use crate::event::{Event, FactId};
-use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::time::{Micros, Time};
-use core::hint::cold_path;
 
 /// Bytes of a batch's header.
 const BATCH_OVERHEAD: u32 = 61;
@@ -54,7 +52,6 @@ impl Producer {
     }
 
     /// Lets `count` records from value `first` on wait.
-    #[cold]
     fn block(&mut self, now: Time, place: usize, first: u64, count: u32, cause: FactId) {
         let deadline = now + self.config.max_block_ms;
         let together = Micros(self.config.max_block_ms.0 / BLOCKED_TOGETHER);
@@ -87,7 +84,6 @@ impl Producer {
         if self.blocked.is_empty() {
             return;
         }
-        cold_path();
         let root = out.cause();
         while let Some(call) = self.blocked.front().copied() {
             let BlockedSend { place, first_value: first, count, deadline, cause, .. } = call;
@@ -129,7 +125,7 @@ impl Producer {
             if fit > 0 {
                 continue;
             }
-            if unlikely(self.free_memory < memory) {
+            if self.free_memory < memory {
                 break;
             }
             self.free_memory -= memory;
@@ -151,7 +147,7 @@ impl Producer {
     pub(super) fn sticky_partition(&mut self, now: Time) -> usize {
         self.has_backlog &= !self.active.is_empty();
         let fills = self.has_backlog || self.free_memory < self.config.buffer_memory / 2;
-        let open = if likely(self.blocked.is_empty() && self.network.metadata.known && !fills) {
+        let open = if self.blocked.is_empty() && self.network.metadata.known && !fills {
             self.partitions[usize::from(self.sticky)].is_batching(now, self.config.linger_ms)
         } else {
             self.sticky_count < self.batch_capacity
@@ -172,7 +168,6 @@ impl Producer {
         if metadata.leader(next).is_some() {
             return next;
         }
-        cold_path();
         (after..count)
             .chain(0..after)
             .find(|place| metadata.leader(*place).is_some())

@@ -2,7 +2,6 @@
 
 use crate::client::BrokerIndex;
 use crate::event::FactId;
-use crate::hint::unlikely;
 use crate::time::Time;
 use crate::types::{LeaderEpoch, UNKNOWN_EPOCH, sequence_after};
 
@@ -77,9 +76,7 @@ impl Batch {
     /// Whether it waits after a failure: until the backoff has passed, or until a newer leader
     /// epoch is known than at the failed attempt (R2.31, KIP-951).
     pub fn is_backing_off(&self, now: Time) -> bool {
-        unlikely(self.attempts > 0)
-            && self.attempts != self.attempts_at_leader_change
-            && now < self.retry_at
+        self.attempts > 0 && self.attempts != self.attempts_at_leader_change && now < self.retry_at
     }
 
     pub fn failed(&mut self, now: Time, retry_at: Time, cause: FactId) {

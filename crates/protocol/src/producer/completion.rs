@@ -5,11 +5,9 @@ use super::{Producer, Timer};
 use crate::client::{Answer, LostRequest};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::message::{Message, ProducePartitionResponse};
 use crate::time::Time;
-use core::hint::cold_path;
 
 impl Producer {
     pub(super) fn handle_answer(&mut self, answer: Answer<'_>, out: &mut Outbox) {
@@ -32,7 +30,6 @@ impl Producer {
     }
 
     /// Takes the news that a produce request will not be answered (R2.32).
-    #[cold]
     pub(super) fn handle_lost(&mut self, lost: LostRequest, out: &mut Outbox) {
         for place in 0..self.partitions.len() {
             let partition = &mut self.partitions[place];
@@ -50,10 +47,10 @@ impl Producer {
         if success && self.idempotent() {
             self.partitions[place].acked(batch.last_sequence());
         }
-        if unlikely(sent.done) {
+        if sent.done {
             // The application got the error long ago (R2.34), but the memory is only free now.
             self.release_memory();
-        } else if likely(success) {
+        } else if success {
             self.acknowledge(place, &batch, out);
         } else if self.may_retry(out.now(), place, &batch, error) {
             self.retry(place, batch, error, out);
@@ -65,7 +62,7 @@ impl Producer {
                 self.sequence_lost(place, error, !exhausted);
             }
         }
-        if unlikely(error.is_invalid_metadata()) {
+        if error.is_invalid_metadata() {
             self.network.metadata.requested = true;
         }
     }
@@ -90,7 +87,6 @@ impl Producer {
         self.release_memory();
     }
 
-    #[cold]
     fn retry(&mut self, place: usize, mut batch: Batch, error: ErrorCode, out: &mut Outbox) {
         let now = out.now();
         let cause = out.cause();
@@ -109,7 +105,6 @@ impl Producer {
         self.timers.set_earliest(Timer::Delivery as usize, deadline);
     }
 
-    #[cold]
     fn refuse(&mut self, place: usize, batch: &Batch, error: ErrorCode, out: &mut Outbox) {
         let cause = out.cause();
         let partition = self.partitions[place].id;
@@ -124,7 +119,6 @@ impl Producer {
         if now < self.timers.get(Timer::Delivery as usize) {
             return;
         }
-        cold_path();
         self.timers.stop(Timer::Delivery as usize);
         let timeout = self.config.delivery_timeout_ms;
         for place in 0..self.partitions.len() {

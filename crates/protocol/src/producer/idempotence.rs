@@ -6,10 +6,8 @@ use super::batch::{Batch, NO_SEQUENCE};
 use super::partition::Partition;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::hint::unlikely;
 use crate::io::Outbox;
 use crate::order;
-use core::hint::cold_path;
 
 impl Partition {
     /// Batches that have a sequence and no outcome yet, sent or waiting to be sent again.
@@ -29,12 +27,10 @@ impl Partition {
     pub fn must_wait_for_sequences(&self, producer_epoch: i16) -> bool {
         let Some(first) = self.queue.front() else { return false };
         if first.has_sequence() {
-            cold_path();
             let lowest = self.tracked().map(|b| (b.producer_epoch, b.base_sequence)).min();
             return lowest.is_some_and(|(_, sequence)| sequence != first.base_sequence);
         }
-        unlikely(self.unresolved.is_some())
-            || (unlikely(self.producer_epoch != producer_epoch) && self.has_tracked())
+        self.unresolved.is_some() || (self.producer_epoch != producer_epoch && self.has_tracked())
     }
 
     /// Gives a new batch the next sequence numbers.
@@ -51,7 +47,6 @@ impl Partition {
 
     /// Starts sequences at 0 in `producer_epoch`, those of batches without an outcome first
     /// (`startSequencesAtBeginning`).
-    #[cold]
     pub fn start_sequences(&mut self, producer_epoch: i16) {
         let sent = self.in_flight.iter_mut().filter(|b| !b.done).map(|b| &mut b.batch);
         let waiting = self.queue.iter_mut().take_while(|b| b.has_sequence());
@@ -114,7 +109,6 @@ impl Producer {
 
     /// A batch of the partition failed for good (`handleFailedBatch`). `adjust` unless it is
     /// unknown whether the broker has it.
-    #[cold]
     pub(super) fn sequence_lost(&mut self, place: usize, error: ErrorCode, adjust: bool) {
         match error {
             ErrorCode::OutOfOrderSequenceNumber => self.request_epoch_bump(place),
@@ -136,7 +130,6 @@ impl Producer {
     }
 
     /// A batch expired that had been sent before: nobody knows whether the broker has it.
-    #[cold]
     pub(super) fn mark_unresolved(&mut self, place: usize, batch: &Batch) {
         let after = batch.next_sequence();
         let partition = &mut self.partitions[place];
@@ -156,7 +149,6 @@ impl Producer {
     pub(super) fn resolve_sequences(&mut self) {
         let mut i = 0;
         while i < self.unresolved.len() {
-            cold_path();
             let place = usize::from(self.unresolved[i]);
             let partition = &self.partitions[place];
             if partition.has_tracked() {
@@ -176,7 +168,6 @@ impl Producer {
         if !self.epoch_bump_required {
             return;
         }
-        cold_path();
         debug_assert!(self.idempotent());
         self.epoch_bump_required = false;
         // Kafka takes a new producer id when epochs run out; the model has one id a producer.

@@ -3,7 +3,6 @@
 use super::batch::{Batch, InFlightBatch};
 use crate::client::BrokerIndex;
 use crate::event::FactId;
-use crate::hint::likely;
 use crate::time::{Micros, Time};
 use crate::types::PartitionId;
 use std::collections::VecDeque;
@@ -80,7 +79,7 @@ impl Partition {
     ) -> Option<InFlightBatch> {
         let sent = |b: &InFlightBatch| b.correlation == correlation && b.broker == broker;
         // Nearly always the oldest.
-        if likely(self.in_flight.front().is_some_and(sent)) {
+        if self.in_flight.front().is_some_and(sent) {
             return self.in_flight.pop_front();
         }
         let at = self.in_flight.iter().position(sent)?;

@@ -4,7 +4,6 @@ use super::batch::InFlightBatch;
 use super::{Producer, Timer};
 use crate::client::BrokerIndex;
 use crate::event::Event;
-use crate::hint::{likely, unlikely};
 use crate::io::Outbox;
 use crate::message::{Message, ProducePartition, ProduceRequest};
 use crate::one_or_many::OneOrMany;
@@ -43,7 +42,7 @@ impl Producer {
         let mut sent = false;
         for i in 0..self.ready.len() {
             let broker = self.ready[i];
-            if likely(self.network.ready(broker, out)) {
+            if self.network.ready(broker, out) {
                 sent |= self.send_to(broker, out);
             }
         }
@@ -94,7 +93,7 @@ impl Producer {
             let partitions = &self.partitions;
             self.active.retain(|place| !partitions[usize::from(*place)].queue.is_empty());
         }
-        if unlikely(partitions.is_empty()) {
+        if partitions.is_empty() {
             return false;
         }
         self.transmit(broker, partitions, out);
@@ -113,7 +112,7 @@ impl Producer {
 
     /// Whether the partition waits for its only request in flight (`max.in.flight=1`, R2.35).
     fn is_muted(&self, place: usize) -> bool {
-        unlikely(self.config.max_in_flight_requests_per_connection == 1)
+        self.config.max_in_flight_requests_per_connection == 1
             && !self.partitions[place].in_flight.is_empty()
     }
 
@@ -163,7 +162,7 @@ impl Producer {
     ) {
         let (acks, timeout) = (self.config.acks, self.config.request_timeout_ms);
         // Each branch makes its own request, so that this one is written in place.
-        if likely(acks != Acks::None) {
+        if acks != Acks::None {
             self.network.send(broker, ProduceRequest { acks, timeout, partitions }.into(), out);
             return;
         }

@@ -12,7 +12,6 @@ use crate::time::Time;
 use crate::types::PartitionId;
 
 impl Broker {
-    #[cold]
     pub(super) fn question_answered(&mut self, i: usize, answer: &Message, out: &mut Outbox) {
         match answer {
             Message::ListOffsetsResponse(response) => self.offset_answered(i, *response, out),

@@ -64,12 +64,10 @@ impl Broker {
     /// Whether a request wants a locked partition, so that it cannot be served yet.
     pub(in super::super) fn is_locked(&self, envelope: &Envelope) -> bool {
         let Some(member) = &self.zookeeper else { return false };
-        core::hint::cold_path();
         !member.isr.locked.is_empty() && member.isr.locks(&envelope.message)
     }
 
     /// Lets a request wait for the locks that it needs.
-    #[cold]
     pub(in super::super) fn block(&mut self, envelope: Envelope) {
         self.member().isr.blocked.push(envelope);
     }
