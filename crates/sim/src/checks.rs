@@ -21,8 +21,8 @@ mod touched;
 
 pub use guarantees::{GUARANTEES, is_guaranteed, name};
 
-use crate::plan::Plan;
-use crate::recorder::is_routine;
+use crate::recording::recorder::is_routine;
+use crate::world::plan::Plan;
 use crate::world::{Turn, World};
 use context::{CheckContext, Scene};
 use core::hint::cold_path;

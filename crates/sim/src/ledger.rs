@@ -21,7 +21,7 @@ mod sums;
 mod times;
 mod writes;
 
-pub use crate::history::{Interval, merged};
+pub use crate::recording::history::{Interval, merged};
 pub use availability::{Availability, total};
 pub use latency::Latency;
 pub(crate) use notes::{Notes, Removal};
@@ -29,11 +29,11 @@ pub use outages::{Outages, UsualWait, clipped};
 pub use reads::ConsumerLedger;
 pub(crate) use sums::{Answers, outcome};
 
-use crate::history::History;
 use crate::pause::pause;
-use crate::plan::Plan;
-use crate::trace::Trace;
+use crate::recording::history::History;
+use crate::recording::trace::Trace;
 use crate::world::World;
+use crate::world::plan::Plan;
 use highwater_protocol::{
     Acks, ErrorCode, FactId, LeaderEpoch, Micros, Node, NodeId, Offset, PartitionId, Time,
 };

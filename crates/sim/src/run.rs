@@ -1,18 +1,23 @@
 //! A run: the world, its recorder, and the way back to any instant.
 
+pub mod divergence;
+mod memory;
+mod repair;
+mod settled;
+
 use crate::checks::{Checks, Violation};
-use crate::course::Course;
-use crate::history::History;
 use crate::ledger::{self, Ledger};
 use crate::outcome::Outcome;
 use crate::pause::at_once;
-use crate::plan::{CONTROLLER, Plan};
-use crate::recorder::{Recorder, Recording};
+use crate::recording::course::Course;
+use crate::recording::history::History;
+use crate::recording::recorder::{Recorder, Recording};
+use crate::recording::trace::Trace;
+use crate::replay::snapshots::Snapshots;
 use crate::schedule::{Schedule, TimedAction};
-use crate::snapshots::Snapshots;
-use crate::stage;
-use crate::trace::Trace;
-use crate::view::ClusterView;
+use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::stage;
+use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
 use highwater_protocol::config::Features;
 use highwater_protocol::metadata::PartitionRegistration;
@@ -29,7 +34,7 @@ pub enum Progress {
 /// A run with more events is cut short. This many take some seconds.
 pub const EVENTS_MAX: u64 = 50_000_000;
 
-/// A run that takes more memory is cut short; see `memory.rs`.
+/// A run that takes more memory is cut short; see `run/memory.rs`.
 pub const BYTES_MAX: u64 = 500_000_000;
 
 /// Events between two counts of the bytes.
@@ -62,7 +67,7 @@ pub struct Run {
     pub(crate) snapshots: Option<Snapshots>,
     /// Where a look back has come to last: looks go on from there where they can.
     pub(crate) visited: RefCell<Option<World>>,
-    pub(crate) blocks: RefCell<crate::slice::Blocks>,
+    pub(crate) blocks: RefCell<crate::replay::slice::Blocks>,
     checks: Option<Checks>,
     turns: u64,
     events_max: u64,

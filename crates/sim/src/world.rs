@@ -5,15 +5,31 @@
 //! steps at most one node. What it told stays in the outbox for the readers until
 //! [`World::settle`] carries out what it wants done.
 
-use crate::connections::Connections;
-use crate::deadlines::Deadlines;
-use crate::network::Network;
-use crate::plan::{CONTROLLER, Plan};
-use crate::process::{Disk, Machine, Phase};
-use crate::queue::{Entry, Queue};
-use crate::rng::Rng;
+pub(crate) mod addressing;
+pub(crate) mod connections;
+mod deadlines;
+mod faults;
+mod health;
+pub(crate) mod log_dirs;
+pub mod network;
+pub(crate) mod plan;
+pub(crate) mod process;
+pub(crate) mod queue;
+pub mod rng;
+mod rolling;
+pub(crate) mod stage;
+mod traffic;
+pub mod view;
+
+use crate::recording::trace::{Fact, TraceEvent, WorldEvent};
 use crate::schedule::Action;
-use crate::trace::{Fact, TraceEvent, WorldEvent};
+use crate::world::connections::Connections;
+use crate::world::deadlines::Deadlines;
+use crate::world::network::Network;
+use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::process::{Disk, Machine, Phase};
+use crate::world::queue::{Entry, Queue};
+use crate::world::rng::Rng;
 use highwater_protocol::controller::Controller;
 use highwater_protocol::hint::{likely, unlikely};
 use highwater_protocol::message::Envelope;
@@ -326,7 +342,7 @@ impl World {
     }
 
     fn assert_invariants(&self) {
-        // P5: the queue holds what is on its way and nothing else.
+        // The queue holds exactly what is in transit, so it never has stale entries.
         if cfg!(debug_assertions) {
             let deadline = |i: usize| self.machines[i].deadline(self.now);
             let known = |i: usize| self.deadlines.get(i).max(self.now);

@@ -3,8 +3,8 @@
 use super::preconditions::Preconditions;
 use super::touched::Touched;
 use super::{Violation, is_guaranteed};
-use crate::plan::Plan;
 use crate::world::World;
+use crate::world::plan::Plan;
 use highwater_protocol::config::Features;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::partition::Partition;

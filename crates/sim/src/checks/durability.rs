@@ -4,7 +4,7 @@ use super::committed::Committed;
 use super::context::Scene;
 use super::logs::record;
 use super::per_partition::PerPartition;
-use crate::value_runs::ValueRuns;
+use crate::recording::value_runs::ValueRuns;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::message::ProduceResponse;
 use highwater_protocol::{Acks, Event, NodeId, Offset, PartitionId};

@@ -1,7 +1,7 @@
 //! Where what is committed may be relied on: the conditions of I5, I8, I9, I11 and I15.
 
-use crate::plan::Plan;
 use crate::world::World;
+use crate::world::plan::Plan;
 use highwater_protocol::metadata::{ConfigKey, MetadataImage, PartitionRegistration};
 use highwater_protocol::{Event, LeaderRecoveryState, NodeId, PartitionChange, PartitionId};
 use std::collections::{BTreeMap, BTreeSet};

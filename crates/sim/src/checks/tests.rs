@@ -6,10 +6,10 @@ mod random;
 
 use super::{Checks, Violation};
 use crate::common::samples;
-use crate::plan::{CONTROLLER, Plan};
-use crate::recorder::{Recorder, Recording};
-use crate::stage;
+use crate::recording::recorder::{Recorder, Recording};
 use crate::world::Turn;
+use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::stage;
 use highwater_protocol::config::Features;
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::Schedule;

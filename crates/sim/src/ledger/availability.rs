@@ -3,8 +3,8 @@
 use super::outages::clipped;
 use super::times::RisingSeries;
 use super::{DELAY, Outages};
-use crate::history::{History, Interval, PartitionHistory, Process, merged};
 use crate::pause::{self, pause};
+use crate::recording::history::{History, Interval, PartitionHistory, Process, merged};
 use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug)]

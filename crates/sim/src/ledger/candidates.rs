@@ -2,9 +2,9 @@
 //! safe, at risk or lost.
 
 use super::{DependsOn, Risk};
-use crate::plan::Plan;
-use crate::process::{Disk, Phase};
 use crate::world::World;
+use crate::world::plan::Plan;
+use crate::world::process::{Disk, Phase};
 use highwater_protocol::metadata::{ConfigKey, PartitionRegistration};
 use highwater_protocol::{NodeId, PartitionId, order};
 

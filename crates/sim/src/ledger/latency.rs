@@ -2,7 +2,7 @@
 
 use super::notes::Acknowledgements;
 use crate::pause::{self, at_once, pause};
-use crate::series::Series;
+use crate::recording::series::Series;
 use highwater_protocol::Micros;
 
 /// From `send` to the acknowledgement, over every record that was acknowledged. Percentiles are by

@@ -3,8 +3,8 @@
 
 use super::candidates::Candidates;
 use super::notes::Removal;
-use crate::plan::Plan;
 use crate::world::World;
+use crate::world::plan::Plan;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::message::{Envelope, Message};
 use highwater_protocol::metadata::MetadataRecord;

@@ -2,7 +2,7 @@
 
 use super::locations::{LogRange, Uncounted};
 use super::{Election, Loss, Sources};
-use crate::history::{PartitionHistory, ReplicaHistory};
+use crate::recording::history::{PartitionHistory, ReplicaHistory};
 use highwater_protocol::order;
 use highwater_protocol::{NodeId, Offset, Time};
 

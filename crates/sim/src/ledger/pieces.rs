@@ -5,8 +5,8 @@ use super::locations::{InTransit, Locations, LogRange, ProducerLocations, Uncoun
 use super::notes::{Acknowledgements, Bookmark};
 use super::{Answer, DELAY, DependsOn, Presence, Risk, Sources, Span};
 use crate::pause::{self, pause};
-use crate::series::Series;
-use crate::trace::TraceEvent;
+use crate::recording::series::Series;
+use crate::recording::trace::TraceEvent;
 use highwater_protocol::order;
 use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
 

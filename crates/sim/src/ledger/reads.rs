@@ -3,12 +3,12 @@
 
 use super::outages::{Outages, UsualWait, clipped};
 use super::{DELAY, Interval, Sources, merged};
-use crate::history::PartitionHistory;
 use crate::pause::{self, pause};
+use crate::recording::history::PartitionHistory;
+use crate::recording::series::Series;
+use crate::recording::trace::TraceEvent;
+use crate::recording::value_runs::ValueRuns;
 use crate::schedule::Action;
-use crate::series::Series;
-use crate::trace::TraceEvent;
-use crate::value_runs::ValueRuns;
 use highwater_protocol::{Event, Micros, Offset, PartitionId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

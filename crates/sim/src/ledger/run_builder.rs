@@ -8,7 +8,7 @@ use super::{
     Answer, Copy, DELAY, LateRecord, LogPosition, Presence, RecordRun, Sources, Span, losses,
 };
 use crate::pause::pause;
-use crate::trace::TraceEvent;
+use crate::recording::trace::TraceEvent;
 use highwater_protocol::order;
 use highwater_protocol::{Event, FactId, PartitionId, Time};
 
@@ -215,7 +215,7 @@ impl<'a> RunBuilder<'a> {
     /// The latest failed attempt to send this record before an instant.
     fn retry(&self, producer: usize, range: &LogRange, until: Time) -> Option<FactId> {
         let node = self.sources.plan.producer_node(producer);
-        let attempt = |(id, fact): &(FactId, crate::trace::Fact)| match fact.event {
+        let attempt = |(id, fact): &(FactId, crate::recording::trace::Fact)| match fact.event {
             TraceEvent::Node(Event::Retried { partition, first, .. }) => {
                 let selected = fact.node == node && partition == range.partition;
                 (selected && first <= range.first && fact.time <= until).then_some((first, *id))

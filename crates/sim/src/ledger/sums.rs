@@ -4,9 +4,9 @@ use super::Answer;
 use super::locations::Locations;
 use super::pieces::{AnsweredRange, Piece, Response, pieces};
 use crate::outcome::{Outcome, ProducerOutcome};
-use crate::plan::Plan;
-use crate::value_runs::ValueRuns;
+use crate::recording::value_runs::ValueRuns;
 use crate::world::World;
+use crate::world::plan::Plan;
 use highwater_protocol::{ErrorCode, Event, order};
 
 /// The responses to one producer, without their times.

@@ -1,7 +1,7 @@
 //! When a series passed an offset: when a record was produced, appended, committed, read.
 
 use crate::pause::{self, pause};
-use crate::series::Series;
+use crate::recording::series::Series;
 use highwater_protocol::Time;
 
 /// A series that rises but for a few falls, ready for look-ups.

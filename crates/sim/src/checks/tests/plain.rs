@@ -6,7 +6,7 @@ use crate::checks::durability::check_values;
 use crate::checks::logs::{is_idempotent, record};
 use crate::checks::proposals::check_quorum;
 use crate::checks::{Checks, INSPECTION_INTERVAL};
-use crate::plan::Plan;
+use crate::world::plan::Plan;
 use crate::world::{Turn, World};
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};

@@ -1,0 +1,220 @@
+//! Writes the history: turns events into series, states and lists.
+
+mod controllers;
+mod partitions;
+mod processes;
+mod zookeeper;
+
+use crate::recording::history::{
+    BrokerHistory, ConsumerHistory, History, Process, ProducerHistory, ReplicaHistory,
+};
+use crate::recording::series::Series;
+use crate::world::plan::{CONTROLLER, Plan};
+use core::ops::Range;
+use highwater_protocol::{Event, LeaderEpoch, NodeId, Offset, PartitionId, Time, UNKNOWN_EPOCH};
+
+/// The history and what it takes to write it fast.
+#[derive(Clone, Debug)]
+pub(crate) struct Historian {
+    pub(crate) history: History,
+    brokers: usize,
+    /// What a replica is found by: partition times `brokers` plus the broker's index.
+    slots: Vec<ReplicaSlot>,
+}
+
+/// Where a replica's history lies, and what its broker believes.
+#[derive(Clone, Copy, Debug)]
+struct ReplicaSlot {
+    /// Index into the partition's replicas.
+    index: u16,
+    /// The epoch in which the broker believes to lead.
+    leads_in: LeaderEpoch,
+    leads: bool,
+    offline: bool,
+}
+
+const NO_REPLICA: ReplicaSlot =
+    ReplicaSlot { index: u16::MAX, leads_in: UNKNOWN_EPOCH, leads: false, offline: false };
+
+const FIRST_BROKER: usize = CONTROLLER + 1;
+
+impl Historian {
+    pub(crate) fn new(plan: &Plan) -> Historian {
+        let schedule = &plan.schedule;
+        let broker = |broker: NodeId| BrokerHistory {
+            broker,
+            states: vec![(Time::ZERO, Process::Running, false)],
+        };
+        let consumer = |spec: &crate::schedule::ConsumerSpec| {
+            let topic = plan.topics[usize::from(spec.topic)];
+            let read = topic.partitions().enumerate();
+            let read = read.filter(|(i, _)| spec.partition.is_none_or(|p| usize::from(p) == *i));
+            let positions = read.map(|(_, id)| (id, Series::default())).collect();
+            ConsumerHistory { positions, read: Series::default() }
+        };
+        let history = History {
+            now: Time::ZERO,
+            partitions: Vec::new(),
+            brokers: schedule.brokers.iter().map(|spec| broker(spec.id)).collect(),
+            producers: vec![ProducerHistory::default(); schedule.producers.len()],
+            consumers: schedule.consumers.iter().map(consumer).collect(),
+            controllers: controllers::at_start(schedule),
+            zookeeper: (!schedule.features.kraft).then(|| zookeeper::at_start(schedule)),
+            actions: Vec::new(),
+        };
+        let brokers = schedule.brokers.len();
+        Historian { history, brokers, slots: Vec::new() }
+    }
+
+    /// Takes note of an event other than a partition's change.
+    pub(crate) fn note_event(&mut self, plan: &Plan, time: Time, machine: usize, event: &Event) {
+        match *event {
+            Event::LogLoaded { partition, end } => {
+                self.note_end(time, machine, partition, end);
+                self.note_offline(time, machine, partition, false);
+            }
+            Event::Truncated { partition, to, removed } => {
+                self.note_truncated(time, machine, partition, to, removed);
+            }
+            Event::ReplicaDeleted { partition } => {
+                if let Some(replica) = self.replica(partition, machine) {
+                    replica.log_end_offset.push(time, 0);
+                    replica.high_watermark.push(time, 0);
+                }
+            }
+            Event::ReplicaOffline { partition } => {
+                self.note_gone(time, machine, partition);
+                self.note_leading(time, machine, partition, UNKNOWN_EPOCH);
+                self.note_offline(time, machine, partition, true);
+            }
+            Event::BecameLeader { partition, leader_epoch, .. } => {
+                self.note_leading(time, machine, partition, leader_epoch);
+                self.note_offline(time, machine, partition, false);
+            }
+            Event::BecameFollower { partition, .. } => {
+                self.note_leading(time, machine, partition, UNKNOWN_EPOCH);
+                self.note_offline(time, machine, partition, false);
+            }
+            Event::BrokerRegistered { broker } | Event::BrokerFenced { broker } => {
+                self.note_fenced(plan, time, broker, true);
+            }
+            Event::BrokerUnfenced { broker } => self.note_fenced(plan, time, broker, false),
+            Event::BrokerNodeCreated { broker } => self.note_fenced(plan, time, broker, false),
+            Event::BrokerNodeDeleted { broker } => self.note_fenced(plan, time, broker, true),
+            Event::SessionCreated { .. }
+            | Event::SessionClosed { .. }
+            | Event::SessionExpired { .. } => self.note_session(time, event),
+            Event::ControllerElected { .. }
+            | Event::ControllerNodeDeleted { .. }
+            | Event::ControllerElectionStarted { .. }
+            | Event::ControllerActivated { .. }
+            | Event::ControllerDeactivated { .. } => {
+                self.note_controller(time, plan.nodes[machine], event);
+            }
+            Event::Refused { .. } | Event::Retried { .. } => {
+                self.note_producer(time, machine - plan.producers().start, event);
+            }
+            Event::Consumed { partition, position, .. }
+            | Event::PositionReset { partition, to: position } => {
+                let consumer = machine - plan.consumers().start;
+                let consumer = &mut self.history.consumers[consumer];
+                if let Event::Consumed { count, .. } = *event {
+                    let before = consumer.read.at(time).unwrap_or(0);
+                    consumer.read.push(time, before + i64::from(count));
+                }
+                let own = consumer.positions.iter_mut().find(|(id, _)| *id == partition);
+                if let Some((_, series)) = own {
+                    series.push(time, position);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    #[inline(always)]
+    pub(crate) fn note_end(
+        &mut self,
+        time: Time,
+        machine: usize,
+        partition: PartitionId,
+        end: Offset,
+    ) {
+        if let Some(replica) = self.replica(partition, machine) {
+            replica.log_end_offset.push(time, end);
+        }
+    }
+
+    /// Records that a log was truncated to `to`.
+    fn note_truncated(
+        &mut self,
+        time: Time,
+        machine: usize,
+        partition: PartitionId,
+        to: Offset,
+        removed: u32,
+    ) {
+        let Some(replica) = self.replica(partition, machine) else { return };
+        replica.log_end_offset.push(time, to);
+        replica.truncations.push((time, to, removed));
+        // The high watermark is never above the log's end, and no event reports this change (R1.1).
+        if replica.high_watermark.at(time).is_some_and(|known| known > to) {
+            replica.high_watermark.push(time, to);
+        }
+    }
+
+    /// Takes note of a replica's high watermark, which may be its partition's.
+    #[inline(always)]
+    pub(crate) fn note_high_watermark(
+        &mut self,
+        time: Time,
+        machine: usize,
+        partition: PartitionId,
+        high_watermark: Offset,
+    ) {
+        let slot = self.slots.get(self.place(partition, machine));
+        let Some(&ReplicaSlot { index, leads, .. }) = slot else { return };
+        let history = &mut self.history.partitions[usize::from(partition.0)];
+        let Some(replica) = history.replicas.get_mut(usize::from(index)) else { return };
+        replica.high_watermark.push(time, high_watermark);
+        if leads {
+            history.high_watermark.push(time, high_watermark);
+        }
+    }
+
+    /// Takes note of what a producer has sent or heard.
+    #[inline(always)]
+    pub(crate) fn note_producer(&mut self, time: Time, producer: usize, event: &Event) {
+        let producer = &mut self.history.producers[producer];
+        let (series, more) = match *event {
+            Event::Produced { count, .. } => (&mut producer.produced, count),
+            Event::Acknowledged { count, .. } => (&mut producer.acknowledged, count),
+            Event::Refused { count, .. } => (&mut producer.refused, count),
+            Event::Retried { .. } => (&mut producer.retries, 1),
+            _ => return,
+        };
+        series.push(time, series.last().unwrap_or(0) + i64::from(more));
+    }
+
+    fn slot(&self, partition: PartitionId, machine: usize) -> Option<usize> {
+        let is_broker = (FIRST_BROKER..FIRST_BROKER + self.brokers).contains(&machine);
+        let at = is_broker.then(|| self.place(partition, machine))?;
+        (self.slots.get(at)?.index != u16::MAX).then_some(at)
+    }
+
+    /// Where the slot of a partition is on the broker at `machine`.
+    fn place(&self, partition: PartitionId, machine: usize) -> usize {
+        debug_assert!(machine - FIRST_BROKER < self.brokers, "only brokers have logs");
+        self.slots_of(partition).start + machine - FIRST_BROKER
+    }
+
+    /// Where the slots of a partition are, in the order of the brokers.
+    fn slots_of(&self, partition: PartitionId) -> Range<usize> {
+        let first = usize::from(partition.0) * self.brokers;
+        first..first + self.brokers
+    }
+
+    fn replica(&mut self, partition: PartitionId, machine: usize) -> Option<&mut ReplicaHistory> {
+        let index = self.slots.get(self.place(partition, machine))?.index;
+        self.history.partitions[usize::from(partition.0)].replicas.get_mut(usize::from(index))
+    }
+}

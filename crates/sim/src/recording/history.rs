@@ -1,0 +1,165 @@
+//! Series over time, written as facts happen and read by charts and reports.
+
+mod intervals;
+
+pub use intervals::{Interval, merged};
+
+use crate::recording::series::Series;
+use crate::schedule::{Action, Schedule};
+use highwater_protocol::{FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId};
+
+#[derive(Clone, Debug, Default)]
+pub struct History {
+    pub now: Time,
+    pub partitions: Vec<PartitionHistory>,
+    /// Process states of each broker, ascending by id.
+    pub brokers: Vec<BrokerHistory>,
+    /// In the order of the schedule.
+    pub producers: Vec<ProducerHistory>,
+    /// In the order of the schedule.
+    pub consumers: Vec<ConsumerHistory>,
+    /// Which node was the active controller from when on, and in which epoch; `None` for nobody.
+    /// An epoch that begins with nobody begins with an election. Empty where one node stands for
+    /// all controllers.
+    pub controllers: Vec<(Time, Option<NodeId>, i32)>,
+    /// Which sessions there were, in ZooKeeper mode.
+    pub zookeeper: Option<ZooKeeperHistory>,
+    /// Actions carried out: index into the schedule's actions, when, and the fact that tells it.
+    pub actions: Vec<(Time, u32, FactId)>,
+}
+
+impl History {
+    pub fn partition(&self, id: PartitionId) -> Option<&PartitionHistory> {
+        self.partitions.get(usize::from(id.0))
+    }
+
+    pub fn broker(&self, id: NodeId) -> Option<&BrokerHistory> {
+        self.brokers.iter().find(|broker| broker.broker == id)
+    }
+
+    /// Whether the last process of a broker before a time was asked to stop. Otherwise it crashed,
+    /// stopped by itself, or still runs.
+    pub fn was_asked_to_stop(&self, schedule: &Schedule, id: NodeId, time: Time) -> bool {
+        let states = self.broker(id).map_or(&[][..], |broker| &broker.states);
+        let is_start = |pair: &&[(Time, Process, bool)]| {
+            let [(_, before, _), (at, process, _)] = pair else { return false };
+            *at < time
+                && *process == Process::Starting
+                && !matches!(before, Process::Starting | Process::Paused)
+        };
+        let started = states.windows(2).rfind(is_start).map_or(Time::ZERO, |pair| pair[1].0);
+        self.actions.iter().any(|(at, index, _)| match schedule.actions[*index as usize].action {
+            Action::Stop(node) | Action::Restart { node, .. } => {
+                node == id && (started..=time).contains(at)
+            }
+            _ => false,
+        })
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct PartitionHistory {
+    pub partition: PartitionId,
+    pub topic: TopicId,
+    /// Its number within the topic.
+    pub index: u16,
+    /// Registrations by the controller, the first at its creation.
+    pub changes: Vec<(Time, FactId, PartitionChange)>,
+    /// Number of in-sync replicas, by the controller.
+    pub isr_size: Series,
+    /// Fewest in-sync replicas for acks=all, as its leaders applied it: from Kafka 3.7 on at most
+    /// the number of replicas.
+    pub min_insync_replicas: Series,
+    /// High watermark of the partition: that of its leader, as the leader moves it.
+    pub high_watermark: Series,
+    /// By broker id, ascending: every broker that ever was a replica.
+    pub replicas: Vec<ReplicaHistory>,
+}
+
+impl PartitionHistory {
+    pub fn replica(&self, broker: NodeId) -> Option<&ReplicaHistory> {
+        self.replicas.iter().find(|replica| replica.broker == broker)
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct ReplicaHistory {
+    pub broker: NodeId,
+    pub log_end_offset: Series,
+    pub high_watermark: Series,
+    pub states: Vec<(Time, ReplicaState)>,
+    /// Truncations and power losses: when, down to which offset, how many records.
+    pub truncations: Vec<(Time, Offset, u32)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ReplicaState {
+    pub process: Process,
+    pub fenced: bool,
+    /// Whether the disk of its log directory has failed.
+    pub offline: bool,
+    pub role: Role,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Process {
+    Running,
+    /// Between its start and its first unfencing.
+    Starting,
+    Paused,
+    Stopping,
+    Down,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Role {
+    Leader,
+    InSync,
+    OutOfSync,
+    Unassigned,
+}
+
+#[derive(Clone, Debug)]
+pub struct BrokerHistory {
+    pub broker: NodeId,
+    pub states: Vec<(Time, Process, bool)>,
+}
+
+/// ZooKeeper over time (R7.1-R7.3).
+#[derive(Clone, Debug, Default)]
+pub struct ZooKeeperHistory {
+    pub sessions: Vec<SessionHistory>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct SessionHistory {
+    pub broker: NodeId,
+    /// When it was opened; those of the start are as old as the run.
+    pub opened: Time,
+    pub ended: Option<(Time, SessionEnd)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SessionEnd {
+    Closed,
+    /// Nothing was heard of the broker.
+    Expired,
+}
+
+/// One producer over time; every series counts records from the start of the run.
+#[derive(Clone, Debug, Default)]
+pub struct ProducerHistory {
+    /// Handed to `send`.
+    pub produced: Series,
+    pub acknowledged: Series,
+    pub refused: Series,
+    pub retries: Series,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct ConsumerHistory {
+    /// Next offset to read, a series a partition.
+    pub positions: Vec<(PartitionId, Series)>,
+    /// Records handed to the application, again and again if it reads them again.
+    pub read: Series,
+}

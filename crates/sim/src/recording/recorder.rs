@@ -1,0 +1,269 @@
+//! Records a run as it happens: hash, facts, history, and the responses to producers.
+
+use crate::ledger::{Answers, Notes, Removal};
+use crate::recording::course::Course;
+use crate::recording::digest::Digest;
+use crate::recording::historian::Historian;
+use crate::recording::history::History;
+use crate::recording::trace::{Fact, Trace, TraceEvent, WorldEvent};
+use crate::world::plan::Plan;
+use crate::world::{Turn, World};
+use highwater_protocol::hint::unlikely;
+use highwater_protocol::{Event, FactId, NodeId, PartitionChange, PartitionId, RecordBatch, Time};
+
+/// How much of a run is kept. None of it changes the run, its hash or its outcome.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub enum Recording {
+    /// Nothing but the hash and the outcome: for searches.
+    Outcome,
+    #[default]
+    History,
+    Everything,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Recorder {
+    recording: Recording,
+    digest: Digest,
+    pub(crate) trace: Trace,
+    /// The responses to each producer, in the order of the schedule.
+    pub(crate) answers: Vec<Answers>,
+    /// What is needed for the fate of each record, besides history and facts.
+    pub(crate) notes: Notes,
+    pub(crate) course: Course,
+    historian: Historian,
+    changes: u32,
+}
+
+impl Recorder {
+    pub(crate) fn new(plan: &Plan, recording: Recording) -> Recorder {
+        Recorder {
+            recording,
+            digest: Digest::default(),
+            trace: Trace::default(),
+            answers: vec![Answers::default(); plan.schedule.producers.len()],
+            notes: Notes::new(plan.schedule.producers.len()),
+            course: Course::default(),
+            historian: Historian::new(plan),
+            changes: 0,
+        }
+    }
+
+    pub(crate) fn history(&self) -> &History {
+        &self.historian.history
+    }
+
+    /// Reads a turn that the world has just taken, and lets the world carry it out.
+    #[inline(always)]
+    pub(crate) fn read(&mut self, plan: &Plan, world: &mut World, turn: Turn) {
+        if !world.outbox.removed.is_empty() {
+            self.read_removed(plan, world, turn);
+        }
+        if let Turn::Stepped(machine) = turn {
+            let has_rare = !world.outbox.events.is_empty() && self.read_step(plan, world, machine);
+            world.settle(plan, machine);
+            // What events do not tell is in the state of the node: a start's end, settings.
+            if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
+                self.read_state(plan, world, machine);
+            }
+        }
+        if !world.news.is_empty() {
+            self.read_news(plan, world);
+            world.news.clear();
+        }
+    }
+
+    /// The run rests here: brings up to date what is not worth it at every turn.
+    pub(crate) fn finish_slice(&mut self, world: &World) {
+        self.historian.history.now = world.now;
+        self.trace.count = u64::from(world.outbox.next_fact().0);
+        self.trace.hash = self.digest.value();
+    }
+
+    /// Reads what a node told. Routine comes first, each kind in one place, because a run is made
+    /// of it; whatever else there is goes the long way, and then this is true.
+    #[inline(always)]
+    fn read_step(&mut self, plan: &Plan, world: &World, machine: usize) -> bool {
+        let (time, node) = (world.now, plan.nodes[machine]);
+        let history = self.recording >= Recording::History;
+        let all = &world.outbox.events;
+        let mut events = all.iter();
+        let (mut rare, mut changes) = (false, 0);
+        while let Some((cause, event)) = events.next() {
+            // Each arm calls `numbers` itself, so that the compiler matches the event only once.
+            let numbers = match *event {
+                Event::Appended { partition, end, .. }
+                | Event::Replicated { partition, end, .. } => {
+                    let numbers = event.numbers();
+                    if history {
+                        self.historian.note_end(time, machine, partition, end);
+                    }
+                    numbers
+                }
+                Event::HighWatermark { partition, high_watermark: to } => {
+                    let numbers = event.numbers();
+                    if history {
+                        self.historian.note_high_watermark(time, machine, partition, to);
+                    }
+                    numbers
+                }
+                Event::Fetched { .. } => event.numbers(),
+                Event::Sent { .. } => event.numbers(),
+                Event::Produced { .. } => self.read_outcome(plan, time, machine, *event),
+                Event::Acknowledged { .. } => self.read_outcome(plan, time, machine, *event),
+                _ => {
+                    let i = all.len() - events.len() - 1;
+                    self.read_rare(plan, world, machine, i, &mut changes);
+                    rare = true;
+                    continue;
+                }
+            };
+            self.digest.fold(time, node, *cause, numbers);
+            if unlikely(self.recording == Recording::Everything) {
+                self.trace.facts.push(fact(world, node, all.len() - events.len() - 1));
+            }
+        }
+        rare
+    }
+
+    /// Reads what a producer has sent or heard. Returns the event's numbers for the hash.
+    #[inline(always)]
+    fn read_outcome(
+        &mut self,
+        plan: &Plan,
+        time: Time,
+        machine: usize,
+        event: Event,
+    ) -> (u64, u64) {
+        let producer = machine - plan.producers().start;
+        self.answers[producer].note(&event);
+        if self.recording >= Recording::History {
+            self.notes.note(time, producer, &event);
+            self.historian.note_producer(time, producer, &event);
+        }
+        event.numbers()
+    }
+
+    /// Reads event `i` of a step, of which so many `changes` of partitions have been read.
+    #[cold]
+    fn read_rare(
+        &mut self,
+        plan: &Plan,
+        world: &World,
+        machine: usize,
+        i: usize,
+        changes: &mut usize,
+    ) {
+        let (id, mut fact) = fact(world, plan.nodes[machine], i);
+        let Fact { time, node, cause, event: TraceEvent::Node(event) } = &mut fact else {
+            unreachable!("a node's facts are node events")
+        };
+        self.digest.fold(*time, *node, *cause, event.numbers());
+        self.course.note(*node, event);
+        if plan.producers().contains(&machine) {
+            self.answers[machine - plan.producers().start].note(event);
+        }
+        if let Event::PartitionChanged { change, .. } = event {
+            let registered = &world.outbox.changes[*changes];
+            *changes += 1;
+            *change = self.changes;
+            self.read_change(plan, *time, id, registered);
+        } else if self.recording >= Recording::History {
+            self.historian.note_event(plan, *time, machine, event);
+        }
+        let keeps = match self.recording {
+            Recording::Outcome => false,
+            Recording::History => !is_routine(event),
+            Recording::Everything => true,
+        };
+        if keeps {
+            self.trace.facts.push((id, fact));
+        }
+    }
+
+    #[cold]
+    fn read_state(&mut self, plan: &Plan, world: &World, machine: usize) {
+        if plan.brokers().contains(&machine) {
+            self.historian.note_process(plan, world, machine);
+        }
+        if world.outbox.settings_read {
+            self.historian.note_min_isr(plan, world, machine);
+        }
+    }
+
+    #[cold]
+    fn read_removed(&mut self, plan: &Plan, world: &mut World, turn: Turn) {
+        if self.recording >= Recording::History {
+            let news = &world.news;
+            let node = |fact: FactId| match turn {
+                Turn::Stepped(machine) => Some(plan.nodes[machine]),
+                _ => news.iter().find(|(id, _)| *id == fact).map(|(_, fact)| fact.node),
+            };
+            let removal = |(fact, partition, batch): &(FactId, PartitionId, RecordBatch)| {
+                let (fact, partition, batch) = (*fact, *partition, *batch);
+                Some(Removal { fact, time: world.now, node: node(fact)?, partition, batch })
+            };
+            self.notes.removals.extend(world.outbox.removed.iter().filter_map(removal));
+        }
+        world.outbox.removed.clear();
+    }
+
+    fn read_change(&mut self, plan: &Plan, time: Time, id: FactId, change: &PartitionChange) {
+        self.changes += 1;
+        self.digest.change(change);
+        self.course.note_change(change);
+        if self.recording >= Recording::History {
+            self.historian.note_change(plan, time, id, change);
+        }
+    }
+
+    #[cold]
+    fn read_news(&mut self, plan: &Plan, world: &World) {
+        for (id, fact) in &world.news {
+            let TraceEvent::World(event) = &fact.event else {
+                unreachable!("the world's facts are world events")
+            };
+            self.digest.world(fact.time, fact.node, fact.cause, event);
+            if self.recording >= Recording::History {
+                self.trace.facts.push((*id, *fact));
+                self.historian.note_world(plan, world, *id, fact, event);
+            }
+        }
+    }
+}
+
+/// The fact that event `i` of a step tells, with its number.
+#[cold]
+fn fact(world: &World, node: NodeId, i: usize) -> (FactId, Fact) {
+    let events = &world.outbox.events;
+    let id = world.outbox.next_fact().0 - (events.len() - i) as u32;
+    let (cause, event) = events[i];
+    (FactId(id), Fact { time: world.now, node, cause, event: TraceEvent::Node(event) })
+}
+
+/// Whether an event is one of the many that follow each other in any run; history tells them.
+pub fn is_routine(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Appended { .. }
+            | Event::Replicated { .. }
+            | Event::HighWatermark { .. }
+            | Event::Produced { .. }
+            | Event::Fetched { .. }
+            | Event::Sent { .. }
+            | Event::Acknowledged { .. }
+            | Event::Consumed { .. }
+    )
+}
+
+pub(crate) fn action_of(event: &WorldEvent) -> Option<u32> {
+    match *event {
+        WorldEvent::Action(index)
+        | WorldEvent::ActionIgnored(index)
+        | WorldEvent::ActionWaits(index) => Some(index),
+        WorldEvent::ProcessDown
+        | WorldEvent::ProcessUp
+        | WorldEvent::PowerLost { .. }
+        | WorldEvent::LogLost { .. } => None,
+    }
+}

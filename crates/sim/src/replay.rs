@@ -1,0 +1,6 @@
+//! Looking back at a run: any instant, fact or message, by a short replay from a snapshot.
+
+pub mod mail;
+pub(crate) mod slice;
+pub(crate) mod snapshots;
+pub mod travel;

@@ -1,0 +1,145 @@
+//! Going to any instant of a run, and from fact to fact, by a short replay from a snapshot.
+
+use crate::recording::trace::Fact;
+use crate::replay::slice::find;
+use crate::run::Run;
+use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::stage;
+use crate::world::view::ClusterView;
+use crate::world::{Turn, World};
+use highwater_protocol::{FactId, Time};
+
+/// A fact, and the cluster right after what happened with it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Moment {
+    /// Its number; those before and after it are one less and one more.
+    pub id: FactId,
+    pub fact: Fact,
+    /// The cluster after the turn that the fact is of. Facts of one turn share it: a step is not
+    /// divided.
+    pub view: ClusterView,
+}
+
+// Going back leaves the world where it came to in `visited`, for the next way to begin at.
+impl Run {
+    /// The cluster at `time` (at most [`Run::now`]), after everything that happened at that very
+    /// instant. Replays from the snapshot before it.
+    pub fn view_at(&self, time: Time) -> Option<ClusterView> {
+        if time > self.now() {
+            return None;
+        }
+        let mut view = self.at(time, |world| world.view(&self.plan));
+        view.time = time;
+        Some(view)
+    }
+
+    /// Replays up to `events` more events towards `time`. Returns whether the state at `time` is
+    /// now quick to get. The page calls this in slices, so that it stays responsive.
+    pub fn approach(&self, time: Time, events: u64) -> bool {
+        if time > self.now() || self.is_here(time) {
+            return true;
+        }
+        let mut world = self.before(time);
+        let (from, mut left) = (world.now, events);
+        // Pass at least one instant. Otherwise the next call would start from the snapshot again.
+        while left > 0 || world.now == from {
+            if !self.pass_turn(&mut world, time) {
+                self.visited.replace(Some(world));
+                return true;
+            }
+            left = left.saturating_sub(1);
+        }
+        self.visited.replace(Some(world));
+        false
+    }
+
+    /// The number that the first fact after `time` has, which is how many there are until then;
+    /// `None` after where the run has come. [`Run::moment`] at it is the next fact, at one less
+    /// the previous one.
+    pub fn facts_until(&self, time: Time) -> Option<u32> {
+        (time <= self.now()).then(|| self.at(time, |world| world.outbox.next_fact().0))
+    }
+
+    /// The fact with this number, recorded or not, and the cluster right after it; `None` if the
+    /// run has fewer facts. So `FactId(id.0 + 1)` and `FactId(id.0 - 1)` step forwards and
+    /// backwards.
+    pub fn moment(&self, id: FactId) -> Option<Moment> {
+        if id >= self.world.outbox.next_fact() {
+            return None;
+        }
+        let mut world = self.before_fact(id);
+        let mut facts = Vec::new();
+        let has_passed = |world: &World| world.outbox.next_fact() > id;
+        self.read_until(&mut world, self.now(), has_passed, id, &mut facts);
+        // What the stage tells is before the first turn.
+        let fact = find(&facts, id).or_else(|| self.fact(id))?;
+        let view = world.view(&self.plan);
+        self.visited.replace(Some(world));
+        Some(Moment { id, fact, view })
+    }
+
+    /// Whether the run itself is at `time`, with everything at that instant done.
+    fn is_here(&self, time: Time) -> bool {
+        time == self.now() && self.world.next_time() > time
+    }
+
+    /// Looks at the world after everything that happened until `time`, where the run has come.
+    fn at<T>(&self, time: Time, look: impl FnOnce(&World) -> T) -> T {
+        if self.is_here(time) {
+            return look(&self.world);
+        }
+        let mut world = self.before(time);
+        self.pass(&mut world, time);
+        let seen = look(&world);
+        self.visited.replace(Some(world));
+        seen
+    }
+
+    /// A world at or before `time`, as late as there is one. It may lack things that happened at
+    /// that instant.
+    pub(crate) fn before(&self, time: Time) -> World {
+        let snapshot = self.snapshots.as_ref().map(|snapshots| snapshots.before(time));
+        self.nearest(snapshot, |visited| visited.now <= time)
+    }
+
+    pub(crate) fn before_fact(&self, id: FactId) -> World {
+        let snapshot = self.snapshots.as_ref().map(|snapshots| snapshots.before_fact(id));
+        self.nearest(snapshot, |visited| visited.outbox.next_fact() <= id)
+    }
+
+    /// The world that was visited last, if it fits and nothing is nearer: so steps forward go on
+    /// from there.
+    fn nearest(&self, snapshot: Option<&World>, fits: impl Fn(&World) -> bool) -> World {
+        let visited = self.visited.take().filter(fits);
+        let since = snapshot.map_or(Time::ZERO, |snapshot| snapshot.now);
+        match (visited.filter(|visited| visited.now > since), snapshot) {
+            (Some(visited), _) => visited,
+            (None, Some(snapshot)) => snapshot.clone(),
+            (None, None) => staged(&self.plan),
+        }
+    }
+
+    /// Runs `world` on to `end`, and nobody reads.
+    fn pass(&self, world: &mut World, end: Time) {
+        while self.pass_turn(world, end) {}
+    }
+
+    /// Takes a turn. Returns whether there was one up to `end`.
+    fn pass_turn(&self, world: &mut World, end: Time) -> bool {
+        match world.turn(&self.plan, end) {
+            Turn::Over => return false,
+            Turn::Stepped(machine) => world.settle(&self.plan, machine),
+            Turn::Quiet => {}
+        }
+        world.news.clear();
+        world.outbox.removed.clear();
+        true
+    }
+}
+
+/// The world before the first turn, read by nobody.
+pub(crate) fn staged(plan: &Plan) -> World {
+    let mut world = stage::set(plan);
+    world.settle(plan, CONTROLLER);
+    world
+}

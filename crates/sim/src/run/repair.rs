@@ -1,0 +1,59 @@
+//! The failures that last at the end of a run, and what would end them.
+
+use crate::run::Run;
+use crate::schedule::Action;
+use crate::world::process::Phase;
+use highwater_protocol::NodeId;
+use highwater_protocol::metadata::PartitionRegistration;
+
+impl Run {
+    /// The actions that would end every failure that lasts now: they start and resume processes,
+    /// and heal links.
+    pub fn repairs(&self) -> Vec<Action> {
+        let servers = self.plan.brokers().chain(self.plan.controllers());
+        let repair = |index: usize| {
+            let (machine, node) = (&self.world.machines[index], self.plan.nodes[index]);
+            match machine.phase {
+                Phase::Down => Some(Action::Start(node)),
+                _ => machine.paused.then_some(Action::Resume(node)),
+            }
+        };
+        let links = (!self.world.network.is_usual()).then_some(Action::HealAll);
+        servers.filter_map(repair).chain(links).collect()
+    }
+
+    /// Whether a failure still affects a partition: it has no leader, or a member of its ISR has
+    /// failed or is cut off from the leader.
+    pub fn has_failing_partition(&self) -> bool {
+        self.partitions().any(|now| now.leader.is_none() || self.has_failed_member(now))
+    }
+
+    /// Whether the cluster is still going to react to a failure without anybody's help.
+    pub fn is_reacting(&self) -> bool {
+        let world = &self.world;
+        let is_changing = |index: usize| {
+            let machine = &world.machines[index];
+            !machine.paused && matches!(machine.phase, Phase::Starting | Phase::Stopping)
+        };
+        let is_up =
+            |index: &usize| world.machines[*index].is_up() && !world.machines[*index].paused;
+        let controllers = self.plan.controllers();
+        let has_majority = 2 * controllers.clone().filter(is_up).count() > controllers.count();
+        let can_change =
+            |now: &PartitionRegistration| now.leader.is_some() && self.has_failed_member(now);
+        self.plan.controllers().any(is_changing)
+            || has_majority
+                && (self.plan.brokers().any(is_changing) || self.partitions().any(can_change))
+    }
+
+    fn has_failed_member(&self, partition: &PartitionRegistration) -> bool {
+        let (plan, world) = (&self.plan, &self.world);
+        let has_failed = |member: &NodeId| {
+            let is_broker = world.broker_machine(plan, *member).is_some();
+            let is_cut_off = |leader| world.is_cut_between(plan, leader, *member);
+            is_broker && world.healthy_broker(plan, *member).is_none()
+                || partition.leader.is_some_and(is_cut_off)
+        };
+        partition.isr.iter().any(has_failed)
+    }
+}

@@ -1,0 +1,117 @@
+//! Whether a cluster has settled, so that a run can end early.
+
+use crate::pause::pause;
+use crate::run::Run;
+use crate::world::World;
+use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::process::{Machine, Phase};
+use highwater_protocol::broker::Pace;
+use highwater_protocol::log::UnifiedLog;
+use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::{Micros, Node, NodeId, PartitionId, Time};
+
+/// How often a run checks whether it has settled.
+const STEP: Micros = Micros::from_millis(200);
+
+/// A message that is on its way for longer than this is unusual.
+const ON_ITS_WAY: Micros = Micros::from_millis(50);
+
+impl Run {
+    /// Whether only routine is left; see [`Run::settle`].
+    pub fn is_settled(&self) -> bool {
+        self.world.is_settled(&self.plan)
+    }
+
+    /// Whether every leader is running.
+    pub fn has_working_leaders(&self) -> bool {
+        let works = |leader: NodeId| {
+            let machine = self.plan.machine(leader);
+            machine.is_some_and(|machine| self.world.machines[machine].phase == Phase::Running)
+        };
+        self.partitions().filter_map(|partition| partition.leader).all(works)
+    }
+
+    /// Runs on until the cluster has settled, at most to the end of the schedule. It has settled
+    /// when no action is left, every fault is over or handled by the controller, and every running
+    /// replica is in the ISR with all records. After that, no record is lost. But counts and times
+    /// are not those at the end of the schedule. It pauses after each step.
+    pub async fn settle(&mut self) {
+        while !self.is_cut_short() && self.now() < self.schedule().end {
+            if self.is_settled() {
+                return self.end(self.now());
+            }
+            self.advance_to(self.now() + STEP, u32::MAX);
+            pause().await;
+        }
+        self.finish();
+    }
+}
+
+impl World {
+    /// See [`Run::settle`].
+    pub(crate) fn is_settled(&self, plan: &Plan) -> bool {
+        let is_usual = |machine: &Machine| {
+            let at_pace = match &machine.node {
+                Some(Node::Broker(broker)) => broker.is_at_usual_pace(),
+                _ => machine.pace == Pace::default(),
+            };
+            !machine.paused && at_pace && machine.next_start.is_none()
+        };
+        let soon = self.now + ON_ITS_WAY;
+        plan.action_due(self.next_action) == Time::NEVER
+            && self.rolling.is_empty()
+            && self.held.is_empty()
+            && self.queue.entries().all(|entry| entry.time <= soon)
+            && self.network.is_usual()
+            && self.machines.iter().all(is_usual)
+            && plan.controllers().all(|machine| self.machines[machine].phase == Phase::Running)
+            && (self.zookeeper().is_some() || self.active_controller().is_some())
+            && plan.brokers().all(|machine| self.is_broker_settled(plan, machine))
+            && self.metadata().partitions.iter().enumerate().all(|(id, registration)| {
+                let id = PartitionId(id as u16);
+                registration.as_ref().is_none_or(|now| self.is_partition_settled(plan, id, now))
+            })
+    }
+
+    /// It is running, or it is down and the controller knows.
+    fn is_broker_settled(&self, plan: &Plan, machine: usize) -> bool {
+        let is_active = self.metadata().is_active(plan.nodes[machine]);
+        match self.machines[machine].phase {
+            Phase::Running => is_active,
+            Phase::Down => !is_active,
+            Phase::Starting | Phase::Stopping => false,
+        }
+    }
+
+    fn is_partition_settled(
+        &self,
+        plan: &Plan,
+        id: PartitionId,
+        registration: &PartitionRegistration,
+    ) -> bool {
+        let PartitionRegistration { leader: Some(leader), replicas, isr, .. } = registration else {
+            return false;
+        };
+        let machine = |broker: &NodeId| &self.machines[plan.machine(*broker).unwrap_or(CONTROLLER)];
+        let end = |broker: &NodeId| machine(broker).log(id).map(UnifiedLog::log_end_offset);
+        let leads = |broker: &NodeId| machine(broker).partition(id).is_some_and(|p| p.is_leader());
+        let knows = |broker: &NodeId| {
+            let own = machine(broker).partition(id);
+            own.is_some_and(|own| own.partition_epoch == registration.partition_epoch)
+        };
+        let is_moving = || {
+            let config = &plan.schedule.controller_config;
+            let balances = config.auto_leader_rebalance_enable
+                && config.leader_imbalance_check_interval_seconds.0 <= plan.schedule.end.0;
+            balances && replicas.first() != Some(leader)
+        };
+        leads(leader)
+            && registration.adding_replicas.is_empty()
+            && registration.removing_replicas.is_empty()
+            && !is_moving()
+            && replicas.iter().all(|broker| match machine(broker).phase {
+                Phase::Down => !isr.contains(broker),
+                _ => isr.contains(broker) && knows(broker) && end(broker) == end(leader),
+            })
+    }
+}

@@ -1,0 +1,90 @@
+//! Resolves "the controller" in an action to one node of a quorum: the active controller.
+
+use crate::schedule::{ACTIVE_CONTROLLER, Action, Endpoint, LinkSpec};
+use crate::world::World;
+use crate::world::plan::Plan;
+use highwater_protocol::NodeId;
+
+impl World {
+    /// The action with [`ACTIVE_CONTROLLER`] replaced by a node. Remembers the node of each fault,
+    /// so that the action that ends the fault finds it.
+    pub(crate) fn addressed(&mut self, plan: &Plan, action: &Action) -> Action {
+        if *action == Action::HealAll {
+            self.controller_faults.retain(|(ending, _)| !matches!(ending, Action::Heal(_)));
+        }
+        if aimed(action, plan.schedule.controller) == *action {
+            // It can end a fault of the active controller by its node's own name.
+            self.controller_faults.retain(|(ending, node)| aimed(ending, *node) != *action);
+            return action.clone();
+        }
+        let node = match ending(action) {
+            Some(ending) => {
+                let node = self.controller_in_charge(plan);
+                self.controller_faults.push((ending, node));
+                node
+            }
+            None => self.faulted_controller(plan, action),
+        };
+        aimed(action, node)
+    }
+
+    /// The active controller; if there is none, the first one that runs, if any does.
+    fn controller_in_charge(&self, plan: &Plan) -> NodeId {
+        if let Some((_, controller)) = self.active_controller() {
+            return controller.id();
+        }
+        let up = plan.controllers().find(|machine| self.machines[*machine].is_up());
+        up.map_or(plan.schedule.controller, |machine| plan.nodes[machine])
+    }
+
+    /// The controller with the oldest fault that this action can end.
+    fn faulted_controller(&mut self, plan: &Plan, action: &Action) -> NodeId {
+        let can = |node: NodeId| {
+            let machine = plan.server(node);
+            machine.is_some_and(|machine| self.can(plan, machine, &aimed(action, node)))
+        };
+        let found =
+            self.controller_faults.iter().position(|(ending, node)| ending == action && can(*node));
+        match found {
+            Some(index) => self.controller_faults.remove(index).1,
+            None => {
+                let all = plan.controllers().map(|machine| plan.nodes[machine]);
+                all.into_iter().find(|node| can(*node)).unwrap_or(plan.schedule.controller)
+            }
+        }
+    }
+}
+
+/// The action that ends this fault; `None` if the action is not a fault.
+fn ending(action: &Action) -> Option<Action> {
+    match action {
+        Action::Crash(node) | Action::PowerLoss(node) | Action::Stop(node) => {
+            Some(Action::Start(*node))
+        }
+        Action::Pause(node) => Some(Action::Resume(*node)),
+        Action::Cut(link) | Action::Slow(link, _) => Some(Action::Heal(*link)),
+        _ => None,
+    }
+}
+
+/// The action, with `node` in the place of [`ACTIVE_CONTROLLER`].
+pub fn aimed(action: &Action, node: NodeId) -> Action {
+    let of = |named: &NodeId| if *named == ACTIVE_CONTROLLER { node } else { *named };
+    let end = |end: Endpoint| match end {
+        Endpoint::Node(named) => Endpoint::Node(of(&named)),
+        other => other,
+    };
+    let link = |link: &LinkSpec| LinkSpec { from: end(link.from), to: end(link.to), ..*link };
+    match action {
+        Action::Crash(named) => Action::Crash(of(named)),
+        Action::PowerLoss(named) => Action::PowerLoss(of(named)),
+        Action::Stop(named) => Action::Stop(of(named)),
+        Action::Start(named) => Action::Start(of(named)),
+        Action::Pause(named) => Action::Pause(of(named)),
+        Action::Resume(named) => Action::Resume(of(named)),
+        Action::Cut(named) => Action::Cut(link(named)),
+        Action::Heal(named) => Action::Heal(link(named)),
+        Action::Slow(named, latency) => Action::Slow(link(named), *latency),
+        other => other.clone(),
+    }
+}

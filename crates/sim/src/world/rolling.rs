@@ -1,0 +1,93 @@
+//! Rolling restarts: when the next broker's turn has come.
+
+use crate::schedule::{Action, RollWait};
+use crate::world::World;
+use crate::world::plan::Plan;
+use crate::world::process::Phase;
+use highwater_protocol::hint::unlikely;
+use highwater_protocol::{Event, FactId, Micros, NodeId, Order, Time};
+
+/// How often whoever restarts the brokers looks whether the last one is in sync.
+const LOOK: Micros = Micros::from_secs(1);
+
+impl World {
+    /// Restarts a process: it stops in good order, and starts again once it has.
+    pub(crate) fn restart(&mut self, plan: &Plan, at: usize, cause: FactId) {
+        if self.machines[at].is_up() && self.machines[at].phase != Phase::Stopping {
+            self.stop(plan, at, cause);
+        }
+        self.start(plan, at, cause);
+    }
+
+    /// Whether the step that a node has made can let a rolling restart go on: a partition has
+    /// changed, or a process has started or ended.
+    pub(crate) fn may_roll_on(&self) -> bool {
+        let outbox = &self.outbox;
+        let starts = |(_, event): &(FactId, Event)| *event == Event::BrokerRunning;
+        let ends = |order: &Order| matches!(order, Order::Exit(_));
+        unlikely(!self.rolling.is_empty())
+            && (!outbox.changes.is_empty()
+                || outbox.events.iter().any(starts)
+                || outbox.orders.iter().any(ends))
+    }
+
+    /// When the next of the restarts that wait is due, as things are now.
+    pub(crate) fn roll_due(&self, plan: &Plan) -> Time {
+        let due = (0..self.rolling.len()).map(|place| self.due_of(plan, place));
+        due.min().unwrap_or(Time::NEVER)
+    }
+
+    /// Restarts the next broker whose turn has come.
+    pub(crate) fn roll_on(&mut self, plan: &Plan) {
+        let due = |place: &usize| self.due_of(plan, *place) <= self.now;
+        let Some(place) = (0..self.rolling.len()).find(due) else { return };
+        let index = self.rolling.remove(place);
+        self.carry_out_now(plan, index);
+    }
+
+    /// When a restart that waits is due; never as long as that depends on what happens.
+    fn due_of(&self, plan: &Plan, place: usize) -> Time {
+        let (node, after, wait) = step(plan, self.rolling[place]);
+        // A broker that has not had its own turn can't be back from it.
+        let is_first = |earlier: &u32| {
+            let earlier = step(plan, *earlier).0;
+            earlier == node || after.contains(&earlier)
+        };
+        if self.rolling[..place].iter().any(is_first) {
+            return Time::NEVER;
+        }
+        let due = after.iter().map(|node| self.back_at(plan, *node, wait)).max();
+        due.unwrap_or(self.now).max(self.now)
+    }
+
+    /// When a broker that was restarted counts as back.
+    fn back_at(&self, plan: &Plan, node: NodeId, wait: RollWait) -> Time {
+        let Some(machine) = plan.machine(node) else { return self.now };
+        let machine = &self.machines[machine];
+        match (wait, machine.phase) {
+            (_, Phase::Stopping) => Time::NEVER,
+            (RollWait::Fixed(wait), _) => machine.started + wait,
+            (RollWait::InSync, Phase::Running) if self.is_in_sync_everywhere(node) => {
+                Time(self.now.0.next_multiple_of(LOOK.0))
+            }
+            (RollWait::InSync, _) => Time::NEVER,
+        }
+    }
+
+    /// Whether a broker is in the ISR of each partition that it has a replica of.
+    fn is_in_sync_everywhere(&self, node: NodeId) -> bool {
+        self.metadata()
+            .partitions
+            .iter()
+            .flatten()
+            .all(|partition| !partition.replicas.contains(&node) || partition.isr.contains(&node))
+    }
+}
+
+/// A restart of the schedule: which broker, after which others, and what it waits for.
+fn step(plan: &Plan, index: u32) -> (NodeId, &[NodeId], RollWait) {
+    match &plan.schedule.actions[index as usize].action {
+        Action::Restart { node, after, wait } => (*node, after, *wait),
+        _ => unreachable!("only restarts wait for others"),
+    }
+}

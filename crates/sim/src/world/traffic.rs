@@ -1,0 +1,245 @@
+//! Messages on their way: from an outbox onto a link, and from a link to a process.
+
+use crate::world::connections::{Arrival, ConnectionIndex, Direction};
+use crate::world::plan::Plan;
+use crate::world::process::Phase;
+use crate::world::queue::{Entry, Payload, Route};
+use crate::world::{Content, Delivery, Turn, World};
+use highwater_protocol::message::Connection;
+use highwater_protocol::slab::Slot;
+use highwater_protocol::{Command, FactId, Input, Time};
+
+impl World {
+    /// Sends a message of the node at `machine`, and opens the connection if necessary. The message
+    /// keeps its place in the outbox.
+    #[inline(always)]
+    pub(crate) fn send(&mut self, plan: &Plan, machine: usize, slot: Slot) {
+        let World { outbox, connections, machines, .. } = self;
+        // Read in place: copying a message right after it was written is slow.
+        let name = &outbox.messages.get(slot).envelope.connection;
+        let incarnation = machines[machine].incarnation;
+        let way = ends(plan, machine, name).and_then(|(ends, direction)| {
+            let index = match connections.held(ends, name, direction, incarnation) {
+                None if direction == Direction::Server => {
+                    connections.open(ends, *name, incarnation)
+                }
+                held => held?,
+            };
+            Some((index, direction))
+        });
+        match way {
+            Some((index, direction)) => self.dispatch(index, direction, Payload::Message(slot)),
+            // What is said on a connection that is closed goes nowhere.
+            None => drop(self.outbox.messages.remove(slot)),
+        }
+    }
+
+    #[cold]
+    pub(crate) fn close(&mut self, plan: &Plan, machine: usize, cause: FactId, name: &Connection) {
+        let incarnation = self.machines[machine].incarnation;
+        let Some((ends, direction)) = ends(plan, machine, name) else { return };
+        let held = self.connections.held(ends, name, direction, incarnation);
+        let Some(index) = held else { return };
+        if self.connections.close(index, direction) {
+            self.dispatch_close(index, direction, cause);
+        }
+    }
+
+    /// Sends the news on its way that one half of a connection is closed.
+    pub(crate) fn dispatch_close(
+        &mut self,
+        index: ConnectionIndex,
+        direction: Direction,
+        cause: FactId,
+    ) {
+        let delivery = self.deliveries.insert(Delivery { cause, content: Content::Closed });
+        self.dispatch(index, direction, Payload::Delivery(delivery));
+    }
+
+    /// Sends something on its way along a connection.
+    #[inline(always)] // once for messages, which is what a run is made of
+    fn dispatch(&mut self, index: ConnectionIndex, direction: Direction, payload: Payload) {
+        let connection = self.connections.get_mut(index);
+        connection.depart();
+        let (from, to) = connection.ends(direction);
+        let (link, route) = (self.network.link(from, to), Route::along(index, direction, to));
+        let sequence = self.queue.next_sequence();
+        if self.network.is_cut(link, direction) {
+            self.held.push(Entry { time: Time::NEVER, sequence, payload, route });
+            return;
+        }
+        let messages = &self.outbox.messages;
+        let bytes = || match payload {
+            Payload::Message(slot) => messages.get(slot).envelope.message.payload_bytes(),
+            Payload::Delivery(_) => 0,
+        };
+        let arrival = self.network.arrival(link, self.now, bytes);
+        let time = connection.keep_order(direction, arrival);
+        self.queue.push(Entry { time, sequence, payload, route });
+    }
+
+    /// Hands something to a process from outside the cluster, at `time`.
+    pub(crate) fn hand(&mut self, machine: usize, time: Time, cause: FactId, content: Content) {
+        let sequence = self.queue.next_sequence();
+        let payload = Payload::Delivery(self.deliveries.insert(Delivery { cause, content }));
+        self.queue.push(Entry { time, sequence, payload, route: Route::outside(machine) });
+    }
+
+    pub(crate) fn discard(&mut self, entry: Entry) {
+        match entry.payload {
+            Payload::Message(slot) => drop(self.outbox.messages.remove(slot)),
+            Payload::Delivery(slot) => drop(self.deliveries.remove(slot)),
+        }
+        if let Some((index, _)) = entry.route.connection() {
+            self.connections.landed(index);
+        }
+    }
+
+    /// What waited at links that are cut no more sets off, in the order of sending.
+    pub(crate) fn release_held(&mut self) {
+        for entry in std::mem::take(&mut self.held) {
+            let Some((index, direction)) = entry.route.connection() else {
+                unreachable!("what comes from outside crosses no link")
+            };
+            let connection = self.connections.get_mut(index);
+            let (from, to) = connection.ends(direction);
+            let link = self.network.link(from, to);
+            if self.network.is_cut(link, direction) {
+                self.held.push(entry);
+                continue;
+            }
+            let arrival = self.network.arrival(link, self.now, || 0);
+            let time = connection.keep_order(direction, arrival);
+            self.queue.push(Entry { time, ..entry });
+        }
+    }
+
+    #[inline(always)]
+    pub(crate) fn arrive(&mut self, plan: &Plan) -> Turn {
+        let Some(entry) = self.queue.pop() else { unreachable!("something is due") };
+        let (index, direction) = match (entry.route.connection(), entry.payload) {
+            (Some(connection), _) => connection,
+            (None, Payload::Delivery(slot)) => return self.arrive_from_outside(plan, entry, slot),
+            (None, Payload::Message(_)) => unreachable!("messages travel on connections"),
+        };
+        let connection = self.connections.get(index);
+        let (from, to) = (connection.ends(direction).0, entry.route.machine());
+        if self.network.is_cut(self.network.link(from, to), direction) {
+            let at = self.held.partition_point(|earlier| earlier.sequence < entry.sequence);
+            self.held.insert(at, Entry { time: Time::NEVER, ..entry });
+            return Turn::Quiet;
+        }
+        let machine = &self.machines[to];
+        if machine.paused || !connection.is_open(direction, machine.incarnation) {
+            return self.arrive_unexpected(entry, index, direction);
+        }
+        match entry.payload {
+            Payload::Message(slot) => self.deliver(to, index, slot),
+            Payload::Delivery(slot) => self.arrive_closed(to, index, direction, slot),
+        }
+    }
+
+    #[inline(always)]
+    fn deliver(&mut self, machine: usize, index: ConnectionIndex, slot: Slot) -> Turn {
+        self.connections.landed(index);
+        let World { outbox, delivered, machines, now, .. } = self;
+        outbox.messages.swap_out(slot, delivered);
+        let Some(message) = &**delivered else { unreachable!("the slot was in use") };
+        outbox.begin(*now, message.cause);
+        let timeout = machines[machine].step(&Input::Message(&message.envelope), outbox);
+        **delivered = None;
+        self.stepped(machine, timeout)
+    }
+
+    /// The news arrives that the other half of a connection is closed.
+    #[cold]
+    fn arrive_closed(
+        &mut self,
+        machine: usize,
+        index: ConnectionIndex,
+        direction: Direction,
+        slot: Slot,
+    ) -> Turn {
+        let Delivery { cause, .. } = self.deliveries.remove(slot);
+        let host = self.machines[machine].host();
+        let arrival = self.connections.close_arrives(index, direction, host);
+        let name = self.connections.get(index).name;
+        self.connections.landed(index);
+        match arrival {
+            Arrival::Deliver => self.step(machine, cause, &Input::Disconnected(name)),
+            Arrival::Drop | Arrival::Reset => Turn::Quiet,
+        }
+    }
+
+    /// Something arrives at a process that is paused, gone, or does not know the connection yet.
+    #[cold]
+    fn arrive_unexpected(
+        &mut self,
+        entry: Entry,
+        index: ConnectionIndex,
+        direction: Direction,
+    ) -> Turn {
+        let to = entry.route.machine();
+        let host = self.machines[to].host();
+        let arrival = match entry.payload {
+            Payload::Delivery(_) => Arrival::Deliver,
+            Payload::Message(_) => self.connections.message_arrives(index, direction, host),
+        };
+        match (arrival, entry.payload) {
+            (Arrival::Deliver, _) if self.machines[to].paused => {
+                self.machines[to].waiting.push_back(entry);
+                return Turn::Quiet;
+            }
+            (Arrival::Deliver, Payload::Message(slot)) => return self.deliver(to, index, slot),
+            (Arrival::Deliver, Payload::Delivery(slot)) => {
+                return self.arrive_closed(to, index, direction, slot);
+            }
+            (Arrival::Reset, Payload::Message(slot)) => {
+                let cause = self.outbox.messages.get(slot).cause;
+                self.dispatch_close(index, direction.back(), cause);
+            }
+            (Arrival::Reset | Arrival::Drop, _) => {}
+        }
+        self.discard(entry);
+        Turn::Quiet
+    }
+
+    #[cold]
+    fn arrive_from_outside(&mut self, plan: &Plan, entry: Entry, slot: Slot) -> Turn {
+        let at = entry.route.machine();
+        let machine = &mut self.machines[at];
+        if machine.paused {
+            machine.waiting.push_back(entry);
+            return Turn::Quiet;
+        }
+        let Delivery { cause, content } = self.deliveries.remove(slot);
+        match content {
+            Content::Start { incarnation } => {
+                if !machine.is_up() || machine.incarnation != incarnation {
+                    return Turn::Quiet;
+                }
+                self.wake(plan, at);
+                self.step(at, cause, &Input::Start)
+            }
+            // The process that it was meant for is gone, and another one there.
+            Content::Command(Command::Shutdown) if machine.phase != Phase::Stopping => Turn::Quiet,
+            Content::Command(command) if machine.node.is_some() => {
+                self.step(at, cause, &Input::Command(command))
+            }
+            // Asked to stop before its first move, a process ends at once.
+            Content::Command(Command::Shutdown) => {
+                self.exit(plan, at, cause);
+                Turn::Quiet
+            }
+            Content::Command(_) => Turn::Quiet,
+            Content::Closed => unreachable!("connections are closed along connections"),
+        }
+    }
+}
+
+/// Client and server of a connection, and the direction in which `machine` sends on it.
+fn ends(plan: &Plan, machine: usize, name: &Connection) -> Option<((usize, usize), Direction)> {
+    let ends = (plan.machine(name.client)?, plan.machine(name.server)?);
+    debug_assert!(ends.0 == machine || ends.1 == machine, "a node uses connections of its own");
+    Some((ends, if ends.0 == machine { Direction::Server } else { Direction::Client }))
+}
