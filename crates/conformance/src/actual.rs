@@ -1,7 +1,7 @@
 //! What the simulator made of a scenario, in the shape of a recording.
 
 use crate::case::{Case, Result, StepAction};
-use crate::schedule::Plan;
+use crate::schedule::CasePlan;
 use crate::{read_back, stream};
 use highwater_protocol::metadata::{MetadataImage, PartitionRegistration};
 use highwater_protocol::{ChangeCause, Event, LeaderRecoveryState, NodeId, PartitionId, Time};
@@ -31,7 +31,7 @@ pub fn play(case: &Case, seed: u64) -> Result<Actual> {
 /// # Errors
 /// If the scenario asks for something that the model does not know.
 pub fn play_schedule(case: &Case, seed: u64, change: impl FnOnce(&mut Schedule)) -> Result<Actual> {
-    let mut plan = Plan::new(&case.scenario, seed)?;
+    let mut plan = CasePlan::new(&case.scenario, seed)?;
     change(&mut plan.schedule);
     let mut run = Run::recording(plan.schedule.clone(), Recording::Everything);
     run.finish();
@@ -58,7 +58,7 @@ fn ids(nodes: &[NodeId]) -> Vec<u16> {
     nodes.iter().map(|node| node.0).collect()
 }
 
-fn name_of(plan: &Plan, registration: &PartitionRegistration) -> String {
+fn name_of(plan: &CasePlan, registration: &PartitionRegistration) -> String {
     format!(
         "{}-{}",
         highwater_scenario::Names::new(&plan.schedule).topic(registration.topic),
@@ -66,11 +66,11 @@ fn name_of(plan: &Plan, registration: &PartitionRegistration) -> String {
     )
 }
 
-fn partition_name(plan: &Plan, image: &MetadataImage, partition: PartitionId) -> String {
+fn partition_name(plan: &CasePlan, image: &MetadataImage, partition: PartitionId) -> String {
     image.partition(partition).map_or("?".into(), |registration| name_of(plan, registration))
 }
 
-fn registration_value(plan: &Plan, registration: &PartitionRegistration) -> Value {
+fn registration_value(plan: &CasePlan, registration: &PartitionRegistration) -> Value {
     json!({
         "partition": name_of(plan, registration),
         "leader": registration.leader.map_or(-1, |leader| i32::from(leader.0)),
@@ -89,7 +89,7 @@ fn registration_value(plan: &Plan, registration: &PartitionRegistration) -> Valu
     })
 }
 
-fn metadata_events(run: &Run, plan: &Plan, case: &Case) -> Vec<(Time, Value)> {
+fn metadata_events(run: &Run, plan: &CasePlan, case: &Case) -> Vec<(Time, Value)> {
     let mut changes: Vec<_> = run.history().partitions.iter().flat_map(|p| &p.changes).collect();
     changes.sort_by_key(|(_, fact, _)| *fact);
     let mut changes = changes.into_iter();
@@ -148,7 +148,7 @@ fn change(all: &mut BTreeMap<NodeId, Value>, broker: NodeId, key: &str, on: bool
 }
 
 /// The settings that the steps change and that were not refused, in order.
-fn settings(run: &Run, plan: &Plan, case: &Case) -> Vec<Value> {
+fn settings(run: &Run, plan: &CasePlan, case: &Case) -> Vec<Value> {
     let mut settings = Vec::new();
     for (step, answers) in read_back::admin_answers(run, plan) {
         let StepAction::AlterTopicConfig { topic, config } = &case.scenario.steps[step].action
@@ -168,13 +168,13 @@ fn settings(run: &Run, plan: &Plan, case: &Case) -> Vec<Value> {
     settings
 }
 
-fn snapshots(run: &Run, plan: &Plan) -> Vec<Value> {
+fn snapshots(run: &Run, plan: &CasePlan) -> Vec<Value> {
     let before = |time: Time| run.view_at(Time(time.0 - 1)).expect("within the run");
     let views = plan.step_times.iter().map(|time| before(*time));
     views.enumerate().map(|(step, view)| snapshot(plan, step, &view)).collect()
 }
 
-fn snapshot(plan: &Plan, step: usize, view: &ClusterView) -> Value {
+fn snapshot(plan: &CasePlan, step: usize, view: &ClusterView) -> Value {
     let with = |wanted: &dyn Fn(Process) -> bool| -> Vec<u16> {
         let brokers = view.brokers.iter().filter(|broker| wanted(broker.process));
         brokers.map(|broker| broker.broker.0).collect()
@@ -214,7 +214,7 @@ fn snapshot(plan: &Plan, step: usize, view: &ClusterView) -> Value {
     })
 }
 
-fn truncations(run: &Run, plan: &Plan, image: &MetadataImage) -> Vec<Value> {
+fn truncations(run: &Run, plan: &CasePlan, image: &MetadataImage) -> Vec<Value> {
     let mut truncations = Vec::new();
     for (_, fact) in &run.trace().facts {
         if let TraceEvent::Node(Event::Truncated { partition, to, .. }) = fact.event {
@@ -245,7 +245,7 @@ fn table_place(name: &str) -> (i32, i32) {
     (hash & 15, hash)
 }
 
-fn final_logs(run: &Run, plan: &Plan, view: &ClusterView) -> Vec<Value> {
+fn final_logs(run: &Run, plan: &CasePlan, view: &ClusterView) -> Vec<Value> {
     let mut logs = Vec::new();
     for broker in &view.brokers {
         for replica in &broker.replicas {
@@ -276,7 +276,7 @@ fn final_logs(run: &Run, plan: &Plan, view: &ClusterView) -> Vec<Value> {
     logs.into_iter().map(|(.., log)| log).collect()
 }
 
-fn placements(plan: &Plan, first: usize, image: &MetadataImage) -> Vec<Vec<Vec<u16>>> {
+fn placements(plan: &CasePlan, first: usize, image: &MetadataImage) -> Vec<Vec<Vec<u16>>> {
     let of_topic = |topic: usize| {
         let known = image.partitions.iter().flatten();
         let mut own: Vec<_> = known.filter(|it| usize::from(it.topic.0) == topic).collect();

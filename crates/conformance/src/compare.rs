@@ -10,7 +10,7 @@ use std::path::Path;
 const SETS: [&str; 5] = ["isr", "elr", "last_known_elr", "adding", "removing"];
 
 #[derive(Clone, Debug)]
-pub struct Verdict {
+pub struct CaseVerdict {
     /// The scenario's id, or the folder's name.
     pub id: String,
     /// The title of the case, for people.
@@ -30,9 +30,9 @@ pub struct Difference {
     pub rule: &'static str,
 }
 
-impl Verdict {
+impl CaseVerdict {
     /// A case that cannot be read or played is a failure that says why.
-    pub fn unreadable(folder: &Path, error: &CaseError) -> Verdict {
+    pub fn unreadable(folder: &Path, error: &CaseError) -> CaseVerdict {
         let id = folder.file_name().map_or("?".into(), |name| name.to_string_lossy().into_owned());
         let title = folder.display().to_string();
         let difference = Difference {
@@ -41,7 +41,7 @@ impl Verdict {
             actual: json!(error.to_string()),
             rule: "the format's README",
         };
-        Verdict { id, title, differences: vec![difference], order_differences: Vec::new() }
+        CaseVerdict { id, title, differences: vec![difference], order_differences: Vec::new() }
     }
 
     /// Whether the case could not be read or played.
@@ -54,7 +54,7 @@ impl Verdict {
     }
 }
 
-impl fmt::Display for Verdict {
+impl fmt::Display for CaseVerdict {
     /// One line: whether it passes, or why it can't be replayed.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.differences.first() {
@@ -71,7 +71,7 @@ impl fmt::Display for Verdict {
     }
 }
 
-pub fn compare(case: &Case, actual: &Actual) -> Verdict {
+pub fn compare(case: &Case, actual: &Actual) -> CaseVerdict {
     let mut comparison = Comparison { case, strict: false, differences: Vec::new() };
     comparison.everything(actual);
     let differences = std::mem::take(&mut comparison.differences);
@@ -80,7 +80,7 @@ pub fn compare(case: &Case, actual: &Actual) -> Verdict {
     let order_differences =
         if differences.is_empty() { comparison.differences } else { Vec::new() };
     let (id, title) = (case.id.clone(), case.title.clone());
-    Verdict { id, title, differences, order_differences }
+    CaseVerdict { id, title, differences, order_differences }
 }
 
 struct Comparison<'a> {

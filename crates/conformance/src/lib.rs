@@ -8,6 +8,7 @@
 mod actual;
 mod case;
 mod compare;
+mod deprecated;
 mod outcome;
 mod reach;
 mod read_back;
@@ -18,24 +19,25 @@ mod stream;
 
 pub use actual::{Actual, play, play_schedule};
 pub use case::{Case, CaseError};
-pub use compare::{Difference, Verdict, compare};
+pub use compare::{CaseVerdict, Difference, compare};
+pub use deprecated::*;
 pub use outcome::Outcome;
 pub use report::side_by_side;
 
 use std::path::Path;
 
 /// Reads the case in `folder`, plays it with `seed`, and compares.
-pub fn check(folder: &Path, seed: u64) -> Verdict {
+pub fn check(folder: &Path, seed: u64) -> CaseVerdict {
     match Case::read(folder) {
         Ok(case) => check_case(folder, &case, seed),
-        Err(error) => Verdict::unreadable(folder, &error),
+        Err(error) => CaseVerdict::unreadable(folder, &error),
     }
 }
 
-fn check_case(folder: &Path, case: &Case, seed: u64) -> Verdict {
+fn check_case(folder: &Path, case: &Case, seed: u64) -> CaseVerdict {
     match play(case, seed) {
         Ok(actual) => compare(case, &actual),
-        Err(error) => Verdict::unreadable(folder, &error),
+        Err(error) => CaseVerdict::unreadable(folder, &error),
     }
 }
 
@@ -52,7 +54,7 @@ pub const SEEDS_MAX: u64 = 32;
 pub fn check_seeds(folder: &Path, strict: bool) -> Outcome {
     let case = match Case::read(folder) {
         Ok(case) => case,
-        Err(error) => return Outcome::of(1, Verdict::unreadable(folder, &error)),
+        Err(error) => return Outcome::of(1, CaseVerdict::unreadable(folder, &error)),
     };
     let played = |seed| check_case(folder, &case, seed);
     let mut outcome = Outcome::of(1, played(1));

@@ -1,6 +1,6 @@
 //! What comparing a case came to over several seeds.
 
-use crate::compare::Verdict;
+use crate::compare::CaseVerdict;
 use std::fmt;
 
 /// With how many seeds the simulator did what was recorded.
@@ -10,17 +10,17 @@ pub struct Outcome {
     pub tried: u64,
     pub passed: Vec<u64>,
     /// Of the first seed that did not agree; of the first one if all did.
-    pub verdict: Verdict,
+    pub verdict: CaseVerdict,
     pub seed: u64,
 }
 
 impl Outcome {
-    pub fn of(seed: u64, verdict: Verdict) -> Outcome {
+    pub fn of(seed: u64, verdict: CaseVerdict) -> Outcome {
         let passed = if verdict.passed() { vec![seed] } else { Vec::new() };
         Outcome { tried: 1, passed, verdict, seed }
     }
 
-    pub(crate) fn add(&mut self, seed: u64, verdict: Verdict) {
+    pub(crate) fn add(&mut self, seed: u64, verdict: CaseVerdict) {
         self.tried += 1;
         if verdict.passed() {
             self.passed.push(seed);

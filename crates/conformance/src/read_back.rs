@@ -1,7 +1,7 @@
 //! Responses that clients got and records that they read, found in the run.
 
 use crate::case::{Scenario, StepAction};
-use crate::schedule::{AdminCall, Plan, Sent};
+use crate::schedule::{AdminCall, CasePlan, Sent};
 use crate::script;
 use highwater_protocol::{Acks, ErrorCode, Event, Micros, NodeId, PartitionId, RecordBatch, Time};
 use highwater_sim::schedule::ProducerSpec;
@@ -38,7 +38,7 @@ pub type RecordAnswer = (u64, Time, ErrorCode, PartitionId);
 
 /// What was answered to the records of each `produce` step, as runs of the same outcome; by the
 /// producer's name, as recordings list them.
-pub fn produce_results(run: &Run, plan: &Plan, scenario: &Scenario) -> Vec<Value> {
+pub fn produce_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut results = Vec::new();
     for (index, ProducerSpec { name, config, .. }) in plan.schedule.producers.iter().enumerate() {
         let node = run.producer_node(index);
@@ -122,12 +122,12 @@ fn offset_of(
 }
 
 /// The name of a record's value: `<producer>-<seq>`.
-pub fn value_name(run: &Run, plan: &Plan, batch: &RecordBatch, offset: i64) -> String {
+pub fn value_name(run: &Run, plan: &CasePlan, batch: &RecordBatch, offset: i64) -> String {
     let name = run.producer_index(batch.producer).map_or("?", |i| &plan.schedule.producers[i].name);
     format!("{name}-{}", batch.first_value + (offset - batch.base_offset) as u64)
 }
 
-pub fn consume_results(run: &Run, plan: &Plan, scenario: &Scenario) -> Vec<Value> {
+pub fn consume_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut results = Vec::new();
     for (step, action) in scenario.steps.iter().enumerate() {
         let StepAction::Consume(reading) = &action.action else { continue };
@@ -160,7 +160,7 @@ pub fn consume_results(run: &Run, plan: &Plan, scenario: &Scenario) -> Vec<Value
 
 fn values(
     run: &Run,
-    plan: &Plan,
+    plan: &CasePlan,
     time: Time,
     partition: PartitionId,
     offsets: std::ops::Range<i64>,
@@ -179,7 +179,7 @@ fn values(
 }
 
 /// What the administrator was answered to the requests of each step, in the order of sending.
-pub fn admin_answers(run: &Run, plan: &Plan) -> Vec<(usize, Vec<String>)> {
+pub fn admin_answers(run: &Run, plan: &CasePlan) -> Vec<(usize, Vec<String>)> {
     let mut answers = events(run, run.admin_node()).filter_map(|(_, event)| match event {
         Event::AdminAnswered { error } => Some(exception(error)),
         _ => None,
@@ -194,7 +194,7 @@ pub fn admin_answers(run: &Run, plan: &Plan) -> Vec<(usize, Vec<String>)> {
     steps.into_iter().zip(calls.into_iter().map(answers_to)).collect()
 }
 
-pub fn admin_results(run: &Run, plan: &Plan, scenario: &Scenario) -> Vec<Value> {
+pub fn admin_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut answers = admin_answers(run, plan);
     answers.sort_by_key(|(step, _)| *step);
     let result = |(step, answers): (usize, Vec<String>)| {

@@ -14,7 +14,7 @@ const CLIENT: u16 = 0;
 
 /// A schedule and where things of the scenario are in it.
 #[derive(Clone, Debug)]
-pub struct Plan {
+pub struct CasePlan {
     pub schedule: Schedule,
     pub step_times: Vec<Time>,
     pub admin_calls: Vec<AdminCall>,
@@ -38,8 +38,8 @@ pub enum Sent {
 /// An action, and the step that it belongs to.
 type Doing = (Option<usize>, TimedAction);
 
-impl Plan {
-    pub fn new(scenario: &Scenario, seed: u64) -> Result<Plan> {
+impl CasePlan {
+    pub fn new(scenario: &Scenario, seed: u64) -> Result<CasePlan> {
         if let Some(broker) = scenario.recorder.start_later.first() {
             let text = "is started by a step; in the model all are there from the start";
             return Err(CaseError(format!("broker {broker} {text}")));
@@ -62,7 +62,7 @@ impl Plan {
         }
         let session = schedule.controller_config.broker_session_timeout_ms;
         let reach = Reachability::new(scenario, &step_times, script::STARTUP, session);
-        let mut plan = Plan { schedule, step_times, admin_calls: Vec::new() };
+        let mut plan = CasePlan { schedule, step_times, admin_calls: Vec::new() };
         for (index, step) in scenario.steps.iter().enumerate() {
             let at = plan.step_times[index];
             let error = |CaseError(text)| CaseError(format!("step {index}: {text}"));

@@ -2,14 +2,14 @@
 
 use crate::compare::entries;
 use crate::read_back::{exception, producer_answers};
-use crate::schedule::Plan;
+use crate::schedule::CasePlan;
 use highwater_sim::Run;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// What holds of all records that were sent. As in recordings, what is said of "the log" is said of
 /// the longest of all, the first in the list if there are several.
-pub fn facts(run: &Run, plan: &Plan, logs: &[Value]) -> Value {
+pub fn facts(run: &Run, plan: &CasePlan, logs: &[Value]) -> Value {
     let mut errors = BTreeSet::new();
     let mut acked = Vec::new();
     let mut sent = 0;

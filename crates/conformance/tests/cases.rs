@@ -1,7 +1,7 @@
 //! Every recorded case, over several seeds: network jitter and the phases of periodic tasks vary,
 //! what a real cluster did does not.
 
-use highwater_conformance::{Verdict, check_seeds};
+use highwater_conformance::{CaseVerdict, check_seeds};
 use std::path::Path;
 
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=5;
@@ -9,7 +9,7 @@ const SEEDS: std::ops::RangeInclusive<u64> = 1..=5;
 #[test]
 fn the_simulator_agrees_with_recorded_clusters() {
     let differing = without_chance(differing(SEEDS), *SEEDS.end());
-    let line = |verdict: &Verdict| format!("{}: {:?}", verdict.id, verdict.differences.first());
+    let line = |verdict: &CaseVerdict| format!("{}: {:?}", verdict.id, verdict.differences.first());
     let lines: Vec<String> = differing.iter().map(line).collect();
     assert!(lines.is_empty(), "{} differ:\n{}", lines.len(), lines.join("\n"));
 }
@@ -46,7 +46,7 @@ const CHANCE_OF_STARTS: Chance =
     ("l1-disk-loss-follower", 60, "a start may outlast the wait of a directory's report (R8.11)");
 
 /// What differs in more seeds than chance explains.
-fn without_chance(differing: Vec<Verdict>, seeds: u64) -> Vec<Verdict> {
+fn without_chance(differing: Vec<CaseVerdict>, seeds: u64) -> Vec<CaseVerdict> {
     let mut chance = CHANCE.to_vec();
     if seeds > 8 {
         chance.push(CHANCE_OF_STARTS);
@@ -91,7 +91,7 @@ fn the_simulator_agrees_with_recorded_clusters_for_many_seeds() {
     assert!(differing.is_empty(), "{} differ: {differing:#?}", differing.len());
 }
 
-fn differing(seeds: std::ops::RangeInclusive<u64>) -> Vec<Verdict> {
+fn differing(seeds: std::ops::RangeInclusive<u64>) -> Vec<CaseVerdict> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("cases");
     let cases = highwater_conformance::cases_in(&folder).expect("the recorded cases");
     assert!(cases.len() >= 41, "{} cases, some are missing", cases.len());

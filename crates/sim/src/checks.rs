@@ -22,7 +22,7 @@ mod touched;
 pub use guarantees::{GUARANTEES, is_guaranteed, name};
 
 use crate::recording::recorder::is_routine;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::{Turn, World};
 use context::{CheckContext, Scene};
 use core::hint::cold_path;
@@ -71,7 +71,7 @@ const INSPECTION_INTERVAL: u64 = 200;
 
 impl Checks {
     /// Checks the guarantees of these rules, from this state of the world on.
-    pub(crate) fn new(guaranteed: Features, plan: &Plan, world: &World) -> Checks {
+    pub(crate) fn new(guaranteed: Features, layout: &Layout, world: &World) -> Checks {
         let mut checks = Checks {
             context: CheckContext::new(guaranteed),
             registrations: Default::default(),
@@ -86,14 +86,14 @@ impl Checks {
             ended: None,
             turns: 0,
         };
-        let node = plan.schedule.controller;
+        let node = layout.schedule.controller;
         for (id, registration) in world.metadata().partitions.iter().enumerate() {
             let Some(registration) = registration.clone() else { continue };
             let (partition, cause) = (PartitionId(id as u16), ChangeCause::TopicCreated);
             let change = PartitionChange { partition, cause, registration };
-            checks.context.preconditions.read_change(plan, world, &change);
+            checks.context.preconditions.read_change(layout, world, &change);
             checks.logs.read_change(&change);
-            let scene = &mut Scene { plan, world, node, context: &mut checks.context };
+            let scene = &mut Scene { layout, world, node, context: &mut checks.context };
             checks.registrations.read_change(scene, &change);
             checks.proposals.read_change(scene, &change);
         }
@@ -107,44 +107,44 @@ impl Checks {
 
     /// Whether a guarantee was not checked to the end: after some event it no longer applied, or
     /// could no longer be judged. That of the controllers' quorum needs one.
-    pub(crate) fn is_suspended(&self, plan: &Plan, world: &World, id: &str) -> bool {
+    pub(crate) fn is_suspended(&self, layout: &Layout, world: &World, id: &str) -> bool {
         if id == "I25" {
-            return plan.schedule.voters.is_empty();
+            return layout.schedule.voters.is_empty();
         }
         let mut partitions = (0..world.metadata().partitions.len() as u16).map(PartitionId);
         partitions
-            .any(|partition| !self.context.preconditions.is_judged(plan, world, id, partition))
+            .any(|partition| !self.context.preconditions.is_judged(layout, world, id, partition))
     }
 
     /// Reads a turn before the world carries out what it wants done.
     #[inline]
-    pub(crate) fn read_turn(&mut self, plan: &Plan, world: &World, turn: Turn) {
+    pub(crate) fn read_turn(&mut self, layout: &Layout, world: &World, turn: Turn) {
         self.turns += 1;
         if let Some(machine) = self.ended.take() {
-            self.read_disk(plan, world, machine);
+            self.read_disk(layout, world, machine);
         }
         // First what the step told: the world shows its doing already.
         if let Turn::Stepped(machine) = turn {
-            self.read_step(plan, world, machine);
+            self.read_step(layout, world, machine);
         }
         if !world.news.is_empty() {
-            self.read_news(plan, world);
+            self.read_news(layout, world);
         }
         if self.turns.is_multiple_of(INSPECTION_INTERVAL) || turn == Turn::Quiet {
-            self.inspect(plan, world);
+            self.inspect(layout, world);
         }
     }
 
     #[inline(never)]
-    fn read_step(&mut self, plan: &Plan, world: &World, machine: usize) {
-        let (node, outbox) = (plan.nodes[machine], &world.outbox);
+    fn read_step(&mut self, layout: &Layout, world: &World, machine: usize) {
+        let (node, outbox) = (layout.nodes[machine], &world.outbox);
         if outbox.settings_read {
             self.proposals.informed(node);
         }
         if outbox.events.iter().any(|(_, event)| !is_routine(event)) {
-            self.read_losses(plan, world, machine);
+            self.read_losses(layout, world, machine);
         }
-        let scene = &mut Scene { plan, world, node, context: &mut self.context };
+        let scene = &mut Scene { layout, world, node, context: &mut self.context };
         let (own, mut changes) = (&world.machines[machine], outbox.changes.iter());
         for (_, event) in &outbox.events {
             let touched = match *event {
@@ -188,7 +188,7 @@ impl Checks {
         for order in &outbox.orders {
             match *order {
                 Order::Send(slot) => {
-                    self.read_message(plan, world, node, &outbox.messages.get(slot).envelope);
+                    self.read_message(layout, world, node, &outbox.messages.get(slot).envelope);
                 }
                 Order::Exit(_) => self.ended = Some(machine),
                 Order::Close(..) => {}
@@ -199,8 +199,8 @@ impl Checks {
     /// Reads what the other checks depend on: where nothing is guaranteed any more, and which
     /// records logs have lost.
     #[cold]
-    fn read_losses(&mut self, plan: &Plan, world: &World, machine: usize) {
-        let node = plan.nodes[machine];
+    fn read_losses(&mut self, layout: &Layout, world: &World, machine: usize) {
+        let node = layout.nodes[machine];
         for (_, event) in &world.outbox.events {
             self.context.preconditions.read_event(event);
             self.logs.read_event(node, event);
@@ -216,24 +216,24 @@ impl Checks {
                 }
                 Event::BrokerRunning => self.touch_all(world),
                 Event::ConfigChanged { .. } => {
-                    self.context.preconditions.read_settings(plan, world)
+                    self.context.preconditions.read_settings(layout, world)
                 }
                 _ => {}
             }
         }
         for change in &world.outbox.changes {
-            self.context.preconditions.read_change(plan, world, change);
+            self.context.preconditions.read_change(layout, world, change);
             self.logs.read_change(change);
         }
     }
 
     #[inline(always)]
-    fn read_message(&mut self, plan: &Plan, world: &World, node: NodeId, envelope: &Envelope) {
+    fn read_message(&mut self, layout: &Layout, world: &World, node: NodeId, envelope: &Envelope) {
         let Connection { client, channel, .. } = envelope.connection;
         if channel == Channel::Fetcher {
             return;
         }
-        let scene = &mut Scene { plan, world, node, context: &mut self.context };
+        let scene = &mut Scene { layout, world, node, context: &mut self.context };
         match &envelope.message {
             Message::ProduceResponse(response) => durability::check_answer(scene, client, response),
             Message::FetchResponse(response) if channel == Channel::Client => {
@@ -255,10 +255,10 @@ impl Checks {
 
     /// The world has done something to processes or disks: it may concern any partition.
     #[cold]
-    fn read_news(&mut self, plan: &Plan, world: &World) {
+    fn read_news(&mut self, layout: &Layout, world: &World) {
         for (_, fact) in &world.news {
-            if let Some(machine) = plan.machine(fact.node) {
-                self.read_disk(plan, world, machine);
+            if let Some(machine) = layout.machine(fact.node) {
+                self.read_disk(layout, world, machine);
             }
         }
         self.touch_all(world);
@@ -266,10 +266,10 @@ impl Checks {
 
     /// A disk may have lost something, with its power, its process or for good.
     #[cold]
-    fn read_disk(&mut self, plan: &Plan, world: &World, machine: usize) {
+    fn read_disk(&mut self, layout: &Layout, world: &World, machine: usize) {
         for partition in (0..world.metadata().partitions.len() as u16).map(PartitionId) {
             let end = world.machines[machine].log(partition).map_or(0, UnifiedLog::log_end_offset);
-            self.cut(partition, plan.nodes[machine], end);
+            self.cut(partition, layout.nodes[machine], end);
         }
     }
 
@@ -285,16 +285,16 @@ impl Checks {
 
     /// Looks at what has changed since the last time.
     #[inline(never)]
-    pub(crate) fn inspect(&mut self, plan: &Plan, world: &World) {
-        let (node, metadata) = (plan.schedule.controller, world.metadata());
+    pub(crate) fn inspect(&mut self, layout: &Layout, world: &World) {
+        let (node, metadata) = (layout.schedule.controller, world.metadata());
         let touched = self.context.touched.take();
-        let scene = &mut Scene { plan, world, node, context: &mut self.context };
+        let scene = &mut Scene { layout, world, node, context: &mut self.context };
         if core::mem::replace(&mut self.metadata_offset, metadata.offset) != metadata.offset {
             self.registrations.inspect(scene);
         }
         self.availability.inspect(scene);
         self.proposals.inspect(scene);
-        if !plan.schedule.voters.is_empty() {
+        if !layout.schedule.voters.is_empty() {
             self.quorum.inspect(scene);
         }
         for partition in touched {

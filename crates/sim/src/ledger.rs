@@ -33,7 +33,7 @@ use crate::pause::pause;
 use crate::recording::history::History;
 use crate::recording::trace::Trace;
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::{
     Acks, ErrorCode, FactId, LeaderEpoch, Micros, Node, NodeId, Offset, PartitionId, Time,
 };
@@ -260,7 +260,7 @@ impl ProducerLedger {
 }
 
 struct Sources<'a> {
-    plan: &'a Plan,
+    layout: &'a Layout,
     world: &'a World,
     history: &'a History,
     trace: &'a Trace,
@@ -270,7 +270,7 @@ struct Sources<'a> {
 impl Sources<'_> {
     /// The records of a producer that have no response yet: partition, first value and count.
     fn unanswered(&self, producer: usize) -> Vec<(PartitionId, u64, u32)> {
-        match &self.world.machines[self.plan.producers().start + producer].node {
+        match &self.world.machines[self.layout.producers().start + producer].node {
             Some(Node::Producer(node)) => node.unanswered().collect(),
             _ => Vec::new(),
         }
@@ -280,14 +280,14 @@ impl Sources<'_> {
 impl Ledger {
     /// The fates as things are. Without a history there are none.
     pub(crate) async fn new(
-        plan: &Plan,
+        layout: &Layout,
         world: &World,
         history: &History,
         trace: &Trace,
         notes: &Notes,
     ) -> Ledger {
-        let sources = Sources { plan, world, history, trace, notes };
-        let locations = locations::Locations::of(plan, world, &notes.removals);
+        let sources = Sources { layout, world, history, trace, notes };
+        let locations = locations::Locations::of(layout, world, &notes.removals);
         let builder = run_builder::RunBuilder::new(&sources).await;
         let mut partitions = Availability::of(history, &builder.log_ends).await;
         let mut unavailable = vec![Vec::new(); history.partitions.len()];
@@ -297,7 +297,7 @@ impl Ledger {
             unavailable[index] = merged([&own.no_working_leader[..], &too_few].concat());
         }
         let mut producers = Vec::new();
-        for (index, spec) in plan.schedule.producers.iter().enumerate() {
+        for (index, spec) in layout.schedule.producers.iter().enumerate() {
             let produced = &history.producers[index].produced;
             let responses = pieces::responses(&sources, index, produced).await;
             let total = produced.last().unwrap_or(0).unsigned_abs();

@@ -15,7 +15,7 @@ use crate::recording::recorder::{Recorder, Recording};
 use crate::recording::trace::Trace;
 use crate::replay::snapshots::Snapshots;
 use crate::schedule::{Schedule, TimedAction};
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::stage;
 use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
@@ -56,12 +56,12 @@ pub struct Step<'a> {
 }
 
 /// For runs that nobody reads along.
-fn unread(_: &Plan, _: &World, _: usize) {}
+fn unread(_: &Layout, _: &World, _: usize) {}
 
 /// A run of a schedule, carried out in slices so that a page stays responsive.
 #[derive(Clone, Debug)]
 pub struct Run {
-    pub(crate) plan: Plan,
+    pub(crate) layout: Layout,
     pub(crate) world: World,
     pub(crate) recorder: Recorder,
     pub(crate) snapshots: Option<Snapshots>,
@@ -92,16 +92,16 @@ impl Run {
     /// # Panics
     /// If the schedule is not in order; see [`Schedule`].
     pub fn recording(schedule: Schedule, recording: Recording) -> Run {
-        let plan = Plan::new(schedule);
-        let mut recorder = Recorder::new(&plan, recording);
-        let mut world = stage::set(&plan);
+        let layout = Layout::new(schedule);
+        let mut recorder = Recorder::new(&layout, recording);
+        let mut world = stage::set(&layout);
         // What the controller told when it was made is the first thing to read.
         let staged = Turn::Stepped(CONTROLLER);
-        recorder.read(&plan, &mut world, staged);
+        recorder.read(&layout, &mut world, staged);
         recorder.finish_slice(&world);
         let snapshots = (recording > Recording::Outcome).then(|| Snapshots::new(world.clone()));
         Run {
-            plan,
+            layout,
             world,
             recorder,
             snapshots,
@@ -132,7 +132,7 @@ impl Run {
     /// If the schedule is not in order; see [`Schedule`].
     pub fn checking_for(schedule: Schedule, recording: Recording, guaranteed: Features) -> Run {
         let mut run = Run::recording(schedule, recording);
-        run.checks = Some(Checks::new(guaranteed, &run.plan, &run.world));
+        run.checks = Some(Checks::new(guaranteed, &run.layout, &run.world));
         run
     }
 
@@ -150,13 +150,13 @@ impl Run {
     /// Like [`Run::advance`], and shows each step to `read`: for figures that are not worth
     /// keeping in every run.
     pub fn advance_reading(&mut self, events: u64, mut read: impl FnMut(Step<'_>)) -> Progress {
-        self.advance_with(events, |plan, world, machine| {
-            read(Step { time: world.now, node: plan.nodes[machine], outbox: &world.outbox });
+        self.advance_with(events, |layout, world, machine| {
+            read(Step { time: world.now, node: layout.nodes[machine], outbox: &world.outbox });
         })
     }
 
-    fn advance_with(&mut self, events: u64, read: impl FnMut(&Plan, &World, usize)) -> Progress {
-        let (until, end) = (self.turns.saturating_add(events), self.plan.schedule.end);
+    fn advance_with(&mut self, events: u64, read: impl FnMut(&Layout, &World, usize)) -> Progress {
+        let (until, end) = (self.turns.saturating_add(events), self.layout.schedule.end);
         if self.go_on(until, end, u32::MAX, read) {
             self.end(end);
         }
@@ -167,7 +167,7 @@ impl Run {
     /// Runs on to `time`, or until there were this many further turning points (see [`Course`]).
     /// Returns whether it has reached `time`.
     pub fn advance_to(&mut self, time: Time, turning_points: u32) -> bool {
-        let time = time.min(self.plan.schedule.end);
+        let time = time.min(self.layout.schedule.end);
         let wanted = self.recorder.course.turning_points.saturating_add(turning_points);
         let is_over = self.go_on(u64::MAX, time, wanted, unread);
         if is_over {
@@ -184,7 +184,7 @@ impl Run {
         until: u64,
         end: Time,
         turning_points: u32,
-        mut read: impl FnMut(&Plan, &World, usize),
+        mut read: impl FnMut(&Layout, &World, usize),
     ) -> bool {
         let until = until.min(self.events_max);
         while !self.done && self.turns < until && self.bytes < self.bytes_max {
@@ -193,17 +193,17 @@ impl Run {
                 if self.recorder.course.turning_points >= turning_points {
                     return false;
                 }
-                let turn = self.world.turn(&self.plan, end);
+                let turn = self.world.turn(&self.layout, end);
                 if turn == Turn::Over {
                     return true;
                 }
                 if let Turn::Stepped(machine) = turn {
-                    read(&self.plan, &self.world, machine);
+                    read(&self.layout, &self.world, machine);
                 }
                 if let Some(checks) = &mut self.checks {
-                    checks.read_turn(&self.plan, &self.world, turn);
+                    checks.read_turn(&self.layout, &self.world, turn);
                 }
-                self.recorder.read(&self.plan, &mut self.world, turn);
+                self.recorder.read(&self.layout, &mut self.world, turn);
                 self.turns += 1;
             }
             self.look_after_memory();
@@ -213,7 +213,7 @@ impl Run {
 
     /// The actions of the schedule that have not happened yet.
     pub fn future(&self) -> &[TimedAction] {
-        &self.plan.schedule.actions[self.world.next_action..]
+        &self.layout.schedule.actions[self.world.next_action..]
     }
 
     /// Replaces the actions that have not happened yet. The run is then the same as one of a
@@ -224,12 +224,12 @@ impl Run {
     /// if they are not in order of time, or if they create other topics than before.
     pub fn set_future(&mut self, actions: impl IntoIterator<Item = TimedAction>) {
         let now = self.now();
-        self.plan.set_actions(self.world.next_action, actions);
+        self.layout.set_actions(self.world.next_action, actions);
         let is_to_come = |next: &TimedAction| next.at > now || (next.at == now && self.turns == 0);
         assert!(self.future().first().is_none_or(is_to_come), "the past is over");
-        self.world.expect_action(&self.plan);
+        self.world.expect_action(&self.layout);
         if let Some(snapshots) = &mut self.snapshots {
-            snapshots.worlds_mut().for_each(|world| world.expect_action(&self.plan));
+            snapshots.worlds_mut().for_each(|world| world.expect_action(&self.layout));
         }
         self.visited.take();
     }
@@ -278,7 +278,7 @@ impl Run {
         self.done = true;
         self.world.now = time;
         if let Some(checks) = &mut self.checks {
-            checks.inspect(&self.plan, &self.world);
+            checks.inspect(&self.layout, &self.world);
         }
     }
 
@@ -296,32 +296,32 @@ impl Run {
     }
 
     pub fn schedule(&self) -> &Schedule {
-        &self.plan.schedule
+        &self.layout.schedule
     }
 
     /// The node that a producer is in facts and messages, by its index in the schedule.
     pub fn producer_node(&self, index: usize) -> NodeId {
-        self.plan.producer_node(index)
+        self.layout.producer_node(index)
     }
 
     /// The node that a consumer is in facts and messages, by its index in the schedule.
     pub fn consumer_node(&self, index: usize) -> NodeId {
-        self.plan.nodes[self.plan.consumers().start + index]
+        self.layout.nodes[self.layout.consumers().start + index]
     }
 
     /// The index in the schedule of the producer that is this node.
     pub fn producer_index(&self, node: NodeId) -> Option<usize> {
-        self.plan.producer_index(node)
+        self.layout.producer_index(node)
     }
 
     /// The index in the schedule of the consumer that is this node.
     pub fn consumer_index(&self, node: NodeId) -> Option<usize> {
-        self.plan.consumer_index(node)
+        self.layout.consumer_index(node)
     }
 
     /// The node that carries out the script's administration.
     pub fn admin_node(&self) -> NodeId {
-        self.plan.nodes[self.plan.admin()]
+        self.layout.nodes[self.layout.admin()]
     }
 
     /// The course of events so far.
@@ -344,7 +344,7 @@ impl Run {
 
     /// The sums of the [ledger](Run::ledger). They need no history, and are quicker to get.
     pub fn outcome(&self) -> Outcome {
-        ledger::outcome(&self.plan, &self.world, &self.recorder.answers)
+        ledger::outcome(&self.layout, &self.world, &self.recorder.answers)
     }
 
     /// The fate of every record so far, and how available partitions were; nothing without a
@@ -356,7 +356,7 @@ impl Run {
     /// The same with pauses; see [`crate::pause`].
     pub async fn ledger_in_slices(&self) -> Ledger {
         let Recorder { notes, trace, .. } = &self.recorder;
-        Ledger::new(&self.plan, &self.world, self.history(), trace, notes).await
+        Ledger::new(&self.layout, &self.world, self.history(), trace, notes).await
     }
 
     /// The batches that a truncation, a power loss or an empty disk took from a log, each with the
@@ -382,11 +382,13 @@ impl Run {
     /// Whether a guarantee, such as `I8`, could not be checked to the end. For example, it no
     /// longer applies after an unclean election or the loss of a disk's data.
     pub fn is_suspended(&self, id: &str) -> bool {
-        self.checks.as_ref().is_some_and(|checks| checks.is_suspended(&self.plan, &self.world, id))
+        self.checks
+            .as_ref()
+            .is_some_and(|checks| checks.is_suspended(&self.layout, &self.world, id))
     }
 
     pub fn view(&self) -> ClusterView {
-        self.world.view(&self.plan)
+        self.world.view(&self.layout)
     }
 }
 

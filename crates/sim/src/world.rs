@@ -10,9 +10,9 @@ pub(crate) mod connections;
 mod deadlines;
 mod faults;
 mod health;
+pub(crate) mod layout;
 pub(crate) mod log_dirs;
 pub mod network;
-pub(crate) mod plan;
 pub(crate) mod process;
 pub(crate) mod queue;
 pub mod rng;
@@ -25,8 +25,8 @@ use crate::recording::trace::{Fact, TraceEvent, WorldEvent};
 use crate::schedule::Action;
 use crate::world::connections::Connections;
 use crate::world::deadlines::Deadlines;
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::network::Network;
-use crate::world::plan::{CONTROLLER, Plan};
 use crate::world::process::{Disk, Machine, Phase};
 use crate::world::queue::{Entry, Queue};
 use crate::world::rng::Rng;
@@ -108,7 +108,12 @@ pub(crate) struct World {
 const TURNS_PER_INSTANT_MAX: u32 = 5_000_000;
 
 impl World {
-    pub(crate) fn new(plan: &Plan, machines: Vec<Machine>, network: Network, power: Rng) -> World {
+    pub(crate) fn new(
+        layout: &Layout,
+        machines: Vec<Machine>,
+        network: Network,
+        power: Rng,
+    ) -> World {
         let mut world = World {
             now: Time::ZERO,
             queue: Queue::default(),
@@ -119,16 +124,16 @@ impl World {
             controller_faults: Vec::new(),
             next_action: 0,
             rolling: Vec::new(),
-            action_due: plan.action_due(0),
+            action_due: layout.action_due(0),
             power,
-            turns: vec![0; plan.schedule.producers.len()],
+            turns: vec![0; layout.schedule.producers.len()],
             lossy: BTreeSet::new(),
             outbox: Outbox::default(),
             delivered: Place::default(),
             news: Vec::new(),
             deadlines: Deadlines::new(machines.len()),
             turns_at_now: 0,
-            other_controllers: plan.controllers().count() - 1,
+            other_controllers: layout.controllers().count() - 1,
             machines,
         };
         (0..world.machines.len()).for_each(|machine| world.set_deadline(machine));
@@ -148,20 +153,20 @@ impl World {
 
     /// Takes one turn, if one is due until `end`.
     #[inline(always)]
-    pub(crate) fn turn(&mut self, plan: &Plan, end: Time) -> Turn {
+    pub(crate) fn turn(&mut self, layout: &Layout, end: Time) -> Turn {
         debug_assert!(self.outbox.orders.is_empty() && self.news.is_empty(), "not settled");
         let arrival = self.queue.next_time();
         let (timer, machine) = self.deadlines.earliest();
         let time = arrival.min(timer);
         if unlikely(time >= self.action_due) {
-            return self.act(plan, end);
+            return self.act(layout, end);
         }
         if unlikely(time > end) {
             return Turn::Over;
         }
         self.pass_to(time);
         if arrival == time {
-            self.arrive(plan)
+            self.arrive(layout)
         } else {
             self.step(machine, FactId::NONE, &Input::Timeout)
         }
@@ -170,26 +175,26 @@ impl World {
     /// Carries out the action that is due until `end`: the schedule's next, or a restart that
     /// waited.
     #[cold]
-    fn act(&mut self, plan: &Plan, end: Time) -> Turn {
+    fn act(&mut self, layout: &Layout, end: Time) -> Turn {
         if self.action_due > end || self.action_due == Time::NEVER {
             return Turn::Over;
         }
         self.pass_to(self.action_due);
-        if plan.action_due(self.next_action) == self.now {
-            self.carry_out(plan, self.next_action as u32);
+        if layout.action_due(self.next_action) == self.now {
+            self.carry_out(layout, self.next_action as u32);
             self.next_action += 1;
         } else {
-            self.roll_on(plan);
+            self.roll_on(layout);
         }
-        self.expect_action(plan);
+        self.expect_action(layout);
         Turn::Quiet
     }
 
     /// Updates when the next action is due, after a change of the schedule or of what a rolling
     /// restart waits for.
     #[cold]
-    pub(crate) fn expect_action(&mut self, plan: &Plan) {
-        self.action_due = plan.action_due(self.next_action).min(self.roll_due(plan));
+    pub(crate) fn expect_action(&mut self, layout: &Layout) {
+        self.action_due = layout.action_due(self.next_action).min(self.roll_due(layout));
     }
 
     fn pass_to(&mut self, time: Time) {
@@ -219,7 +224,7 @@ impl World {
 
     /// Carries out what the node that has stepped wants done, and empties the outbox.
     #[inline(always)]
-    pub(crate) fn settle(&mut self, plan: &Plan, machine: usize) {
+    pub(crate) fn settle(&mut self, layout: &Layout, machine: usize) {
         if unlikely(self.machines[machine].phase == Phase::Starting) && self.has_opened() {
             self.machines[machine].phase = Phase::Running;
         }
@@ -230,14 +235,14 @@ impl World {
         for i in 0..self.outbox.orders.len() {
             debug_assert!(self.machines[machine].is_up(), "a process ends last of all");
             match self.outbox.orders[i] {
-                Order::Send(slot) => self.send(plan, machine, slot),
-                Order::Close(connection, cause) => self.close(plan, machine, cause, &connection),
-                Order::Exit(cause) => self.exit(plan, machine, cause),
+                Order::Send(slot) => self.send(layout, machine, slot),
+                Order::Close(connection, cause) => self.close(layout, machine, cause, &connection),
+                Order::Exit(cause) => self.exit(layout, machine, cause),
             }
         }
         self.outbox.orders.clear();
         if may_roll_on {
-            self.expect_action(plan);
+            self.expect_action(layout);
         }
         self.assert_invariants();
     }
@@ -255,28 +260,28 @@ impl World {
 
     /// The process at a machine ends by itself. If a start was waiting for that, it happens now.
     #[cold]
-    pub(crate) fn exit(&mut self, plan: &Plan, machine: usize, cause: FactId) {
+    pub(crate) fn exit(&mut self, layout: &Layout, machine: usize, cause: FactId) {
         let next_start = self.machines[machine].next_start;
-        self.end_process(plan, machine, cause);
+        self.end_process(layout, machine, cause);
         if let Some(start) = next_start {
-            self.start(plan, machine, start);
+            self.start(layout, machine, start);
         }
     }
 
     /// Ends the process at a machine that keeps running.
-    pub(crate) fn end_process(&mut self, plan: &Plan, machine: usize, cause: FactId) {
-        self.end(plan, machine, cause, true);
+    pub(crate) fn end_process(&mut self, layout: &Layout, machine: usize, cause: FactId) {
+        self.end(layout, machine, cause, true);
     }
 
     /// Ends the process at a machine, which has lost power unless it is `powered`.
-    pub(crate) fn end(&mut self, plan: &Plan, machine: usize, cause: FactId, powered: bool) {
+    pub(crate) fn end(&mut self, layout: &Layout, machine: usize, cause: FactId, powered: bool) {
         self.machines[machine].powered = powered;
         self.machines[machine].next_start = None;
         if self.machines[machine].is_up() {
             let held = self.machines[machine].replicas_on_failed_disks();
             self.machines[machine].end_process();
-            let cause = self.emit(plan, machine, cause, WorldEvent::ProcessDown);
-            self.drop_failed(plan, machine, &held, cause);
+            let cause = self.emit(layout, machine, cause, WorldEvent::ProcessDown);
+            self.drop_failed(layout, machine, &held, cause);
             for (index, direction) in self.connections.process_died(machine, powered) {
                 self.dispatch_close(index, direction, cause);
             }
@@ -290,14 +295,14 @@ impl World {
 
     pub(crate) fn emit(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         machine: usize,
         cause: FactId,
         event: WorldEvent,
     ) -> FactId {
         let id = self.outbox.number();
         let event = TraceEvent::World(event);
-        self.news.push((id, Fact { time: self.now, node: plan.nodes[machine], cause, event }));
+        self.news.push((id, Fact { time: self.now, node: layout.nodes[machine], cause, event }));
         id
     }
 

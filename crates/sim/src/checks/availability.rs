@@ -38,7 +38,7 @@ impl Availability {
 
     /// A leader that is not heard of is fenced when its session is over, and replaced (R6.5).
     fn check_leaders(&mut self, scene: &mut Scene, controller: &Controller, works: Time) {
-        let session = scene.plan.schedule.controller_config.broker_session_timeout_ms;
+        let session = scene.layout.schedule.controller_config.broker_session_timeout_ms;
         let detected = |heard: Time| heard.max(works) + session + Micros(session.0 / 8) + SLACK;
         let (image, now) = (scene.world.metadata(), scene.world.now);
         self.heard_until = detected(now);

@@ -4,7 +4,7 @@ use super::preconditions::Preconditions;
 use super::touched::Touched;
 use super::{Violation, is_guaranteed};
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::config::Features;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::partition::Partition;
@@ -33,7 +33,7 @@ impl CheckContext {
 }
 
 pub(super) struct Scene<'a> {
-    pub(super) plan: &'a Plan,
+    pub(super) layout: &'a Layout,
     pub(super) world: &'a World,
     pub(super) node: NodeId,
     pub(super) context: &'a mut CheckContext,
@@ -42,22 +42,22 @@ pub(super) struct Scene<'a> {
 impl<'a> Scene<'a> {
     /// A broker's log of a partition, up or down.
     pub(super) fn log(&self, broker: NodeId, partition: PartitionId) -> Option<&'a UnifiedLog> {
-        self.world.machines[self.plan.machine(broker)?].log(partition)
+        self.world.machines[self.layout.machine(broker)?].log(partition)
     }
 
     /// A partition as a broker that runs holds it.
     pub(super) fn hosted(&self, broker: NodeId, partition: PartitionId) -> Option<&'a Partition> {
-        self.world.machines[self.plan.machine(broker)?].partition(partition)
+        self.world.machines[self.layout.machine(broker)?].partition(partition)
     }
 
     pub(super) fn is_lossy(&self, broker: NodeId) -> bool {
-        self.plan.machine(broker).is_none_or(|machine| self.world.lossy.contains(&machine))
+        self.layout.machine(broker).is_none_or(|machine| self.world.lossy.contains(&machine))
     }
 
     /// Whether the controller has a broker as leader that has lost data and serves nobody: it is
     /// down, or its new process waits for the old one's session to end (I9).
     pub(super) fn has_lost_leader(&self, leader: NodeId, partition: PartitionId) -> bool {
-        let machine = self.plan.machine(leader).map(|machine| &self.world.machines[machine]);
+        let machine = self.layout.machine(leader).map(|machine| &self.world.machines[machine]);
         let listens = machine.and_then(|p| p.node.as_ref()).is_some_and(Node::is_listening);
         let leads = self.hosted(leader, partition).is_some_and(Partition::is_leader);
         self.is_lossy(leader) && !(listens && leads)
@@ -66,7 +66,7 @@ impl<'a> Scene<'a> {
     /// Whether what is committed there must still be there: no leader was elected uncleanly, and
     /// not too many disks have lost data.
     pub(super) fn is_trusted(&self, partition: PartitionId) -> bool {
-        self.context.preconditions.holds(self.plan, self.world, partition)
+        self.context.preconditions.holds(self.layout, self.world, partition)
     }
 
     /// Whether no leader was elected uncleanly there, nor may be without anyone calling it so.
@@ -75,7 +75,7 @@ impl<'a> Scene<'a> {
     }
 
     pub(super) fn is_judged(&self, id: &str, partition: PartitionId) -> bool {
-        self.context.preconditions.is_judged(self.plan, self.world, id, partition)
+        self.context.preconditions.is_judged(self.layout, self.world, id, partition)
     }
 
     pub(super) fn is_broken(&self, check: &str, partition: PartitionId) -> bool {

@@ -139,6 +139,6 @@ fn record_at(log: &UnifiedLog, offset: Offset) -> Option<(i32, NodeId, u64)> {
 }
 
 fn acks(scene: &Scene, client: NodeId) -> Option<Acks> {
-    let producer = scene.plan.producer_index(client)?;
-    Some(scene.plan.schedule.producers[producer].config.acks)
+    let producer = scene.layout.producer_index(client)?;
+    Some(scene.layout.schedule.producers[producer].config.acks)
 }

@@ -174,8 +174,8 @@ fn check_producers(
 }
 
 pub(super) fn is_idempotent(scene: &Scene, producer: NodeId) -> bool {
-    let index = scene.plan.producer_index(producer);
-    index.is_some_and(|i| scene.plan.schedule.producers[i].config.enable_idempotence)
+    let index = scene.layout.producer_index(producer);
+    index.is_some_and(|i| scene.layout.schedule.producers[i].config.enable_idempotence)
 }
 
 /// Same offset and same epoch: same record, and everything before it too.
@@ -188,7 +188,7 @@ fn check_match(
 ) {
     // R7.1: a leader that is back before another controller looks leads on in its old epoch, with
     // what its disk has kept.
-    if !scene.plan.schedule.features.kraft && scene.world.has_lost_data() {
+    if !scene.layout.schedule.features.kraft && scene.world.has_lost_data() {
         return;
     }
     let below = log.high_watermark().min(twin.high_watermark());

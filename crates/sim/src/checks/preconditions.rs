@@ -1,7 +1,7 @@
 //! Where what is committed may be relied on: the conditions of I5, I8, I9, I11 and I15.
 
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::metadata::{ConfigKey, MetadataImage, PartitionRegistration};
 use highwater_protocol::{Event, LeaderRecoveryState, NodeId, PartitionChange, PartitionId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +18,7 @@ pub(super) struct Preconditions {
 }
 
 impl Preconditions {
-    pub(super) fn read_change(&mut self, plan: &Plan, world: &World, change: &PartitionChange) {
+    pub(super) fn read_change(&mut self, layout: &Layout, world: &World, change: &PartitionChange) {
         let registration = &change.registration;
         // A reassignment that ends below min.insync.replicas leaves the replicas it dropped in the
         // ELR (case j4); added again, one may lead with an empty log, and cleanly so.
@@ -33,8 +33,8 @@ impl Preconditions {
         if stale || given || recovering {
             self.unclean.insert(change.partition);
         }
-        self.note_min_isr(plan, world, change.partition, registration);
-        if !registration.elr.is_empty() && knows_less(plan, world, change) {
+        self.note_min_isr(layout, world, change.partition, registration);
+        if !registration.elr.is_empty() && knows_less(layout, world, change) {
             self.unclean.insert(change.partition);
         }
     }
@@ -52,21 +52,21 @@ impl Preconditions {
         !self.unclean.contains(&partition)
     }
 
-    pub(super) fn read_settings(&mut self, plan: &Plan, world: &World) {
+    pub(super) fn read_settings(&mut self, layout: &Layout, world: &World) {
         for (id, registration) in world.metadata().partitions.iter().enumerate() {
             let Some(registration) = registration else { continue };
-            self.note_min_isr(plan, world, PartitionId(id as u16), registration);
+            self.note_min_isr(layout, world, PartitionId(id as u16), registration);
         }
     }
 
     fn note_min_isr(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         world: &World,
         partition: PartitionId,
         registration: &PartitionRegistration,
     ) {
-        let now = min_insync_replicas(plan, world.metadata(), registration);
+        let now = min_insync_replicas(layout, world.metadata(), registration);
         let least = self.least_min_isr.entry(partition).or_insert(now);
         *least = now.min(*least);
     }
@@ -74,11 +74,11 @@ impl Preconditions {
     /// Whether a committed record must still be on every possible leader. Each record is on as many
     /// replicas as the ISR had to have, so that fewer disks may fail where ELR keeps account of
     /// them (KIP-966); without it the last member may be one that has lost them.
-    pub(super) fn holds(&self, plan: &Plan, world: &World, partition: PartitionId) -> bool {
+    pub(super) fn holds(&self, layout: &Layout, world: &World, partition: PartitionId) -> bool {
         if !self.is_clean(partition) {
             return false;
         }
-        let elr = plan.schedule.features.eligible_leader_replicas;
+        let elr = layout.schedule.features.eligible_leader_replicas;
         let least = || self.least_min_isr.get(&partition).copied().unwrap_or(0);
         world.lossy.is_empty() || (elr && (world.lossy.len() as i64) < least())
     }
@@ -86,17 +86,17 @@ impl Preconditions {
     /// Whether a guarantee still applies to a partition, and can still be judged.
     pub(super) fn is_judged(
         &self,
-        plan: &Plan,
+        layout: &Layout,
         world: &World,
         id: &str,
         partition: PartitionId,
     ) -> bool {
         match id {
-            "I5" | "I8" | "I9" => self.holds(plan, world, partition),
+            "I5" | "I8" | "I9" => self.holds(layout, world, partition),
             // A member that came back with less counts until it is fenced (I9). An unclean leader
             // lets members cut what one that is deposed still counts on them for.
             "I10" => !world.has_lost_data() && self.is_clean(partition),
-            "I24" => !world.has_lost_data() && self.holds(plan, world, partition),
+            "I24" => !world.has_lost_data() && self.holds(layout, world, partition),
             _ => true,
         }
     }
@@ -105,24 +105,24 @@ impl Preconditions {
 /// Whether the leader still goes by a smaller `min.insync.replicas` than the controller does. It
 /// takes up a change of roles before a change of settings (cases s1, u1): where both come at once
 /// it commits by the smaller ISR what a member of the new ELR may not have.
-fn knows_less(plan: &Plan, world: &World, change: &PartitionChange) -> bool {
+fn knows_less(layout: &Layout, world: &World, change: &PartitionChange) -> bool {
     let registration = &change.registration;
-    let Some(machine) = registration.leader.and_then(|leader| plan.machine(leader)) else {
+    let Some(machine) = registration.leader.and_then(|leader| layout.machine(leader)) else {
         return false;
     };
     let Some(hosted) = world.machines[machine].partition(change.partition) else { return false };
-    let known = hosted.effective_min_isr(&plan.schedule.features) as i64;
-    known < min_insync_replicas(plan, world.metadata(), registration)
+    let known = hosted.effective_min_isr(&layout.schedule.features) as i64;
+    known < min_insync_replicas(layout, world.metadata(), registration)
 }
 
 /// The in-sync replicas that the controller asks for before it does without an ELR (R6.30): the
 /// topic's setting, the cluster's, or its own (R6.34), at most the number of replicas.
 pub(super) fn min_insync_replicas(
-    plan: &Plan,
+    layout: &Layout,
     image: &MetadataImage,
     registration: &PartitionRegistration,
 ) -> i64 {
     let set = image.topic_config(registration.topic, ConfigKey::MinInsyncReplicas);
-    let own = plan.schedule.controller_config.min_insync_replicas;
+    let own = layout.schedule.controller_config.min_insync_replicas;
     set.unwrap_or(own.into()).min(registration.replicas.len() as i64)
 }

@@ -53,7 +53,7 @@ impl Proposals {
             let what = format!("made of version {made}, accepted after {before:?}");
             scene.report("I20", *partition, what);
         }
-        if !scene.plan.schedule.features.kraft {
+        if !scene.layout.schedule.features.kraft {
             // What a leader says to the controller in itself is not seen: the next may be such.
             self.sent.remove(&(*partition, leader));
         }
@@ -133,9 +133,9 @@ pub(super) fn check_quorum(
     if !proposed && hosted.partition_epoch < registration.partition_epoch {
         return;
     }
-    let quorum = hosted.replication_quorum(&scene.plan.schedule.features);
+    let quorum = hosted.replication_quorum(&scene.layout.schedule.features);
     let sufficient =
-        leading.isr.committed.len() >= hosted.effective_min_isr(&scene.plan.schedule.features);
+        leading.isr.committed.len() >= hosted.effective_min_isr(&scene.layout.schedule.features);
     // A minimum that is raised is known to the controller before the leader (case u1).
     let sufficient = sufficient && scene.is_clean(partition);
     // Replicas that a reassignment has dropped may stay in the ELR for a while (case j4).

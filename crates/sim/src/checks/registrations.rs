@@ -156,7 +156,7 @@ fn check_elr(
     if dropped || first.is_none_or(|p| p.replicas.len() != registration.replicas.len()) {
         return;
     }
-    let wanted = min_insync_replicas(scene.plan, image, registration);
+    let wanted = min_insync_replicas(scene.layout, image, registration);
     if registration.isr.len() as i64 >= wanted && !registration.elr.is_empty() {
         let what = format!("ELR {:?} beside a sufficient ISR", registration.elr);
         scene.report("I17", partition, what);

@@ -8,7 +8,7 @@ use super::{Checks, Violation};
 use crate::common::samples;
 use crate::recording::recorder::{Recorder, Recording};
 use crate::world::Turn;
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::stage;
 use highwater_protocol::config::Features;
 use highwater_protocol::{PartitionId, Time};
@@ -56,23 +56,23 @@ fn plain_checks_find_the_same() {
 }
 
 fn found_by_both(schedule: Schedule, guaranteed: Features) -> (Found, Found) {
-    let plan = Plan::new(schedule);
-    let mut recorder = Recorder::new(&plan, Recording::Outcome);
-    let mut world = stage::set(&plan);
-    recorder.read(&plan, &mut world, Turn::Stepped(CONTROLLER));
-    let mut checks = Checks::new(guaranteed, &plan, &world);
+    let layout = Layout::new(schedule);
+    let mut recorder = Recorder::new(&layout, Recording::Outcome);
+    let mut world = stage::set(&layout);
+    recorder.read(&layout, &mut world, Turn::Stepped(CONTROLLER));
+    let mut checks = Checks::new(guaranteed, &layout, &world);
     let mut plainly = checks.clone();
     loop {
-        let turn = world.turn(&plan, plan.schedule.end);
+        let turn = world.turn(&layout, layout.schedule.end);
         if turn == Turn::Over {
             break;
         }
-        checks.read_turn(&plan, &world, turn);
-        plain::read_turn(&mut plainly, &plan, &world, turn);
-        recorder.read(&plan, &mut world, turn);
+        checks.read_turn(&layout, &world, turn);
+        plain::read_turn(&mut plainly, &layout, &world, turn);
+        recorder.read(&layout, &mut world, turn);
     }
-    checks.inspect(&plan, &world);
-    plain::inspect(&mut plainly, &plan, &world);
+    checks.inspect(&layout, &world);
+    plain::inspect(&mut plainly, &layout, &world);
     let found = |checks: &Checks| {
         let all = checks.violations().iter();
         all.map(|Violation { check, partition, time, .. }| (*check, *partition, *time)).collect()

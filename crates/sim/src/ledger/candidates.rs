@@ -3,7 +3,7 @@
 
 use super::{DependsOn, Risk};
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::process::{Disk, Phase};
 use highwater_protocol::metadata::{ConfigKey, PartitionRegistration};
 use highwater_protocol::{NodeId, PartitionId, order};
@@ -30,7 +30,7 @@ pub(super) struct Candidates {
 
 impl Candidates {
     pub(super) fn of(
-        plan: &Plan,
+        layout: &Layout,
         world: &World,
         id: PartitionId,
         now: &PartitionRegistration,
@@ -38,24 +38,24 @@ impl Candidates {
         let PartitionRegistration { leader, isr, elr, last_known_elr, replicas, .. } = now;
         // A broker that doesn't know the current epoch may still copy from an earlier leader.
         let is_ready = |member: &NodeId| {
-            let hosted = world.healthy_broker(plan, *member).and_then(|it| it.partition(id));
+            let hosted = world.healthy_broker(layout, *member).and_then(|it| it.partition(id));
             hosted.is_some_and(|hosted| hosted.leader_epoch == now.leader_epoch)
         };
         let is_down = |member: &NodeId| {
-            let machine = world.broker_machine(plan, *member);
+            let machine = world.broker_machine(layout, *member);
             machine.is_some_and(|it| matches!(it.phase, Phase::Down | Phase::Starting))
         };
         // A controller that resumes finds every session expired, and fences brokers in any order.
-        let is_watched = !world.is_controller_paused(plan);
+        let is_watched = !world.is_controller_paused(layout);
         let is_stable = is_watched && leader.as_ref().is_some_and(is_ready);
-        if is_stable && isr.len() == replicas.len() && world.is_healthy(plan) {
+        if is_stable && isr.len() == replicas.len() && world.is_healthy(layout) {
             // Only a replica that has diverged has a record that this leader lacks. The leader has
             // given its offset to another record, so one of the two is lost whoever leads.
             let next: Vec<NodeId> = leader.iter().copied().collect();
             let possible = next.clone();
             return Candidates { leader: *leader, is_stable, possible, next, ..Self::default() };
         }
-        let schedule = &plan.schedule;
+        let schedule = &layout.schedule;
         let returning = replicas.first().copied().filter(|_| {
             !schedule.features.leader_epoch_cache
                 && schedule.controller_config.auto_leader_rebalance_enable
@@ -74,10 +74,10 @@ impl Candidates {
         order::sort(&mut eligible);
         eligible.dedup();
         let possible = replicas.clone();
-        if allows_unclean_election(plan, world, now) {
+        if allows_unclean_election(layout, world, now) {
             return Candidates { possible, next: replicas.clone(), ..known };
         }
-        let is_active = |member: &NodeId| world.healthy_broker(plan, *member).is_some();
+        let is_active = |member: &NodeId| world.healthy_broker(layout, *member).is_some();
         let out_of_sync = replicas.iter().copied().filter(|it| !eligible.contains(it));
         let (possible, out_of_sync) = match isr.iter().any(is_active) {
             true if !is_watched => (eligible.clone(), Vec::new()),
@@ -85,8 +85,8 @@ impl Candidates {
             false => (possible, out_of_sync.collect()),
         };
         // KIP-966: a broker that restarts uncleanly is passed over while the ELR has another one.
-        let is_trusted = |member: &NodeId| keeps_its_place_in_elr(plan, world, *member);
-        if elr.iter().any(is_trusted) && plan.schedule.features.unclean_shutdown_leaves_elr {
+        let is_trusted = |member: &NodeId| keeps_its_place_in_elr(layout, world, *member);
+        if elr.iter().any(is_trusted) && layout.schedule.features.unclean_shutdown_leaves_elr {
             eligible.retain(|member| is_trusted(member) || !is_down(member));
         }
         Candidates { possible, next: eligible, out_of_sync, ..known }
@@ -109,14 +109,14 @@ impl Candidates {
     }
 }
 
-fn allows_unclean_election(plan: &Plan, world: &World, of: &PartitionRegistration) -> bool {
+fn allows_unclean_election(layout: &Layout, world: &World, of: &PartitionRegistration) -> bool {
     let set = world.metadata().topic_config(of.topic, ConfigKey::UncleanLeaderElectionEnable);
-    set.map_or(plan.schedule.controller_config.unclean_leader_election_enable, |flag| flag != 0)
+    set.map_or(layout.schedule.controller_config.unclean_leader_election_enable, |flag| flag != 0)
 }
 
 /// Whether a broker's process still exists, or was shut down cleanly.
-fn keeps_its_place_in_elr(plan: &Plan, world: &World, broker: NodeId) -> bool {
-    world.broker_machine(plan, broker).is_some_and(|machine| match &machine.disk {
+fn keeps_its_place_in_elr(layout: &Layout, world: &World, broker: NodeId) -> bool {
+    world.broker_machine(layout, broker).is_some_and(|machine| match &machine.disk {
         Some(Disk::Broker(disk)) => disk.clean_shutdown.is_some(),
         _ => machine.phase != Phase::Starting,
     })

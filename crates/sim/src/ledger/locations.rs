@@ -4,7 +4,7 @@
 use super::candidates::Candidates;
 use super::notes::Removal;
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::message::{Envelope, Message};
 use highwater_protocol::metadata::MetadataRecord;
@@ -85,23 +85,23 @@ impl LogRange {
 
 impl Locations {
     /// `removals` only explain losses: what is lost doesn't depend on them.
-    pub(super) fn of(plan: &Plan, world: &World, removals: &[Removal]) -> Locations {
+    pub(super) fn of(layout: &Layout, world: &World, removals: &[Removal]) -> Locations {
         let candidates = (0..).zip(&world.metadata().partitions).map(|(id, registration)| {
-            let of = |now: &_| Candidates::of(plan, world, PartitionId(id), now);
+            let of = |now: &_| Candidates::of(layout, world, PartitionId(id), now);
             registration.as_deref().map(of).unwrap_or_default()
         });
         let mut locations = Locations {
-            producers: vec![ProducerLocations::default(); plan.schedule.producers.len()],
+            producers: vec![ProducerLocations::default(); layout.schedule.producers.len()],
             candidates: candidates.collect(),
         };
-        for machine in plan.brokers() {
+        for machine in layout.brokers() {
             for (partition, log) in world.machines[machine].logs() {
-                locations.add_log(plan, plan.nodes[machine], partition, log);
+                locations.add_log(layout, layout.nodes[machine], partition, log);
             }
         }
-        locations.add_quorum_log(plan, world);
+        locations.add_quorum_log(layout, world);
         for removal in removals {
-            if let Some(own) = locations.producer(plan, removal.batch.producer) {
+            if let Some(own) = locations.producer(layout, removal.batch.producer) {
                 let range = LogRange::new(removal.partition, &removal.batch);
                 own.uncounted.push((range, Uncounted::Cut(removal.fact)));
             }
@@ -111,16 +111,22 @@ impl Locations {
             _ => None,
         });
         let sent = world.outbox.messages.iter().map(|(_, posted)| &posted.envelope);
-        sent.chain(backlogs.flatten()).for_each(|sent| locations.add_message(plan, world, sent));
+        sent.chain(backlogs.flatten()).for_each(|sent| locations.add_message(layout, world, sent));
         locations.producers.iter_mut().for_each(ProducerLocations::sort);
         locations
     }
 
-    fn producer(&mut self, plan: &Plan, node: NodeId) -> Option<&mut ProducerLocations> {
-        self.producers.get_mut(plan.producer_index(node)?)
+    fn producer(&mut self, layout: &Layout, node: NodeId) -> Option<&mut ProducerLocations> {
+        self.producers.get_mut(layout.producer_index(node)?)
     }
 
-    fn add_log(&mut self, plan: &Plan, broker: NodeId, partition: PartitionId, log: &UnifiedLog) {
+    fn add_log(
+        &mut self,
+        layout: &Layout,
+        broker: NodeId,
+        partition: PartitionId,
+        log: &UnifiedLog,
+    ) {
         let candidates = self.candidates.get(usize::from(partition.0));
         let leads = candidates.is_some_and(|known| known.leader == Some(broker));
         let may_lead = candidates.is_some_and(|known| known.possible.contains(&broker));
@@ -130,7 +136,7 @@ impl Locations {
         let mut highest: Vec<(NodeId, u64)> = Vec::new();
         for batch in log.records().iter() {
             let range = LogRange::new(partition, batch);
-            let Some(own) = self.producer(plan, batch.producer) else { continue };
+            let Some(own) = self.producer(layout, batch.producer) else { continue };
             if leads {
                 own.led.push(range);
                 match highest.iter_mut().find(|(node, _)| *node == batch.producer) {
@@ -156,8 +162,8 @@ impl Locations {
 
     /// Without brokers the controllers' quorum serves the clients. Its newest log has everything
     /// that is committed.
-    fn add_quorum_log(&mut self, plan: &Plan, world: &World) {
-        if !plan.brokers().is_empty() {
+    fn add_quorum_log(&mut self, layout: &Layout, world: &World) {
+        if !layout.brokers().is_empty() {
             return;
         }
         self.candidates.fill(Candidates::default());
@@ -166,7 +172,7 @@ impl Locations {
         let batches = newest.into_iter().flat_map(|log| log.batches());
         for written in batches.flat_map(|batch| batch.records.iter()) {
             if let MetadataRecord::Batch(partition, batch) = &written.record
-                && let Some(own) = self.producer(plan, batch.producer)
+                && let Some(own) = self.producer(layout, batch.producer)
             {
                 own.led.push(LogRange::new(*partition, batch));
             }
@@ -175,22 +181,22 @@ impl Locations {
 
     /// With acks=0 a record is acknowledged while it is in transit. And a follower that becomes
     /// leader may still get records from a leader that has failed.
-    fn add_message(&mut self, plan: &Plan, world: &World, envelope: &Envelope) {
+    fn add_message(&mut self, layout: &Layout, world: &World, envelope: &Envelope) {
         let (client, server) = (envelope.connection.client, envelope.connection.server);
         match &envelope.message {
             Message::ProduceRequest(request) => {
                 for part in &request.partitions {
                     let to = self.candidates.get(usize::from(part.partition.0));
                     let is_safe = to.is_some_and(|to| to.is_stable && to.leader == Some(server))
-                        && !world.is_cut_between(plan, client, server);
-                    self.add_in_transit(plan, &part.batch, is_safe);
+                        && !world.is_cut_between(layout, client, server);
+                    self.add_in_transit(layout, &part.batch, is_safe);
                 }
             }
             Message::FetchResponse(response) => {
                 for part in &response.partitions {
                     let to = self.candidates.get(usize::from(part.partition.0));
                     if to.is_some_and(|to| !to.is_stable && to.possible.contains(&client)) {
-                        part.records.iter().for_each(|it| self.add_in_transit(plan, it, false));
+                        part.records.iter().for_each(|it| self.add_in_transit(layout, it, false));
                     }
                 }
             }
@@ -198,9 +204,9 @@ impl Locations {
         }
     }
 
-    fn add_in_transit(&mut self, plan: &Plan, batch: &RecordBatch, is_safe: bool) {
+    fn add_in_transit(&mut self, layout: &Layout, batch: &RecordBatch, is_safe: bool) {
         let (first, end) = (batch.first_value, batch.first_value + u64::from(batch.count));
-        if let Some(own) = self.producer(plan, batch.producer) {
+        if let Some(own) = self.producer(layout, batch.producer) {
             own.in_transit.push(InTransit { first, end, is_safe });
         }
     }

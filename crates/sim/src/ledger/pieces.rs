@@ -157,7 +157,7 @@ pub(super) async fn responses(
             }
         }
     }
-    let node = sources.plan.producer_node(producer);
+    let node = sources.layout.producer_node(producer);
     for (id, fact) in sources.trace.facts.iter().filter(|(_, fact)| fact.node == node) {
         let TraceEvent::Node(Event::Refused { partition, first, count, error }) = fact.event else {
             continue;

@@ -24,7 +24,7 @@ pub(super) async fn ledger(
     consumer: usize,
     unavailable: &[Vec<Interval>],
 ) -> ConsumerLedger {
-    let (history, schedule) = (sources.history, &sources.plan.schedule);
+    let (history, schedule) = (sources.history, &sources.layout.schedule);
     let (own, spec) = (&history.consumers[consumer], &schedule.consumers[consumer]);
     let polling = polling(sources, consumer);
     let (mut partitions, mut missed) = (Vec::new(), Vec::new());
@@ -53,7 +53,7 @@ pub(super) async fn ledger(
 
 /// When the script lets the consumer read.
 fn polling(sources: &Sources, consumer: usize) -> Vec<Interval> {
-    let schedule = &sources.plan.schedule;
+    let schedule = &sources.layout.schedule;
     let mut since = Some(schedule.consumers[consumer].start);
     let mut polling = Vec::new();
     for (time, index, _) in &sources.history.actions {
@@ -107,7 +107,7 @@ fn missed(
     partition: &PartitionHistory,
     positions: &Series,
 ) -> u64 {
-    let node = sources.plan.nodes[sources.plan.consumers().start + consumer];
+    let node = sources.layout.nodes[sources.layout.consumers().start + consumer];
     let mut missed = ValueRuns::default();
     let committed = partition.high_watermark.last().unwrap_or(0);
     let mut note = |from: Offset, to: Offset| {

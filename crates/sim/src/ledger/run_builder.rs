@@ -214,7 +214,7 @@ impl<'a> RunBuilder<'a> {
 
     /// The latest failed attempt to send this record before an instant.
     fn retry(&self, producer: usize, range: &LogRange, until: Time) -> Option<FactId> {
-        let node = self.sources.plan.producer_node(producer);
+        let node = self.sources.layout.producer_node(producer);
         let attempt = |(id, fact): &(FactId, crate::recording::trace::Fact)| match fact.event {
             TraceEvent::Node(Event::Retried { partition, first, .. }) => {
                 let selected = fact.node == node && partition == range.partition;

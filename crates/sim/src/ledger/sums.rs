@@ -6,7 +6,7 @@ use super::pieces::{AnsweredRange, Piece, Response, pieces};
 use crate::outcome::{Outcome, ProducerOutcome};
 use crate::recording::value_runs::ValueRuns;
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::{ErrorCode, Event, order};
 
 /// The responses to one producer, without their times.
@@ -54,8 +54,8 @@ impl Answers {
     }
 }
 
-pub(crate) fn outcome(plan: &Plan, world: &World, answers: &[Answers]) -> Outcome {
-    let locations = Locations::of(plan, world, &[]);
+pub(crate) fn outcome(layout: &Layout, world: &World, answers: &[Answers]) -> Outcome {
+    let locations = Locations::of(layout, world, &[]);
     let of = |(index, own): (usize, &Answers)| {
         sum(&pieces(&locations, index, &own.responses(), own.produced))
     };

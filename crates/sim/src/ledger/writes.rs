@@ -39,7 +39,7 @@ impl Writes {
 }
 
 pub(super) fn usual_wait(sources: &Sources, producer: usize) -> UsualWait {
-    let schedule = &sources.plan.schedule;
+    let schedule = &sources.layout.schedule;
     let config = &schedule.producers[producer].config;
     UsualWait::new(schedule, config.linger_ms, config.max_in_flight_requests_per_connection)
 }

@@ -9,7 +9,7 @@ use crate::recording::history::{
     BrokerHistory, ConsumerHistory, History, Process, ProducerHistory, ReplicaHistory,
 };
 use crate::recording::series::Series;
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use core::ops::Range;
 use highwater_protocol::{Event, LeaderEpoch, NodeId, Offset, PartitionId, Time, UNKNOWN_EPOCH};
 
@@ -39,14 +39,14 @@ const NO_REPLICA: ReplicaSlot =
 const FIRST_BROKER: usize = CONTROLLER + 1;
 
 impl Historian {
-    pub(crate) fn new(plan: &Plan) -> Historian {
-        let schedule = &plan.schedule;
+    pub(crate) fn new(layout: &Layout) -> Historian {
+        let schedule = &layout.schedule;
         let broker = |broker: NodeId| BrokerHistory {
             broker,
             states: vec![(Time::ZERO, Process::Running, false)],
         };
         let consumer = |spec: &crate::schedule::ConsumerSpec| {
-            let topic = plan.topics[usize::from(spec.topic)];
+            let topic = layout.topics[usize::from(spec.topic)];
             let read = topic.partitions().enumerate();
             let read = read.filter(|(i, _)| spec.partition.is_none_or(|p| usize::from(p) == *i));
             let positions = read.map(|(_, id)| (id, Series::default())).collect();
@@ -67,7 +67,13 @@ impl Historian {
     }
 
     /// Takes note of an event other than a partition's change.
-    pub(crate) fn note_event(&mut self, plan: &Plan, time: Time, machine: usize, event: &Event) {
+    pub(crate) fn note_event(
+        &mut self,
+        layout: &Layout,
+        time: Time,
+        machine: usize,
+        event: &Event,
+    ) {
         match *event {
             Event::LogLoaded { partition, end } => {
                 self.note_end(time, machine, partition, end);
@@ -96,11 +102,11 @@ impl Historian {
                 self.note_offline(time, machine, partition, false);
             }
             Event::BrokerRegistered { broker } | Event::BrokerFenced { broker } => {
-                self.note_fenced(plan, time, broker, true);
+                self.note_fenced(layout, time, broker, true);
             }
-            Event::BrokerUnfenced { broker } => self.note_fenced(plan, time, broker, false),
-            Event::BrokerNodeCreated { broker } => self.note_fenced(plan, time, broker, false),
-            Event::BrokerNodeDeleted { broker } => self.note_fenced(plan, time, broker, true),
+            Event::BrokerUnfenced { broker } => self.note_fenced(layout, time, broker, false),
+            Event::BrokerNodeCreated { broker } => self.note_fenced(layout, time, broker, false),
+            Event::BrokerNodeDeleted { broker } => self.note_fenced(layout, time, broker, true),
             Event::SessionCreated { .. }
             | Event::SessionClosed { .. }
             | Event::SessionExpired { .. } => self.note_session(time, event),
@@ -109,14 +115,14 @@ impl Historian {
             | Event::ControllerElectionStarted { .. }
             | Event::ControllerActivated { .. }
             | Event::ControllerDeactivated { .. } => {
-                self.note_controller(time, plan.nodes[machine], event);
+                self.note_controller(time, layout.nodes[machine], event);
             }
             Event::Refused { .. } | Event::Retried { .. } => {
-                self.note_producer(time, machine - plan.producers().start, event);
+                self.note_producer(time, machine - layout.producers().start, event);
             }
             Event::Consumed { partition, position, .. }
             | Event::PositionReset { partition, to: position } => {
-                let consumer = machine - plan.consumers().start;
+                let consumer = machine - layout.consumers().start;
                 let consumer = &mut self.history.consumers[consumer];
                 if let Event::Consumed { count, .. } = *event {
                     let before = consumer.read.at(time).unwrap_or(0);

@@ -6,7 +6,7 @@ use crate::recording::digest::Digest;
 use crate::recording::historian::Historian;
 use crate::recording::history::History;
 use crate::recording::trace::{Fact, Trace, TraceEvent, WorldEvent};
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::{Turn, World};
 use highwater_protocol::hint::unlikely;
 use highwater_protocol::{Event, FactId, NodeId, PartitionChange, PartitionId, RecordBatch, Time};
@@ -36,15 +36,15 @@ pub(crate) struct Recorder {
 }
 
 impl Recorder {
-    pub(crate) fn new(plan: &Plan, recording: Recording) -> Recorder {
+    pub(crate) fn new(layout: &Layout, recording: Recording) -> Recorder {
         Recorder {
             recording,
             digest: Digest::default(),
             trace: Trace::default(),
-            answers: vec![Answers::default(); plan.schedule.producers.len()],
-            notes: Notes::new(plan.schedule.producers.len()),
+            answers: vec![Answers::default(); layout.schedule.producers.len()],
+            notes: Notes::new(layout.schedule.producers.len()),
             course: Course::default(),
-            historian: Historian::new(plan),
+            historian: Historian::new(layout),
             changes: 0,
         }
     }
@@ -55,20 +55,21 @@ impl Recorder {
 
     /// Reads a turn that the world has just taken, and lets the world carry it out.
     #[inline(always)]
-    pub(crate) fn read(&mut self, plan: &Plan, world: &mut World, turn: Turn) {
+    pub(crate) fn read(&mut self, layout: &Layout, world: &mut World, turn: Turn) {
         if !world.outbox.removed.is_empty() {
-            self.read_removed(plan, world, turn);
+            self.read_removed(layout, world, turn);
         }
         if let Turn::Stepped(machine) = turn {
-            let has_rare = !world.outbox.events.is_empty() && self.read_step(plan, world, machine);
-            world.settle(plan, machine);
+            let has_rare =
+                !world.outbox.events.is_empty() && self.read_step(layout, world, machine);
+            world.settle(layout, machine);
             // What events do not tell is in the state of the node: a start's end, settings.
             if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
-                self.read_state(plan, world, machine);
+                self.read_state(layout, world, machine);
             }
         }
         if !world.news.is_empty() {
-            self.read_news(plan, world);
+            self.read_news(layout, world);
             world.news.clear();
         }
     }
@@ -83,8 +84,8 @@ impl Recorder {
     /// Reads what a node told. Routine comes first, each kind in one place, because a run is made
     /// of it; whatever else there is goes the long way, and then this is true.
     #[inline(always)]
-    fn read_step(&mut self, plan: &Plan, world: &World, machine: usize) -> bool {
-        let (time, node) = (world.now, plan.nodes[machine]);
+    fn read_step(&mut self, layout: &Layout, world: &World, machine: usize) -> bool {
+        let (time, node) = (world.now, layout.nodes[machine]);
         let history = self.recording >= Recording::History;
         let all = &world.outbox.events;
         let mut events = all.iter();
@@ -109,11 +110,11 @@ impl Recorder {
                 }
                 Event::Fetched { .. } => event.numbers(),
                 Event::Sent { .. } => event.numbers(),
-                Event::Produced { .. } => self.read_outcome(plan, time, machine, *event),
-                Event::Acknowledged { .. } => self.read_outcome(plan, time, machine, *event),
+                Event::Produced { .. } => self.read_outcome(layout, time, machine, *event),
+                Event::Acknowledged { .. } => self.read_outcome(layout, time, machine, *event),
                 _ => {
                     let i = all.len() - events.len() - 1;
-                    self.read_rare(plan, world, machine, i, &mut changes);
+                    self.read_rare(layout, world, machine, i, &mut changes);
                     rare = true;
                     continue;
                 }
@@ -130,12 +131,12 @@ impl Recorder {
     #[inline(always)]
     fn read_outcome(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         time: Time,
         machine: usize,
         event: Event,
     ) -> (u64, u64) {
-        let producer = machine - plan.producers().start;
+        let producer = machine - layout.producers().start;
         self.answers[producer].note(&event);
         if self.recording >= Recording::History {
             self.notes.note(time, producer, &event);
@@ -148,28 +149,28 @@ impl Recorder {
     #[cold]
     fn read_rare(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         world: &World,
         machine: usize,
         i: usize,
         changes: &mut usize,
     ) {
-        let (id, mut fact) = fact(world, plan.nodes[machine], i);
+        let (id, mut fact) = fact(world, layout.nodes[machine], i);
         let Fact { time, node, cause, event: TraceEvent::Node(event) } = &mut fact else {
             unreachable!("a node's facts are node events")
         };
         self.digest.fold(*time, *node, *cause, event.numbers());
         self.course.note(*node, event);
-        if plan.producers().contains(&machine) {
-            self.answers[machine - plan.producers().start].note(event);
+        if layout.producers().contains(&machine) {
+            self.answers[machine - layout.producers().start].note(event);
         }
         if let Event::PartitionChanged { change, .. } = event {
             let registered = &world.outbox.changes[*changes];
             *changes += 1;
             *change = self.changes;
-            self.read_change(plan, *time, id, registered);
+            self.read_change(layout, *time, id, registered);
         } else if self.recording >= Recording::History {
-            self.historian.note_event(plan, *time, machine, event);
+            self.historian.note_event(layout, *time, machine, event);
         }
         let keeps = match self.recording {
             Recording::Outcome => false,
@@ -182,21 +183,21 @@ impl Recorder {
     }
 
     #[cold]
-    fn read_state(&mut self, plan: &Plan, world: &World, machine: usize) {
-        if plan.brokers().contains(&machine) {
-            self.historian.note_process(plan, world, machine);
+    fn read_state(&mut self, layout: &Layout, world: &World, machine: usize) {
+        if layout.brokers().contains(&machine) {
+            self.historian.note_process(layout, world, machine);
         }
         if world.outbox.settings_read {
-            self.historian.note_min_isr(plan, world, machine);
+            self.historian.note_min_isr(layout, world, machine);
         }
     }
 
     #[cold]
-    fn read_removed(&mut self, plan: &Plan, world: &mut World, turn: Turn) {
+    fn read_removed(&mut self, layout: &Layout, world: &mut World, turn: Turn) {
         if self.recording >= Recording::History {
             let news = &world.news;
             let node = |fact: FactId| match turn {
-                Turn::Stepped(machine) => Some(plan.nodes[machine]),
+                Turn::Stepped(machine) => Some(layout.nodes[machine]),
                 _ => news.iter().find(|(id, _)| *id == fact).map(|(_, fact)| fact.node),
             };
             let removal = |(fact, partition, batch): &(FactId, PartitionId, RecordBatch)| {
@@ -208,17 +209,17 @@ impl Recorder {
         world.outbox.removed.clear();
     }
 
-    fn read_change(&mut self, plan: &Plan, time: Time, id: FactId, change: &PartitionChange) {
+    fn read_change(&mut self, layout: &Layout, time: Time, id: FactId, change: &PartitionChange) {
         self.changes += 1;
         self.digest.change(change);
         self.course.note_change(change);
         if self.recording >= Recording::History {
-            self.historian.note_change(plan, time, id, change);
+            self.historian.note_change(layout, time, id, change);
         }
     }
 
     #[cold]
-    fn read_news(&mut self, plan: &Plan, world: &World) {
+    fn read_news(&mut self, layout: &Layout, world: &World) {
         for (id, fact) in &world.news {
             let TraceEvent::World(event) = &fact.event else {
                 unreachable!("the world's facts are world events")
@@ -226,7 +227,7 @@ impl Recorder {
             self.digest.world(fact.time, fact.node, fact.cause, event);
             if self.recording >= Recording::History {
                 self.trace.facts.push((*id, *fact));
-                self.historian.note_world(plan, world, *id, fact, event);
+                self.historian.note_world(layout, world, *id, fact, event);
             }
         }
     }

@@ -61,20 +61,20 @@ impl Run {
     /// Every node with who it is: the controller, the brokers, the producers, the consumers, the
     /// administrator, the other controllers, each in the order of the schedule.
     pub fn nodes(&self) -> Vec<(NodeId, Node)> {
-        let plan = &self.plan;
+        let layout = &self.layout;
         let who = |machine: usize| match machine {
-            _ if plan.controllers().any(|controller| controller == machine) => {
-                let is_voter = !plan.schedule.voters.is_empty();
-                Node::Controller(is_voter.then_some(plan.nodes[machine]))
+            _ if layout.controllers().any(|controller| controller == machine) => {
+                let is_voter = !layout.schedule.voters.is_empty();
+                Node::Controller(is_voter.then_some(layout.nodes[machine]))
             }
-            _ if machine == plan.admin() => Node::Admin,
-            _ if plan.brokers().contains(&machine) => Node::Broker(plan.nodes[machine]),
-            _ if plan.producers().contains(&machine) => {
-                Node::Producer((machine - plan.producers().start) as u16)
+            _ if machine == layout.admin() => Node::Admin,
+            _ if layout.brokers().contains(&machine) => Node::Broker(layout.nodes[machine]),
+            _ if layout.producers().contains(&machine) => {
+                Node::Producer((machine - layout.producers().start) as u16)
             }
-            _ => Node::Consumer((machine - plan.consumers().start) as u16),
+            _ => Node::Consumer((machine - layout.consumers().start) as u16),
         };
-        plan.nodes.iter().enumerate().map(|(machine, node)| (*node, who(machine))).collect()
+        layout.nodes.iter().enumerate().map(|(machine, node)| (*node, who(machine))).collect()
     }
 
     /// Every message that was on its way at some time from `from` to `to`, both included, in the
@@ -82,7 +82,7 @@ impl Run {
     pub fn mail_between(&self, from: Time, to: Time) -> Vec<Mail> {
         let mut world = match &self.snapshots {
             Some(snapshots) if from > Time::ZERO => snapshots.before(Time(from.0 - 1)).clone(),
-            _ => staged(&self.plan),
+            _ => staged(&self.layout),
         };
         let mut watch = Watch::of(&world);
         while watch.turn(self, &mut world, to.min(self.now())) {}
@@ -113,7 +113,7 @@ impl Watch {
     /// Takes a turn of `world`; false if none is due until `end`.
     fn turn(&mut self, run: &Run, world: &mut World, end: Time) -> bool {
         let arrival = world.next_arrival().map(|entry| entry.payload);
-        let turn = world.turn(&run.plan, end);
+        let turn = world.turn(&run.layout, end);
         if turn == Turn::Over {
             return false;
         }
@@ -126,7 +126,7 @@ impl Watch {
                     self.sent(world, *slot);
                 }
             }
-            world.settle(&run.plan, machine);
+            world.settle(&run.layout, machine);
         }
         self.note_held(world, Some(world.now));
         world.news.clear();
@@ -172,7 +172,7 @@ impl Watch {
             return self.end(slot as usize, MailFate::Taken(now, first));
         }
         let Some(index) = self.open[slot as usize] else { return };
-        let receiver = run.plan.machine(self.mail[index].envelope.receiver());
+        let receiver = run.layout.machine(self.mail[index].envelope.receiver());
         let waiting = receiver.map(|machine| world.machines[machine].waiting.iter());
         let waits = |entry: &crate::world::queue::Entry| entry.payload == Payload::Message(slot);
         if waiting.is_some_and(|mut waiting| waiting.any(waits)) {

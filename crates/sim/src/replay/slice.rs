@@ -7,7 +7,7 @@
 use crate::recording::trace::{Fact, TraceEvent};
 use crate::replay::travel::staged;
 use crate::run::Run;
-use crate::world::plan::CONTROLLER;
+use crate::world::layout::CONTROLLER;
 use crate::world::stage;
 use crate::world::{Turn, World};
 use highwater_protocol::{Event, FactId, Time};
@@ -50,10 +50,10 @@ impl Run {
         let mut facts = Vec::new();
         let mut world = match from.0.checked_sub(1) {
             Some(before) => self.before(Time(before)),
-            None => staged(&self.plan),
+            None => staged(&self.layout),
         };
         if from == Time::ZERO {
-            self.read_events(&stage::set(&self.plan), CONTROLLER, &mut facts);
+            self.read_events(&stage::set(&self.layout), CONTROLLER, &mut facts);
         }
         self.read_until(&mut world, to.min(self.now()), |_| false, FactId(0), &mut facts);
         self.visited.replace(Some(world));
@@ -88,7 +88,7 @@ impl Run {
         let mut facts = Vec::new();
         let mut world = self.before_fact(first);
         if first < world.outbox.next_fact() {
-            self.read_events(&stage::set(&self.plan), CONTROLLER, &mut facts);
+            self.read_events(&stage::set(&self.layout), CONTROLLER, &mut facts);
         }
         let has_passed = |world: &World| world.outbox.next_fact() > last;
         self.read_until(&mut world, self.now(), has_passed, first, &mut facts);
@@ -108,7 +108,7 @@ impl Run {
         facts: &mut Vec<(FactId, Fact)>,
     ) {
         while !enough(world) {
-            let turn = world.turn(&self.plan, end);
+            let turn = world.turn(&self.layout, end);
             if turn == Turn::Over {
                 return;
             }
@@ -116,7 +116,7 @@ impl Run {
                 if world.outbox.next_fact() > from {
                     self.read_events(world, machine, facts);
                 }
-                world.settle(&self.plan, machine);
+                world.settle(&self.layout, machine);
             }
             facts.append(&mut world.news);
             world.outbox.removed.clear();
@@ -126,7 +126,7 @@ impl Run {
     fn read_events(&self, world: &World, machine: usize, facts: &mut Vec<(FactId, Fact)>) {
         let events = &world.outbox.events;
         let first = world.outbox.next_fact().0 - events.len() as u32;
-        let (time, node) = (world.now, self.plan.nodes[machine]);
+        let (time, node) = (world.now, self.layout.nodes[machine]);
         for (id, (cause, event)) in (first..).map(FactId).zip(events) {
             let event = match *event {
                 // Whose number the recorder has given.

@@ -3,7 +3,7 @@
 use crate::recording::trace::Fact;
 use crate::replay::slice::find;
 use crate::run::Run;
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::stage;
 use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
@@ -28,7 +28,7 @@ impl Run {
         if time > self.now() {
             return None;
         }
-        let mut view = self.at(time, |world| world.view(&self.plan));
+        let mut view = self.at(time, |world| world.view(&self.layout));
         view.time = time;
         Some(view)
     }
@@ -73,7 +73,7 @@ impl Run {
         self.read_until(&mut world, self.now(), has_passed, id, &mut facts);
         // What the stage tells is before the first turn.
         let fact = find(&facts, id).or_else(|| self.fact(id))?;
-        let view = world.view(&self.plan);
+        let view = world.view(&self.layout);
         self.visited.replace(Some(world));
         Some(Moment { id, fact, view })
     }
@@ -115,7 +115,7 @@ impl Run {
         match (visited.filter(|visited| visited.now > since), snapshot) {
             (Some(visited), _) => visited,
             (None, Some(snapshot)) => snapshot.clone(),
-            (None, None) => staged(&self.plan),
+            (None, None) => staged(&self.layout),
         }
     }
 
@@ -126,9 +126,9 @@ impl Run {
 
     /// Takes a turn. Returns whether there was one up to `end`.
     fn pass_turn(&self, world: &mut World, end: Time) -> bool {
-        match world.turn(&self.plan, end) {
+        match world.turn(&self.layout, end) {
             Turn::Over => return false,
-            Turn::Stepped(machine) => world.settle(&self.plan, machine),
+            Turn::Stepped(machine) => world.settle(&self.layout, machine),
             Turn::Quiet => {}
         }
         world.news.clear();
@@ -138,8 +138,8 @@ impl Run {
 }
 
 /// The world before the first turn, read by nobody.
-pub(crate) fn staged(plan: &Plan) -> World {
-    let mut world = stage::set(plan);
-    world.settle(plan, CONTROLLER);
+pub(crate) fn staged(layout: &Layout) -> World {
+    let mut world = stage::set(layout);
+    world.settle(layout, CONTROLLER);
     world
 }

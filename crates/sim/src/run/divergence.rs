@@ -23,9 +23,9 @@ impl Run {
         for (id, registration) in (0..).zip(&self.world.metadata().partitions) {
             let (partition, Some(registration)) = (PartitionId(id), registration) else { continue };
             let log = |index: usize| {
-                Some((self.plan.nodes[index], self.world.machines[index].log(partition)?))
+                Some((self.layout.nodes[index], self.world.machines[index].log(partition)?))
             };
-            let logs: Vec<(NodeId, &UnifiedLog)> = self.plan.brokers().filter_map(log).collect();
+            let logs: Vec<(NodeId, &UnifiedLog)> = self.layout.brokers().filter_map(log).collect();
             for (index, (one, left)) in logs.iter().enumerate() {
                 for (other, right) in &logs[index + 1..] {
                     let (offsets, replicas) = (differences(left, right), [*one, *other]);

@@ -10,9 +10,9 @@ impl Run {
     /// The actions that would end every failure that lasts now: they start and resume processes,
     /// and heal links.
     pub fn repairs(&self) -> Vec<Action> {
-        let servers = self.plan.brokers().chain(self.plan.controllers());
+        let servers = self.layout.brokers().chain(self.layout.controllers());
         let repair = |index: usize| {
-            let (machine, node) = (&self.world.machines[index], self.plan.nodes[index]);
+            let (machine, node) = (&self.world.machines[index], self.layout.nodes[index]);
             match machine.phase {
                 Phase::Down => Some(Action::Start(node)),
                 _ => machine.paused.then_some(Action::Resume(node)),
@@ -37,21 +37,21 @@ impl Run {
         };
         let is_up =
             |index: &usize| world.machines[*index].is_up() && !world.machines[*index].paused;
-        let controllers = self.plan.controllers();
+        let controllers = self.layout.controllers();
         let has_majority = 2 * controllers.clone().filter(is_up).count() > controllers.count();
         let can_change =
             |now: &PartitionRegistration| now.leader.is_some() && self.has_failed_member(now);
-        self.plan.controllers().any(is_changing)
+        self.layout.controllers().any(is_changing)
             || has_majority
-                && (self.plan.brokers().any(is_changing) || self.partitions().any(can_change))
+                && (self.layout.brokers().any(is_changing) || self.partitions().any(can_change))
     }
 
     fn has_failed_member(&self, partition: &PartitionRegistration) -> bool {
-        let (plan, world) = (&self.plan, &self.world);
+        let (layout, world) = (&self.layout, &self.world);
         let has_failed = |member: &NodeId| {
-            let is_broker = world.broker_machine(plan, *member).is_some();
-            let is_cut_off = |leader| world.is_cut_between(plan, leader, *member);
-            is_broker && world.healthy_broker(plan, *member).is_none()
+            let is_broker = world.broker_machine(layout, *member).is_some();
+            let is_cut_off = |leader| world.is_cut_between(layout, leader, *member);
+            is_broker && world.healthy_broker(layout, *member).is_none()
                 || partition.leader.is_some_and(is_cut_off)
         };
         partition.isr.iter().any(has_failed)

@@ -3,7 +3,7 @@
 use crate::pause::pause;
 use crate::run::Run;
 use crate::world::World;
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::process::{Machine, Phase};
 use highwater_protocol::broker::Pace;
 use highwater_protocol::log::UnifiedLog;
@@ -19,13 +19,13 @@ const ON_ITS_WAY: Micros = Micros::from_millis(50);
 impl Run {
     /// Whether only routine is left; see [`Run::settle`].
     pub fn is_settled(&self) -> bool {
-        self.world.is_settled(&self.plan)
+        self.world.is_settled(&self.layout)
     }
 
     /// Whether every leader is running.
     pub fn has_working_leaders(&self) -> bool {
         let works = |leader: NodeId| {
-            let machine = self.plan.machine(leader);
+            let machine = self.layout.machine(leader);
             machine.is_some_and(|machine| self.world.machines[machine].phase == Phase::Running)
         };
         self.partitions().filter_map(|partition| partition.leader).all(works)
@@ -49,7 +49,7 @@ impl Run {
 
 impl World {
     /// See [`Run::settle`].
-    pub(crate) fn is_settled(&self, plan: &Plan) -> bool {
+    pub(crate) fn is_settled(&self, layout: &Layout) -> bool {
         let is_usual = |machine: &Machine| {
             let at_pace = match &machine.node {
                 Some(Node::Broker(broker)) => broker.is_at_usual_pace(),
@@ -58,24 +58,24 @@ impl World {
             !machine.paused && at_pace && machine.next_start.is_none()
         };
         let soon = self.now + ON_ITS_WAY;
-        plan.action_due(self.next_action) == Time::NEVER
+        layout.action_due(self.next_action) == Time::NEVER
             && self.rolling.is_empty()
             && self.held.is_empty()
             && self.queue.entries().all(|entry| entry.time <= soon)
             && self.network.is_usual()
             && self.machines.iter().all(is_usual)
-            && plan.controllers().all(|machine| self.machines[machine].phase == Phase::Running)
+            && layout.controllers().all(|machine| self.machines[machine].phase == Phase::Running)
             && (self.zookeeper().is_some() || self.active_controller().is_some())
-            && plan.brokers().all(|machine| self.is_broker_settled(plan, machine))
+            && layout.brokers().all(|machine| self.is_broker_settled(layout, machine))
             && self.metadata().partitions.iter().enumerate().all(|(id, registration)| {
                 let id = PartitionId(id as u16);
-                registration.as_ref().is_none_or(|now| self.is_partition_settled(plan, id, now))
+                registration.as_ref().is_none_or(|now| self.is_partition_settled(layout, id, now))
             })
     }
 
     /// It is running, or it is down and the controller knows.
-    fn is_broker_settled(&self, plan: &Plan, machine: usize) -> bool {
-        let is_active = self.metadata().is_active(plan.nodes[machine]);
+    fn is_broker_settled(&self, layout: &Layout, machine: usize) -> bool {
+        let is_active = self.metadata().is_active(layout.nodes[machine]);
         match self.machines[machine].phase {
             Phase::Running => is_active,
             Phase::Down => !is_active,
@@ -85,14 +85,15 @@ impl World {
 
     fn is_partition_settled(
         &self,
-        plan: &Plan,
+        layout: &Layout,
         id: PartitionId,
         registration: &PartitionRegistration,
     ) -> bool {
         let PartitionRegistration { leader: Some(leader), replicas, isr, .. } = registration else {
             return false;
         };
-        let machine = |broker: &NodeId| &self.machines[plan.machine(*broker).unwrap_or(CONTROLLER)];
+        let machine =
+            |broker: &NodeId| &self.machines[layout.machine(*broker).unwrap_or(CONTROLLER)];
         let end = |broker: &NodeId| machine(broker).log(id).map(UnifiedLog::log_end_offset);
         let leads = |broker: &NodeId| machine(broker).partition(id).is_some_and(|p| p.is_leader());
         let knows = |broker: &NodeId| {
@@ -100,9 +101,9 @@ impl World {
             own.is_some_and(|own| own.partition_epoch == registration.partition_epoch)
         };
         let is_moving = || {
-            let config = &plan.schedule.controller_config;
+            let config = &layout.schedule.controller_config;
             let balances = config.auto_leader_rebalance_enable
-                && config.leader_imbalance_check_interval_seconds.0 <= plan.schedule.end.0;
+                && config.leader_imbalance_check_interval_seconds.0 <= layout.schedule.end.0;
             balances && replicas.first() != Some(leader)
         };
         leads(leader)

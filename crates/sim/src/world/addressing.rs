@@ -2,54 +2,54 @@
 
 use crate::schedule::{ACTIVE_CONTROLLER, Action, Endpoint, LinkSpec};
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::NodeId;
 
 impl World {
     /// The action with [`ACTIVE_CONTROLLER`] replaced by a node. Remembers the node of each fault,
     /// so that the action that ends the fault finds it.
-    pub(crate) fn addressed(&mut self, plan: &Plan, action: &Action) -> Action {
+    pub(crate) fn addressed(&mut self, layout: &Layout, action: &Action) -> Action {
         if *action == Action::HealAll {
             self.controller_faults.retain(|(ending, _)| !matches!(ending, Action::Heal(_)));
         }
-        if aimed(action, plan.schedule.controller) == *action {
+        if aimed(action, layout.schedule.controller) == *action {
             // It can end a fault of the active controller by its node's own name.
             self.controller_faults.retain(|(ending, node)| aimed(ending, *node) != *action);
             return action.clone();
         }
         let node = match ending(action) {
             Some(ending) => {
-                let node = self.controller_in_charge(plan);
+                let node = self.controller_in_charge(layout);
                 self.controller_faults.push((ending, node));
                 node
             }
-            None => self.faulted_controller(plan, action),
+            None => self.faulted_controller(layout, action),
         };
         aimed(action, node)
     }
 
     /// The active controller; if there is none, the first one that runs, if any does.
-    fn controller_in_charge(&self, plan: &Plan) -> NodeId {
+    fn controller_in_charge(&self, layout: &Layout) -> NodeId {
         if let Some((_, controller)) = self.active_controller() {
             return controller.id();
         }
-        let up = plan.controllers().find(|machine| self.machines[*machine].is_up());
-        up.map_or(plan.schedule.controller, |machine| plan.nodes[machine])
+        let up = layout.controllers().find(|machine| self.machines[*machine].is_up());
+        up.map_or(layout.schedule.controller, |machine| layout.nodes[machine])
     }
 
     /// The controller with the oldest fault that this action can end.
-    fn faulted_controller(&mut self, plan: &Plan, action: &Action) -> NodeId {
+    fn faulted_controller(&mut self, layout: &Layout, action: &Action) -> NodeId {
         let can = |node: NodeId| {
-            let machine = plan.server(node);
-            machine.is_some_and(|machine| self.can(plan, machine, &aimed(action, node)))
+            let machine = layout.server(node);
+            machine.is_some_and(|machine| self.can(layout, machine, &aimed(action, node)))
         };
         let found =
             self.controller_faults.iter().position(|(ending, node)| ending == action && can(*node));
         match found {
             Some(index) => self.controller_faults.remove(index).1,
             None => {
-                let all = plan.controllers().map(|machine| plan.nodes[machine]);
-                all.into_iter().find(|node| can(*node)).unwrap_or(plan.schedule.controller)
+                let all = layout.controllers().map(|machine| layout.nodes[machine]);
+                all.into_iter().find(|node| can(*node)).unwrap_or(layout.schedule.controller)
             }
         }
     }

@@ -2,49 +2,51 @@
 
 use crate::world::World;
 use crate::world::connections::Direction;
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::process::{Machine, Phase};
 use highwater_protocol::broker::Broker;
 use highwater_protocol::{Node, NodeId};
 
 impl World {
     /// The machine of a broker; `None` for any other node.
-    pub(crate) fn broker_machine(&self, plan: &Plan, broker: NodeId) -> Option<&Machine> {
-        let index = plan.machine(broker).filter(|machine| plan.brokers().contains(machine))?;
+    pub(crate) fn broker_machine(&self, layout: &Layout, broker: NodeId) -> Option<&Machine> {
+        let index = layout.machine(broker).filter(|machine| layout.brokers().contains(machine))?;
         Some(&self.machines[index])
     }
 
     /// The broker, if nothing is about to take it out of its ISRs: it runs, its disks work, it is
     /// not fenced, and it reaches the controller (in ZooKeeper mode, ZooKeeper).
-    pub(crate) fn healthy_broker(&self, plan: &Plan, id: NodeId) -> Option<&Broker> {
-        let machine = self.broker_machine(plan, id)?;
+    pub(crate) fn healthy_broker(&self, layout: &Layout, id: NodeId) -> Option<&Broker> {
+        let machine = self.broker_machine(layout, id)?;
         let Some(Node::Broker(broker)) = &machine.node else { return None };
         let active = self.active_controller().map(|(_, controller)| controller.id());
         let is_healthy = machine.phase == Phase::Running
             && !machine.paused
             && !broker.has_failing_log_dir()
             && self.metadata().is_active(id)
-            && !self.is_cut_between(plan, id, active.unwrap_or(plan.nodes[CONTROLLER]));
+            && !self.is_cut_between(layout, id, active.unwrap_or(layout.nodes[CONTROLLER]));
         is_healthy.then_some(broker)
     }
 
     /// Whether every broker is healthy, every controller runs, and no link is cut or slowed.
-    pub(crate) fn is_healthy(&self, plan: &Plan) -> bool {
+    pub(crate) fn is_healthy(&self, layout: &Layout) -> bool {
         let runs = |index: usize| self.machines[index].is_up() && !self.machines[index].paused;
         self.network.is_usual()
-            && plan.controllers().all(runs)
-            && plan.brokers().all(|index| self.healthy_broker(plan, plan.nodes[index]).is_some())
+            && layout.controllers().all(runs)
+            && layout
+                .brokers()
+                .all(|index| self.healthy_broker(layout, layout.nodes[index]).is_some())
     }
 
     /// Whether ZooKeeper is paused, or a controller is and no other one has taken over.
-    pub(crate) fn is_controller_paused(&self, plan: &Plan) -> bool {
-        plan.controllers().any(|index| self.machines[index].paused)
+    pub(crate) fn is_controller_paused(&self, layout: &Layout) -> bool {
+        layout.controllers().any(|index| self.machines[index].paused)
             && self.active_controller().is_none()
     }
 
     /// Whether any message between two nodes waits at a cut link.
-    pub(crate) fn is_cut_between(&self, plan: &Plan, one: NodeId, other: NodeId) -> bool {
-        let (Some(one), Some(other)) = (plan.machine(one), plan.machine(other)) else {
+    pub(crate) fn is_cut_between(&self, layout: &Layout, one: NodeId, other: NodeId) -> bool {
+        let (Some(one), Some(other)) = (layout.machine(one), layout.machine(other)) else {
             return false;
         };
         let is_cut = |link| Direction::BOTH.iter().any(|way| self.network.is_cut(link, *way));

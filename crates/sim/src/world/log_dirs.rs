@@ -3,7 +3,7 @@
 use crate::recording::trace::WorldEvent;
 use crate::schedule::BrokerSpec;
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::process::Disk;
 use highwater_protocol::broker::{METADATA_DIRECTORY, ReplicaView};
 use highwater_protocol::metadata::Directories;
@@ -34,9 +34,9 @@ pub fn log_dir_of(directory: u32) -> u8 {
 impl World {
     /// Whether the disk of a directory has failed and was not replaced; `None` if there is no such
     /// directory.
-    pub(crate) fn log_dir_has_failed(&self, plan: &Plan, at: usize, dir: u8) -> Option<bool> {
-        let broker = at.checked_sub(plan.brokers().start)?;
-        let config = &plan.schedule.brokers.get(broker)?.config;
+    pub(crate) fn log_dir_has_failed(&self, layout: &Layout, at: usize, dir: u8) -> Option<bool> {
+        let broker = at.checked_sub(layout.brokers().start)?;
+        let config = &layout.schedule.brokers.get(broker)?.config;
         if dir >= config.log_dirs.max(config.metadata_log_dir + 1) {
             return None;
         }
@@ -48,7 +48,7 @@ impl World {
     }
 
     /// The disk of a directory fails. A process notices by itself.
-    pub(crate) fn fail_log_dir(&mut self, plan: &Plan, at: usize, dir: u8, cause: FactId) {
+    pub(crate) fn fail_log_dir(&mut self, layout: &Layout, at: usize, dir: u8, cause: FactId) {
         self.lossy.insert(at);
         let held = self.machines[at].replicas();
         let machine = &mut self.machines[at];
@@ -56,24 +56,24 @@ impl World {
             (Some(Node::Broker(broker)), _) => broker.fail_log_dir(dir),
             (_, Some(Disk::Broker(disk))) => {
                 let lost = disk.fail_log_dir(dir);
-                self.emit_lost(plan, at, &held, &lost, cause);
+                self.emit_lost(layout, at, &held, &lost, cause);
             }
             _ => unreachable!("it was looked whether the directory is there"),
         }
     }
 
     /// A new, empty disk for a directory. A process that runs does not look at it.
-    pub(crate) fn replace_log_dir(&mut self, plan: &Plan, at: usize, dir: u8, cause: FactId) {
+    pub(crate) fn replace_log_dir(&mut self, layout: &Layout, at: usize, dir: u8, cause: FactId) {
         self.lossy.insert(at);
         let held = self.machines[at].replicas();
         let machine = &mut self.machines[at];
         machine.wipes += 1;
-        let id = directory(plan.nodes[at], dir, machine.wipes);
+        let id = directory(layout.nodes[at], dir, machine.wipes);
         match (&mut machine.node, &mut machine.disk) {
             (Some(Node::Broker(broker)), _) => broker.replace_log_dir(dir, id),
             (_, Some(Disk::Broker(disk))) => {
                 let lost = disk.replace_log_dir(dir, id);
-                self.emit_lost(plan, at, &held, &lost, cause);
+                self.emit_lost(layout, at, &held, &lost, cause);
             }
             _ => unreachable!("it was looked whether the directory is there"),
         }
@@ -83,20 +83,20 @@ impl World {
     /// is gone with it.
     pub(crate) fn drop_failed(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         at: usize,
         held: &[ReplicaView],
         cause: FactId,
     ) {
         if let Some(Disk::Broker(disk)) = &mut self.machines[at].disk {
             let lost = disk.drop_failed();
-            self.emit_lost(plan, at, held, &lost, cause);
+            self.emit_lost(layout, at, held, &lost, cause);
         }
     }
 
     fn emit_lost(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         at: usize,
         held: &[ReplicaView],
         lost: &[PartitionId],
@@ -106,7 +106,7 @@ impl World {
             let removed = held.log_end_offset - held.log_start_offset;
             let removed = u32::try_from(removed).unwrap_or(u32::MAX);
             let partition = held.partition;
-            let fact = self.emit(plan, at, cause, WorldEvent::LogLost { partition, removed });
+            let fact = self.emit(layout, at, cause, WorldEvent::LogLost { partition, removed });
             self.note_removed(fact, held, held.log_start_offset);
         }
     }

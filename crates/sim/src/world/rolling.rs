@@ -2,7 +2,7 @@
 
 use crate::schedule::{Action, RollWait};
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::process::Phase;
 use highwater_protocol::hint::unlikely;
 use highwater_protocol::{Event, FactId, Micros, NodeId, Order, Time};
@@ -12,11 +12,11 @@ const LOOK: Micros = Micros::from_secs(1);
 
 impl World {
     /// Restarts a process: it stops in good order, and starts again once it has.
-    pub(crate) fn restart(&mut self, plan: &Plan, at: usize, cause: FactId) {
+    pub(crate) fn restart(&mut self, layout: &Layout, at: usize, cause: FactId) {
         if self.machines[at].is_up() && self.machines[at].phase != Phase::Stopping {
-            self.stop(plan, at, cause);
+            self.stop(layout, at, cause);
         }
-        self.start(plan, at, cause);
+        self.start(layout, at, cause);
     }
 
     /// Whether the step that a node has made can let a rolling restart go on: a partition has
@@ -32,37 +32,37 @@ impl World {
     }
 
     /// When the next of the restarts that wait is due, as things are now.
-    pub(crate) fn roll_due(&self, plan: &Plan) -> Time {
-        let due = (0..self.rolling.len()).map(|place| self.due_of(plan, place));
+    pub(crate) fn roll_due(&self, layout: &Layout) -> Time {
+        let due = (0..self.rolling.len()).map(|place| self.due_of(layout, place));
         due.min().unwrap_or(Time::NEVER)
     }
 
     /// Restarts the next broker whose turn has come.
-    pub(crate) fn roll_on(&mut self, plan: &Plan) {
-        let due = |place: &usize| self.due_of(plan, *place) <= self.now;
+    pub(crate) fn roll_on(&mut self, layout: &Layout) {
+        let due = |place: &usize| self.due_of(layout, *place) <= self.now;
         let Some(place) = (0..self.rolling.len()).find(due) else { return };
         let index = self.rolling.remove(place);
-        self.carry_out_now(plan, index);
+        self.carry_out_now(layout, index);
     }
 
     /// When a restart that waits is due; never as long as that depends on what happens.
-    fn due_of(&self, plan: &Plan, place: usize) -> Time {
-        let (node, after, wait) = step(plan, self.rolling[place]);
+    fn due_of(&self, layout: &Layout, place: usize) -> Time {
+        let (node, after, wait) = step(layout, self.rolling[place]);
         // A broker that has not had its own turn can't be back from it.
         let is_first = |earlier: &u32| {
-            let earlier = step(plan, *earlier).0;
+            let earlier = step(layout, *earlier).0;
             earlier == node || after.contains(&earlier)
         };
         if self.rolling[..place].iter().any(is_first) {
             return Time::NEVER;
         }
-        let due = after.iter().map(|node| self.back_at(plan, *node, wait)).max();
+        let due = after.iter().map(|node| self.back_at(layout, *node, wait)).max();
         due.unwrap_or(self.now).max(self.now)
     }
 
     /// When a broker that was restarted counts as back.
-    fn back_at(&self, plan: &Plan, node: NodeId, wait: RollWait) -> Time {
-        let Some(machine) = plan.machine(node) else { return self.now };
+    fn back_at(&self, layout: &Layout, node: NodeId, wait: RollWait) -> Time {
+        let Some(machine) = layout.machine(node) else { return self.now };
         let machine = &self.machines[machine];
         match (wait, machine.phase) {
             (_, Phase::Stopping) => Time::NEVER,
@@ -85,8 +85,8 @@ impl World {
 }
 
 /// A restart of the schedule: which broker, after which others, and what it waits for.
-fn step(plan: &Plan, index: u32) -> (NodeId, &[NodeId], RollWait) {
-    match &plan.schedule.actions[index as usize].action {
+fn step(layout: &Layout, index: u32) -> (NodeId, &[NodeId], RollWait) {
+    match &layout.schedule.actions[index as usize].action {
         Action::Restart { node, after, wait } => (*node, after, *wait),
         _ => unreachable!("only restarts wait for others"),
     }

@@ -1,7 +1,7 @@
 //! Messages on their way: from an outbox onto a link, and from a link to a process.
 
 use crate::world::connections::{Arrival, ConnectionIndex, Direction};
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::process::Phase;
 use crate::world::queue::{Entry, Payload, Route};
 use crate::world::{Content, Delivery, Turn, World};
@@ -13,12 +13,12 @@ impl World {
     /// Sends a message of the node at `machine`, and opens the connection if necessary. The message
     /// keeps its place in the outbox.
     #[inline(always)]
-    pub(crate) fn send(&mut self, plan: &Plan, machine: usize, slot: Slot) {
+    pub(crate) fn send(&mut self, layout: &Layout, machine: usize, slot: Slot) {
         let World { outbox, connections, machines, .. } = self;
         // Read in place: copying a message right after it was written is slow.
         let name = &outbox.messages.get(slot).envelope.connection;
         let incarnation = machines[machine].incarnation;
-        let way = ends(plan, machine, name).and_then(|(ends, direction)| {
+        let way = ends(layout, machine, name).and_then(|(ends, direction)| {
             let index = match connections.held(ends, name, direction, incarnation) {
                 None if direction == Direction::Server => {
                     connections.open(ends, *name, incarnation)
@@ -35,9 +35,15 @@ impl World {
     }
 
     #[cold]
-    pub(crate) fn close(&mut self, plan: &Plan, machine: usize, cause: FactId, name: &Connection) {
+    pub(crate) fn close(
+        &mut self,
+        layout: &Layout,
+        machine: usize,
+        cause: FactId,
+        name: &Connection,
+    ) {
         let incarnation = self.machines[machine].incarnation;
-        let Some((ends, direction)) = ends(plan, machine, name) else { return };
+        let Some((ends, direction)) = ends(layout, machine, name) else { return };
         let held = self.connections.held(ends, name, direction, incarnation);
         let Some(index) = held else { return };
         if self.connections.close(index, direction) {
@@ -115,11 +121,13 @@ impl World {
     }
 
     #[inline(always)]
-    pub(crate) fn arrive(&mut self, plan: &Plan) -> Turn {
+    pub(crate) fn arrive(&mut self, layout: &Layout) -> Turn {
         let Some(entry) = self.queue.pop() else { unreachable!("something is due") };
         let (index, direction) = match (entry.route.connection(), entry.payload) {
             (Some(connection), _) => connection,
-            (None, Payload::Delivery(slot)) => return self.arrive_from_outside(plan, entry, slot),
+            (None, Payload::Delivery(slot)) => {
+                return self.arrive_from_outside(layout, entry, slot);
+            }
             (None, Payload::Message(_)) => unreachable!("messages travel on connections"),
         };
         let connection = self.connections.get(index);
@@ -205,7 +213,7 @@ impl World {
     }
 
     #[cold]
-    fn arrive_from_outside(&mut self, plan: &Plan, entry: Entry, slot: Slot) -> Turn {
+    fn arrive_from_outside(&mut self, layout: &Layout, entry: Entry, slot: Slot) -> Turn {
         let at = entry.route.machine();
         let machine = &mut self.machines[at];
         if machine.paused {
@@ -218,7 +226,7 @@ impl World {
                 if !machine.is_up() || machine.incarnation != incarnation {
                     return Turn::Quiet;
                 }
-                self.wake(plan, at);
+                self.wake(layout, at);
                 self.step(at, cause, &Input::Start)
             }
             // The process that it was meant for is gone, and another one there.
@@ -228,7 +236,7 @@ impl World {
             }
             // Asked to stop before its first move, a process ends at once.
             Content::Command(Command::Shutdown) => {
-                self.exit(plan, at, cause);
+                self.exit(layout, at, cause);
                 Turn::Quiet
             }
             Content::Command(_) => Turn::Quiet,
@@ -238,8 +246,8 @@ impl World {
 }
 
 /// Client and server of a connection, and the direction in which `machine` sends on it.
-fn ends(plan: &Plan, machine: usize, name: &Connection) -> Option<((usize, usize), Direction)> {
-    let ends = (plan.machine(name.client)?, plan.machine(name.server)?);
+fn ends(layout: &Layout, machine: usize, name: &Connection) -> Option<((usize, usize), Direction)> {
+    let ends = (layout.machine(name.client)?, layout.machine(name.server)?);
     debug_assert!(ends.0 == machine || ends.1 == machine, "a node uses connections of its own");
     Some((ends, if ends.0 == machine { Direction::Server } else { Direction::Client }))
 }

@@ -2,7 +2,7 @@
 
 use crate::recording::history::Process;
 use crate::world::World;
-use crate::world::plan::{CONTROLLER, Plan};
+use crate::world::layout::{CONTROLLER, Layout};
 use crate::world::process::Machine;
 use crate::world::queue::{Entry, Payload};
 use highwater_protocol::broker::{Pace, ReplicaView};
@@ -107,33 +107,33 @@ fn fetched(message: &Message) -> Vec<(PartitionId, Offset)> {
 }
 
 impl World {
-    pub(crate) fn view(&self, plan: &Plan) -> ClusterView {
-        let brokers = plan.brokers().map(|machine| BrokerView {
-            broker: plan.nodes[machine],
+    pub(crate) fn view(&self, layout: &Layout) -> ClusterView {
+        let brokers = layout.brokers().map(|machine| BrokerView {
+            broker: layout.nodes[machine],
             process: self.machines[machine].process(),
             pace: self.machines[machine].pace,
             replicas: self.machines[machine].replicas(),
             offline: self.offline_replicas(machine),
-            log_dirs: self.log_dir_views(plan, machine),
+            log_dirs: self.log_dir_views(layout, machine),
         });
-        let consumers = plan.consumers().map(|machine| match &self.machines[machine].node {
+        let consumers = layout.consumers().map(|machine| match &self.machines[machine].node {
             Some(Node::Consumer(consumer)) => consumer.positions(),
             _ => unreachable!("a consumer's place is a consumer's"),
         });
         ClusterView {
             time: self.now,
             metadata: self.metadata().clone(),
-            controller: self.controller_process(plan),
+            controller: self.controller_process(layout),
             voters: self.voter_views(),
-            zookeeper: self.zookeeper().map(|zookeeper| self.zookeeper_view(plan, zookeeper)),
+            zookeeper: self.zookeeper().map(|zookeeper| self.zookeeper_view(layout, zookeeper)),
             brokers: brokers.collect(),
             consumers: consumers.collect(),
-            messages: self.messages(plan),
+            messages: self.messages(layout),
         }
     }
 
-    fn controller_process(&self, plan: &Plan) -> Process {
-        match (plan.schedule.voters.is_empty(), self.active_controller()) {
+    fn controller_process(&self, layout: &Layout) -> Process {
+        match (layout.schedule.voters.is_empty(), self.active_controller()) {
             (true, _) => self.machines[CONTROLLER].process(),
             (false, Some(_)) => Process::Running,
             (false, None) => Process::Down,
@@ -158,19 +158,20 @@ impl World {
         offline
     }
 
-    fn log_dir_views(&self, plan: &Plan, machine: usize) -> Vec<LogDirView> {
-        let spec = &plan.schedule.brokers[machine - plan.brokers().start];
-        let failed = |dir| self.log_dir_has_failed(plan, machine, dir).unwrap_or(false);
+    fn log_dir_views(&self, layout: &Layout, machine: usize) -> Vec<LogDirView> {
+        let spec = &layout.schedule.brokers[machine - layout.brokers().start];
+        let failed = |dir| self.log_dir_has_failed(layout, machine, dir).unwrap_or(false);
         let names = (0u8..).zip(&spec.log_dirs);
         names.map(|(dir, name)| LogDirView { name: name.clone(), failed: failed(dir) }).collect()
     }
 
-    fn zookeeper_view(&self, plan: &Plan, zookeeper: &ZooKeeper) -> ZooKeeperView {
+    fn zookeeper_view(&self, layout: &Layout, zookeeper: &ZooKeeper) -> ZooKeeperView {
         let (controller, controller_epoch) = zookeeper.controller();
-        let controlling = plan.brokers().filter_map(|machine| match &self.machines[machine].node {
-            Some(Node::Broker(broker)) => Some((broker.id(), broker.controls_in()?)),
-            _ => None,
-        });
+        let controlling =
+            layout.brokers().filter_map(|machine| match &self.machines[machine].node {
+                Some(Node::Broker(broker)) => Some((broker.id(), broker.controls_in()?)),
+                _ => None,
+            });
         let session = |session: &Session| SessionView {
             broker: session.broker,
             session: session.id,
@@ -188,7 +189,7 @@ impl World {
     }
 
     /// Messages on their way, in the order of sending.
-    fn messages(&self, plan: &Plan) -> Vec<MessageView> {
+    fn messages(&self, layout: &Layout) -> Vec<MessageView> {
         let mut all: Vec<&Entry> = self.queue.entries().chain(&self.held).collect();
         order::sort_by_key(&mut all, |entry| entry.sequence);
         let message = |entry: &Entry| {
@@ -198,8 +199,8 @@ impl World {
             let (from, to) = self.connections.get(index).ends(direction);
             let cut = self.network.is_cut(self.network.link(from, to), direction);
             Some(MessageView {
-                from: plan.nodes[from],
-                to: plan.nodes[to],
+                from: layout.nodes[from],
+                to: layout.nodes[to],
                 name: envelope.message.name(),
                 sent: *sent,
                 arrives: if cut { Time::NEVER } else { entry.time },

@@ -6,20 +6,20 @@ use crate::checks::durability::check_values;
 use crate::checks::logs::{is_idempotent, record};
 use crate::checks::proposals::check_quorum;
 use crate::checks::{Checks, INSPECTION_INTERVAL};
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use crate::world::{Turn, World};
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub fn read_turn(checks: &mut Checks, plan: &Plan, world: &World, turn: Turn) {
+pub fn read_turn(checks: &mut Checks, layout: &Layout, world: &World, turn: Turn) {
     checks.turns += 1;
     if let Turn::Stepped(machine) = turn {
         forget(checks);
-        checks.read_step(plan, world, machine);
+        checks.read_step(layout, world, machine);
     }
     if checks.turns.is_multiple_of(INSPECTION_INTERVAL) || turn == Turn::Quiet {
-        inspect(checks, plan, world);
+        inspect(checks, layout, world);
     }
 }
 
@@ -28,10 +28,10 @@ fn forget(checks: &mut Checks) {
     checks.availability.heard_until = Time::ZERO;
 }
 
-pub fn inspect(checks: &mut Checks, plan: &Plan, world: &World) {
+pub fn inspect(checks: &mut Checks, layout: &Layout, world: &World) {
     forget(checks);
-    let node = plan.schedule.controller;
-    let scene = &mut Scene { plan, world, node, context: &mut checks.context };
+    let node = layout.schedule.controller;
+    let scene = &mut Scene { layout, world, node, context: &mut checks.context };
     checks.registrations.inspect(scene);
     checks.availability.inspect(scene);
     for (id, registration) in world.metadata().partitions.iter().enumerate() {
@@ -52,9 +52,9 @@ pub fn inspect(checks: &mut Checks, plan: &Plan, world: &World) {
     }
     let replicas = |machine: usize| {
         let replicas: Vec<ReplicaView> = world.machines[machine].replicas();
-        replicas.into_iter().map(move |replica| (plan.nodes[machine], replica))
+        replicas.into_iter().map(move |replica| (layout.nodes[machine], replica))
     };
-    let all: Vec<(NodeId, ReplicaView)> = plan.brokers().flat_map(replicas).collect();
+    let all: Vec<(NodeId, ReplicaView)> = layout.brokers().flat_map(replicas).collect();
     for (i, (_, replica)) in all.iter().enumerate() {
         check_offsets(scene, replica);
         check_epochs(scene, replica);
@@ -117,7 +117,7 @@ fn check_epochs(scene: &mut Scene, replica: &ReplicaView) {
 fn check_match(scene: &mut Scene, other: NodeId, a: &ReplicaView, b: &ReplicaView) {
     // R7.1: a leader that is back before another controller looks leads on in its old epoch, with
     // what its disk has kept.
-    if !scene.plan.schedule.features.kraft && scene.world.has_lost_data() {
+    if !scene.layout.schedule.features.kraft && scene.world.has_lost_data() {
         return;
     }
     let below = a.high_watermark.min(b.high_watermark);

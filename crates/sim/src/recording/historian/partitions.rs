@@ -4,7 +4,7 @@ use super::{Historian, NO_REPLICA};
 use crate::recording::history::{PartitionHistory, ReplicaHistory, ReplicaState, Role};
 use crate::recording::series::Series;
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{FactId, LeaderEpoch, Node, NodeId, PartitionChange, PartitionId, Time};
 
@@ -12,7 +12,7 @@ impl Historian {
     /// Takes note of a partition's new registration.
     pub(crate) fn note_change(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         time: Time,
         id: FactId,
         change: &PartitionChange,
@@ -21,11 +21,11 @@ impl Historian {
         let registration = &change.registration;
         while self.history.partitions.len() <= at {
             let next = PartitionId(self.history.partitions.len() as u16);
-            self.history.partitions.push(empty_partition(plan, next));
+            self.history.partitions.push(empty_partition(layout, next));
             self.slots.resize(self.slots.len() + self.brokers, NO_REPLICA);
         }
         for replica in &registration.replicas {
-            self.add_replica(plan, time, change.partition, *replica);
+            self.add_replica(layout, time, change.partition, *replica);
         }
         let history = &mut self.history.partitions[at];
         if history.changes.is_empty() {
@@ -37,9 +37,9 @@ impl Historian {
         self.note_roles(time, change.partition);
     }
 
-    fn add_replica(&mut self, plan: &Plan, time: Time, partition: PartitionId, broker: NodeId) {
-        let Some(machine) = plan.machine(broker) else { return };
-        if self.slot(partition, machine).is_some() || !plan.brokers().contains(&machine) {
+    fn add_replica(&mut self, layout: &Layout, time: Time, partition: PartitionId, broker: NodeId) {
+        let Some(machine) = layout.machine(broker) else { return };
+        if self.slot(partition, machine).is_some() || !layout.brokers().contains(&machine) {
             return;
         }
         let history = &mut self.history.partitions[usize::from(partition.0)];
@@ -60,7 +60,7 @@ impl Historian {
         let later =
             slots.iter_mut().filter(|s| s.index != u16::MAX && usize::from(s.index) >= index);
         later.for_each(|slot| slot.index += 1);
-        slots[machine - plan.brokers().start].index = index as u16;
+        slots[machine - layout.brokers().start].index = index as u16;
     }
 
     pub(super) fn note_leading(
@@ -131,11 +131,11 @@ impl Historian {
 
     /// Takes note of how many in-sync replicas a broker asks for where it leads, now that it has
     /// read its settings anew.
-    pub(crate) fn note_min_isr(&mut self, plan: &Plan, world: &World, machine: usize) {
+    pub(crate) fn note_min_isr(&mut self, layout: &Layout, world: &World, machine: usize) {
         let Some(Node::Broker(broker)) = &world.machines[machine].node else { return };
         for hosted in broker.partitions() {
             if self.slot(hosted.id, machine).is_some_and(|slot| self.slots[slot].leads) {
-                let minimum = hosted.effective_min_isr(&plan.schedule.features);
+                let minimum = hosted.effective_min_isr(&layout.schedule.features);
                 let history = &mut self.history.partitions[usize::from(hosted.id.0)];
                 history.min_insync_replicas.push(world.now, minimum as i64);
             }
@@ -155,8 +155,9 @@ fn role(registration: &PartitionRegistration, broker: NodeId) -> Role {
     }
 }
 
-fn empty_partition(plan: &Plan, partition: PartitionId) -> PartitionHistory {
-    let of = plan.topics.iter().find(|t| (t.first..t.first + t.partitions).contains(&partition.0));
+fn empty_partition(layout: &Layout, partition: PartitionId) -> PartitionHistory {
+    let of =
+        layout.topics.iter().find(|t| (t.first..t.first + t.partitions).contains(&partition.0));
     let Some(topic) = of else { unreachable!("every partition is some topic's") };
     PartitionHistory {
         partition,

@@ -6,12 +6,18 @@ use crate::recording::recorder::action_of;
 use crate::recording::trace::{Fact, WorldEvent};
 use crate::schedule::Action;
 use crate::world::World;
-use crate::world::plan::Plan;
+use crate::world::layout::Layout;
 use highwater_protocol::{FactId, NodeId, PartitionId, Time, UNKNOWN_EPOCH};
 
 impl Historian {
-    pub(super) fn note_fenced(&mut self, plan: &Plan, time: Time, broker: NodeId, fenced: bool) {
-        let Some(index) = broker_index(plan, broker) else { return };
+    pub(super) fn note_fenced(
+        &mut self,
+        layout: &Layout,
+        time: Time,
+        broker: NodeId,
+        fenced: bool,
+    ) {
+        let Some(index) = broker_index(layout, broker) else { return };
         let Some((_, process, _)) = self.history.brokers[index].states.last().copied() else {
             unreachable!("a broker has a state from the start")
         };
@@ -34,7 +40,7 @@ impl Historian {
 
     pub(crate) fn note_world(
         &mut self,
-        plan: &Plan,
+        layout: &Layout,
         world: &World,
         id: FactId,
         fact: &Fact,
@@ -46,8 +52,8 @@ impl Historian {
         if matches!(event, WorldEvent::ProcessDown) {
             self.note_controller_down(fact.time, fact.node);
         }
-        let Some(index) = broker_index(plan, fact.node) else { return };
-        let machine = plan.brokers().start + index;
+        let Some(index) = broker_index(layout, fact.node) else { return };
+        let machine = layout.brokers().start + index;
         match *event {
             WorldEvent::PowerLost { partition, removed } => {
                 if let Some(left) = world.machines[machine].log(partition) {
@@ -57,19 +63,19 @@ impl Historian {
             }
             WorldEvent::LogLost { partition, .. } => self.note_gone(fact.time, machine, partition),
             WorldEvent::Action(action) => {
-                let action = &plan.schedule.actions[action as usize].action;
+                let action = &layout.schedule.actions[action as usize].action;
                 if matches!(action, Action::Wipe(_)) {
                     self.note_wipe(fact.time, machine);
                 }
             }
             WorldEvent::ProcessDown => {
-                let first = machine - plan.brokers().start;
+                let first = machine - layout.brokers().start;
                 let own = self.slots.iter_mut().skip(first).step_by(self.brokers.max(1));
                 own.for_each(|slot| (slot.leads_in, slot.leads) = (UNKNOWN_EPOCH, false));
             }
             WorldEvent::ActionIgnored(_) | WorldEvent::ActionWaits(_) | WorldEvent::ProcessUp => {}
         }
-        self.note_process(plan, world, machine);
+        self.note_process(layout, world, machine);
     }
 
     fn note_wipe(&mut self, time: Time, machine: usize) {
@@ -90,8 +96,8 @@ impl Historian {
     }
 
     /// Takes note of a broker's process after its node has stepped.
-    pub(crate) fn note_process(&mut self, plan: &Plan, world: &World, machine: usize) {
-        let index = machine - plan.brokers().start;
+    pub(crate) fn note_process(&mut self, layout: &Layout, world: &World, machine: usize) {
+        let index = machine - layout.brokers().start;
         let process = world.machines[machine].process();
         let Some((_, last, fenced)) = self.history.brokers[index].states.last().copied() else {
             unreachable!("a broker has a state from the start")
@@ -102,7 +108,7 @@ impl Historian {
     }
 }
 
-fn broker_index(plan: &Plan, broker: NodeId) -> Option<usize> {
-    let machine = plan.machine(broker)?;
-    plan.brokers().contains(&machine).then(|| machine - plan.brokers().start)
+fn broker_index(layout: &Layout, broker: NodeId) -> Option<usize> {
+    let machine = layout.machine(broker)?;
+    layout.brokers().contains(&machine).then(|| machine - layout.brokers().start)
 }

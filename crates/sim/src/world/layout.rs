@@ -9,7 +9,7 @@ use std::ops::Range;
 /// sees, and by machine, which is dense and ranks them among equals in time: the controller, the
 /// brokers, the producers, the consumers, the administrator, the other controllers.
 #[derive(Clone, Debug)]
-pub(crate) struct Plan {
+pub(crate) struct Layout {
     pub(crate) schedule: Schedule,
     pub(crate) nodes: Vec<NodeId>,
     /// Machine of each node id.
@@ -45,12 +45,12 @@ const FIRST_PRODUCER: u16 = 1_000;
 /// Consumers are numbered from here, if nothing is in the way.
 const FIRST_CONSUMER: u16 = 2_000;
 
-impl Plan {
+impl Layout {
     /// Numbers everything.
     ///
     /// # Panics
     /// If the schedule is not in order: brokers or actions unsorted, a number given twice.
-    pub(crate) fn new(schedule: Schedule) -> Plan {
+    pub(crate) fn new(schedule: Schedule) -> Layout {
         let ascending = schedule.brokers.windows(2).all(|pair| pair[0].id < pair[1].id);
         assert!(ascending, "brokers ascend by id");
         let first = schedule.voters.first();
@@ -65,7 +65,7 @@ impl Plan {
             *taken = machine as u16;
         }
         let (topics, creations) = number_topics(&schedule);
-        Plan { schedule, nodes, machines, topics, creations }
+        Layout { schedule, nodes, machines, topics, creations }
     }
 
     /// Replaces the actions from this index on.
