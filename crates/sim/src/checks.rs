@@ -120,12 +120,12 @@ impl Checks {
     #[inline]
     pub(crate) fn read_turn(&mut self, layout: &Layout, world: &World, turn: Turn) {
         self.turns += 1;
-        if let Some(machine) = self.ended.take() {
-            self.read_disk(layout, world, machine);
+        if let Some(process) = self.ended.take() {
+            self.read_disk(layout, world, process);
         }
         // First what the step told: the world shows its doing already.
-        if let Turn::Stepped(machine) = turn {
-            self.read_step(layout, world, machine);
+        if let Turn::Stepped(process) = turn {
+            self.read_step(layout, world, process);
         }
         if !world.news.is_empty() {
             self.read_news(layout, world);
@@ -136,16 +136,16 @@ impl Checks {
     }
 
     #[inline(never)]
-    fn read_step(&mut self, layout: &Layout, world: &World, machine: usize) {
-        let (node, outbox) = (layout.nodes[machine], &world.outbox);
+    fn read_step(&mut self, layout: &Layout, world: &World, process: usize) {
+        let (node, outbox) = (layout.node(process), &world.outbox);
         if outbox.settings_read {
             self.proposals.informed(node);
         }
         if outbox.events.iter().any(|(_, event)| !is_routine(event)) {
-            self.read_losses(layout, world, machine);
+            self.read_losses(layout, world, process);
         }
         let scene = &mut Scene { layout, world, node, context: &mut self.context };
-        let (own, mut changes) = (&world.machines[machine], outbox.changes.iter());
+        let (own, mut changes) = (&world.processes[process], outbox.changes.iter());
         for (_, event) in &outbox.events {
             let touched = match *event {
                 Event::Appended { partition, .. } => partition,
@@ -190,7 +190,7 @@ impl Checks {
                 Order::Send(slot) => {
                     self.read_message(layout, world, node, &outbox.messages.get(slot).envelope);
                 }
-                Order::Exit(_) => self.ended = Some(machine),
+                Order::Exit(_) => self.ended = Some(process),
                 Order::Close(..) => {}
             }
         }
@@ -199,15 +199,15 @@ impl Checks {
     /// Reads what the other checks depend on: where nothing is guaranteed any more, and which
     /// records logs have lost.
     #[cold]
-    fn read_losses(&mut self, layout: &Layout, world: &World, machine: usize) {
-        let node = layout.nodes[machine];
+    fn read_losses(&mut self, layout: &Layout, world: &World, process: usize) {
+        let node = layout.node(process);
         for (_, event) in &world.outbox.events {
             self.context.preconditions.read_event(event);
             self.logs.read_event(node, event);
             match *event {
                 Event::Truncated { partition, to, .. } => {
                     // A log that starts anew past its end has lost all that it had.
-                    let log = world.machines[machine].log(partition);
+                    let log = world.log(process, partition);
                     let starts_anew = log.is_some_and(|log| log.log_start_offset() >= to);
                     self.cut(partition, node, if starts_anew { 0 } else { to });
                 }
@@ -257,8 +257,8 @@ impl Checks {
     #[cold]
     fn read_news(&mut self, layout: &Layout, world: &World) {
         for (_, fact) in &world.news {
-            if let Some(machine) = layout.machine(fact.node) {
-                self.read_disk(layout, world, machine);
+            if let Some(process) = layout.process(fact.node) {
+                self.read_disk(layout, world, process);
             }
         }
         self.touch_all(world);
@@ -266,10 +266,10 @@ impl Checks {
 
     /// A disk may have lost something, with its power, its process or for good.
     #[cold]
-    fn read_disk(&mut self, layout: &Layout, world: &World, machine: usize) {
+    fn read_disk(&mut self, layout: &Layout, world: &World, process: usize) {
         for partition in (0..world.metadata().partitions.len() as u16).map(PartitionId) {
-            let end = world.machines[machine].log(partition).map_or(0, UnifiedLog::log_end_offset);
-            self.cut(partition, layout.nodes[machine], end);
+            let end = world.log(process, partition).map_or(0, UnifiedLog::log_end_offset);
+            self.cut(partition, layout.node(process), end);
         }
     }
 

@@ -35,7 +35,7 @@ use crate::recording::trace::Trace;
 use crate::world::World;
 use crate::world::layout::Layout;
 use highwater_protocol::{
-    Acks, ErrorCode, FactId, LeaderEpoch, Micros, Node, NodeId, Offset, PartitionId, Time,
+    Acks, ErrorCode, FactId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, Time,
 };
 
 /// A record acknowledged after more than this is late. A high watermark that doesn't advance for
@@ -270,10 +270,8 @@ struct Sources<'a> {
 impl Sources<'_> {
     /// The records of a producer that have no response yet: partition, first value and count.
     fn unanswered(&self, producer: usize) -> Vec<(PartitionId, u64, u32)> {
-        match &self.world.machines[self.layout.producers().start + producer].node {
-            Some(Node::Producer(node)) => node.unanswered().collect(),
-            _ => Vec::new(),
-        }
+        let producer = self.world.processes[self.layout.producer(producer)].producer();
+        producer.map_or_else(Vec::new, |producer| producer.unanswered().collect())
     }
 }
 

@@ -15,7 +15,7 @@ use crate::recording::recorder::{Recorder, Recording};
 use crate::recording::trace::Trace;
 use crate::replay::snapshots::Snapshots;
 use crate::schedule::{Schedule, TimedAction};
-use crate::world::layout::{CONTROLLER, Layout};
+use crate::world::layout::Layout;
 use crate::world::stage;
 use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
@@ -96,7 +96,7 @@ impl Run {
         let mut recorder = Recorder::new(&layout, recording);
         let mut world = stage::set(&layout);
         // What the controller told when it was made is the first thing to read.
-        let staged = Turn::Stepped(CONTROLLER);
+        let staged = Turn::Stepped(layout.first_controller());
         recorder.read(&layout, &mut world, staged);
         recorder.finish_slice(&world);
         let snapshots = (recording > Recording::Outcome).then(|| Snapshots::new(world.clone()));
@@ -150,8 +150,8 @@ impl Run {
     /// Like [`Run::advance`], and shows each step to `read`: for figures that are not worth
     /// keeping in every run.
     pub fn advance_reading(&mut self, events: u64, mut read: impl FnMut(Step<'_>)) -> Progress {
-        self.advance_with(events, |layout, world, machine| {
-            read(Step { time: world.now, node: layout.nodes[machine], outbox: &world.outbox });
+        self.advance_with(events, |layout, world, process| {
+            read(Step { time: world.now, node: layout.node(process), outbox: &world.outbox });
         })
     }
 
@@ -197,8 +197,8 @@ impl Run {
                 if turn == Turn::Over {
                     return true;
                 }
-                if let Turn::Stepped(machine) = turn {
-                    read(&self.layout, &self.world, machine);
+                if let Turn::Stepped(process) = turn {
+                    read(&self.layout, &self.world, process);
                 }
                 if let Some(checks) = &mut self.checks {
                     checks.read_turn(&self.layout, &self.world, turn);
@@ -306,7 +306,7 @@ impl Run {
 
     /// The node that a consumer is in facts and messages, by its index in the schedule.
     pub fn consumer_node(&self, index: usize) -> NodeId {
-        self.layout.nodes[self.layout.consumers().start + index]
+        self.layout.consumer_node(index)
     }
 
     /// The index in the schedule of the producer that is this node.
@@ -321,7 +321,7 @@ impl Run {
 
     /// The node that carries out the script's administration.
     pub fn admin_node(&self) -> NodeId {
-        self.layout.nodes[self.layout.admin()]
+        self.layout.node(self.layout.admin())
     }
 
     /// The course of events so far.

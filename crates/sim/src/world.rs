@@ -10,6 +10,7 @@ pub(crate) mod connections;
 mod deadlines;
 mod faults;
 mod health;
+pub(crate) mod host;
 pub(crate) mod layout;
 pub(crate) mod log_dirs;
 pub mod network;
@@ -25,9 +26,10 @@ use crate::recording::trace::{Fact, TraceEvent, WorldEvent};
 use crate::schedule::Action;
 use crate::world::connections::Connections;
 use crate::world::deadlines::Deadlines;
-use crate::world::layout::{CONTROLLER, Layout};
-use crate::world::network::Network;
-use crate::world::process::{Disk, Machine, Phase};
+use crate::world::host::{Host, HostId};
+use crate::world::layout::Layout;
+use crate::world::network::{LinkIndex, Network};
+use crate::world::process::{NodeProcess, Phase};
 use crate::world::queue::{Entry, Queue};
 use crate::world::rng::Rng;
 use highwater_protocol::controller::Controller;
@@ -35,11 +37,12 @@ use highwater_protocol::hint::{likely, unlikely};
 use highwater_protocol::message::Envelope;
 use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::slab::{Place, Slab};
-use highwater_protocol::zookeeper::ZooKeeper;
+
 use highwater_protocol::{
-    Command, Event, FactId, Input, Node, NodeId, Order, Outbox, OutgoingMessage, Time,
+    Command, Event, FactId, Input, NodeId, Order, Outbox, OutgoingMessage, Time,
 };
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// Something on its way that is not a message; messages lie in the outbox.
 #[derive(Clone, Debug)]
@@ -73,9 +76,10 @@ pub(crate) enum Turn {
 #[derive(Clone, Debug)]
 pub(crate) struct World {
     pub(crate) now: Time,
-    pub(crate) machines: Vec<Machine>,
-    /// How many of the machines, the last ones, are controllers beside the first.
-    other_controllers: usize,
+    pub(crate) hosts: Vec<Host>,
+    pub(crate) processes: Vec<NodeProcess>,
+    /// A copy of [`Layout::controllers`], so that the metadata can be read without the layout.
+    controllers: Rc<[usize]>,
     /// Faults of the active controller: the action that ends each, and the node.
     pub(crate) controller_faults: Vec<(Action, NodeId)>,
     pub(crate) queue: Queue,
@@ -92,8 +96,8 @@ pub(crate) struct World {
     pub(crate) power: Rng,
     /// The partition that each producer's next batch of the script's own goes to.
     pub(crate) turns: Vec<u16>,
-    /// Places whose disk has lost data: power loss, or a replaced disk.
-    pub(crate) lossy: BTreeSet<usize>,
+    /// Hosts that have lost data, through a power loss or a failed or replaced disk.
+    pub(crate) lossy: BTreeSet<HostId>,
     /// What the node that stepped told and wants done.
     pub(crate) outbox: Outbox,
     /// The message that a node is reading; empty between steps.
@@ -110,7 +114,7 @@ const TURNS_PER_INSTANT_MAX: u32 = 5_000_000;
 impl World {
     pub(crate) fn new(
         layout: &Layout,
-        machines: Vec<Machine>,
+        processes: Vec<NodeProcess>,
         network: Network,
         power: Rng,
     ) -> World {
@@ -119,7 +123,7 @@ impl World {
             queue: Queue::default(),
             deliveries: Slab::default(),
             network,
-            connections: Connections::new(machines.len()),
+            connections: Connections::new(processes.len()),
             held: Vec::new(),
             controller_faults: Vec::new(),
             next_action: 0,
@@ -131,12 +135,13 @@ impl World {
             outbox: Outbox::default(),
             delivered: Place::default(),
             news: Vec::new(),
-            deadlines: Deadlines::new(machines.len()),
+            deadlines: Deadlines::new(processes.len()),
             turns_at_now: 0,
-            other_controllers: layout.controllers().count() - 1,
-            machines,
+            controllers: layout.controllers().collect(),
+            hosts: vec![Host::default(); layout.host_count()],
+            processes,
         };
-        (0..world.machines.len()).for_each(|machine| world.set_deadline(machine));
+        (0..world.processes.len()).for_each(|process| world.set_deadline(process));
         world
     }
 
@@ -156,7 +161,7 @@ impl World {
     pub(crate) fn turn(&mut self, layout: &Layout, end: Time) -> Turn {
         debug_assert!(self.outbox.orders.is_empty() && self.news.is_empty(), "not settled");
         let arrival = self.queue.next_time();
-        let (timer, machine) = self.deadlines.earliest();
+        let (timer, process) = self.deadlines.earliest();
         let time = arrival.min(timer);
         if unlikely(time >= self.action_due) {
             return self.act(layout, end);
@@ -168,7 +173,7 @@ impl World {
         if arrival == time {
             self.arrive(layout)
         } else {
-            self.step(machine, FactId::NONE, &Input::Timeout)
+            self.step(process, FactId::NONE, &Input::Timeout)
         }
     }
 
@@ -209,35 +214,35 @@ impl World {
     }
 
     #[inline(always)]
-    pub(crate) fn step(&mut self, machine: usize, cause: FactId, input: &Input<&Envelope>) -> Turn {
+    pub(crate) fn step(&mut self, process: usize, cause: FactId, input: &Input<&Envelope>) -> Turn {
         self.outbox.begin(self.now, cause);
-        let timeout = self.machines[machine].step(input, &mut self.outbox);
-        self.stepped(machine, timeout)
+        let timeout = self.processes[process].step(input, &mut self.outbox);
+        self.stepped(process, timeout)
     }
 
     /// Notes the next timeout of a node that has made a step.
     #[inline(always)]
-    pub(crate) fn stepped(&mut self, machine: usize, timeout: Time) -> Turn {
-        self.deadlines.set(machine, timeout.max(self.now));
-        Turn::Stepped(machine)
+    pub(crate) fn stepped(&mut self, process: usize, timeout: Time) -> Turn {
+        self.deadlines.set(process, timeout.max(self.now));
+        Turn::Stepped(process)
     }
 
     /// Carries out what the node that has stepped wants done, and empties the outbox.
     #[inline(always)]
-    pub(crate) fn settle(&mut self, layout: &Layout, machine: usize) {
-        if unlikely(self.machines[machine].phase == Phase::Starting) && self.has_opened() {
-            self.machines[machine].phase = Phase::Running;
+    pub(crate) fn settle(&mut self, layout: &Layout, process: usize) {
+        if unlikely(self.processes[process].phase == Phase::Starting) && self.has_opened() {
+            self.processes[process].phase = Phase::Running;
         }
         let may_roll_on = self.may_roll_on();
         self.outbox.events.clear();
         self.outbox.changes.clear();
         self.outbox.removed.clear();
         for i in 0..self.outbox.orders.len() {
-            debug_assert!(self.machines[machine].is_up(), "a process ends last of all");
+            debug_assert!(self.processes[process].is_up(), "a process ends last of all");
             match self.outbox.orders[i] {
-                Order::Send(slot) => self.send(layout, machine, slot),
-                Order::Close(connection, cause) => self.close(layout, machine, cause, &connection),
-                Order::Exit(cause) => self.exit(layout, machine, cause),
+                Order::Send(slot) => self.send(layout, process, slot),
+                Order::Close(connection, cause) => self.close(layout, process, cause, &connection),
+                Order::Exit(cause) => self.exit(layout, process, cause),
             }
         }
         self.outbox.orders.clear();
@@ -253,56 +258,52 @@ impl World {
     }
 
     /// Brings the timer tree up to date with a node that has stopped or gone on.
-    pub(crate) fn set_deadline(&mut self, machine: usize) {
-        let deadline = self.machines[machine].deadline(self.now);
-        self.deadlines.set(machine, deadline);
+    pub(crate) fn set_deadline(&mut self, process: usize) {
+        let deadline = self.processes[process].deadline(self.now);
+        self.deadlines.set(process, deadline);
     }
 
     /// The process at a machine ends by itself. If a start was waiting for that, it happens now.
     #[cold]
-    pub(crate) fn exit(&mut self, layout: &Layout, machine: usize, cause: FactId) {
-        let next_start = self.machines[machine].next_start;
-        self.end_process(layout, machine, cause);
+    pub(crate) fn exit(&mut self, layout: &Layout, process: usize, cause: FactId) {
+        let next_start = self.processes[process].next_start;
+        self.end_process(layout, process, cause);
         if let Some(start) = next_start {
-            self.start(layout, machine, start);
+            self.start(layout, process, start);
         }
     }
 
-    /// Ends the process at a machine that keeps running.
-    pub(crate) fn end_process(&mut self, layout: &Layout, machine: usize, cause: FactId) {
-        self.end(layout, machine, cause, true);
-    }
-
-    /// Ends the process at a machine, which has lost power unless it is `powered`.
-    pub(crate) fn end(&mut self, layout: &Layout, machine: usize, cause: FactId, powered: bool) {
-        self.machines[machine].powered = powered;
-        self.machines[machine].next_start = None;
-        if self.machines[machine].is_up() {
-            let held = self.machines[machine].replicas_on_failed_disks();
-            self.machines[machine].end_process();
-            let cause = self.emit(layout, machine, cause, WorldEvent::ProcessDown);
-            self.drop_failed(layout, machine, &held, cause);
-            for (index, direction) in self.connections.process_died(machine, powered) {
+    /// Ends a process. If its host has power, the kernel closes the process's connections.
+    pub(crate) fn end_process(&mut self, layout: &Layout, process: usize, cause: FactId) {
+        self.processes[process].next_start = None;
+        if self.processes[process].is_up() {
+            let held = self.processes[process].replicas_on_failed_disks();
+            let host = &mut self.hosts[layout.host(process).0];
+            let powered = host.powered;
+            self.processes[process].end(&mut host.disk);
+            let cause = self.emit(layout, process, cause, WorldEvent::ProcessDown);
+            self.drop_failed(layout, process, &held, cause);
+            for (index, direction) in self.connections.process_died(process, powered) {
                 self.dispatch_close(index, direction, cause);
             }
         }
-        for entry in std::mem::take(&mut self.machines[machine].waiting) {
+        for entry in std::mem::take(&mut self.processes[process].waiting) {
             self.discard(entry);
         }
         self.connections.tidy();
-        self.set_deadline(machine);
+        self.set_deadline(process);
     }
 
     pub(crate) fn emit(
         &mut self,
         layout: &Layout,
-        machine: usize,
+        process: usize,
         cause: FactId,
         event: WorldEvent,
     ) -> FactId {
         let id = self.outbox.number();
         let event = TraceEvent::World(event);
-        self.news.push((id, Fact { time: self.now, node: layout.nodes[machine], cause, event }));
+        self.news.push((id, Fact { time: self.now, node: layout.node(process), cause, event }));
         id
     }
 
@@ -315,31 +316,26 @@ impl World {
         images.max_by_key(|image| image.offset).expect("there is a controller")
     }
 
-    /// Every controller's machine and state machine, up or down.
-    pub(crate) fn controllers(&self) -> impl Iterator<Item = (&Machine, &Controller)> {
-        let others = &self.machines[self.machines.len() - self.other_controllers..];
-        let all = std::iter::once(&self.machines[CONTROLLER]).chain(others);
-        all.filter_map(|machine| Some((machine, machine.controller()?)))
+    /// The process and the state machine of every controller, up or down.
+    pub(crate) fn controllers(&self) -> impl Iterator<Item = (&NodeProcess, &Controller)> {
+        let both = |index: &usize| Some((&self.processes[*index], self.controller(*index)?));
+        self.controllers.iter().filter_map(both)
     }
 
     /// The controller that is active, and its place; where one stands for all, that one. `None`
     /// while there is none, or its process does not run.
-    pub(crate) fn active_controller(&self) -> Option<(&Machine, &Controller)> {
+    pub(crate) fn active_controller(&self) -> Option<(&NodeProcess, &Controller)> {
         let runs =
-            |(machine, _): &(&Machine, &Controller)| machine.node.is_some() && !machine.paused;
+            |(process, _): &(&NodeProcess, &Controller)| process.node.is_some() && !process.paused;
         let is_active =
             |controller: &Controller| controller.voter_view().is_none_or(|view| view.is_active);
         let active = self.controllers().filter(runs).filter(|(_, c)| is_active(c));
         active.max_by_key(|(_, c)| c.voter_view().map(|view| view.epoch))
     }
 
-    pub(crate) fn zookeeper(&self) -> Option<&ZooKeeper> {
-        let machine = &self.machines[CONTROLLER];
-        match (&machine.node, &machine.disk) {
-            (Some(Node::ZooKeeper(zookeeper)), _) => Some(zookeeper),
-            (None, Some(Disk::ZooKeeper(zookeeper))) => Some(zookeeper),
-            _ => None,
-        }
+    /// The link from the host of one process to the host of another.
+    pub(crate) fn link(&self, from: usize, to: usize) -> LinkIndex {
+        self.network.link(self.processes[from].host.0, self.processes[to].host.0)
     }
 
     pub(crate) fn has_lost_data(&self) -> bool {
@@ -349,10 +345,10 @@ impl World {
     fn assert_invariants(&self) {
         // The queue holds exactly what is in transit, so it never has stale entries.
         if cfg!(debug_assertions) {
-            let deadline = |i: usize| self.machines[i].deadline(self.now);
+            let deadline = |i: usize| self.processes[i].deadline(self.now);
             let known = |i: usize| self.deadlines.get(i).max(self.now);
-            assert!((0..self.machines.len()).all(|i| deadline(i) == known(i)), "timers are known");
-            let waiting: usize = self.machines.iter().map(|machine| machine.waiting.len()).sum();
+            assert!((0..self.processes.len()).all(|i| deadline(i) == known(i)), "timers are known");
+            let waiting: usize = self.processes.iter().map(|process| process.waiting.len()).sum();
             let queued = self.queue.len() + self.held.len() + waiting;
             let under_way = self.deliveries.len() + self.outbox.messages.len();
             assert_eq!(queued, under_way, "each thing on its way is queued once");

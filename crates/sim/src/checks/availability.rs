@@ -19,12 +19,12 @@ const SLACK: Micros = Micros::from_millis(100);
 impl Availability {
     /// Looks for leaders that should have been replaced.
     pub(super) fn inspect(&mut self, scene: &mut Scene) {
-        let active = scene.world.active_controller().and_then(|(machine, controller)| {
+        let active = scene.world.active_controller().and_then(|(process, controller)| {
             let term = match controller.voter_view() {
                 // It may be cut off from the majority.
                 Some(view) if view.committed < view.end_offset => return None,
                 Some(view) => view.epoch as u32,
-                None => machine.incarnation,
+                None => process.incarnation,
             };
             Some((term, controller))
         });

@@ -8,7 +8,7 @@ use crate::world::layout::Layout;
 use highwater_protocol::config::Features;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::partition::Partition;
-use highwater_protocol::{Node, NodeId, PartitionId};
+use highwater_protocol::{NodeId, PartitionId};
 
 /// As many violations are kept; one is enough to know, and the first says most.
 const VIOLATIONS_MAX: usize = 64;
@@ -42,23 +42,24 @@ pub(super) struct Scene<'a> {
 impl<'a> Scene<'a> {
     /// A broker's log of a partition, up or down.
     pub(super) fn log(&self, broker: NodeId, partition: PartitionId) -> Option<&'a UnifiedLog> {
-        self.world.machines[self.layout.machine(broker)?].log(partition)
+        self.world.log(self.layout.process(broker)?, partition)
     }
 
     /// A partition as a broker that runs holds it.
     pub(super) fn hosted(&self, broker: NodeId, partition: PartitionId) -> Option<&'a Partition> {
-        self.world.machines[self.layout.machine(broker)?].partition(partition)
+        self.world.processes[self.layout.process(broker)?].partition(partition)
     }
 
     pub(super) fn is_lossy(&self, broker: NodeId) -> bool {
-        self.layout.machine(broker).is_none_or(|machine| self.world.lossy.contains(&machine))
+        let host = self.layout.process(broker).map(|process| self.layout.host(process));
+        host.is_none_or(|host| self.world.lossy.contains(&host))
     }
 
     /// Whether the controller has a broker as leader that has lost data and serves nobody: it is
     /// down, or its new process waits for the old one's session to end (I9).
     pub(super) fn has_lost_leader(&self, leader: NodeId, partition: PartitionId) -> bool {
-        let machine = self.layout.machine(leader).map(|machine| &self.world.machines[machine]);
-        let listens = machine.and_then(|p| p.node.as_ref()).is_some_and(Node::is_listening);
+        let process = self.layout.process(leader).map(|process| &self.world.processes[process]);
+        let listens = process.is_some_and(|process| process.is_listening());
         let leads = self.hosted(leader, partition).is_some_and(Partition::is_leader);
         self.is_lossy(leader) && !(listens && leads)
     }

@@ -107,10 +107,10 @@ impl Preconditions {
 /// it commits by the smaller ISR what a member of the new ELR may not have.
 fn knows_less(layout: &Layout, world: &World, change: &PartitionChange) -> bool {
     let registration = &change.registration;
-    let Some(machine) = registration.leader.and_then(|leader| layout.machine(leader)) else {
+    let Some(process) = registration.leader.and_then(|leader| layout.process(leader)) else {
         return false;
     };
-    let Some(hosted) = world.machines[machine].partition(change.partition) else { return false };
+    let Some(hosted) = world.processes[process].partition(change.partition) else { return false };
     let known = hosted.effective_min_isr(&layout.schedule.features) as i64;
     known < min_insync_replicas(layout, world.metadata(), registration)
 }

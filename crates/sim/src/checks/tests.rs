@@ -8,7 +8,7 @@ use super::{Checks, Violation};
 use crate::common::samples;
 use crate::recording::recorder::{Recorder, Recording};
 use crate::world::Turn;
-use crate::world::layout::{CONTROLLER, Layout};
+use crate::world::layout::Layout;
 use crate::world::stage;
 use highwater_protocol::config::Features;
 use highwater_protocol::{PartitionId, Time};
@@ -59,7 +59,7 @@ fn found_by_both(schedule: Schedule, guaranteed: Features) -> (Found, Found) {
     let layout = Layout::new(schedule);
     let mut recorder = Recorder::new(&layout, Recording::Outcome);
     let mut world = stage::set(&layout);
-    recorder.read(&layout, &mut world, Turn::Stepped(CONTROLLER));
+    recorder.read(&layout, &mut world, Turn::Stepped(layout.first_controller()));
     let mut checks = Checks::new(guaranteed, &layout, &world);
     let mut plainly = checks.clone();
     loop {

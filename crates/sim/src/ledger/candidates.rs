@@ -4,7 +4,7 @@
 use super::{DependsOn, Risk};
 use crate::world::World;
 use crate::world::layout::Layout;
-use crate::world::process::{Disk, Phase};
+use crate::world::process::Phase;
 use highwater_protocol::metadata::{ConfigKey, PartitionRegistration};
 use highwater_protocol::{NodeId, PartitionId, order};
 
@@ -42,8 +42,8 @@ impl Candidates {
             hosted.is_some_and(|hosted| hosted.leader_epoch == now.leader_epoch)
         };
         let is_down = |member: &NodeId| {
-            let machine = world.broker_machine(layout, *member);
-            machine.is_some_and(|it| matches!(it.phase, Phase::Down | Phase::Starting))
+            let process = world.broker_process(layout, *member);
+            process.is_some_and(|it| matches!(it.phase, Phase::Down | Phase::Starting))
         };
         // A controller that resumes finds every session expired, and fences brokers in any order.
         let is_watched = !world.is_controller_paused(layout);
@@ -116,9 +116,10 @@ fn allows_unclean_election(layout: &Layout, world: &World, of: &PartitionRegistr
 
 /// Whether a broker's process still exists, or was shut down cleanly.
 fn keeps_its_place_in_elr(layout: &Layout, world: &World, broker: NodeId) -> bool {
-    world.broker_machine(layout, broker).is_some_and(|machine| match &machine.disk {
-        Some(Disk::Broker(disk)) => disk.clean_shutdown.is_some(),
-        _ => machine.phase != Phase::Starting,
+    let process = layout.process(broker).filter(|it| layout.roles(*it).broker.is_some());
+    process.is_some_and(|process| match world.storage(process) {
+        Some(storage) => storage.clean_shutdown.is_some(),
+        None => world.processes[process].phase != Phase::Starting,
     })
 }
 

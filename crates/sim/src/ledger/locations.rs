@@ -9,7 +9,7 @@ use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::message::{Envelope, Message};
 use highwater_protocol::metadata::MetadataRecord;
 use highwater_protocol::order;
-use highwater_protocol::{FactId, LeaderEpoch, Node, NodeId, Offset, PartitionId, RecordBatch};
+use highwater_protocol::{FactId, LeaderEpoch, NodeId, Offset, PartitionId, RecordBatch};
 
 /// Records of one producer with successive values, somewhere.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -94,9 +94,9 @@ impl Locations {
             producers: vec![ProducerLocations::default(); layout.schedule.producers.len()],
             candidates: candidates.collect(),
         };
-        for machine in layout.brokers() {
-            for (partition, log) in world.machines[machine].logs() {
-                locations.add_log(layout, layout.nodes[machine], partition, log);
+        for process in layout.brokers() {
+            for (partition, log) in world.logs(process) {
+                locations.add_log(layout, layout.node(process), partition, log);
             }
         }
         locations.add_quorum_log(layout, world);
@@ -106,10 +106,8 @@ impl Locations {
                 own.uncounted.push((range, Uncounted::Cut(removal.fact)));
             }
         }
-        let backlogs = world.machines.iter().filter_map(|machine| match &machine.node {
-            Some(Node::Broker(broker)) => Some(broker.backlog()),
-            _ => None,
-        });
+        let backlogs =
+            world.processes.iter().filter_map(|process| Some(process.broker()?.backlog()));
         let sent = world.outbox.messages.iter().map(|(_, posted)| &posted.envelope);
         sent.chain(backlogs.flatten()).for_each(|sent| locations.add_message(layout, world, sent));
         locations.producers.iter_mut().for_each(ProducerLocations::sort);
@@ -163,7 +161,7 @@ impl Locations {
     /// Without brokers the controllers' quorum serves the clients. Its newest log has everything
     /// that is committed.
     fn add_quorum_log(&mut self, layout: &Layout, world: &World) {
-        if !layout.brokers().is_empty() {
+        if !layout.schedule.brokers.is_empty() {
             return;
         }
         self.candidates.fill(Candidates::default());

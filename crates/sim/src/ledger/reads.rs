@@ -107,7 +107,7 @@ fn missed(
     partition: &PartitionHistory,
     positions: &Series,
 ) -> u64 {
-    let node = sources.layout.nodes[sources.layout.consumers().start + consumer];
+    let node = sources.layout.consumer_node(consumer);
     let mut missed = ValueRuns::default();
     let committed = partition.high_watermark.last().unwrap_or(0);
     let mut note = |from: Offset, to: Offset| {

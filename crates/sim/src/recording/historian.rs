@@ -9,7 +9,7 @@ use crate::recording::history::{
     BrokerHistory, ConsumerHistory, History, Process, ProducerHistory, ReplicaHistory,
 };
 use crate::recording::series::Series;
-use crate::world::layout::{CONTROLLER, Layout};
+use crate::world::layout::Layout;
 use core::ops::Range;
 use highwater_protocol::{Event, LeaderEpoch, NodeId, Offset, PartitionId, Time, UNKNOWN_EPOCH};
 
@@ -35,8 +35,6 @@ struct ReplicaSlot {
 
 const NO_REPLICA: ReplicaSlot =
     ReplicaSlot { index: u16::MAX, leads_in: UNKNOWN_EPOCH, leads: false, offline: false };
-
-const FIRST_BROKER: usize = CONTROLLER + 1;
 
 impl Historian {
     pub(crate) fn new(layout: &Layout) -> Historian {
@@ -71,36 +69,58 @@ impl Historian {
         &mut self,
         layout: &Layout,
         time: Time,
-        machine: usize,
+        process: usize,
         event: &Event,
     ) {
+        let roles = layout.roles(process);
+        if let Some(broker) = roles.broker {
+            self.note_replica(time, broker, event);
+        }
+        if let Some(producer) = roles.producer {
+            self.note_producer(time, producer, event);
+        }
+        if let Some(consumer) = roles.consumer {
+            self.note_consumer(time, consumer, event);
+        }
+        self.note_cluster(layout, time, layout.node(process), event);
+    }
+
+    /// Records an event about a replica. Here and below, `broker` is an index in the schedule.
+    fn note_replica(&mut self, time: Time, broker: usize, event: &Event) {
         match *event {
             Event::LogLoaded { partition, end } => {
-                self.note_end(time, machine, partition, end);
-                self.note_offline(time, machine, partition, false);
+                self.note_end(time, broker, partition, end);
+                self.note_offline(time, broker, partition, false);
             }
             Event::Truncated { partition, to, removed } => {
-                self.note_truncated(time, machine, partition, to, removed);
+                self.note_truncated(time, broker, partition, to, removed);
             }
             Event::ReplicaDeleted { partition } => {
-                if let Some(replica) = self.replica(partition, machine) {
+                if let Some(replica) = self.replica(partition, broker) {
                     replica.log_end_offset.push(time, 0);
                     replica.high_watermark.push(time, 0);
                 }
             }
             Event::ReplicaOffline { partition } => {
-                self.note_gone(time, machine, partition);
-                self.note_leading(time, machine, partition, UNKNOWN_EPOCH);
-                self.note_offline(time, machine, partition, true);
+                self.note_gone(time, broker, partition);
+                self.note_leading(time, broker, partition, UNKNOWN_EPOCH);
+                self.note_offline(time, broker, partition, true);
             }
             Event::BecameLeader { partition, leader_epoch, .. } => {
-                self.note_leading(time, machine, partition, leader_epoch);
-                self.note_offline(time, machine, partition, false);
+                self.note_leading(time, broker, partition, leader_epoch);
+                self.note_offline(time, broker, partition, false);
             }
             Event::BecameFollower { partition, .. } => {
-                self.note_leading(time, machine, partition, UNKNOWN_EPOCH);
-                self.note_offline(time, machine, partition, false);
+                self.note_leading(time, broker, partition, UNKNOWN_EPOCH);
+                self.note_offline(time, broker, partition, false);
             }
+            _ => {}
+        }
+    }
+
+    /// Records an event about registrations, sessions or the active controller.
+    fn note_cluster(&mut self, layout: &Layout, time: Time, node: NodeId, event: &Event) {
+        match *event {
             Event::BrokerRegistered { broker } | Event::BrokerFenced { broker } => {
                 self.note_fenced(layout, time, broker, true);
             }
@@ -115,25 +135,26 @@ impl Historian {
             | Event::ControllerElectionStarted { .. }
             | Event::ControllerActivated { .. }
             | Event::ControllerDeactivated { .. } => {
-                self.note_controller(time, layout.nodes[machine], event);
-            }
-            Event::Refused { .. } | Event::Retried { .. } => {
-                self.note_producer(time, machine - layout.producers().start, event);
-            }
-            Event::Consumed { partition, position, .. }
-            | Event::PositionReset { partition, to: position } => {
-                let consumer = machine - layout.consumers().start;
-                let consumer = &mut self.history.consumers[consumer];
-                if let Event::Consumed { count, .. } = *event {
-                    let before = consumer.read.at(time).unwrap_or(0);
-                    consumer.read.push(time, before + i64::from(count));
-                }
-                let own = consumer.positions.iter_mut().find(|(id, _)| *id == partition);
-                if let Some((_, series)) = own {
-                    series.push(time, position);
-                }
+                self.note_controller(time, node, event);
             }
             _ => {}
+        }
+    }
+
+    fn note_consumer(&mut self, time: Time, consumer: usize, event: &Event) {
+        let (Event::Consumed { partition, position, .. }
+        | Event::PositionReset { partition, to: position }) = *event
+        else {
+            return;
+        };
+        let consumer = &mut self.history.consumers[consumer];
+        if let Event::Consumed { count, .. } = *event {
+            let before = consumer.read.at(time).unwrap_or(0);
+            consumer.read.push(time, before + i64::from(count));
+        }
+        let own = consumer.positions.iter_mut().find(|(id, _)| *id == partition);
+        if let Some((_, series)) = own {
+            series.push(time, position);
         }
     }
 
@@ -141,11 +162,11 @@ impl Historian {
     pub(crate) fn note_end(
         &mut self,
         time: Time,
-        machine: usize,
+        broker: usize,
         partition: PartitionId,
         end: Offset,
     ) {
-        if let Some(replica) = self.replica(partition, machine) {
+        if let Some(replica) = self.replica(partition, broker) {
             replica.log_end_offset.push(time, end);
         }
     }
@@ -154,12 +175,12 @@ impl Historian {
     fn note_truncated(
         &mut self,
         time: Time,
-        machine: usize,
+        broker: usize,
         partition: PartitionId,
         to: Offset,
         removed: u32,
     ) {
-        let Some(replica) = self.replica(partition, machine) else { return };
+        let Some(replica) = self.replica(partition, broker) else { return };
         replica.log_end_offset.push(time, to);
         replica.truncations.push((time, to, removed));
         // The high watermark is never above the log's end, and no event reports this change (R1.1).
@@ -173,11 +194,11 @@ impl Historian {
     pub(crate) fn note_high_watermark(
         &mut self,
         time: Time,
-        machine: usize,
+        broker: usize,
         partition: PartitionId,
         high_watermark: Offset,
     ) {
-        let slot = self.slots.get(self.place(partition, machine));
+        let slot = self.slots.get(self.place(partition, broker));
         let Some(&ReplicaSlot { index, leads, .. }) = slot else { return };
         let history = &mut self.history.partitions[usize::from(partition.0)];
         let Some(replica) = history.replicas.get_mut(usize::from(index)) else { return };
@@ -201,16 +222,14 @@ impl Historian {
         series.push(time, series.last().unwrap_or(0) + i64::from(more));
     }
 
-    fn slot(&self, partition: PartitionId, machine: usize) -> Option<usize> {
-        let is_broker = (FIRST_BROKER..FIRST_BROKER + self.brokers).contains(&machine);
-        let at = is_broker.then(|| self.place(partition, machine))?;
+    fn slot(&self, partition: PartitionId, broker: usize) -> Option<usize> {
+        let at = self.place(partition, broker);
         (self.slots.get(at)?.index != u16::MAX).then_some(at)
     }
 
-    /// Where the slot of a partition is on the broker at `machine`.
-    fn place(&self, partition: PartitionId, machine: usize) -> usize {
-        debug_assert!(machine - FIRST_BROKER < self.brokers, "only brokers have logs");
-        self.slots_of(partition).start + machine - FIRST_BROKER
+    /// The index in `slots` of a broker's replica of a partition.
+    fn place(&self, partition: PartitionId, broker: usize) -> usize {
+        self.slots_of(partition).start + broker
     }
 
     /// Where the slots of a partition are, in the order of the brokers.
@@ -219,8 +238,8 @@ impl Historian {
         first..first + self.brokers
     }
 
-    fn replica(&mut self, partition: PartitionId, machine: usize) -> Option<&mut ReplicaHistory> {
-        let index = self.slots.get(self.place(partition, machine))?.index;
+    fn replica(&mut self, partition: PartitionId, broker: usize) -> Option<&mut ReplicaHistory> {
+        let index = self.slots.get(self.place(partition, broker))?.index;
         self.history.partitions[usize::from(partition.0)].replicas.get_mut(usize::from(index))
     }
 }

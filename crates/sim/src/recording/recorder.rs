@@ -59,13 +59,13 @@ impl Recorder {
         if !world.outbox.removed.is_empty() {
             self.read_removed(layout, world, turn);
         }
-        if let Turn::Stepped(machine) = turn {
+        if let Turn::Stepped(process) = turn {
             let has_rare =
-                !world.outbox.events.is_empty() && self.read_step(layout, world, machine);
-            world.settle(layout, machine);
+                !world.outbox.events.is_empty() && self.read_step(layout, world, process);
+            world.settle(layout, process);
             // What events do not tell is in the state of the node: a start's end, settings.
             if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
-                self.read_state(layout, world, machine);
+                self.read_state(layout, world, process);
             }
         }
         if !world.news.is_empty() {
@@ -84,9 +84,10 @@ impl Recorder {
     /// Reads what a node told. Routine comes first, each kind in one place, because a run is made
     /// of it; whatever else there is goes the long way, and then this is true.
     #[inline(always)]
-    fn read_step(&mut self, layout: &Layout, world: &World, machine: usize) -> bool {
-        let (time, node) = (world.now, layout.nodes[machine]);
-        let history = self.recording >= Recording::History;
+    fn read_step(&mut self, layout: &Layout, world: &World, process: usize) -> bool {
+        let (time, node) = (world.now, layout.node(process));
+        // The broker whose logs go into the history, if one is kept.
+        let broker = layout.roles(process).broker.filter(|_| self.recording >= Recording::History);
         let all = &world.outbox.events;
         let mut events = all.iter();
         let (mut rare, mut changes) = (false, 0);
@@ -96,25 +97,25 @@ impl Recorder {
                 Event::Appended { partition, end, .. }
                 | Event::Replicated { partition, end, .. } => {
                     let numbers = event.numbers();
-                    if history {
-                        self.historian.note_end(time, machine, partition, end);
+                    if let Some(broker) = broker {
+                        self.historian.note_end(time, broker, partition, end);
                     }
                     numbers
                 }
                 Event::HighWatermark { partition, high_watermark: to } => {
                     let numbers = event.numbers();
-                    if history {
-                        self.historian.note_high_watermark(time, machine, partition, to);
+                    if let Some(broker) = broker {
+                        self.historian.note_high_watermark(time, broker, partition, to);
                     }
                     numbers
                 }
                 Event::Fetched { .. } => event.numbers(),
                 Event::Sent { .. } => event.numbers(),
-                Event::Produced { .. } => self.read_outcome(layout, time, machine, *event),
-                Event::Acknowledged { .. } => self.read_outcome(layout, time, machine, *event),
+                Event::Produced { .. } => self.read_outcome(layout, time, process, *event),
+                Event::Acknowledged { .. } => self.read_outcome(layout, time, process, *event),
                 _ => {
                     let i = all.len() - events.len() - 1;
-                    self.read_rare(layout, world, machine, i, &mut changes);
+                    self.read_rare(layout, world, process, i, &mut changes);
                     rare = true;
                     continue;
                 }
@@ -133,10 +134,10 @@ impl Recorder {
         &mut self,
         layout: &Layout,
         time: Time,
-        machine: usize,
+        process: usize,
         event: Event,
     ) -> (u64, u64) {
-        let producer = machine - layout.producers().start;
+        let producer = layout.roles(process).producer.expect("only producers emit these events");
         self.answers[producer].note(&event);
         if self.recording >= Recording::History {
             self.notes.note(time, producer, &event);
@@ -151,18 +152,18 @@ impl Recorder {
         &mut self,
         layout: &Layout,
         world: &World,
-        machine: usize,
+        process: usize,
         i: usize,
         changes: &mut usize,
     ) {
-        let (id, mut fact) = fact(world, layout.nodes[machine], i);
+        let (id, mut fact) = fact(world, layout.node(process), i);
         let Fact { time, node, cause, event: TraceEvent::Node(event) } = &mut fact else {
             unreachable!("a node's facts are node events")
         };
         self.digest.fold(*time, *node, *cause, event.numbers());
         self.course.note(*node, event);
-        if layout.producers().contains(&machine) {
-            self.answers[machine - layout.producers().start].note(event);
+        if let Some(producer) = layout.roles(process).producer {
+            self.answers[producer].note(event);
         }
         if let Event::PartitionChanged { change, .. } = event {
             let registered = &world.outbox.changes[*changes];
@@ -170,7 +171,7 @@ impl Recorder {
             *change = self.changes;
             self.read_change(layout, *time, id, registered);
         } else if self.recording >= Recording::History {
-            self.historian.note_event(layout, *time, machine, event);
+            self.historian.note_event(layout, *time, process, event);
         }
         let keeps = match self.recording {
             Recording::Outcome => false,
@@ -183,12 +184,10 @@ impl Recorder {
     }
 
     #[cold]
-    fn read_state(&mut self, layout: &Layout, world: &World, machine: usize) {
-        if layout.brokers().contains(&machine) {
-            self.historian.note_process(layout, world, machine);
-        }
+    fn read_state(&mut self, layout: &Layout, world: &World, process: usize) {
+        self.historian.note_process(layout, world, process);
         if world.outbox.settings_read {
-            self.historian.note_min_isr(layout, world, machine);
+            self.historian.note_min_isr(layout, world, process);
         }
     }
 
@@ -197,7 +196,7 @@ impl Recorder {
         if self.recording >= Recording::History {
             let news = &world.news;
             let node = |fact: FactId| match turn {
-                Turn::Stepped(machine) => Some(layout.nodes[machine]),
+                Turn::Stepped(process) => Some(layout.node(process)),
                 _ => news.iter().find(|(id, _)| *id == fact).map(|(_, fact)| fact.node),
             };
             let removal = |(fact, partition, batch): &(FactId, PartitionId, RecordBatch)| {

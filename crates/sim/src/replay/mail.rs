@@ -3,6 +3,7 @@
 
 use crate::replay::travel::staged;
 use crate::run::Run;
+use crate::world::layout::Roles;
 use crate::world::queue::Payload;
 use crate::world::{Turn, World};
 use highwater_protocol::message::Envelope;
@@ -62,19 +63,19 @@ impl Run {
     /// administrator, the other controllers, each in the order of the schedule.
     pub fn nodes(&self) -> Vec<(NodeId, Node)> {
         let layout = &self.layout;
-        let who = |machine: usize| match machine {
-            _ if layout.controllers().any(|controller| controller == machine) => {
-                let is_voter = !layout.schedule.voters.is_empty();
-                Node::Controller(is_voter.then_some(layout.nodes[machine]))
-            }
-            _ if machine == layout.admin() => Node::Admin,
-            _ if layout.brokers().contains(&machine) => Node::Broker(layout.nodes[machine]),
-            _ if layout.producers().contains(&machine) => {
-                Node::Producer((machine - layout.producers().start) as u16)
-            }
-            _ => Node::Consumer((machine - layout.consumers().start) as u16),
+        let who = |process: usize| {
+            let (node, roles) = (layout.node(process), layout.roles(process));
+            let voter = (!layout.schedule.voters.is_empty()).then_some(node);
+            let who = match *roles {
+                Roles { broker: Some(_), .. } => Node::Broker(node),
+                Roles { controller: true, .. } => Node::Controller(voter),
+                Roles { producer: Some(index), .. } => Node::Producer(index as u16),
+                Roles { consumer: Some(index), .. } => Node::Consumer(index as u16),
+                Roles { .. } => Node::Admin,
+            };
+            (node, who)
         };
-        layout.nodes.iter().enumerate().map(|(machine, node)| (*node, who(machine))).collect()
+        layout.processes().map(who).collect()
     }
 
     /// Every message that was on its way at some time from `from` to `to`, both included, in the
@@ -120,13 +121,13 @@ impl Watch {
         if let Some(Payload::Message(slot)) = arrival {
             self.arrived(run, world, slot, turn);
         }
-        if let Turn::Stepped(machine) = turn {
+        if let Turn::Stepped(process) = turn {
             for order in &world.outbox.orders {
                 if let Order::Send(slot) = order {
                     self.sent(world, *slot);
                 }
             }
-            world.settle(&run.layout, machine);
+            world.settle(&run.layout, process);
         }
         self.note_held(world, Some(world.now));
         world.news.clear();
@@ -172,8 +173,8 @@ impl Watch {
             return self.end(slot as usize, MailFate::Taken(now, first));
         }
         let Some(index) = self.open[slot as usize] else { return };
-        let receiver = run.layout.machine(self.mail[index].envelope.receiver());
-        let waiting = receiver.map(|machine| world.machines[machine].waiting.iter());
+        let receiver = run.layout.process(self.mail[index].envelope.receiver());
+        let waiting = receiver.map(|process| world.processes[process].waiting.iter());
         let waits = |entry: &crate::world::queue::Entry| entry.payload == Payload::Message(slot);
         if waiting.is_some_and(|mut waiting| waiting.any(waits)) {
             let waited = &mut self.mail[index].waited;

@@ -7,7 +7,6 @@
 use crate::recording::trace::{Fact, TraceEvent};
 use crate::replay::travel::staged;
 use crate::run::Run;
-use crate::world::layout::CONTROLLER;
 use crate::world::stage;
 use crate::world::{Turn, World};
 use highwater_protocol::{Event, FactId, Time};
@@ -53,7 +52,7 @@ impl Run {
             None => staged(&self.layout),
         };
         if from == Time::ZERO {
-            self.read_events(&stage::set(&self.layout), CONTROLLER, &mut facts);
+            self.read_events(&stage::set(&self.layout), self.layout.first_controller(), &mut facts);
         }
         self.read_until(&mut world, to.min(self.now()), |_| false, FactId(0), &mut facts);
         self.visited.replace(Some(world));
@@ -88,7 +87,7 @@ impl Run {
         let mut facts = Vec::new();
         let mut world = self.before_fact(first);
         if first < world.outbox.next_fact() {
-            self.read_events(&stage::set(&self.layout), CONTROLLER, &mut facts);
+            self.read_events(&stage::set(&self.layout), self.layout.first_controller(), &mut facts);
         }
         let has_passed = |world: &World| world.outbox.next_fact() > last;
         self.read_until(&mut world, self.now(), has_passed, first, &mut facts);
@@ -112,21 +111,21 @@ impl Run {
             if turn == Turn::Over {
                 return;
             }
-            if let Turn::Stepped(machine) = turn {
+            if let Turn::Stepped(process) = turn {
                 if world.outbox.next_fact() > from {
-                    self.read_events(world, machine, facts);
+                    self.read_events(world, process, facts);
                 }
-                world.settle(&self.layout, machine);
+                world.settle(&self.layout, process);
             }
             facts.append(&mut world.news);
             world.outbox.removed.clear();
         }
     }
 
-    fn read_events(&self, world: &World, machine: usize, facts: &mut Vec<(FactId, Fact)>) {
+    fn read_events(&self, world: &World, process: usize, facts: &mut Vec<(FactId, Fact)>) {
         let events = &world.outbox.events;
         let first = world.outbox.next_fact().0 - events.len() as u32;
-        let (time, node) = (world.now, self.layout.nodes[machine]);
+        let (time, node) = (world.now, self.layout.node(process));
         for (id, (cause, event)) in (first..).map(FactId).zip(events) {
             let event = match *event {
                 // Whose number the recorder has given.

@@ -84,16 +84,13 @@ mod tests {
     use crate::run::Run;
     use crate::run::tests::failing;
     use crate::world::World;
+    use highwater_protocol::PartitionId;
     use highwater_protocol::metadata::MetadataImage;
-    use highwater_protocol::{Node, PartitionId};
     use std::collections::BTreeMap;
     use std::rc::Rc;
 
     fn images(world: &World) -> impl Iterator<Item = &Rc<MetadataImage>> {
-        world.machines.iter().filter_map(|machine| match &machine.node {
-            Some(Node::Broker(broker)) => Some(broker.image()),
-            _ => None,
-        })
+        world.processes.iter().filter_map(|process| Some(process.broker()?.image()))
     }
 
     /// Goal: a large cluster fits into memory. Nodes that have read equally far share their

@@ -3,7 +3,7 @@
 use crate::recording::trace::Fact;
 use crate::replay::slice::find;
 use crate::run::Run;
-use crate::world::layout::{CONTROLLER, Layout};
+use crate::world::layout::Layout;
 use crate::world::stage;
 use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
@@ -128,7 +128,7 @@ impl Run {
     fn pass_turn(&self, world: &mut World, end: Time) -> bool {
         match world.turn(&self.layout, end) {
             Turn::Over => return false,
-            Turn::Stepped(machine) => world.settle(&self.layout, machine),
+            Turn::Stepped(process) => world.settle(&self.layout, process),
             Turn::Quiet => {}
         }
         world.news.clear();
@@ -140,6 +140,6 @@ impl Run {
 /// The world before the first turn, read by nobody.
 pub(crate) fn staged(layout: &Layout) -> World {
     let mut world = stage::set(layout);
-    world.settle(layout, CONTROLLER);
+    world.settle(layout, layout.first_controller());
     world
 }

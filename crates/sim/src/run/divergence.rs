@@ -22,9 +22,8 @@ impl Run {
         let mut found = Vec::new();
         for (id, registration) in (0..).zip(&self.world.metadata().partitions) {
             let (partition, Some(registration)) = (PartitionId(id), registration) else { continue };
-            let log = |index: usize| {
-                Some((self.layout.nodes[index], self.world.machines[index].log(partition)?))
-            };
+            let log =
+                |index: usize| Some((self.layout.node(index), self.world.log(index, partition)?));
             let logs: Vec<(NodeId, &UnifiedLog)> = self.layout.brokers().filter_map(log).collect();
             for (index, (one, left)) in logs.iter().enumerate() {
                 for (other, right) in &logs[index + 1..] {

@@ -34,7 +34,7 @@ impl World {
     /// Bytes that a copy takes once the world runs on: what changes all the time. Copies share the
     /// rest, above all logs and metadata.
     pub(crate) fn bytes(&self) -> u64 {
-        let nodes = self.machines.len() as u64;
+        let nodes = self.processes.len() as u64;
         self.outbox.messages.len() as u64 * MESSAGE
             + self.deliveries.len() as u64 * DELIVERY
             + self.connections.len() as u64 * CONNECTION
@@ -44,7 +44,7 @@ impl World {
     }
 
     pub(crate) fn log_bytes(&self) -> u64 {
-        let runs = self.machines.iter().map(|machine| machine.log_runs() as u64);
+        let runs = (0..self.processes.len()).map(|process| self.log_runs(process) as u64);
         runs.sum::<u64>() * size_of::<RecordBatch>() as u64
     }
 }

@@ -12,10 +12,10 @@ impl Run {
     pub fn repairs(&self) -> Vec<Action> {
         let servers = self.layout.brokers().chain(self.layout.controllers());
         let repair = |index: usize| {
-            let (machine, node) = (&self.world.machines[index], self.layout.nodes[index]);
-            match machine.phase {
+            let (process, node) = (&self.world.processes[index], self.layout.node(index));
+            match process.phase {
                 Phase::Down => Some(Action::Start(node)),
-                _ => machine.paused.then_some(Action::Resume(node)),
+                _ => process.paused.then_some(Action::Resume(node)),
             }
         };
         let links = (!self.world.network.is_usual()).then_some(Action::HealAll);
@@ -32,11 +32,11 @@ impl Run {
     pub fn is_reacting(&self) -> bool {
         let world = &self.world;
         let is_changing = |index: usize| {
-            let machine = &world.machines[index];
-            !machine.paused && matches!(machine.phase, Phase::Starting | Phase::Stopping)
+            let process = &world.processes[index];
+            !process.paused && matches!(process.phase, Phase::Starting | Phase::Stopping)
         };
         let is_up =
-            |index: &usize| world.machines[*index].is_up() && !world.machines[*index].paused;
+            |index: &usize| world.processes[*index].is_up() && !world.processes[*index].paused;
         let controllers = self.layout.controllers();
         let has_majority = 2 * controllers.clone().filter(is_up).count() > controllers.count();
         let can_change =
@@ -49,7 +49,7 @@ impl Run {
     fn has_failed_member(&self, partition: &PartitionRegistration) -> bool {
         let (layout, world) = (&self.layout, &self.world);
         let has_failed = |member: &NodeId| {
-            let is_broker = world.broker_machine(layout, *member).is_some();
+            let is_broker = world.broker_process(layout, *member).is_some();
             let is_cut_off = |leader| world.is_cut_between(layout, leader, *member);
             is_broker && world.healthy_broker(layout, *member).is_none()
                 || partition.leader.is_some_and(is_cut_off)

@@ -3,12 +3,12 @@
 use crate::pause::pause;
 use crate::run::Run;
 use crate::world::World;
-use crate::world::layout::{CONTROLLER, Layout};
-use crate::world::process::{Machine, Phase};
+use crate::world::layout::Layout;
+use crate::world::process::Phase;
 use highwater_protocol::broker::Pace;
 use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::metadata::PartitionRegistration;
-use highwater_protocol::{Micros, Node, NodeId, PartitionId, Time};
+use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 
 /// How often a run checks whether it has settled.
 const STEP: Micros = Micros::from_millis(200);
@@ -25,8 +25,8 @@ impl Run {
     /// Whether every leader is running.
     pub fn has_working_leaders(&self) -> bool {
         let works = |leader: NodeId| {
-            let machine = self.layout.machine(leader);
-            machine.is_some_and(|machine| self.world.machines[machine].phase == Phase::Running)
+            let process = self.layout.process(leader);
+            process.is_some_and(|process| self.world.processes[process].phase == Phase::Running)
         };
         self.partitions().filter_map(|partition| partition.leader).all(works)
     }
@@ -50,12 +50,13 @@ impl Run {
 impl World {
     /// See [`Run::settle`].
     pub(crate) fn is_settled(&self, layout: &Layout) -> bool {
-        let is_usual = |machine: &Machine| {
-            let at_pace = match &machine.node {
-                Some(Node::Broker(broker)) => broker.is_at_usual_pace(),
-                _ => machine.pace == Pace::default(),
+        let is_usual = |index: usize| {
+            let process = &self.processes[index];
+            let at_pace = match process.broker() {
+                Some(broker) => broker.is_at_usual_pace(),
+                None => self.host_of(index).pace == Pace::default(),
             };
-            !machine.paused && at_pace && machine.next_start.is_none()
+            !process.paused && at_pace && process.next_start.is_none()
         };
         let soon = self.now + ON_ITS_WAY;
         layout.action_due(self.next_action) == Time::NEVER
@@ -63,10 +64,10 @@ impl World {
             && self.held.is_empty()
             && self.queue.entries().all(|entry| entry.time <= soon)
             && self.network.is_usual()
-            && self.machines.iter().all(is_usual)
-            && layout.controllers().all(|machine| self.machines[machine].phase == Phase::Running)
+            && layout.processes().all(is_usual)
+            && layout.controllers().all(|process| self.processes[process].phase == Phase::Running)
             && (self.zookeeper().is_some() || self.active_controller().is_some())
-            && layout.brokers().all(|machine| self.is_broker_settled(layout, machine))
+            && layout.brokers().all(|process| self.is_broker_settled(layout, process))
             && self.metadata().partitions.iter().enumerate().all(|(id, registration)| {
                 let id = PartitionId(id as u16);
                 registration.as_ref().is_none_or(|now| self.is_partition_settled(layout, id, now))
@@ -74,9 +75,9 @@ impl World {
     }
 
     /// It is running, or it is down and the controller knows.
-    fn is_broker_settled(&self, layout: &Layout, machine: usize) -> bool {
-        let is_active = self.metadata().is_active(layout.nodes[machine]);
-        match self.machines[machine].phase {
+    fn is_broker_settled(&self, layout: &Layout, process: usize) -> bool {
+        let is_active = self.metadata().is_active(layout.node(process));
+        match self.processes[process].phase {
             Phase::Running => is_active,
             Phase::Down => !is_active,
             Phase::Starting | Phase::Stopping => false,
@@ -92,12 +93,12 @@ impl World {
         let PartitionRegistration { leader: Some(leader), replicas, isr, .. } = registration else {
             return false;
         };
-        let machine =
-            |broker: &NodeId| &self.machines[layout.machine(*broker).unwrap_or(CONTROLLER)];
-        let end = |broker: &NodeId| machine(broker).log(id).map(UnifiedLog::log_end_offset);
-        let leads = |broker: &NodeId| machine(broker).partition(id).is_some_and(|p| p.is_leader());
+        let index = |broker: &NodeId| layout.process(*broker).unwrap_or(layout.first_controller());
+        let process = |broker: &NodeId| &self.processes[index(broker)];
+        let end = |broker: &NodeId| self.log(index(broker), id).map(UnifiedLog::log_end_offset);
+        let leads = |broker: &NodeId| process(broker).partition(id).is_some_and(|p| p.is_leader());
         let knows = |broker: &NodeId| {
-            let own = machine(broker).partition(id);
+            let own = process(broker).partition(id);
             own.is_some_and(|own| own.partition_epoch == registration.partition_epoch)
         };
         let is_moving = || {
@@ -110,7 +111,7 @@ impl World {
             && registration.adding_replicas.is_empty()
             && registration.removing_replicas.is_empty()
             && !is_moving()
-            && replicas.iter().all(|broker| match machine(broker).phase {
+            && replicas.iter().all(|broker| match process(broker).phase {
                 Phase::Down => !isr.contains(broker),
                 _ => isr.contains(broker) && knows(broker) && end(broker) == end(leader),
             })

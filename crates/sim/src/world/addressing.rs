@@ -33,22 +33,22 @@ impl World {
         if let Some((_, controller)) = self.active_controller() {
             return controller.id();
         }
-        let up = layout.controllers().find(|machine| self.machines[*machine].is_up());
-        up.map_or(layout.schedule.controller, |machine| layout.nodes[machine])
+        let up = layout.controllers().find(|process| self.processes[*process].is_up());
+        up.map_or(layout.schedule.controller, |process| layout.node(process))
     }
 
     /// The controller with the oldest fault that this action can end.
     fn faulted_controller(&mut self, layout: &Layout, action: &Action) -> NodeId {
         let can = |node: NodeId| {
-            let machine = layout.server(node);
-            machine.is_some_and(|machine| self.can(layout, machine, &aimed(action, node)))
+            let process = layout.server(node);
+            process.is_some_and(|process| self.can(layout, process, &aimed(action, node)))
         };
         let found =
             self.controller_faults.iter().position(|(ending, node)| ending == action && can(*node));
         match found {
             Some(index) => self.controller_faults.remove(index).1,
             None => {
-                let all = layout.controllers().map(|machine| layout.nodes[machine]);
+                let all = layout.controllers().map(|process| layout.node(process));
                 all.into_iter().find(|node| can(*node)).unwrap_or(layout.schedule.controller)
             }
         }

@@ -45,7 +45,8 @@ enum Half {
 
 /// The process at the end where something arrives.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Host {
+pub(crate) struct Receiver {
+    /// Whether its host has power.
     pub(crate) powered: bool,
     pub(crate) incarnation: Option<u32>,
     pub(crate) listening: bool,
@@ -63,7 +64,7 @@ pub(crate) enum Arrival {
 pub(crate) struct Record {
     pub(crate) name: Connection,
     /// The two machines, each by the direction in which it receives.
-    machines: [u16; 2],
+    processes: [u16; 2],
     /// Their halves of the connection, likewise.
     halves: [Half; 2],
     /// The latest arrival so far, each way: a connection keeps its order.
@@ -75,7 +76,7 @@ pub(crate) struct Record {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Connections {
-    machines: usize,
+    processes: usize,
     /// The first record of each pair, by client, then server.
     heads: Vec<ConnectionIndex>,
     records: Vec<Record>,
@@ -83,9 +84,9 @@ pub(crate) struct Connections {
 }
 
 impl Connections {
-    pub(crate) fn new(machines: usize) -> Connections {
-        let heads = vec![NO_CONNECTION; machines * machines];
-        Connections { machines, heads, records: Vec::new(), free: NO_CONNECTION }
+    pub(crate) fn new(processes: usize) -> Connections {
+        let heads = vec![NO_CONNECTION; processes * processes];
+        Connections { processes, heads, records: Vec::new(), free: NO_CONNECTION }
     }
 
     /// The largest number of connections that were open at the same time.
@@ -106,7 +107,7 @@ impl Connections {
         let own = direction.back();
         let held = |record: &Record| record.name == *name && record.is_open(own, incarnation);
         // Brokers and clients mostly have one connection with each other.
-        let first = self.heads[client * self.machines + server];
+        let first = self.heads[client * self.processes + server];
         if likely(self.records.get(first as usize).is_some_and(held)) {
             return Some(first);
         }
@@ -129,10 +130,10 @@ impl Connections {
                 floor = [floor[0].max(earlier.floor[0]), floor[1].max(earlier.floor[1])];
             }
         }
-        let head = client * self.machines + server;
+        let head = client * self.processes + server;
         let record = Record {
             name,
-            machines: [server as u16, client as u16],
+            processes: [server as u16, client as u16],
             halves: [Half::Unaccepted, Half::Open(incarnation)],
             floor,
             in_flight: 0,
@@ -155,17 +156,17 @@ impl Connections {
         &mut self,
         index: ConnectionIndex,
         direction: Direction,
-        host: Host,
+        receiver: Receiver,
     ) -> Arrival {
         let half = &mut self.records[index as usize].halves[direction as usize];
-        match (*half, host.incarnation) {
+        match (*half, receiver.incarnation) {
             (Half::Open(held), Some(running)) if held == running => Arrival::Deliver,
             (Half::Closed, _) => Arrival::Drop,
-            (Half::Unaccepted, Some(running)) if host.listening => {
+            (Half::Unaccepted, Some(running)) if receiver.listening => {
                 *half = Half::Open(running);
                 Arrival::Deliver
             }
-            _ if !host.powered => {
+            _ if !receiver.powered => {
                 *half = Half::Lost;
                 Arrival::Drop
             }
@@ -181,11 +182,11 @@ impl Connections {
         &mut self,
         index: ConnectionIndex,
         direction: Direction,
-        host: Host,
+        receiver: Receiver,
     ) -> Arrival {
         let half = &mut self.records[index as usize].halves[direction as usize];
         let held = match *half {
-            Half::Open(held) => host.incarnation == Some(held),
+            Half::Open(held) => receiver.incarnation == Some(held),
             Half::Unaccepted | Half::Closed | Half::Lost => false,
         };
         *half = Half::Closed;
@@ -213,7 +214,7 @@ impl Connections {
     /// returns the connections and directions in which to notify the other end.
     pub(crate) fn process_died(
         &mut self,
-        machine: usize,
+        process: usize,
         powered: bool,
     ) -> Vec<(ConnectionIndex, Direction)> {
         let mut notified = Vec::new();
@@ -221,7 +222,7 @@ impl Connections {
             let record = &mut self.records[index as usize];
             for direction in Direction::BOTH {
                 let own = &mut record.halves[direction.back() as usize];
-                if record.machines[direction.back() as usize] != machine as u16
+                if record.processes[direction.back() as usize] != process as u16
                     || !matches!(own, Half::Open(_))
                 {
                     continue;
@@ -249,7 +250,7 @@ impl Connections {
     }
 
     fn pair(&self, client: usize, server: usize) -> impl Iterator<Item = ConnectionIndex> + '_ {
-        let mut index = self.heads[client * self.machines + server];
+        let mut index = self.heads[client * self.processes + server];
         std::iter::from_fn(move || {
             let this = (index != NO_CONNECTION).then_some(index)?;
             index = self.records[this as usize].next;
@@ -272,7 +273,7 @@ impl Connections {
     fn remove(&mut self, index: ConnectionIndex) {
         let record = &self.records[index as usize];
         let ((client, server), next) = (record.ends(Direction::Server), record.next);
-        let head = client * self.machines + server;
+        let head = client * self.processes + server;
         if self.heads[head] == index {
             self.heads[head] = next;
         } else {
@@ -307,8 +308,8 @@ impl Record {
 
     /// The machines of who sends in this direction and who receives.
     pub(crate) fn ends(&self, direction: Direction) -> (usize, usize) {
-        let machine = |direction: Direction| usize::from(self.machines[direction as usize]);
-        (machine(direction.back()), machine(direction))
+        let process = |direction: Direction| usize::from(self.processes[direction as usize]);
+        (process(direction.back()), process(direction))
     }
 
     /// Whether the end that receives in this direction has not closed or lost its half.

@@ -24,20 +24,20 @@ const ABSENT: Deadline = (Time::NEVER, u16::MAX);
 
 impl Deadlines {
     /// For this number of machines, none of them with a deadline.
-    pub(crate) fn new(machines: usize) -> Deadlines {
-        let (times, earliest) = (vec![Time::NEVER; machines], (Time::NEVER, 0));
-        let tree = vec![ABSENT; 2 * machines.next_power_of_two()];
+    pub(crate) fn new(processes: usize) -> Deadlines {
+        let (times, earliest) = (vec![Time::NEVER; processes], (Time::NEVER, 0));
+        let tree = vec![ABSENT; 2 * processes.next_power_of_two()];
         let mut deadlines = Deadlines { times, earliest, tree };
-        (1..machines as u16).for_each(|machine| deadlines.put(machine, (Time::NEVER, machine)));
+        (1..processes as u16).for_each(|process| deadlines.put(process, (Time::NEVER, process)));
         deadlines
     }
 
     #[inline(always)]
-    pub(crate) fn set(&mut self, machine: usize, time: Time) {
-        if core::mem::replace(&mut self.times[machine], time) == time {
+    pub(crate) fn set(&mut self, process: usize, time: Time) {
+        if core::mem::replace(&mut self.times[process], time) == time {
             return;
         }
-        let deadline = (time, machine as u16);
+        let deadline = (time, process as u16);
         match deadline.1 == self.earliest.1 {
             true => self.earliest = deadline,
             false => self.put(deadline.1, deadline),
@@ -50,8 +50,8 @@ impl Deadlines {
     }
 
     #[inline(never)]
-    fn put(&mut self, machine: u16, mut winner: Deadline) {
-        let mut i = self.tree.len() / 2 + usize::from(machine);
+    fn put(&mut self, process: u16, mut winner: Deadline) {
+        let mut i = self.tree.len() / 2 + usize::from(process);
         while i > 1 {
             self.tree[i] = winner;
             winner = winner.min(self.tree[i ^ 1]);
@@ -60,8 +60,8 @@ impl Deadlines {
         self.tree[1] = winner;
     }
 
-    pub(crate) fn get(&self, machine: usize) -> Time {
-        self.times[machine]
+    pub(crate) fn get(&self, process: usize) -> Time {
+        self.times[process]
     }
 
     pub(crate) fn earliest(&self) -> (Time, usize) {
@@ -86,18 +86,18 @@ mod tests {
         /// Against the plain way: scan all deadlines.
         #[test]
         fn the_earliest_wins_and_the_lower_place_among_equals(
-            machines in 1..20_usize,
+            processes in 1..20_usize,
             steps in prop::collection::vec((0..20_usize, 0..6_u64), 0..200),
         ) {
-            let mut tree = Deadlines::new(machines);
-            let mut plain = vec![Time::NEVER; machines];
-            for (machine, time) in steps {
+            let mut tree = Deadlines::new(processes);
+            let mut plain = vec![Time::NEVER; processes];
+            for (process, time) in steps {
                 let time = if time == 5 { Time::NEVER } else { Time(time) };
-                tree.set(machine % machines, time);
-                plain[machine % machines] = time;
+                tree.set(process % processes, time);
+                plain[process % processes] = time;
                 let expected = plain.iter().copied().enumerate().min_by_key(|(_, t)| *t);
-                let (time, machine) = tree.earliest();
-                prop_assert_eq!(Some((machine, time)), expected);
+                let (time, process) = tree.earliest();
+                prop_assert_eq!(Some((process, time)), expected);
             }
         }
     }

@@ -1,15 +1,18 @@
 //! What a schedule's actions do to processes, disks, links and clients.
 
 use crate::recording::trace::WorldEvent;
-use crate::schedule::{Action, BrokerSpec, ConnectionsSpec, LinkSpec};
+use crate::schedule::{Action, BrokerSpec, ConnectionsSpec, Endpoint, LinkSpec};
 use crate::world::connections::Direction;
-use crate::world::layout::{CONTROLLER, Layout, creation};
+use crate::world::host::HostId;
+use crate::world::layout::{Layout, creation};
 use crate::world::log_dirs::all_directories;
-use crate::world::process::{Disk, Phase};
+use crate::world::network::Network;
+use crate::world::process::Phase;
 use crate::world::queue::Entry;
 use crate::world::stage::introduce;
 use crate::world::{Content, World};
 use highwater_protocol::broker::{Broker, Pace, ReplicaView, Storage};
+use highwater_protocol::controller::Controller;
 use highwater_protocol::message::AdminRequest;
 use highwater_protocol::metadata::ConfigResource;
 use highwater_protocol::{Command, FactId, Micros, Node, Offset, PartitionId};
@@ -33,36 +36,36 @@ impl World {
     /// Carries out an action that waits for nothing.
     pub(crate) fn carry_out_now(&mut self, layout: &Layout, index: u32) {
         let action = &self.addressed(layout, &layout.schedule.actions[index as usize].action);
-        let machine = machine_of(layout, action);
-        let able = machine.is_some_and(|machine| self.can(layout, machine, action));
-        let Some(machine) = machine.filter(|_| able) else {
-            let at = machine.unwrap_or(layout.admin());
+        let process = process_of(layout, action);
+        let able = process.is_some_and(|process| self.can(layout, process, action));
+        let Some(process) = process.filter(|_| able) else {
+            let at = process.unwrap_or(layout.admin());
             self.emit(layout, at, FactId::NONE, WorldEvent::ActionIgnored(index));
             return;
         };
         let event = match action {
-            Action::Start(_) if self.machines[machine].is_up() => WorldEvent::ActionWaits(index),
+            Action::Start(_) if self.processes[process].is_up() => WorldEvent::ActionWaits(index),
             _ => WorldEvent::Action(index),
         };
-        let cause = self.emit(layout, machine, FactId::NONE, event);
+        let cause = self.emit(layout, process, FactId::NONE, event);
         match action {
-            Action::Crash(_) => self.end_process(layout, machine, cause),
-            Action::PowerLoss(_) => self.lose_power(layout, machine, cause),
+            Action::Crash(_) => self.end_process(layout, process, cause),
+            Action::PowerLoss(_) => self.lose_power(layout, layout.host(process), cause),
             Action::LoseTail { topic, partition, to, .. } => {
                 let first = layout.topics[usize::from(*topic)].first;
-                self.lose_tail(layout, machine, PartitionId(first + partition), *to, cause);
+                self.lose_tail(layout, process, PartitionId(first + partition), *to, cause);
             }
-            Action::Stop(_) => self.stop(layout, machine, cause),
-            Action::Start(_) => self.start(layout, machine, cause),
-            Action::Restart { .. } => self.restart(layout, machine, cause),
-            Action::Pause(_) => self.pause(machine),
-            Action::Resume(_) => self.resume(machine),
-            Action::Wipe(_) => self.wipe(layout, machine, cause),
-            Action::FailLogDir { dir, .. } => self.fail_log_dir(layout, machine, *dir, cause),
-            Action::ReplaceLogDir { dir, .. } => self.replace_log_dir(layout, machine, *dir, cause),
-            Action::Cut(link) => each(layout, link, |from, to| self.network.cut(from, to)),
+            Action::Stop(_) => self.stop(layout, process, cause),
+            Action::Start(_) => self.start(layout, process, cause),
+            Action::Restart { .. } => self.restart(layout, process, cause),
+            Action::Pause(_) => self.pause(process),
+            Action::Resume(_) => self.resume(process),
+            Action::Wipe(_) => self.wipe(layout, process, cause),
+            Action::FailLogDir { dir, .. } => self.fail_log_dir(layout, process, *dir, cause),
+            Action::ReplaceLogDir { dir, .. } => self.replace_log_dir(layout, process, *dir, cause),
+            Action::Cut(link) => self.change_links(layout, link, Network::cut),
             Action::Heal(link) => {
-                each(layout, link, |from, to| self.network.heal(from, to));
+                self.change_links(layout, link, Network::heal);
                 self.release_held();
             }
             Action::CutConnections(connections) => self.set_cut(layout, connections, true),
@@ -71,35 +74,47 @@ impl World {
                 self.release_held();
             }
             Action::HealAll => {
-                let everyone = 0..layout.machines();
-                let pairs = everyone.clone().flat_map(|a| everyone.clone().map(move |b| (a, b)));
-                pairs.for_each(|(from, to)| self.network.heal(from, to));
+                let all =
+                    LinkSpec { from: Endpoint::Everyone, to: Endpoint::Everyone, both: false };
+                self.change_links(layout, &all, Network::heal);
                 self.release_held();
             }
             Action::Slow(link, latency) => {
-                each(layout, link, |from, to| self.network.slow(from, to, *latency));
+                self.change_links(layout, link, |network, from, to| {
+                    network.slow(from, to, *latency)
+                });
             }
             Action::SlowDisk(_, write) => {
-                self.set_pace(machine, Pace { write: *write, ..self.machines[machine].pace });
+                self.set_pace(process, Pace { write: *write, ..self.host_of(process).pace });
             }
             Action::SlowBroker(_, factor) => {
                 let handling = match factor {
                     0 | 1 => Micros::ZERO,
                     factor => USUAL_HANDLING * u64::from(*factor),
                 };
-                self.set_pace(machine, Pace { handling, ..self.machines[machine].pace });
+                self.set_pace(process, Pace { handling, ..self.host_of(process).pace });
             }
             _ => {
                 let command = self.command(layout, index, action);
-                self.hand(machine, self.now, cause, Content::Command(command));
+                self.hand(process, self.now, cause, Content::Command(command));
             }
         }
     }
 
+    fn change_links(
+        &mut self,
+        layout: &Layout,
+        link: &LinkSpec,
+        change: impl Fn(&mut Network, usize, usize),
+    ) {
+        for (HostId(from), HostId(to)) in layout.links(link) {
+            change(&mut self.network, from, to);
+        }
+    }
+
     fn set_cut(&mut self, layout: &Layout, connections: &ConnectionsSpec, cut: bool) {
-        let (clients, servers) = (layout.ends(connections.client), layout.ends(connections.server));
-        let pairs = clients.iter().flat_map(|a| servers.iter().map(move |b| (*a, *b)));
-        for (client, server) in pairs.filter(|(a, b)| a != b) {
+        let opened = LinkSpec { from: connections.client, to: connections.server, both: false };
+        for (HostId(client), HostId(server)) in layout.links(&opened) {
             self.network.set_cut(server, client, Direction::Client, cut);
             if connections.requests {
                 self.network.set_cut(client, server, Direction::Server, cut);
@@ -109,18 +124,18 @@ impl World {
 
     /// Whether an action is possible now. If not, it is reported as ignored.
     pub(crate) fn can(&self, layout: &Layout, at: usize, action: &Action) -> bool {
-        let machine = &self.machines[at];
+        let process = &self.processes[at];
         match action {
-            Action::Crash(_) | Action::Stop(_) => machine.is_up(),
-            Action::Start(_) => !machine.is_up() || machine.delays_start(),
-            Action::PowerLoss(_) => machine.powered,
-            Action::Pause(_) => machine.is_up() && !machine.paused,
-            Action::Resume(_) => machine.paused,
+            Action::Crash(_) | Action::Stop(_) => process.is_up(),
+            Action::Start(_) => !process.is_up() || process.delays_start(),
+            Action::PowerLoss(_) => self.host_of(at).powered,
+            Action::Pause(_) => process.is_up() && !process.paused,
+            Action::Resume(_) => process.paused,
             Action::LoseTail { topic, partition, .. } if !self.has(layout, *topic, *partition) => {
                 false
             }
             Action::Wipe(_) | Action::LoseTail { .. } => {
-                matches!(machine.disk, Some(Disk::Broker(_))) && !machine.is_up()
+                self.storage(at).is_some() && !process.is_up()
             }
             Action::FailLogDir { dir, .. } => {
                 self.log_dir_has_failed(layout, at, *dir) == Some(false)
@@ -128,7 +143,7 @@ impl World {
             // As with `wipe`, a disk that works is not replaced under a process that uses it.
             Action::ReplaceLogDir { dir, .. } => self
                 .log_dir_has_failed(layout, at, *dir)
-                .is_some_and(|failed| failed || !machine.is_up()),
+                .is_some_and(|failed| failed || !process.is_up()),
             Action::Produce { producer, partition, .. } => {
                 let spec = &layout.schedule.producers[usize::from(*producer)];
                 let topic = layout.topics[usize::from(spec.topic)];
@@ -193,10 +208,8 @@ impl World {
     /// How many records a producer still has to send by its own pace.
     fn records_left(&self, layout: &Layout, producer: usize) -> u64 {
         let count = layout.schedule.producers[producer].count;
-        match &self.machines[layout.producers().start + producer].node {
-            Some(Node::Producer(node)) if count < u64::MAX => {
-                count.saturating_sub(node.next_value())
-            }
+        match self.processes[layout.producer(producer)].producer() {
+            Some(node) if count < u64::MAX => count.saturating_sub(node.next_value()),
             _ => u64::MAX,
         }
     }
@@ -224,13 +237,23 @@ impl World {
         PartitionId(topic.first + index)
     }
 
-    fn lose_power(&mut self, layout: &Layout, at: usize, cause: FactId) {
-        self.end(layout, at, cause, false);
+    /// A host loses power, which ends all its processes.
+    fn lose_power(&mut self, layout: &Layout, host: HostId, cause: FactId) {
+        self.hosts[host.0].powered = false;
+        for process in layout.processes_on(host) {
+            self.end_process(layout, *process, cause);
+            self.lose_unflushed(layout, *process, cause);
+        }
+    }
+
+    /// A broker's logs lose some or all of what was only in the page cache (R8.2).
+    fn lose_unflushed(&mut self, layout: &Layout, at: usize, cause: FactId) {
         let mut power = self.power;
-        let held = self.machines[at].replicas();
-        let Some(Disk::Broker(disk)) = &mut self.machines[at].disk else { return };
-        let takes_all =
-            layout.schedule.brokers[at - layout.brokers().start].config.power_loss_takes_all;
+        let held = self.replicas(at);
+        let (Some(spec), Some(disk)) = (layout.broker_spec(at), self.storage_mut(at)) else {
+            return;
+        };
+        let takes_all = spec.config.power_loss_takes_all;
         let mut keep = |unflushed: u64| match takes_all {
             true => 0,
             false => power.below(unflushed.saturating_add(1)),
@@ -238,7 +261,7 @@ impl World {
         let lost = disk.lose_unflushed(&mut keep);
         self.power = power;
         if !lost.is_empty() {
-            self.lossy.insert(at);
+            self.lossy.insert(layout.host(at));
         }
         for (partition, end, removed) in lost {
             let removed = u32::try_from(removed).unwrap_or(u32::MAX);
@@ -257,13 +280,13 @@ impl World {
         to: Offset,
         cause: FactId,
     ) {
-        let held = self.machines[at].replicas();
-        let Some(Disk::Broker(disk)) = &mut self.machines[at].disk else { return };
+        let held = self.replicas(at);
+        let Some(disk) = self.storage_mut(at) else { return };
         let removed = disk.lose_from(partition, to);
         if removed == 0 {
             return;
         }
-        self.lossy.insert(at);
+        self.lossy.insert(layout.host(at));
         let removed = u32::try_from(removed).unwrap_or(u32::MAX);
         let fact = self.emit(layout, at, cause, WorldEvent::PowerLost { partition, removed });
         let held = held.iter().find(|replica| replica.partition == partition);
@@ -271,26 +294,27 @@ impl World {
     }
 
     pub(crate) fn stop(&mut self, layout: &Layout, at: usize, cause: FactId) {
-        if at == CONTROLLER && layout.schedule.voters.is_empty() {
+        if layout.roles(at).controller && layout.schedule.voters.is_empty() {
             return self.end_process(layout, at, cause);
         }
-        self.machines[at].phase = Phase::Stopping;
-        self.machines[at].next_start = None;
+        self.processes[at].phase = Phase::Stopping;
+        self.processes[at].next_start = None;
         self.hand(at, self.now, cause, Content::Command(Command::Shutdown));
     }
 
     /// Starts a process, at once or as soon as the one that is stopping has gone.
     pub(crate) fn start(&mut self, layout: &Layout, at: usize, cause: FactId) {
-        let machine = &mut self.machines[at];
-        if machine.is_up() {
-            machine.next_start = Some(cause);
+        let process = &mut self.processes[at];
+        if process.is_up() {
+            process.next_start = Some(cause);
             return;
         }
-        machine.phase = Phase::Starting;
-        machine.powered = true;
-        machine.incarnation += 1;
-        machine.started = self.now;
-        let incarnation = machine.incarnation;
+        process.phase = Phase::Starting;
+
+        process.incarnation += 1;
+        process.started = self.now;
+        let incarnation = process.incarnation;
+        self.host_of_mut(at).powered = true;
         let cause = self.emit(layout, at, cause, WorldEvent::ProcessUp);
         let first_move = self.now + layout.schedule.environment.startup;
         self.hand(at, first_move, cause, Content::Start { incarnation });
@@ -298,44 +322,42 @@ impl World {
 
     /// The process that was started a while ago is ready for its first move.
     pub(crate) fn wake(&mut self, layout: &Layout, at: usize) {
-        let machine = &mut self.machines[at];
-        machine.node = match (machine.node.take(), machine.disk.take()) {
-            (None, Some(Disk::Controller(controller))) => {
-                machine.phase = Phase::Running;
-                Some(Node::Controller(Box::new(controller.restart(self.now))))
+        let (process, disk) = (&mut self.processes[at], &mut self.hosts[layout.host(at).0].disk);
+        // The disk has nothing for a process's first start: its node exists already.
+        if layout.roles(at).controller {
+            let restart =
+                |stored: Box<Controller>| Node::Controller(Box::new(stored.restart(self.now)));
+            let controller = disk.controller.take().map(restart);
+            if let Some(node) = controller.or_else(|| disk.zookeeper.take().map(Node::ZooKeeper)) {
+                process.phase = Phase::Running;
+                process.node = Some(node);
             }
-            (None, Some(Disk::ZooKeeper(zookeeper))) => {
-                machine.phase = Phase::Running;
-                Some(Node::ZooKeeper(zookeeper))
-            }
-            (None, Some(Disk::Broker(disk))) => {
-                let spec = &layout.schedule.brokers[at - layout.brokers().start];
-                let broker = starting(layout, spec, disk, machine.incarnation);
-                Some(Node::Broker(Box::new(broker)))
-            }
-            // A client's is there from the start.
-            (node, _) => node,
-        };
-        self.set_pace(at, self.machines[at].pace);
+        }
+        if let Some(spec) = layout.broker_spec(at)
+            && let Some(storage) = disk.broker.take()
+        {
+            let broker = starting(layout, spec, storage, process.incarnation);
+            process.node = Some(Node::Broker(Box::new(broker)));
+        }
+        self.set_pace(at, self.host_of(at).pace);
     }
 
     fn set_pace(&mut self, at: usize, pace: Pace) {
-        let machine = &mut self.machines[at];
-        machine.pace = pace;
-        if let Some(Node::Broker(broker)) = &mut machine.node {
+        self.host_of_mut(at).pace = pace;
+        if let Some(broker) = self.processes[at].broker_mut() {
             broker.set_pace(pace);
         }
     }
 
     fn pause(&mut self, at: usize) {
-        self.machines[at].paused = true;
+        self.processes[at].paused = true;
         self.set_deadline(at);
     }
 
     fn resume(&mut self, at: usize) {
-        let machine = &mut self.machines[at];
-        machine.paused = false;
-        for entry in std::mem::take(&mut machine.waiting) {
+        let process = &mut self.processes[at];
+        process.paused = false;
+        for entry in std::mem::take(&mut process.waiting) {
             self.queue.push(Entry { time: self.now, ..entry });
         }
         self.set_deadline(at);
@@ -347,15 +369,14 @@ impl World {
     }
 
     fn wipe(&mut self, layout: &Layout, at: usize, cause: FactId) {
-        self.lossy.insert(at);
-        for held in self.machines[at].replicas() {
+        self.lossy.insert(layout.host(at));
+        for held in self.replicas(at) {
             self.note_removed(cause, &held, 0);
         }
-        let machine = &mut self.machines[at];
-        machine.wipes += 1;
-        let spec = &layout.schedule.brokers[at - layout.brokers().start];
-        if let Some(Disk::Broker(disk)) = &mut machine.disk {
-            *disk = Storage::empty(all_directories(spec, machine.wipes));
+        let host = self.host_of_mut(at);
+        host.wipes += 1;
+        if let (Some(spec), Some(disk)) = (layout.broker_spec(at), &mut host.disk.broker) {
+            *disk = Storage::empty(all_directories(spec, host.wipes));
         }
     }
 }
@@ -369,7 +390,7 @@ fn starting(layout: &Layout, spec: &BrokerSpec, disk: Storage, incarnation: u32)
 }
 
 /// The machine where an action takes effect, if there is such a machine.
-fn machine_of(layout: &Layout, action: &Action) -> Option<usize> {
+fn process_of(layout: &Layout, action: &Action) -> Option<usize> {
     match action {
         Action::Crash(node)
         | Action::PowerLoss(node)
@@ -403,21 +424,8 @@ fn machine_of(layout: &Layout, action: &Action) -> Option<usize> {
 
 /// The first of those that send on a link, if anybody is at both of its ends.
 fn sender(layout: &Layout, link: &LinkSpec) -> Option<usize> {
-    let (from, to) = (layout.ends(link.from), layout.ends(link.to));
+    let (from, to) = (layout.processes_at(link.from), layout.processes_at(link.to));
     if from.is_empty() { None } else { to.first().and(from.first()).copied() }
-}
-
-pub(crate) fn each(layout: &Layout, link: &LinkSpec, mut change: impl FnMut(usize, usize)) {
-    let (from, to) = (layout.ends(link.from), layout.ends(link.to));
-    for (a, b) in from.iter().flat_map(|a| to.iter().map(move |b| (*a, *b))) {
-        if a == b {
-            continue;
-        }
-        change(a, b);
-        if link.both {
-            change(b, a);
-        }
-    }
 }
 
 fn alter_config(

@@ -1,23 +1,56 @@
-//! What a schedule fixes before the run: who is who, by which number.
+//! What a schedule fixes before the run: which hosts run which processes, their roles, and the ids
+//! of nodes and topics.
 
-use crate::schedule::{Action, Endpoint, Schedule, TimedAction, TopicSpec};
+use crate::schedule::{Action, BrokerSpec, Endpoint, LinkSpec, Schedule, TimedAction, TopicSpec};
+use crate::world::host::HostId;
 use highwater_protocol::message::{Assignment, NewTopic};
 use highwater_protocol::{NodeId, PartitionId, Time, TopicId};
 use std::ops::Range;
 
-/// A schedule with its names resolved. Nodes are numbered twice: by [`NodeId`], which the protocol
-/// sees, and by machine, which is dense and ranks them among equals in time: the controller, the
-/// brokers, the producers, the consumers, the administrator, the other controllers.
+/// A schedule, with an index for each of its hosts, processes and topics.
+///
+/// The protocol knows a process by its [`NodeId`], and the simulator by a dense index. The index
+/// breaks ties between timers, but says nothing about what a process does: see [`Roles`].
 #[derive(Clone, Debug)]
 pub(crate) struct Layout {
     pub(crate) schedule: Schedule,
-    pub(crate) nodes: Vec<NodeId>,
-    /// Machine of each node id.
-    machines: Vec<u16>,
-    /// Topics in the order of their creation: those of the start, then those of the actions.
+    processes: Vec<ProcessSpec>,
+    /// The process of each node id.
+    by_node: Vec<Option<u16>>,
+    /// The processes on each host, at least one.
+    by_host: Vec<Vec<usize>>,
+    /// The processes with each role, in the order of the schedule.
+    controllers: Vec<usize>,
+    brokers: Vec<usize>,
+    producers: Vec<usize>,
+    consumers: Vec<usize>,
+    admin: usize,
+    /// Topics in the order of their creation: the initial ones, then those that actions create.
     pub(crate) topics: Vec<Topic>,
     /// Actions that create a topic: index of the action and of the topic, ascending.
     creations: Vec<(u32, u16)>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct ProcessSpec {
+    node: NodeId,
+    host: HostId,
+    roles: Roles,
+}
+
+/// The roles of one process.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Roles {
+    /// Whether it is a KRaft controller or, in ZooKeeper mode, ZooKeeper.
+    pub(crate) controller: bool,
+    /// Its index in [`Schedule::brokers`].
+    pub(crate) broker: Option<usize>,
+    /// Its index in [`Schedule::producers`].
+    pub(crate) producer: Option<usize>,
+    /// Its index in [`Schedule::consumers`].
+    pub(crate) consumer: Option<usize>,
+    /// Whether it is the admin client, which sends the script's admin requests.
+    pub(crate) admin: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -38,34 +71,50 @@ impl Topic {
     }
 }
 
-const NO_MACHINE: u16 = u16::MAX;
-pub(crate) const CONTROLLER: usize = 0;
-/// Producers are numbered from here, if no broker's number is in the way.
+/// The id of the first producer, unless a server has a higher one.
 const FIRST_PRODUCER: u16 = 1_000;
-/// Consumers are numbered from here, if nothing is in the way.
+/// The id of the first consumer, unless a server or producer has a higher one.
 const FIRST_CONSUMER: u16 = 2_000;
 
 impl Layout {
-    /// Numbers everything.
+    /// Gives each node of the schedule a process, and each process a host of its own.
     ///
     /// # Panics
-    /// If the schedule is not in order: brokers or actions unsorted, a number given twice.
+    /// If the schedule is invalid: brokers or actions are unsorted, or a node id is used twice.
     pub(crate) fn new(schedule: Schedule) -> Layout {
         let ascending = schedule.brokers.windows(2).all(|pair| pair[0].id < pair[1].id);
         assert!(ascending, "brokers ascend by id");
-        let first = schedule.voters.first();
-        assert!(first.is_none_or(|first| *first == schedule.controller), "the first one is first");
+        let leads = schedule.voters.first().is_none_or(|first| *first == schedule.controller);
+        assert!(leads, "the schedule's controller is its first voter");
         assert!(schedule.actions.is_sorted_by_key(|timed| timed.at), "actions ascend by time");
-        let nodes = number_nodes(&schedule);
-        let mut machines =
-            vec![NO_MACHINE; 1 + nodes.iter().map(|node| node.0).max().map_or(0, usize::from)];
-        for (machine, node) in nodes.iter().enumerate() {
-            let taken = &mut machines[usize::from(node.0)];
-            assert!(*taken == NO_MACHINE, "node {node} is there once");
-            *taken = machine as u16;
+
+        let (mut processes, mut by_host) = (Vec::new(), Vec::new());
+        let nodes = nodes(&schedule);
+        let mut by_node =
+            vec![None; 1 + nodes.iter().map(|(id, _)| id.0).max().map_or(0, usize::from)];
+        for (process, (node, roles)) in nodes.into_iter().enumerate() {
+            let earlier = by_node[usize::from(node.0)].replace(process as u16);
+            assert!(earlier.is_none(), "node {node} is there once");
+            processes.push(ProcessSpec { node, host: HostId(by_host.len()), roles });
+            by_host.push(vec![process]);
         }
+        let with = |has_role: fn(Roles) -> bool| -> Vec<usize> {
+            (0..processes.len()).filter(|process| has_role(processes[*process].roles)).collect()
+        };
         let (topics, creations) = number_topics(&schedule);
-        Layout { schedule, nodes, machines, topics, creations }
+        Layout {
+            controllers: with(|roles| roles.controller),
+            brokers: with(|roles| roles.broker.is_some()),
+            producers: with(|roles| roles.producer.is_some()),
+            consumers: with(|roles| roles.consumer.is_some()),
+            admin: with(|roles| roles.admin)[0],
+            schedule,
+            processes,
+            by_node,
+            by_host,
+            topics,
+            creations,
+        }
     }
 
     /// Replaces the actions from this index on.
@@ -85,63 +134,98 @@ impl Layout {
         self.creations = creations;
     }
 
-    pub(crate) fn machines(&self) -> usize {
-        self.nodes.len()
+    pub(crate) fn processes(&self) -> Range<usize> {
+        0..self.processes.len()
     }
 
-    pub(crate) fn machine(&self, node: NodeId) -> Option<usize> {
-        let machine = *self.machines.get(usize::from(node.0))?;
-        (machine != NO_MACHINE).then_some(usize::from(machine))
+    pub(crate) fn process(&self, node: NodeId) -> Option<usize> {
+        self.by_node.get(usize::from(node.0))?.map(usize::from)
     }
 
-    pub(crate) fn brokers(&self) -> Range<usize> {
-        let first = CONTROLLER + 1;
-        first..first + self.schedule.brokers.len()
+    pub(crate) fn node(&self, process: usize) -> NodeId {
+        self.processes[process].node
     }
 
-    pub(crate) fn producers(&self) -> Range<usize> {
-        let first = self.brokers().end;
-        first..first + self.schedule.producers.len()
+    pub(crate) fn roles(&self, process: usize) -> &Roles {
+        &self.processes[process].roles
     }
 
-    /// The index of a producer in the schedule, by its node.
-    pub(crate) fn producer_index(&self, node: NodeId) -> Option<usize> {
-        self.index_among(self.producers(), node)
+    pub(crate) fn host(&self, process: usize) -> HostId {
+        self.processes[process].host
     }
 
-    /// The index of a consumer in the schedule, by its node.
-    pub(crate) fn consumer_index(&self, node: NodeId) -> Option<usize> {
-        self.index_among(self.consumers(), node)
+    pub(crate) fn host_count(&self) -> usize {
+        self.by_host.len()
     }
 
-    fn index_among(&self, clients: Range<usize>, node: NodeId) -> Option<usize> {
-        let machine = self.machine(node).filter(|machine| clients.contains(machine))?;
-        Some(machine - clients.start)
-    }
-
-    pub(crate) fn producer_node(&self, index: usize) -> NodeId {
-        self.nodes[self.producers().start + index]
-    }
-
-    pub(crate) fn consumers(&self) -> Range<usize> {
-        let first = self.producers().end;
-        first..first + self.schedule.consumers.len()
-    }
-
-    pub(crate) fn admin(&self) -> usize {
-        self.consumers().end
+    pub(crate) fn processes_on(&self, host: HostId) -> &[usize] {
+        &self.by_host[host.0]
     }
 
     /// The controllers, in the order of the schedule; in ZooKeeper mode, ZooKeeper.
-    pub(crate) fn controllers(&self) -> impl Iterator<Item = usize> + Clone + use<> {
-        std::iter::once(CONTROLLER).chain(self.admin() + 1..self.machines())
+    pub(crate) fn controllers(&self) -> impl Iterator<Item = usize> + Clone {
+        self.controllers.iter().copied()
     }
 
-    /// The machine of a broker or a controller; `None` for clients.
+    /// The controller that is active at the start; in ZooKeeper mode, ZooKeeper.
+    pub(crate) fn first_controller(&self) -> usize {
+        self.controllers[0]
+    }
+
+    pub(crate) fn brokers(&self) -> impl Iterator<Item = usize> + Clone {
+        self.brokers.iter().copied()
+    }
+
+    pub(crate) fn producers(&self) -> impl Iterator<Item = usize> + Clone {
+        self.producers.iter().copied()
+    }
+
+    pub(crate) fn consumers(&self) -> impl Iterator<Item = usize> + Clone {
+        self.consumers.iter().copied()
+    }
+
+    pub(crate) fn admin(&self) -> usize {
+        self.admin
+    }
+
+    /// The process of a broker or a controller; `None` for clients.
     pub(crate) fn server(&self, node: NodeId) -> Option<usize> {
-        let machine = self.machine(node)?;
-        let is_client = (self.brokers().end..=self.admin()).contains(&machine);
-        (!is_client).then_some(machine)
+        let process = self.process(node)?;
+        let roles = self.roles(process);
+        (roles.controller || roles.broker.is_some()).then_some(process)
+    }
+
+    /// The settings of the broker in a process, if it has that role.
+    pub(crate) fn broker_spec(&self, process: usize) -> Option<&BrokerSpec> {
+        self.roles(process).broker.map(|index| &self.schedule.brokers[index])
+    }
+
+    /// The index in the schedule of the broker with this id.
+    pub(crate) fn broker_index(&self, node: NodeId) -> Option<usize> {
+        self.roles(self.process(node)?).broker
+    }
+
+    /// The index in the schedule of the producer with this id.
+    pub(crate) fn producer_index(&self, node: NodeId) -> Option<usize> {
+        self.roles(self.process(node)?).producer
+    }
+
+    /// The index in the schedule of the consumer with this id.
+    pub(crate) fn consumer_index(&self, node: NodeId) -> Option<usize> {
+        self.roles(self.process(node)?).consumer
+    }
+
+    /// The process of the producer at this index of the schedule.
+    pub(crate) fn producer(&self, index: usize) -> usize {
+        self.producers[index]
+    }
+
+    pub(crate) fn producer_node(&self, index: usize) -> NodeId {
+        self.node(self.producers[index])
+    }
+
+    pub(crate) fn consumer_node(&self, index: usize) -> NodeId {
+        self.node(self.consumers[index])
     }
 
     /// When the action at this index is due; never if there is none.
@@ -155,15 +239,29 @@ impl Layout {
         self.topics[usize::from(self.creations[i].1)]
     }
 
-    /// The machines that an end of a link stands for, seen from the other end.
-    pub(crate) fn ends(&self, end: Endpoint) -> Vec<usize> {
-        let nth = |range: Range<usize>, i: u16| range.clone().nth(usize::from(i));
-        match end {
-            Endpoint::Node(node) => self.machine(node).into_iter().collect(),
-            Endpoint::Producer(i) => nth(self.producers(), i).into_iter().collect(),
-            Endpoint::Consumer(i) => nth(self.consumers(), i).into_iter().collect(),
-            Endpoint::Everyone => (0..self.machines()).collect(),
+    /// The processes that an end of a link refers to.
+    pub(crate) fn processes_at(&self, end: Endpoint) -> Vec<usize> {
+        let one = match end {
+            Endpoint::Node(node) => self.process(node),
+            Endpoint::Producer(i) => self.producers.get(usize::from(i)).copied(),
+            Endpoint::Consumer(i) => self.consumers.get(usize::from(i)).copied(),
+            Endpoint::Everyone => return self.processes().collect(),
+        };
+        one.into_iter().collect()
+    }
+
+    /// The directed links between different hosts that `link` refers to, as sender and receiver.
+    pub(crate) fn links(&self, link: &LinkSpec) -> Vec<(HostId, HostId)> {
+        let receivers = self.processes_at(link.to);
+        let mut links = Vec::new();
+        for sender in self.processes_at(link.from) {
+            let from = self.host(sender);
+            for to in receivers.iter().map(|it| self.host(*it)).filter(|to| *to != from) {
+                links.push((from, to));
+                links.extend(link.both.then_some((to, from)));
+            }
         }
+        links
     }
 }
 
@@ -198,17 +296,27 @@ fn add_topic(topics: &mut Vec<Topic>, spec: &TopicSpec) {
     topics.push(Topic { id: TopicId(topics.len() as u16), first, partitions });
 }
 
-fn number_nodes(schedule: &Schedule) -> Vec<NodeId> {
-    let mut nodes = vec![schedule.controller];
-    nodes.extend(schedule.brokers.iter().map(|broker| broker.id));
-    let servers = || nodes.iter().chain(&schedule.voters);
-    let highest = servers().map(|node| node.0).max().unwrap_or(0);
-    let admin = if servers().any(|node| node.0 == 0) { highest + 1 } else { 0 };
+/// The id and the roles of each process. Timers that are due at the same time fire in this order,
+/// so changing it changes the trace hashes.
+fn nodes(schedule: &Schedule) -> Vec<(NodeId, Roles)> {
+    let brokers = schedule.brokers.iter().map(|broker| broker.id);
+    let servers =
+        brokers.clone().chain([schedule.controller]).chain(schedule.voters.iter().copied());
+    let highest = servers.clone().map(|node| node.0).max().unwrap_or(0);
+    let admin = if servers.clone().any(|node| node.0 == 0) { highest + 1 } else { 0 };
     let producers = FIRST_PRODUCER.max(highest + 2);
     let consumers = FIRST_CONSUMER.max(producers + schedule.producers.len() as u16);
-    nodes.extend((producers..).map(NodeId).take(schedule.producers.len()));
-    nodes.extend((consumers..).map(NodeId).take(schedule.consumers.len()));
-    nodes.push(NodeId(admin));
-    nodes.extend(schedule.voters.iter().skip(1));
+
+    let none = Roles::default();
+    let controller = |id| (id, Roles { controller: true, ..none });
+    let broker = |(i, id)| (id, Roles { broker: Some(i), ..none });
+    let producer = |i| (NodeId(producers + i as u16), Roles { producer: Some(i), ..none });
+    let consumer = |i| (NodeId(consumers + i as u16), Roles { consumer: Some(i), ..none });
+    let mut nodes = vec![controller(schedule.controller)];
+    nodes.extend(brokers.enumerate().map(broker));
+    nodes.extend((0..schedule.producers.len()).map(producer));
+    nodes.extend((0..schedule.consumers.len()).map(consumer));
+    nodes.push((NodeId(admin), Roles { admin: true, ..none }));
+    nodes.extend(schedule.voters.iter().skip(1).copied().map(controller));
     nodes
 }

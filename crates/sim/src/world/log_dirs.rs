@@ -4,10 +4,10 @@ use crate::recording::trace::WorldEvent;
 use crate::schedule::BrokerSpec;
 use crate::world::World;
 use crate::world::layout::Layout;
-use crate::world::process::Disk;
+
 use highwater_protocol::broker::{METADATA_DIRECTORY, ReplicaView};
 use highwater_protocol::metadata::Directories;
-use highwater_protocol::{FactId, Node, NodeId, PartitionId};
+use highwater_protocol::{FactId, NodeId, PartitionId};
 
 /// The identity of a log directory: of the one at place `dir`, another one each time a disk of its
 /// broker is replaced.
@@ -35,47 +35,40 @@ impl World {
     /// Whether the disk of a directory has failed and was not replaced; `None` if there is no such
     /// directory.
     pub(crate) fn log_dir_has_failed(&self, layout: &Layout, at: usize, dir: u8) -> Option<bool> {
-        let broker = at.checked_sub(layout.brokers().start)?;
-        let config = &layout.schedule.brokers.get(broker)?.config;
+        let config = &layout.broker_spec(at)?.config;
         if dir >= config.log_dirs.max(config.metadata_log_dir + 1) {
             return None;
         }
-        match (&self.machines[at].node, &self.machines[at].disk) {
-            (Some(Node::Broker(broker)), _) => Some(broker.has_failed_log_dir(dir)),
-            (_, Some(Disk::Broker(disk))) => Some(disk.has_failed(dir)),
-            _ => None,
+        match self.processes[at].broker() {
+            Some(broker) => Some(broker.has_failed_log_dir(dir)),
+            None => Some(self.storage(at)?.has_failed(dir)),
         }
     }
 
     /// The disk of a directory fails. A process notices by itself.
     pub(crate) fn fail_log_dir(&mut self, layout: &Layout, at: usize, dir: u8, cause: FactId) {
-        self.lossy.insert(at);
-        let held = self.machines[at].replicas();
-        let machine = &mut self.machines[at];
-        match (&mut machine.node, &mut machine.disk) {
-            (Some(Node::Broker(broker)), _) => broker.fail_log_dir(dir),
-            (_, Some(Disk::Broker(disk))) => {
-                let lost = disk.fail_log_dir(dir);
-                self.emit_lost(layout, at, &held, &lost, cause);
-            }
-            _ => unreachable!("it was looked whether the directory is there"),
+        self.lossy.insert(layout.host(at));
+        let held = self.replicas(at);
+        if let Some(broker) = self.processes[at].broker_mut() {
+            broker.fail_log_dir(dir);
+        } else if let Some(disk) = self.storage_mut(at) {
+            let lost = disk.fail_log_dir(dir);
+            self.emit_lost(layout, at, &held, &lost, cause);
         }
     }
 
     /// A new, empty disk for a directory. A process that runs does not look at it.
     pub(crate) fn replace_log_dir(&mut self, layout: &Layout, at: usize, dir: u8, cause: FactId) {
-        self.lossy.insert(at);
-        let held = self.machines[at].replicas();
-        let machine = &mut self.machines[at];
-        machine.wipes += 1;
-        let id = directory(layout.nodes[at], dir, machine.wipes);
-        match (&mut machine.node, &mut machine.disk) {
-            (Some(Node::Broker(broker)), _) => broker.replace_log_dir(dir, id),
-            (_, Some(Disk::Broker(disk))) => {
-                let lost = disk.replace_log_dir(dir, id);
-                self.emit_lost(layout, at, &held, &lost, cause);
-            }
-            _ => unreachable!("it was looked whether the directory is there"),
+        self.lossy.insert(layout.host(at));
+        let held = self.replicas(at);
+        let host = self.host_of_mut(at);
+        host.wipes += 1;
+        let id = directory(layout.node(at), dir, host.wipes);
+        if let Some(broker) = self.processes[at].broker_mut() {
+            broker.replace_log_dir(dir, id);
+        } else if let Some(disk) = self.storage_mut(at) {
+            let lost = disk.replace_log_dir(dir, id);
+            self.emit_lost(layout, at, &held, &lost, cause);
         }
     }
 
@@ -88,7 +81,7 @@ impl World {
         held: &[ReplicaView],
         cause: FactId,
     ) {
-        if let Some(Disk::Broker(disk)) = &mut self.machines[at].disk {
+        if let Some(disk) = self.storage_mut(at) {
             let lost = disk.drop_failed();
             self.emit_lost(layout, at, held, &lost, cause);
         }

@@ -52,7 +52,7 @@ impl Line {
 
 #[derive(Clone, Debug)]
 pub struct Network {
-    machines: usize,
+    hosts: usize,
     /// By sender, then receiver. Copies share it, since it seldom changes.
     links: Rc<[Link]>,
     /// In the same order.
@@ -66,7 +66,7 @@ impl Network {
     /// own random stream, so that adding or removing a node doesn't change the jitter of the
     /// others.
     pub fn new(
-        machines: usize,
+        hosts: usize,
         environment: &Environment,
         seed: u64,
         stream: impl Fn(usize, usize) -> u64,
@@ -79,12 +79,12 @@ impl Network {
             cut: [false; 2],
         };
         let line = |i: usize| Line {
-            jitter: Rng::stream(seed, Purpose::Jitter, stream(i / machines, i % machines)),
+            jitter: Rng::stream(seed, Purpose::Jitter, stream(i / hosts, i % hosts)),
             free_at: Time::ZERO,
         };
-        let count = machines * machines;
+        let count = hosts * hosts;
         let (links, lines) = (vec![link; count].into(), (0..count).map(line).collect());
-        Network { machines, links, lines, has_cuts: false }
+        Network { hosts, links, lines, has_cuts: false }
     }
 
     /// Lets this link differ from the others for good.
@@ -97,7 +97,7 @@ impl Network {
     }
 
     pub fn link(&self, from: usize, to: usize) -> LinkIndex {
-        (from * self.machines + to) as LinkIndex
+        (from * self.hosts + to) as LinkIndex
     }
 
     /// When something sent at `now` arrives, if the link is not cut by then. `payload` is asked
@@ -163,7 +163,7 @@ impl Network {
     }
 
     fn link_mut(&mut self, from: usize, to: usize) -> &mut Link {
-        &mut Rc::make_mut(&mut self.links)[from * self.machines + to]
+        &mut Rc::make_mut(&mut self.links)[from * self.hosts + to]
     }
 }
 

@@ -172,17 +172,17 @@ pub(crate) enum Payload {
 pub(crate) struct Route {
     /// [`NO_CONNECTION`] from outside.
     index: ConnectionIndex,
-    machine: u16,
+    process: u16,
     direction: Direction,
 }
 
 impl Route {
-    pub(crate) fn along(index: ConnectionIndex, direction: Direction, machine: usize) -> Route {
-        Route { index, machine: machine as u16, direction }
+    pub(crate) fn along(index: ConnectionIndex, direction: Direction, process: usize) -> Route {
+        Route { index, process: process as u16, direction }
     }
 
-    pub(crate) fn outside(machine: usize) -> Route {
-        Route::along(NO_CONNECTION, Direction::Server, machine)
+    pub(crate) fn outside(process: usize) -> Route {
+        Route::along(NO_CONNECTION, Direction::Server, process)
     }
 
     /// The connection and the direction, unless it comes from outside.
@@ -190,8 +190,8 @@ impl Route {
         (self.index != NO_CONNECTION).then_some((self.index, self.direction))
     }
 
-    pub(crate) fn machine(self) -> usize {
-        usize::from(self.machine)
+    pub(crate) fn process(self) -> usize {
+        usize::from(self.process)
     }
 }
 

@@ -13,7 +13,7 @@ const LOOK: Micros = Micros::from_secs(1);
 impl World {
     /// Restarts a process: it stops in good order, and starts again once it has.
     pub(crate) fn restart(&mut self, layout: &Layout, at: usize, cause: FactId) {
-        if self.machines[at].is_up() && self.machines[at].phase != Phase::Stopping {
+        if self.processes[at].is_up() && self.processes[at].phase != Phase::Stopping {
             self.stop(layout, at, cause);
         }
         self.start(layout, at, cause);
@@ -62,11 +62,11 @@ impl World {
 
     /// When a broker that was restarted counts as back.
     fn back_at(&self, layout: &Layout, node: NodeId, wait: RollWait) -> Time {
-        let Some(machine) = layout.machine(node) else { return self.now };
-        let machine = &self.machines[machine];
-        match (wait, machine.phase) {
+        let Some(process) = layout.process(node) else { return self.now };
+        let process = &self.processes[process];
+        match (wait, process.phase) {
             (_, Phase::Stopping) => Time::NEVER,
-            (RollWait::Fixed(wait), _) => machine.started + wait,
+            (RollWait::Fixed(wait), _) => process.started + wait,
             (RollWait::InSync, Phase::Running) if self.is_in_sync_everywhere(node) => {
                 Time(self.now.0.next_multiple_of(LOOK.0))
             }

@@ -2,11 +2,11 @@
 //! every replica in sync and empty, clients about to start.
 
 use crate::schedule::BrokerSpec;
-use crate::world::faults::each;
-use crate::world::layout::{CONTROLLER, Layout, creation};
+use crate::world::host::HostId;
+use crate::world::layout::{Layout, creation};
 use crate::world::log_dirs::directories;
 use crate::world::network::Network;
-use crate::world::process::Machine;
+use crate::world::process::NodeProcess;
 use crate::world::rng::{Purpose, Rng};
 use crate::world::{Content, World};
 use highwater_protocol::admin::Admin;
@@ -23,49 +23,58 @@ use std::rc::Rc;
 /// Sets the stage. The controller's first events stay in the outbox, as a step of its machine.
 pub(crate) fn set(layout: &Layout) -> World {
     let mut outbox = Outbox::default();
-    let voters = &layout.schedule.voters;
-    let mut others = Vec::new();
-    let mut machines = if layout.schedule.features.kraft {
-        let controller = controller(layout, &mut outbox);
-        let mut machines = brokers(layout, controller.image(), None);
-        let seed = quorum_seed(layout, layout.schedule.controller);
-        let controllers = controller.into_quorum(voters, seed);
-        let machine = |controller| Machine::running(Node::Controller(Box::new(controller)));
-        let mut controllers = controllers.into_iter().map(machine);
-        machines.splice(..0, controllers.next());
-        others.extend(controllers);
-        machines
-    } else {
-        let zookeeper = zookeeper(layout, &mut outbox);
-        let image = Rc::new(zookeeper.image().clone());
-        let mut machines = brokers(layout, &image, Some(&zookeeper));
-        machines.insert(CONTROLLER, Machine::running(Node::ZooKeeper(Box::new(zookeeper))));
-        machines
-    };
-    machines.extend(producers(layout));
-    machines.extend(consumers(layout));
-    let one = [layout.schedule.controller];
-    let controllers = if voters.is_empty() { &one[..] } else { voters };
-    let admin =
-        Admin::new(layout.nodes[layout.admin()], controllers, layout.schedule.environment.admin);
-    machines.push(Machine::running(Node::Admin(Box::new(admin))));
-    machines.extend(others);
-    debug_assert_eq!(machines.len(), layout.machines(), "every place is taken");
-
-    let seed = layout.schedule.seed;
-    let stream = |from: usize, to: usize| {
-        u64::from(layout.nodes[from].0) << 16 | u64::from(layout.nodes[to].0)
-    };
-    let environment = &layout.schedule.environment;
-    let mut network = Network::new(machines.len(), environment, seed, stream);
+    let processes = processes(layout, &mut outbox);
+    let (seed, environment) = (layout.schedule.seed, &layout.schedule.environment);
+    // A link's random stream depends on node ids, which stay the same when hosts are added.
+    let id = |host: usize| u64::from(layout.node(layout.processes_on(HostId(host))[0]).0);
+    let stream = |from: usize, to: usize| id(from) << 16 | id(to);
+    let mut network = Network::new(layout.host_count(), environment, seed, stream);
     for settings in &environment.links {
-        each(layout, &settings.link, |from, to| network.set(from, to, settings));
+        for (HostId(from), HostId(to)) in layout.links(&settings.link) {
+            network.set(from, to, settings);
+        }
     }
     let power = Rng::stream(seed, Purpose::PowerLoss, 0);
-    let mut world = World::new(layout, machines, network, power);
+    let mut world = World::new(layout, processes, network, power);
     world.outbox = outbox;
     start_nodes(layout, &mut world);
     world
+}
+
+/// Every process, with the state machine of its role.
+fn processes(layout: &Layout, outbox: &mut Outbox) -> Vec<NodeProcess> {
+    let schedule = &layout.schedule;
+    let (controllers, brokers) = if schedule.features.kraft {
+        let controller = controller(layout, outbox);
+        let brokers = brokers(layout, controller.image(), None);
+        let quorum =
+            controller.into_quorum(&schedule.voters, quorum_seed(layout, schedule.controller));
+        (quorum.into_iter().map(|voter| Node::Controller(Box::new(voter))).collect(), brokers)
+    } else {
+        let zookeeper = zookeeper(layout, outbox);
+        let brokers = brokers(layout, &Rc::new(zookeeper.image().clone()), Some(&zookeeper));
+        (vec![Node::ZooKeeper(Box::new(zookeeper))], brokers)
+    };
+    let mut nodes = vec![None; layout.processes().len()];
+    let servers = layout.controllers().zip(controllers).chain(layout.brokers().zip(brokers));
+    let producers = layout.producers().zip(producers(layout));
+    let consumers = layout.consumers().zip(consumers(layout));
+    for (process, node) in servers.chain(producers).chain(consumers) {
+        nodes[process] = Some(node);
+    }
+    nodes[layout.admin()] = Some(admin(layout));
+    let running = |(process, node): (usize, Option<Node>)| {
+        NodeProcess::running(layout.host(process), node.expect("every process has a role"))
+    };
+    nodes.into_iter().enumerate().map(running).collect()
+}
+
+fn admin(layout: &Layout) -> Node {
+    let schedule = &layout.schedule;
+    let one = [schedule.controller];
+    let controllers = if schedule.voters.is_empty() { &one[..] } else { &schedule.voters };
+    let admin = Admin::new(layout.node(layout.admin()), controllers, schedule.environment.admin);
+    Node::Admin(Box::new(admin))
 }
 
 fn registrations(layout: &Layout) -> Vec<BrokerRegistration> {
@@ -121,11 +130,7 @@ fn zookeeper(layout: &Layout, outbox: &mut Outbox) -> ZooKeeper {
 }
 
 /// The running brokers at the start, as the controller or ZooKeeper has registered them.
-fn brokers(
-    layout: &Layout,
-    image: &Rc<MetadataImage>,
-    zookeeper: Option<&ZooKeeper>,
-) -> Vec<Machine> {
+fn brokers(layout: &Layout, image: &Rc<MetadataImage>, zookeeper: Option<&ZooKeeper>) -> Vec<Node> {
     let schedule = &layout.schedule;
     let (controller, epoch) =
         zookeeper.map_or((Some(schedule.controller), 1), ZooKeeper::controller);
@@ -148,7 +153,7 @@ fn brokers(
         let session = sessions.iter().find(|session| session.broker == spec.id);
         let session = session.map(|session| session.id);
         let broker = introduce(layout, broker, active, session);
-        Machine::running(Node::Broker(Box::new(broker)))
+        Node::Broker(Box::new(broker))
     };
     schedule.brokers.iter().map(broker).collect()
 }
@@ -174,31 +179,31 @@ fn quorum_seed(layout: &Layout, node: NodeId) -> u64 {
     Rng::stream(layout.schedule.seed, Purpose::Quorum, node.0.into()).draw()
 }
 
-fn producers(layout: &Layout) -> impl Iterator<Item = Machine> + '_ {
-    layout.producers().zip(&layout.schedule.producers).map(|(machine, spec)| {
+fn producers(layout: &Layout) -> impl Iterator<Item = Node> + '_ {
+    layout.producers().zip(&layout.schedule.producers).map(|(process, spec)| {
         let producer = Producer::new(
-            layout.nodes[machine],
+            layout.node(process),
             spec.config.clone(),
             layout.schedule.features,
             partitions(layout, spec.topic, spec.partition),
             layout.schedule.servers().collect(),
-            client_seed(layout, machine),
+            client_seed(layout, process),
         );
-        Machine::running(Node::Producer(Box::new(producer)))
+        Node::Producer(Box::new(producer))
     })
 }
 
-fn consumers(layout: &Layout) -> impl Iterator<Item = Machine> + '_ {
-    layout.consumers().zip(&layout.schedule.consumers).map(|(machine, spec)| {
+fn consumers(layout: &Layout) -> impl Iterator<Item = Node> + '_ {
+    layout.consumers().zip(&layout.schedule.consumers).map(|(process, spec)| {
         let consumer = Consumer::new(
-            layout.nodes[machine],
+            layout.node(process),
             spec.config.clone(),
             layout.schedule.features,
             partitions(layout, spec.topic, spec.partition),
             layout.schedule.servers().collect(),
-            client_seed(layout, machine),
+            client_seed(layout, process),
         );
-        Machine::running(Node::Consumer(Box::new(consumer)))
+        Node::Consumer(Box::new(consumer))
     })
 }
 
@@ -215,29 +220,31 @@ fn partitions(layout: &Layout, topic: u16, partition: Option<u16>) -> Vec<Partit
     partition.into_iter().collect()
 }
 
-fn client_seed(layout: &Layout, machine: usize) -> u64 {
-    let node = u64::from(layout.nodes[machine].0);
+fn client_seed(layout: &Layout, process: usize) -> u64 {
+    let node = u64::from(layout.node(process).0);
     Rng::stream(layout.schedule.seed, Purpose::Client, node).draw()
 }
 
 /// Servers make their first move at once, clients when the schedule says so.
 fn start_nodes(layout: &Layout, world: &mut World) {
-    let mut start = |machine: usize, at: Time| {
-        world.hand(machine, at, FactId::NONE, Content::Start { incarnation: 0 });
+    let mut start = |process: usize, at: Time| {
+        world.hand(process, at, FactId::NONE, Content::Start { incarnation: 0 });
     };
-    (CONTROLLER..layout.brokers().end).for_each(|machine| start(machine, Time::ZERO));
-    start(layout.admin(), Time::ZERO);
-    layout.controllers().skip(1).for_each(|machine| start(machine, Time::ZERO));
+    let starts_at_once = |process: &usize| {
+        let roles = layout.roles(*process);
+        roles.producer.is_none() && roles.consumer.is_none()
+    };
+    layout.processes().filter(starts_at_once).for_each(|process| start(process, Time::ZERO));
     let producers = layout.producers().zip(&layout.schedule.producers);
-    producers.clone().for_each(|(machine, spec)| start(machine, spec.start));
+    producers.clone().for_each(|(process, spec)| start(process, spec.start));
     let consumers = layout.consumers().zip(&layout.schedule.consumers);
-    consumers.for_each(|(machine, spec)| start(machine, spec.start));
-    for (machine, spec) in producers.filter(|(_, spec)| spec.interval.is_some()) {
+    consumers.for_each(|(process, spec)| start(process, spec.start));
+    for (process, spec) in producers.filter(|(_, spec)| spec.interval.is_some()) {
         let command = Command::SetRate {
             interval: spec.interval,
             fraction: spec.fraction,
             count: spec.count,
         };
-        world.hand(machine, spec.start, FactId::NONE, Content::Command(command));
+        world.hand(process, spec.start, FactId::NONE, Content::Command(command));
     }
 }

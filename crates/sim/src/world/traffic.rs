@@ -1,6 +1,6 @@
 //! Messages on their way: from an outbox onto a link, and from a link to a process.
 
-use crate::world::connections::{Arrival, ConnectionIndex, Direction};
+use crate::world::connections::{Arrival, ConnectionIndex, Direction, Receiver};
 use crate::world::layout::Layout;
 use crate::world::process::Phase;
 use crate::world::queue::{Entry, Payload, Route};
@@ -13,12 +13,12 @@ impl World {
     /// Sends a message of the node at `machine`, and opens the connection if necessary. The message
     /// keeps its place in the outbox.
     #[inline(always)]
-    pub(crate) fn send(&mut self, layout: &Layout, machine: usize, slot: Slot) {
-        let World { outbox, connections, machines, .. } = self;
+    pub(crate) fn send(&mut self, layout: &Layout, process: usize, slot: Slot) {
+        let World { outbox, connections, processes, .. } = self;
         // Read in place: copying a message right after it was written is slow.
         let name = &outbox.messages.get(slot).envelope.connection;
-        let incarnation = machines[machine].incarnation;
-        let way = ends(layout, machine, name).and_then(|(ends, direction)| {
+        let incarnation = processes[process].incarnation;
+        let way = ends(layout, process, name).and_then(|(ends, direction)| {
             let index = match connections.held(ends, name, direction, incarnation) {
                 None if direction == Direction::Server => {
                     connections.open(ends, *name, incarnation)
@@ -38,12 +38,12 @@ impl World {
     pub(crate) fn close(
         &mut self,
         layout: &Layout,
-        machine: usize,
+        process: usize,
         cause: FactId,
         name: &Connection,
     ) {
-        let incarnation = self.machines[machine].incarnation;
-        let Some((ends, direction)) = ends(layout, machine, name) else { return };
+        let incarnation = self.processes[process].incarnation;
+        let Some((ends, direction)) = ends(layout, process, name) else { return };
         let held = self.connections.held(ends, name, direction, incarnation);
         let Some(index) = held else { return };
         if self.connections.close(index, direction) {
@@ -65,10 +65,10 @@ impl World {
     /// Sends something on its way along a connection.
     #[inline(always)] // once for messages, which is what a run is made of
     fn dispatch(&mut self, index: ConnectionIndex, direction: Direction, payload: Payload) {
+        let (from, to) = self.connections.get(index).ends(direction);
+        let (link, route) = (self.link(from, to), Route::along(index, direction, to));
         let connection = self.connections.get_mut(index);
         connection.depart();
-        let (from, to) = connection.ends(direction);
-        let (link, route) = (self.network.link(from, to), Route::along(index, direction, to));
         let sequence = self.queue.next_sequence();
         if self.network.is_cut(link, direction) {
             self.held.push(Entry { time: Time::NEVER, sequence, payload, route });
@@ -85,10 +85,10 @@ impl World {
     }
 
     /// Hands something to a process from outside the cluster, at `time`.
-    pub(crate) fn hand(&mut self, machine: usize, time: Time, cause: FactId, content: Content) {
+    pub(crate) fn hand(&mut self, process: usize, time: Time, cause: FactId, content: Content) {
         let sequence = self.queue.next_sequence();
         let payload = Payload::Delivery(self.deliveries.insert(Delivery { cause, content }));
-        self.queue.push(Entry { time, sequence, payload, route: Route::outside(machine) });
+        self.queue.push(Entry { time, sequence, payload, route: Route::outside(process) });
     }
 
     pub(crate) fn discard(&mut self, entry: Entry) {
@@ -107,15 +107,14 @@ impl World {
             let Some((index, direction)) = entry.route.connection() else {
                 unreachable!("what comes from outside crosses no link")
             };
-            let connection = self.connections.get_mut(index);
-            let (from, to) = connection.ends(direction);
-            let link = self.network.link(from, to);
+            let (from, to) = self.connections.get(index).ends(direction);
+            let link = self.link(from, to);
             if self.network.is_cut(link, direction) {
                 self.held.push(entry);
                 continue;
             }
             let arrival = self.network.arrival(link, self.now, || 0);
-            let time = connection.keep_order(direction, arrival);
+            let time = self.connections.get_mut(index).keep_order(direction, arrival);
             self.queue.push(Entry { time, ..entry });
         }
     }
@@ -131,14 +130,14 @@ impl World {
             (None, Payload::Message(_)) => unreachable!("messages travel on connections"),
         };
         let connection = self.connections.get(index);
-        let (from, to) = (connection.ends(direction).0, entry.route.machine());
-        if self.network.is_cut(self.network.link(from, to), direction) {
+        let (from, to) = (connection.ends(direction).0, entry.route.process());
+        if self.network.is_cut(self.link(from, to), direction) {
             let at = self.held.partition_point(|earlier| earlier.sequence < entry.sequence);
             self.held.insert(at, Entry { time: Time::NEVER, ..entry });
             return Turn::Quiet;
         }
-        let machine = &self.machines[to];
-        if machine.paused || !connection.is_open(direction, machine.incarnation) {
+        let process = &self.processes[to];
+        if process.paused || !connection.is_open(direction, process.incarnation) {
             return self.arrive_unexpected(entry, index, direction);
         }
         match entry.payload {
@@ -148,33 +147,42 @@ impl World {
     }
 
     #[inline(always)]
-    fn deliver(&mut self, machine: usize, index: ConnectionIndex, slot: Slot) -> Turn {
+    fn deliver(&mut self, process: usize, index: ConnectionIndex, slot: Slot) -> Turn {
         self.connections.landed(index);
-        let World { outbox, delivered, machines, now, .. } = self;
+        let World { outbox, delivered, processes, now, .. } = self;
         outbox.messages.swap_out(slot, delivered);
         let Some(message) = &**delivered else { unreachable!("the slot was in use") };
         outbox.begin(*now, message.cause);
-        let timeout = machines[machine].step(&Input::Message(&message.envelope), outbox);
+        let timeout = processes[process].step(&Input::Message(&message.envelope), outbox);
         **delivered = None;
-        self.stepped(machine, timeout)
+        self.stepped(process, timeout)
+    }
+
+    fn receiver(&self, index: usize) -> Receiver {
+        let process = &self.processes[index];
+        Receiver {
+            powered: self.host_of(index).powered,
+            incarnation: process.is_up().then_some(process.incarnation),
+            listening: process.is_listening(),
+        }
     }
 
     /// The news arrives that the other half of a connection is closed.
     #[cold]
     fn arrive_closed(
         &mut self,
-        machine: usize,
+        process: usize,
         index: ConnectionIndex,
         direction: Direction,
         slot: Slot,
     ) -> Turn {
         let Delivery { cause, .. } = self.deliveries.remove(slot);
-        let host = self.machines[machine].host();
-        let arrival = self.connections.close_arrives(index, direction, host);
+        let receiver = self.receiver(process);
+        let arrival = self.connections.close_arrives(index, direction, receiver);
         let name = self.connections.get(index).name;
         self.connections.landed(index);
         match arrival {
-            Arrival::Deliver => self.step(machine, cause, &Input::Disconnected(name)),
+            Arrival::Deliver => self.step(process, cause, &Input::Disconnected(name)),
             Arrival::Drop | Arrival::Reset => Turn::Quiet,
         }
     }
@@ -187,15 +195,15 @@ impl World {
         index: ConnectionIndex,
         direction: Direction,
     ) -> Turn {
-        let to = entry.route.machine();
-        let host = self.machines[to].host();
+        let to = entry.route.process();
+        let receiver = self.receiver(to);
         let arrival = match entry.payload {
             Payload::Delivery(_) => Arrival::Deliver,
-            Payload::Message(_) => self.connections.message_arrives(index, direction, host),
+            Payload::Message(_) => self.connections.message_arrives(index, direction, receiver),
         };
         match (arrival, entry.payload) {
-            (Arrival::Deliver, _) if self.machines[to].paused => {
-                self.machines[to].waiting.push_back(entry);
+            (Arrival::Deliver, _) if self.processes[to].paused => {
+                self.processes[to].waiting.push_back(entry);
                 return Turn::Quiet;
             }
             (Arrival::Deliver, Payload::Message(slot)) => return self.deliver(to, index, slot),
@@ -214,24 +222,24 @@ impl World {
 
     #[cold]
     fn arrive_from_outside(&mut self, layout: &Layout, entry: Entry, slot: Slot) -> Turn {
-        let at = entry.route.machine();
-        let machine = &mut self.machines[at];
-        if machine.paused {
-            machine.waiting.push_back(entry);
+        let at = entry.route.process();
+        let process = &mut self.processes[at];
+        if process.paused {
+            process.waiting.push_back(entry);
             return Turn::Quiet;
         }
         let Delivery { cause, content } = self.deliveries.remove(slot);
         match content {
             Content::Start { incarnation } => {
-                if !machine.is_up() || machine.incarnation != incarnation {
+                if !process.is_up() || process.incarnation != incarnation {
                     return Turn::Quiet;
                 }
                 self.wake(layout, at);
                 self.step(at, cause, &Input::Start)
             }
             // The process that it was meant for is gone, and another one there.
-            Content::Command(Command::Shutdown) if machine.phase != Phase::Stopping => Turn::Quiet,
-            Content::Command(command) if machine.node.is_some() => {
+            Content::Command(Command::Shutdown) if process.phase != Phase::Stopping => Turn::Quiet,
+            Content::Command(command) if process.node.is_some() => {
                 self.step(at, cause, &Input::Command(command))
             }
             // Asked to stop before its first move, a process ends at once.
@@ -246,8 +254,8 @@ impl World {
 }
 
 /// Client and server of a connection, and the direction in which `machine` sends on it.
-fn ends(layout: &Layout, machine: usize, name: &Connection) -> Option<((usize, usize), Direction)> {
-    let ends = (layout.machine(name.client)?, layout.machine(name.server)?);
-    debug_assert!(ends.0 == machine || ends.1 == machine, "a node uses connections of its own");
-    Some((ends, if ends.0 == machine { Direction::Server } else { Direction::Client }))
+fn ends(layout: &Layout, process: usize, name: &Connection) -> Option<((usize, usize), Direction)> {
+    let ends = (layout.process(name.client)?, layout.process(name.server)?);
+    debug_assert!(ends.0 == process || ends.1 == process, "a node uses connections of its own");
+    Some((ends, if ends.0 == process { Direction::Server } else { Direction::Client }))
 }

@@ -2,16 +2,17 @@
 
 use crate::recording::history::Process;
 use crate::world::World;
-use crate::world::layout::{CONTROLLER, Layout};
-use crate::world::process::Machine;
+use crate::world::layout::Layout;
+use crate::world::process::NodeProcess;
 use crate::world::queue::{Entry, Payload};
 use highwater_protocol::broker::{Pace, ReplicaView};
+use highwater_protocol::consumer::Consumer;
 use highwater_protocol::controller::{Controller, VoterView};
 use highwater_protocol::message::Message;
 use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::order;
 use highwater_protocol::zookeeper::{Session, ZooKeeper};
-use highwater_protocol::{Micros, Node, NodeId, Offset, OutgoingMessage, PartitionId, Time};
+use highwater_protocol::{Micros, NodeId, Offset, OutgoingMessage, PartitionId, Time};
 
 /// Everything there is to see at one instant.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -108,17 +109,16 @@ fn fetched(message: &Message) -> Vec<(PartitionId, Offset)> {
 
 impl World {
     pub(crate) fn view(&self, layout: &Layout) -> ClusterView {
-        let brokers = layout.brokers().map(|machine| BrokerView {
-            broker: layout.nodes[machine],
-            process: self.machines[machine].process(),
-            pace: self.machines[machine].pace,
-            replicas: self.machines[machine].replicas(),
-            offline: self.offline_replicas(machine),
-            log_dirs: self.log_dir_views(layout, machine),
+        let brokers = layout.brokers().map(|process| BrokerView {
+            broker: layout.node(process),
+            process: self.processes[process].state(),
+            pace: self.host_of(process).pace,
+            replicas: self.replicas(process),
+            offline: self.offline_replicas(process),
+            log_dirs: self.log_dir_views(layout, process),
         });
-        let consumers = layout.consumers().map(|machine| match &self.machines[machine].node {
-            Some(Node::Consumer(consumer)) => consumer.positions(),
-            _ => unreachable!("a consumer's place is a consumer's"),
+        let consumers = layout.consumers().map(|process| {
+            self.processes[process].consumer().map_or_else(Vec::new, Consumer::positions)
         });
         ClusterView {
             time: self.now,
@@ -134,23 +134,23 @@ impl World {
 
     fn controller_process(&self, layout: &Layout) -> Process {
         match (layout.schedule.voters.is_empty(), self.active_controller()) {
-            (true, _) => self.machines[CONTROLLER].process(),
+            (true, _) => self.processes[layout.first_controller()].state(),
             (false, Some(_)) => Process::Running,
             (false, None) => Process::Down,
         }
     }
 
     fn voter_views(&self) -> Vec<ControllerView> {
-        let view = |(machine, controller): (&Machine, &Controller)| {
+        let view = |(process, controller): (&NodeProcess, &Controller)| {
             let voter = controller.voter_view()?;
-            let (controller, process) = (controller.id(), machine.process());
+            let (controller, process) = (controller.id(), process.state());
             Some(ControllerView { controller, process, voter })
         };
         self.controllers().filter_map(view).collect()
     }
 
-    fn offline_replicas(&self, machine: usize) -> Vec<PartitionId> {
-        let Some(Node::Broker(broker)) = &self.machines[machine].node else { return Vec::new() };
+    fn offline_replicas(&self, process: usize) -> Vec<PartitionId> {
+        let Some(broker) = self.processes[process].broker() else { return Vec::new() };
         let known = self.metadata().partitions.len();
         let offline = broker.offline_replicas().iter().copied();
         let mut offline: Vec<_> = offline.filter(|id| usize::from(id.0) < known).collect();
@@ -158,20 +158,19 @@ impl World {
         offline
     }
 
-    fn log_dir_views(&self, layout: &Layout, machine: usize) -> Vec<LogDirView> {
-        let spec = &layout.schedule.brokers[machine - layout.brokers().start];
-        let failed = |dir| self.log_dir_has_failed(layout, machine, dir).unwrap_or(false);
+    fn log_dir_views(&self, layout: &Layout, process: usize) -> Vec<LogDirView> {
+        let Some(spec) = layout.broker_spec(process) else { return Vec::new() };
+        let failed = |dir| self.log_dir_has_failed(layout, process, dir).unwrap_or(false);
         let names = (0u8..).zip(&spec.log_dirs);
         names.map(|(dir, name)| LogDirView { name: name.clone(), failed: failed(dir) }).collect()
     }
 
     fn zookeeper_view(&self, layout: &Layout, zookeeper: &ZooKeeper) -> ZooKeeperView {
         let (controller, controller_epoch) = zookeeper.controller();
-        let controlling =
-            layout.brokers().filter_map(|machine| match &self.machines[machine].node {
-                Some(Node::Broker(broker)) => Some((broker.id(), broker.controls_in()?)),
-                _ => None,
-            });
+        let controlling = layout.brokers().filter_map(|process| {
+            let broker = self.processes[process].broker()?;
+            Some((broker.id(), broker.controls_in()?))
+        });
         let session = |session: &Session| SessionView {
             broker: session.broker,
             session: session.id,
@@ -197,10 +196,10 @@ impl World {
             let OutgoingMessage { sent, envelope, .. } = self.outbox.messages.get(slot);
             let (index, direction) = entry.route.connection()?;
             let (from, to) = self.connections.get(index).ends(direction);
-            let cut = self.network.is_cut(self.network.link(from, to), direction);
+            let cut = self.network.is_cut(self.link(from, to), direction);
             Some(MessageView {
-                from: layout.nodes[from],
-                to: layout.nodes[to],
+                from: layout.node(from),
+                to: layout.node(to),
                 name: envelope.message.name(),
                 sent: *sent,
                 arrives: if cut { Time::NEVER } else { entry.time },

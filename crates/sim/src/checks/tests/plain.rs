@@ -14,9 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub fn read_turn(checks: &mut Checks, layout: &Layout, world: &World, turn: Turn) {
     checks.turns += 1;
-    if let Turn::Stepped(machine) = turn {
+    if let Turn::Stepped(process) = turn {
         forget(checks);
-        checks.read_step(layout, world, machine);
+        checks.read_step(layout, world, process);
     }
     if checks.turns.is_multiple_of(INSPECTION_INTERVAL) || turn == Turn::Quiet {
         inspect(checks, layout, world);
@@ -50,9 +50,9 @@ pub fn inspect(checks: &mut Checks, layout: &Layout, world: &World) {
             }
         }
     }
-    let replicas = |machine: usize| {
-        let replicas: Vec<ReplicaView> = world.machines[machine].replicas();
-        replicas.into_iter().map(move |replica| (layout.nodes[machine], replica))
+    let replicas = |process: usize| {
+        let replicas: Vec<ReplicaView> = world.replicas(process);
+        replicas.into_iter().map(move |replica| (layout.node(process), replica))
     };
     let all: Vec<(NodeId, ReplicaView)> = layout.brokers().flat_map(replicas).collect();
     for (i, (_, replica)) in all.iter().enumerate() {

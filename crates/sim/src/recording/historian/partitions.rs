@@ -6,7 +6,7 @@ use crate::recording::series::Series;
 use crate::world::World;
 use crate::world::layout::Layout;
 use highwater_protocol::metadata::PartitionRegistration;
-use highwater_protocol::{FactId, LeaderEpoch, Node, NodeId, PartitionChange, PartitionId, Time};
+use highwater_protocol::{FactId, LeaderEpoch, NodeId, PartitionChange, PartitionId, Time};
 
 impl Historian {
     /// Takes note of a partition's new registration.
@@ -38,8 +38,8 @@ impl Historian {
     }
 
     fn add_replica(&mut self, layout: &Layout, time: Time, partition: PartitionId, broker: NodeId) {
-        let Some(machine) = layout.machine(broker) else { return };
-        if self.slot(partition, machine).is_some() || !layout.brokers().contains(&machine) {
+        let Some(position) = layout.broker_index(broker) else { return };
+        if self.slot(partition, position).is_some() {
             return;
         }
         let history = &mut self.history.partitions[usize::from(partition.0)];
@@ -60,23 +60,23 @@ impl Historian {
         let later =
             slots.iter_mut().filter(|s| s.index != u16::MAX && usize::from(s.index) >= index);
         later.for_each(|slot| slot.index += 1);
-        slots[machine - layout.brokers().start].index = index as u16;
+        slots[position].index = index as u16;
     }
 
     pub(super) fn note_leading(
         &mut self,
         time: Time,
-        machine: usize,
+        broker: usize,
         partition: PartitionId,
         leads_in: LeaderEpoch,
     ) {
-        let Some(at) = self.slot(partition, machine) else { return };
+        let Some(at) = self.slot(partition, broker) else { return };
         self.slots[at].leads_in = leads_in;
         self.agree(partition);
         let history = &self.history.partitions[usize::from(partition.0)];
         let replica = &history.replicas[usize::from(self.slots[at].index)];
         if let Some(high_watermark) = replica.high_watermark.last() {
-            self.note_high_watermark(time, machine, partition, high_watermark);
+            self.note_high_watermark(time, broker, partition, high_watermark);
         }
     }
 
@@ -84,11 +84,11 @@ impl Historian {
     pub(super) fn note_offline(
         &mut self,
         time: Time,
-        machine: usize,
+        broker: usize,
         partition: PartitionId,
         offline: bool,
     ) {
-        let Some(at) = self.slot(partition, machine) else { return };
+        let Some(at) = self.slot(partition, broker) else { return };
         if self.slots[at].offline != offline {
             self.slots[at].offline = offline;
             self.note_roles(time, partition);
@@ -131,10 +131,11 @@ impl Historian {
 
     /// Takes note of how many in-sync replicas a broker asks for where it leads, now that it has
     /// read its settings anew.
-    pub(crate) fn note_min_isr(&mut self, layout: &Layout, world: &World, machine: usize) {
-        let Some(Node::Broker(broker)) = &world.machines[machine].node else { return };
+    pub(crate) fn note_min_isr(&mut self, layout: &Layout, world: &World, process: usize) {
+        let Some(index) = layout.roles(process).broker else { return };
+        let Some(broker) = world.processes[process].broker() else { return };
         for hosted in broker.partitions() {
-            if self.slot(hosted.id, machine).is_some_and(|slot| self.slots[slot].leads) {
+            if self.slot(hosted.id, index).is_some_and(|slot| self.slots[slot].leads) {
                 let minimum = hosted.effective_min_isr(&layout.schedule.features);
                 let history = &mut self.history.partitions[usize::from(hosted.id.0)];
                 history.min_insync_replicas.push(world.now, minimum as i64);

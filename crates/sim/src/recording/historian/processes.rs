@@ -1,6 +1,6 @@
 //! What the world does to processes and disks, and which brokers are fenced.
 
-use super::{FIRST_BROKER, Historian};
+use super::Historian;
 use crate::recording::history::Process;
 use crate::recording::recorder::action_of;
 use crate::recording::trace::{Fact, WorldEvent};
@@ -17,7 +17,7 @@ impl Historian {
         broker: NodeId,
         fenced: bool,
     ) {
-        let Some(index) = broker_index(layout, broker) else { return };
+        let Some(index) = layout.broker_index(broker) else { return };
         let Some((_, process, _)) = self.history.brokers[index].states.last().copied() else {
             unreachable!("a broker has a state from the start")
         };
@@ -32,7 +32,7 @@ impl Historian {
         states.pop_if(|(at, ..)| *at == time);
         states.push((time, process, fenced));
         for partition in (0..self.history.partitions.len() as u16).map(PartitionId) {
-            if self.slot(partition, FIRST_BROKER + index).is_some() {
+            if self.slot(partition, index).is_some() {
                 self.note_roles(time, partition);
             }
         }
@@ -52,41 +52,40 @@ impl Historian {
         if matches!(event, WorldEvent::ProcessDown) {
             self.note_controller_down(fact.time, fact.node);
         }
-        let Some(index) = broker_index(layout, fact.node) else { return };
-        let machine = layout.brokers().start + index;
+        let Some(process) = layout.process(fact.node) else { return };
+        let Some(broker) = layout.roles(process).broker else { return };
         match *event {
             WorldEvent::PowerLost { partition, removed } => {
-                if let Some(left) = world.machines[machine].log(partition) {
+                if let Some(left) = world.log(process, partition) {
                     let end = left.log_end_offset();
-                    self.note_truncated(fact.time, machine, partition, end, removed);
+                    self.note_truncated(fact.time, broker, partition, end, removed);
                 }
             }
-            WorldEvent::LogLost { partition, .. } => self.note_gone(fact.time, machine, partition),
+            WorldEvent::LogLost { partition, .. } => self.note_gone(fact.time, broker, partition),
             WorldEvent::Action(action) => {
                 let action = &layout.schedule.actions[action as usize].action;
                 if matches!(action, Action::Wipe(_)) {
-                    self.note_wipe(fact.time, machine);
+                    self.note_wipe(fact.time, broker);
                 }
             }
             WorldEvent::ProcessDown => {
-                let first = machine - layout.brokers().start;
-                let own = self.slots.iter_mut().skip(first).step_by(self.brokers.max(1));
+                let own = self.slots.iter_mut().skip(broker).step_by(self.brokers.max(1));
                 own.for_each(|slot| (slot.leads_in, slot.leads) = (UNKNOWN_EPOCH, false));
             }
             WorldEvent::ActionIgnored(_) | WorldEvent::ActionWaits(_) | WorldEvent::ProcessUp => {}
         }
-        self.note_process(layout, world, machine);
+        self.note_process(layout, world, process);
     }
 
-    fn note_wipe(&mut self, time: Time, machine: usize) {
+    fn note_wipe(&mut self, time: Time, broker: usize) {
         for at in 0..self.history.partitions.len() {
-            self.note_gone(time, machine, PartitionId(at as u16));
+            self.note_gone(time, broker, PartitionId(at as u16));
         }
     }
 
     /// Takes note that a log is gone with its disk.
-    pub(super) fn note_gone(&mut self, time: Time, machine: usize, partition: PartitionId) {
-        let Some(replica) = self.replica(partition, machine) else { return };
+    pub(super) fn note_gone(&mut self, time: Time, broker: usize, partition: PartitionId) {
+        let Some(replica) = self.replica(partition, broker) else { return };
         let end = replica.log_end_offset.last().unwrap_or(0);
         if end > 0 {
             replica.log_end_offset.push(time, 0);
@@ -96,19 +95,14 @@ impl Historian {
     }
 
     /// Takes note of a broker's process after its node has stepped.
-    pub(crate) fn note_process(&mut self, layout: &Layout, world: &World, machine: usize) {
-        let index = machine - layout.brokers().start;
-        let process = world.machines[machine].process();
+    pub(crate) fn note_process(&mut self, layout: &Layout, world: &World, process: usize) {
+        let Some(index) = layout.roles(process).broker else { return };
+        let state = world.processes[process].state();
         let Some((_, last, fenced)) = self.history.brokers[index].states.last().copied() else {
             unreachable!("a broker has a state from the start")
         };
-        if last != process {
-            self.note_broker(world.now, index, process, fenced);
+        if last != state {
+            self.note_broker(world.now, index, state, fenced);
         }
     }
-}
-
-fn broker_index(layout: &Layout, broker: NodeId) -> Option<usize> {
-    let machine = layout.machine(broker)?;
-    layout.brokers().contains(&machine).then(|| machine - layout.brokers().start)
 }

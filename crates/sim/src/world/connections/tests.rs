@@ -9,8 +9,8 @@ fn name(generation: u32) -> Connection {
     Connection { client, server, channel: Channel::Client, thread: 0, generation }
 }
 
-fn running(incarnation: u32) -> Host {
-    Host { powered: true, incarnation: Some(incarnation), listening: true }
+fn running(incarnation: u32) -> Receiver {
+    Receiver { powered: true, incarnation: Some(incarnation), listening: true }
 }
 
 fn opened() -> (Connections, ConnectionIndex) {
@@ -37,12 +37,12 @@ fn the_first_message_opens_the_connection() {
 
 #[test]
 fn a_node_that_is_down_or_not_listening_refuses() {
-    let down = Host { incarnation: None, ..running(0) };
-    let deaf = Host { listening: false, ..running(4) };
-    for host in [down, deaf] {
+    let down = Receiver { incarnation: None, ..running(0) };
+    let deaf = Receiver { listening: false, ..running(4) };
+    for receiver in [down, deaf] {
         let (mut all, index) = opened();
-        assert_eq!(all.message_arrives(index, Direction::Server, host), Arrival::Reset);
-        assert_eq!(all.message_arrives(index, Direction::Server, host), Arrival::Drop);
+        assert_eq!(all.message_arrives(index, Direction::Server, receiver), Arrival::Reset);
+        assert_eq!(all.message_arrives(index, Direction::Server, receiver), Arrival::Drop);
         assert_eq!(all.close_arrives(index, Direction::Client, running(7)), Arrival::Deliver);
         assert_eq!(all.held(ENDS, &name(0), Direction::Server, 7), None);
     }
@@ -51,7 +51,7 @@ fn a_node_that_is_down_or_not_listening_refuses() {
 #[test]
 fn an_open_connection_outlives_deafness() {
     let (mut all, index) = accepted();
-    let deaf = Host { listening: false, ..running(4) };
+    let deaf = Receiver { listening: false, ..running(4) };
     assert_eq!(all.message_arrives(index, Direction::Server, deaf), Arrival::Deliver);
 }
 
@@ -67,10 +67,10 @@ fn a_killed_server_tells_its_clients_and_its_successor_knows_nothing() {
 }
 
 #[test]
-fn a_machine_without_power_says_nothing_until_it_is_back() {
+fn a_host_without_power_says_nothing_until_it_is_back() {
     let (mut all, index) = accepted();
     assert_eq!(all.process_died(2, false), []);
-    let dark = Host { powered: false, incarnation: None, listening: false };
+    let dark = Receiver { powered: false, incarnation: None, listening: false };
     assert_eq!(all.message_arrives(index, Direction::Server, dark), Arrival::Drop);
     assert_eq!(all.message_arrives(index, Direction::Server, running(5)), Arrival::Reset);
 }
