@@ -51,7 +51,8 @@ fn single(why: &Why<'_>, id: FactId, fact: &Fact) -> Option<Subject> {
     Some(Subject { time, until: None, fact: Some(id), partition, what })
 }
 
-/// What a node did, if it is worth a word.
+/// What a node did, if it needs an explanation.
+#[expect(clippy::too_many_lines, reason = "a flat match over all events")]
 fn doing(why: &Why<'_>, id: FactId, fact: &Fact, event: Event) -> Option<What> {
     let node = fact.node;
     Some(match event {
@@ -78,7 +79,56 @@ fn doing(why: &Why<'_>, id: FactId, fact: &Fact, event: Event) -> Option<What> {
             What::PositionReset { consumer: node, from, to }
         }
         Event::ConsumerFailed { error, .. } => What::ConsumerFailed { consumer: node, error },
-        _ => return None,
+        // See `repeated`.
+        Event::RegistrationRefused { .. } | Event::Retried { .. } | Event::Refused { .. } => {
+            return None;
+        }
+        Event::Appended { .. }
+        | Event::Replicated { .. }
+        | Event::HighWatermark { .. }
+        | Event::Truncated { .. }
+        | Event::LogLoaded { .. }
+        | Event::ReplicaDeleted { .. }
+        | Event::ReplicaOffline { .. }
+        | Event::BecameLeader { .. }
+        | Event::BecameFollower { .. }
+        | Event::IsrShrinkProposed { .. }
+        | Event::IsrExpandProposed { .. }
+        | Event::IsrExpandForgotten { .. }
+        | Event::Fetched { .. }
+        | Event::FetchFailed { .. }
+        | Event::Diverged { .. }
+        | Event::BrokerRegistered { .. }
+        | Event::LogDirOffline { .. }
+        | Event::SessionExpired { .. }
+        | Event::SessionCreated { .. }
+        | Event::SessionClosed { .. }
+        | Event::ControllerElected { .. }
+        | Event::ControllerNodeDeleted { .. }
+        | Event::SessionLost
+        | Event::ControllerElectionStarted { .. }
+        | Event::ControllerActivated { .. }
+        | Event::ControllerDeactivated { .. }
+        | Event::MetadataTruncated { .. }
+        | Event::ControlRequestRefused { .. }
+        | Event::ConfigChanged { .. }
+        | Event::AdminAnswered { .. }
+        | Event::BrokerRunning
+        | Event::ControlledShutdownStarted
+        | Event::BrokerStopped
+        | Event::LogDirFailed { .. }
+        | Event::Produced { .. }
+        | Event::Sent { .. }
+        | Event::Acknowledged { .. }
+        | Event::ProducerEpochBumped { .. }
+        | Event::ProduceRefused { .. }
+        | Event::AppendUnconfirmed { .. }
+        | Event::DuplicateDropped { .. }
+        | Event::Consumed { .. }
+        | Event::OffsetRefused { .. }
+        | Event::Disconnected { .. }
+        | Event::RequestTimedOut { .. }
+        | Event::Worked { .. } => return None,
     })
 }
 
