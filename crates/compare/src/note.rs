@@ -3,7 +3,7 @@
 use crate::variants::Subject;
 use highwater_protocol::Time;
 use highwater_scenario::{Lang, Names};
-use highwater_sim::{Action, Schedule};
+use highwater_sim::{Action, ActionKind, ActionTarget, Schedule};
 
 /// A remark on a comparison. Actions and producers are given by their index in the schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,22 +24,18 @@ pub enum Note {
 
 pub(crate) fn notes(schedule: &Schedule, subject: Subject<'_>, partitions: u16) -> Vec<Note> {
     let is_broker = |node| schedule.broker(node).is_some();
-    let noted = (0..).zip(&schedule.actions).filter_map(|(index, timed)| match timed.action {
-        Action::Crash(node)
-        | Action::PowerLoss(node)
-        | Action::Stop(node)
-        | Action::Pause(node) => (!is_broker(node)).then_some(Note::MonitorFault(index)),
-        Action::LoseTail { .. }
-        | Action::Wipe(_)
-        | Action::FailLogDir { .. }
-        | Action::SlowDisk(..)
-        | Action::SlowBroker(..)
-        | Action::ReplaceLogDir { .. }
-        | Action::ElectLeaders { .. }
-        | Action::SetTopicConfig { .. }
-        | Action::SetClusterConfig { .. }
-        | Action::Reassign { .. } => Some(Note::NotForRaft(index)),
-        _ => None,
+    let noted = (0..).zip(&schedule.actions).filter_map(|(index, timed)| {
+        let action = &timed.action;
+        match (action.kind(), action.target()) {
+            (ActionKind::Crash | ActionKind::Stop | ActionKind::Pause, _) => {
+                (!is_broker(action.node()?)).then_some(Note::MonitorFault(index))
+            }
+            _ if matches!(action, Action::CreateTopic(_)) => None,
+            (_, ActionTarget::Host(_) | ActionTarget::Disk(_) | ActionTarget::Cluster) => {
+                Some(Note::NotForRaft(index))
+            }
+            _ => None,
+        }
     });
     let shared = (0..schedule.producers.len() as u16).filter_map(|producer| {
         let partitions = subject.shares(schedule, producer)?;

@@ -6,8 +6,8 @@ use highwater_protocol::config::ProducerConfig;
 use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, Micros, NodeId, Period};
+use highwater_sim::Schedule;
 use highwater_sim::schedule::{Action, TopicSpec};
-use highwater_sim::{Schedule, aimed};
 
 /// The partition that is compared.
 #[derive(Clone, Copy, Debug)]
@@ -98,7 +98,7 @@ fn majority_quorum(schedule: &Schedule, subject: Subject<'_>) -> Schedule {
         _ => true,
     });
     for timed in &mut changed.actions {
-        timed.action = aimed(&timed.action, schedule.controller);
+        timed.action = timed.action.with_controller(schedule.controller);
         if let Action::SetRate { producer, interval: Some(whole), fraction } = timed.action {
             let period = Period { whole, fraction }.times(shares(producer).unwrap_or(1).into());
             timed.action = Action::set_rate(producer, Some(period));

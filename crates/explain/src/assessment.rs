@@ -5,7 +5,7 @@ use crate::unfinished::Unfinished;
 use highwater_protocol::{Acks, Micros, PartitionId, Time};
 use highwater_scenario::Names;
 use highwater_sim::ledger::{Answer, DELAY, Ledger, Outages, RecordRun, total};
-use highwater_sim::{Action, Run, Series};
+use highwater_sim::{Action, ActionKind, ActionTarget, Run, Series};
 use std::cmp::Reverse;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -111,7 +111,7 @@ impl Assessment {
 
 /// Whether an action is more than a client's own behaviour.
 pub(crate) fn affects_cluster(action: &Action) -> bool {
-    !matches!(action, Action::Produce { .. } | Action::SetRate { .. } | Action::SetConsuming { .. })
+    action.kind() != ActionKind::Workload
 }
 
 /// Writes that keep succeeding are slow if they wait for this much longer than usual.
@@ -255,8 +255,10 @@ impl Judge<'_> {
     /// The `acks` of a producer whose acknowledged records the failures of this run could have
     /// taken.
     fn not_guaranteed(&self) -> Option<Headline> {
-        use Action::{Crash, Cut, Pause, PowerLoss};
-        let is_sudden = |it: &Action| matches!(it, Crash(_) | PowerLoss(_) | Pause(_) | Cut(_));
+        use ActionKind::{Crash, Cut, Pause};
+        let is_sudden = |it: &Action| {
+            matches!((it.kind(), it.target()), (Crash | Pause, _) | (Cut, ActionTarget::Link(_)))
+        };
         let all = self.ledger.producers.iter().zip(&self.run.schedule().producers);
         let sending = all.filter(|(own, _)| !own.runs.is_empty());
         let weak = sending.map(|(_, spec)| spec.config.acks).find(|acks| *acks != Acks::All)?;

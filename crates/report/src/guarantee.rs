@@ -116,13 +116,7 @@ fn is_unsafe(run: &Run) -> bool {
     let lost = |(_, fact): &(_, Fact)| match fact.event {
         TraceEvent::World(WorldEvent::PowerLost { .. }) => true,
         TraceEvent::World(WorldEvent::Action(index)) => {
-            let action = &run.schedule().actions[index as usize].action;
-            matches!(
-                action,
-                highwater_sim::Action::Wipe(_)
-                    | highwater_sim::Action::FailLogDir { .. }
-                    | highwater_sim::Action::ReplaceLogDir { .. }
-            )
+            run.schedule().actions[index as usize].action.loses_log_dir()
         }
         _ => false,
     };

@@ -2,6 +2,7 @@
 //! what happened. Deterministic: a run is a function of its [`Schedule`].
 
 pub mod checks;
+mod deprecated;
 pub mod ledger;
 pub mod outcome;
 pub mod pause;
@@ -18,6 +19,7 @@ pub use world::{network, rng, view};
 
 pub use checks::Violation;
 pub use course::Course;
+pub use deprecated::*;
 pub use divergence::Divergence;
 pub use history::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
 pub use ledger::Ledger;
@@ -25,12 +27,11 @@ pub use mail::{Mail, MailFate, Node};
 pub use outcome::{Outcome, ProducerOutcome};
 pub use recording::recorder::{Recording, is_routine};
 pub use run::{BYTES_MAX, EVENTS_MAX, Limit, Progress, Run, Step};
-pub use schedule::{Action, Schedule};
+pub use schedule::{Action, ActionKind, ActionTarget, Schedule};
 pub use series::Series;
 pub use trace::{Fact, Trace, TraceEvent, WorldEvent};
 pub use travel::Moment;
 pub use view::ClusterView;
-pub use world::addressing::aimed;
 pub use world::connections::Direction;
 pub use world::log_dirs::log_dir_of;
 

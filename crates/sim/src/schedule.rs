@@ -1,10 +1,14 @@
 //! What to run: a cluster, its clients, and what happens to them, and when. Plain data, no text.
 
+mod action;
+
+pub use action::{Action, ActionKind, ActionTarget};
+
 use highwater_protocol::admin::AdminConfig;
 use highwater_protocol::config::{
     BrokerConfig, ConsumerConfig, ControllerConfig, Features, ProducerConfig,
 };
-use highwater_protocol::message::{Assignment, ElectionType};
+use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Micros, NodeId, Period, Time};
 
@@ -132,14 +136,6 @@ impl ProducerSpec {
 
     pub fn set_period(&mut self, period: Option<Period>) {
         (self.interval, self.fraction) = split(period);
-    }
-}
-
-impl Action {
-    /// Changes a producer's pace; `None` stops it.
-    pub fn set_rate(producer: u16, period: Option<Period>) -> Action {
-        let (interval, fraction) = split(period);
-        Action::SetRate { producer, interval, fraction }
     }
 }
 
@@ -271,102 +267,4 @@ pub enum RollWait {
     InSync,
     /// This long after the last broker's process was started, however the broker is.
     Fixed(Micros),
-}
-
-/// What can happen to the cluster or be done to it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Action {
-    /// Kill the process; the page cache survives, peers see their connections closed (SIGKILL).
-    Crash(NodeId),
-    /// The machine loses power: unflushed data may go, peers see nothing.
-    PowerLoss(NodeId),
-    /// One log of a broker that is down loses everything from an offset on, as after a power loss;
-    /// other logs lose nothing (R8.2).
-    LoseTail {
-        node: NodeId,
-        topic: u16,
-        partition: u16,
-        /// Where the log ends afterwards.
-        to: i64,
-    },
-    /// Ask the process to stop (SIGTERM).
-    Stop(NodeId),
-    /// Start the process.
-    Start(NodeId),
-    /// One step of a rolling restart: ask the process to stop, and start it again as soon as it
-    /// has. A process that is down is started.
-    Restart {
-        node: NodeId,
-        /// The brokers restarted before it, which it waits for; none for the first ones.
-        after: Vec<NodeId>,
-        wait: RollWait,
-    },
-    /// Stop the process in its tracks: a long garbage collection (SIGSTOP).
-    Pause(NodeId),
-    /// Let it go on (SIGCONT).
-    Resume(NodeId),
-    /// Replace the disks of a broker that is down by empty ones.
-    Wipe(NodeId),
-    /// The disk of one log directory fails: every write to it does (R8.10).
-    FailLogDir {
-        node: NodeId,
-        /// Its place in `log.dirs`; that after the last is the metadata log's own directory.
-        dir: u8,
-    },
-    /// Replace the disk of one log directory by an empty one: one that has failed, or any if the
-    /// broker is down.
-    ReplaceLogDir { node: NodeId, dir: u8 },
-    /// Messages wait until the link is healed; nothing is closed.
-    Cut(LinkSpec),
-    /// The link works again as it did at first.
-    Heal(LinkSpec),
-    /// Every link works again.
-    HealAll,
-    /// Messages on these connections wait until they are healed; others between the same ends,
-    /// opened by the other one, do not.
-    CutConnections(ConnectionsSpec),
-    /// What is said on these connections arrives again.
-    HealConnections(ConnectionsSpec),
-    /// Another latency for the link from now on.
-    Slow(LinkSpec, Micros),
-    /// From now on each write to a log of this broker takes this long; zero ends that (R8.12).
-    SlowDisk(NodeId, Micros),
-    /// Each request takes this broker so many times the usual time; 1 ends that (R8.12).
-    SlowBroker(NodeId, u16),
-    /// Elect leaders (KIP-460).
-    ElectLeaders {
-        election_type: ElectionType,
-        /// Index of the topic; every topic if `None`.
-        topic: Option<u16>,
-        /// The partition; every one if `None`.
-        partition: Option<u16>,
-    },
-    /// Change or (with `None`) delete a setting of a topic.
-    SetTopicConfig {
-        topic: u16,
-        key: ConfigKey,
-        /// Its value; booleans are 0 and 1, times are microseconds.
-        value: Option<i64>,
-    },
-    /// Change or (with `None`) delete a setting of the whole cluster.
-    SetClusterConfig {
-        key: ConfigKey,
-        /// Its value; booleans are 0 and 1, times are microseconds.
-        value: Option<i64>,
-    },
-    /// Send records now.
-    Produce {
-        producer: u16,
-        /// The partition; the producer's own choice if `None`.
-        partition: Option<u16>,
-        count: u32,
-    },
-    /// Change a producer's pace; see [`Action::set_rate`].
-    SetRate { producer: u16, interval: Option<Micros>, fraction: u32 },
-    /// Let a consumer read, or stop it.
-    SetConsuming { consumer: u16, on: bool },
-    /// Move the replicas of a partition; `None` cancels (KIP-455).
-    Reassign { topic: u16, partition: u16, replicas: Option<Vec<NodeId>> },
-    /// Create a topic; it takes the next topic id.
-    CreateTopic(TopicSpec),
 }

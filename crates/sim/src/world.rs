@@ -5,7 +5,8 @@
 //! steps at most one node. What it told stays in the outbox for the readers until
 //! [`World::settle`] carries out what it wants done.
 
-pub(crate) mod addressing;
+mod addressing;
+mod commands;
 pub(crate) mod connections;
 mod deadlines;
 mod faults;

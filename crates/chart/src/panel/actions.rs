@@ -6,8 +6,8 @@ use crate::place::Occupied;
 use crate::scale::TimeAxis;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
 use crate::text::text_width;
-use highwater_protocol::{Micros, NodeId, Time, order};
-use highwater_sim::{Action, History, Schedule};
+use highwater_protocol::{NodeId, Time, order};
+use highwater_sim::{Action, ActionKind, ActionTarget, History, Schedule};
 
 const ROW: f64 = 14.0;
 const ROWS_MAX: usize = 2;
@@ -169,28 +169,32 @@ fn mark(frame: &Frame, sign: ActionSign) -> Mark {
 
 /// Whether an action ends a failure.
 pub fn is_recovery(action: &Action) -> bool {
-    look(action).0 == Tone::Mend
+    action.kind() == ActionKind::Recovery
 }
 
 fn look(action: &Action) -> (Tone, Glyph) {
-    use Action::*;
-    match action {
-        Crash(_) | PowerLoss(_) | LoseTail { .. } => (Tone::Death, Glyph::Cross),
-        Pause(_) => (Tone::Fault, Glyph::Pause),
-        Cut(_) | CutConnections(_) => (Tone::Fault, Glyph::Cut),
-        SlowDisk(_, Micros::ZERO) | SlowBroker(_, 1) => (Tone::Mend, Glyph::Play),
-        Slow(..) | SlowDisk(..) | SlowBroker(..) => (Tone::Fault, Glyph::Wave),
-        Wipe(_) => (Tone::Fault, Glyph::Ring),
-        FailLogDir { .. } => (Tone::Death, Glyph::Ring),
-        ReplaceLogDir { .. } => (Tone::Mend, Glyph::Ring),
-        Stop(_) | Restart { .. } => (Tone::Order, Glyph::Square),
-        Start(_) | Resume(_) => (Tone::Mend, Glyph::Play),
-        Heal(_) | HealAll | HealConnections(_) => (Tone::Mend, Glyph::Link),
-        ElectLeaders { .. } => (Tone::Order, Glyph::Star),
-        SetTopicConfig { .. } | SetClusterConfig { .. } | Reassign { .. } | CreateTopic(_) => {
-            (Tone::Order, Glyph::Diamond)
-        }
-        Produce { .. } | SetRate { .. } | SetConsuming { .. } => (Tone::Client, Glyph::Up),
+    use ActionTarget::{AllLinks, Connections, Link};
+    match action.kind() {
+        ActionKind::Crash => (Tone::Death, Glyph::Cross),
+        ActionKind::Pause => (Tone::Fault, Glyph::Pause),
+        ActionKind::Cut => (Tone::Fault, Glyph::Cut),
+        ActionKind::Slowdown => (Tone::Fault, Glyph::Wave),
+        ActionKind::DataLoss => match action {
+            Action::LoseTail { .. } => (Tone::Death, Glyph::Cross),
+            Action::FailLogDir { .. } => (Tone::Death, Glyph::Ring),
+            _ => (Tone::Fault, Glyph::Ring),
+        },
+        ActionKind::Stop | ActionKind::Restart => (Tone::Order, Glyph::Square),
+        ActionKind::Recovery => match action.target() {
+            Link(_) | Connections(_) | AllLinks => (Tone::Mend, Glyph::Link),
+            _ if action.loses_log_dir() => (Tone::Mend, Glyph::Ring),
+            _ => (Tone::Mend, Glyph::Play),
+        },
+        ActionKind::Admin => match action {
+            Action::ElectLeaders { .. } => (Tone::Order, Glyph::Star),
+            _ => (Tone::Order, Glyph::Diamond),
+        },
+        ActionKind::Workload => (Tone::Client, Glyph::Up),
     }
 }
 

@@ -115,9 +115,14 @@ fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
 
 /// Whether a request may get no response though its connection stays.
 fn leaves_unanswered(schedule: &Schedule) -> bool {
-    use Action::{Cut, CutConnections, Pause, PowerLoss, Slow};
-    let silences =
-        |it: &Action| matches!(it, Cut(_) | CutConnections(_) | Pause(_) | PowerLoss(_) | Slow(..));
+    use highwater_sim::ActionKind::{Crash, Cut, Pause, Slowdown};
+    use highwater_sim::ActionTarget::{Host, Link};
+    let silences = |it: &Action| {
+        matches!(
+            (it.kind(), it.target()),
+            (Cut | Pause, _) | (Crash, Host(_)) | (Slowdown, Link(_))
+        )
+    };
     schedule.actions.iter().any(|timed| silences(&timed.action))
 }
 

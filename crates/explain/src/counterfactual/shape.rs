@@ -5,7 +5,7 @@ use highwater_protocol::message::Assignment;
 use highwater_protocol::{NodeId, Time};
 use highwater_scenario::Names;
 use highwater_sim::schedule::{Action, Endpoint, TopicSpec};
-use highwater_sim::{Recording, Run, Schedule};
+use highwater_sim::{ActionKind, ActionTarget, Recording, Run, Schedule};
 
 /// The changes of shape that are worth a try for a topic.
 pub(super) fn changes(schedule: &Schedule, topic: &TopicSpec) -> Vec<Change> {
@@ -22,12 +22,13 @@ pub(super) fn changes(schedule: &Schedule, topic: &TopicSpec) -> Vec<Change> {
 fn three_controllers(schedule: &Schedule) -> Option<Change> {
     let is_controller = |node: NodeId| schedule.broker(node).is_none();
     let is_end = |end: Endpoint| matches!(end, Endpoint::Node(node) if is_controller(node));
-    let hits = |action: &Action| match *action {
-        Action::Crash(node)
-        | Action::PowerLoss(node)
-        | Action::Stop(node)
-        | Action::Pause(node) => is_controller(node),
-        Action::Cut(link) | Action::Slow(link, _) => is_end(link.from) || is_end(link.to),
+    let hits = |action: &Action| match (action.kind(), action.target()) {
+        (ActionKind::Crash | ActionKind::Stop | ActionKind::Pause, _) => {
+            action.node().is_some_and(is_controller)
+        }
+        (ActionKind::Cut | ActionKind::Slowdown, ActionTarget::Link(link)) => {
+            is_end(link.from) || is_end(link.to)
+        }
         _ => false,
     };
     let is_hit = schedule.actions.iter().any(|timed| hits(&timed.action));

@@ -4,7 +4,7 @@ use crate::rolling::became;
 use highwater_protocol::{FactId, Micros, NodeId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, ConnectionsSpec, Endpoint, LinkSpec};
-use highwater_sim::{Action, Process, Run, Schedule, TraceEvent, WorldEvent, aimed};
+use highwater_sim::{Action, ActionTarget, Process, Run, Schedule, TraceEvent, WorldEvent};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::mem::discriminant;
@@ -163,9 +163,9 @@ fn carried_out(run: &Run) -> Vec<Done> {
     let done = |(time, index, id): &(Time, u32, FactId)| {
         let fact = run.trace().get(*id)?;
         let action = &run.schedule().actions[*index as usize].action;
-        let action = match action {
-            Action::Cut(_) | Action::Heal(_) | Action::Slow(..) => action.clone(),
-            _ => aimed(action, fact.node),
+        let action = match action.target() {
+            ActionTarget::Link(_) => action.clone(),
+            _ => action.with_controller(fact.node),
         };
         let is_ignored = fact.event == TraceEvent::World(WorldEvent::ActionIgnored(*index));
         (!is_ignored).then_some(Done { time: *time, index: *index, fact: *id, action })

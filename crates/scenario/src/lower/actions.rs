@@ -19,6 +19,11 @@ use highwater_sim::schedule::{
 /// An action, and what undoes it.
 pub(super) type Doing = (Action, Option<Action>);
 
+pub(super) fn with_undo(action: Action) -> Doing {
+    let undo = action.undo();
+    (action, undo)
+}
+
 impl Lowering<'_> {
     /// Every action by time, the script's order among equals, and the line of each.
     pub(super) fn actions(&mut self) -> (Vec<TimedAction>, Vec<u32>) {
@@ -62,22 +67,21 @@ impl Lowering<'_> {
     }
 
     fn action(&mut self, action: &Written) -> Vec<Doing> {
-        let simple = |action: Option<Action>| action.map(|a| (a, None)).into_iter().collect();
+        let simple = |action: Option<Action>| action.map(with_undo).into_iter().collect();
         match action {
             Written::Process { verb, node } => self.process(*verb, node),
             Written::Roll { node, settings } => self.roll(node, settings),
             Written::Link { verb: LinkVerb::Slow, link, settings } => {
                 let latency = self.latency(link.to.span, settings);
                 let links = self.links(link).into_iter();
-                let slow = |link| Some((Action::Slow(link, latency?), Some(Action::Heal(link))));
+                let slow = |link| Some(with_undo(Action::Slow(link, latency?)));
                 links.filter_map(slow).collect()
             }
             Written::Link { verb: LinkVerb::Cut, link, .. } => {
-                let links = self.links(link).into_iter();
-                links.map(|link| (Action::Cut(link), Some(Action::Heal(link)))).collect()
+                self.links(link).into_iter().map(Action::Cut).map(with_undo).collect()
             }
             Written::Link { verb: LinkVerb::Heal, link, .. } => {
-                self.links(link).into_iter().map(|link| (Action::Heal(link), None)).collect()
+                self.links(link).into_iter().map(Action::Heal).map(with_undo).collect()
             }
             Written::LogDir { verb, dir, node } => self.log_dir(*verb, dir, node),
             Written::SlowDisk { .. } | Written::SlowBroker { .. } | Written::HealNode { .. } => {
@@ -154,7 +158,7 @@ impl Lowering<'_> {
                     return self.not_possible(verb.word(), Thing::Node, node.span);
                 }
                 let nodes = self.nodes(node).into_iter();
-                return nodes.map(|node| process_action(verb, node)).collect();
+                return nodes.map(|node| with_undo(process_action(verb, node))).collect();
             }
         };
         match verb {
@@ -312,15 +316,14 @@ impl Lowering<'_> {
     }
 }
 
-fn process_action(verb: ProcessVerb, node: NodeId) -> Doing {
-    let start = Some(Action::Start(node));
+fn process_action(verb: ProcessVerb, node: NodeId) -> Action {
     match verb {
-        ProcessVerb::Crash => (Action::Crash(node), start),
-        ProcessVerb::PowerLoss => (Action::PowerLoss(node), start),
-        ProcessVerb::Stop => (Action::Stop(node), start),
-        ProcessVerb::Start => (Action::Start(node), None),
-        ProcessVerb::Pause => (Action::Pause(node), Some(Action::Resume(node))),
-        ProcessVerb::Resume => (Action::Resume(node), None),
-        ProcessVerb::Wipe => (Action::Wipe(node), None),
+        ProcessVerb::Crash => Action::Crash(node),
+        ProcessVerb::PowerLoss => Action::PowerLoss(node),
+        ProcessVerb::Stop => Action::Stop(node),
+        ProcessVerb::Start => Action::Start(node),
+        ProcessVerb::Pause => Action::Pause(node),
+        ProcessVerb::Resume => Action::Resume(node),
+        ProcessVerb::Wipe => Action::Wipe(node),
     }
 }

@@ -1,7 +1,7 @@
 //! Log directories: names into places, and what happens to them (R8.10).
 
 use super::Lowering;
-use super::actions::Doing;
+use super::actions::{Doing, with_undo};
 use super::settings::Read;
 use crate::ast::{LogDirVerb, NodeRef};
 use crate::diagnostic::{Problem, Thing};
@@ -80,11 +80,10 @@ impl Lowering<'_> {
         let mut doings = Vec::new();
         for node in self.brokers_of(verb.word(), node) {
             let Some(dir) = self.log_dir_place(node, dir) else { break };
-            let replace = Action::ReplaceLogDir { node, dir };
-            doings.push(match verb {
-                LogDirVerb::Fail => (Action::FailLogDir { node, dir }, Some(replace)),
-                LogDirVerb::Replace => (replace, None),
-            });
+            doings.push(with_undo(match verb {
+                LogDirVerb::Fail => Action::FailLogDir { node, dir },
+                LogDirVerb::Replace => Action::ReplaceLogDir { node, dir },
+            }));
         }
         doings
     }

@@ -5,7 +5,7 @@ mod intervals;
 pub use intervals::{Interval, merged};
 
 use crate::recording::series::Series;
-use crate::schedule::{Action, Schedule};
+use crate::schedule::{ActionKind, Schedule};
 use highwater_protocol::{FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId};
 
 #[derive(Clone, Debug, Default)]
@@ -48,11 +48,11 @@ impl History {
                 && !matches!(before, Process::Starting | Process::Paused)
         };
         let started = states.windows(2).rfind(is_start).map_or(Time::ZERO, |pair| pair[1].0);
-        self.actions.iter().any(|(at, index, _)| match schedule.actions[*index as usize].action {
-            Action::Stop(node) | Action::Restart { node, .. } => {
-                node == id && (started..=time).contains(at)
-            }
-            _ => false,
+        self.actions.iter().any(|(at, index, _)| {
+            let action = &schedule.actions[*index as usize].action;
+            matches!(action.kind(), ActionKind::Stop | ActionKind::Restart)
+                && action.node() == Some(id)
+                && (started..=time).contains(at)
         })
     }
 }

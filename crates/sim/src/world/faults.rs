@@ -1,10 +1,10 @@
 //! What a schedule's actions do to processes, disks, links and clients.
 
 use crate::recording::trace::WorldEvent;
-use crate::schedule::{Action, BrokerSpec, ConnectionsSpec, Endpoint, LinkSpec};
+use crate::schedule::{Action, ActionTarget, BrokerSpec, ConnectionsSpec, Endpoint, LinkSpec};
 use crate::world::connections::Direction;
 use crate::world::host::HostId;
-use crate::world::layout::{Layout, creation};
+use crate::world::layout::Layout;
 use crate::world::log_dirs::all_directories;
 use crate::world::network::Network;
 use crate::world::process::Phase;
@@ -13,8 +13,7 @@ use crate::world::stage::introduce;
 use crate::world::{Content, World};
 use highwater_protocol::broker::{Broker, Pace, ReplicaView, Storage};
 use highwater_protocol::controller::Controller;
-use highwater_protocol::message::AdminRequest;
-use highwater_protocol::metadata::ConfigResource;
+
 use highwater_protocol::{Command, FactId, Micros, Node, Offset, PartitionId};
 
 /// How long a thread of a broker works on a request, roughly: too little to matter, unless all of
@@ -48,6 +47,17 @@ impl World {
             _ => WorldEvent::Action(index),
         };
         let cause = self.emit(layout, process, FactId::NONE, event);
+        self.apply(layout, process, (index, action), cause);
+    }
+
+    /// Applies an action that is possible. `index` is its index in the schedule.
+    fn apply(
+        &mut self,
+        layout: &Layout,
+        process: usize,
+        (index, action): (u32, &Action),
+        cause: FactId,
+    ) {
         match action {
             Action::Crash(_) => self.end_process(layout, process, cause),
             Action::PowerLoss(_) => self.lose_power(layout, layout.host(process), cause),
@@ -94,7 +104,14 @@ impl World {
                 };
                 self.set_pace(process, Pace { handling, ..self.host_of(process).pace });
             }
-            _ => {
+            Action::ElectLeaders { .. }
+            | Action::SetTopicConfig { .. }
+            | Action::SetClusterConfig { .. }
+            | Action::Reassign { .. }
+            | Action::CreateTopic(_)
+            | Action::Produce { .. }
+            | Action::SetRate { .. }
+            | Action::SetConsuming { .. } => {
                 let command = self.command(layout, index, action);
                 self.hand(process, self.now, cause, Content::Command(command));
             }
@@ -154,87 +171,24 @@ impl World {
             }
             Action::SetTopicConfig { topic, .. } => self.has(layout, *topic, 0),
             Action::Reassign { topic, partition, .. } => self.has(layout, *topic, *partition),
-            _ => true,
+            Action::Restart { .. }
+            | Action::SlowDisk(..)
+            | Action::SlowBroker(..)
+            | Action::Cut(_)
+            | Action::Heal(_)
+            | Action::HealAll
+            | Action::Slow(..)
+            | Action::CutConnections(_)
+            | Action::HealConnections(_)
+            | Action::SetClusterConfig { .. }
+            | Action::CreateTopic(_)
+            | Action::SetRate { .. }
+            | Action::SetConsuming { .. } => true,
         }
     }
 
     fn has(&self, layout: &Layout, topic: u16, partition: u16) -> bool {
         layout.topics.get(usize::from(topic)).and_then(|t| t.partition(partition)).is_some()
-    }
-
-    /// The command that an action gives to a client or the administrator.
-    fn command(&mut self, layout: &Layout, index: u32, action: &Action) -> Command {
-        let topic = |topic: u16| layout.topics[usize::from(topic)];
-        match action {
-            Action::Produce { producer, partition, count } => {
-                let partition = self.choose_partition(layout, *producer, *partition);
-                Command::Produce { partition, count: *count }
-            }
-            Action::SetRate { producer, interval, fraction } => {
-                let count = self.records_left(layout, usize::from(*producer));
-                Command::SetRate { interval: *interval, fraction: *fraction, count }
-            }
-            Action::SetConsuming { on, .. } => Command::SetConsuming(*on),
-            Action::ElectLeaders { election_type, topic: of, partition } => {
-                let partitions = match (of, partition) {
-                    (None, _) => self.existing_partitions(),
-                    (Some(of), None) => topic(*of).partitions().collect(),
-                    (Some(of), Some(index)) => topic(*of).partition(*index).into_iter().collect(),
-                };
-                let (election_type, all) = (*election_type, of.is_none());
-                Command::Admin(AdminRequest::ElectLeaders { election_type, partitions, all })
-            }
-            Action::SetTopicConfig { topic: of, key, value } => {
-                let resource = ConfigResource::Topic(topic(*of).id);
-                alter_config(resource, *key, *value)
-            }
-            Action::SetClusterConfig { key, value } => {
-                alter_config(ConfigResource::Cluster, *key, *value)
-            }
-            Action::Reassign { topic: of, partition, replicas } => {
-                let partition = PartitionId(topic(*of).first + partition);
-                let replicas = replicas.clone();
-                let request = AdminRequest::AlterPartitionReassignments { partition, replicas };
-                Command::Admin(request)
-            }
-            Action::CreateTopic(spec) => {
-                let topic = creation(layout.topic_created_by(index), spec);
-                Command::Admin(AdminRequest::CreateTopics(topic))
-            }
-            _ => unreachable!("the other actions are not commands"),
-        }
-    }
-
-    /// How many records a producer still has to send by its own pace.
-    fn records_left(&self, layout: &Layout, producer: usize) -> u64 {
-        let count = layout.schedule.producers[producer].count;
-        match self.processes[layout.producer(producer)].producer() {
-            Some(node) if count < u64::MAX => count.saturating_sub(node.next_value()),
-            _ => u64::MAX,
-        }
-    }
-
-    fn existing_partitions(&self) -> Vec<PartitionId> {
-        let registrations = self.metadata().partitions.iter().enumerate();
-        let existing = registrations.filter(|(_, registration)| registration.is_some());
-        existing.map(|(id, _)| PartitionId(id as u16)).collect()
-    }
-
-    fn choose_partition(
-        &mut self,
-        layout: &Layout,
-        producer: u16,
-        index: Option<u16>,
-    ) -> PartitionId {
-        let spec = &layout.schedule.producers[usize::from(producer)];
-        let topic = layout.topics[usize::from(spec.topic)];
-        let next = &mut self.turns[usize::from(producer)];
-        let index = index.or(spec.partition).unwrap_or_else(|| {
-            let index = *next;
-            *next = (*next + 1) % topic.partitions;
-            index
-        });
-        PartitionId(topic.first + index)
     }
 
     /// A host loses power, which ends all its processes.
@@ -391,34 +345,14 @@ fn starting(layout: &Layout, spec: &BrokerSpec, disk: Storage, incarnation: u32)
 
 /// The machine where an action takes effect, if there is such a machine.
 fn process_of(layout: &Layout, action: &Action) -> Option<usize> {
-    match action {
-        Action::Crash(node)
-        | Action::PowerLoss(node)
-        | Action::Stop(node)
-        | Action::Start(node)
-        | Action::Restart { node, .. }
-        | Action::Pause(node)
-        | Action::Resume(node)
-        | Action::LoseTail { node, .. }
-        | Action::FailLogDir { node, .. }
-        | Action::ReplaceLogDir { node, .. }
-        | Action::SlowDisk(node, _)
-        | Action::SlowBroker(node, _)
-        | Action::Wipe(node) => layout.server(*node),
-        Action::Cut(link) | Action::Heal(link) | Action::Slow(link, _) => sender(layout, link),
-        Action::CutConnections(connections) | Action::HealConnections(connections) => {
-            sender(layout, &connections.link())
-        }
-        Action::Produce { producer, .. } | Action::SetRate { producer, .. } => {
-            layout.producers().nth(usize::from(*producer))
-        }
-        Action::SetConsuming { consumer, .. } => layout.consumers().nth(usize::from(*consumer)),
-        Action::HealAll
-        | Action::ElectLeaders { .. }
-        | Action::SetTopicConfig { .. }
-        | Action::SetClusterConfig { .. }
-        | Action::Reassign { .. }
-        | Action::CreateTopic(_) => Some(layout.admin()),
+    use ActionTarget::*;
+    match action.target() {
+        Process(node) | Host(node) | Disk(node) => layout.server(node),
+        Link(link) => sender(layout, &link),
+        Connections(connections) => sender(layout, &connections.link()),
+        Producer(index) => layout.producers().nth(usize::from(index)),
+        Consumer(index) => layout.consumers().nth(usize::from(index)),
+        AllLinks | Cluster => Some(layout.admin()),
     }
 }
 
@@ -426,12 +360,4 @@ fn process_of(layout: &Layout, action: &Action) -> Option<usize> {
 fn sender(layout: &Layout, link: &LinkSpec) -> Option<usize> {
     let (from, to) = (layout.processes_at(link.from), layout.processes_at(link.to));
     if from.is_empty() { None } else { to.first().and(from.first()).copied() }
-}
-
-fn alter_config(
-    resource: ConfigResource,
-    key: highwater_protocol::metadata::ConfigKey,
-    value: Option<i64>,
-) -> Command {
-    Command::Admin(AdminRequest::IncrementalAlterConfigs { resource, key, value })
 }

@@ -50,13 +50,12 @@ fn fault(line: &Line) -> Option<Fault> {
 /// An action in the words of the script. A fault ends by itself: it lasts long enough to show, and
 /// short enough to see its end.
 pub fn words(plan: &Plan, action: &highwater_sim::Action) -> String {
-    use highwater_sim::Action::{Cut, Pause, Slow, SlowBroker, SlowDisk};
+    use highwater_sim::ActionKind::{Cut, Pause, Slowdown};
     let words = Names::new(&plan.schedule).action(action);
-    match action {
-        Pause(_) => format!("{words} for 2s"),
-        SlowDisk(_, Micros::ZERO) | SlowBroker(_, 1) => words,
+    match action.kind() {
+        Pause => format!("{words} for 2s"),
         // Longer than a broker's session, by default.
-        Cut(_) | Slow(..) | SlowDisk(..) | SlowBroker(..) => format!("{words} for 10s"),
+        Cut | Slowdown => format!("{words} for 10s"),
         _ => words,
     }
 }

@@ -1,0 +1,336 @@
+//! Actions, with their targets, their kinds and what undoes them.
+//!
+//! The matches here have no wildcard, so the compiler asks for every answer about a new action.
+//! Other code should call these methods, and match on [`Action`] only to carry an action out or to
+//! put it into words.
+
+use super::{ACTIVE_CONTROLLER, ConnectionsSpec, Endpoint, LinkSpec, RollWait, TopicSpec, split};
+use highwater_protocol::message::ElectionType;
+use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::{Micros, NodeId, Period};
+
+/// What can happen to the cluster or be done to it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Action {
+    /// Kill the process; the page cache survives, peers see their connections closed (SIGKILL).
+    Crash(NodeId),
+    /// The machine loses power: unflushed data may go, peers see nothing.
+    PowerLoss(NodeId),
+    /// One log of a broker that is down loses everything from an offset on, as after a power loss;
+    /// other logs lose nothing (R8.2).
+    LoseTail {
+        node: NodeId,
+        topic: u16,
+        partition: u16,
+        /// Where the log ends afterwards.
+        to: i64,
+    },
+    /// Ask the process to stop (SIGTERM).
+    Stop(NodeId),
+    /// Start the process.
+    Start(NodeId),
+    /// One step of a rolling restart: ask the process to stop, and start it again as soon as it
+    /// has. A process that is down is started.
+    Restart {
+        node: NodeId,
+        /// The brokers restarted before it, which it waits for; none for the first ones.
+        after: Vec<NodeId>,
+        wait: RollWait,
+    },
+    /// Stop the process in its tracks: a long garbage collection (SIGSTOP).
+    Pause(NodeId),
+    /// Let it go on (SIGCONT).
+    Resume(NodeId),
+    /// Replace the disks of a broker that is down by empty ones.
+    Wipe(NodeId),
+    /// The disk of one log directory fails: every write to it does (R8.10).
+    FailLogDir {
+        node: NodeId,
+        /// Its place in `log.dirs`; that after the last is the metadata log's own directory.
+        dir: u8,
+    },
+    /// Replace the disk of one log directory by an empty one: one that has failed, or any if the
+    /// broker is down.
+    ReplaceLogDir { node: NodeId, dir: u8 },
+    /// Messages wait until the link is healed; nothing is closed.
+    Cut(LinkSpec),
+    /// The link works again as it did at first.
+    Heal(LinkSpec),
+    /// Every link works again.
+    HealAll,
+    /// Messages on these connections wait until they are healed; others between the same ends,
+    /// opened by the other one, do not.
+    CutConnections(ConnectionsSpec),
+    /// What is said on these connections arrives again.
+    HealConnections(ConnectionsSpec),
+    /// Another latency for the link from now on.
+    Slow(LinkSpec, Micros),
+    /// From now on each write to a log of this broker takes this long; zero ends that (R8.12).
+    SlowDisk(NodeId, Micros),
+    /// Each request takes this broker so many times the usual time; 1 ends that (R8.12).
+    SlowBroker(NodeId, u16),
+    /// Elect leaders (KIP-460).
+    ElectLeaders {
+        election_type: ElectionType,
+        /// Index of the topic; every topic if `None`.
+        topic: Option<u16>,
+        /// The partition; every one if `None`.
+        partition: Option<u16>,
+    },
+    /// Change or (with `None`) delete a setting of a topic.
+    SetTopicConfig {
+        topic: u16,
+        key: ConfigKey,
+        /// Its value; booleans are 0 and 1, times are microseconds.
+        value: Option<i64>,
+    },
+    /// Change or (with `None`) delete a setting of the whole cluster.
+    SetClusterConfig {
+        key: ConfigKey,
+        /// Its value; booleans are 0 and 1, times are microseconds.
+        value: Option<i64>,
+    },
+    /// Send records now.
+    Produce {
+        producer: u16,
+        /// The partition; the producer's own choice if `None`.
+        partition: Option<u16>,
+        count: u32,
+    },
+    /// Change a producer's pace; see [`Action::set_rate`].
+    SetRate { producer: u16, interval: Option<Micros>, fraction: u32 },
+    /// Let a consumer read, or stop it.
+    SetConsuming { consumer: u16, on: bool },
+    /// Move the replicas of a partition; `None` cancels (KIP-455).
+    Reassign { topic: u16, partition: u16, replicas: Option<Vec<NodeId>> },
+    /// Create a topic; it takes the next topic id.
+    CreateTopic(TopicSpec),
+}
+
+/// What an action is done to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ActionTarget {
+    /// The process of a broker or controller.
+    Process(NodeId),
+    /// The host that a node runs on.
+    Host(NodeId),
+    /// The disks of a broker's host.
+    Disk(NodeId),
+    Link(LinkSpec),
+    /// Some of the connections on a link.
+    Connections(ConnectionsSpec),
+    AllLinks,
+    /// A producer, by its index in [`Schedule::producers`](super::Schedule::producers).
+    Producer(u16),
+    /// A consumer, by its index in [`Schedule::consumers`](super::Schedule::consumers).
+    Consumer(u16),
+    /// The cluster's metadata, through the admin client.
+    Cluster,
+}
+
+/// What an action does to its target.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ActionKind {
+    /// Ends a process without warning.
+    Crash,
+    /// Asks a process to shut down.
+    Stop,
+    /// Asks a process to shut down, and starts it again.
+    Restart,
+    Pause,
+    /// Holds messages back.
+    Cut,
+    Slowdown,
+    /// Destroys data on a disk.
+    DataLoss,
+    /// Ends a failure.
+    Recovery,
+    /// Sends a request of the admin client.
+    Admin,
+    /// Changes what a producer or consumer does.
+    Workload,
+}
+
+impl Action {
+    /// Changes a producer's rate; `None` stops it.
+    pub fn set_rate(producer: u16, period: Option<Period>) -> Action {
+        let (interval, fraction) = split(period);
+        Action::SetRate { producer, interval, fraction }
+    }
+
+    pub fn target(&self) -> ActionTarget {
+        use Action::*;
+        match *self {
+            Crash(node)
+            | Stop(node)
+            | Start(node)
+            | Restart { node, .. }
+            | Pause(node)
+            | Resume(node) => ActionTarget::Process(node),
+            PowerLoss(node) | SlowBroker(node, _) => ActionTarget::Host(node),
+            LoseTail { node, .. }
+            | Wipe(node)
+            | FailLogDir { node, .. }
+            | ReplaceLogDir { node, .. }
+            | SlowDisk(node, _) => ActionTarget::Disk(node),
+            Cut(link) | Heal(link) | Slow(link, _) => ActionTarget::Link(link),
+            CutConnections(some) | HealConnections(some) => ActionTarget::Connections(some),
+            HealAll => ActionTarget::AllLinks,
+            Produce { producer, .. } | SetRate { producer, .. } => ActionTarget::Producer(producer),
+            SetConsuming { consumer, .. } => ActionTarget::Consumer(consumer),
+            ElectLeaders { .. }
+            | SetTopicConfig { .. }
+            | SetClusterConfig { .. }
+            | Reassign { .. }
+            | CreateTopic(_) => ActionTarget::Cluster,
+        }
+    }
+
+    /// The broker or controller whose process, host or disk is the target.
+    pub fn node(&self) -> Option<NodeId> {
+        use ActionTarget::*;
+        match self.target() {
+            Process(node) | Host(node) | Disk(node) => Some(node),
+            Link(_) | Connections(_) | AllLinks | Producer(_) | Consumer(_) | Cluster => None,
+        }
+    }
+
+    pub fn kind(&self) -> ActionKind {
+        use Action::*;
+        match self {
+            Crash(_) | PowerLoss(_) => ActionKind::Crash,
+            Stop(_) => ActionKind::Stop,
+            Restart { .. } => ActionKind::Restart,
+            Pause(_) => ActionKind::Pause,
+            Cut(_) | CutConnections(_) => ActionKind::Cut,
+            SlowDisk(_, Micros::ZERO) | SlowBroker(_, 1) => ActionKind::Recovery,
+            Slow(..) | SlowDisk(..) | SlowBroker(..) => ActionKind::Slowdown,
+            LoseTail { .. } | Wipe(_) | FailLogDir { .. } => ActionKind::DataLoss,
+            Start(_) | Resume(_) | ReplaceLogDir { .. } => ActionKind::Recovery,
+            Heal(_) | HealAll | HealConnections(_) => ActionKind::Recovery,
+            ElectLeaders { .. }
+            | SetTopicConfig { .. }
+            | SetClusterConfig { .. }
+            | Reassign { .. }
+            | CreateTopic(_) => ActionKind::Admin,
+            Produce { .. } | SetRate { .. } | SetConsuming { .. } => ActionKind::Workload,
+        }
+    }
+
+    /// Whether a broker loses at least one whole log directory.
+    pub fn loses_log_dir(&self) -> bool {
+        use Action::*;
+        match self {
+            Wipe(_) | FailLogDir { .. } | ReplaceLogDir { .. } => true,
+            LoseTail { .. } | SlowDisk(..) | PowerLoss(_) | SlowBroker(..) => false,
+            Crash(_) | Stop(_) | Start(_) | Restart { .. } | Pause(_) | Resume(_) => false,
+            Cut(_) | Heal(_) | HealAll | CutConnections(_) | HealConnections(_) | Slow(..) => false,
+            ElectLeaders { .. } | SetTopicConfig { .. } | SetClusterConfig { .. } => false,
+            Reassign { .. } | CreateTopic(_) => false,
+            Produce { .. } | SetRate { .. } | SetConsuming { .. } => false,
+        }
+    }
+
+    /// The action that ends the failure which this one begins. `None` if it begins none, or if the
+    /// failure ends by itself or can't be ended.
+    pub fn undo(&self) -> Option<Action> {
+        use Action::*;
+        match *self {
+            Crash(node) | PowerLoss(node) | Stop(node) => Some(Start(node)),
+            Pause(node) => Some(Resume(node)),
+            FailLogDir { node, dir } => Some(ReplaceLogDir { node, dir }),
+            Cut(link) | Slow(link, _) => Some(Heal(link)),
+            CutConnections(some) => Some(HealConnections(some)),
+            SlowDisk(_, Micros::ZERO) | SlowBroker(_, 1) => None,
+            SlowDisk(node, _) => Some(SlowDisk(node, Micros::ZERO)),
+            SlowBroker(node, _) => Some(SlowBroker(node, 1)),
+            Restart { .. } | LoseTail { .. } | Wipe(_) => None,
+            Start(_) | Resume(_) | ReplaceLogDir { .. } => None,
+            Heal(_) | HealAll | HealConnections(_) => None,
+            ElectLeaders { .. } | SetTopicConfig { .. } | SetClusterConfig { .. } => None,
+            Reassign { .. } | CreateTopic(_) => None,
+            Produce { .. } | SetRate { .. } | SetConsuming { .. } => None,
+        }
+    }
+
+    /// This action with [`ACTIVE_CONTROLLER`] replaced by `controller`.
+    pub fn with_controller(&self, controller: NodeId) -> Action {
+        use Action::*;
+        let of = |named: NodeId| if named == ACTIVE_CONTROLLER { controller } else { named };
+        let end = |end: Endpoint| match end {
+            Endpoint::Node(named) => Endpoint::Node(of(named)),
+            other => other,
+        };
+        let ends = |link: LinkSpec| LinkSpec { from: end(link.from), to: end(link.to), ..link };
+        match *self {
+            Crash(node) => Crash(of(node)),
+            PowerLoss(node) => PowerLoss(of(node)),
+            Stop(node) => Stop(of(node)),
+            Start(node) => Start(of(node)),
+            Pause(node) => Pause(of(node)),
+            Resume(node) => Resume(of(node)),
+            Cut(link) => Cut(ends(link)),
+            Heal(link) => Heal(ends(link)),
+            Slow(link, latency) => Slow(ends(link), latency),
+            // These can't refer to the active controller.
+            Restart { .. }
+            | LoseTail { .. }
+            | Wipe(_)
+            | FailLogDir { .. }
+            | ReplaceLogDir { .. }
+            | SlowDisk(..)
+            | SlowBroker(..)
+            | HealAll
+            | CutConnections(_)
+            | HealConnections(_)
+            | ElectLeaders { .. }
+            | SetTopicConfig { .. }
+            | SetClusterConfig { .. }
+            | Reassign { .. }
+            | CreateTopic(_)
+            | Produce { .. }
+            | SetRate { .. }
+            | SetConsuming { .. } => self.clone(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NODE: NodeId = NodeId(2);
+
+    fn link(from: NodeId) -> LinkSpec {
+        LinkSpec { from: Endpoint::Node(from), to: Endpoint::Everyone, both: true }
+    }
+
+    #[test]
+    fn a_failure_is_undone_by_a_recovery_of_the_same_node() {
+        let failures = [
+            Action::Crash(NODE),
+            Action::PowerLoss(NODE),
+            Action::Stop(NODE),
+            Action::Pause(NODE),
+            Action::FailLogDir { node: NODE, dir: 1 },
+            Action::SlowDisk(NODE, Micros(200)),
+            Action::SlowBroker(NODE, 10),
+            Action::Cut(link(NODE)),
+            Action::Slow(link(NODE), Micros(200)),
+        ];
+        for failure in failures {
+            let undo = failure.undo().expect("it can be undone");
+            assert_ne!(failure.kind(), ActionKind::Recovery, "{failure:?}");
+            assert_eq!((undo.kind(), undo.node()), (ActionKind::Recovery, failure.node()));
+            assert_eq!(undo.undo(), None, "{undo:?}");
+        }
+    }
+
+    #[test]
+    fn only_the_active_controller_is_replaced() {
+        let replaced = |action: Action| action.with_controller(NODE);
+        assert_eq!(replaced(Action::Crash(ACTIVE_CONTROLLER)), Action::Crash(NODE));
+        assert_eq!(replaced(Action::Cut(link(ACTIVE_CONTROLLER))), Action::Cut(link(NODE)));
+        assert_eq!(replaced(Action::Crash(NodeId(3))), Action::Crash(NodeId(3)));
+    }
+}

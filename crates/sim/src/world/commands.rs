@@ -1,0 +1,89 @@
+//! Turns actions into commands for producers, consumers and the admin client.
+
+use crate::schedule::Action;
+use crate::world::World;
+use crate::world::layout::{Layout, creation};
+use highwater_protocol::message::AdminRequest;
+use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::{Command, PartitionId};
+
+impl World {
+    /// The command that an action gives to a client or the administrator.
+    pub(super) fn command(&mut self, layout: &Layout, index: u32, action: &Action) -> Command {
+        let topic = |topic: u16| layout.topics[usize::from(topic)];
+        match action {
+            Action::Produce { producer, partition, count } => {
+                let partition = self.choose_partition(layout, *producer, *partition);
+                Command::Produce { partition, count: *count }
+            }
+            Action::SetRate { producer, interval, fraction } => {
+                let count = self.records_left(layout, usize::from(*producer));
+                Command::SetRate { interval: *interval, fraction: *fraction, count }
+            }
+            Action::SetConsuming { on, .. } => Command::SetConsuming(*on),
+            Action::ElectLeaders { election_type, topic: of, partition } => {
+                let partitions = match (of, partition) {
+                    (None, _) => self.existing_partitions(),
+                    (Some(of), None) => topic(*of).partitions().collect(),
+                    (Some(of), Some(index)) => topic(*of).partition(*index).into_iter().collect(),
+                };
+                let (election_type, all) = (*election_type, of.is_none());
+                Command::Admin(AdminRequest::ElectLeaders { election_type, partitions, all })
+            }
+            Action::SetTopicConfig { topic: of, key, value } => {
+                let resource = ConfigResource::Topic(topic(*of).id);
+                alter_config(resource, *key, *value)
+            }
+            Action::SetClusterConfig { key, value } => {
+                alter_config(ConfigResource::Cluster, *key, *value)
+            }
+            Action::Reassign { topic: of, partition, replicas } => {
+                let partition = PartitionId(topic(*of).first + partition);
+                let replicas = replicas.clone();
+                let request = AdminRequest::AlterPartitionReassignments { partition, replicas };
+                Command::Admin(request)
+            }
+            Action::CreateTopic(spec) => {
+                let topic = creation(layout.topic_created_by(index), spec);
+                Command::Admin(AdminRequest::CreateTopics(topic))
+            }
+            _ => unreachable!("the other actions are not commands"),
+        }
+    }
+
+    /// How many records a producer still has to send by its own pace.
+    fn records_left(&self, layout: &Layout, producer: usize) -> u64 {
+        let count = layout.schedule.producers[producer].count;
+        match self.processes[layout.producer(producer)].producer() {
+            Some(node) if count < u64::MAX => count.saturating_sub(node.next_value()),
+            _ => u64::MAX,
+        }
+    }
+
+    fn existing_partitions(&self) -> Vec<PartitionId> {
+        let registrations = self.metadata().partitions.iter().enumerate();
+        let existing = registrations.filter(|(_, registration)| registration.is_some());
+        existing.map(|(id, _)| PartitionId(id as u16)).collect()
+    }
+
+    fn choose_partition(
+        &mut self,
+        layout: &Layout,
+        producer: u16,
+        index: Option<u16>,
+    ) -> PartitionId {
+        let spec = &layout.schedule.producers[usize::from(producer)];
+        let topic = layout.topics[usize::from(spec.topic)];
+        let next = &mut self.turns[usize::from(producer)];
+        let index = index.or(spec.partition).unwrap_or_else(|| {
+            let index = *next;
+            *next = (*next + 1) % topic.partitions;
+            index
+        });
+        PartitionId(topic.first + index)
+    }
+}
+
+fn alter_config(resource: ConfigResource, key: ConfigKey, value: Option<i64>) -> Command {
+    Command::Admin(AdminRequest::IncrementalAlterConfigs { resource, key, value })
+}
