@@ -33,11 +33,33 @@ pub fn events(run: &Run, node: NodeId) -> impl Iterator<Item = (Time, Event)> {
     })
 }
 
-/// The response to each produced record: value, time, error, partition.
-pub type RecordAnswer = (u64, Time, ErrorCode, PartitionId);
+/// The response to one produced record.
+pub struct RecordAnswer {
+    pub value: u64,
+    pub time: Time,
+    pub error: ErrorCode,
+    pub partition: PartitionId,
+}
 
-/// What was answered to the records of each `produce` step, as runs of the same outcome; by the
-/// producer's name, as recordings list them.
+/// What a recording says about one produced record.
+struct RecordResult {
+    value: u64,
+    /// `ok`, or the class of the exception.
+    result: String,
+    /// `None` if the record failed or isn't in a log; -1 with acks=0.
+    offset: Option<i64>,
+}
+
+impl RecordResult {
+    /// Whether `next` has the next value, the same result and, if there is one, the next offset.
+    fn continues_with(&self, next: &RecordResult) -> bool {
+        let offset = self.offset.map(|offset| if offset < 0 { -1 } else { offset + 1 });
+        next.value == self.value + 1 && next.result == self.result && next.offset == offset
+    }
+}
+
+/// The responses to the records of each `produce` step, as runs with the same result. They are
+/// grouped by producer, as in recordings.
 pub fn produce_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut results = Vec::new();
     for (index, ProducerSpec { name, config, .. }) in plan.schedule.producers.iter().enumerate() {
@@ -51,26 +73,23 @@ pub fn produce_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<V
             };
             let values = next..next + u64::from(count);
             next = values.end;
-            let outcome = |(value, time, error, partition): &RecordAnswer| {
+            let outcome = |&RecordAnswer { value, time, error, partition }: &RecordAnswer| {
                 let offset = match error.is_none() {
                     true if config.acks == Acks::None => Some(-1),
-                    true => offset_of(run, *time, *partition, node, *value),
+                    true => offset_of(run, time, partition, node, value),
                     false => None,
                 };
-                (*value, exception(*error), offset)
+                RecordResult { value, result: exception(error), offset }
             };
-            let own = answers.iter().filter(|answer| values.contains(&answer.0));
-            let outcomes: Vec<(u64, String, Option<i64>)> = own.map(outcome).collect();
-            let same = outcomes.chunk_by(|one, other| {
-                let next = one.2.map(|offset| if offset < 0 { -1 } else { offset + 1 });
-                (one.0 + 1, &one.1, next) == (other.0, &other.1, other.2)
-            });
+            let own = answers.iter().filter(|answer| values.contains(&answer.value));
+            let outcomes: Vec<RecordResult> = own.map(outcome).collect();
+            let same = outcomes.chunk_by(RecordResult::continues_with);
             results.extend(same.map(|same| {
                 let (first, last) = (&same[0], &same[same.len() - 1]);
                 json!({
-                    "step": step, "producer": name, "result": first.1,
-                    "first_seq": first.0, "last_seq": last.0,
-                    "first_offset": first.2, "last_offset": last.2,
+                    "step": step, "producer": name, "result": first.result,
+                    "first_seq": first.value, "last_seq": last.value,
+                    "first_offset": first.offset, "last_offset": last.offset,
                 })
             }));
         }
@@ -88,9 +107,10 @@ pub fn producer_answers(run: &Run, node: NodeId) -> Vec<RecordAnswer> {
             Event::Refused { partition, first, count, error } => (partition, first, count, error),
             _ => continue,
         };
-        given.extend((first..first + u64::from(count)).map(|v| (v, time, error, partition)));
+        let values = first..first + u64::from(count);
+        given.extend(values.map(|value| RecordAnswer { value, time, error, partition }));
     }
-    given.sort_by_key(|given| given.0);
+    given.sort_by_key(|given| given.value);
     given
 }
 

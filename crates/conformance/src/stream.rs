@@ -1,7 +1,7 @@
 //! What holds of all records of a scenario with a `stream`, as the recorder folds it.
 
 use crate::compare::entries;
-use crate::read_back::{exception, producer_answers};
+use crate::read_back::{RecordAnswer, exception, producer_answers};
 use crate::schedule::CasePlan;
 use highwater_sim::Run;
 use serde_json::{Value, json};
@@ -14,7 +14,7 @@ pub fn facts(run: &Run, plan: &CasePlan, logs: &[Value]) -> Value {
     let mut acked = Vec::new();
     let mut sent = 0;
     for (index, producer) in plan.schedule.producers.iter().enumerate() {
-        for (value, _, error, _) in producer_answers(run, run.producer_node(index)) {
+        for RecordAnswer { value, error, .. } in producer_answers(run, run.producer_node(index)) {
             sent += 1;
             if error.is_none() {
                 acked.push(format!("{}-{value}", producer.name));
