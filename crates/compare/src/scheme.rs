@@ -113,7 +113,7 @@ impl Scheme {
     }
 
     /// How many of `copies` certainly have a record when it is acknowledged, whatever failed
-    /// before; `None` where that is for the schedule's settings to say.
+    /// before; `None` if that depends on the schedule's settings.
     pub fn least_copies(&self, copies: usize) -> Option<u16> {
         match self {
             Scheme::KafkaAsWritten { acks, min_insync_replicas: min } => {

@@ -114,7 +114,7 @@ pub fn producer_answers(run: &Run, node: NodeId) -> Vec<RecordAnswer> {
     given
 }
 
-/// The place of a record when its producer got the response: in the log of the leader at that time.
+/// A record's offset in the leader's log at the time its producer got the response.
 fn offset_of(
     run: &Run,
     time: Time,
@@ -198,7 +198,7 @@ fn values(
     offsets.filter_map(at).collect()
 }
 
-/// What the administrator was answered to the requests of each step, in the order of sending.
+/// The responses to each step's admin requests, in the order in which they were sent.
 pub fn admin_answers(run: &Run, plan: &CasePlan) -> Vec<(usize, Vec<String>)> {
     let mut answers = events(run, run.admin_node()).filter_map(|(_, event)| match event {
         Event::AdminAnswered { error } => Some(exception(error)),

@@ -12,7 +12,7 @@ use highwater_sim::schedule::{Action, ConnectionsSpec, Endpoint, LinkSpec, Sched
 const SETTLE: Micros = Micros::from_millis(3_000);
 const CLIENT: u16 = 0;
 
-/// A schedule and where things of the scenario are in it.
+/// A case's schedule, with the times of its steps and admin calls.
 #[derive(Clone, Debug)]
 pub struct CasePlan {
     pub schedule: Schedule,
@@ -52,8 +52,8 @@ impl CasePlan {
         for broker in &mut schedule.brokers {
             broker.config.startup_rest_time = startup_rest(seed, broker.id.0);
         }
-        // Whom a client is connected to is chance, and decides what it hears (R2.42). Where the
-        // recording doesn't tell, it heard of every leader.
+        // Which brokers a client is connected to is random, and decides what it learns (R2.42).
+        // Unless the recording says otherwise, it learns of every leader.
         for producer in &mut schedule.producers {
             producer.config.connects_to_all = !scenario.recorder.watch.contains(&producer.name);
         }
@@ -88,7 +88,7 @@ impl CasePlan {
         }
     }
 
-    /// What a step does that the script language has no words for.
+    /// The actions of a step that the script language can't express.
     fn without_words(&self, scenario: &Scenario, action: &StepAction) -> Result<Vec<Action>> {
         Ok(match action {
             StepAction::TruncateLog { node, topic, partition, offset } => {
@@ -127,7 +127,8 @@ impl CasePlan {
         })
     }
 
-    /// Lets a step's requests get through when they do, if the client sends them at all.
+    /// Delays a step's admin requests until they can reach the cluster, or removes them if the
+    /// client never sends them.
     fn administer(&mut self, step: usize, doings: &mut Vec<Doing>, reach: &Reachability) {
         let is_own = |doing: &Doing| doing.0 == Some(step);
         let at = self.step_times[step];

@@ -74,7 +74,7 @@ fn sentence(expect: &Expect, lang: Lang) -> String {
     }
 }
 
-/// Whether it can be one thing now and another one later, rather than add up.
+/// Whether the measure is a state at one instant, such as the leader, and not a running total.
 fn changes(measure: Measure) -> bool {
     (Measure::Leader..=Measure::LogEnd).contains(&measure)
 }

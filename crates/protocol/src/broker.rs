@@ -58,7 +58,7 @@ const INITIAL_TASK_DELAY: Micros = Micros::from_millis(30_000);
 /// Pause before a broker tries a lost connection to the controller again.
 const RECONNECT_BACKOFF: Micros = Micros::from_millis(100);
 
-/// Identity of a directory for the metadata log alone, of which nobody hears.
+/// The id of a directory that holds only the metadata log. It is never reported.
 pub const METADATA_DIRECTORY: u32 = u32::MAX;
 
 timers! {
@@ -145,12 +145,12 @@ pub struct Broker {
     fetchers: Vec<Fetcher>,
     server: Server,
     purgatory: Purgatory,
-    /// In ZooKeeper mode, what takes the place of heartbeats and of the metadata log.
+    /// In ZooKeeper mode, the session that takes the place of heartbeats and of the metadata log.
     zookeeper: Option<Box<Member>>,
     /// Where there are several controllers, what it knows of them.
     quorum: Option<Box<Quorum>>,
     sending: Vec<LateFetch>,
-    /// Only where work takes time.
+    /// Only present while the broker or its disk is slow.
     handlers: Option<Box<Handlers>>,
     timers: TimerTable<{ TIMERS.len() }>,
     phase: u64,
@@ -221,8 +221,8 @@ impl Broker {
         }
     }
 
-    /// The process is gone; its disk remains, page cache included (R8.2). Of disks that have failed
-    /// see [`Storage::drop_failed`].
+    /// The process is gone; its disk remains, page cache included (R8.2). For failed disks see
+    /// [`Storage::drop_failed`].
     pub fn into_storage(self) -> Storage {
         let logs = self.partitions.map(|_, p| StoredLog { dir: p.dir, log: p.log });
         Storage { dirs: self.dirs, clean_shutdown: self.clean_shutdown, logs }
@@ -244,7 +244,7 @@ impl Broker {
     pub fn is_listening(&self) -> bool {
         match self.lifecycle.state {
             BrokerState::Running | BrokerState::PendingControlledShutdown => true,
-            // R7.1: nobody has to let it; its listeners open before its node is there.
+            // R7.1: it needs no permission; its listeners open before its znode exists.
             BrokerState::Recovery => self.zookeeper.is_some(),
             BrokerState::Starting | BrokerState::ShuttingDown => false,
         }

@@ -91,8 +91,8 @@ impl Partition {
         LeaderAndEpoch { leader: self.leader, leader_epoch: self.leader_epoch }
     }
 
-    /// Takes up leadership, or what has changed of it (R1.10). Returns whether the leader epoch is
-    /// new, and whether the high watermark rose.
+    /// Becomes leader, or applies changes as the leader (R1.10). Returns whether the leader epoch
+    /// is new, and whether the high watermark rose.
     pub fn make_leader(
         &mut self,
         registration: &PartitionRegistration,
@@ -127,7 +127,7 @@ impl Partition {
         RoleChange { new_epoch, high_watermark_rose, forgotten }
     }
 
-    /// Takes up following, or what has changed of it (R1.11).
+    /// Becomes a follower, or applies changes as a follower (R1.11).
     pub fn make_follower(&mut self, registration: &PartitionRegistration) -> RoleChange {
         if registration.partition_epoch < self.partition_epoch {
             return RoleChange::default(); // R1.9
@@ -162,7 +162,7 @@ impl Partition {
 pub struct RoleChange {
     pub new_epoch: bool,
     pub high_watermark_rose: bool,
-    /// Whom the leader had proposed to take into the ISR, if metadata that tell nothing new have
-    /// ended that (R1.10).
+    /// The replica that the leader had proposed to add to the ISR, if metadata without changes have
+    /// cancelled the proposal (R1.10).
     pub forgotten: Option<NodeId>,
 }

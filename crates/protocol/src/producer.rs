@@ -1,8 +1,9 @@
 //! The producer client.
 //!
-//! Records go through `send` into open batches, a queue a partition (`accumulator`); ready batches
-//! are drained into requests, one in flight a batch (`sender`); answers acknowledge, repeat or
-//! refuse them (`completion`); sequence numbers keep retries in order (`idempotence`).
+//! Records go through `send` into open batches, with one queue per partition (`accumulator`); ready
+//! batches are drained into requests, with one attempt in flight per batch (`sender`); responses
+//! acknowledge, retry or fail them (`completion`); sequence numbers keep retries in order
+//! (`idempotence`).
 
 mod accumulator;
 mod batch;
@@ -43,7 +44,7 @@ pub struct Producer {
     batch_capacity: u32,
     network: NetworkClient,
     partitions: Vec<Partition>,
-    /// Partitions with batches waiting, by place. Invariant: exactly those whose queue is not
+    /// Indices of the partitions with waiting batches. Invariant: exactly those whose queue is not
     /// empty, each once.
     active: Vec<u16>,
     /// Number of the next value handed to `send`.
@@ -62,16 +63,17 @@ pub struct Producer {
     producer_epoch: i16,
     /// A fault asks for a new epoch before anything else is sent (R2.40).
     epoch_bump_required: bool,
-    /// Places of partitions with unresolved sequences (R2.36).
+    /// Indices of partitions with unresolved sequences (R2.36).
     unresolved: Vec<u16>,
     timers: TimerTable<4>,
     ready: Vec<BrokerIndex>,
 }
 
 impl Producer {
-    /// A producer for `partitions`, which it fills in turn, one batch each (KIP-794, simplified:
-    /// in order, where Kafka draws lots). It knows `bootstrap` and begins with [`Input::Start`].
-    /// `seed` serves the jitter of its retries (R2.31) and the choice of whom to ask for metadata.
+    /// A producer for `partitions`, which it fills in turn, one batch each (KIP-794, simplified: in
+    /// order, where Kafka chooses at random). It knows `bootstrap` and begins with
+    /// [`Input::Start`]. `seed` serves the jitter of its retries (R2.31) and the choice of whom to
+    /// ask for metadata.
     pub fn new(
         id: NodeId,
         config: ProducerConfig,

@@ -185,7 +185,7 @@ const METRICS: &[Metric] = &[
         .kept(KRaft),
 ];
 
-/// The metrics that were moved, by name and node.
+/// The metrics whose values changed during the run, by name and node.
 pub(crate) fn metrics(plan: &Plan, run: &Run, names: &Names) -> Vec<MetricReport> {
     let report = |timeline: Timeline| {
         let node = timeline.broker.unwrap_or(run.schedule().controller);

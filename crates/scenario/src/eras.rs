@@ -1,4 +1,4 @@
-//! The releases between which a script tells apart: those that a reader may want to switch between.
+//! The Kafka releases for which a script has different lines. A reader can switch between them.
 
 use crate::ast::{self, Era, Line, Script};
 use crate::generation;

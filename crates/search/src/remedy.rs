@@ -54,7 +54,8 @@ impl Search {
         self.remedies_by(finding, repeat).await
     }
 
-    /// `repeat` makes a search. It also gets its place among all of them, and their number.
+    /// The callback `repeat` runs one search. It also gets that search's index and the total number
+    /// of searches.
     async fn remedies_by(
         &self,
         finding: &Finding,

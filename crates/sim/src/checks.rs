@@ -38,7 +38,7 @@ pub struct Violation {
     /// Which invariant, e.g. `I7`.
     pub check: &'static str,
     pub time: Time,
-    /// By which node's doing; the controller's for what is wrong in its records.
+    /// The node that caused it; the controller if its metadata records are wrong.
     pub node: NodeId,
     /// 0 if it concerns no partition.
     pub partition: PartitionId,
@@ -47,8 +47,8 @@ pub struct Violation {
 
 /// All checks, on one run.
 ///
-/// What a step tells is read at once. What it leaves behind is looked at a little later, and only
-/// where something has happened: at the partitions touched.
+/// A step's events are checked at once. The resulting state is checked a little later, and only for
+/// the partitions that were touched.
 #[derive(Clone, Debug)]
 pub(crate) struct Checks {
     context: CheckContext,
@@ -106,7 +106,7 @@ impl Checks {
     }
 
     /// Whether a guarantee was not checked to the end: after some event it no longer applied, or
-    /// could no longer be judged. That of the controllers' quorum needs one.
+    /// could no longer be judged. The quorum's guarantee is only checked if there is a quorum.
     pub(crate) fn is_suspended(&self, layout: &Layout, world: &World, id: &str) -> bool {
         if id == "I25" {
             return layout.schedule.voters.is_empty();
@@ -116,14 +116,14 @@ impl Checks {
             .any(|partition| !self.context.preconditions.is_judged(layout, world, id, partition))
     }
 
-    /// Reads a turn before the world carries out what it wants done.
+    /// Reads a turn before the world carries out its orders.
     #[inline]
     pub(crate) fn read_turn(&mut self, layout: &Layout, world: &World, turn: Turn) {
         self.turns += 1;
         if let Some(process) = self.ended.take() {
             self.read_disk(layout, world, process);
         }
-        // First what the step told: the world shows its doing already.
+        // Read the step's events first, because the world's state already includes their effects.
         if let Turn::Stepped(process) = turn {
             self.read_step(layout, world, process);
         }

@@ -1,5 +1,5 @@
-//! The one account of a run: what became of each record, and what each client lived through.
-//! Verdict, reasons, advice, searches, charts and JSON read it, and none counts for itself.
+//! The one account of a run: what became of each record, and what each client experienced. Verdict,
+//! reasons, advice, searches, charts and JSON read it, and none counts for itself.
 //!
 //! Records are listed as runs with the same fate: when they were produced, where and when they were
 //! appended, when they were committed, the response to the producer, the consumers that read them,
@@ -64,7 +64,7 @@ pub struct ProducerLedger {
 /// The first and the last instant of something that happened to each record of a run.
 pub type Span = (Time, Time);
 
-/// Records with successive values that fared alike.
+/// Records with consecutive values and the same fate.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecordRun {
     /// The first one's value.
@@ -89,10 +89,10 @@ pub struct RecordRun {
     pub committed: Option<Span>,
     /// Consumers, by their index in the schedule, that read them there, and when.
     pub read: Vec<(u16, Span)>,
-    /// How they went, if they were in a log that counted and are in none.
+    /// How they were removed, if they were once in a log that counted and no longer are.
     pub loss: Option<Loss>,
     pub copies: Vec<Copy>,
-    /// Whether they stand in the log after a record that was produced later.
+    /// Whether they are in the log after a record that was produced later.
     pub out_of_order: bool,
 }
 
@@ -189,7 +189,7 @@ pub struct LogPosition {
     pub appended: Option<Span>,
 }
 
-/// How records went that were in a leader's log.
+/// How records were removed that had been in a leader's log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Loss {
     /// The election since which no leader has had them.
@@ -238,8 +238,8 @@ impl RecordRun {
         self.presence == Presence::Gone && !self.read.is_empty()
     }
 
-    /// Whether there is nothing to tell: acknowledged in time, or only just sent, there once and in
-    /// order.
+    /// Whether there is nothing to report: acknowledged in time, or only just sent, there once and
+    /// in order.
     pub fn is_ordinary(&self) -> bool {
         let failed = self.answer.is_failure();
         let gone = self.is_lost() || self.risk.is_some() || self.is_read_and_gone();

@@ -36,8 +36,8 @@ pub fn at_once<T>(work: impl Future<Output = T>) -> T {
     }
 }
 
-/// Works on for as long as there is time to `spare`, one step at least. Returns whether the step
-/// that `advance` took last was the last one of all.
+/// Calls `advance` at least once, and again while there is time to `spare`. Returns whether the
+/// work is finished.
 pub fn carry_on(mut advance: impl FnMut() -> bool, spare: &mut dyn FnMut() -> bool) -> bool {
     let mut finished = advance();
     while !finished && spare() {

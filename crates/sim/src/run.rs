@@ -46,16 +46,16 @@ pub enum Limit {
     Bytes(u64),
 }
 
-/// What a node has done just now; see [`Run::advance_reading`].
+/// One step of a node; see [`Run::advance_reading`].
 #[derive(Clone, Copy, Debug)]
 pub struct Step<'a> {
     pub time: Time,
     pub node: NodeId,
-    /// What it told, and what it sends.
+    /// The events and messages that it emitted.
     pub outbox: &'a Outbox,
 }
 
-/// For runs that nobody reads along.
+/// The callback for runs whose steps nobody reads.
 fn unread(_: &Layout, _: &World, _: usize) {}
 
 /// A run of a schedule, carried out in slices so that a page stays responsive.
@@ -65,7 +65,7 @@ pub struct Run {
     pub(crate) world: World,
     pub(crate) recorder: Recorder,
     pub(crate) snapshots: Option<Snapshots>,
-    /// Where a look back has come to last: looks go on from there where they can.
+    /// The world at the end of the last replay. The next replay continues from it if possible.
     pub(crate) visited: RefCell<Option<World>>,
     pub(crate) blocks: RefCell<crate::replay::slice::Blocks>,
     checks: Option<Checks>,
@@ -78,10 +78,10 @@ pub struct Run {
 }
 
 impl Run {
-    /// Sets the stage for `schedule`; nothing has happened yet.
+    /// Builds the initial state of `schedule`; nothing has happened yet.
     ///
     /// # Panics
-    /// If the schedule is not in order; see [`Schedule`].
+    /// If the schedule is invalid; see [`Schedule`].
     pub fn new(schedule: Schedule) -> Run {
         Run::recording(schedule, Recording::default())
     }
@@ -90,12 +90,12 @@ impl Run {
     /// snapshots either, and [`Run::view_at`] begins at the beginning.
     ///
     /// # Panics
-    /// If the schedule is not in order; see [`Schedule`].
+    /// If the schedule is invalid; see [`Schedule`].
     pub fn recording(schedule: Schedule, recording: Recording) -> Run {
         let layout = Layout::new(schedule);
         let mut recorder = Recorder::new(&layout, recording);
         let mut world = stage::set(&layout);
-        // What the controller told when it was made is the first thing to read.
+        // The first facts are the events that the controller emitted when it was created.
         let staged = Turn::Stepped(layout.first_controller());
         recorder.read(&layout, &mut world, staged);
         recorder.finish_slice(&world);
@@ -116,10 +116,10 @@ impl Run {
         }
     }
 
-    /// Like [`Run::new`], with every check reading along; see [`Run::violations`].
+    /// Like [`Run::new`], with every check enabled; see [`Run::violations`].
     ///
     /// # Panics
-    /// If the schedule is not in order; see [`Schedule`].
+    /// If the schedule is invalid; see [`Schedule`].
     pub fn checking(schedule: Schedule, recording: Recording) -> Run {
         let guaranteed = schedule.features;
         Run::checking_for(schedule, recording, guaranteed)
@@ -129,7 +129,7 @@ impl Run {
     /// are in force. This shows what goes wrong without a rule.
     ///
     /// # Panics
-    /// If the schedule is not in order; see [`Schedule`].
+    /// If the schedule is invalid; see [`Schedule`].
     pub fn checking_for(schedule: Schedule, recording: Recording, guaranteed: Features) -> Run {
         let mut run = Run::recording(schedule, recording);
         run.checks = Some(Checks::new(guaranteed, &run.layout, &run.world));
@@ -319,7 +319,7 @@ impl Run {
         self.layout.consumer_index(node)
     }
 
-    /// The node that carries out the script's administration.
+    /// The node that sends the script's admin requests.
     pub fn admin_node(&self) -> NodeId {
         self.layout.node(self.layout.admin())
     }
@@ -368,7 +368,7 @@ impl Run {
         own.map(|removal| (removal.partition, &removal.batch))
     }
 
-    /// Whether checks read along: made by [`Run::checking`].
+    /// Whether checks are enabled, by [`Run::checking`].
     pub fn is_checked(&self) -> bool {
         self.checks.is_some()
     }

@@ -22,7 +22,7 @@ pub struct Schedule {
     /// The controller; the first of the voters where there are several.
     pub controller: NodeId,
     /// The voters of the controllers' quorum, the one that is active at the start first. If there
-    /// are none, one node stands for the whole quorum.
+    /// are none, one node models the whole quorum.
     pub voters: Vec<NodeId>,
     pub controller_config: ControllerConfig,
     /// The brokers, ascending by id.
@@ -39,8 +39,8 @@ pub struct Schedule {
 }
 
 impl Schedule {
-    /// Those that clients turn to: the brokers or, if there are none, the voters. Their log then
-    /// takes producers' records, as any log on Raft could.
+    /// The nodes that clients connect to: the brokers or, if there are none, the voters. Their log
+    /// then takes producers' records, as any log on Raft could.
     pub fn servers(&self) -> impl Iterator<Item = NodeId> {
         let voters = if self.brokers.is_empty() { &self.voters[..] } else { &[] };
         self.brokers.iter().map(|broker| broker.id).chain(voters.iter().copied())
@@ -125,7 +125,7 @@ pub struct ProducerSpec {
     /// Added to the interval; see [`Period`].
     pub fraction: u32,
     pub start: Time,
-    /// How many records it sends in all by its own pace; `u64::MAX` for no end.
+    /// How many records it sends in total at its own rate; `u64::MAX` for no end.
     pub count: u64,
 }
 
@@ -155,7 +155,7 @@ pub struct ConsumerSpec {
     pub start: Time,
 }
 
-/// Links and processes where the script says nothing else.
+/// Defaults for links and processes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Environment {
     /// One-way latency of a link.
@@ -167,13 +167,14 @@ pub struct Environment {
     /// From `start` of a broker's process to its first request.
     pub startup: Micros,
     pub admin: AdminConfig,
-    /// Links that differ from the others; where two speak of the same link the later one holds.
+    /// Links that differ from the others; if two entries refer to the same link, the later one
+    /// wins.
     pub links: Vec<LinkSettings>,
     pub omitted: OmittedSettings,
 }
 
-/// Settings that a schedule has no value of the script for, by Kafka's names. The simulator doesn't
-/// read these lists; verdicts and reasons do.
+/// Settings for which the schedule holds no value from the script, by Kafka's names. The simulator
+/// doesn't read these lists; verdicts and reasons do.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct OmittedSettings {
     /// Set by the script and not simulated, although they could decide the result.
@@ -188,10 +189,10 @@ pub struct OmittedSettings {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LinkSettings {
     pub link: LinkSpec,
-    /// Its one-way latency, if it is another.
+    /// Its one-way latency, if it differs.
     pub latency: Option<Micros>,
     pub jitter: Option<Micros>,
-    /// Its bandwidth in bytes a second, if it is another.
+    /// Its bandwidth in bytes per second, if it differs.
     pub bandwidth: Option<u64>,
 }
 
@@ -242,11 +243,11 @@ pub struct LinkSpec {
 /// Connections between two ends, by who opened them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ConnectionsSpec {
-    /// Who opened them and asks.
+    /// The end that opened them and sends requests.
     pub client: Endpoint,
-    /// Who accepted them and answers.
+    /// The end that accepted them and sends responses.
     pub server: Endpoint,
-    /// Whether the requests are meant too, or the answers alone.
+    /// Whether requests are affected too, or only responses.
     pub requests: bool,
 }
 
@@ -265,6 +266,6 @@ impl ConnectionsSpec {
 pub enum RollWait {
     /// The last broker runs, and is in the ISR of every partition that it has a replica of.
     InSync,
-    /// This long after the last broker's process was started, however the broker is.
+    /// This long after the last broker's process was started, whatever state the broker is in.
     Fixed(Micros),
 }

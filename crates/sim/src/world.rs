@@ -1,9 +1,9 @@
-//! The world: every node, everything on its way, and the loop that lets time pass.
+//! The world: hosts, processes, everything in transit, and the loop that advances time.
 //!
-//! A turn takes whatever is due first: an action of the schedule, something that arrives, or a
-//! timer; in this order at equal times, arrivals in the order of sending, timers by place. A turn
-//! steps at most one node. What it told stays in the outbox for the readers until
-//! [`World::settle`] carries out what it wants done.
+//! A turn handles whatever is due first: an action of the schedule, an arrival or a timer. Ties go
+//! in that order, then by order of sending for arrivals and by process index for timers. A turn
+//! steps at most one node. Its events stay in the outbox, for the recorder and the checks, until
+//! [`World::settle`] carries out its orders.
 
 mod addressing;
 mod commands;
@@ -45,7 +45,7 @@ use highwater_protocol::{
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// Something on its way that is not a message; messages lie in the outbox.
+/// Something in transit other than a message. Messages are stored in the outbox.
 #[derive(Clone, Debug)]
 pub(crate) struct Delivery {
     pub(crate) cause: FactId,
@@ -56,7 +56,7 @@ pub(crate) struct Delivery {
 pub(crate) enum Content {
     /// The other half of the connection is closed.
     Closed,
-    /// A process, started a while ago, makes its first move.
+    /// A process has finished launching, and takes its first step.
     Start {
         incarnation: u32,
     },
@@ -67,9 +67,9 @@ pub(crate) enum Content {
 pub(crate) enum Turn {
     /// The run is over; nothing was done.
     Over,
-    /// Something happened that no node took notice of.
+    /// Something happened, but no node was stepped.
     Quiet,
-    /// The node at this machine made a step.
+    /// The node of this process was stepped.
     Stepped(usize),
 }
 
@@ -90,26 +90,26 @@ pub(crate) struct World {
     /// What waits at a cut link, in the order of sending.
     pub(crate) held: Vec<Entry>,
     pub(crate) next_action: usize,
-    /// Restarts that wait for other brokers, by their places in the schedule's actions.
+    /// Restarts that wait for other brokers, as indices into the schedule's actions.
     pub(crate) rolling: Vec<u32>,
     /// When the next action of the schedule is due, or the next restart that waited.
     action_due: Time,
     pub(crate) power: Rng,
-    /// The partition that each producer's next batch of the script's own goes to.
+    /// For each producer, the partition that its next `produce` action goes to (round robin).
     pub(crate) turns: Vec<u16>,
     /// Hosts that have lost data, through a power loss or a failed or replaced disk.
     pub(crate) lossy: BTreeSet<HostId>,
-    /// What the node that stepped told and wants done.
+    /// The events and orders that the last step emitted.
     pub(crate) outbox: Outbox,
     /// The message that a node is reading; empty between steps.
     pub(crate) delivered: Place<OutgoingMessage>,
     pub(crate) news: Vec<(FactId, Fact)>,
     deadlines: Deadlines,
-    /// Turns at this very instant, to find a node that does not move on.
+    /// The number of turns at the current instant, to detect a livelock.
     turns_at_now: u32,
 }
 
-/// No instant of a run has that many turns, unless a node goes in circles.
+/// More turns than this at one instant mean a livelock.
 const TURNS_PER_INSTANT_MAX: u32 = 5_000_000;
 
 impl World {
@@ -157,7 +157,7 @@ impl World {
         first.filter(|entry| entry.time < self.action_due && entry.time <= others)
     }
 
-    /// Takes one turn, if one is due until `end`.
+    /// Takes one turn, if one is due by `end`.
     #[inline(always)]
     pub(crate) fn turn(&mut self, layout: &Layout, end: Time) -> Turn {
         debug_assert!(self.outbox.orders.is_empty() && self.news.is_empty(), "not settled");
@@ -178,8 +178,7 @@ impl World {
         }
     }
 
-    /// Carries out the action that is due until `end`: the schedule's next, or a restart that
-    /// waited.
+    /// Carries out the action that is due by `end`: the schedule's next, or a restart that waited.
     #[cold]
     fn act(&mut self, layout: &Layout, end: Time) -> Turn {
         if self.action_due > end || self.action_due == Time::NEVER {
@@ -221,14 +220,14 @@ impl World {
         self.stepped(process, timeout)
     }
 
-    /// Notes the next timeout of a node that has made a step.
+    /// Sets the next timeout of a node after its step.
     #[inline(always)]
     pub(crate) fn stepped(&mut self, process: usize, timeout: Time) -> Turn {
         self.deadlines.set(process, timeout.max(self.now));
         Turn::Stepped(process)
     }
 
-    /// Carries out what the node that has stepped wants done, and empties the outbox.
+    /// Carries out the orders of the last step, and empties the outbox.
     #[inline(always)]
     pub(crate) fn settle(&mut self, layout: &Layout, process: usize) {
         if unlikely(self.processes[process].phase == Phase::Starting) && self.has_opened() {
@@ -258,13 +257,13 @@ impl World {
         self.outbox.events.iter().any(|(_, event)| *event == Event::BrokerRunning)
     }
 
-    /// Brings the timer tree up to date with a node that has stopped or gone on.
+    /// Brings the timer tree up to date after a process was paused, resumed or ended.
     pub(crate) fn set_deadline(&mut self, process: usize) {
         let deadline = self.processes[process].deadline(self.now);
         self.deadlines.set(process, deadline);
     }
 
-    /// The process at a machine ends by itself. If a start was waiting for that, it happens now.
+    /// A process exits by itself. If a start was waiting for that, it happens now.
     #[cold]
     pub(crate) fn exit(&mut self, layout: &Layout, process: usize, cause: FactId) {
         let next_start = self.processes[process].next_start;
@@ -323,8 +322,8 @@ impl World {
         self.controllers.iter().filter_map(both)
     }
 
-    /// The controller that is active, and its place; where one stands for all, that one. `None`
-    /// while there is none, or its process does not run.
+    /// The active controller and its process. A single node that models the whole quorum is always
+    /// active. `None` if no controller is active, or if its process is paused or down.
     pub(crate) fn active_controller(&self) -> Option<(&NodeProcess, &Controller)> {
         let runs =
             |(process, _): &(&NodeProcess, &Controller)| process.node.is_some() && !process.paused;

@@ -271,7 +271,8 @@ fn is_first_step(because: &Because) -> bool {
     matches!(because, Because::ElectionFollows { .. })
 }
 
-/// Whether a reason can stand for all: a person's request, or what another one did.
+/// Whether this reason is enough as a summary, for example an operator's request or a replica's
+/// return.
 fn says_it_all(because: &Because) -> bool {
     matches!(
         because,

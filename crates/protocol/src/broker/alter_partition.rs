@@ -24,7 +24,7 @@ const REPORT_DELAY: Micros = Micros::from_millis(100);
 
 /// ISR proposals and directory reports on their way to the controller.
 ///
-/// Invariant: at most one proposal a partition, waiting or sent (R5.21).
+/// Invariant: at most one proposal per partition, waiting or sent (R5.21).
 #[derive(Clone, Debug)]
 pub(super) struct AlterPartitionManager {
     pub requester: Requester,

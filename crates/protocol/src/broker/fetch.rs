@@ -28,9 +28,8 @@ impl Broker {
         self.park_fetch(DelayedFetch { to, expires, request });
     }
 
-    /// Counts a follower's fetch for which there is nothing to read, as there mostly is, without
-    /// making an answer that would not be sent. False if it must be read to know; then nothing has
-    /// happened.
+    /// Fast path for a follower's fetch with nothing to read: records it without building a
+    /// response. Returns false, and changes nothing, if the log has to be read first.
     fn brings_nothing(&mut self, request: &FetchRequest, out: &mut Outbox) -> bool {
         let Some(follower) = request.replica.filter(|_| request.min_bytes > 0) else {
             return false;
@@ -186,7 +185,7 @@ impl Broker {
         Ok(())
     }
 
-    /// Who leads, for a fetcher or a producer that was misled (KIP-951).
+    /// The leader hint for a fetcher or producer that contacted the wrong broker (KIP-951).
     pub(super) fn hint(&self, partition: PartitionId, error: ErrorCode) -> Option<LeaderAndEpoch> {
         let misled = matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
         let partition = self.partition(partition).filter(|_| misled)?;

@@ -172,7 +172,7 @@ impl Broker {
         self.timers.set_earliest(Timer::Fetchers as usize, now + timeout);
     }
 
-    /// The leader is asked before anything is fetched on (R3.18, R3.20).
+    /// Sends the offset queries that must precede the next fetch (R3.18, R3.20).
     fn ask(&mut self, i: usize, at: usize, out: &mut Outbox) {
         let state = &mut self.fetchers[i].partitions[at];
         state.sent = Some((state.fetch_offset, state.leader_epoch));
@@ -310,7 +310,7 @@ impl Broker {
         }
     }
 
-    /// `at` is the place of the answer's partition in fetcher `i`.
+    /// `at` is the index of the response's partition in fetcher `i`.
     fn use_answer(
         &mut self,
         i: usize,

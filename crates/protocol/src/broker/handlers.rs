@@ -1,5 +1,5 @@
-//! Threads and what keeps them: a slow disk, or a machine on which everything takes long (R8.12,
-//! classes `RequestChannel` and `KafkaRequestHandlerPool`).
+//! Request handler threads, and what delays them: a slow disk or a slow host (R8.12, classes
+//! `RequestChannel` and `KafkaRequestHandlerPool`).
 //!
 //! Where nothing is slow, requests and answers are handled as they arrive, and none of this is
 //! there. What takes time is handled once that has passed, in one step.
@@ -17,7 +17,7 @@ use crate::time::{Micros, Time};
 use crate::types::PartitionId;
 use std::collections::VecDeque;
 
-/// How long a broker's work takes; zero for as good as no time.
+/// How long a broker's work takes; zero if it is negligible.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Pace {
     /// One write to a log, and one flush.
@@ -35,7 +35,7 @@ pub(super) struct Handlers {
     busy: Vec<Job>,
     /// When the current write to each partition ends. Other partitions are not locked.
     locks: Vec<(PartitionId, Time)>,
-    /// The look for slow followers waits for a lock.
+    /// The check for slow followers waits for a lock.
     isr_tick_waits: bool,
 }
 
@@ -64,8 +64,8 @@ impl Handlers {
         held.map_or(at, |(_, until)| at.max(*until))
     }
 
-    /// Whether the ISR of a partition cannot change now, since its leader writes. If so, the look
-    /// for slow followers goes on when that is over.
+    /// Whether the ISR of a partition cannot change now, since its leader writes. If so, the check
+    /// for slow followers continues after the write.
     pub fn holds_up_isr_tick(&mut self, partition: PartitionId, now: Time) -> bool {
         let is_held = self.free_from(partition, now) > now;
         self.isr_tick_waits |= is_held;
@@ -89,7 +89,7 @@ impl Broker {
         self.dismiss_handlers();
     }
 
-    /// Whether its work takes no time, and none is left of when it did.
+    /// Whether it runs at normal speed, with no delayed work left.
     pub fn is_at_usual_pace(&self) -> bool {
         self.handlers.is_none()
     }
@@ -132,8 +132,8 @@ impl Broker {
         self.handlers.as_mut().expect("somebody works").busy.push(job);
     }
 
-    /// Whether an answer to one of this broker's own requests takes time. If so, its thread is at
-    /// it from now on, and asks for nothing else.
+    /// Whether an answer to one of this broker's own requests takes time. If so, its thread is busy
+    /// from now on, and sends no other request.
     pub(super) fn works_on_answer(&mut self, envelope: &Envelope, out: &mut Outbox) -> bool {
         let now = out.now();
         let done = self.time_for(now, &envelope.message);
@@ -160,7 +160,7 @@ impl Broker {
         own.next().map(|job| job.disconnected = true).is_some()
     }
 
-    /// Handles what has taken its time.
+    /// Handles the messages whose delay is over.
     pub(super) fn finish_work(&mut self, out: &mut Outbox) {
         while let Some(handlers) = &mut self.handlers {
             let first = handlers.busy.iter().enumerate().min_by_key(|(_, job)| job.done);

@@ -58,7 +58,7 @@ impl LogDir {
 }
 
 impl Broker {
-    /// The disk of the directory at this place of `log.dirs` fails (the one after the last is the
+    /// Fails the disk of the directory at this index of `log.dirs` (the one after the last is the
     /// metadata log's own). The broker notices when it writes there next.
     pub fn fail_log_dir(&mut self, dir: u8) {
         self.dirs[usize::from(dir)].fail();
@@ -70,7 +70,7 @@ impl Broker {
         self.dirs[usize::from(dir)].replacement = Some(directory);
     }
 
-    /// Whether the disk of the directory at this place has failed and was not replaced.
+    /// Whether the disk of the directory at this index has failed and was not replaced.
     pub fn has_failed_log_dir(&self, dir: u8) -> bool {
         let dir = self.dirs.get(usize::from(dir));
         dir.is_some_and(|dir| !dir.works() && dir.replacement.is_none())
@@ -114,7 +114,7 @@ impl Broker {
         (elsewhere || metadata.is_online()) && self.log_dirs().any(|(_, dir)| dir.is_online())
     }
 
-    /// A write to the directory at this place. Returns whether it was possible; if not, the
+    /// A write to the directory at this index. Returns whether it was possible; if not, the
     /// directory is out of use from now on.
     pub(super) fn write_to(&mut self, dir: u8, out: &mut Outbox) -> bool {
         match self.dirs[usize::from(dir)].state {
@@ -170,7 +170,7 @@ impl Broker {
         out.removed.extend(records.iter().map(|batch| (fact, id, *batch)));
     }
 
-    /// The process ends as if killed (`Exit.halt`), once this step is through.
+    /// The process ends as if killed (`Exit.halt`), at the end of this step.
     pub(super) fn halt(&mut self, out: &mut Outbox) {
         let cause = out.cause();
         let fact = out.emit(Event::BrokerHalted);

@@ -104,7 +104,8 @@ impl Broker {
                         producer,
                         base: base_offset,
                     });
-                    // `Partition.appendRecordsToLeader` looks after a repeated batch too (R4.1).
+                    // `Partition.appendRecordsToLeader` checks the high watermark after a duplicate
+                    // batch too (R4.1).
                     self.advance(id, out);
                 }
                 response.base_offset = base_offset;
@@ -119,8 +120,7 @@ impl Broker {
         }
     }
 
-    /// A write was tried: the high watermark may have waited for a look at it, and fetches may wait
-    /// for what was written.
+    /// After an attempted write, the high watermark may advance, and parked fetches may complete.
     fn advance(&mut self, id: PartitionId, out: &mut Outbox) {
         let context = self.known.context(out.now());
         let partition = self.partitions.get_mut(id).expect("hosted");

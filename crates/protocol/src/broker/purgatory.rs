@@ -59,7 +59,7 @@ impl Broker {
         self.purgatory.produces.push(produce);
     }
 
-    /// Answers a produce request, and tells which of its batches are appended and yet failed.
+    /// Answers a produce request, and emits an event for each batch that was appended but failed.
     fn answer_produce(&mut self, produce: &DelayedProduce, out: &mut Outbox) {
         for DelayedPartition { response, .. } in produce.partitions.iter() {
             let ProducePartitionResponse { partition, error, base_offset: base, .. } = *response;
@@ -122,7 +122,7 @@ impl Broker {
         self.purgatory.produces = produces;
     }
 
-    /// Settles what can be settled (R2.7). Returns whether nothing is waited for any more.
+    /// Completes the partitions that are ready (R2.7). Returns whether all are complete.
     fn try_complete_produce(&self, produce: &mut DelayedProduce) -> bool {
         let mut waits = false;
         for waiting in produce.partitions.iter_mut().filter(|p| p.waiting) {
@@ -139,7 +139,7 @@ impl Broker {
         !waits
     }
 
-    /// What one partition of a produce request has come to; `None` while it waits.
+    /// The result for one partition of a produce request; `None` while it waits.
     fn settled(&self, acks: Acks, waiting: &DelayedPartition) -> Option<ErrorCode> {
         let id = waiting.response.partition;
         match self.partition(id) {

@@ -1,4 +1,4 @@
-//! Serving requests: one at a time a connection (R2.1, class `SocketServer`'s muting).
+//! Serving requests: one at a time per connection (R2.1, class `SocketServer`'s muting).
 
 use super::Broker;
 use crate::io::Outbox;
@@ -40,7 +40,7 @@ impl Server {
         Some(&mut self.connections[i])
     }
 
-    /// Takes in a new connection, in the place of an older one if there is one. Returns its place.
+    /// Accepts a new connection, which replaces an older one if there is one. Returns its index.
     fn accept(&mut self, connection: Connection) -> Option<usize> {
         let accepted = Accepted { connection, muted: false, waiting: VecDeque::new() };
         let Some(i) = self.connections.iter().position(|a| a.connection.is_like(&connection))

@@ -53,7 +53,7 @@ impl Storage {
     }
 
     /// One log loses everything from `to` on, as a power loss may take it (R8.2). Returns how many
-    /// records went.
+    /// records were removed.
     pub fn lose_from(&mut self, partition: PartitionId, to: Offset) -> u64 {
         self.clean_shutdown = None;
         let stored = self.logs.get_mut(partition);
@@ -91,7 +91,7 @@ impl Storage {
         lost
     }
 
-    /// Whether the disk of the directory at this place has failed and was not replaced.
+    /// Whether the disk of the directory at this index has failed and was not replaced.
     pub fn has_failed(&self, dir: u8) -> bool {
         self.dirs.get(usize::from(dir)).is_some_and(|dir| !dir.works())
     }

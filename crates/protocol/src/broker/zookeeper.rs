@@ -201,7 +201,7 @@ impl Broker {
     /// On a new connection: whatever was watched may have changed.
     fn connected(&mut self, new_session: bool, out: &mut Outbox) {
         if new_session {
-            // Answered before anything that comes of the node.
+            // The response comes before any notification that the znode causes.
             self.watch_fired(Watch::Configs, out);
             if self.lifecycle.state > BrokerState::Starting {
                 self.create_node(out);
@@ -286,7 +286,7 @@ impl Broker {
         self.watch_fired(Watch::Controller, out);
     }
 
-    /// Somebody controls: this broker, if it was first.
+    /// There is a controller: this broker, if it won the race.
     fn controller_found(&mut self, broker: NodeId, controller_epoch: i32, out: &mut Outbox) {
         self.turn_to_controller(broker, controller_epoch, out);
         let (id, features) = (self.known.id, self.known.features);

@@ -16,7 +16,7 @@ struct Leader {
 
 /// Who leads the client's partitions, and when to ask again.
 ///
-/// Partitions go by their place in the list given at construction.
+/// Partitions are identified by their index in the list given at construction.
 #[derive(Clone, Debug, Default)]
 pub struct Metadata {
     partitions: Vec<PartitionId>,
@@ -34,17 +34,17 @@ pub struct Metadata {
     refresh_backoff: ExponentialBackoff,
     max_age: Micros,
     last_success: Time,
-    /// Answers in a row that told nothing new.
+    /// Consecutive responses that brought no changes.
     equivalent: u32,
     failures: u32,
-    /// Not before: backoff since the last answer or failure.
+    /// The earliest next update: one backoff after the last response or failure.
     allowed: Time,
-    /// Not before: longer backoff while answers tell nothing new.
+    /// The earliest next update while responses bring no changes; this backoff grows.
     allowed_equivalent: Time,
 }
 
 impl Metadata {
-    /// Knows nothing yet but `bootstrap`, and wants to.
+    /// An empty cache that knows only the `bootstrap` brokers, with an update requested.
     pub fn new(
         partitions: Vec<PartitionId>,
         bootstrap: Vec<BrokerIndex>,
@@ -89,7 +89,8 @@ impl Metadata {
     pub fn due(&self) -> Time {
         let old = self.last_success + self.max_age;
         if self.requested {
-            // Growing old is no sign that answers are stale: it ends the longer backoff.
+            // An update because of age doesn't mean that responses are stale, so it resets the
+            // longer backoff.
             return self.allowed.max(self.allowed_equivalent.min(old));
         }
         old.max(self.allowed)
@@ -109,7 +110,7 @@ impl Metadata {
     }
 
     /// Takes an answer. What it says of a partition is dropped if a newer leader epoch is known
-    /// already (KIP-320). `index` gives each broker its place.
+    /// already (KIP-320). `index` maps each broker to its index.
     pub fn update(
         &mut self,
         now: Time,

@@ -254,7 +254,7 @@ impl NetworkClient {
     }
 }
 
-/// The place of `broker` in the table, which grows when a broker is first heard of.
+/// The index of `broker` in the table, which grows when a broker is first heard of.
 pub(super) fn index_of(connections: &mut Vec<BrokerConnection>, broker: NodeId) -> BrokerIndex {
     let at = connections.iter().position(|c| c.broker == broker).unwrap_or_else(|| {
         connections.push(BrokerConnection::new(broker));

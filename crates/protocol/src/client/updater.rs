@@ -121,9 +121,9 @@ impl NetworkClient {
         }
     }
 
-    /// Closes the connection over which the first metadata came. Kafka tells a bootstrap address
-    /// from the broker behind it and never uses that connection again, so that an idle client is
-    /// connected to the leaders it writes to and to nobody else.
+    /// Closes the connection over which the first metadata came. Kafka distinguishes a bootstrap
+    /// address from the broker behind it and never uses that connection again, so that an idle
+    /// client is connected to the leaders it writes to and to nobody else.
     fn leave_bootstrap(&mut self, out: &mut Outbox) {
         for connection in &mut self.connections {
             if !matches!(connection.state, State::Disconnected { .. }) {

@@ -56,7 +56,7 @@ impl Records {
         });
     }
 
-    /// Removes everything from offset `to` on. Returns how many records went.
+    /// Removes everything from offset `to` on. Returns how many records were removed.
     pub fn truncate(&mut self, to: Offset) -> u64 {
         if to >= self.end {
             return 0;

@@ -101,7 +101,7 @@ impl UnifiedLog {
         moved
     }
 
-    /// Cuts the log to end at `to` (R1.2, R1.4). Returns how many records went.
+    /// Cuts the log to end at `to` (R1.2, R1.4). Returns how many records were removed.
     pub fn truncate(&mut self, to: Offset) -> u64 {
         let removed = self.records.truncate(to);
         let end = self.records.end();
@@ -150,7 +150,8 @@ impl UnifiedLog {
         self.assert_invariants();
     }
 
-    /// The power went: all but `kept` of the unflushed records are gone (R8.2). Returns how many.
+    /// After a power loss, all but `kept` of the unflushed records are gone (R8.2). Returns how
+    /// many.
     pub fn lose_unflushed(&mut self, kept: u64) -> u64 {
         let unflushed = (self.records.end() - self.flushed) as u64;
         assert!(kept <= unflushed, "no more can be kept than there is");

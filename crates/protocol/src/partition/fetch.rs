@@ -5,7 +5,7 @@ use crate::error_code::ErrorCode;
 use crate::message::{FetchPartition, FetchPartitionResponse, ReplicaState};
 use crate::types::{NodeId, Offset, UNKNOWN_EPOCH};
 
-/// What a follower's fetch moved at the leader.
+/// What a follower's fetch changed at the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FollowerFetch {
     /// The follower's log end offset changed, so that the high watermark may rise.

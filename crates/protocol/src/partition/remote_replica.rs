@@ -6,7 +6,7 @@ use crate::metadata::MetadataImage;
 use crate::time::{Micros, Time};
 use crate::types::{BrokerEpoch, NodeId, Offset, UNKNOWN_OFFSET};
 
-/// A follower in its leader's eyes.
+/// The leader's view of a follower.
 ///
 /// Invariant: `log_end_offset` is an offset the follower has asked for, or -1.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -34,7 +34,7 @@ pub(super) fn batch_capacity(config: &ProducerConfig) -> u32 {
 }
 
 impl Producer {
-    /// Hands `count` records for the partition at `place` to the producer.
+    /// Hands `count` records for the partition at index `place` to the producer.
     pub(super) fn send(&mut self, place: usize, count: u32, out: &mut Outbox) {
         let now = out.now();
         if count == 0 {

@@ -29,7 +29,7 @@ impl Producer {
         }
     }
 
-    /// Takes the news that a produce request will not be answered (R2.32).
+    /// Handles a produce request that will get no response (R2.32).
     pub(super) fn handle_lost(&mut self, lost: LostRequest, out: &mut Outbox) {
         for place in 0..self.partitions.len() {
             let partition = &mut self.partitions[place];
@@ -42,7 +42,7 @@ impl Producer {
     /// Acknowledges, repeats or refuses a batch (R2.33).
     fn complete(&mut self, place: usize, sent: InFlightBatch, error: ErrorCode, out: &mut Outbox) {
         let batch = sent.batch;
-        // The broker has had it before: as good as success, at an offset unknown.
+        // The broker already has the batch. That counts as success, with an unknown offset.
         let success = error.is_none() || error == ErrorCode::DuplicateSequenceNumber;
         if success && self.idempotent() {
             self.partitions[place].acked(batch.last_sequence());

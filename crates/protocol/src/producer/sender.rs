@@ -22,7 +22,7 @@ enum Readiness {
 }
 
 impl Producer {
-    /// Sends at most one batch a partition, in one request a broker (R2.30). Returns whether
+    /// Sends at most one batch per partition, in one request per broker (R2.30). Returns whether
     /// anything was sent.
     pub(super) fn send_round(&mut self, out: &mut Outbox) -> bool {
         self.timers.stop(Timer::Ready as usize);
@@ -167,7 +167,7 @@ impl Producer {
             return;
         }
         let request = ProduceRequest { acks, timeout, partitions };
-        // Nobody will answer: what is written is taken for done (R2.41).
+        // No response will come, so a batch counts as done once it is sent (R2.41).
         let sent = out.cause();
         for ProducePartition { partition, batch } in &request.partitions {
             let RecordBatch { first_value: first, count, .. } = *batch;

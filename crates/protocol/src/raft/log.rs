@@ -72,7 +72,7 @@ impl ReplicatedLog {
     }
 
     /// Cuts what the leader's log, which ends there in that epoch, does not have
-    /// (`truncateToEndOffset`). Returns how many records went.
+    /// (`truncateToEndOffset`). Returns how many records were removed.
     pub(super) fn truncate_to_end(&mut self, (epoch, end): (RaftEpoch, Offset)) -> Offset {
         let (own_epoch, own_end) = self.end_of(epoch);
         let to = if own_epoch == epoch { own_end.min(end) } else { own_end };

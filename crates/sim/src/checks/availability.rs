@@ -7,7 +7,7 @@ use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Availability {
-    /// Which incarnation was seen, or in which epoch, and since when it is seen at work.
+    /// The active controller's incarnation or epoch, and since when it has been active.
     controller: Option<(u32, Time)>,
     /// No broker can have been silent for too long until then.
     pub(super) heard_until: Time,
@@ -36,7 +36,7 @@ impl Availability {
         }
     }
 
-    /// A leader that is not heard of is fenced when its session is over, and replaced (R6.5).
+    /// A leader that sends no heartbeats is fenced when its session is over, and replaced (R6.5).
     fn check_leaders(&mut self, scene: &mut Scene, controller: &Controller, works: Time) {
         let session = scene.layout.schedule.controller_config.broker_session_timeout_ms;
         let detected = |heard: Time| heard.max(works) + session + Micros(session.0 / 8) + SLACK;
@@ -74,7 +74,7 @@ pub(super) fn check_leaderless(
         if registration.isr.is_empty() { &registration.elr } else { &registration.isr };
     let may_lead = |id: &&NodeId| {
         let known = registration.directory(**id);
-        // Who has a new disk may lead from the next event on after its report (R8.11).
+        // A broker with a new disk may lead from the first event after its report (R8.11).
         image.is_active(**id) && known.is_some() && !scene.is_lossy(**id)
     };
     if let Some(candidate) = candidates.iter().find(may_lead) {

@@ -10,7 +10,7 @@ use highwater_protocol::log::UnifiedLog;
 use highwater_protocol::partition::Partition;
 use highwater_protocol::{NodeId, PartitionId};
 
-/// As many violations are kept; one is enough to know, and the first says most.
+/// At most this many violations are kept. The first one is the most useful.
 const VIOLATIONS_MAX: usize = 64;
 
 #[derive(Clone, Debug)]
@@ -55,8 +55,8 @@ impl<'a> Scene<'a> {
         host.is_none_or(|host| self.world.lossy.contains(&host))
     }
 
-    /// Whether the controller has a broker as leader that has lost data and serves nobody: it is
-    /// down, or its new process waits for the old one's session to end (I9).
+    /// Whether the registered leader has lost data and serves no requests: it is down, or its new
+    /// process waits for the old one's session to end (I9).
     pub(super) fn has_lost_leader(&self, leader: NodeId, partition: PartitionId) -> bool {
         let process = self.layout.process(leader).map(|process| &self.world.processes[process]);
         let listens = process.is_some_and(|process| process.is_listening());
@@ -70,7 +70,8 @@ impl<'a> Scene<'a> {
         self.context.preconditions.holds(self.layout, self.world, partition)
     }
 
-    /// Whether no leader was elected uncleanly there, nor may be without anyone calling it so.
+    /// Whether no leader was elected uncleanly there, or could be in an election that Kafka
+    /// considers clean.
     pub(super) fn is_clean(&self, partition: PartitionId) -> bool {
         self.context.preconditions.is_clean(partition)
     }

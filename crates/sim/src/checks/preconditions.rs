@@ -6,7 +6,7 @@ use highwater_protocol::metadata::{ConfigKey, MetadataImage, PartitionRegistrati
 use highwater_protocol::{Event, LeaderRecoveryState, NodeId, PartitionChange, PartitionId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What has happened so far that no rule can make good.
+/// Past events after which the protocol guarantees nothing.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Preconditions {
     /// Partitions without any guarantee from now on: after an unclean election, even one that Kafka
@@ -40,14 +40,14 @@ impl Preconditions {
     }
 
     pub(super) fn read_event(&mut self, event: &Event) {
-        // The controller may take in whom the leader does not wait for any more.
+        // The controller may add a replica to the ISR that the leader no longer waits for.
         if let Event::IsrExpandForgotten { partition, .. } = event {
             self.unclean.insert(*partition);
         }
     }
 
-    /// Whether nothing has happened there after which anyone may be elected who lacks what is
-    /// committed, whatever the disks did.
+    /// Whether only replicas with all committed records can be elected, leaving disk failures
+    /// aside.
     pub(super) fn is_clean(&self, partition: PartitionId) -> bool {
         !self.unclean.contains(&partition)
     }
@@ -93,8 +93,8 @@ impl Preconditions {
     ) -> bool {
         match id {
             "I5" | "I8" | "I9" => self.holds(layout, world, partition),
-            // A member that came back with less counts until it is fenced (I9). An unclean leader
-            // lets members cut what one that is deposed still counts on them for.
+            // A member that came back with fewer records counts until it is fenced (I9). An unclean
+            // leader makes members truncate records that a deposed leader still relies on.
             "I10" => !world.has_lost_data() && self.is_clean(partition),
             "I24" => !world.has_lost_data() && self.holds(layout, world, partition),
             _ => true,

@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 type Found = BTreeSet<(&'static str, PartitionId, Time)>;
 
-/// Rules without which something is found broken before long, and nothing panics.
+/// Rules whose removal soon causes a violation, but no panic.
 const RULES: [&str; 11] = [
     "acks_all_waits_for_high_watermark",
     "controller_checks_partition_epoch",

@@ -21,7 +21,7 @@ pub(super) struct LogRange {
     pub(super) leader_epoch: LeaderEpoch,
 }
 
-/// Where something lies that does not count.
+/// The location of a copy that doesn't count.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Uncounted {
     Held(NodeId),
@@ -54,7 +54,7 @@ pub(super) struct ProducerLocations {
     pub(super) possible: Vec<(LogRange, NodeId)>,
     pub(super) in_transit: Vec<InTransit>,
     pub(super) uncounted: Vec<(LogRange, Uncounted)>,
-    /// Those in leaders' logs that stand after a later one, as values `(first, end)`.
+    /// Records in leaders' logs that come after a later one, as values `(first, end)`.
     pub(super) out_of_order: Vec<(u64, u64)>,
 }
 

@@ -1,4 +1,4 @@
-//! What consumers lived through: when they got nothing although there were committed records, and
+//! What consumers experienced: when they got nothing although there were committed records, and
 //! which records they never got.
 
 use super::outages::{Outages, UsualWait, clipped};

@@ -5,8 +5,8 @@ use highwater_protocol::hint::unlikely;
 /// Elements of a chunk.
 const CHUNK: usize = 4_096;
 
-/// A list in chunks. A vector that outgrows its place is copied to another one, twice as large:
-/// for the long series of a run that took as much time and memory as writing them.
+/// A list in chunks. A vector reallocates and copies as it grows, which for a run's long series
+/// costs as much time and memory as writing them.
 ///
 /// Invariants: all chunks in `full` hold [`CHUNK`] elements; `open` is empty only if all is.
 #[derive(Clone, Debug)]

@@ -149,7 +149,7 @@ mod tests {
 
     #[test]
     fn the_hash_is_frozen() {
-        // If this moves, every golden trace moves: say so in the change log.
+        // If this changes, every golden trace changes: say so in the change log.
         assert_eq!(
             hash(&[(10, 1, 5, PLAIN), (11, 2, 0, Event::BrokerRunning)]),
             12_697_384_824_089_711_072

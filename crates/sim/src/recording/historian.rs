@@ -13,21 +13,21 @@ use crate::world::layout::Layout;
 use core::ops::Range;
 use highwater_protocol::{Event, LeaderEpoch, NodeId, Offset, PartitionId, Time, UNKNOWN_EPOCH};
 
-/// The history and what it takes to write it fast.
+/// The history, with lookup tables for writing it quickly.
 #[derive(Clone, Debug)]
 pub(crate) struct Historian {
     pub(crate) history: History,
     brokers: usize,
-    /// What a replica is found by: partition times `brokers` plus the broker's index.
+    /// One slot per replica, at partition times `brokers` plus the broker's index.
     slots: Vec<ReplicaSlot>,
 }
 
-/// Where a replica's history lies, and what its broker believes.
+/// Where a replica's history is stored, and what its broker believes.
 #[derive(Clone, Copy, Debug)]
 struct ReplicaSlot {
     /// Index into the partition's replicas.
     index: u16,
-    /// The epoch in which the broker believes to lead.
+    /// The epoch in which the broker believes that it leads.
     leads_in: LeaderEpoch,
     leads: bool,
     offline: bool,
@@ -64,7 +64,7 @@ impl Historian {
         Historian { history, brokers, slots: Vec::new() }
     }
 
-    /// Takes note of an event other than a partition's change.
+    /// Records an event other than a partition's change.
     pub(crate) fn note_event(
         &mut self,
         layout: &Layout,
@@ -189,7 +189,7 @@ impl Historian {
         }
     }
 
-    /// Takes note of a replica's high watermark, which may be its partition's.
+    /// Records a replica's high watermark, which may be its partition's.
     #[inline(always)]
     pub(crate) fn note_high_watermark(
         &mut self,
@@ -208,7 +208,7 @@ impl Historian {
         }
     }
 
-    /// Takes note of what a producer has sent or heard.
+    /// Records what a producer has sent, or the response.
     #[inline(always)]
     pub(crate) fn note_producer(&mut self, time: Time, producer: usize, event: &Event) {
         let producer = &mut self.history.producers[producer];

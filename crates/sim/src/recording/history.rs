@@ -18,13 +18,13 @@ pub struct History {
     pub producers: Vec<ProducerHistory>,
     /// In the order of the schedule.
     pub consumers: Vec<ConsumerHistory>,
-    /// Which node was the active controller from when on, and in which epoch; `None` for nobody.
-    /// An epoch that begins with nobody begins with an election. Empty where one node stands for
-    /// all controllers.
+    /// Which node was the active controller from when on, and in which epoch; `None` for nobody. An
+    /// epoch that begins with nobody begins with an election. Empty if one node models the whole
+    /// quorum.
     pub controllers: Vec<(Time, Option<NodeId>, i32)>,
     /// Which sessions there were, in ZooKeeper mode.
     pub zookeeper: Option<ZooKeeperHistory>,
-    /// Actions carried out: index into the schedule's actions, when, and the fact that tells it.
+    /// Actions carried out: index into the schedule's actions, when, and the fact that records it.
     pub actions: Vec<(Time, u32, FactId)>,
 }
 
@@ -134,7 +134,7 @@ pub struct ZooKeeperHistory {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SessionHistory {
     pub broker: NodeId,
-    /// When it was opened; those of the start are as old as the run.
+    /// When it was opened; time zero for the initial sessions.
     pub opened: Time,
     pub ended: Option<(Time, SessionEnd)>,
 }
@@ -142,7 +142,7 @@ pub struct SessionHistory {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SessionEnd {
     Closed,
-    /// Nothing was heard of the broker.
+    /// The broker stopped sending requests.
     Expired,
 }
 
@@ -160,6 +160,6 @@ pub struct ProducerHistory {
 pub struct ConsumerHistory {
     /// Next offset to read, a series a partition.
     pub positions: Vec<(PartitionId, Series)>,
-    /// Records handed to the application, again and again if it reads them again.
+    /// Records handed to the application, counted again each time it rereads them.
     pub read: Series,
 }

@@ -53,7 +53,7 @@ impl Recorder {
         &self.historian.history
     }
 
-    /// Reads a turn that the world has just taken, and lets the world carry it out.
+    /// Records the turn that the world has just taken, then lets the world carry out its orders.
     #[inline(always)]
     pub(crate) fn read(&mut self, layout: &Layout, world: &mut World, turn: Turn) {
         if !world.outbox.removed.is_empty() {
@@ -63,7 +63,7 @@ impl Recorder {
             let has_rare =
                 !world.outbox.events.is_empty() && self.read_step(layout, world, process);
             world.settle(layout, process);
-            // What events do not tell is in the state of the node: a start's end, settings.
+            // No event reports the end of a start or new settings, so read the node's state.
             if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
                 self.read_state(layout, world, process);
             }
@@ -74,15 +74,15 @@ impl Recorder {
         }
     }
 
-    /// The run rests here: brings up to date what is not worth it at every turn.
+    /// Updates, at the end of a slice, what is too costly to update at every turn.
     pub(crate) fn finish_slice(&mut self, world: &World) {
         self.historian.history.now = world.now;
         self.trace.count = u64::from(world.outbox.next_fact().0);
         self.trace.hash = self.digest.value();
     }
 
-    /// Reads what a node told. Routine comes first, each kind in one place, because a run is made
-    /// of it; whatever else there is goes the long way, and then this is true.
+    /// Records the events of a step. Routine events make up most of a run, so they have fast paths.
+    /// Returns whether there was any other event.
     #[inline(always)]
     fn read_step(&mut self, layout: &Layout, world: &World, process: usize) -> bool {
         let (time, node) = (world.now, layout.node(process));
@@ -128,7 +128,8 @@ impl Recorder {
         rare
     }
 
-    /// Reads what a producer has sent or heard. Returns the event's numbers for the hash.
+    /// Records what a producer has sent, or its acknowledgement. Returns the event's numbers for
+    /// the hash.
     #[inline(always)]
     fn read_outcome(
         &mut self,
@@ -146,7 +147,7 @@ impl Recorder {
         event.numbers()
     }
 
-    /// Reads event `i` of a step, of which so many `changes` of partitions have been read.
+    /// Records event `i` of a step. `changes` counts the step's partition changes read so far.
     #[cold]
     fn read_rare(
         &mut self,
@@ -232,7 +233,7 @@ impl Recorder {
     }
 }
 
-/// The fact that event `i` of a step tells, with its number.
+/// The fact for event `i` of a step, with its id.
 #[cold]
 fn fact(world: &World, node: NodeId, i: usize) -> (FactId, Fact) {
     let events = &world.outbox.events;
@@ -241,7 +242,7 @@ fn fact(world: &World, node: NodeId, i: usize) -> (FactId, Fact) {
     (FactId(id), Fact { time: world.now, node, cause, event: TraceEvent::Node(event) })
 }
 
-/// Whether an event is one of the many that follow each other in any run; history tells them.
+/// Whether an event is part of normal traffic. The history records those as series.
 pub fn is_routine(event: &Event) -> bool {
     matches!(
         event,

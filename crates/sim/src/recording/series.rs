@@ -216,7 +216,7 @@ impl Series {
     }
 }
 
-/// The first of `indices` that fits, by halving, where all after it fit too; else their end.
+/// Binary search for the first of `indices` that fits, or their end. All later ones must fit too.
 fn first_of(indices: Range<usize>, fits: impl Fn(usize) -> bool) -> usize {
     let Range { start: mut low, end: mut high } = indices;
     while low < high {

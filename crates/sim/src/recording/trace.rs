@@ -11,7 +11,7 @@ pub struct Fact {
     pub event: TraceEvent,
 }
 
-/// What happened: a node's doing, or the world's.
+/// What happened: an event of a node, or of the world.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TraceEvent {
     Node(Event),
@@ -19,7 +19,7 @@ pub enum TraceEvent {
 }
 
 impl TraceEvent {
-    /// A stable word for programs.
+    /// A stable name for programs.
     pub fn name(&self) -> &'static str {
         match self {
             TraceEvent::Node(event) => event.name(),
@@ -33,7 +33,7 @@ pub enum WorldEvent {
     /// The action at this index of the schedule was carried out at the fact's node.
     Action(u32),
     /// The action at this index of the schedule could not be carried out: its node was up already,
-    /// or down, or there is no such thing.
+    /// or down, or its target doesn't exist.
     ActionIgnored(u32),
     /// The action at this index of the schedule is a start, and the process is still stopping: it
     /// starts again as soon as it has stopped, unless another stop, a crash or a power loss comes
@@ -51,7 +51,7 @@ pub enum WorldEvent {
 }
 
 impl WorldEvent {
-    /// A stable word for programs. It doesn't change if the variant is renamed.
+    /// A stable name for programs. It doesn't change if the variant is renamed.
     pub fn name(&self) -> &'static str {
         match self {
             WorldEvent::Action(_) => "action",

@@ -84,7 +84,7 @@ mod tests {
     }
 
     proptest! {
-        /// Against sets of single numbers.
+        /// Compares with sets of single numbers.
         #[test]
         fn runs_are_sets(a in some_runs(), b in some_runs()) {
             let (plain_a, plain_b) = (set(&a), set(&b));

@@ -1,5 +1,5 @@
-//! Every message of a stretch of time, with when it was sent and what became of it. Nothing of this
-//! is kept in a run: the stretch is run again from the snapshot before it.
+//! Every message in an interval, with when it was sent and what became of it. Nothing of this is
+//! kept in a run: the interval is replayed from the snapshot before it.
 
 use crate::replay::travel::staged;
 use crate::run::Run;
@@ -14,7 +14,7 @@ use highwater_protocol::{FactId, NodeId, Order, Time};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Mail {
     pub sent: Time,
-    /// The fact because of which it was sent; [`FactId::NONE`] if it was a timer's doing.
+    /// The fact that caused it; [`FactId::NONE`] if a timer did.
     pub cause: FactId,
     pub envelope: Envelope,
     /// Since when it waited at a link that was cut; since it was sent, if that was long before the
@@ -28,9 +28,9 @@ pub struct Mail {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MailFate {
-    /// The receiver took it, and the first thing it told, if it told any, was this fact.
+    /// The receiver handled it. The fact is the first one that this step emitted, if any.
     Taken(Time, Option<FactId>),
-    /// Nobody will ever take it: the process, or the connection, was gone.
+    /// It was dropped: the process, or the connection, was gone.
     Lost(Time),
     UnderWay,
 }
@@ -54,12 +54,12 @@ pub enum Node {
     Producer(u16),
     /// A consumer, by its index in the schedule.
     Consumer(u16),
-    /// The one that carries out the script's administration.
+    /// The client that sends the script's admin requests.
     Admin,
 }
 
 impl Run {
-    /// Every node with who it is: the controller, the brokers, the producers, the consumers, the
+    /// Every node with its role: the controller, the brokers, the producers, the consumers, the
     /// administrator, the other controllers, each in the order of the schedule.
     pub fn nodes(&self) -> Vec<(NodeId, Node)> {
         let layout = &self.layout;

@@ -1,8 +1,8 @@
-//! Facts that were not kept, looked up by running a short stretch again.
+//! Looks up facts that were not kept, by replaying a short interval.
 //!
 //! A run keeps the facts that are not routine, each with the number of the fact that caused it,
-//! which may be routine. So that no chain of causes ever breaks, and recording costs nothing for
-//! it, the stretch from the snapshot before a missing fact is run again with every fact read.
+//! which may be routine. A missing fact is found by a replay from the snapshot before it. So chains
+//! of causes are always complete, at no cost during recording.
 
 use crate::recording::trace::{Fact, TraceEvent};
 use crate::replay::travel::staged;
@@ -15,7 +15,7 @@ use std::collections::VecDeque;
 /// Blocks of consecutive facts that were replayed, the oldest first.
 pub(crate) type Blocks = VecDeque<Vec<(FactId, Fact)>>;
 
-/// A block takes about as long to replay as the way from a snapshot to its start.
+/// Replaying a block takes about as long as reaching its start from a snapshot.
 const BLOCK_FACTS: u32 = 8_192;
 /// Together they take some 15 MB.
 const BLOCKS_MAX: usize = 32;
@@ -29,9 +29,9 @@ impl Run {
         self.kept(id).or_else(|| self.facts_from_to(id, id).last().map(|(_, fact)| *fact))
     }
 
-    /// The chain of causes from the fact of this number backwards, that fact first: at most
-    /// `limit` facts. It ends where something happened by itself: an action of the schedule, a
-    /// timer, what a producer sends at its own pace.
+    /// The chain of causes from the fact of this number backwards, that fact first: at most `limit`
+    /// facts. It ends where something happened by itself: an action of the schedule, a timer, a
+    /// record that a producer sends at its own rate.
     pub fn causes(&self, id: FactId, limit: usize) -> Vec<(FactId, Fact)> {
         let mut chain = Vec::new();
         let mut next = id;
@@ -128,7 +128,7 @@ impl Run {
         let (time, node) = (world.now, self.layout.node(process));
         for (id, (cause, event)) in (first..).map(FactId).zip(events) {
             let event = match *event {
-                // Whose number the recorder has given.
+                // The recorder has assigned its number.
                 Event::PartitionChanged { .. } => {
                     self.kept(id).map_or(TraceEvent::Node(*event), |fact| fact.event)
                 }

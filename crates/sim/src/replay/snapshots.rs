@@ -4,12 +4,12 @@ use crate::world::World;
 use core::ops::RangeInclusive;
 use highwater_protocol::{FactId, Time};
 
-/// A world now and then. Cloning a world is cheap because logs are runs of batches.
+/// Periodic copies of the world. Cloning a world is cheap because logs are runs of batches.
 #[derive(Clone, Debug)]
 pub(crate) struct Snapshots {
     /// At least this many turns lie between two snapshots.
     interval: u64,
-    /// Ascending by turns; the first is the stage as it was set.
+    /// Ascending by turns; the first is the initial state.
     taken: Vec<Snapshot>,
 }
 
@@ -25,8 +25,8 @@ struct Snapshot {
 const INTERVAL_FIRST: RangeInclusive<u64> = 2_048..=8_192;
 /// Within that range, the interval is the size of the world divided by this.
 const BYTES_PER_TURN: u64 = 32;
-/// As many as this before every other one is dropped. After four million turns, a replay then takes
-/// a few milliseconds, in wasm too.
+/// At this many snapshots, every other one is dropped. After four million turns, a replay then
+/// takes a few milliseconds, in wasm too.
 const COUNT_MAX: usize = 256;
 /// All snapshots together take at most this many bytes, unless only `COUNT_LEAST` are left.
 const BYTES_MAX: u64 = 150_000_000;

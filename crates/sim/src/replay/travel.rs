@@ -15,12 +15,12 @@ pub struct Moment {
     /// Its number; those before and after it are one less and one more.
     pub id: FactId,
     pub fact: Fact,
-    /// The cluster after the turn that the fact is of. Facts of one turn share it: a step is not
+    /// The cluster after the turn that emitted the fact. Facts of one turn share it: a step is not
     /// divided.
     pub view: ClusterView,
 }
 
-// Going back leaves the world where it came to in `visited`, for the next way to begin at.
+// A replay leaves its final world in `visited`, so that the next one can start there.
 impl Run {
     /// The cluster at `time` (at most [`Run::now`]), after everything that happened at that very
     /// instant. Replays from the snapshot before it.
@@ -53,9 +53,9 @@ impl Run {
         false
     }
 
-    /// The number that the first fact after `time` has, which is how many there are until then;
-    /// `None` after where the run has come. [`Run::moment`] at it is the next fact, at one less
-    /// the previous one.
+    /// The id of the first fact after `time`, which equals the number of facts until then; `None`
+    /// if the run hasn't reached `time`. [`Run::moment`] at it is the next fact, at one less the
+    /// previous one.
     pub fn facts_until(&self, time: Time) -> Option<u32> {
         (time <= self.now()).then(|| self.at(time, |world| world.outbox.next_fact().0))
     }
@@ -71,7 +71,7 @@ impl Run {
         let mut facts = Vec::new();
         let has_passed = |world: &World| world.outbox.next_fact() > id;
         self.read_until(&mut world, self.now(), has_passed, id, &mut facts);
-        // What the stage tells is before the first turn.
+        // The facts of the initial state come before the first turn.
         let fact = find(&facts, id).or_else(|| self.fact(id))?;
         let view = world.view(&self.layout);
         self.visited.replace(Some(world));
@@ -83,7 +83,8 @@ impl Run {
         time == self.now() && self.world.next_time() > time
     }
 
-    /// Looks at the world after everything that happened until `time`, where the run has come.
+    /// Looks at the world after everything that happened until `time`, which the run must have
+    /// reached.
     fn at<T>(&self, time: Time, look: impl FnOnce(&World) -> T) -> T {
         if self.is_here(time) {
             return look(&self.world);
@@ -107,8 +108,8 @@ impl Run {
         self.nearest(snapshot, |visited| visited.outbox.next_fact() <= id)
     }
 
-    /// The world that was visited last, if it fits and nothing is nearer: so steps forward go on
-    /// from there.
+    /// The world that was visited last, if it fits and no snapshot is nearer. Stepping forwards
+    /// continues from there.
     fn nearest(&self, snapshot: Option<&World>, fits: impl Fn(&World) -> bool) -> World {
         let visited = self.visited.take().filter(fits);
         let since = snapshot.map_or(Time::ZERO, |snapshot| snapshot.now);
@@ -119,7 +120,7 @@ impl Run {
         }
     }
 
-    /// Runs `world` on to `end`, and nobody reads.
+    /// Advances `world` to `end` without recording.
     fn pass(&self, world: &mut World, end: Time) {
         while self.pass_turn(world, end) {}
     }
@@ -137,7 +138,7 @@ impl Run {
     }
 }
 
-/// The world before the first turn, read by nobody.
+/// The world before the first turn, with its initial events discarded.
 pub(crate) fn staged(layout: &Layout) -> World {
     let mut world = stage::set(layout);
     world.settle(layout, layout.first_controller());

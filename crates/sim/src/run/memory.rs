@@ -31,8 +31,8 @@ const NODE: u64 = 2_000;
 const PAIR: u64 = 20;
 
 impl World {
-    /// Bytes that a copy takes once the world runs on: what changes all the time. Copies share the
-    /// rest, above all logs and metadata.
+    /// The bytes that a snapshot takes once the run continues: the state that changes all the time.
+    /// Copies share the rest, above all logs and metadata.
     pub(crate) fn bytes(&self) -> u64 {
         let nodes = self.processes.len() as u64;
         self.outbox.messages.len() as u64 * MESSAGE

@@ -14,7 +14,7 @@ use highwater_protocol::{Micros, NodeId, Period};
 pub enum Action {
     /// Kill the process; the page cache survives, peers see their connections closed (SIGKILL).
     Crash(NodeId),
-    /// The machine loses power: unflushed data may go, peers see nothing.
+    /// The host loses power: unflushed data may be lost, and peers aren't notified.
     PowerLoss(NodeId),
     /// One log of a broker that is down loses everything from an offset on, as after a power loss;
     /// other logs lose nothing (R8.2).
@@ -37,16 +37,16 @@ pub enum Action {
         after: Vec<NodeId>,
         wait: RollWait,
     },
-    /// Stop the process in its tracks: a long garbage collection (SIGSTOP).
+    /// Freeze the process, as in a long garbage collection (SIGSTOP).
     Pause(NodeId),
-    /// Let it go on (SIGCONT).
+    /// Let a paused process continue (SIGCONT).
     Resume(NodeId),
     /// Replace the disks of a broker that is down by empty ones.
     Wipe(NodeId),
     /// The disk of one log directory fails: every write to it does (R8.10).
     FailLogDir {
         node: NodeId,
-        /// Its place in `log.dirs`; that after the last is the metadata log's own directory.
+        /// Its index in `log.dirs`. One past the last is the metadata log's own directory.
         dir: u8,
     },
     /// Replace the disk of one log directory by an empty one: one that has failed, or any if the
@@ -61,7 +61,7 @@ pub enum Action {
     /// Messages on these connections wait until they are healed; others between the same ends,
     /// opened by the other one, do not.
     CutConnections(ConnectionsSpec),
-    /// What is said on these connections arrives again.
+    /// Messages on these connections arrive again.
     HealConnections(ConnectionsSpec),
     /// Another latency for the link from now on.
     Slow(LinkSpec, Micros),
@@ -97,7 +97,7 @@ pub enum Action {
         partition: Option<u16>,
         count: u32,
     },
-    /// Change a producer's pace; see [`Action::set_rate`].
+    /// Change a producer's rate; see [`Action::set_rate`].
     SetRate { producer: u16, interval: Option<Micros>, fraction: u32 },
     /// Let a consumer read, or stop it.
     SetConsuming { consumer: u16, on: bool },

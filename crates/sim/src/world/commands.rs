@@ -51,7 +51,7 @@ impl World {
         }
     }
 
-    /// How many records a producer still has to send by its own pace.
+    /// How many records a producer still has to send at its own rate.
     fn records_left(&self, layout: &Layout, producer: usize) -> u64 {
         let count = layout.schedule.producers[producer].count;
         match self.processes[layout.producer(producer)].producer() {

@@ -1,8 +1,8 @@
-//! TCP connections as the two kernels see them: which half is open, and what a segment that
-//! arrives at a half brings about.
+//! TCP connections as the two kernels see them: which half is open, and what happens when a segment
+//! arrives.
 //!
-//! The state machines name a connection by [`Connection`], and no name comes twice; each has a
-//! record here until nothing of it is left.
+//! The state machines identify a connection by a unique [`Connection`]. Each has a record here
+//! until both halves are closed and nothing is in flight.
 
 use highwater_protocol::Time;
 use highwater_protocol::hint::likely;
@@ -39,7 +39,7 @@ enum Half {
     /// Held by this incarnation of the process.
     Open(u32),
     Closed,
-    /// The machine lost its power: the end is gone, and nobody has told the other.
+    /// The host lost power: this end is gone, and the other end wasn't notified.
     Lost,
 }
 
@@ -63,7 +63,7 @@ pub(crate) enum Arrival {
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     pub(crate) name: Connection,
-    /// The two machines, each by the direction in which it receives.
+    /// The two processes, indexed by the direction in which each receives.
     processes: [u16; 2],
     /// Their halves of the connection, likewise.
     halves: [Half; 2],
@@ -114,8 +114,8 @@ impl Connections {
         self.pair(client, server).find(|index| held(self.get(*index)))
     }
 
-    /// Opens a connection. What it carries is heard of after what earlier ones of this channel
-    /// carried.
+    /// Opens a connection. Its messages arrive after those of earlier connections on the same
+    /// channel.
     #[cold]
     pub(crate) fn open(
         &mut self,
@@ -177,7 +177,7 @@ impl Connections {
         }
     }
 
-    /// What the news that the other half is closed brings about when it arrives.
+    /// Handles the arrival of a notification that the other half is closed.
     pub(crate) fn close_arrives(
         &mut self,
         index: ConnectionIndex,
@@ -210,8 +210,8 @@ impl Connections {
         record.is_heard(direction)
     }
 
-    /// Ends the connections of a process. If the machine is still running, its kernel closes them;
-    /// returns the connections and directions in which to notify the other end.
+    /// Ends the connections of a process. If its host has power, its kernel closes them; returns
+    /// the connections and directions in which to notify the other end.
     pub(crate) fn process_died(
         &mut self,
         process: usize,
@@ -300,13 +300,13 @@ impl Record {
         *floor
     }
 
-    /// Whether the half at which something arrives is open for this incarnation: as good as
-    /// always, so that nothing else need be asked.
+    /// Whether the receiving half is open for this incarnation. It almost always is, and then no
+    /// other check is needed.
     pub(crate) fn is_open(&self, direction: Direction, incarnation: u32) -> bool {
         self.halves[direction as usize] == Half::Open(incarnation)
     }
 
-    /// The machines of who sends in this direction and who receives.
+    /// The sending and the receiving process in this direction.
     pub(crate) fn ends(&self, direction: Direction) -> (usize, usize) {
         let process = |direction: Direction| usize::from(self.processes[direction as usize]);
         (process(direction.back()), process(direction))

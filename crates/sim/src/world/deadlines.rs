@@ -1,29 +1,29 @@
-//! The timers of all nodes: one deadline a node, the earliest always at hand.
+//! The timers of all nodes: one deadline per node, with fast access to the earliest.
 
 use highwater_protocol::Time;
 use highwater_protocol::hint::unlikely;
 
-/// A time and its machine. Among equal times the lower machine comes first.
+/// A time and its process. At equal times the lower process index comes first.
 type Deadline = (Time, u16);
 
 /// The nodes' next timeouts. A deadline that moves is overwritten, so that there is never a stale
 /// one.
 #[derive(Clone, Debug)]
 pub(crate) struct Deadlines {
-    /// By machine.
+    /// By process.
     times: Vec<Time>,
     /// It isn't in the tree: a busy producer's deadline moves all the time, and stays the earliest.
     earliest: Deadline,
-    /// A winner tree of the others. Invariant: `tree[i]` is the winner of `tree[2 i]` and
-    /// `tree[2 i + 1]`; the leaves are the second half, by machine; `tree[0]` is not used.
+    /// A winner tree of the others. Invariant: `tree[i]` is the winner of `tree[2 i]` and `tree[2 i
+    /// + 1]`; the leaves are the second half, by process; `tree[0]` is not used.
     tree: Vec<Deadline>,
 }
 
-/// In the tree, in place of the earliest deadline and of machines that don't exist.
+/// In the tree, in place of the earliest deadline and of processes that don't exist.
 const ABSENT: Deadline = (Time::NEVER, u16::MAX);
 
 impl Deadlines {
-    /// For this number of machines, none of them with a deadline.
+    /// For this number of processes, none of them with a deadline.
     pub(crate) fn new(processes: usize) -> Deadlines {
         let (times, earliest) = (vec![Time::NEVER; processes], (Time::NEVER, 0));
         let tree = vec![ABSENT; 2 * processes.next_power_of_two()];
@@ -83,7 +83,7 @@ mod tests {
     }
 
     proptest! {
-        /// Against the plain way: scan all deadlines.
+        /// Compares with a scan of all deadlines.
         #[test]
         fn the_earliest_wins_and_the_lower_place_among_equals(
             processes in 1..20_usize,

@@ -225,7 +225,7 @@ impl World {
         }
     }
 
-    /// One log of a machine that is down has lost its end.
+    /// Removes the tail of one log of a broker that is down.
     fn lose_tail(
         &mut self,
         layout: &Layout,
@@ -274,7 +274,7 @@ impl World {
         self.hand(at, first_move, cause, Content::Start { incarnation });
     }
 
-    /// The process that was started a while ago is ready for its first move.
+    /// Prepares a process for its first step, by loading its state from disk.
     pub(crate) fn wake(&mut self, layout: &Layout, at: usize) {
         let (process, disk) = (&mut self.processes[at], &mut self.hosts[layout.host(at).0].disk);
         // The disk has nothing for a process's first start: its node exists already.
@@ -343,7 +343,7 @@ fn starting(layout: &Layout, spec: &BrokerSpec, disk: Storage, incarnation: u32)
     introduce(layout, broker, None, None)
 }
 
-/// The machine where an action takes effect, if there is such a machine.
+/// The process at which an action is recorded; `None` if its target doesn't exist.
 fn process_of(layout: &Layout, action: &Action) -> Option<usize> {
     use ActionTarget::*;
     match action.target() {
@@ -356,7 +356,7 @@ fn process_of(layout: &Layout, action: &Action) -> Option<usize> {
     }
 }
 
-/// The first of those that send on a link, if anybody is at both of its ends.
+/// The first process that sends on a link, if both of its ends exist.
 fn sender(layout: &Layout, link: &LinkSpec) -> Option<usize> {
     let (from, to) = (layout.processes_at(link.from), layout.processes_at(link.to));
     if from.is_empty() { None } else { to.first().and(from.first()).copied() }

@@ -9,8 +9,8 @@ use highwater_protocol::broker::{METADATA_DIRECTORY, ReplicaView};
 use highwater_protocol::metadata::Directories;
 use highwater_protocol::{FactId, NodeId, PartitionId};
 
-/// The identity of a log directory: of the one at place `dir`, another one each time a disk of its
-/// broker is replaced.
+/// The id of the log directory at index `dir`. It differs each time a disk of the broker is
+/// replaced.
 fn directory(broker: NodeId, dir: u8, wipes: u32) -> u32 {
     u32::from(broker.0) << 16 | u32::from(dir) << 12 | (wipes + 1) & 0xfff
 }
@@ -19,14 +19,14 @@ pub(crate) fn directories(spec: &BrokerSpec, wipes: u32) -> Directories {
     (0..spec.config.log_dirs).map(|dir| directory(spec.id, dir, wipes)).collect()
 }
 
-/// The identities of all its directories, that for the metadata log alone included.
+/// The ids of all of a broker's directories, including a separate one for the metadata log.
 pub(crate) fn all_directories(spec: &BrokerSpec, wipes: u32) -> impl Iterator<Item = u32> {
     let own = spec.config.metadata_log_dir == spec.config.log_dirs;
     let logs: Vec<u32> = directories(spec, wipes).iter().collect();
     logs.into_iter().chain(own.then_some(METADATA_DIRECTORY))
 }
 
-/// The place in `log.dirs` of a directory of this identity.
+/// The index in `log.dirs` of the directory with this id.
 pub fn log_dir_of(directory: u32) -> u8 {
     (directory >> 12 & 0xf) as u8
 }
@@ -72,8 +72,8 @@ impl World {
         }
     }
 
-    /// A process has ended that `held` these replicas: what it had only in memory of failed disks
-    /// is gone with it.
+    /// Drops the replicas on failed disks after their process has ended. It `held` them only in
+    /// memory.
     pub(crate) fn drop_failed(
         &mut self,
         layout: &Layout,

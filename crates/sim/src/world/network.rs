@@ -1,4 +1,4 @@
-//! Directed links between machines: latency, jitter, bandwidth, cuts.
+//! Directed links between hosts: latency, jitter, bandwidth, cuts.
 
 use crate::schedule::{Environment, LinkSettings};
 use crate::world::connections::Direction;
@@ -8,7 +8,7 @@ use highwater_protocol::{Micros, Time};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Bytes of a message beside its records: headers of Kafka, TCP and IP, roughly.
+/// Bytes of a message besides its records: headers of Kafka, TCP and IP, roughly.
 const OVERHEAD_BYTES: u64 = 100;
 
 /// Nothing arrives at the very instant at which it was sent.
@@ -19,7 +19,7 @@ const USUAL: Range<u64> = 1..1 << 30;
 
 pub type LinkIndex = u32;
 
-/// One direction between two machines.
+/// One direction between two hosts.
 #[derive(Clone, Debug)]
 struct Link {
     latency: Micros,
@@ -40,7 +40,7 @@ struct Line {
 }
 
 impl Line {
-    /// Puts a message on a link of limited bandwidth; when its last byte has left.
+    /// Puts a message on a link of limited bandwidth, and returns when its last byte leaves.
     #[cold]
     fn put(&mut self, now: Time, bandwidth: u64, payload: u64) -> Time {
         let bytes = u128::from(payload + OVERHEAD_BYTES);
@@ -57,14 +57,13 @@ pub struct Network {
     links: Rc<[Link]>,
     /// In the same order.
     lines: Vec<Line>,
-    /// Whether any link is cut; as a rule none is.
+    /// Whether any link is cut. Usually none is.
     has_cuts: bool,
 }
 
 impl Network {
-    /// Links between all machines, as the environment defines them. `stream` gives each link its
-    /// own random stream, so that adding or removing a node doesn't change the jitter of the
-    /// others.
+    /// Links between all hosts, as the environment defines them. `stream` gives each link its own
+    /// random stream, so that adding or removing a node doesn't change the jitter of the others.
     pub fn new(
         hosts: usize,
         environment: &Environment,
@@ -87,7 +86,7 @@ impl Network {
         Network { hosts, links, lines, has_cuts: false }
     }
 
-    /// Lets this link differ from the others for good.
+    /// Overrides a link's settings for the whole run.
     pub fn set(&mut self, from: usize, to: usize, settings: &LinkSettings) {
         let link = self.link_mut(from, to);
         link.usual_latency = settings.latency.unwrap_or(link.usual_latency);
@@ -100,8 +99,8 @@ impl Network {
         (from * self.hosts + to) as LinkIndex
     }
 
-    /// When something sent at `now` arrives, if the link is not cut by then. `payload` is asked
-    /// for only where the bandwidth is limited.
+    /// When something sent at `now` arrives, if the link is not cut by then. `payload` is only
+    /// called if the bandwidth is limited.
     #[inline(always)] // once for messages
     pub fn arrival(&mut self, link: LinkIndex, now: Time, payload: impl FnOnce() -> u64) -> Time {
         let (link, line) = (&self.links[link as usize], &mut self.lines[link as usize]);
@@ -125,7 +124,7 @@ impl Network {
         (sent + delay).min(Time(Time::NEVER.0 - 1))
     }
 
-    /// Whether what travels this way on connections over this link waits.
+    /// Whether this link holds back messages that travel in this direction of their connection.
     pub fn is_cut(&self, link: LinkIndex, direction: Direction) -> bool {
         unlikely(self.has_cuts) && self.links[link as usize].cut[direction as usize]
     }
@@ -134,7 +133,8 @@ impl Network {
         self.set_cuts(from, to, [true; 2]);
     }
 
-    /// Lets what travels this way on connections over this link wait, or lets it go.
+    /// Holds back or releases messages on this link that travel in this direction of their
+    /// connection.
     pub fn set_cut(&mut self, from: usize, to: usize, direction: Direction, cut: bool) {
         let mut cuts = self.links[self.link(from, to) as usize].cut;
         cuts[direction as usize] = cut;

@@ -1,8 +1,8 @@
-//! What is due when: small keys in order of time; the items themselves lie in slabs.
+//! The event queue: small keys in order of time. The items themselves are stored in slabs.
 //!
-//! A cluster holds tens of things on their way, and what is sent now mostly arrives after what was
-//! sent before. So the earliest few are kept as a sorted ring, filled from the back, and only what
-//! does not fit goes to a heap. Timers are not in here (see [`crate::world::deadlines`]), so nothing in
+//! A cluster has tens of items in transit, and what is sent now mostly arrives after what was sent
+//! before. So the earliest few are kept as a sorted ring, filled from the back, and only what does
+//! not fit goes to a heap. Timers are not in here (see [`crate::world::deadlines`]), so nothing in
 //! the queue is ever stale.
 
 use crate::world::connections::{ConnectionIndex, Direction, NO_CONNECTION};
@@ -16,7 +16,7 @@ use std::collections::BinaryHeap;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Entry {
     pub(crate) time: Time,
-    /// In which order items were sent; no two are alike.
+    /// The order in which items were sent; unique.
     pub(crate) sequence: u64,
     pub(crate) payload: Payload,
     pub(crate) route: Route,
@@ -48,7 +48,7 @@ pub(crate) struct Queue {
     /// The earliest entries: `len` of them, ascending, from `head` on and around the end.
     ///
     /// Invariant: none is later than anything in `rest`; not empty unless `rest` is empty too.
-    /// The other places have the time [`Time::NEVER`].
+    /// Unused slots have the time [`Time::NEVER`].
     ring: [Entry; RING],
     head: usize,
     len: usize,
@@ -69,13 +69,13 @@ impl Default for Queue {
 }
 
 impl Queue {
-    /// The place in the order of sending for the next item.
+    /// The sequence number for the next item.
     pub(crate) fn next_sequence(&mut self) -> u64 {
         self.sequence += 1;
         self.sequence
     }
 
-    /// Queues an item that has its place in the order of sending.
+    /// Queues an item that already has its sequence number.
     #[inline(always)]
     pub(crate) fn push(&mut self, entry: Entry) {
         debug_assert!(entry.sequence <= self.sequence, "the sequence is this queue's own");
@@ -139,7 +139,7 @@ impl Queue {
         self.len + self.rest.len()
     }
 
-    /// All entries, in no order that means anything.
+    /// All entries, in arbitrary order.
     pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
         (0..self.len).map(|i| &self.ring[self.at(i)]).chain(self.rest.iter())
     }
@@ -233,7 +233,7 @@ mod tests {
     }
 
     proptest! {
-        /// Against the standard heap alone, small and large.
+        /// Compares with the standard heap, for short and long queues.
         #[test]
         fn the_queue_is_a_heap(
             steps in prop::collection::vec((any::<bool>(), 0..50_u64), 0..400),

@@ -1,4 +1,4 @@
-//! Random numbers: one stream per purpose, so that what one part draws moves no other part.
+//! Random numbers: one stream per purpose, so that one part's draws don't affect another's.
 
 use core::hint::cold_path;
 use highwater_protocol::random::{GAMMA, SplitMix64, mix};
@@ -12,11 +12,11 @@ pub enum Purpose {
     Client = 3,
     /// Where the controller places replicas (R6.50).
     Placement = 4,
-    /// How much of its unflushed data a machine loses with the power (R8.2).
+    /// How much unflushed data a host loses in a power loss (R8.2).
     PowerLoss = 5,
-    /// When a server of another scheme stands for election (see the crate `compare`).
+    /// When a server of another scheme starts an election (see the crate `compare`).
     Election = 6,
-    /// When a voter of the controllers' quorum stands for election (R6.61).
+    /// When a voter of the controllers' quorum starts an election (R6.61).
     Quorum = 7,
 }
 
@@ -34,7 +34,7 @@ impl Rng {
         self.0.next_u64()
     }
 
-    /// A number below `limit`, which is not 0. Uneven by at most one part in 2^32.
+    /// A number below `limit`, which is not 0. The bias is at most one part in 2^32.
     pub fn below(&mut self, limit: u64) -> u64 {
         debug_assert!(limit > 0, "no number is below 0");
         let drawn = self.draw();

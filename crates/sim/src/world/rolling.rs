@@ -7,11 +7,11 @@ use crate::world::process::Phase;
 use highwater_protocol::hint::unlikely;
 use highwater_protocol::{Event, FactId, Micros, NodeId, Order, Time};
 
-/// How often whoever restarts the brokers looks whether the last one is in sync.
+/// How often the operator checks whether the last restarted broker is in sync.
 const LOOK: Micros = Micros::from_secs(1);
 
 impl World {
-    /// Restarts a process: it stops in good order, and starts again once it has.
+    /// Restarts a process: it shuts down cleanly, and then starts again.
     pub(crate) fn restart(&mut self, layout: &Layout, at: usize, cause: FactId) {
         if self.processes[at].is_up() && self.processes[at].phase != Phase::Stopping {
             self.stop(layout, at, cause);
@@ -19,8 +19,8 @@ impl World {
         self.start(layout, at, cause);
     }
 
-    /// Whether the step that a node has made can let a rolling restart go on: a partition has
-    /// changed, or a process has started or ended.
+    /// Whether the last step may let a rolling restart continue: a partition has changed, or a
+    /// process has started or ended.
     pub(crate) fn may_roll_on(&self) -> bool {
         let outbox = &self.outbox;
         let starts = |(_, event): &(FactId, Event)| *event == Event::BrokerRunning;

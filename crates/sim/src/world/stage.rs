@@ -1,5 +1,5 @@
-//! The stage before the run: every broker registered, unfenced and running, every topic there,
-//! every replica in sync and empty, clients about to start.
+//! The initial state of a run. Every broker is registered, unfenced and running, every topic
+//! exists, every replica is in sync and empty, and the clients are about to start.
 
 use crate::schedule::BrokerSpec;
 use crate::world::host::HostId;
@@ -20,7 +20,8 @@ use highwater_protocol::zookeeper::ZooKeeper;
 use highwater_protocol::{Command, FactId, Node, NodeId, Outbox, PartitionId, Time};
 use std::rc::Rc;
 
-/// Sets the stage. The controller's first events stay in the outbox, as a step of its machine.
+/// Builds the initial world. The first controller's events stay in the outbox, as if it had just
+/// been stepped.
 pub(crate) fn set(layout: &Layout) -> World {
     let mut outbox = Outbox::default();
     let processes = processes(layout, &mut outbox);
@@ -225,7 +226,7 @@ fn client_seed(layout: &Layout, process: usize) -> u64 {
     Rng::stream(layout.schedule.seed, Purpose::Client, node).draw()
 }
 
-/// Servers make their first move at once, clients when the schedule says so.
+/// Servers and the admin client start at once, producers and consumers when the schedule says so.
 fn start_nodes(layout: &Layout, world: &mut World) {
     let mut start = |process: usize, at: Time| {
         world.hand(process, at, FactId::NONE, Content::Start { incarnation: 0 });

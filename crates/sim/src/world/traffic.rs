@@ -1,4 +1,4 @@
-//! Messages on their way: from an outbox onto a link, and from a link to a process.
+//! Messages in transit: from an outbox onto a link, and from a link to a process.
 
 use crate::world::connections::{Arrival, ConnectionIndex, Direction, Receiver};
 use crate::world::layout::Layout;
@@ -10,8 +10,8 @@ use highwater_protocol::slab::Slot;
 use highwater_protocol::{Command, FactId, Input, Time};
 
 impl World {
-    /// Sends a message of the node at `machine`, and opens the connection if necessary. The message
-    /// keeps its place in the outbox.
+    /// Sends a message from `process`, and opens the connection if necessary. The message stays in
+    /// its slot of the outbox.
     #[inline(always)]
     pub(crate) fn send(&mut self, layout: &Layout, process: usize, slot: Slot) {
         let World { outbox, connections, processes, .. } = self;
@@ -29,7 +29,7 @@ impl World {
         });
         match way {
             Some((index, direction)) => self.dispatch(index, direction, Payload::Message(slot)),
-            // What is said on a connection that is closed goes nowhere.
+            // A message on a closed connection is dropped.
             None => drop(self.outbox.messages.remove(slot)),
         }
     }
@@ -51,7 +51,7 @@ impl World {
         }
     }
 
-    /// Sends the news on its way that one half of a connection is closed.
+    /// Notifies the other end that one half of a connection is closed.
     pub(crate) fn dispatch_close(
         &mut self,
         index: ConnectionIndex,
@@ -62,7 +62,7 @@ impl World {
         self.dispatch(index, direction, Payload::Delivery(delivery));
     }
 
-    /// Sends something on its way along a connection.
+    /// Sends a message or a close notification along a connection.
     #[inline(always)] // once for messages, which is what a run is made of
     fn dispatch(&mut self, index: ConnectionIndex, direction: Direction, payload: Payload) {
         let (from, to) = self.connections.get(index).ends(direction);
@@ -101,7 +101,7 @@ impl World {
         }
     }
 
-    /// What waited at links that are cut no more sets off, in the order of sending.
+    /// Releases what was held back at links that are now healed, in the order of sending.
     pub(crate) fn release_held(&mut self) {
         for entry in std::mem::take(&mut self.held) {
             let Some((index, direction)) = entry.route.connection() else {
@@ -167,7 +167,7 @@ impl World {
         }
     }
 
-    /// The news arrives that the other half of a connection is closed.
+    /// Handles the notification that the other half of a connection is closed.
     #[cold]
     fn arrive_closed(
         &mut self,
@@ -237,12 +237,12 @@ impl World {
                 self.wake(layout, at);
                 self.step(at, cause, &Input::Start)
             }
-            // The process that it was meant for is gone, and another one there.
+            // It was meant for an earlier incarnation of the process.
             Content::Command(Command::Shutdown) if process.phase != Phase::Stopping => Turn::Quiet,
             Content::Command(command) if process.node.is_some() => {
                 self.step(at, cause, &Input::Command(command))
             }
-            // Asked to stop before its first move, a process ends at once.
+            // A process that is asked to stop before its first step ends at once.
             Content::Command(Command::Shutdown) => {
                 self.exit(layout, at, cause);
                 Turn::Quiet
@@ -253,7 +253,7 @@ impl World {
     }
 }
 
-/// Client and server of a connection, and the direction in which `machine` sends on it.
+/// Client and server of a connection, and the direction in which `process` sends on it.
 fn ends(layout: &Layout, process: usize, name: &Connection) -> Option<((usize, usize), Direction)> {
     let ends = (layout.process(name.client)?, layout.process(name.server)?);
     debug_assert!(ends.0 == process || ends.1 == process, "a node uses connections of its own");

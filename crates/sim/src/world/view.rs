@@ -21,9 +21,9 @@ pub struct ClusterView {
     pub metadata: MetadataImage,
     /// Whether the controller runs, or one of several is active; with ZooKeeper, whether that runs.
     pub controller: Process,
-    /// Every controller, where the voters of their quorum are there, in the order of the schedule.
+    /// Every voter of the controllers' quorum, if the schedule has voters, in its order.
     pub voters: Vec<ControllerView>,
-    /// Who controls and which sessions are open, in ZooKeeper mode.
+    /// Which broker is the controller and which sessions are open, in ZooKeeper mode.
     pub zookeeper: Option<ZooKeeperView>,
     pub brokers: Vec<BrokerView>,
     /// Next offset to read of each consumer, in the order of the schedule.
@@ -44,10 +44,11 @@ pub struct ControllerView {
 pub struct ZooKeeperView {
     pub controller: Option<NodeId>,
     pub controller_epoch: i32,
-    /// Brokers that act as the controller, and in which epoch: more than one, while one of them has
-    /// not heard yet that it is none any more.
+    /// Brokers that act as the controller, and in which epoch: more than one while a deposed
+    /// controller hasn't noticed yet.
     pub controlling: Vec<(NodeId, i32)>,
-    /// The open sessions, by broker; two of one, while an earlier process's has not expired.
+    /// The open sessions, by broker; a broker has two until the session of its previous process
+    /// expires.
     pub sessions: Vec<SessionView>,
 }
 
@@ -59,7 +60,7 @@ pub struct SessionView {
     pub last_contact: Time,
     /// Without a request for this long, it expires at the next tick.
     pub timeout: Micros,
-    /// Whether `/brokers/ids/N` is its.
+    /// Whether it owns `/brokers/ids/N`.
     pub owns_broker: bool,
 }
 
@@ -73,7 +74,7 @@ pub struct BrokerView {
     pub replicas: Vec<ReplicaView>,
     /// Replicas that the process cannot reach since their disk failed, by partition id.
     pub offline: Vec<PartitionId>,
-    /// Its log directories by their places, where the schedule names them.
+    /// Its log directories by index, if the schedule names them.
     pub log_dirs: Vec<LogDirView>,
 }
 
@@ -93,7 +94,7 @@ pub struct MessageView {
     pub sent: Time,
     /// When it arrives; [`Time::NEVER`] while its link is cut.
     pub arrives: Time,
-    /// Up to which offset it takes records of which partitions to a broker or consumer.
+    /// For a fetch response, the end offset of its records in each partition.
     pub records: Vec<(PartitionId, Offset)>,
 }
 

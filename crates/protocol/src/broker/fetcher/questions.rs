@@ -1,4 +1,4 @@
-//! What a leader answers to a follower that must know where to go on (R3.18, R3.20).
+//! The leader's responses to a follower that asks where to continue (R3.18, R3.20).
 
 use super::{Question, cut};
 use crate::broker::Broker;

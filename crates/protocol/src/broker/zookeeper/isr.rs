@@ -30,7 +30,7 @@ pub(super) struct IsrWrites {
 }
 
 impl IsrWrites {
-    /// When the next look is due, if there is something to tell.
+    /// When the next check is due, if there are changes to report.
     pub(super) fn notify_at(&self) -> Time {
         if self.changed.is_empty() {
             return Time::NEVER;

@@ -14,8 +14,8 @@ pub(super) fn at_start(schedule: &Schedule) -> Vec<(Time, Option<NodeId>, i32)> 
 }
 
 impl Historian {
-    /// Takes note of an election among the controllers, or of its end. One that is cut off may not
-    /// know of a newer epoch: what it does in its own doesn't count.
+    /// Records an election among the controllers, or of its end. One that is cut off may not know
+    /// of a newer epoch: what it does in its own doesn't count.
     pub(super) fn note_controller(&mut self, time: Time, node: NodeId, event: &Event) {
         let Some((_, active, known)) = self.history.controllers.last().copied() else { return };
         let change = match *event {
@@ -33,7 +33,7 @@ impl Historian {
         }
     }
 
-    /// Takes note that a process has ended. With ZooKeeper its session outlives it.
+    /// Records that a process has ended. With ZooKeeper its session outlives it.
     pub(super) fn note_controller_down(&mut self, time: Time, node: NodeId) {
         match self.history.controllers.last().copied() {
             Some((_, Some(active), epoch))

@@ -9,7 +9,7 @@ use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{FactId, LeaderEpoch, NodeId, PartitionChange, PartitionId, Time};
 
 impl Historian {
-    /// Takes note of a partition's new registration.
+    /// Records a partition's new registration.
     pub(crate) fn note_change(
         &mut self,
         layout: &Layout,
@@ -80,7 +80,7 @@ impl Historian {
         }
     }
 
-    /// Takes note of whether the disk of a replica has failed.
+    /// Records whether the disk of a replica has failed.
     pub(super) fn note_offline(
         &mut self,
         time: Time,
@@ -95,7 +95,7 @@ impl Historian {
         }
     }
 
-    /// Finds out anew which broker leads a partition, in its own view and the controller's.
+    /// Recomputes which broker leads a partition, in its own view and the controller's.
     fn agree(&mut self, partition: PartitionId) {
         let history = &self.history.partitions[usize::from(partition.0)];
         let Some((_, _, change)) = history.changes.last() else { return };
@@ -129,8 +129,8 @@ impl Historian {
         }
     }
 
-    /// Takes note of how many in-sync replicas a broker asks for where it leads, now that it has
-    /// read its settings anew.
+    /// Records the effective `min.insync.replicas` of the partitions that a broker leads, after it
+    /// has reloaded its settings.
     pub(crate) fn note_min_isr(&mut self, layout: &Layout, world: &World, process: usize) {
         let Some(index) = layout.roles(process).broker else { return };
         let Some(broker) = world.processes[process].broker() else { return };

@@ -83,7 +83,7 @@ impl Historian {
         }
     }
 
-    /// Takes note that a log is gone with its disk.
+    /// Records that a log is gone with its disk.
     pub(super) fn note_gone(&mut self, time: Time, broker: usize, partition: PartitionId) {
         let Some(replica) = self.replica(partition, broker) else { return };
         let end = replica.log_end_offset.last().unwrap_or(0);
@@ -94,7 +94,7 @@ impl Historian {
         replica.high_watermark.push(time, 0);
     }
 
-    /// Takes note of a broker's process after its node has stepped.
+    /// Records a broker's process after its node has stepped.
     pub(crate) fn note_process(&mut self, layout: &Layout, world: &World, process: usize) {
         let Some(index) = layout.roles(process).broker else { return };
         let state = world.processes[process].state();

@@ -16,7 +16,7 @@ pub(super) fn at_start(schedule: &Schedule) -> ZooKeeperHistory {
 }
 
 impl Historian {
-    /// Takes note of what became of a session.
+    /// Records the start or end of a session.
     pub(super) fn note_session(&mut self, time: Time, event: &Event) {
         let Some(history) = &mut self.history.zookeeper else { return };
         let mut end = |broker, how| {
