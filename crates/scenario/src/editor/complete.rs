@@ -2,7 +2,7 @@
 
 use super::hover::{describe, detail};
 use super::{generation_of, level_of, line_at, tokens_of};
-use crate::ast::{Measure, Script, Statement};
+use crate::ast::{Measure, ProcessVerb, Script, Statement};
 use crate::diagnostic::Lang;
 use crate::keys::{self, Kind};
 use crate::lex::TokenKind;
@@ -103,8 +103,8 @@ fn action_candidates(
     let plain = |words: &[&str]| plain(CompletionKind::Value, words.iter().copied());
     match (verb, rest) {
         ("heal" | "slow", []) => [node_kinds(), plain(&["disk of"])].concat(),
-        ("crash" | "power-loss" | "stop" | "start" | "pause" | "resume" | "wipe", [])
-        | ("cut" | "heal" | "slow", [] | [.., "->" | "<->"]) => node_kinds(),
+        (_, []) if ProcessVerb::from_word(verb).is_some() => node_kinds(),
+        ("cut" | "heal" | "slow", [] | [.., "->" | "<->"]) => node_kinds(),
         ("heal" | "slow", ["disk"]) => plain(&["of"]),
         ("roll", []) | ("heal" | "slow", ["disk", "of"]) => plain(&["broker", "brokers"]),
         ("slow", [kind, _]) if is_node_kind(kind) => plain(&["by", "->", "<->"]),
