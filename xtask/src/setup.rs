@@ -50,10 +50,10 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
     if needs.contains(&Need::Wasm) {
         tools::offer_bindgen(context, &mut workshop);
     }
-    if needs.contains(&Need::Release) {
-        if let Err(error) = step("chromium", || browser::find_alone(context, &mut workshop)) {
-            say(&format!("{error:#}\nWithout it, the page has no first picture."));
-        }
+    if needs.contains(&Need::Release)
+        && let Err(error) = step("chromium", || browser::find_alone(context, &mut workshop))
+    {
+        say(&format!("{error:#}\nWithout it, the page has no first picture."));
     }
     Ok(workshop)
 }

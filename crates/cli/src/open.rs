@@ -28,7 +28,10 @@ const PORTS: [u16; 5] = [9292, 9293, 9294, 9295, 0];
 pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
     let page = PAGE.as_ref().ok_or_else(|| {
         let message = "this `highwater` was built without the playground";
-        Failure::new(message, "download a release, or build one with `cargo xtask binary`")
+        Failure::new(
+            message,
+            "install it with `--features page`, or build it with `cargo xtask binary`",
+        )
     })?;
     let first = options.file.as_deref().map(|file| first(file, lang)).transpose()?;
     let (file, fragment) = first.unwrap_or_default();

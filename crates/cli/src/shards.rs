@@ -100,7 +100,13 @@ pub fn merged(folder: &Path) -> Result<(Search, Report), Failure> {
     // The parts are in order, and so are their findings. Each has to run again, so take no more
     // than the search asks for.
     let numbers = parts.iter().flat_map(|part| &part.findings).take(search.findings_max);
-    report.findings = numbers.filter_map(|number| search.finding(*number)).collect();
+    let findings = numbers.map(|number| search.finding(*number).ok_or(number));
+    report.findings = findings.collect::<Result<_, _>>().map_err(|number| {
+        let version = &first.question.version;
+        let message =
+            format!("Highwater {version} found harm in schedule {number}, this one doesn't");
+        Failure::new(message, "merge the parts with that version, or run the search again")
+    })?;
     let report = search.concluded(report);
     Ok((search, report))
 }

@@ -2,7 +2,7 @@
 
 use crate::ExpectReport;
 use highwater_scenario::Expectation;
-use highwater_scenario::expect::{self, Verdict};
+use highwater_scenario::expect::{self, Checked};
 use highwater_sim::ledger::Ledger;
 use highwater_sim::{Outcome, Run};
 
@@ -22,7 +22,7 @@ pub fn check_with(
     expect::check_with(expectations, run, outcome, ledger).into_iter().map(report).collect()
 }
 
-fn report(Verdict { line, text, holds, observed, decisive }: Verdict) -> ExpectReport {
+fn report(Checked { line, text, holds, observed, decisive }: Checked) -> ExpectReport {
     let (found, fact) = (observed.to_string(), decisive.map(|fact| fact.0));
     ExpectReport { line, text, held: holds, found, fact }
 }

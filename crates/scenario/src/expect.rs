@@ -14,6 +14,8 @@ use highwater_sim::{Fact, Outcome, PartitionHistory, ProducerOutcome, Run, Trace
 use std::fmt;
 use std::ops::Deref;
 
+#[expect(deprecated, reason = "it keeps the old name reachable")]
+pub use crate::deprecated::Verdict;
 pub(crate) use runs::{NumberRuns, normalise};
 
 /// What a run had where an expectation looks.
@@ -33,7 +35,7 @@ pub enum Observed {
 
 /// Whether an expectation came true.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Verdict {
+pub struct Checked {
     pub line: u32,
     pub text: String,
     pub holds: bool,
@@ -42,7 +44,7 @@ pub struct Verdict {
     pub decisive: Option<FactId>,
 }
 
-pub fn check(expectations: &[Expectation], run: &Run) -> Vec<Verdict> {
+pub fn check(expectations: &[Expectation], run: &Run) -> Vec<Checked> {
     if expectations.is_empty() {
         return Vec::new();
     }
@@ -55,14 +57,14 @@ pub fn check_with(
     run: &Run,
     outcome: &Outcome,
     ledger: &Ledger,
-) -> Vec<Verdict> {
+) -> Vec<Checked> {
     let verdict = |expectation: &Expectation| {
         let check = Check { expectation, run, outcome };
         let is_reached = expectation.at.unwrap_or(run.schedule().end) <= run.now();
         let observed = if is_reached { check.observe() } else { Observed::Unknown };
         let holds = compare(&observed, expectation.comparison, &expectation.value);
         let decisive = if holds || !is_reached { None } else { check.decisive(ledger) };
-        Verdict {
+        Checked {
             line: expectation.line,
             text: expectation.text.clone(),
             holds,

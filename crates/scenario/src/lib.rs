@@ -19,6 +19,7 @@
 //! ```
 
 pub mod ast;
+mod deprecated;
 pub mod diagnostic;
 pub mod edit;
 pub mod editor;

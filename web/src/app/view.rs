@@ -6,7 +6,8 @@ use crate::components::{
     editor::Editor, editor::Port, empty::Empty, events::Events, header::*, lesson::LessonPanel,
     losses::LossesPanel, messages::MessagesPanel, metrics::MetricsPanel,
     overview_card::OverviewCard, problems::*, records::RecordsPanel, release::Release,
-    settings::Settings, stage::Stage, transport::Transport, verdict::Verdict, why_card::WhyCard,
+    settings::Settings, stage::Stage, transport::Transport, verdict::VerdictPanel,
+    why_card::WhyCard,
 };
 use crate::i18n::{self, Texts};
 use crate::msg::{Msg, Overlay};
@@ -127,7 +128,7 @@ impl Layout<'_> {
         }
         html! {
             <>
-                <Verdict>
+                <VerdictPanel>
                     if !embed {
                         if run.has_harms {
                             { advice(self.ui, page.overlay == Some(Overlay::Advice), self.x) }
@@ -136,7 +137,7 @@ impl Layout<'_> {
                             <LossesPanel open={page.overlay == Some(Overlay::Losses)} />
                         }
                     }
-                </Verdict>
+                </VerdictPanel>
                 <Stage />
                 <Transport {time} end={run.end} playing={run.playing}
                     speed={run.speed} overlay={page.overlay.clone()} />

@@ -19,7 +19,7 @@ pub struct VerdictProps {
 }
 
 #[component]
-pub fn Verdict(props: &VerdictProps) -> Html {
+pub fn VerdictPanel(props: &VerdictProps) -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Verdict);
     let opened = use_state(|| false);

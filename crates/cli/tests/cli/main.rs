@@ -35,5 +35,5 @@ fn the_chart_in_the_documents_is_as_drawn() {
 fn a_tool_without_the_page_says_what_to_do() {
     let outcome = highwater("open", "");
     assert_eq!((outcome.status, outcome.stdout.as_str()), (2, ""));
-    assert!(outcome.stderr.contains("download a release, or build one"), "{}", outcome.stderr);
+    assert!(outcome.stderr.contains("install it with `--features page`"), "{}", outcome.stderr);
 }

@@ -1,4 +1,5 @@
 //! Texts that nothing shows any more, but that were public fields in a release.
+#![expect(deprecated, reason = "programs for earlier releases read these fields")]
 
 use highwater_words::{Lang, texts};
 
