@@ -1,7 +1,7 @@
 //! Finds or builds the playground for the feature `page`, and names its folder in `HIGHWATER_PAGE`.
 //!
-//! A checkout that has run `cargo xtask build` has it in `dist/`. `cargo install --git` has only the
-//! sources, and must not change them, so the page is then built from a copy.
+//! A checkout that has run `cargo xtask build` has it in `dist/`. `cargo install --git` has only
+//! the sources and must not change them, so it builds the page from a copy.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};

@@ -20,10 +20,11 @@ const AS_ENUM: [&str; 3] = ["group-", "thing-", "wanted-"];
 /// Each text that no code reads: `page-crash-leader` is read as `.crash_leader`.
 pub fn problems(files: &[File]) -> Vec<Problem> {
     let code = || files.iter().filter(|file| file.extension() == "rs");
-    let read: BTreeSet<&str> = code().flat_map(|file| names_after(".", &file.text)).collect();
+    // A method can also be passed as a function: `Texts::clause_and`.
+    let after = |mark| code().flat_map(move |file| names_after(mark, &file.text));
+    let read: BTreeSet<&str> = after(".").chain(after("Texts::")).collect();
     let letters = |name: &str| name.replace(['.', '-', '_'], "").to_lowercase();
-    let variants: BTreeSet<String> =
-        code().flat_map(|file| names_after("::", &file.text)).map(letters).collect();
+    let variants: BTreeSet<String> = after("::").map(letters).collect();
     let tables = files.iter().filter(|file| TABLES.contains(&&*file.path));
     let rows: BTreeSet<String> =
         tables.flat_map(|file| file.text.split_whitespace()).map(letters).collect();
