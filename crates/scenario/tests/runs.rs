@@ -37,3 +37,13 @@ fn the_limit_of_actions_is_exact() {
     assert!(compile(&script(100_000)).diagnostics.is_empty());
     assert_eq!(compile(&script(100_001)).diagnostics[0].code(), "E0309");
 }
+
+/// Every snapshot copies the commands that are on their way, so they count as memory.
+#[test]
+fn commands_on_their_way_count_towards_the_limit_of_memory() {
+    let script = format!("topic orders\nproducer web\n{}", "at 1s produce web 1\n".repeat(70_000));
+    let mut run = Run::new(compile(&script).plan.expect("it has no errors").schedule);
+    run.limit(u64::MAX, 50_000_000);
+    run.finish();
+    assert_eq!(run.cut_short(), Some(highwater_sim::Limit::Bytes(50_000_000)));
+}

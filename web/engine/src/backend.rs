@@ -2,6 +2,7 @@
 //! queries. It knows no browser.
 
 use crate::i18n;
+use crate::msg::Msg;
 use crate::presenter::Memo;
 use crate::state::State;
 use crate::view::{Query, View};
@@ -33,6 +34,10 @@ impl Backend {
         match request {
             Request::Msg(msg) => {
                 self.response.handled += 1;
+                // The reader typed this without having seen the edits that haven't been sent yet.
+                if matches!(msg, Msg::Text(_) | Msg::Stepped(_)) {
+                    self.response.effects.retain(|effect| !effect.edits_text());
+                }
                 self.response.effects.extend(self.state.update(msg));
             }
             Request::Texts(lang, file) => {
@@ -64,5 +69,25 @@ impl Backend {
         }
         let next = Response { handled: self.response.handled, ..Response::default() };
         std::mem::replace(&mut self.response, next)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::msg::{Effect, Own};
+    use wasm_bindgen_test::wasm_bindgen_test;
+
+    #[wasm_bindgen_test(unsupported = test)]
+    fn what_the_reader_typed_last_is_not_replaced_by_an_earlier_edit() {
+        let edits = |messages: &[Msg]| {
+            let mut backend = Backend::open(Opening::default());
+            backend.respond();
+            messages.iter().for_each(|msg| backend.handle(Request::Msg(msg.clone())));
+            backend.respond().effects.into_iter().filter(Effect::edits_text).count()
+        };
+        let (import, typed) = (Msg::Own(Own::Import("run 1s".into())), Msg::Text("run 2s".into()));
+        assert_eq!(edits(&[typed.clone(), import.clone()]), 1);
+        assert_eq!(edits(&[import, typed]), 0);
     }
 }

@@ -301,3 +301,10 @@ pub enum Overlay {
     /// The faults on these lines, which are too close together to show separately.
     Bundle(Vec<u32>),
 }
+
+impl Effect {
+    /// Whether it changes the script in the editor.
+    pub fn edits_text(&self) -> bool {
+        matches!(self, Effect::Replace(..) | Effect::Amend(..) | Effect::SetText(_))
+    }
+}

@@ -36,11 +36,8 @@ impl Browser {
                 clock::after(millis, move || on.emit(msg));
             }
             // What the reader has typed since counts: the engine is about to read it.
-            Effect::Replace(..)
-            | Effect::Amend(..)
-            | Effect::SetText(_)
-            | Effect::SetFragment(_)
-                if self.port.is_ahead(&self.store) => {}
+            _ if effect.edits_text() && self.port.is_ahead(store) => {}
+            Effect::SetFragment(_) if self.port.is_ahead(store) => {}
             Effect::Replace(from, to, text) => self.port.replace(from, to, &text, false, store),
             Effect::Amend(from, to, text) => self.port.replace(from, to, &text, true, store),
             Effect::SetText(text) => self.port.set_text(&text),

@@ -114,3 +114,14 @@ fn what_is_too_large_is_refused_with_its_limit() {
     folder.put("a.hw", "#".repeat((16 << 20) + 1));
     assert!(folder.call(&["run", "a.hw"], 2).stderr.contains("limit of 16 MiB"));
 }
+
+/// If the work for each block, word or action grew with what comes before it, these would not end.
+#[test]
+fn long_files_are_no_burden() {
+    let folder = Folder::with("a.md", "\n".repeat(2_000_000) + &fenced(SCRIPT).repeat(200));
+    assert!(folder.call(&["docs", "a.md"], 0).stdout.starts_with("Scripts checked: 200."));
+    folder.put("a.md", format!("# Long\n\n{}\n\n{}", "*a* ".repeat(200_000), fenced(SCRIPT)));
+    assert!(folder.call(&["lesson", "a.md"], 0).stdout.ends_with("0 errors\n"));
+    folder.put("a.hw", format!("topic a\n{}", "at 1s cut broker 1 -> broker 2\n".repeat(50_000)));
+    assert!(folder.call(&["run", "a.hw"], 0).stdout.starts_with("No records were sent."));
+}
