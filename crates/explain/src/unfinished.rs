@@ -23,23 +23,35 @@ pub struct Unfinished {
 /// A suggested end is a multiple of this.
 const ROUND: Micros = Micros::from_secs(10);
 
+/// Whether so many controllers need a repair that the others can't act.
+fn lacks_majority(schedule: &Schedule, repairs: &[Action]) -> bool {
+    let is_controller = |node: &_| *node == schedule.controller || schedule.voters.contains(node);
+    let failed = repairs.iter().filter_map(Action::node).filter(is_controller).count();
+    2 * failed >= schedule.voters.len().max(1)
+}
+
 impl Unfinished {
     /// `None` if the cluster has dealt with every failure, or the run has not reached its end.
     pub(crate) fn of(run: &Run, totals: &Totals, ledger: &Ledger) -> Option<Unfinished> {
         let (schedule, at) = (run.schedule(), run.now());
         let writes = ledger.producers.iter().map(|own| &own.outages);
         let mut outages = writes.chain(ledger.consumers.iter().map(|own| &own.outages));
-        let is_open = totals.at_risk > 0
-            || run.has_failing_partition()
-            || outages.any(|own| own.lasts_until(at));
-        let mut past = schedule.actions.iter().take_while(|timed| timed.at <= at);
-        if !is_open || at < schedule.end || !past.any(|timed| affects_cluster(&timed.action)) {
-            return None;
-        }
         let (repairs, last) = (run.repairs(), run.future().last());
-        let is_stuck = !repairs.is_empty() && last.is_none() && !run.is_reacting();
-        let timeouts = schedule.producers.iter().map(|spec| spec.config.request_timeout_ms);
-        let recovery = failover(schedule) + timeouts.max().unwrap_or_default();
+        let needs_repair =
+            totals.at_risk > 0 || run.has_failing_partition() || lacks_majority(schedule, &repairs);
+        let is_open = needs_repair || outages.any(|own| own.lasts_until(at));
+        let past = schedule.actions.iter().take_while(|timed| timed.at <= at);
+        let latest = past.filter(|timed| affects_cluster(&timed.action)).last();
+        let latest = latest.filter(|_| is_open && at >= schedule.end)?;
+        let producers = schedule.producers.iter().map(|spec| spec.config.request_timeout_ms);
+        let consumers = schedule.consumers.iter().map(|spec| spec.config.request_timeout_ms);
+        let timeout = producers.chain(consumers).max().unwrap_or_default();
+        // A client that still waits for a broker that is down moves on after its timeout.
+        let is_waiting = !needs_repair
+            && at.since(latest.at) < timeout
+            && repairs.iter().all(|repair| repair.node().is_some());
+        let is_stuck = !repairs.is_empty() && last.is_none() && !run.is_reacting() && !is_waiting;
+        let recovery = failover(schedule) + timeout;
         let until = last.map_or(at, |timed| timed.at) + recovery;
         let until = Time(until.0.div_ceil(ROUND.0).saturating_mul(ROUND.0));
         Some(Unfinished { repairs, is_stuck, at, until })

@@ -1237,7 +1237,7 @@ why-ev-broker-fenced = { $node } is fenced
 why-ev-broker-unfenced = { $node } is unfenced
 why-ev-in-controlled-shutdown = The controller begins the controlled shutdown of { $node }
 # $node, $time
-why-ev-session-expired = The session of { $node } expires: its last heartbeat came at { $time }
+why-ev-session-expired = The session of { $node } expires: it was last renewed at { $time }
 why-ev-config-changed = { $subject } is changed
 why-ev-admin-done = The administrator's request is done
 why-ev-admin-refused = The administrator's request is refused: { $error }
@@ -1538,6 +1538,8 @@ gist-cut-off = { $client } could not reach the leader
 # $broker, $timeout, $count
 gist-unanswered = the producer waited { $timeout } for a response from { $broker } (request.timeout.ms)
 # $broker, $timeout, $count
+gist-fetch-unanswered = the consumer waited { $timeout } for a response from { $broker } (its request.timeout.ms)
+# $broker, $timeout, $count
 gist-waited-for-response = the producer waited { $timeout } for a response from { $broker }
 gist-leader-gone = there was no working leader until the run ended
 gist-leader-gone-until = there was no working leader until { $time }
@@ -1665,7 +1667,7 @@ advice-partly-records =
     }
 # $change, $length
 advice-partly-time = Reduces it to { $length }: { $change }.
-advice-no-use = No effect on its own: { $change }.
+advice-no-use = Little or no effect on its own: { $change }.
 advice-cut-short = Not tested, because the run takes too long: { $change }.
 advice-no-single =
     { $count ->

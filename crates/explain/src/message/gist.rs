@@ -154,6 +154,9 @@ impl Sentences {
                 nodes(GistTexts::waited_for_response, &[*broker], timeout)
             }
             Unanswered { broker, timeout } => nodes(GistTexts::unanswered, &[*broker], timeout),
+            FetchUnanswered { broker, timeout } => {
+                nodes(GistTexts::fetch_unanswered, &[*broker], timeout)
+            }
             LeaderGone { replaced: None } => t.leader_gone.to_owned(),
             LeaderGone { replaced } => t.leader_gone_until(&say(replaced)),
             WaitedFor { replicas } => t.waited_for(&self.again(gist, replicas)),

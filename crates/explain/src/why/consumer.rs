@@ -4,8 +4,8 @@ use super::gather::TOGETHER;
 use super::look::Change;
 use super::setting::{Setting, Value};
 use super::{Because, Reason, Subject, What, Why};
-use highwater_protocol::{NodeId, Offset, PartitionId, Time};
-use highwater_sim::Ledger;
+use highwater_protocol::{Event, FactId, NodeId, Offset, PartitionId, Time};
+use highwater_sim::{Fact, Ledger, TraceEvent};
 
 impl Why<'_> {
     /// Why a consumer's position changed other than by reading.
@@ -79,12 +79,40 @@ impl Why<'_> {
         if let Some(failed) = self.subjects().iter().find(has_failed) {
             reasons.extend(self.position(failed));
         }
+        reasons.extend(self.fetch_unanswered(consumer, partition, when).unwrap_or_default());
         if reasons.len() == 1 {
             let leader = self.registration(partition, from).and_then(|then| then.leader);
             reasons.extend(leader.and_then(|leader| self.fault_between(consumer, leader, when)));
             reasons.extend(self.deposed_within(partition, when));
         }
         reasons
+    }
+
+    /// That the outage lasted until a request to a former leader timed out, and the fault behind
+    /// that. A host without power closes no connection.
+    fn fetch_unanswered(
+        &self,
+        consumer: NodeId,
+        partition: PartitionId,
+        (from, to): (Time, Time),
+    ) -> Option<Vec<Reason>> {
+        let facts = &self.run.trace().facts;
+        let until_end = &facts[..facts.partition_point(|(_, fact)| fact.time <= to)];
+        let near =
+            |(_, fact): &&(FactId, Fact)| fact.time > from && to.since(fact.time) <= TOGETHER;
+        let (id, at, broker) =
+            until_end.iter().rev().take_while(near).find_map(|(id, fact)| match fact.event {
+                TraceEvent::Node(Event::RequestTimedOut { peer }) if fact.node == consumer => {
+                    Some((*id, fact.time, peer))
+                }
+                _ => None,
+            })?;
+        let timeout = Setting::consumer_timeout(self.run, consumer)?;
+        let sent = Time(at.0.saturating_sub(timeout.number()));
+        let led = |time| self.registration(partition, time).and_then(|then| then.leader);
+        let fault = self.fault_between(consumer, broker, (sent, at))?;
+        let reason = Reason::new(Because::Unanswered { broker }).by(timeout).at(at, id);
+        (led(sent) == Some(broker) && led(at) != Some(broker)).then(|| vec![reason, fault])
     }
 
     /// That the leader changed within an interval, or shortly before it.

@@ -187,7 +187,11 @@ impl Why<'_> {
     pub(super) fn acknowledgement(&self, records: &Records, producer: NodeId) -> Option<Reason> {
         let (time, until) = records.answered()?;
         let acks = self.run.schedule().producers[records.producer].config.acks;
-        let because = Because::AcknowledgedBy { acks, time, until, isr: records.held.isr.clone() };
+        // A leader that is cut off goes on acknowledging after it has left the ISR.
+        let place = records.runs.iter().find_map(|run| run.place).filter(|_| acks == Acks::Leader);
+        let first = place.and_then(|place| self.registration(place.partition, time));
+        let isr = first.map_or(&records.held.isr, |then| &then.isr).clone();
+        let because = Because::AcknowledgedBy { acks, time, until, isr };
         Some(Reason::new(because).when(time).by(self.acks(producer)))
     }
 

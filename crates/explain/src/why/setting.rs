@@ -94,6 +94,14 @@ impl Setting {
         Some(Setting::new(key, of(config), default, Source::Client(producer)))
     }
 
+    /// How long a consumer waits for a response.
+    pub(crate) fn consumer_timeout(run: &Run, consumer: NodeId) -> Option<Setting> {
+        let config = &run.schedule().consumers[run.consumer_index(consumer)?].config;
+        let [value, default] =
+            [config, &ConsumerConfig::default()].map(|it| Value::Duration(it.request_timeout_ms));
+        Some(Setting::new("request.timeout.ms", value, default, Source::Client(consumer)))
+    }
+
     /// What a consumer does without a valid position.
     pub(crate) fn reset_policy(run: &Run, consumer: NodeId) -> Option<Setting> {
         let word = |config: &ConsumerConfig| {

@@ -88,6 +88,8 @@ impl State {
             Own::ImportFile(bytes) => match Text::decode(&bytes) {
                 Ok(text) => return self.own(Own::Import(text.normalized())),
                 Err(error) => {
+                    // The menu would cover the note.
+                    self.overlay = None;
                     let (reason, help) = (error.message(self.lang), error.help(self.lang));
                     self.say(self.texts().file_unreadable(&reason, help), false);
                 }

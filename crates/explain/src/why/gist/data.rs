@@ -92,6 +92,8 @@ pub enum Point {
     NoLeader { since: Time, until: Option<Time> },
     /// The producer waited for this broker's response until its time-out.
     Unanswered { broker: NodeId, timeout: Micros },
+    /// The same for a consumer.
+    FetchUnanswered { broker: NodeId, timeout: Micros },
     /// The leader did not run, until another one was elected.
     LeaderGone { replaced: Option<Time> },
     /// The leader had to wait for these.

@@ -8,7 +8,18 @@ use highwater_protocol::{NodeId, PartitionId, Time};
 impl Why<'_> {
     pub(super) fn gist_of_outage(&self, subject: &Subject, causes: &Causes<'_>) -> Option<Gist> {
         let partition = subject.partition?;
-        let found = self.obstacle(partition, causes);
+        let is_read = matches!(subject.what, What::ReadsStopped { .. });
+        let unanswered = causes.find(|reason| match reason.because {
+            Because::Unanswered { broker } if is_read => Some((broker, reason.duration()?)),
+            _ => None,
+        });
+        let found = match unanswered {
+            Some((broker, timeout)) => {
+                let point = Point::FetchUnanswered { broker, timeout };
+                Some(causes.gist(behind_silence(causes, broker), point))
+            }
+            None => self.obstacle(partition, causes),
+        };
         let found = found.map(|found| self.with_earlier(partition, causes, found));
         let cut_off = self.client_cut_off(subject, causes);
         let length = |gist: &Gist| {
@@ -125,10 +136,8 @@ impl Why<'_> {
         let before = Time(time.0.saturating_sub(TOGETHER.0));
         let leader = self.registration(partition, before)?.leader;
         let is_replaced = leader.is_some_and(|leader| leader != broker);
-        let next =
-            causes.reasons.iter().skip_while(|it| it.because != Because::Unanswered { broker });
-        let own = faults(&next.take(2).cloned().collect::<Vec<Reason>>());
-        let gist = || causes.gist(own, Point::Unanswered { broker, timeout });
+        let gist =
+            || causes.gist(behind_silence(causes, broker), Point::Unanswered { broker, timeout });
         (is_last && is_replaced).then(gist)
     }
 
@@ -178,6 +187,12 @@ impl Why<'_> {
         let faults = found.faults.iter().copied().filter(|fault| !is_told(fault)).collect();
         Gist { faults, earlier: Some(Box::new(earlier)), ..found }
     }
+}
+
+/// The fault that follows the reason that a broker didn't respond.
+fn behind_silence(causes: &Causes<'_>, broker: NodeId) -> Vec<Fault> {
+    let next = causes.reasons.iter().skip_while(|it| it.because != Because::Unanswered { broker });
+    faults(&next.take(2).cloned().collect::<Vec<Reason>>())
 }
 
 /// Whom a leader waited for, by a reason why its high watermark stood still.
