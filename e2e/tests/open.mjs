@@ -156,6 +156,9 @@ test("a read-only file stays, and a copy gets the script", async ({ page }) =>
     await page.locator(by("file-note")).getByText("orders.hw is read-only").waitFor();
     assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), `${SCRIPT}# more\n`);
     assert.equal(readFileSync(file, "utf8"), SCRIPT);
+    await page.reload();
+    await page.waitForFunction(() => document.title.startsWith("orders-2.hw"));
+    assert.equal(await script(page), `${SCRIPT}# more\n`);
   }));
 
 test("a new file is created with the first script", async ({ page }) =>

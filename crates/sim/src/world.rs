@@ -237,13 +237,17 @@ impl World {
         self.outbox.events.clear();
         self.outbox.changes.clear();
         self.outbox.removed.clear();
+        let mut exit = None;
         for i in 0..self.outbox.orders.len() {
-            debug_assert!(self.processes[process].is_up(), "a process ends last of all");
             match self.outbox.orders[i] {
                 Order::Send(slot) => self.send(layout, process, slot),
                 Order::Close(connection, cause) => self.close(layout, process, cause, &connection),
-                Order::Exit(cause) => self.exit(layout, process, cause),
+                Order::Exit(cause) => exit = exit.or(Some(cause)),
             }
+        }
+        // A step can go on to send after it has decided to exit, so the process ends last.
+        if let Some(cause) = exit {
+            self.exit(layout, process, cause);
         }
         self.outbox.orders.clear();
         if may_roll_on {

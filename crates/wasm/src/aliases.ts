@@ -1,5 +1,5 @@
 /** Whether the leader has recovered from an unclean election. */
-export type Recovery = LeaderRecoveryState;
+export type Recovery = "recovered" | "recovering";
 
 /** Successive records of a producer. */
 export type Values = [first: number, count: number];
@@ -15,4 +15,7 @@ export interface Counts {
 }
 
 /** Options of `compare`. */
-export type CompareOptions = PartitionOptions;
+export interface CompareOptions {
+  lang?: string;
+  partition?: string;
+}

@@ -2,7 +2,7 @@
 
 use super::script_file::{Saved, ScriptFile};
 use crate::failure::Failure;
-use crate::files::WriteError;
+use crate::files::{self, WriteError};
 use crate::terminal;
 use highwater_words::{Lang, texts};
 use serde::{Deserialize, Serialize};
@@ -50,6 +50,13 @@ impl Files {
 
     pub fn get(&self, index: usize) -> Option<&ScriptFile> {
         self.all.get(index)
+    }
+
+    /// The file that a page opens with, and its index: for a read-only file, its latest copy.
+    pub fn first(&self) -> Option<(usize, &ScriptFile)> {
+        let is_read_only = files::is_read_only(self.all.first()?.path());
+        let index = if is_read_only { self.all.len() - 1 } else { 0 };
+        Some((index, &self.all[index]))
     }
 
     /// Saves to the file of this index, or to the copy that this tab has gone on with.

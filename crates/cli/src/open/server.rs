@@ -121,7 +121,7 @@ impl Site {
     fn index(&self) -> Result<String, Failure> {
         let page = self.page.get_file(INDEX).and_then(|file| file.contents_utf8());
         let public = link::public().map(|at| format!("<link rel=\"canonical\" href=\"{at}\">"));
-        let file = self.files.get(0).map(connection).transpose()?;
+        let file = self.files.first().map(connection).transpose()?;
         let head = format!("<head>{}{}", public.unwrap_or_default(), file.unwrap_or_default());
         Ok(page.unwrap_or_default().replacen("<head>", &head, 1))
     }
@@ -132,12 +132,12 @@ fn read(file: &ScriptFile) -> Result<String, Failure> {
 }
 
 /// The script that connects the page with a file.
-fn connection(file: &ScriptFile) -> Result<String, Failure> {
+fn connection((index, file): (usize, &ScriptFile)) -> Result<String, Failure> {
     let name = file.name();
     let lost = |(lang, tag): &(Lang, &'static str)| (*tag, texts(*lang).open.not_saved(&name));
     let lost: BTreeMap<_, _> = Lang::ALL.iter().map(lost).collect();
     let text = read(file)?;
-    let opened = json!({ "address": address(0), "name": name, "text": text, "lost": lost });
+    let opened = json!({ "address": address(index), "name": name, "text": text, "lost": lost });
     // `<` could end the script element.
     let opened = opened.to_string().replace('<', "\\u003c");
     let script = include_str!("file.js").replacen("OPENED", &opened, 1);

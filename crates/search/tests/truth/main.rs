@@ -10,6 +10,7 @@ mod scripts;
 
 use highwater_sim::{Run, Schedule};
 use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 
 /// A random script and its run.
@@ -61,12 +62,15 @@ fn for_scripts(every: u64, check: fn(&Case, &mut Claims)) {
             let found = &found;
             scope.spawn(move || {
                 for seed in (thread as u64..scripts / every).step_by(threads) {
-                    let (case, mut claims) = (case(seed), Claims::default());
-                    check(&case, &mut claims);
+                    let mut claims = Claims::default();
+                    let work = AssertUnwindSafe(|| check(&case(seed), &mut claims));
+                    if catch_unwind(work).is_err() {
+                        claims.check("no panic", false, &seed);
+                    }
                     let (checked, wrong) = &mut *found.lock().unwrap();
                     *checked += claims.checked;
                     for (kind, detail) in claims.wrong {
-                        let shown = format!("{}{detail}", case.script);
+                        let shown = format!("{}{detail}", scripts::script(seed));
                         let (count, shortest) = wrong.entry(kind).or_insert((0, shown.clone()));
                         *count += 1;
                         if shown.len() < shortest.len() {

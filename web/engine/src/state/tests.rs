@@ -1,6 +1,6 @@
 //! The page without a browser: what readers do, and what changes on the page by it, as texts in
-//! `web/engine/tests/pages`. `UPDATE_EXPECT=1 cargo test -p highwater-web-engine --lib` writes the changes anew;
-//! read the difference.
+//! `web/engine/tests/pages`. `UPDATE_EXPECT=1 cargo test -p highwater-web-engine --lib` rewrites
+//! the changes; read the difference.
 //!
 //! Lines with `>` are commands, those with `|` below them their text. Most commands are messages
 //! ([`Msg`]), such as `Speed 2`: the names of variants, then a value as JSON. The others are in
