@@ -125,6 +125,7 @@ fn draft(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
     }
     let folder = path.parent().unwrap_or(path);
+    // If the folder is missing, tempfile's own error would name the draft.
     fs::metadata(folder)?;
     let mut draft = builder.prefix(".highwater-").tempfile_in(folder)?;
     draft.write_all(bytes)?;

@@ -12,7 +12,7 @@
 //! use highwater_sim::Run;
 //!
 //! let script = "topic orders replicas=[1,2,3]\nproducer web rate=10/s\nrun 3s\n";
-//! let plan = highwater_scenario::compile(script).plan.expect("there is no mistake");
+//! let plan = highwater_scenario::compile(script).plan.expect("the script has no errors");
 //! let mut run = Run::new(plan.schedule);
 //! run.finish();
 //! let comparison = Comparison::new(&run, PartitionId(0)).expect("it has a partition");

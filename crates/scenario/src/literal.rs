@@ -163,11 +163,15 @@ pub fn parse_size(text: &str) -> Option<u64> {
     exact.then(|| u64::try_from(product / u128::from(scale)).ok())?
 }
 
+/// Whether it is one or more digits and nothing else.
+pub(crate) fn is_whole(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
 /// A decimal number without sign as (digits, power of ten to divide by).
 fn decimal(text: &str) -> Option<(u64, u64)> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
-    let is_number = !whole.is_empty() && digits(whole) && digits(fraction);
+    let is_number = is_whole(whole) && (fraction.is_empty() || is_whole(fraction));
     if !is_number || fraction.len() > 9 || text.ends_with('.') {
         return None;
     }

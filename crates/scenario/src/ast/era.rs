@@ -1,5 +1,6 @@
 //! Which releases of Kafka a line is for.
 
+use crate::literal::is_whole;
 use std::fmt::{self, Display, Formatter};
 
 /// `since kafka 0.11` or `before kafka 0.11` at the end of a line: in other releases it is as if
@@ -22,9 +23,8 @@ pub struct Release {
 impl Release {
     /// Reads `4.3` or `4.0.1`.
     pub fn parse(word: &str) -> Option<Release> {
-        let digits = |part: &str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit());
         let parts: Vec<&str> = word.split('.').collect();
-        let form = (2..=3).contains(&parts.len()) && parts.iter().all(|part| digits(part));
+        let form = (2..=3).contains(&parts.len()) && parts.iter().all(|part| is_whole(part));
         let number = |at: usize| parts.get(at).map_or(Some(0), |part| part.parse().ok());
         let version = (number(0)?, number(1)?, number(2)?);
         form.then_some(Release { version, numbers: parts.len() as u8 })

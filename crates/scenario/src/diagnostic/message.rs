@@ -3,6 +3,7 @@
 use super::{Problem, Thing, Wanted};
 use crate::ast::Measure;
 use crate::keys::{Kind, Levels, Unsimulated};
+use crate::literal::is_whole;
 use crate::parse::has_large_id;
 use highwater_words::Texts;
 
@@ -137,10 +138,6 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         UnknownGeneration { .. } => t.generations(&crate::generation::known().join(", ")),
         _ => return None,
     })
-}
-
-fn is_whole(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Whether it is a number with one comma and a unit, such as `1,5s` or `1,000/s`.

@@ -3,7 +3,7 @@
 use crate::ast::{Ids, LinkRef, NodeRef, Setting, TopicRef, Value};
 use crate::diagnostic::{Problem, Sink, Wanted};
 use crate::lex::{Token, TokenKind};
-use crate::literal::Duration;
+use crate::literal::{Duration, is_whole};
 use crate::span::{Span, Spanned};
 
 /// What a node can begin with.
@@ -334,8 +334,7 @@ impl<'a> Cursor<'a> {
 
 /// A whole number without sign.
 pub(super) fn whole<T: std::str::FromStr>(word: &str) -> Option<T> {
-    let digits = !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit());
-    digits.then(|| word.parse().ok())?
+    is_whole(word).then(|| word.parse().ok())?
 }
 
 /// Whether a text has a number that is too large for the id of a node.

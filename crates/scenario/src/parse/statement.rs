@@ -6,6 +6,7 @@ use super::cursor::{Cursor, Parse};
 use super::expect::{ask, expect};
 use crate::ast::{Action, ClientLine, LinkVerb, LogDirVerb, ProcessVerb, Statement, TopicLine};
 use crate::diagnostic::{Problem, Wanted};
+use crate::literal::is_whole;
 use crate::span::{Span, Spanned};
 
 pub(crate) const STATEMENT_WORDS: &[&str] = &[
@@ -118,8 +119,7 @@ fn can_end(action: &Action) -> bool {
 
 /// `4.3`
 fn version(word: &str) -> Option<String> {
-    let number = |part: &str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit());
     let parts: Vec<&str> = word.split('.').collect();
-    let form = (2..=4).contains(&parts.len()) && parts.iter().all(|part| number(part));
+    let form = (2..=4).contains(&parts.len()) && parts.iter().all(|part| is_whole(part));
     form.then(|| word.to_owned())
 }

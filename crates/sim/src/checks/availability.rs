@@ -74,7 +74,7 @@ pub(super) fn check_leaderless(
         if registration.isr.is_empty() { &registration.elr } else { &registration.isr };
     let may_lead = |id: &&NodeId| {
         let known = registration.directory(**id);
-        // A broker with a new disk may lead from the first event after its report (R8.11).
+        // A broker with a new disk can be elected from the first event after its report (R8.11).
         image.is_active(**id) && known.is_some() && !scene.is_lossy(**id)
     };
     if let Some(candidate) = candidates.iter().find(may_lead) {
