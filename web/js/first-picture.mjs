@@ -14,7 +14,7 @@ const CRASH = '[data-testid="crash-leader"]';
  * Runs in the page. Returns its HTML, with every control inert except the one that `live` selects.
  * @param {string} live
  */
-function picture(live) {
+export function picture(live) {
   for (const field of document.querySelectorAll("#app :is(input, select, textarea)")) {
     if (field instanceof HTMLSelectElement) field.selectedOptions[0]?.setAttribute("selected", "");
     else if (field instanceof HTMLTextAreaElement) field.textContent = field.value;
@@ -24,6 +24,12 @@ function picture(live) {
   copy.innerHTML = document.getElementById("app")?.innerHTML ?? "";
   for (const control of copy.querySelectorAll("button, input, select, textarea, summary, [tabindex='0']")) {
     control.toggleAttribute("inert", !control.matches(live));
+  }
+  // Two things differ from one visit to the next: this text comes after a delay, and Yew sets attributes in hash order.
+  copy.querySelector('[data-testid="state"]')?.replaceChildren();
+  for (const element of copy.querySelectorAll("*")) {
+    const sorted = [...element.attributes].sort((a, b) => (a.name < b.name ? -1 : 1));
+    for (const attribute of sorted) element.setAttributeNode(element.removeAttributeNode(attribute));
   }
   // Tests must not take the picture for the page.
   return copy.innerHTML.replaceAll(" data-testid=", " data-early=");

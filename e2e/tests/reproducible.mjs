@@ -1,0 +1,19 @@
+// The first picture is the only part of a release that a browser makes. It must not depend on timing.
+import assert from "node:assert/strict";
+import { picture } from "../../web/js/first-picture.mjs";
+import { test } from "../harness.mjs";
+import { by, open } from "../page.mjs";
+
+test("the first picture is the same in whatever order attributes were set", async ({ page }) => {
+  for (const attributes of ['viewBox="0 0 1 1" class="a"', 'class="a" viewBox="0 0 1 1"']) {
+    await page.setContent(`<div id="app"><svg ${attributes}></svg></div>`);
+    assert.equal(await page.evaluate(picture, "button"), '<svg class="a" viewBox="0 0 1 1"></svg>');
+  }
+});
+
+test("the first picture leaves out what screen readers are told after a delay", async ({ page, url }) => {
+  await open(page, url);
+  await page.click(by("crash-leader"));
+  await page.locator(by("state"), { hasText: /\w/ }).waitFor({ state: "attached" });
+  assert.equal((await page.evaluate(picture, "button")).match(/data-early="state"[^>]*>([^<]*)/)[1], "");
+});
