@@ -208,10 +208,11 @@ fn blamed(explanation: &Explanation) -> BTreeSet<FactId> {
     explanation.gist.blamed().map(|fault| fault.fact).collect()
 }
 
-/// How a group came to skip or repeat records; `None` for any other subject.
+/// How a group came to skip or repeat records, or that lost records never reached a log.
 fn way(explanation: &Explanation) -> Option<&'static str> {
     explanation.reasons.iter().find_map(|reason| match reason.because {
         Because::Group(because) => Some(because.name()),
+        Because::NeverAppended { .. } => Some(reason.because.name()),
         _ => None,
     })
 }

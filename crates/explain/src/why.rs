@@ -4,6 +4,7 @@
 //! to a fact or an instant, and explains it as an [`Explanation`]: data, not text. Sentences are
 //! made of that in [`crate::message`].
 
+mod administrator;
 mod bootstrap;
 mod broker;
 mod consumer;
@@ -65,6 +66,8 @@ pub struct Reading {
     faults: Faults,
     /// Facts about brokers' registration, by which it is known who was active when.
     registrations: Vec<(FactId, Fact)>,
+    /// Facts about changed settings and deleted replicas.
+    administered: Vec<(FactId, Fact)>,
     /// Facts about brokers that lead or follow from then on.
     roles: Vec<look::Role>,
     /// When each partition could not be used, ascending by id.
@@ -97,6 +100,7 @@ impl<'a> Why<'a> {
         let reading = Reading {
             faults: Faults::of(run),
             registrations: look::registrations(run),
+            administered: administrator::effects(run),
             roles: look::roles(run),
             availability: ledger.partitions.clone(),
             stalls: Vec::new(),

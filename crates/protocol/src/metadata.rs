@@ -122,7 +122,12 @@ impl PartitionRegistration {
     pub fn is_elected_uncleanly(&self, before: &PartitionRegistration) -> bool {
         let elected = self.leader.filter(|_| self.leader_epoch != before.leader_epoch);
         elected.is_some_and(|leader| {
-            let may_lead = before.isr.contains(&leader) || before.elr.contains(&leader);
+            // R6.40: the change that completes a reassignment can add the next leader to the ISR.
+            let takes_over = before.leader.is_some_and(|old| {
+                before.removing_replicas.contains(&old) && !self.replicas.contains(&old)
+            });
+            let may_lead =
+                before.isr.contains(&leader) || before.elr.contains(&leader) || takes_over;
             let recovering = self.leader_recovery_state == LeaderRecoveryState::Recovering;
             !may_lead || (recovering && before.leader != self.leader)
         })

@@ -1210,6 +1210,14 @@ why-tried-again =
        *[other] { $producer } retried { $count } batches: { $error }.
     }
 why-asked = The administrator asked for it.
+# $time, $partition, $replicas
+why-move-asked = At { $time } the administrator asked to move { $partition } to replicas { $replicas }.
+# $replica, $time
+why-log-deleted = { $replica } deleted its log at { $time }, because a reassignment had removed it.
+why-removed-in-elr = Kafka kept { $replicas } among the eligible leader replicas (ELR), although a removed replica has no records.
+# $minimum, $time
+why-minimum-raised = The administrator raised min.insync.replicas to { $minimum } at { $time }.
+why-old-minimum = When { $leader } committed the records, it still used the old minimum.
 why-reassignment-complete = With { $replicas } in the ISR the reassignment is complete.
 why-refused-because = The controller's state was newer than the proposal, or a member can't join ({ $error }).
 why-newer-in-zookeeper = Before 2.7 a leader writes the ISR to ZooKeeper itself. The state there was newer than the one that { $leader } knew, so the write failed.
@@ -2088,6 +2096,7 @@ verdict-for-the-rest = for { $length }, from { $from } to the end of the run
 # $length, $run, $count
 verdict-for-often = for { $length } of { $run }, in { $count } outages
 verdict-for-up-to = for up to { $length }
+verdict-for-up-to-in-all = for up to { $length } in all
 verdict-longest = The longest outage: { $cause }
 verdict-explains = That explains { $count } of them. The others have another cause.
 # $outage, $count

@@ -3,10 +3,11 @@
 use super::{Harm, HarmKind};
 use crate::assessment::slowest;
 use crate::deprecated::patience;
-use crate::standing::{Standing, holds_offsets};
+use crate::standing::{Standing, holds_offsets, owner_at};
 use highwater_protocol::{Micros, PartitionId};
+use highwater_sim::history::{GroupHistory, GroupPartition};
 use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
-use highwater_sim::{GroupOutcome, Outcome, Run};
+use highwater_sim::{ActionTarget, GroupOutcome, Outcome, Run};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Figures {
@@ -65,6 +66,9 @@ pub struct PartitionFigures {
 pub struct GroupFigures {
     pub skipped: u64,
     pub repeated: u64,
+    /// Records that were processed but not committed, in partitions whose member is out at the end.
+    /// Whoever takes those partitions over will process them again.
+    pub left_to_repeat: u64,
     /// How long it processed nothing from its worst partition.
     pub idle: Micros,
     /// How long a committed offset stood still besides.
@@ -97,10 +101,12 @@ impl Figures {
                 p99: own.latency.p99,
             }
         });
-        let groups = ledger.groups.iter().zip(Standing::of(run, ledger)).map(|(own, standing)| {
+        let groups = ledger.groups.iter().zip(&run.history().groups).zip(Standing::of(run, ledger));
+        let groups = groups.map(|((own, history), standing)| {
             let GroupOutcome { skipped, repeated, .. } = own.sums();
             let (idle, commits_stuck) = (own.outages.time(), standing.time_stuck());
-            GroupFigures { skipped, repeated, idle, commits_stuck }
+            let left_to_repeat = left_to_repeat(run, history);
+            GroupFigures { skipped, repeated, left_to_repeat, idle, commits_stuck }
         });
         let partitions = ledger.partitions.iter().filter(|it| !holds_offsets(run, it.partition));
         let partitions = partitions.map(|partition| PartitionFigures {
@@ -152,12 +158,18 @@ impl Figures {
 
     /// How much of a harm is left in this run, which is a change of the one `before`. Records that
     /// are at risk instead of lost, or the reverse, have not been saved. Nor is a group
-    /// better off if it stops instead of failing to commit.
+    /// better off if it stops instead of failing to commit, or repeats records after the end.
     pub fn left(&self, harm: Harm, before: &Figures) -> u64 {
         let other = match harm.kind {
             HarmKind::Lost => Harm { kind: HarmKind::AtRisk, ..harm },
             HarmKind::AtRisk => Harm { kind: HarmKind::Lost, ..harm },
             HarmKind::CommitsStuck => Harm { kind: HarmKind::Idle, ..harm },
+            HarmKind::Repeated => {
+                let later = |of: &Figures| {
+                    of.groups.get(usize::from(harm.of)).map_or(0, |own| own.left_to_repeat)
+                };
+                return self.amount(harm) + later(self).saturating_sub(later(before));
+            }
             _ => return self.amount(harm),
         };
         self.amount(harm) + self.amount(other).saturating_sub(before.amount(other))
@@ -204,4 +216,14 @@ impl Figures {
     pub fn stalled(&self) -> Micros {
         self.partitions.iter().fold(Micros::ZERO, |sum, partition| sum + partition.stalled)
     }
+}
+
+fn left_to_repeat(run: &Run, group: &GroupHistory) -> u64 {
+    let repairs = run.repairs();
+    let is_out = |member| repairs.iter().any(|it| it.target() == ActionTarget::Consumer(member));
+    let uncommitted = |own: &GroupPartition| {
+        u64::try_from(own.position.last()? - own.committed_at(run.now())?).ok()
+    };
+    let orphans = group.partitions.iter().filter(|it| owner_at(it, run.now()).is_none_or(is_out));
+    orphans.filter_map(uncommitted).sum()
 }

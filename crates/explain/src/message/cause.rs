@@ -35,7 +35,12 @@ impl Sentences {
                 Because::Fault(_) | Because::SlowLink { .. } => {
                     sentences.push(self.together(&reasons));
                 }
-                Because::Preferred { .. } => sentences.push(self.reason(reasons[0])),
+                Because::Preferred { .. }
+                | Because::MoveAsked { .. }
+                | Because::ReplicaDeleted { .. }
+                | Because::RemovedInElr { .. }
+                | Because::MinimumRaised
+                | Because::OldMinimum { .. } => sentences.push(self.reason(reasons[0])),
                 Because::ElectedWithout { leader, time, .. } => {
                     let is_unclean = matches!(
                         gist.point,
@@ -60,6 +65,10 @@ impl Sentences {
     /// The leader that acknowledged the lost records, and the replicas that it waited for.
     fn acknowledged(&self, explanation: &Explanation, records: u64) -> Option<String> {
         let mut reasons = explanation.reasons.iter().map(|reason| &reason.because);
+        // An empty leader loses every record, whoever acknowledged it and however.
+        if reasons.clone().any(|because| matches!(because, Because::ReplicaDeleted { .. })) {
+            return None;
+        }
         let leader = reasons.clone().find_map(|because| match because {
             Because::AppendedBy { leader, .. } => Some(leader),
             _ => None,

@@ -121,8 +121,10 @@ pub(super) fn partitions(outage: &Outage, t: &VerdictTexts) -> String {
 /// `for 8.2 s, from 6 s to 14.2 s`
 pub(super) fn length(outage: &Outage, t: &VerdictTexts) -> String {
     let all = rough_duration(total(&outage.intervals));
+    let is_of_several = outage.partitions.as_ref().is_some_and(|it| it.count > 1);
     match outage.intervals[..] {
-        _ if outage.partitions.as_ref().is_some_and(|it| it.count > 1) => t.for_up_to(&all),
+        [_] if is_of_several => t.for_up_to(&all),
+        _ if is_of_several => t.for_up_to_in_all(&all),
         [only] => stretch(only, outage.end, t),
         _ => t.for_often(&all, &rough(outage.end), &count(outage.intervals.len())),
     }

@@ -80,7 +80,7 @@ impl Why<'_> {
             Event::OffsetFetched { offset, has_epoch, .. } => Some((offset, has_epoch)),
             _ => None,
         };
-        // A member can fail in the instant in which it is told.
+        // A member can fail as soon as it has fetched the offset.
         let (at, told) = self.last_of(member, id, time + Micros(1), fetched)?;
         let is_reset = |event| matches!(event, Event::PositionReset { .. }).then_some(());
         let was_reset = self.last_of(member, id, time, is_reset).is_some_and(|it| it.0 >= at);

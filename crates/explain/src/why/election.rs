@@ -114,6 +114,9 @@ impl Why<'_> {
         let comes = change.cause == ChangeCause::BrokerUnfenced(replica);
         let mut remains = change.before.isr.clone();
         remains.retain(|member| gone.is_none_or(|(broker, _)| broker != *member));
+        if change.cause == ChangeCause::Reassignment && !change.is_unclean() {
+            remains.extend(&change.after.isr);
+        }
         let by_elr = remains.is_empty() && change.before.elr.contains(&replica);
         match self.registered(replica, change.fact) {
             Registered::Fenced if !comes => Eligibility::Fenced,

@@ -457,10 +457,25 @@ named! {
         DiedWithProducer { producer: NodeId },
         /// A reason that only a consumer group has.
         Group(InGroup),
+        /// The administrator asked for a reassignment to these replicas (R6.40).
+        MoveAsked { partition: PartitionId, replicas: Vec<NodeId> },
+        /// A replica deleted its log, because a reassignment had removed it.
+        ReplicaDeleted { replica: NodeId },
+        /// The ELR keeps replicas that a reassignment has removed (R6.30).
+        RemovedInElr { replicas: Vec<NodeId> },
+        /// `min.insync.replicas` was raised above the size of the ISR.
+        MinimumRaised,
+        /// The leader committed records with the minimum from before that (R1.12).
+        OldMinimum { leader: NodeId },
     }
 }
 
 impl Because {
+    /// Whether it moves a leader without any failure.
+    pub(crate) fn is_handover(&self) -> bool {
+        matches!(self, Because::Preferred { .. } | Because::MoveAsked { .. })
+    }
+
     /// The order within one instant: faults first, then what the controller did about a broker,
     /// then the effect on partitions.
     fn rank(&self) -> u8 {
@@ -476,6 +491,7 @@ impl Because {
             | Because::UncleanRestart { .. }
             | Because::CameBack { .. }
             | Because::Asked
+            | Because::MoveAsked { .. }
             | Because::Preferred { .. } => 1,
             _ => 2,
         }

@@ -11,7 +11,7 @@ pub use data::{Gist, Point, Slow};
 use super::explanation::each_once;
 use super::fault::{Fault, FaultKind};
 use super::{Because, Reason, Subject, Unclean, What, Why};
-use highwater_protocol::{NodeId, PartitionId, Time, order};
+use highwater_protocol::{ErrorCode, NodeId, PartitionId, Time, order};
 use highwater_sim::Process;
 use highwater_sim::schedule::Endpoint;
 
@@ -77,9 +77,8 @@ impl<'a> Causes<'a> {
     /// What set off a harm whose gist names nothing: a change of leader without a failure, or else
     /// every fault among the reasons.
     fn trigger(&self, gist: &Gist) -> Option<Gist> {
-        let is_asked = |because: &Because| matches!(because, Because::Preferred { .. });
-        let found = match self.has(is_asked) {
-            true => self.reason(is_asked),
+        let found = match self.has(Because::is_handover) {
+            true => self.reason(Because::is_handover),
             false => {
                 let begun = self.faults.iter().copied().filter(|fault| fault.time <= self.until);
                 Some(self.gist(begun, Point::Nothing)).filter(|it| !it.faults.is_empty())?
@@ -201,8 +200,19 @@ impl Why<'_> {
 
     /// Adds what began a harm, and the other failures that might have done the same.
     fn with_origin(&self, found: Gist, subject: &Subject, causes: &Causes) -> Gist {
+        if self.lacks_replicas(subject, &found) {
+            return found;
+        }
         let is_bare = found.blamed().next().is_none() && found.slow.is_empty();
-        let mut gist = match (self.onset(subject, &found, causes), &found.earlier) {
+        // These records went to the former leader, whatever was in the way of the new one.
+        let is_misdirected = is_bare
+            && causes.has(Because::is_handover)
+            && matches!(
+                subject.what,
+                What::Refused { error: ErrorCode::NotLeaderOrFollower, .. } | What::Lost { .. }
+            );
+        let onset = self.onset(subject, &found, causes).filter(|_| !is_misdirected);
+        let mut gist = match (onset, &found.earlier) {
             (Some(onset), Some(_)) => Gist { besides: onset.faults, ..found },
             (Some(onset), None) => Gist { earlier: Some(Box::new(onset)), ..found },
             (None, None) if is_bare => Gist {
@@ -232,6 +242,16 @@ impl Why<'_> {
         self.registration(partition, time).map(|now| &now.replicas[..]).unwrap_or_default()
     }
 
+    /// Whether the reason is a minimum above the number of replicas. No failure is to blame then.
+    fn lacks_replicas(&self, subject: &Subject, gist: &Gist) -> bool {
+        let Point::TooFewInSync { minimum, .. } = gist.point else { return false };
+        subject.partition.is_some_and(|id| self.is_out_of_reach(id, minimum, subject.time))
+    }
+
+    fn is_out_of_reach(&self, partition: PartitionId, minimum: u64, time: Time) -> bool {
+        (self.replicas(partition, time).len() as u64) < minimum
+    }
+
     fn down(&self, partition: PartitionId, time: Time) -> Vec<Fault> {
         let replicas = self.replicas(partition, time).iter();
         replicas.filter_map(|replica| self.out_of_service(*replica, time)).collect()
@@ -243,9 +263,8 @@ impl Why<'_> {
         (leader, unclean): (NodeId, bool),
         causes: &Causes<'_>,
     ) -> Option<Gist> {
-        let asked = |because: &Because| matches!(because, Because::Preferred { .. });
-        if causes.has(asked) {
-            return Some(causes.reason(asked));
+        if causes.has(Because::is_handover) {
+            return Some(causes.reason(Because::is_handover));
         }
         if unclean {
             let last_known = causes.find(|reason| match reason.because {
@@ -347,6 +366,7 @@ fn says_it_all(because: &Because) -> bool {
     matches!(
         because,
         Because::Asked
+            | Because::MoveAsked { .. }
             | Because::CameBack { .. }
             | Because::Recovered(_)
             | Because::ReassignmentComplete { .. }

@@ -163,11 +163,10 @@ impl Scope<'_> {
 
     /// When it didn't get on. Outages with hardly a record between them are one subject.
     fn waits(&self) -> Vec<Subject> {
-        let (Account { ledger, standing }, group) = (self.account, self.group);
+        let (standing, group) = (&self.account.standing, self.group);
         let (id, mut all) = (self.own.partition, Vec::new());
-        let outages = ledger.outages.partitions.iter().filter(|it| it.0 == id);
         let follows = |one: &Interval, next: &Interval| next.0.since(one.1) <= DELAY;
-        for series in outages.flat_map(|(_, own)| own.chunk_by(follows)) {
+        for series in self.outages().chunk_by(follows) {
             let (from, to) = (series[0].0, series[series.len() - 1].1);
             let consumer = self.last_owner(from).map(|(_, member)| member);
             let (idle, outages): (Micros, _) = (total(series), series.len() as u64);
@@ -183,6 +182,10 @@ impl Scope<'_> {
             all.push(self.subject(self.why.run.now(), None, None, what));
         }
         all
+    }
+
+    fn outages(&self) -> &[Interval] {
+        self.account.ledger.outages.of_partition(self.own.partition)
     }
 
     fn owner(&self, time: Time) -> Option<NodeId> {

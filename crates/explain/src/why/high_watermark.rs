@@ -260,7 +260,8 @@ impl Why<'_> {
             },
         };
         let because = Because::BelowMinIsr { isr: isr.to_vec() };
-        Reason::new(because).by(minimum).then(self.shrunk_since(of, isr, since))
+        let asked = self.made_too_small(of, isr, since).into_iter();
+        Reason::new(because).by(minimum).then(asked.chain(self.shrunk_since(of, isr, since)))
     }
 
     pub(super) fn process(&self, broker: NodeId, time: Time) -> Option<Process> {

@@ -26,11 +26,16 @@ impl Why<'_> {
     }
 
     /// Who is noted in the ELR with a change, since the ISR is below the minimum (R6.30).
-    fn enters_elr(&self, change: &Change) -> Option<Reason> {
-        let new = |id: &NodeId| !change.before.elr.contains(id);
-        let replicas: Vec<NodeId> = change.after.elr.iter().copied().filter(new).collect();
-        let minimum = || self.min_isr(change.partition, change.time);
-        (!replicas.is_empty()).then(|| Reason::new(Because::EntersElr { replicas }).by(minimum()))
+    fn enters_elr(&self, change: &Change) -> impl Iterator<Item = Reason> {
+        let new = change.after.elr.iter().filter(|id| !change.before.elr.contains(id));
+        let (kept, removed): (Vec<NodeId>, Vec<NodeId>) =
+            new.partition(|id| change.after.replicas.contains(id));
+        let kept = (!kept.is_empty()).then(|| {
+            Reason::new(Because::EntersElr { replicas: kept }).by(self.controllers_minimum(change))
+        });
+        let removed =
+            (!removed.is_empty()).then(|| Reason::new(Because::RemovedInElr { replicas: removed }));
+        kept.into_iter().chain(removed)
     }
 
     /// What made the controller look at the partition at all.
@@ -71,22 +76,24 @@ impl Why<'_> {
         let proposed = in_chain(&self.chain(Some(change.fact)), |_, event| {
             matches!(event, Event::IsrExpandProposed { .. }).then_some(())
         });
-        if proposed.is_some() {
-            return self.joining(change);
-        }
+        let mut reasons = if proposed.is_some() { self.joining(change) } else { Vec::new() };
         let is_it = |action: &Action| matches!(action, Action::Reassign { .. });
         let reason = Reason::new(Because::Asked);
-        vec![match self.asked(change.fact, is_it) {
-            Some((time, id)) => reason.at(time, id),
-            None => reason,
-        }]
+        reasons.push(self.move_asked(change).unwrap_or_else(
+            || match self.asked(change.fact, is_it) {
+                Some((time, id)) => reason.at(time, id),
+                None => reason,
+            },
+        ));
+        reasons
     }
 
     /// Only what happened to nodes and links, and what people asked for, behind a change.
     pub(super) fn faults_behind(&self, change: &Change) -> Vec<Reason> {
         let mut reasons = self.trigger(change);
         reasons.retain(|reason| {
-            matches!(reason.because, Because::Fault(_) | Because::Preferred { .. } | Because::Asked)
+            matches!(reason.because, Because::Fault(_) | Because::Asked)
+                || reason.because.is_handover()
         });
         reasons
     }
@@ -205,9 +212,9 @@ impl Why<'_> {
         let mut reasons = vec![Reason::new(caught_up).at(time, id)];
         reasons.extend(self.wrongly_joined(change));
         if change.before.is_reassigning() && !change.after.is_reassigning() {
-            let added = change.before.adding_replicas.clone();
+            let adding = &change.before.adding_replicas;
+            let added = if adding.is_empty() { vec![replica] } else { adding.clone() };
             reasons.push(Reason::new(Because::ReassignmentComplete { added }));
-            reasons.push(Reason::new(Because::Asked));
         }
         let left = self.last_change(partition, time, |change| {
             change.before.isr.contains(&replica) && !change.after.isr.contains(&replica)

@@ -169,8 +169,7 @@ impl Why<'_> {
             self.last_change(partition, soon, |it| it.moves_leader() && it.before.leader.is_some());
         let Some(former) = lost.and_then(|lost| lost.before.leader) else { return Vec::new() };
         let role = self.last_role((partition, former), |role| role.time <= soon);
-        let is_cut_off =
-            self.out_of_service(former, soon).is_some_and(|it| it.kind.node().is_none());
+        let is_cut_off = self.cut_off(former, soon).is_some_and(|it| it.kind.node().is_none());
         match is_cut_off && role.is_none_or(|role| role.leads()) {
             true => self.deposed(partition, former, soon),
             false => Vec::new(),

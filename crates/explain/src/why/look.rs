@@ -266,7 +266,8 @@ impl<'a> Why<'a> {
         let replica = self.replica(partition, broker)?;
         let below = |(time, to, _): &&(Time, Offset, u32)| *time <= until && *to <= offset;
         let cut = replica.truncations.iter().rev().find(below);
-        let from = cut.map_or(Time::ZERO, |(time, ..)| *time);
+        let deleted = self.deletion(partition, broker, until).map(|(time, _)| time);
+        let from = cut.map(|(time, ..)| *time).max(deleted).unwrap_or(Time::ZERO);
         reached(&replica.log_end_offset, offset + 1, from).filter(|at| *at <= until)
     }
 

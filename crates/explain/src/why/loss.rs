@@ -4,7 +4,7 @@ use super::fates::{Held, Records};
 use super::look::Change;
 use super::produce::Attempt;
 use super::setting::{Setting, Value};
-use super::{Because, Eligibility, Reason, Subject, What, Why};
+use super::{Because, Eligibility, Fault, FaultKind, Reason, Subject, What, Why};
 use highwater_protocol::{Acks, Event, FactId, NodeId, Offset, PartitionId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::ledger::{Election, LogPosition, Presence, RecordRun, Span};
@@ -56,7 +56,7 @@ impl Why<'_> {
         if let Some((time, until)) = records.answered() {
             reasons.extend(self.acknowledgement(records, producer));
             if acks == Acks::All {
-                reasons.extend(self.why_enough(partition, (time, until), &records.held));
+                reasons.extend(self.why_enough(place, (time, until), &records.held));
             }
             let gone = self.last_moment(records).filter(|gone| *gone > until);
             let time = gone.unwrap_or(until);
@@ -99,13 +99,22 @@ impl Why<'_> {
 
     /// Why acks=all did not wait for those who lacked the records: they were not in the ISR, and
     /// the minimum asks for no more; or the leader did not count a member (before KIP-497, R1.10).
-    fn why_enough(&self, id: PartitionId, (time, until): Interval, held: &Held) -> Vec<Reason> {
+    fn why_enough(&self, place: LogPosition, (time, until): Interval, held: &Held) -> Vec<Reason> {
+        let LogPosition { partition: id, leader, .. } = place;
         let mut reasons = Vec::new();
         let count = self.registration(id, until).map_or(0, |state| state.replicas.len());
         if held.isr.len() < count && !held.missing.is_empty() {
-            let enough = Because::SmallIsrIsEnough { isr: held.isr.clone() };
-            let enough = Reason::new(enough).when(time).by(self.min_isr(id, time));
-            reasons.extend(enough.then(self.shrunk_since(id, &held.isr, time)));
+            reasons.extend(match self.minimum_raised(id, held.isr.len(), time).zip(leader) {
+                Some((raised, leader)) => self.old_minimum(leader, raised, time),
+                None => {
+                    let enough = Because::SmallIsrIsEnough { isr: held.isr.clone() };
+                    // The ISR or the minimum can change while the response is on its way.
+                    let minimum = self.min_isr(id, time);
+                    let is_met = minimum.is_none_or(|it| it.number() <= held.isr.len() as u64);
+                    Vec::from_iter(is_met.then(|| Reason::new(enough).when(time).by(minimum)))
+                }
+            });
+            reasons.extend(self.shrunk_since(id, &held.isr, time));
         }
         for replica in held.missing.iter().copied().filter(|missing| held.isr.contains(missing)) {
             if self.features().maximal_isr {
@@ -120,6 +129,21 @@ impl Why<'_> {
             }
         }
         reasons
+    }
+
+    /// That a leader had not applied a higher minimum by a time, and what kept the news from it.
+    fn old_minimum(&self, leader: NodeId, raised: Reason, time: Time) -> Vec<Reason> {
+        let since = raised.time.unwrap_or(time);
+        // A write to the metadata log can still hang after the disk has recovered.
+        let hangs = |fault: &&Fault| {
+            matches!(fault.kind, FaultKind::SlowDisk(node, latency) if node == leader
+                && fault.time <= time
+                && fault.until.is_none_or(|until| until + latency >= time))
+        };
+        let disk = || self.reading.faults.all.iter().find(hangs).copied().map(Reason::from);
+        let late = self.fault_between(leader, self.session_keeper(since), (since, time));
+        let unaware = Reason::new(Because::OldMinimum { leader }).when(time);
+        unaware.then([raised].into_iter().chain(late.or_else(disk)))
     }
 
     /// Late metadata had made the leader forget that it had proposed this member (R1.10), and what
@@ -219,6 +243,7 @@ impl Why<'_> {
         });
         reasons.extend(lost.into_iter().flatten());
         let Some(change) = self.change(partition, fact) else { return reasons };
+        reasons.extend(self.removed_before(&change, leader));
         reasons.push(self.candidates(&change));
         reasons.extend(match change.is_unclean() {
             true => self.unclean_behind(&change),

@@ -73,7 +73,14 @@ impl Why<'_> {
 
     /// The ISR was smaller than `min.insync.replicas`.
     fn too_few(&self, attempt: &Attempt) -> Vec<Reason> {
-        let (partition, refused) = (attempt.partition, attempt.refused());
+        use ErrorCode::{NotEnoughReplicas, NotEnoughReplicasAfterAppend};
+        let partition = attempt.partition;
+        // The chain can reach back to an earlier attempt, which failed for another reason.
+        let refused = in_chain(&attempt.chain, |node, event| match event {
+            Event::ProduceRefused { error: NotEnoughReplicas, .. }
+            | Event::AppendUnconfirmed { error: NotEnoughReplicasAfterAppend, .. } => Some(node),
+            _ => None,
+        });
         let at = refused.map_or(attempt.time, |(_, at, _)| at);
         // The leader learns of a larger ISR later than the controller has it.
         let minimum = self.min_isr(partition, at).map_or(u64::MAX, |setting| setting.number());
@@ -84,7 +91,8 @@ impl Why<'_> {
         let Some(leader) = refused_by.or(now.leader) else { return Vec::new() };
         let because = Because::IsrTooSmall { leader, isr: now.isr.clone() };
         let reason = Reason::new(because).by(self.min_isr(partition, at));
-        reason.then(self.shrunk_since(partition, &now.isr, at))
+        let asked = self.made_too_small(partition, &now.isr, at);
+        reason.then(asked.into_iter().chain(self.shrunk_since(partition, &now.isr, at)))
     }
 
     /// Whoever was asked did not lead (any more).

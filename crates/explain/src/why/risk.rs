@@ -29,6 +29,14 @@ impl Why<'_> {
         } else if let Some(leader) = last.place.and_then(|place| place.leader) {
             let when = last.place.and_then(|place| place.appended).unwrap_or(last.produced);
             behind.extend(risk.lacking.iter().filter_map(|it| self.kept_back(*it, leader, when)));
+            // A replica that had them has lost them with a failure, or truncated them after one.
+            let took_copy = |replica: &NodeId| {
+                let place = last.place?;
+                let record = (place.offset, place.leader_epoch);
+                let cut = self.had_once(place.partition, *replica, now, record)?.first()?.time?;
+                faults.last_at(*replica, cut).filter(|fault| fault.time >= when.0)
+            };
+            behind.extend(risk.lacking.iter().filter_map(took_copy).map(Reason::from));
         }
         let is_unwatched = self.reading.no_controller.iter().any(|it| it.until == Some(now));
         let leader_works = leader.is_some_and(|it| self.out_of_service(it, now).is_none());

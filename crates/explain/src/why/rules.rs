@@ -32,7 +32,8 @@ impl Because {
             UncleanAllowed { .. } | WaitsFor { .. } => &["R6.13", "R6.14"],
             LastMemberStays { .. } if features.kraft => &["R6.13"],
             LastMemberStays { .. } => &["R7.4"],
-            EntersElr { .. } => &["R6.30"],
+            EntersElr { .. } | RemovedInElr { .. } => &["R6.30"],
+            OldMinimum { .. } if features.kraft => &["R1.12"],
             Preferred { .. } if features.kraft => &["R6.36"],
             Preferred { .. } => &["R7.7"],
             ReassignmentComplete { .. } => &["R6.40"],
@@ -109,6 +110,7 @@ impl Because {
             Because::UncleanRestart { .. } if features.eligible_leader_replicas => &[966],
             Because::BelowMinIsr { .. }
             | Because::EntersElr { .. }
+            | Because::RemovedInElr { .. }
             | Because::NoElr
             | Because::UncleanAllowed { by: Unclean::LastKnownLeader, .. } => &[966],
             Because::LastMemberStays { .. } if features.kraft => &[966],

@@ -3,9 +3,10 @@
 use highwater_protocol::config::{
     AutoOffsetReset, BrokerConfig, ConsumerConfig, ControllerConfig, ProducerConfig,
 };
-use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Micros, NodeId, PartitionId, Time, TopicId};
-use highwater_sim::{Action, Run};
+use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time, TopicId};
+use highwater_sim::history::Interval;
+use highwater_sim::{Action, Run, TraceEvent};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Setting {
@@ -151,12 +152,19 @@ impl Setting {
         let spec = run.schedule().topic_specs().nth(usize::from(topic.0))?;
         let mut own = spec.configs.iter().find(|(k, _)| *k == key).map(|(_, value)| *value);
         let mut cluster = None;
-        for (_, index, _) in run.history().actions.iter().filter(|(at, ..)| *at <= time) {
+        for (asked, index, _) in run.history().actions.iter().filter(|(at, ..)| *at <= time) {
+            let is_done = |resource| was_changed(run, resource, key, (*asked, time));
             match run.schedule().actions[*index as usize].action {
-                Action::SetTopicConfig { topic: t, key: k, value } if t == topic.0 && k == key => {
+                Action::SetTopicConfig { topic: t, key: k, value }
+                    if t == topic.0 && k == key && is_done(ConfigResource::Topic(topic)) =>
+                {
                     own = value;
                 }
-                Action::SetClusterConfig { key: k, value } if k == key => cluster = value,
+                Action::SetClusterConfig { key: k, value }
+                    if k == key && is_done(ConfigResource::Cluster) =>
+                {
+                    cluster = value
+                }
                 _ => {}
             }
         }
@@ -195,4 +203,12 @@ impl Setting {
             Value::Word(_) => 0,
         }
     }
+}
+
+/// Whether a setting was changed within an interval. A request can fail, or wait for a controller.
+fn was_changed(run: &Run, resource: ConfigResource, key: ConfigKey, (from, to): Interval) -> bool {
+    let facts = &run.trace().facts;
+    let later = &facts[facts.partition_point(|(_, fact)| fact.time < from)..];
+    let changed = TraceEvent::Node(Event::ConfigChanged { resource, key });
+    later.iter().take_while(|(_, fact)| fact.time <= to).any(|(_, fact)| fact.event == changed)
 }

@@ -68,7 +68,12 @@ kinds! {
 /// A stable word for a reason: its name in snake case.
 pub(super) fn of_reason(reason: &Because) -> String {
     let mut word = String::new();
-    let name = if let Because::Group(own) = reason { own.name() } else { reason.name() };
+    let name = match reason {
+        Because::Group(own) => own.name(),
+        // Programs know the request for a reassignment by this name.
+        Because::MoveAsked { .. } => Because::Asked.name(),
+        _ => reason.name(),
+    };
     for letter in name.chars() {
         if letter.is_ascii_uppercase() && !word.is_empty() {
             word.push('_');
@@ -76,4 +81,16 @@ pub(super) fn of_reason(reason: &Because) -> String {
         word.push(letter.to_ascii_lowercase());
     }
     word
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use highwater_protocol::PartitionId;
+
+    #[test]
+    fn a_reassignment_keeps_its_released_name() {
+        let reason = Because::MoveAsked { partition: PartitionId(0), replicas: Vec::new() };
+        assert_eq!(of_reason(&reason), "asked");
+    }
 }

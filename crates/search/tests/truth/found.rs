@@ -57,3 +57,25 @@ fn what_was_false_once_is_true() {
     }
     assert!(wrong.is_empty(), "{}", wrong.concat());
 }
+
+/// The same for scripts with an administrator.
+const FOUND_WITH_ADMINISTRATOR: &[(u64, &str)] = &[
+    (1072, "a reassignment to other brokers is no unclean election"),
+    (1747, "a removed replica in the ELR has no records"),
+    (685, "a replica that is added again has deleted its log"),
+    (2271, "an earlier refusal is among the causes of a later one"),
+    (3101, "a new replica raises the effective minimum before a response arrives"),
+    (5354, "the ISR shrinks before a response arrives"),
+    (7402, "the new leader fails after its election"),
+    (4293, "the former leader refuses a write, and the new one is cut off"),
+    (6163, "a cut link adds nothing to a minimum above the number of replicas"),
+];
+
+#[test]
+fn what_was_false_once_of_an_administrator_is_true() {
+    for (seed, what) in FOUND_WITH_ADMINISTRATOR {
+        let mut claims = Claims::default();
+        main_properties(&Case::new(scripts::with_administrator(seed - 1)), &mut claims);
+        assert!(claims.wrong.is_empty(), "{seed}, {what}: {:?}", claims.wrong);
+    }
+}

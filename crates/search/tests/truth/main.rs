@@ -136,3 +136,8 @@ fn main_properties(case: &Case, claims: &mut Claims) {
 fn main_properties_hold() {
     for_scripts(1, main_properties);
 }
+
+#[test]
+fn main_properties_hold_with_an_administrator() {
+    for_generated(scripts::with_administrator, 3, main_properties);
+}

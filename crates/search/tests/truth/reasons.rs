@@ -3,7 +3,7 @@
 use crate::{Case, Claims, for_scripts};
 use highwater_explain::message::Sentences;
 use highwater_explain::why::{
-    Because, Eligibility, Fault, FaultKind, Gist, Point, Reason, Subject, Value, What, Why,
+    Because, Eligibility, Fault, FaultKind, Gist, Point, Reason, Subject, Unclean, Value, What, Why,
 };
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Acks, ChangeCause, Event, Micros, NodeId, Time};
@@ -156,6 +156,9 @@ impl Witness<'_> {
         // A loss is dated by its first record.
         let to = if matches!(self.subject.what, What::Lost { .. }) { self.run.now() } else { to };
         let ever = |isr: &[NodeId]| self.states(Time::ZERO, to).iter().any(|then| then.isr == isr);
+        let setting = reason.settings.first().map(|it| it.value);
+        let is_small =
+            |isr: &[NodeId]| matches!(setting, Some(Value::Number(it)) if (isr.len() as u64) < it);
         Some(match &reason.because {
             Fault(fault) | Recovered(fault) => self.fault(fault, true),
             Candidates { replicas, chosen, .. } => self.candidates(replicas, *chosen, at),
@@ -191,18 +194,16 @@ impl Witness<'_> {
             AcknowledgedBy { isr, time, until, .. } => {
                 self.states(*time, *until).iter().any(|then| then.isr == *isr)
             }
-            IsrTooSmall { isr, .. } | BelowMinIsr { isr } => {
-                let minimum = reason.settings.first().map(|it| it.value);
-                ever(isr) && matches!(minimum, Some(Value::Number(it)) if (isr.len() as u64) < it)
-            }
-            SmallIsrIsEnough { isr } | TooFewForAcks { isr, .. } | ElectionFollows { isr } => {
-                ever(isr)
-            }
+            IsrTooSmall { isr, .. } | BelowMinIsr { isr } => ever(isr) && is_small(isr),
+            SmallIsrIsEnough { isr } => ever(isr) && !is_small(isr),
+            UncleanAllowed { by: Unclean::Setting, .. } => setting != Some(Value::Flag(false)),
+            TooFewForAcks { isr, .. } | ElectionFollows { isr } => ever(isr),
             JoinedIsr { replica, time } => is_member(replica, *time),
             WasOut { replica, since } => self.was(*since, |then| !then.isr.contains(replica)),
-            EntersElr { replicas } => {
-                self.was(at, |then| replicas.iter().all(|it| then.elr.contains(it)))
-            }
+            EntersElr { replicas } => self.was(at, |then| {
+                is_small(&then.isr)
+                    && replicas.iter().all(|it| then.elr.contains(it) && then.replicas.contains(it))
+            }),
             NotCaughtUp { replica, .. } | TooFarBehind { replica, .. } | Silent { replica, .. } => {
                 self.states(Time::ZERO, at).iter().any(|then| then.isr.contains(replica))
             }
@@ -232,6 +233,26 @@ impl Witness<'_> {
                 all.any(|it| {
                     Some(it.partition) == self.subject.partition && it.replicas.contains(replica)
                 })
+            }
+            MoveAsked { replicas: to, .. } => self.run.schedule().actions.iter().any(|timed| {
+                matches!(&timed.action, Action::Reassign { replicas: Some(it), .. } if it == to)
+                    && timed.at == at
+            }),
+            ReassignmentComplete { added } => !added.is_empty(),
+            ReplicaDeleted { replica } => self.log_end(*replica, at) == Some(0),
+            RemovedInElr { replicas } => self.states(Time::ZERO, at).iter().any(|then| {
+                replicas.iter().all(|it| then.elr.contains(it) && !then.replicas.contains(it))
+            }),
+            MinimumRaised => {
+                let event = self.run.fact(reason.fact?)?.event;
+                matches!(event, TraceEvent::Node(Event::ConfigChanged { .. }))
+            }
+            // The history has only the minimum of the controller's leader.
+            OldMinimum { leader } if leads(leader, at) => {
+                let known = self.run.history().partition(self.subject.partition?)?;
+                // The response takes a moment to reach the producer.
+                let applied = known.min_insync_replicas.at(Time(at.0.saturating_sub(DELAY.0)))?;
+                self.was(at, |then| applied <= then.isr.len() as i64)
             }
             Unread { position, high_watermark } => position < high_watermark,
             _ => return None,

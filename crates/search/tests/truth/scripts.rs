@@ -74,6 +74,28 @@ pub fn with_group(seed: u64) -> String {
     text
 }
 
+/// The same script with an administrator who moves replicas, changes settings and elects leaders.
+pub fn with_administrator(seed: u64) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 2));
+    let mut text = script(seed).replace("0.8.1\n", "2.7\n");
+    let plan = highwater_scenario::compile(&text).plan.expect("a valid script");
+    let brokers = plan.schedule.brokers.len() as u64;
+    for _ in 0..dice.between(1, 3) {
+        let request = match dice.between(0, 6) {
+            0..=2 => {
+                let (first, count) = (dice.between(1, brokers), dice.between(1, brokers));
+                let to: Vec<u64> = (first..first + count).map(|id| id % brokers + 1).collect();
+                format!("reassign t/0 {to:?}")
+            }
+            3 | 4 => format!("set topic t min.insync.replicas={}", dice.between(1, 3)),
+            5 => format!("set topic t unclean.leader.election.enable={}", dice.one_in(2)),
+            _ => "elect preferred t/0".to_owned(),
+        };
+        let _ = writeln!(text, "at {}ms {request}", dice.between(1_000, 25_000));
+    }
+    text
+}
+
 fn generate(seed: u64, fails: bool) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 0));
     let release = dice.of(&RELEASES);

@@ -50,18 +50,22 @@ impl Candidates {
         // A controller that resumes finds every session expired, and fences brokers in any order.
         let is_watched = !world.is_controller_paused(layout);
         let is_stable = is_watched && leader.as_ref().is_some_and(is_ready);
-        if is_stable && isr.len() == replicas.len() && world.is_healthy(layout) {
+        let schedule = &layout.schedule;
+        let returning = replicas.first().copied().filter(|_| {
+            !schedule.features.leader_epoch_cache
+                && schedule.controller_config.auto_leader_rebalance_enable
+        });
+        let log_end = |broker: Option<NodeId>| {
+            Some(world.healthy_broker(layout, broker?)?.partition(id)?.log.log_end_offset())
+        };
+        let is_whole = isr.len() == replicas.len() && log_end(returning) <= log_end(*leader);
+        if is_stable && is_whole && world.is_healthy(layout) {
             // Only a replica that has diverged has a record that this leader lacks. The leader has
             // given its offset to another record, so one of the two is lost whoever leads.
             let next: Vec<NodeId> = leader.iter().copied().collect();
             let possible = next.clone();
             return Candidates { leader: *leader, is_stable, possible, next, ..Self::default() };
         }
-        let schedule = &layout.schedule;
-        let returning = replicas.first().copied().filter(|_| {
-            !schedule.features.leader_epoch_cache
-                && schedule.controller_config.auto_leader_rebalance_enable
-        });
         let process = returning.and_then(|broker| world.broker_process(layout, broker));
         let returns_from_pause = process.is_some_and(|it| it.paused);
         let known = Candidates {
@@ -79,6 +83,8 @@ impl Candidates {
             };
             return Candidates { possible: isr.clone(), next, ..known };
         }
+        // R6.30: the ELR keeps replicas that a reassignment has removed, but they can't be elected.
+        let elr = &elr.iter().copied().filter(|it| replicas.contains(it)).collect::<Vec<_>>();
         let mut eligible: Vec<NodeId> =
             [isr, elr, last_known_elr].into_iter().flatten().copied().collect();
         order::sort(&mut eligible);

@@ -20,6 +20,10 @@ impl Outages {
         self.partitions.is_empty()
     }
 
+    pub fn of_partition(&self, partition: PartitionId) -> &[Interval] {
+        self.partitions.iter().find(|(id, _)| *id == partition).map_or(&[], |(_, own)| own)
+    }
+
     /// The partition with the most time in outages, and its outages.
     pub fn worst(&self) -> Option<(PartitionId, &[Interval])> {
         let worst = self.partitions.iter().max_by_key(|(id, own)| (total(own), Reverse(*id)));

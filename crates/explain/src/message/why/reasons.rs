@@ -136,6 +136,13 @@ impl Sentences {
             }
             Preferred { leader, .. } => t.preferred_timer(&say(leader), setting),
             Asked => t.asked.to_owned(),
+            MoveAsked { partition, replicas } => {
+                t.move_asked(&say(found), &say(partition), &say(replicas))
+            }
+            ReplicaDeleted { replica } => t.log_deleted(&say(replica), &say(found)),
+            RemovedInElr { replicas } => t.removed_in_elr(&self.names.nodes(replicas)),
+            MinimumRaised => t.minimum_raised(setting, &say(found)),
+            OldMinimum { leader } => t.old_minimum(&say(leader)),
             ReassignmentComplete { added } => t.reassignment_complete(&self.names.nodes(added)),
             HeldBy { replicas } => t.held_by(&self.offsets(Texts::held_member, replicas)),
             UnheardOf { replicas } => t.unheard_of(&self.names.nodes(replicas)),

@@ -31,7 +31,7 @@ impl Why<'_> {
     }
 
     /// What kept a broker from the controller at a time.
-    pub(super) fn cut_off(&self, broker: NodeId, time: Time) -> Option<Fault> {
+    pub(in crate::why) fn cut_off(&self, broker: NodeId, time: Time) -> Option<Fault> {
         let between =
             || self.reading.faults.between(broker, self.session_keeper(time), (time, time));
         self.out_of_service(broker, time).or_else(between)
@@ -134,7 +134,8 @@ impl Why<'_> {
         let ended: Option<Vec<Fault>> = had.iter().map(end).collect();
         let Some(mut ended) = ended.filter(|_| !had.is_empty()) else {
             let point = Point::LedWithout { leader, time, unclean };
-            return Some(causes.gist(causes.at(&[leader]), point));
+            let earlier = causes.at(&[leader]).into_iter().filter(|fault| fault.time <= time);
+            return Some(causes.gist(earlier, point));
         };
         order::sort_by_key(&mut ended, |fault| fault.time);
         let kept_from = self.kept_from(records);

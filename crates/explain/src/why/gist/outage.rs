@@ -29,6 +29,7 @@ impl Why<'_> {
             gist.blamed().map(|fault| fault.overlap(when)).max()
         };
         match (found, cut_off) {
+            (Some(found), _) if self.lacks_replicas(subject, &found) => Some(found),
             (Some(found), Some(cut_off)) if length(&cut_off) > length(&found) => {
                 // Without the cut, the other obstacle would still have been there.
                 let is_other = found.faults.iter().any(|fault| !cut_off.faults.contains(fault));
@@ -241,12 +242,24 @@ impl Why<'_> {
             }
             _ => None,
         })?;
-        let mut others = self.replicas(partition, causes.until).to_vec();
+        let mut others =
+            [causes.from, causes.until].map(|at| self.replicas(partition, at)).concat();
         others.retain(|replica| !isr.contains(replica));
         let (members, point) = (isr.clone(), Point::TooFewInSync { isr, minimum });
         // A leader that was paused itself finds that its followers have fallen behind.
         let faults = Some(causes.at(&others)).filter(|faults| !faults.is_empty());
-        Some(causes.until(causes.from).gist(faults.unwrap_or_else(|| causes.at(&members)), point))
+        let mut gist =
+            causes.until(causes.from).gist(faults.unwrap_or_else(|| causes.at(&members)), point);
+        let is_out_of_reach = self.is_out_of_reach(partition, minimum, causes.from);
+        if is_out_of_reach {
+            (gist.faults, gist.slow) = (Vec::new(), Vec::new());
+        }
+        let is_request = |it: &Because| {
+            *it == Because::MinimumRaised
+                || is_out_of_reach && matches!(it, Because::MoveAsked { .. })
+        };
+        gist.earlier = causes.has(is_request).then(|| Box::new(causes.reason(is_request)));
+        Some(gist)
     }
 
     /// Adds what had delayed writes before `found` began, if they were already delayed then.

@@ -1,10 +1,10 @@
 //! Why a group skipped records, processed them again, or processed some that no longer exist.
 
-use super::{InGroup, Scope};
+use super::{InGroup, Scope, only_faults};
 use crate::why::look::Change;
 use crate::why::{Because, Reason, Setting, Value};
 use highwater_protocol::{NodeId, Offset, Time};
-use highwater_sim::ledger::{Move, SkipCause, Start};
+use highwater_sim::ledger::{DELAY, Move, SkipCause, Start};
 
 impl<'a> Scope<'a> {
     pub(super) fn skip(&self, time: Time, offsets: (Offset, Offset)) -> Vec<Reason> {
@@ -49,6 +49,12 @@ impl<'a> Scope<'a> {
             .unwrap_or_default()
     }
 
+    /// The faults behind an outage that lasted until a time. Retention went on meanwhile.
+    fn held_up(&self, time: Time) -> Vec<Reason> {
+        let outage = self.outages().iter().rfind(|(from, to)| *from < time && time <= *to + DELAY);
+        only_faults(outage.map(|when| self.idle(*when)).unwrap_or_default()).collect()
+    }
+
     /// Why a member's position was set where it was.
     fn moved(&self, start: Move) -> Vec<Reason> {
         let (why, member, to) = (self.why, self.node(start.consumer), start.to);
@@ -70,7 +76,8 @@ impl<'a> Scope<'a> {
                 let reset = Reason::from(InGroup::ResetByPolicy { member, from, to });
                 let reset = reset.at(start.time, start.fact).by(policy);
                 if let Some(expired) = why.expired_below(id, from, start.time) {
-                    return [vec![expired, reset], self.before(start)].concat();
+                    return [vec![expired, reset], self.before(start), self.held_up(start.time)]
+                        .concat();
                 }
                 let mut reasons = self.shorter_log(from - 1, start.time);
                 let checked = why.checks_position(member, id, start.time);

@@ -183,9 +183,7 @@ impl Scope<'_> {
         let mut reasons = Vec::from_iter(
             slow.map(|(member, each)| InGroup::SlowProcessing { member, each }.into()),
         );
-        let outages = self.account.ledger.outages.partitions.iter().filter(|it| it.0 == id);
-        let last = outages.filter_map(|(_, own)| own.last()).next();
-        reasons.extend(last.map(|when| self.idle(*when)).unwrap_or_default());
+        reasons.extend(self.outages().last().map(|when| self.idle(*when)).unwrap_or_default());
         reasons.retain(|reason| !matches!(reason.because, Because::Unread { .. }));
         if reasons.is_empty() {
             let recently = (Time(now.0.saturating_sub(DELAY.0)), now);
