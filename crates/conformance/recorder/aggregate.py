@@ -1,5 +1,5 @@
 """Folds the runs of a scenario into a case, and lists what varied between them."""
-import copy, json, re
+import copy, json, re, sys
 from pathlib import Path
 
 import groups
@@ -210,8 +210,8 @@ def timing(r, sc):
     return t
 
 
-def write_case(sc: Json, release: str, good: list[Json], raw: Path, folder: Path) -> None:
-    """`good` are the undisturbed runs, and `raw` is the folder with their files."""
+def write_case(sc: Json, release: str, good: list[Json], raw: Path, folder: Path) -> Json:
+    """`good` are the undisturbed runs, and `raw` is the folder with their files. Returns what expected.json holds."""
     good = copy.deepcopy(good)
     ns = [normal(r, sc, raw) for r in good]
     head = {"scenario": sc["id"], "kafka_version": release, "features": good[0]["features"], "runs": len(good)}
@@ -233,3 +233,9 @@ def write_case(sc: Json, release: str, good: list[Json], raw: Path, folder: Path
     (folder / "expected.json").write_text(compact(exp) + "\n")
     fold_trace(raw / f"run-{good[best]['run']}.trace.jsonl", folder / "trace.jsonl",
                "placement_samples" in exp or (streams and (sc["recorder"].get("metrics") or "members" in sc)), groups.trace(good[best]))
+    return exp
+
+
+if __name__ == "__main__":
+    import stages
+    stages.fold(sys.argv[1:])

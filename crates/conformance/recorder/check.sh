@@ -1,5 +1,5 @@
 #!/bin/sh
-# Lints and type-checks the recorder's Python, Go, Java and C. `cargo xtask test wasm` does the same for its JavaScript.
+# Lints and type-checks the recorder's Python, Go, Java and C, and tests its commands. `cargo xtask test wasm` checks its JavaScript.
 set -eu
 cd "$(dirname "$0")"
 TOOLS=$PWD/../../../target/recorder
@@ -8,6 +8,7 @@ TOOLS=$PWD/../../../target/recorder
 "$TOOLS/bin/ruff" format --no-cache --check
 "$TOOLS/bin/ruff" check --no-cache
 "$TOOLS/bin/mypy" --cache-dir "$TOOLS/mypy-cache"
+python3 -B -m unittest -q -b test_commands
 gofmt -d clients/go | (! grep .)
 go vet -C clients/go
 # Compiles with every warning as an error.

@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The jars of one release of Kafka. Choose a profile: old (before 2.4), log4j, or log4j2 (from 4.0). -->
+<!-- The jars of one release of Kafka. Choose a profile: old (before 2.4), log4j, or log4j2 (from 4.0).
+     pom.xml is called without -Dkafka, which activates log4j2 and recorder. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>local</groupId>
@@ -29,6 +30,11 @@
     </profile>
     <profile>
       <id>log4j2</id>
+      <activation>
+        <property>
+          <name>!kafka</name>
+        </property>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.apache.logging.log4j</groupId>
@@ -70,6 +76,11 @@
     <profile>
       <!-- With log4j2: what the recorder in this folder needs to run ZooKeeper. -->
       <id>recorder</id>
+      <activation>
+        <property>
+          <name>!kafka</name>
+        </property>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.apache.zookeeper</groupId>

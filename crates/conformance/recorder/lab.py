@@ -1,10 +1,15 @@
 """The scratch directory: fetches a release's jars into it, builds the recorder, and runs it."""
 
+import fcntl
 import json
 import os
 import subprocess
+import sys
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from typing import NamedTuple
 
 from groups import Json
 from scenarios import HERE, ROOT, adapted, numbers
@@ -45,6 +50,32 @@ WARM_UP: Json = {
 }
 
 
+class Run(NamedTuple):
+    slot: int
+    number: int
+    scenario: Json
+
+
+@contextmanager
+def errors_as_messages() -> Iterator[None]:
+    """Ends a command with status 1 if a tool fails or the input is wrong."""
+    try:
+        yield
+    except subprocess.CalledProcessError as error:
+        sys.exit(f"error: {error.cmd[0]} failed")
+    except (OSError, ValueError) as error:
+        sys.exit(f"error: {error}")
+
+
+@contextmanager
+def locked(name: str) -> Iterator[None]:
+    """Commands on different slots share the lab, so they take turns to fill it."""
+    LAB.mkdir(parents=True, exist_ok=True)
+    with open(LAB / f"{name}.lock", "w") as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        yield
+
+
 def fetch(name: str, release: str, profiles: str) -> Path:
     """The folder with a release's jars. It gets its name only when it has them all."""
     folder = LAB / f"{name}-{release}"
@@ -62,6 +93,7 @@ def is_stale(product: Path, sources: list[Path]) -> bool:
     return not product.exists() or any(s.stat().st_mtime > product.stat().st_mtime for s in sources)
 
 
+@locked("build")
 def build(reader: str) -> str:
     """Compiles what has changed, and returns the recorder's class path."""
     jars = fetch("reader", reader, "log4j2,recorder")
@@ -79,13 +111,14 @@ def build(reader: str) -> str:
     return f"{classes}:{jars}/*"
 
 
-def prepare(release: str) -> None:
+@locked("prepare")
+def prepare(release: str, slot: int = 0) -> None:
     """Fetches a release, and makes the archive of classes that its nodes start from."""
     version = numbers(release)
     profile = "old" if version < (2, 4) else "log4j" if version < (4, 0) else "log4j2"
     jars = fetch("lib", release, profile)
     if not Path(f"{jars}.jsa").exists():
-        play(release, [adapted(WARM_UP, release, zookeeper=False)], 1)
+        play(release, [Run(slot, 1, adapted(WARM_UP, release, zookeeper=False))], runs_of(release))
         files = [f"-XX:SharedClassListFile={jars}.classes", f"-XX:SharedArchiveFile={jars}.jsa"]
         subprocess.run(
             ["java", "-Xshare:dump", "-Xlog:disable", *JVM, *files, "-cp", f"{jars}/*"], check=True
@@ -97,21 +130,24 @@ def runs_of(release: str) -> Path:
     return LAB / "runs" / release
 
 
-def play(release: str, scenarios: list[Json], run: int) -> None:
-    """Plays scenarios side by side."""
+def play(release: str, runs: list[Run], out: Path) -> None:
+    """Plays runs side by side. Their files go into `out`, in a folder for each scenario."""
     java = [
         *("java", "-Xms256m", "-Xmx1g", "-Xmn32m", "-XX:MetaspaceSize=256m", *JVM),
+        *os.environ.get("RECORDER_OPTS", "").split(),
         f"-Drecorder.home={HERE}",
         f"-Dlog4j2.configurationFile={HERE}/log4j2-recorder.xml",
         f"-Dlog4j.configuration=file:{HERE}/log4j-recorder.properties",
         *("-cp", build(max(release, READER, key=numbers)), "Main"),
     ]
     with tempfile.TemporaryDirectory(prefix="recorder-") as work:
-        files = [Path(work, f"{scenario['id']}.json") for scenario in scenarios]
-        for file, scenario in zip(files, scenarios):
-            file.write_text(json.dumps(scenario))
+        arguments = []
+        for run in runs:
+            file = Path(work, f"slot{run.slot}.json")
+            file.write_text(json.dumps(run.scenario))
+            arguments += [str(run.slot), str(run.number), str(file)]
         subprocess.run(
-            [*java, release, Path(work).resolve(), runs_of(release), str(run), *files],
+            [*java, release, Path(work).resolve(), out, *arguments],
             # The nodes' logs have only the time of day, which aggregate.py reads as UTC.
             env={**os.environ, "LAB": str(LAB), "KAFKA_VERSION": release, "TZ": "UTC"},
             stdout=subprocess.DEVNULL,

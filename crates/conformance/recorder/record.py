@@ -5,7 +5,6 @@ import argparse
 import json
 import re
 import shutil
-import subprocess
 import sys
 from pathlib import Path
 
@@ -13,11 +12,15 @@ import aggregate
 import lab
 import runs
 import scenarios
+import stages
 from groups import Json
 
 
-def arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__)
+def arguments(words: list[str]) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        description=__doc__,
+        epilog="With a folder of scenario files it only plays them: see README.md.",
+    )
     add = parser.add_argument
     add("cases", nargs="+", metavar="CASE", help="an id such as w1, a folder, or a scenario's file")
     add("--kafka", default=lab.READER, help="the release, as Maven names it (%(default)s)")
@@ -26,7 +29,7 @@ def arguments() -> argparse.Namespace:
     add("--retries", type=int, default=2, help="more runs, for disturbed ones (%(default)s)")
     add("--slots", type=int, default=2, help="clusters side by side, up to 12 (%(default)s)")
     add("--out", type=Path, help="where the cases go (target/lab/cases/RELEASE)")
-    given = parser.parse_args()
+    given = parser.parse_args(words)
     if not re.fullmatch(r"\d+(\.\d+){2,3}", given.kafka) or scenarios.numbers(given.kafka) < (
         0,
         10,
@@ -66,7 +69,8 @@ def record(given: argparse.Namespace) -> None:
     for number in range(1, given.runs + given.retries + 1):
         for first in range(0, len(wanted), given.slots):
             together = wanted[first : first + given.slots]
-            lab.play(release, [cases[name] for name in together], number)
+            turn = [lab.Run(slot, number, cases[name]) for slot, name in enumerate(together)]
+            lab.play(release, turn, raw)
             for name in together:
                 if run := judged(cases[name], raw / name, number):
                     good[name].append(run)
@@ -77,10 +81,13 @@ def record(given: argparse.Namespace) -> None:
     print(f"recorded in {out}")
 
 
+@lab.errors_as_messages()
+def main(words: list[str]) -> None:
+    if given := stages.folder_arguments(words):
+        stages.play_folder(given)
+    else:
+        record(arguments(words))
+
+
 if __name__ == "__main__":
-    try:
-        record(arguments())
-    except subprocess.CalledProcessError as error:
-        sys.exit(f"error: {error.cmd[0]} failed")
-    except (OSError, ValueError) as error:
-        sys.exit(f"error: {error}")
+    main(sys.argv[1:])

@@ -24,6 +24,18 @@ def numbers(release: str) -> tuple[int, ...]:
     return tuple(int(part) for part in release.split("."))
 
 
+def read(path: Path) -> Json:
+    try:
+        scenario: Json = json.loads(path.read_text())
+    except ValueError as error:
+        raise ValueError(f"{path}: {error}") from error
+    name = scenario.get("id") if isinstance(scenario, dict) else None
+    # It names folders that are replaced.
+    if not isinstance(name, str) or not re.fullmatch(r"\w[\w.-]*", name):
+        raise ValueError(f"{path}: `id` must be a name of letters, digits and hyphens")
+    return scenario
+
+
 def find(name: str, release: str) -> Json:
     """The scenario in a file or a case's folder, or of the case with this id, such as `w1`."""
     paths = [Path(name), Path(name, "scenario.json")]
@@ -32,11 +44,7 @@ def find(name: str, release: str) -> Json:
             for folder in (name, f"{name}-*"):
                 paths += sorted(HERE.parent.glob(f"{place}/{folder}/scenario.json"), reverse=True)
     for path in filter(Path.is_file, paths):
-        scenario: Json = json.loads(path.read_text())
-        # It names folders that are replaced.
-        if not re.fullmatch(r"\w[\w.-]*", scenario.get("id", "")):
-            raise ValueError(f"{path}: `id` must be a name of letters, digits and hyphens")
-        return scenario
+        return read(path)
     raise ValueError(f"{name} is neither a scenario's file nor a recorded case")
 
 

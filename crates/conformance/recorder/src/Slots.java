@@ -9,11 +9,15 @@ final class Slots {
     Slots(int count) { together = new Phaser(count); }
 
     final class Slot implements AutoCloseable {
-        private final int index;
+        private final int number, index;
 
-        Slot(int index) { this.index = index; }
+        /** `number` chooses the ports, and `index` is its place among the slots in use. */
+        Slot(int number, int index) {
+            this.number = number;
+            this.index = index;
+        }
 
-        int firstPort() { return 20000 + 1000 * index; }
+        int firstPort() { return 20000 + 1000 * number; }
 
         /** Returns when every cluster has started. */
         void start(Task task) throws Exception { inTurn(task, 1); }
