@@ -2186,6 +2186,7 @@ verdict-without-transactions = a real transaction can be aborted, or stall witho
 verdict-without-retention = a real cluster can compact its logs, or move old records elsewhere
 verdict-without-limits = a real cluster can refuse large records, or replicate more slowly
 verdict-without-formats = a real cluster can follow the rules of an older version
+verdict-without-partitioner = a real producer can send records to other partitions
 verdict-roll = Rolling restart
 # $brokers, $time, $length, $count
 verdict-roll-back =
@@ -3545,6 +3546,7 @@ problem-min-isr-beyond-replicas = { $min } is more than the number of replicas (
 # $min, $replicas
 problem-min-isr-refuses-writes = { $min } is more than the number of replicas ({ $replicas }): before 3.7, Kafka refuses every write with acks=all
 problem-after-end = this is after the end of the run
+problem-broker-is-running = this has no effect: broker { $broker } is running at that time
 problem-no-topic = there is no topic, so nothing is replicated
 problem-sends-nothing = this producer sends nothing
 # $broker
@@ -3602,6 +3604,7 @@ fix-second-block = keep one block; for a whole document, use `highwater docs` or
 fix-crowded-fence = delete the fence
 fix-smaller-ids = ids go up to 65535: number the brokers from 1 instead
 fix-run-longer = choose an earlier time, or write `run { $time }`
+fix-take-down-first = take it down first, such as with `crash broker { $broker }`
 fix-replication-factor = for { $count } replicas, write `replication.factor={ $count }`
 fix-say-unit = add the unit: `{ $found }s` or `{ $found }ms`
 fix-say-rate = add the unit: `{ $found }/s`
@@ -3712,6 +3715,8 @@ chart-truncates-to = { $broker } truncates to { $offset }
 ## Incidents: what a real cluster's logs say
 
 incident-nothing-known = none of these lines is one that Highwater knows
+incident-nothing-then = the logs have no known line at that time
+incident-other-times = choose other times with --from and --to
 incident-needed-files = give server.log, state-change.log and controller.log of each node, with the time at the start of each line
 incident-no-states = these lines name no leader and no ISR
 incident-reading = Reading logs
@@ -3862,6 +3867,10 @@ import-some-clients = Reduced to { $shown } of { $all } clients.
 import-down = These brokers are down in the listing.
 import-example-failure = One failure to start with. Change it, or add others.
 import-unrecognised = no Kafka setup was found in this file. Highwater reads properties, Compose files, topic listings, Spring's settings, Strimzi's resources and Bitnami's Helm values
+import-nothing-in-folder = no Kafka setup was found in the folder { $folder }
+import-name-a-file = name a file itself to read it, or to see why it can't be read
+# $folder, $files
+import-from-folder = Read from { $folder }: { $files }
 import-too-large = the file is larger than { $size } MB, so it was not read
 import-expands = this YAML is nested too deeply, or its aliases expand without bound, so it was not read
 import-no-kafka-service = no service in this Compose file is a Kafka broker

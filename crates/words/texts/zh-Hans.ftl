@@ -1329,6 +1329,7 @@ verdict-without-transactions = 真实的事务可能中止，或因协调器不�
 verdict-without-retention = 真实的集群可能压缩日志，或把旧消息移到别处
 verdict-without-limits = 真实的集群可能拒绝过大的消息，或复制得更慢
 verdict-without-formats = 真实的集群可能遵循旧版本的规则
+verdict-without-partitioner = 真实的生产者可能把消息发到其他分区
 verdict-roll = 滚动重启
 verdict-roll-back = { $brokers } 在 { $time } 时重启，{ $length } 后恢复同步。
 verdict-roll-not-back = { $brokers } 在 { $time } 时重启，到运行结束时仍未同步。
@@ -2465,6 +2466,7 @@ problem-replicas-and-factor = `replicas` 已经说明了副本数
 problem-min-isr-beyond-replicas = { $min } 大于副本数（{ $replicas }）：Kafka 按 { $replicas } 处理
 problem-min-isr-refuses-writes = { $min } 大于副本数（{ $replicas }）：3.7 之前的 Kafka 会拒绝所有 acks=all 的写入
 problem-after-end = 这个时间在运行结束之后
+problem-broker-is-running = 这个操作不起作用：broker { $broker } 此时正在运行
 problem-no-topic = 没有主题，因此没有任何复制
 problem-sends-nothing = 这个生产者不发送任何消息
 problem-lone-broker = 这里只有一个 broker，编号为 { $broker }
@@ -2517,6 +2519,7 @@ fix-second-block = 只保留一个代码块；整篇文档请用 `highwater docs
 fix-crowded-fence = 请删除代码块标记
 fix-smaller-ids = 编号最大为 65535：请改为从 1 开始给 broker 编号
 fix-run-longer = 请选一个更早的时间，或者写 `run { $time }`
+fix-take-down-first = 请先让它离线，例如用 `crash broker { $broker }`
 fix-replication-factor = 要 { $count } 个副本，请写 `replication.factor={ $count }`
 fix-say-unit = 请写明单位：`{ $found }s` 或 `{ $found }ms`
 fix-say-rate = 请写明单位：`{ $found }/s`
@@ -2624,6 +2627,8 @@ chart-truncates-to = { $broker } 从 { $offset } 开始截断
 ## Incidents: what a real cluster's logs say
 
 incident-nothing-known = 这些行都不是 Highwater 认识的日志
+incident-nothing-then = 这段时间的日志里没有 Highwater 认识的行
+incident-other-times = 请用 --from 和 --to 选择其他时间
 incident-needed-files = 请提供每个节点的 server.log、state-change.log 和 controller.log，每行开头要带时间
 incident-no-states = 这些行里没有 leader 或 ISR
 incident-reading = 正在读取日志
@@ -2736,6 +2741,9 @@ import-some-clients = 已缩减：保留 { $all } 个客户端中的 { $shown } 
 import-down = 在列表中，这些 broker 已离线。
 import-example-failure = 先试一个故障。可以修改它，或添加其他故障。
 import-unrecognised = 在这个文件中没有找到 Kafka 配置。Highwater 能读取 properties、Compose 文件、主题列表、Spring 的参数、Strimzi 的资源和 Bitnami 的 Helm values
+import-nothing-in-folder = 在目录 { $folder } 中没有找到 Kafka 配置
+import-name-a-file = 请直接指定文件，以读取它或查看无法读取的原因
+import-from-folder = 已从 { $folder } 读取：{ $files }
 import-too-large = 文件超过 { $size } MB，因此没有读取
 import-expands = 这个 YAML 嵌套太深，或者别名会无限展开，因此没有读取
 import-no-kafka-service = 这个 Compose 文件中没有哪个服务是 Kafka broker

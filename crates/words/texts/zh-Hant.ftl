@@ -1329,6 +1329,7 @@ verdict-without-transactions = 真實的交易可能中止，或因協調器無�
 verdict-without-retention = 真實的叢集可能壓縮日誌，或把舊訊息移到別處
 verdict-without-limits = 真實的叢集可能拒絕過大的訊息，或複製得更慢
 verdict-without-formats = 真實的叢集可能遵循舊版本的規則
+verdict-without-partitioner = 真實的生產者可能把訊息送到其他 partition
 verdict-roll = 滾動重新啟動
 verdict-roll-back = { $brokers } 在 { $time } 時重新啟動，{ $length } 後恢復同步。
 verdict-roll-not-back = { $brokers } 在 { $time } 時重新啟動，到執行結束時仍未同步。
@@ -2465,6 +2466,7 @@ problem-replicas-and-factor = `replicas` 已經說明了副本數
 problem-min-isr-beyond-replicas = { $min } 大於副本數（{ $replicas }）：Kafka 按 { $replicas } 處理
 problem-min-isr-refuses-writes = { $min } 大於副本數（{ $replicas }）：3.7 之前的 Kafka 會拒絕所有 acks=all 的寫入
 problem-after-end = 這個時間在執行結束之後
+problem-broker-is-running = 這個操作沒有作用：broker { $broker } 此時正在執行
 problem-no-topic = 沒有 topic，因此沒有任何複製
 problem-sends-nothing = 這個生產者不傳送任何訊息
 problem-lone-broker = 這裡只有一個 broker，編號為 { $broker }
@@ -2517,6 +2519,7 @@ fix-second-block = 只保留一個區塊；整份文件請用 `highwater docs` �
 fix-crowded-fence = 請刪除區塊標記
 fix-smaller-ids = 編號最大為 65535：請改為從 1 開始替 broker 編號
 fix-run-longer = 請選一個更早的時間，或者寫 `run { $time }`
+fix-take-down-first = 請先讓它離線，例如用 `crash broker { $broker }`
 fix-replication-factor = 要 { $count } 個副本，請寫 `replication.factor={ $count }`
 fix-say-unit = 請寫明單位：`{ $found }s` 或 `{ $found }ms`
 fix-say-rate = 請寫明單位：`{ $found }/s`
@@ -2624,6 +2627,8 @@ chart-truncates-to = { $broker } 從 { $offset } 開始截斷
 ## Incidents: what a real cluster's logs say
 
 incident-nothing-known = 這些行都不是 Highwater 認得的日誌
+incident-nothing-then = 這段時間的日誌裡沒有 Highwater 認得的行
+incident-other-times = 請用 --from 和 --to 選擇其他時間
 incident-needed-files = 請提供每個節點的 server.log、state-change.log 和 controller.log，每行開頭要有時間
 incident-no-states = 這些行裡沒有 leader 或 ISR
 incident-reading = 正在讀取日誌
@@ -2736,6 +2741,9 @@ import-some-clients = 已縮減：保留 { $all } 個用戶端中的 { $shown } 
 import-down = 在清單中，這些 broker 已離線。
 import-example-failure = 先試一個故障。可以修改它，或加入其他故障。
 import-unrecognised = 在這個檔案中沒有找到 Kafka 的配置。Highwater 能讀取 properties、Compose 檔案、topic 清單、Spring 的設定、Strimzi 的資源和 Bitnami 的 Helm values
+import-nothing-in-folder = 在資料夾 { $folder } 中沒有找到 Kafka 的配置
+import-name-a-file = 請直接指定檔案，以讀取它或查看無法讀取的原因
+import-from-folder = 已從 { $folder } 讀取：{ $files }
 import-too-large = 檔案超過 { $size } MB，因此沒有讀取
 import-expands = 這個 YAML 巢狀太深，或者別名會無限展開，因此沒有讀取
 import-no-kafka-service = 這個 Compose 檔案中沒有哪個服務是 Kafka broker
