@@ -51,6 +51,8 @@ pub struct Reader {
     topic_indices: BTreeMap<String, usize>,
     notes: Vec<Note>,
     notes_of_file: BTreeMap<usize, usize>,
+    /// The files of which a line was skipped.
+    damaged: BTreeSet<usize>,
     spelling_checks: usize,
 }
 
@@ -61,6 +63,9 @@ impl Reader {
             return;
         }
         if let Some(place) = note.place.filter(|_| !note.is_error()) {
+            if matches!(note.problem, Problem::UnreadableLine | Problem::UnreadableRest) {
+                self.damaged.insert(place.file);
+            }
             let count = self.notes_of_file.entry(place.file).or_default();
             *count += 1;
             if *count > NOTES_OF_FILE_MAX {
@@ -76,9 +81,17 @@ impl Reader {
         self.note(Place { file, line: 0 }, problem);
     }
 
-    /// Whether a file that the others name is missing.
-    pub fn lacks_file(&self) -> bool {
-        self.notes.iter().any(|note| matches!(note.problem, Problem::NeedsFile { .. }))
+    pub fn has_skipped_lines(&self, format: Format) -> bool {
+        self.damaged.iter().any(|file| self.files[*file].format == Some(format))
+    }
+
+    /// Whether a node that wasn't read doesn't exist. It could be in a line that was skipped, or
+    /// in a file that the others name.
+    pub fn knows_all_nodes(&self) -> bool {
+        let with_nodes = [Format::Compose, Format::Strimzi, Format::HelmValues, Format::Msk];
+        self.has_all_nodes
+            && !with_nodes.into_iter().any(|format| self.has_skipped_lines(format))
+            && !self.notes.iter().any(|note| matches!(note.problem, Problem::NeedsFile { .. }))
     }
 
     pub fn take_notes(&mut self) -> Vec<Note> {

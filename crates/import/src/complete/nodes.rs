@@ -83,7 +83,9 @@ fn add_voters(reader: &mut Reader) {
             node.roles = Origin::Inferred(place).of(Roles::Both);
         }
     }
-    let Some((count, place)) = reader.voter_count.filter(|_| !reader.has_all_nodes) else { return };
+    let Some((count, place)) = reader.voter_count.filter(|_| !reader.knows_all_nodes()) else {
+        return;
+    };
     let is_voter = |node: &&Node| node.roles.value != Roles::Broker;
     let origin = Origin::Inferred(place);
     for _ in reader.nodes.values().filter(is_voter).count()..count.min(BROKERS_ASSUMED_MAX) {
@@ -157,15 +159,17 @@ fn find_down(reader: &mut Reader) {
     let partitions = || reader.topics.iter().flat_map(|topic| &topic.partitions);
     let states = || partitions().filter_map(|it| Some((it, it.state.as_ref()?)));
     let mut running = reader.running.clone();
-    if running.is_empty() {
+    // A line that was skipped may be one of that list.
+    let lacks_list = running.is_empty() || reader.has_skipped_lines(Format::Listing);
+    if lacks_list {
         let led = states().filter(|(_, state)| state.leader.is_some());
         running
             .extend(led.flat_map(|(_, it)| it.isr.iter().chain(&it.leader).chain(&it.observers)));
     }
     // A plan can name a broker that isn't there.
-    let is_complete = reader.running.is_empty() && reader.has_all_nodes;
+    let is_complete = reader.running.is_empty() && reader.knows_all_nodes();
     for node in reader.nodes.values_mut().filter(|node| node.roles.value != Roles::Controller) {
-        let is_missing = match reader.running.is_empty() {
+        let is_missing = match lacks_list {
             true => is_complete && !node.is_described && !running.contains(&node.id.value),
             false => !reader.running.contains(&node.id.value),
         };
@@ -200,7 +204,7 @@ fn check_offsets_topic(kafka: Generation, reader: &mut Reader) {
     // Most scripts are about something else.
     let is_unused = reader.home.is_some_and(|home| home.notation == Notation::Script)
         && reader.clients.iter().all(|client| client.settings.get("group.id").is_none());
-    let is_known = reader.has_all_nodes && !reader.lacks_file() && !is_unused;
+    let is_known = reader.knows_all_nodes() && !is_unused;
     if is_known && !exists && factor > brokers as u64 && kafka.version() >= (0, 11, 0) {
         reader.note(place, Problem::NoCoordinator { factor, brokers });
     }

@@ -87,6 +87,10 @@ pub fn read(maps: &[Yaml], variable_files: &[(usize, Vec<Entry>)], reader: &mut 
         node.add(reader);
     }
     for service in &services {
+        // The file that it extends may make it a node.
+        if service.image.is_none() && service.missing_files.iter().any(|it| it.key != "env_file") {
+            service.note_missing_files(reader);
+        }
         service.hosts.iter().for_each(|host| reader.add_hosts(host));
         for (command, place) in &service.commands {
             commands::create_topics(command, *place, reader);

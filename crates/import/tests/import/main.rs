@@ -7,6 +7,7 @@ mod limits;
 mod random;
 mod saving;
 mod secrets;
+mod skipped;
 
 use highwater_import::{Failure, Input, Setup, read, script};
 use highwater_scenario::{Lang, Plan, compile};
