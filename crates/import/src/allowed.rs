@@ -30,6 +30,10 @@ const UNSIMULATED: &[(&str, Level, Kind, &[&str])] = &[
     ("log.cleanup.policy", Level::Server, POLICY, &["delete"]),
     ("cleanup.policy", Level::Topic, POLICY, &["delete"]),
     ("transactional.id", Level::Producer, Kind::Text, &[]),
+    ("partitioner.rack.aware", Level::Producer, Kind::Bool, &["false"]),
+    ("partitioner.ignore.keys", Level::Producer, Kind::Bool, &["false"]),
+    ("partitioner.adaptive.partitioning.enable", Level::Producer, Kind::Bool, &["true"]),
+    ("partitioner.availability.timeout.ms", Level::Producer, NUMBER, &["0"]),
 ];
 
 #[derive(Clone, Copy)]

@@ -71,16 +71,18 @@ pub enum Unsimulated {
     Retention,
     Limits,
     Formats,
+    Partitioner,
 }
 
 impl Unsimulated {
-    const ALL: [(Unsimulated, &str); 6] = [
+    const ALL: [(Unsimulated, &str); 7] = [
         (Unsimulated::Groups, "decides groups"),
         (Unsimulated::Roles, "decides roles"),
         (Unsimulated::Transactions, "decides transactions"),
         (Unsimulated::Retention, "decides retention"),
         (Unsimulated::Limits, "decides limits"),
         (Unsimulated::Formats, "decides formats"),
+        (Unsimulated::Partitioner, "decides partitioner"),
     ];
 
     /// The part that a setting belongs to; `None` if it is simulated or harmless.
@@ -98,6 +100,7 @@ impl Unsimulated {
             Unsimulated::Retention => t.without_retention,
             Unsimulated::Limits => t.without_limits,
             Unsimulated::Formats => t.without_formats,
+            Unsimulated::Partitioner => t.without_partitioner,
         }
     }
 }
@@ -114,6 +117,13 @@ mod tests {
             assert!(!is_known_to_kafka(key.name, key.levels), "{}", key.name);
             assert_eq!(removed_until(key.name), None, "{}", key.name);
             assert_eq!(of_librdkafka(key.name), None, "{}", key.name);
+        }
+    }
+
+    #[test]
+    fn no_setting_of_the_partitioner_is_harmless() {
+        for name in list("producer").filter(|name| name.starts_with("partitioner.")) {
+            assert_eq!(Unsimulated::of(name), Some(Unsimulated::Partitioner), "{name}");
         }
     }
 
