@@ -202,6 +202,7 @@ problems! {
     MinIsrOfBrokers { min: String }: "W0513", t.min_isr_of_brokers;
     TwoControllers: "W0514", t.two_controllers;
     IdempotenceTurnedOff: "W0515", t.idempotence_turned_off;
+    BrokerIsRunning { broker: u16 }: "W0516", t.broker_is_running(broker);
     NoOffsetsTopic { replication_factor: u64, brokers: usize }:
         "W0520", t.no_offsets_topic(replication_factor, brokers);
     NeedsGroup { what: String }: "W0521", t.needs_group(what);

@@ -68,7 +68,7 @@ pub fn compile(text: &str) -> Compiled {
 pub fn compile_at(text: &str, first_line: u32) -> Compiled {
     let mut sink = diagnostic::Sink::default();
     let script = parse::parse_into(text, first_line, &mut sink);
-    let plan = lower::lower(&script, &mut sink);
+    let plan = lower::lower(&script, text, &mut sink);
     let plan = (!sink.has_errors()).then_some(plan);
     let diagnostics = sink.finish(text, first_line);
     Compiled { script, diagnostics, plan }

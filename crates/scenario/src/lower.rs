@@ -12,6 +12,7 @@ mod log_dirs;
 mod racks;
 mod roles;
 mod rolling;
+mod running;
 mod settings;
 mod slowness;
 mod topics;
@@ -61,8 +62,8 @@ pub struct Plan {
 const TAIL: Micros = Micros::from_secs(10);
 
 /// Lowers `script`; problems go into `sink`. The plan is complete only if none is an error.
-pub(crate) fn lower(script: &Script, sink: &mut Sink) -> Plan {
-    let mut lowering = Lowering::new(script, sink);
+pub(crate) fn lower(script: &Script, text: &str, sink: &mut Sink) -> Plan {
+    let mut lowering = Lowering::new(script, text, sink);
     lowering.take_generation();
     lowering.leave_out_other_eras();
     lowering.check_singles();
@@ -73,6 +74,7 @@ pub(crate) fn lower(script: &Script, sink: &mut Sink) -> Plan {
     lowering.clients();
     lowering.racks();
     let (actions, action_lines) = lowering.actions();
+    lowering.check_running(&actions, &action_lines);
     let end = lowering.end(&actions);
     let expectations = lowering.expectations(end);
     let questions = lowering.questions(end);
@@ -111,6 +113,8 @@ struct TopicEntry {
 }
 
 struct Lowering<'a> {
+    /// What the spans refer to.
+    text: &'a str,
     statements: Vec<(u32, &'a Statement)>,
     /// Lines that are not for every release, by number.
     eras: Vec<(u32, Era)>,
@@ -146,8 +150,9 @@ struct Lowering<'a> {
 }
 
 impl<'a> Lowering<'a> {
-    fn new(script: &'a Script, sink: &'a mut Sink) -> Lowering<'a> {
+    fn new(script: &'a Script, text: &'a str, sink: &'a mut Sink) -> Lowering<'a> {
         Lowering {
+            text,
             statements: script.statements().map(|(line, own)| (line.number, own)).collect(),
             eras: script.lines.iter().filter_map(|l| Some((l.number, l.era?))).collect(),
             hidden: script.lines.iter().filter_map(hidden_name).collect(),
@@ -264,7 +269,7 @@ impl<'a> Lowering<'a> {
         let has =
             |selected: fn(&Statement) -> bool| self.statements.iter().any(|(_, s)| selected(s));
         let controller = has(|statement| matches!(statement, Statement::Controller { .. }))
-            || has(|statement| roles::roles_in(statement).is_some_and(|(_, is_both)| is_both));
+            || has(|statement| roles::roles_in(statement).is_some_and(|roles| roles.is_both));
         let zookeeper = has(|statement| matches!(statement, Statement::ZooKeeper { .. }));
         if controller != zookeeper {
             self.features.kraft = controller;

@@ -85,3 +85,32 @@ fn the_links_inside_an_isolated_rack_keep_working() {
     assert!(copied("rack a"));
     assert!(!copied("brokers 1..2"));
 }
+
+#[test]
+fn changing_the_disk_of_a_running_broker_gets_a_warning() {
+    let actions =
+        ["wipe", "truncate t/0 to 0 on", "delete clean-shutdown file of", "replace log dir a of"];
+    let others = [
+        ("", true),
+        ("at 1s crash broker 2", true),
+        ("at 1s pause broker 1", true),
+        ("at 1s crash broker 1 for 2s", true),
+        ("at 1s stop broker 1 for 5s", true),
+        ("at 9s crash broker 1", true),
+        ("at 1s crash broker 1", false),
+        ("at 1s stop broker 1 for 20s", false),
+        ("at 1s power-loss brokers 1..2", false),
+        ("at 1s fail log dir a of broker 1", false),
+        ("at 1s crsh broker 1", false),
+        ("cluster process.roles=broker,controller\nat 1s crash controller", false),
+        ("cluster process.roles=broker,controller\nat 1s crash controller 1", false),
+    ];
+    for action in actions {
+        for (other, is_running) in others {
+            let script =
+                format!("brokers 1..3 log.dirs=a\ntopic t\nat 9s {action} broker 1\n{other}\n");
+            let is_warned = compile(&script).diagnostics.iter().any(|it| it.code() == "W0516");
+            assert_eq!(is_warned, is_running, "{script}");
+        }
+    }
+}

@@ -98,6 +98,7 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         SecondBlock => t.second_block.to_owned(),
         CrowdedFence => t.crowded_fence.to_owned(),
         IdTooLarge { .. } => t.smaller_ids.to_owned(),
+        BrokerIsRunning { broker } => t.take_down_first(&broker.to_string()),
         CheckedAfterEnd { time, .. } => t.run_longer(time),
         BadDuration { found } | BadValue { value: found, .. } if is_number_with_comma(found) => {
             t.did_you_mean(&without_comma(found))

@@ -81,7 +81,7 @@ impl Lowering<'_> {
             self.take_controllers(&Spanned::new(Ids { runs }, last.span));
         } else if !self.environment.combined.is_empty() {
             let ids = Ids::of(self.environment.combined.iter().map(|node| node.broker.0));
-            let span = self.statements.iter().find_map(|(_, it)| roles::span_in(it));
+            let span = self.statements.iter().find_map(|(_, it)| Some(roles::roles_in(it)?.span));
             self.take_controllers(&Spanned::new(ids, span.unwrap_or_default()));
         }
     }
@@ -180,8 +180,10 @@ impl Lowering<'_> {
                 last = ids.span;
             }
         }
-        // `brokers 3` says which one, not how many.
-        if let (1, Some(&broker @ 2..)) = (named.len(), named.first()) {
+        // `brokers 3` says which one, not how many. Whoever writes `broker 3` means that.
+        if let (1, Some(&broker @ 2..)) = (named.len(), named.first())
+            && !self.text[..last.range().start].trim_end().ends_with("broker")
+        {
             self.report(last, Problem::LoneBroker { broker, all: format!("1..{broker}") });
         }
         if named.is_empty() {

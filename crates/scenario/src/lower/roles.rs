@@ -12,23 +12,25 @@ pub(super) const ROLES: &str = "process.roles";
 /// Where the search for free addresses begins.
 const FIRST_ADDRESS: u16 = 101;
 
-/// Where a line sets `process.roles`.
-pub(super) fn span_in(statement: &Statement) -> Option<Span> {
-    let (Statement::Cluster(settings) | Statement::Brokers { settings, .. }) = statement else {
-        return None;
-    };
-    Setting::find(settings, ROLES).map(|roles| roles.key.span)
+/// What a line says with `process.roles`.
+pub(super) struct Roles<'a> {
+    /// `None` for all brokers.
+    ids: Option<&'a Ids>,
+    /// Whether they are controllers too.
+    pub is_both: bool,
+    pub span: Span,
 }
 
-/// The brokers that a line gives a role, `None` for all, and whether they are controllers too.
-pub(super) fn roles_in(statement: &Statement) -> Option<(Option<&Ids>, bool)> {
+pub(super) fn roles_in(statement: &Statement) -> Option<Roles<'_>> {
     let (ids, settings) = match statement {
         Statement::Cluster(settings) => (None, settings),
         Statement::Brokers { ids, settings } => (Some(&ids.value), settings),
         _ => return None,
     };
-    let roles = Setting::find(settings, ROLES)?.value.value.to_string();
-    Some((ids, roles.contains("broker") && roles.contains("controller")))
+    let setting = Setting::find(settings, ROLES)?;
+    let roles = setting.value.value.to_string();
+    let is_both = roles.contains("broker") && roles.contains("controller");
+    Some(Roles { ids, is_both, span: setting.key.span })
 }
 
 impl Lowering<'_> {
@@ -43,10 +45,10 @@ impl Lowering<'_> {
         let is_listed = |id: &u16| listed.iter().any(|ids| ids.contains(*id));
         // A line of brokers overrides the cluster's, wherever it stands.
         let mut said: Vec<_> = self.statements.iter().filter_map(|(_, it)| roles_in(it)).collect();
-        said.sort_by_key(|(ids, _)| ids.is_some());
+        said.sort_by_key(|roles| roles.ids.is_some());
         let is_combined = |id: &u16| {
-            let own = said.iter().rfind(|(ids, _)| ids.is_none_or(|ids| ids.contains(*id)));
-            own.is_some_and(|(_, is_both)| *is_both)
+            let own = said.iter().rfind(|roles| roles.ids.is_none_or(|ids| ids.contains(*id)));
+            own.is_some_and(|roles| roles.is_both)
         };
         let combined: Vec<u16> = brokers.iter().copied().filter(is_combined).collect();
         let are_voters = listed.is_empty() || combined.iter().all(is_listed);
