@@ -39,11 +39,15 @@ pub fn complete(mut reader: Reader, chosen: Option<Generation>) -> Setup {
 }
 
 fn complete_clients(kafka: Generation, reader: &mut Reader) {
+    let default = |name| keys::find(name).map_or("-", |key| kafka.default_of(key));
     if reader.clients.iter().all(|client| client.kind != ClientKind::Producer) {
-        let (kind, settings) = (ClientKind::Producer, Settings::default());
+        let (kind, mut settings) = (ClientKind::Producer, Settings::default());
+        // A producer of which nothing is known shouldn't be the weak part.
+        if default("acks") != "all" {
+            settings.set(Setting::new("acks", "all", Origin::Assumed));
+        }
         reader.clients.insert(0, Client { kind, origin: Origin::Assumed, topic: None, settings });
     }
-    let default = |name| keys::find(name).map_or("-", |key| kafka.default_of(key));
     for client in reader.clients.iter_mut().filter(|client| client.kind == ClientKind::Producer) {
         let of_library = client.setting("acks");
         let settings = &mut client.settings;

@@ -124,10 +124,8 @@ pub fn brokers_for_groups(setup: &Setup) -> Option<u64> {
     (is_open && is_strict && factor > setup.brokers().count() as u64).then_some(factor)
 }
 
-/// Of a producer that is only assumed, nothing is known.
 fn is_weak(client: &Client) -> bool {
-    let acks = client.settings.get("acks");
-    client.origin != Origin::Assumed && acks.is_some_and(|it| ["0", "1"].contains(&&*it.value))
+    client.settings.get("acks").is_some_and(|it| ["0", "1"].contains(&&*it.value))
 }
 
 /// The value that counts for the cluster. If the nodes differ, it is the highest.

@@ -132,3 +132,24 @@ fn scripts_are_told_from_other_files() {
     assert!(presets::all().iter().all(|preset| is_script(&preset.script_in(Lang::En))));
     assert!(is_script("brokers 1..3\nmin.insync.replicas=2\nacks=all\n"));
 }
+
+#[test]
+fn an_assumed_producer_has_acks_all_in_any_release() {
+    let files = vec![("server.properties".into(), "broker.id=1\n".into())];
+    for release in generation::known() {
+        let setup = read(&inputs(&files), generation::find(&release).ok());
+        assert!(output(&setup, Lang::En).contains("producer app acks=all "), "{release}");
+    }
+}
+
+#[test]
+fn a_single_broker_is_not_taken_for_a_count() {
+    let compose = "services:\n  k:\n    image: confluentinc/cp-kafka:7.4.0\n    environment:\n";
+    for more in ["NUM_PARTITIONS: 1", "NUM_PARTITIONS: 100", "DEFAULT_REPLICATION_FACTOR: 3"] {
+        let file = format!("{compose}      KAFKA_BROKER_ID: 3\n      KAFKA_{more}\n");
+        let text = script(&crate::one_file(&file), Failure::Example, Lang::En).text;
+        assert!(text.contains("\nbroker 3 "), "{text}");
+        let diagnostics = highwater_scenario::compile(&text).diagnostics;
+        assert!(diagnostics.iter().all(|it| it.code() != "W0511"), "{text}");
+    }
+}
