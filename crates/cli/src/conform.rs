@@ -1,8 +1,8 @@
 //! `highwater conform`: recorded clusters against the simulator.
 
-use crate::Answer;
 use crate::arguments::Conform;
 use crate::failure::Failure;
+use crate::{Answer, terminal};
 use highwater_conformance::{Case, CaseError, Difference, Outcome};
 use serde_json::{Value, json};
 use std::ffi::OsStr;
@@ -25,6 +25,13 @@ pub fn run(options: &Conform, out: &mut impl Write) -> Answer {
         };
         if !options.json {
             writeln!(out, "{}", outcome.line(strict))?;
+            // Programs read standard output as one line for each case.
+            if !outcome.passes(strict) && !outcome.verdict.is_unreadable() {
+                out.flush()?;
+                let (folder, seed) = (terminal::quoted(&case.to_string_lossy()), outcome.seed);
+                let command = format!("highwater conform --diff {folder} --seed {seed}");
+                terminal::complain(&format!("  To see what differs, run: {command}\n"));
+            }
         }
         outcomes.push(outcome);
     }
