@@ -30,7 +30,7 @@ mod time;
 pub use fact::Logs;
 pub use history::Incident;
 pub use picture::Charts;
-pub use read::{Reader, is_wanted, looks_like_log};
+pub use read::{Reader, START_MAX, is_wanted, looks_like_log};
 pub use replay::Replay;
 pub use report::*;
 pub use time::Bound;

@@ -80,11 +80,14 @@ pub fn is_wanted(name: &str) -> bool {
     is_named && !name.ends_with(".jar") && (!is_segment || name.ends_with(".txt"))
 }
 
+/// How many bytes of a file [`looks_like_log`] looks at.
+pub const START_MAX: usize = 256 * 1024;
+
 /// Whether a file that starts with these bytes is a log, or a dump of the metadata log.
 pub fn looks_like_log(start: &[u8]) -> bool {
     let mut reader = Reader::default();
     reader.open("");
-    reader.push(start);
+    reader.push(&start[..start.len().min(START_MAX)]);
     reader.finish().files[0].entries > 0
 }
 
