@@ -142,8 +142,8 @@ pub struct Run {
 
 #[derive(Args, Debug)]
 pub struct Import {
-    /// Files of one setup, or `-` for standard input (docs/import.md lists the formats)
-    #[arg(required = true, value_name = "FILE")]
+    /// Files or folders of one setup, or `-` for standard input (docs/import.md lists the formats)
+    #[arg(required = true, value_name = "FILE|DIR")]
     pub files: Vec<String>,
     /// Use this Kafka release instead of the one that the files name, e.g. 3.6
     #[arg(long, value_name = "RELEASE")]

@@ -17,8 +17,7 @@ use std::io::Write;
 pub fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
     let kafka = import::release(options.kafka.as_deref())?;
     let baseline = options.baseline.as_deref().map(|path| baseline(path, lang)).transpose()?;
-    let mut files = import::read_all(&options.files, lang);
-    let is_whole = files.len() == options.files.len();
+    let (mut files, is_whole) = import::read_all(&options.files, options.plan.as_deref(), lang);
     // A later assignment of a partition is where it is to go.
     files.extend(options.plan.as_deref().map(|path| plan(path, lang)).transpose()?);
     let inputs: Vec<Input> = files.iter().map(Text::input).collect();

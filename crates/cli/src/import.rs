@@ -1,5 +1,9 @@
 //! `highwater import`: a script for the files that people already have.
 
+mod folders;
+
+pub use folders::read_all;
+
 use crate::Answer;
 use crate::arguments::Import;
 use crate::failure::Failure;
@@ -42,14 +46,14 @@ impl Text {
 /// Prints the script of the files that can be read. Fails if one of them can't.
 pub fn run(options: &Import, lang: Lang, out: &mut Output) -> Answer {
     let kafka = release(options.kafka.as_deref())?;
-    let files = read_all(&options.files, lang);
+    let (files, is_whole) = read_all(&options.files, None, lang);
     let setup = setup(&files.iter().map(Text::input).collect::<Vec<_>>(), kafka, lang)?;
     let script = import::script(&setup, import::Failure::Example, lang);
     out.write_script(&script.text)?;
     io::Write::flush(out)?;
     report(setup.notes.iter().chain(&script.notes), &setup, lang);
-    let read = setup.files.iter().filter(|file| file.format.is_some()).count();
-    if read < options.files.len() { Err(Failure::Reported) } else { Ok(true) }
+    let is_read = is_whole && setup.files.iter().all(|file| file.format.is_some());
+    if is_read { Ok(true) } else { Err(Failure::Reported) }
 }
 
 /// What `--kafka` names.
@@ -61,20 +65,13 @@ pub fn release(name: Option<&str>) -> Result<Option<Generation>, Failure> {
     name.map(find).transpose()
 }
 
-/// Reports those that can't be read, and leaves them out.
-pub fn read_all(arguments: &[String], lang: Lang) -> Vec<Text> {
-    let read = |argument: &String| Text::read(argument, lang).inspect_err(Failure::report).ok();
-    arguments.iter().filter_map(read).collect()
-}
-
 /// Fails if none of the files has any part of a setup.
 pub fn setup(inputs: &[Input], kafka: Option<Generation>, lang: Lang) -> Result<Setup, Failure> {
     let setup = import::read(inputs, kafka);
     if setup.files.iter().all(|file| file.format.is_none()) {
         report(setup.notes.iter().filter(|note| note.place.is_some()), &setup, lang);
         if let Some(log) = inputs.iter().find(|it| looks_like_log(it.text.as_bytes())) {
-            let command = format!("highwater incident {}", argument_for(log));
-            terminal::complain(&(texts(lang).incident.not_a_setup(log.name, &command) + "\n"));
+            terminal::complain(&(hint_at_incident(log.name, lang) + "\n"));
         }
         return Err(Failure::Reported);
     }
@@ -113,14 +110,18 @@ pub fn in_place_of_script(
         None => {}
     }
     let script = import::script(&setup, failure, lang);
-    let command = format!("highwater import {}", argument_for(&input));
+    let command = format!("highwater import {}", argument_for(input.name));
     terminal::complain(&(texts(lang).import.as_script(input.name, &command) + "\n"));
     report(setup.notes.iter().chain(&script.notes), &setup, lang);
     Ok(Some(script.text))
 }
 
-fn argument_for(input: &Input) -> String {
-    if input.name == "<stdin>" { "-".to_owned() } else { terminal::quoted(input.name) }
+fn hint_at_incident(name: &str, lang: Lang) -> String {
+    texts(lang).incident.not_a_setup(name, &format!("highwater incident {}", argument_for(name)))
+}
+
+fn argument_for(name: &str) -> String {
+    if name == "<stdin>" { "-".to_owned() } else { terminal::quoted(name) }
 }
 
 pub fn report<'a>(notes: impl Iterator<Item = &'a Note>, setup: &Setup, lang: Lang) {

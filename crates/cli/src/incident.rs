@@ -3,6 +3,8 @@
 mod files;
 mod summary;
 
+pub use files::has_logs;
+
 use crate::arguments::{Colours, Render};
 use crate::failure::Failure;
 use crate::terminal::{self, Output};
@@ -54,9 +56,7 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
     let (mut logs, has_all) = files::read(&options.files, lang)?;
     logs.limit(options.from, options.to);
     let (message, help) = match options.from.or(options.to) {
-        Some(_) => {
-            ("the logs have no known line at that time", "choose other times with --from and --to")
-        }
+        Some(_) => (t.nothing_then, t.other_times),
         None => (t.nothing_known, t.needed_files),
     };
     let incident = Incident::of(logs).ok_or_else(|| Failure::new(message, help))?;
@@ -110,7 +110,7 @@ fn draw(
 /// for anything else, and for a log that has only settings, which `import` reads.
 pub fn read_if_logs(argument: &str, lang: Lang) -> Result<Option<Incident>, Failure> {
     let path = Path::new(argument);
-    if !files::has_logs(path) {
+    if !has_logs(path) {
         return Ok(None);
     }
     let (logs, has_all) = files::read(&[argument.to_owned()], lang)?;

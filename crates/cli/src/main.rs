@@ -36,6 +36,7 @@ mod source;
 mod style;
 mod summary;
 mod terminal;
+mod walk;
 mod why;
 
 use arguments::{Arguments, Command};

@@ -11,8 +11,8 @@ a finding that the baseline lacks; 2 a file can't be read.";
 #[derive(Args, Debug)]
 #[command(after_help = ABOUT)]
 pub struct Drill {
-    /// A script, or the files of one setup (docs/import.md lists the formats)
-    #[arg(required = true, value_name = "FILE")]
+    /// A script, or the files or folders of one setup (docs/import.md lists the formats)
+    #[arg(required = true, value_name = "FILE|DIR")]
     pub files: Vec<String>,
     /// Try only that these nodes are down together, e.g. 1,2
     #[arg(long, value_name = "IDS", value_delimiter = ',')]

@@ -3,35 +3,18 @@
 use crate::failure::Failure;
 use crate::files::ReadError;
 use crate::progress::{self, Stage};
-use highwater_incident::{Logs, Reader, is_wanted, looks_like_log};
+use crate::walk::Walk;
+use highwater_incident::{Logs, Reader, START_MAX, is_wanted, looks_like_log};
 use highwater_scenario::Lang;
 use highwater_words::texts;
-use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 const PIECE: usize = 256 * 1024;
 
-/// Adds the files in and below a folder. `seen` has the real paths so far, since links can loop.
-fn collect(
-    folder: &Path,
-    seen: &mut BTreeSet<PathBuf>,
-    found: &mut Vec<PathBuf>,
-) -> io::Result<()> {
-    let entries = fs::read_dir(folder)?.map(|entry| entry.map(|entry| entry.path()));
-    for path in entries.collect::<io::Result<BTreeSet<PathBuf>>>()? {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        if name.starts_with('.') || !fs::canonicalize(&path).is_ok_and(|real| seen.insert(real)) {
-            continue;
-        }
-        if path.is_dir() {
-            collect(&path, seen, found)?;
-        } else if path.is_file() && is_wanted(&name) {
-            found.push(path);
-        }
-    }
-    Ok(())
+fn walk() -> Walk {
+    Walk::new(|name| !name.starts_with('.') && is_wanted(name), &[])
 }
 
 /// Whether a path is a log, or a folder with one.
@@ -39,12 +22,12 @@ pub fn has_logs(path: &Path) -> bool {
     let is_log = |path: &Path| {
         let mut start = Vec::new();
         let read =
-            File::open(path).and_then(|file| file.take(PIECE as u64).read_to_end(&mut start));
+            File::open(path).and_then(|file| file.take(START_MAX as u64).read_to_end(&mut start));
         read.is_ok() && looks_like_log(&start)
     };
     if path.is_dir() {
         let mut found = Vec::new();
-        let _ = collect(path, &mut BTreeSet::new(), &mut found);
+        let _ = walk().collect(path, &mut found);
         return found.iter().any(|path| is_log(path));
     }
     // Scripts and lessons can quote a log.
@@ -54,7 +37,7 @@ pub fn has_logs(path: &Path) -> bool {
 
 /// Reads what can be read, and says whether that was all. Fails if it was nothing.
 pub fn read(arguments: &[String], lang: Lang) -> Result<(Logs, bool), Failure> {
-    let (mut paths, mut seen, mut failed) = (Vec::new(), BTreeSet::new(), 0);
+    let (mut paths, mut walk, mut failed) = (Vec::new(), walk(), 0);
     let mut report = |path: &Path, result: io::Result<()>| {
         if let Err(error) = result {
             ReadError::Io(error).about(&path.to_string_lossy(), lang).report();
@@ -63,7 +46,7 @@ pub fn read(arguments: &[String], lang: Lang) -> Result<(Logs, bool), Failure> {
     };
     for path in arguments.iter().map(Path::new) {
         match path.is_dir() {
-            true => report(path, collect(path, &mut seen, &mut paths)),
+            true => report(path, walk.collect(path, &mut paths)),
             false => paths.push(path.to_owned()),
         }
     }
