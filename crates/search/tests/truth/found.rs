@@ -69,6 +69,8 @@ const FOUND_WITH_ADMINISTRATOR: &[(u64, &str)] = &[
     (7402, "the new leader fails after its election"),
     (4293, "the former leader refuses a write, and the new one is cut off"),
     (6163, "a cut link adds nothing to a minimum above the number of replicas"),
+    (15795, "nor does a paused leader"),
+    (3515, "a follower is paused after the first write was refused"),
 ];
 
 #[test]

@@ -29,7 +29,12 @@ impl Why<'_> {
             }
             _ => return None,
         };
-        let soon = (from + DELAY).min(causes.until.max(from));
+        // A wait takes a while to show, but nothing after a refusal can have caused it.
+        let is_refused = matches!(
+            (&subject.what, &gist.point),
+            (What::Refused { .. }, Point::TooFewInSync { .. })
+        );
+        let soon = if is_refused { from } else { (from + DELAY).min(causes.until.max(from)) };
         let is_early = gist.blamed().any(|fault| fault.time <= soon);
         if is_early && gist.blamed().count() > 1 {
             return None;

@@ -10,6 +10,10 @@ impl Why<'_> {
     pub(super) fn gist_of_outage(&self, subject: &Subject, causes: &Causes<'_>) -> Option<Gist> {
         let partition = subject.partition?;
         let is_read = matches!(subject.what, What::ReadsStopped { .. } | What::GroupStopped { .. });
+        let too_few = self.too_few_in_sync(partition, causes);
+        if let Some(found) = too_few.filter(|it| !is_read && self.lacks_replicas(subject, it)) {
+            return Some(self.with_times(subject, found));
+        }
         let unanswered = causes.find(|reason| match reason.because {
             Because::Unanswered { broker } if is_read => Some((broker, reason.duration()?)),
             _ => None,
@@ -29,7 +33,6 @@ impl Why<'_> {
             gist.blamed().map(|fault| fault.overlap(when)).max()
         };
         match (found, cut_off) {
-            (Some(found), _) if self.lacks_replicas(subject, &found) => Some(found),
             (Some(found), Some(cut_off)) if length(&cut_off) > length(&found) => {
                 // Without the cut, the other obstacle would still have been there.
                 let is_other = found.faults.iter().any(|fault| !cut_off.faults.contains(fault));
