@@ -1220,6 +1220,7 @@ why-minimum-raised = The administrator raised min.insync.replicas to { $minimum 
 why-old-minimum = When { $leader } committed the records, it still used the old minimum.
 why-reassignment-complete = With { $replicas } in the ISR the reassignment is complete.
 why-refused-because = The controller's state was newer than the proposal, or a member can't join ({ $error }).
+why-accepted-with-new-leader = That is no failure: the controller accepted the ISR, completed the reassignment and elected another leader.
 why-newer-in-zookeeper = Before 2.7 a leader writes the ISR to ZooKeeper itself. The state there was newer than the one that { $leader } knew, so the write failed.
 why-election-follows = The controller first removed the leader from the ISR, which left { $isr }. Electing the next leader is a second step.
 # $acks, $isr
@@ -1644,8 +1645,8 @@ gist-depends-on-election =
 # $holders, $lacking, $count
 gist-depends-on-operator =
     { $count ->
-        [one] the record is kept only if an operator elects { $holders }, which is out of sync, before { $lacking } is back
-       *[other] the records are kept only if an operator elects { $holders }, which is out of sync, before { $lacking } is back
+        [one] the record is kept only if an operator elects { $holders }, which is out of sync, before { $lacking } becomes leader
+       *[other] the records are kept only if an operator elects { $holders }, which is out of sync, before { $lacking } becomes leader
     }
 # $holders, $lacking, $count
 gist-depends-on-delivery =

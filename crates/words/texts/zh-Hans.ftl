@@ -849,6 +849,7 @@ why-minimum-raised = 管理员在 { $time } 将 min.insync.replicas 提高到 { 
 why-old-minimum = { $leader } 提交这些消息时，用的仍是原来的最小值。
 why-reassignment-complete = { $replicas } 已在 ISR 中，重新分配完成。
 why-refused-because = 控制器的状态比提议更新，或某个成员不能加入（{ $error }）。
+why-accepted-with-new-leader = 这不是故障：控制器接受了这个 ISR，完成了重分配，并选举了另一个 leader。
 why-newer-in-zookeeper = 2.7 之前，leader 自己把 ISR 写入 ZooKeeper。那里的状态比 { $leader } 已知的更新，因此写入失败。
 why-election-follows = 控制器先把 leader 移出 ISR，剩下 { $isr }。选举下一个 leader 是第二步。
 why-too-few-for-acks = acks={ $acks } 要等待 { $acks } 个副本，但 ISR 是 { $isr }。
@@ -1098,7 +1099,7 @@ gist-no-leader = { $partition } 从 { $time } 起没有可用的 leader
 gist-no-leader-until = { $partition } 从 { $time } 到 { $end } 没有可用的 leader
 gist-too-few-for-acks = 只有 { $replicas } 已同步，而 acks={ $acks } 要等待 { $acks } 个副本
 gist-depends-on-election = 如果下一个 leader 是 { $holders }，消息会保留；如果是 { $lacking }，消息可能丢失
-gist-depends-on-operator = 只有管理员在 { $lacking } 恢复之前让未同步的 { $holders } 当选，消息才会保留
+gist-depends-on-operator = 只有管理员在 { $lacking } 成为 leader 之前让未同步的 { $holders } 当选，消息才会保留
 gist-depends-on-delivery = 消息还在途中，到达不了 leader 就会丢失
 gist-no-controller = 无法选举 leader，也无法变更 ISR
 gist-no-majority = 控制器不足多数（{ $all } 个中剩 { $count } 个），无法选举 leader，也无法变更 ISR

@@ -849,6 +849,7 @@ why-minimum-raised = 管理員在 { $time } 把 min.insync.replicas 提高到 { 
 why-old-minimum = { $leader } 提交這些訊息時，用的仍是原本的最小值。
 why-reassignment-complete = { $replicas } 已在 ISR 中，重新分配完成。
 why-refused-because = 控制器的狀態比提議更新，或某個成員不能加入（{ $error }）。
+why-accepted-with-new-leader = 這不是故障：控制器接受了這個 ISR，完成了重新分配，並選舉了另一個 leader。
 why-newer-in-zookeeper = 2.7 之前，leader 自己把 ISR 寫入 ZooKeeper。那裡的狀態比 { $leader } 已知的更新，因此寫入失敗。
 why-election-follows = 控制器先把 leader 移出 ISR，剩下 { $isr }。選舉下一個 leader 是第二步。
 why-too-few-for-acks = acks={ $acks } 要等待 { $acks } 個副本，但 ISR 是 { $isr }。
@@ -1098,7 +1099,7 @@ gist-no-leader = { $partition } 從 { $time } 起沒有可用的 leader
 gist-no-leader-until = { $partition } 從 { $time } 到 { $end } 沒有可用的 leader
 gist-too-few-for-acks = 只有 { $replicas } 已同步，而 acks={ $acks } 要等待 { $acks } 個副本
 gist-depends-on-election = 如果下一個 leader 是 { $holders }，訊息會保留；如果是 { $lacking }，訊息可能遺失
-gist-depends-on-operator = 只有管理員在 { $lacking } 恢復之前讓未同步的 { $holders } 當選，訊息才會保留
+gist-depends-on-operator = 只有管理員在 { $lacking } 成為 leader 之前讓未同步的 { $holders } 當選，訊息才會保留
 gist-depends-on-delivery = 訊息還在路上，到不了 leader 就會遺失
 gist-no-controller = 無法選舉 leader，也無法變更 ISR
 gist-no-majority = 控制器不足多數（{ $all } 個中剩 { $count } 個），無法選舉 leader，也無法變更 ISR

@@ -4,7 +4,7 @@
 use super::look::Change;
 use super::{Because, Reason, Setting, Value, Why};
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{ChangeCause, Event, FactId, NodeId, PartitionId, Time};
+use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
 use highwater_sim::{Action, Fact, Run, TraceEvent};
 
 /// The facts about changed settings and deleted replicas.
@@ -99,20 +99,23 @@ impl Why<'_> {
         Some(Reason::new(Because::MinimumRaised).at(entry.time, *fact).by(above(entry.time)?))
     }
 
-    /// The request since which an ISR has been too small: for a higher minimum, or for no more
-    /// replicas than these.
+    /// The request since which an ISR has been too small: for a higher minimum, or for another
+    /// number of replicas.
     pub(super) fn made_too_small(
         &self,
         partition: PartitionId,
         isr: &[NodeId],
         time: Time,
     ) -> Option<Reason> {
-        let shrunk = self.last_change(partition, time, |it| {
-            it.cause == ChangeCause::Reassignment
-                && it.after.replicas.len() < it.before.replicas.len()
+        let sizes = |it: &Change| (it.before.replicas.len(), it.after.replicas.len());
+        let resized = self.last_change(partition, time, |it| sizes(it).0 != sizes(it).1);
+        // Since 3.7 the minimum is at most the number of replicas, so a new one can raise it.
+        let is_capped = self.features().effective_min_isr(isr.len() + 1, isr.len()) == isr.len();
+        let resized = resized.filter(|it| match sizes(it) {
+            (before, after) if before < after => is_capped && before == isr.len(),
+            (_, after) => after == isr.len(),
         });
-        let shrunk = shrunk.filter(|it| it.after.replicas.len() == isr.len());
-        let moved = shrunk.and_then(|change| self.move_asked(&change));
+        let moved = resized.and_then(|change| self.move_asked(&change));
         let raised = self.minimum_raised(partition, isr.len(), time);
         moved.into_iter().chain(raised).max_by_key(|reason| reason.time)
     }

@@ -154,7 +154,9 @@ impl Why<'_> {
     pub(super) fn asked_or_rebalanced(&self, change: &Change) -> Option<Reason> {
         let asked = self.asked(change.fact, is_election);
         let after = change.after;
-        let preferred = after.leader.filter(|leader| after.replicas.first() == Some(leader));
+        let preferred = after
+            .leader
+            .filter(|leader| after.replicas.first() == Some(leader) && !change.is_unclean());
         let reason = Reason::new(match preferred {
             Some(leader) => Because::Preferred { leader, asked: asked.is_some() },
             None => Because::Asked,

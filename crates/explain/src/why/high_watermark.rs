@@ -160,7 +160,8 @@ impl Why<'_> {
         for member in held.clone().chain(unheard.iter().copied()) {
             faults.extend(self.kept_back(member, leader, (from, at)));
         }
-        for replica in held {
+        let isr = self.registration(partition, at).map_or(&then.isr, |later| &later.isr);
+        for replica in held.filter(|member| isr.contains(member)) {
             // Who has registered anew has a session that can end.
             let fenced = self.fenced_since(replica, FactId(u32::MAX), at);
             let fenced = fenced.filter(|since| !self.registered_after(replica, (*since, at)));
@@ -247,6 +248,14 @@ impl Why<'_> {
     /// Below `min.insync.replicas` the high watermark does not move (R4.2).
     fn below_minimum(&self, of: PartitionId, isr: &[NodeId], when: Interval) -> Vec<Reason> {
         let (from, until) = when;
+        // The minimum can rise while a record waits.
+        let minimums = self.partition(of).into_iter().flat_map(|it| it.min_insync_replicas.iter());
+        let later = minimums.map(|(time, _)| time).filter(|time| (from..until).contains(time));
+        let is_above = |time: &Time| {
+            self.min_isr(of, *time).is_some_and(|it| it.number() > isr.len() as u64)
+                && (*time == from || self.registration(of, *time).is_some_and(|it| it.isr == isr))
+        };
+        let from = [from].into_iter().chain(later).find(is_above).unwrap_or(from);
         let is_frozen = self.features().high_watermark_frozen_below_min_isr;
         let Some(minimum) = self.min_isr(of, from).filter(|_| is_frozen) else { return Vec::new() };
         let small = |isr: &[NodeId]| (isr.len() as u64) < minimum.number();

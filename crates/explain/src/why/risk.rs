@@ -34,7 +34,9 @@ impl Why<'_> {
                 let place = last.place?;
                 let record = (place.offset, place.leader_epoch);
                 let cut = self.had_once(place.partition, *replica, now, record)?.first()?.time?;
-                faults.last_at(*replica, cut).filter(|fault| fault.time >= when.0)
+                self.lost_on_disk(*replica, cut)
+                    .or(faults.last_at(*replica, cut))
+                    .filter(|fault| fault.time >= when.0)
             };
             behind.extend(risk.lacking.iter().filter_map(took_copy).map(Reason::from));
         }

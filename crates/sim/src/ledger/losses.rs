@@ -3,8 +3,9 @@
 use super::locations::{LogRange, Uncounted};
 use super::{Election, Loss, Sources};
 use crate::recording::history::{PartitionHistory, ReplicaHistory};
+use crate::recording::trace::TraceEvent;
 use highwater_protocol::order;
-use highwater_protocol::{NodeId, Offset, Time};
+use highwater_protocol::{Event, NodeId, Offset, Time};
 
 /// How the first record at `range` was lost. Only `uncounted` places still have it.
 pub(super) fn loss(sources: &Sources, range: &LogRange, uncounted: &[Uncounted]) -> Loss {
@@ -27,6 +28,11 @@ pub(super) fn loss(sources: &Sources, range: &LogRange, uncounted: &[Uncounted])
     }
     order::sort(&mut loss.cuts);
     loss.cuts.dedup();
+    // A replica that a reassignment removes has handed its records over, unless it was the last.
+    let deleted = TraceEvent::Node(Event::ReplicaDeleted { partition: range.partition });
+    let last = loss.cuts.pop();
+    loss.cuts.retain(|cut| sources.trace.get(*cut).is_none_or(|fact| fact.event != deleted));
+    loss.cuts.extend(last);
     order::sort(&mut loss.stranded);
     let partition = &sources.history.partitions[usize::from(range.partition.0)];
     loss.election = election(partition, range, &held);

@@ -5,7 +5,7 @@ use crate::message::figures::{rough_duration, runs, short_instant};
 use crate::message::names::Say;
 use crate::message::{Texts, join};
 use crate::why::{Because, Eligibility, Fault, FaultKind, JoinRule, Reason, Unclean};
-use highwater_protocol::{Acks, Micros, NodeId, Offset, Time};
+use highwater_protocol::{Acks, ErrorCode, Micros, NodeId, Offset, Time};
 
 impl Sentences {
     /// One reason, starting in lower case.
@@ -196,6 +196,9 @@ impl Sentences {
             }
             NoElr if has_setting => t.no_elr(setting),
             NoElr => t.only_isr_members.to_owned(),
+            RefusedBecause { error: ErrorCode::NewLeaderElected } => {
+                t.accepted_with_new_leader.to_owned()
+            }
             RefusedBecause { error } => t.refused_because(&say(error)),
             IsrTooSmall { leader, isr } => t.isr_too_small(&say(leader), &say(isr), setting),
             NoLeader { since, until: None } => t.no_leader(&say(since)),

@@ -19,7 +19,7 @@ pub struct Gist {
     pub during: Option<(Time, Option<Time>)>,
     /// Other failures, which might have done the same without the one that it names.
     pub besides: Vec<Fault>,
-    /// That no controller could act, if that made it last longer; for a group, a second reason.
+    /// That no controller could act, if that made it last longer; or a second reason.
     pub later: Option<Box<Gist>>,
 }
 

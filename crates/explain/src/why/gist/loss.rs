@@ -27,7 +27,17 @@ impl Why<'_> {
                 None => causes.reason(|because| matches!(because, Because::CutAt { .. })),
             });
         };
-        self.lacked_by_mistake(records, won, causes).or_else(|| self.lacked(records, won, causes))
+        let mut gist = self
+            .lacked_by_mistake(records, won, causes)
+            .or_else(|| self.lacked(records, won, causes))?;
+        // What the administrator did comes first, and how Kafka let that lose records comes last.
+        let said =
+            |is_it: fn(&Because) -> bool| causes.has(is_it).then(|| Box::new(causes.reason(is_it)));
+        gist.earlier =
+            said(|it| matches!(it, Because::MinimumRaised | Because::ReplicaDeleted { .. }));
+        gist.later =
+            said(|it| matches!(it, Because::OldMinimum { .. } | Because::RemovedInElr { .. }));
+        Some(gist)
     }
 
     /// What kept a broker from the controller at a time.

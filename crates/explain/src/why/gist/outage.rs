@@ -4,7 +4,10 @@ use super::{Causes, Gist, Point, faults};
 use crate::why::gather::TOGETHER;
 use crate::why::{Because, Fault, FaultKind, Reason, Setting, Subject, What, Why};
 use highwater_protocol::{NodeId, PartitionId, Time};
-use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::{DELAY, clipped};
+
+/// Its end is `None` if it lasts to the end of the run.
+type Stretch = (Time, Option<Time>);
 
 impl Why<'_> {
     pub(super) fn gist_of_outage(&self, subject: &Subject, causes: &Causes<'_>) -> Option<Gist> {
@@ -63,6 +66,10 @@ impl Why<'_> {
         let (from, to) = (self.waited_since(subject), subject.interval().1);
         let stretches =
             subject.partition.map(|id| self.times_with_isr(id, isr)).unwrap_or_default();
+        let stretches = match (&gist.point, subject.partition) {
+            (Point::TooFewInSync { .. }, Some(id)) => self.while_too_few(id, stretches),
+            _ => stretches,
+        };
         let begun = stretches.into_iter().filter(|(since, _)| *since <= to);
         let longest =
             begun.max_by_key(|(since, until)| until.unwrap_or(to).min(to).since(from.max(*since)));
@@ -73,9 +80,21 @@ impl Why<'_> {
         gist
     }
 
+    /// The parts of these stretches in which the ISR was below a minimum that has changed.
+    fn while_too_few(&self, partition: PartitionId, stretches: Vec<Stretch>) -> Vec<Stretch> {
+        let known = self.partition(partition).filter(|it| it.min_insync_replicas.len() > 1);
+        let now = self.run.now();
+        let below = known.map(|known| known.below_min_isr(now)).unwrap_or_default();
+        let parts =
+            stretches.iter().flat_map(|(from, to)| clipped(&below, (*from, to.unwrap_or(now))));
+        let parts: Vec<Stretch> =
+            parts.map(|(from, to)| (from, (to < now).then_some(to))).collect();
+        if parts.is_empty() { stretches } else { parts }
+    }
+
     /// From when to when a partition had these members in its ISR.
-    fn times_with_isr(&self, partition: PartitionId, isr: &[NodeId]) -> Vec<(Time, Option<Time>)> {
-        let mut all: Vec<(Time, Option<Time>)> = Vec::new();
+    fn times_with_isr(&self, partition: PartitionId, isr: &[NodeId]) -> Vec<Stretch> {
+        let mut all: Vec<Stretch> = Vec::new();
         for change in self.changes(partition) {
             let now = &change.after.isr;
             let is_it = now.len() == isr.len() && now.iter().all(|member| isr.contains(member));
