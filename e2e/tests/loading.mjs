@@ -102,6 +102,8 @@ test("the rest of the first picture is inert, and says that the page is loading"
   await page.click('[data-early="crash-leader"]');
   await page.waitForSelector(".first-picture .verdict.bad");
   assert.deepEqual(await live(), []);
+  // The charts are scaled to fit, so a fault's handle would be at the wrong time.
+  await page.waitForSelector(".first-picture [data-grip]", { state: "hidden" });
 });
 
 test("the page loads one module that draws and one engine", async ({ context, page, url }) => {

@@ -11,9 +11,11 @@ test("the first picture is the same in whatever order attributes were set", asyn
   }
 });
 
-test("the first picture leaves out what screen readers are told after a delay", async ({ page, url }) => {
+test("the first picture leaves out texts that come or go after a delay", async ({ page, url }) => {
   await open(page, url);
   await page.click(by("crash-leader"));
   await page.locator(by("state"), { hasText: /\w/ }).waitFor({ state: "attached" });
-  assert.equal((await page.evaluate(picture, "button")).match(/data-early="state"[^>]*>([^<]*)/)[1], "");
+  const html = await page.evaluate(picture, "button");
+  assert.doesNotMatch(html, /Added to the script/);
+  assert.equal(html.match(/data-early="state"[^>]*>([^<]*)/)[1], "");
 });

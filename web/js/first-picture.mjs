@@ -25,8 +25,8 @@ export function picture(live) {
   for (const control of copy.querySelectorAll("button, input, select, textarea, summary, [tabindex='0']")) {
     control.toggleAttribute("inert", !control.matches(live));
   }
-  // Two things differ from one visit to the next: this text comes after a delay, and Yew sets attributes in hash order.
-  copy.querySelector('[data-testid="state"]')?.replaceChildren();
+  // Two things differ from one visit to the next: timers fill and clear these texts, and Yew sets attributes in hash order.
+  for (const region of copy.querySelectorAll('[data-testid="state"], .notes')) region.replaceChildren();
   for (const element of copy.querySelectorAll("*")) {
     const sorted = [...element.attributes].sort((a, b) => (a.name < b.name ? -1 : 1));
     for (const attribute of sorted) element.setAttributeNode(element.removeAttributeNode(attribute));
