@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
 import { by, editor, open, script, tab } from "../page.mjs";
 
+const LOSS_DRAWN = ':root:not([data-busy]) [data-mark="lost"]';
+
 const link = (text) => `#p:${encodeURIComponent(text)}`;
 
 /** The first and the last instant that the charts show, in seconds. */
@@ -18,7 +20,7 @@ function assertNear(found, wanted, within) {
 async function crash(page, address) {
   await open(page, address);
   await page.click(by("crash-leader"));
-  await page.waitForSelector('[data-mark="lost"]');
+  await page.waitForSelector(LOSS_DRAWN);
   const { x, y, width, height } = await page.locator('[data-chart="offsets"]').boundingBox();
   return (seconds) => [x + (width * seconds) / 20, y + height / 2];
 }
@@ -119,6 +121,27 @@ test("keys zoom down to a millisecond, and the window follows the clock", async 
   assert.deepEqual(await shown(page), [19.998, 20]);
   await page.keyboard.press("0");
   assert.deepEqual(await shown(page), [0, 20]);
+});
+
+test("the page stays busy until the charts fit the room that a longer verdict leaves", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  // The answers of the engine may be drawn before the browser reports the new size. Here they always are.
+  await page.addInitScript(() => {
+    window.ResizeObserver = class extends ResizeObserver {
+      constructor(callback) {
+        super((...args) => window.holdsSizes || callback(...args));
+      }
+    };
+  });
+  await open(page, url);
+  const heights = () => page.locator(".charts .canvas").evaluate((it) => [it.clientHeight, it.querySelector("svg").viewBox.baseVal.height]);
+  const [before] = await heights();
+  await page.evaluate(() => (window.holdsSizes = true));
+  await page.click(by("crash-leader"));
+  await page.waitForSelector(LOSS_DRAWN);
+  const [room, drawn] = await heights();
+  assert.ok(room < before, `${room} after ${before}`);
+  assert.equal(drawn, room);
 });
 
 test("two fingers zoom", async ({ page, url }) => {

@@ -39,6 +39,8 @@ struct Held {
     drawn: Cell<bool>,
     /// Has the root of the page drawn again: see [`use_root`].
     root: OnceCell<UseForceUpdateHandle>,
+    /// The callbacks of [`use_measure`].
+    measures: RefCell<Vec<Callback<()>>>,
     busy: Cell<bool>,
     /// The number of the last message that went to another instant, until the engine is there.
     sought: Cell<Option<(u32, Time)>>,
@@ -138,6 +140,10 @@ impl Store {
 
     /// Marks the page as busy until it shows the engine's answers. Tests wait for that.
     fn tell_whether_settled(&self) {
+        if self.0.busy.get() && self.is_settled() {
+            let measures = self.0.measures.borrow().clone();
+            measures.iter().for_each(|measure| measure.emit(()));
+        }
         let busy = !self.is_settled();
         if self.0.busy.replace(busy) != busy {
             dom::set_root("data-busy", busy.then_some(""));
@@ -167,6 +173,11 @@ impl Store {
             self.0.page.replace(Some((number, view.clone())));
         }
         part.emit((number, view));
+        self.redraw();
+    }
+
+    /// Keeps the page busy until Yew has drawn the parts whose state was just set.
+    pub(crate) fn redraw(&self) {
         self.0.drawn.set(false);
         self.0.root.get().into_iter().for_each(UseForceUpdateHandle::force_update);
     }
@@ -193,6 +204,18 @@ pub fn use_root(store: &Store) {
         store.0.root.get_or_init(|| redraw);
         store.0.drawn.set(true);
         store.tell_whether_settled();
+    });
+}
+
+/// Calls `measure` before the page stops being busy. An answer can resize another part, as a longer
+/// verdict does the charts, and a `ResizeObserver` only reports that with the next frame.
+#[hook]
+pub(crate) fn use_measure(measure: Callback<()>) {
+    let store = use_store();
+    use_effect_with(measure, move |measure| {
+        let measure = measure.clone();
+        store.0.measures.borrow_mut().push(measure.clone());
+        move || store.0.measures.borrow_mut().retain(|other| *other != measure)
     });
 }
 

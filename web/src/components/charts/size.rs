@@ -1,6 +1,7 @@
 //! The size of an element, as it changes.
 
 use crate::browser::window;
+use crate::store::{use_measure, use_store};
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, ResizeObserver};
 use yew::prelude::*;
@@ -9,34 +10,39 @@ use yew::prelude::*;
 /// wants it filled (`--fit: 1`) rather than to grow with its content.
 #[hook]
 pub fn use_size(node: &NodeRef) -> (u32, Option<u32>) {
-    let size = use_state_eq(|| (0, None));
-    let (node, known) = (node.clone(), size.clone());
-    use_effect_with((), move |()| {
-        let watched = node.cast::<HtmlElement>().and_then(|element| watch(element, known));
+    let size = use_mut_ref(|| (0, None));
+    let (known, redraw, store) = (size.clone(), use_force_update(), use_store());
+    let measure = use_callback(node.clone(), move |(), node| {
+        let Some(size) = node.cast().as_ref().map(dimensions) else { return };
+        if known.replace(size) != size {
+            redraw.force_update();
+            store.redraw();
+        }
+    });
+    use_measure(measure.clone());
+    use_effect_with(node.clone(), move |node| {
+        let watched = node.cast().and_then(|element| watch(&element, measure));
         move || {
             if let Some((observer, _measure)) = watched {
                 observer.disconnect();
             }
         }
     });
-    *size
+    *size.borrow()
 }
 
 type Measure = Closure<dyn FnMut()>;
 
-fn watch(
-    element: HtmlElement,
-    known: UseStateHandle<(u32, Option<u32>)>,
-) -> Option<(ResizeObserver, Measure)> {
-    let measured = element.clone();
-    let measure: Measure = Closure::new(move || {
-        let size = |pixels: i32| u32::try_from(pixels).unwrap_or(0);
-        let height = fits(&measured).then(|| size(measured.client_height()));
-        known.set((size(measured.offset_width()), height));
-    });
+fn watch(element: &HtmlElement, measure: Callback<()>) -> Option<(ResizeObserver, Measure)> {
+    let measure: Measure = Closure::new(move || measure.emit(()));
     let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok()?;
-    observer.observe(&element);
+    observer.observe(element);
     Some((observer, measure))
+}
+
+fn dimensions(element: &HtmlElement) -> (u32, Option<u32>) {
+    let size = |pixels: i32| u32::try_from(pixels).unwrap_or(0);
+    (size(element.offset_width()), fits(element).then(|| size(element.client_height())))
 }
 
 fn fits(element: &HtmlElement) -> bool {
