@@ -200,14 +200,13 @@ impl Broker {
 
     /// On a new connection: whatever was watched may have changed.
     fn connected(&mut self, new_session: bool, out: &mut Outbox) {
+        // The response comes before any notification that the znode causes.
+        self.watch_fired(Watch::Configs, out);
         if new_session {
-            // The response comes before any notification that the znode causes.
-            self.watch_fired(Watch::Configs, out);
             if self.lifecycle.state > BrokerState::Starting {
                 self.create_node(out);
             }
         } else if self.member().registered {
-            self.watch_fired(Watch::Configs, out);
             self.watch_fired(Watch::Controller, out);
             self.with_controller(out, KafkaController::reconnected);
         }
