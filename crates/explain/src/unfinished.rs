@@ -1,22 +1,25 @@
 //! A run that ends in the middle of a failure, and how to see the rest of it.
 
+mod repairs;
+
 use crate::assessment::affects_cluster;
 use crate::headline::{Totals, failover};
 use crate::standing::Standing;
-use crate::why::{FaultKind, Faults};
 use highwater_protocol::group::{GroupId, GroupProtocol};
+use highwater_protocol::message::ElectionType;
 use highwater_protocol::{Micros, Time};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Names, edit};
-use highwater_sim::ledger::{Ledger, Outages};
-use highwater_sim::schedule::{Client, ClientVerb};
+use highwater_sim::ledger::Ledger;
 use highwater_sim::{Action, Run, Schedule};
+use repairs::{client_repairs, lower_minimums, speed_ups};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unfinished {
     /// The actions that would end the failures that still last.
     pub repairs: Vec<Action>,
-    /// Whether the cluster stays as it is without them.
+    /// Whether the cluster is expected to stay as it is without them. A timeout or a periodic
+    /// election may still end the failure, so no sentence claims that it lasts.
     pub is_stuck: bool,
     /// When the run ended.
     pub at: Time,
@@ -26,6 +29,10 @@ pub struct Unfinished {
 
 /// A suggested end is a multiple of this.
 const ROUND: Micros = Micros::from_secs(10);
+
+/// Gives a leader to every partition that has none.
+const ELECT_UNCLEAN: Action =
+    Action::ElectLeaders { election_type: ElectionType::Unclean, topic: None, partition: None };
 
 /// Whether so many controllers need a repair that the others can't act.
 fn lacks_majority(schedule: &Schedule, repairs: &[Action]) -> bool {
@@ -45,36 +52,6 @@ fn waiting_groups(run: &Run, ledger: &Ledger, standings: &[Standing]) -> Vec<Gro
     waiting.map(|(group, _)| group).collect()
 }
 
-/// What brings back the clients whose outage is their own crash or pause. A group needs that only
-/// if no other member runs.
-fn client_repairs(run: &Run, ledger: &Ledger, waiting: &[GroupId]) -> Vec<Action> {
-    let mut actions = run.schedule().actions.iter();
-    if !actions.any(|timed| matches!(timed.action, Action::Client(..))) {
-        return Vec::new();
-    }
-    let faults = Faults::of(run);
-    let repair = |client: Client| {
-        let node = match client {
-            Client::Producer(index) => run.producer_node(index.into()),
-            Client::Consumer(index) => run.consumer_node(index.into()),
-        };
-        let fault = faults.last_at(node, run.now()).filter(|fault| fault.until.is_none())?;
-        let is_paused = fault.kind == FaultKind::Paused(node);
-        Some(Action::Client(client, if is_paused { ClientVerb::Resume } else { ClientVerb::Start }))
-    };
-    let is_out = |outages: &Outages| outages.lasts_until(run.now());
-    let producers = (0..).zip(&ledger.producers).filter(|(_, own)| is_out(&own.outages));
-    let consumers = (0..).zip(&ledger.consumers).filter(|(_, own)| is_out(&own.outages));
-    let alone = producers
-        .map(|it| Client::Producer(it.0))
-        .chain(consumers.map(|it| Client::Consumer(it.0)));
-    let of_group = |group: &GroupId| {
-        let members = run.schedule().members(*group);
-        members.map(|(index, _)| repair(Client::Consumer(index))).collect::<Option<Vec<Action>>>()
-    };
-    alone.filter_map(repair).chain(waiting.iter().filter_map(of_group).flatten()).collect()
-}
-
 /// How long the waiting groups can take to replace a silent member.
 fn longest_session(schedule: &Schedule, waiting: &[GroupId]) -> Micros {
     let members = waiting.iter().flat_map(|group| schedule.members(*group));
@@ -84,6 +61,28 @@ fn longest_session(schedule: &Schedule, waiting: &[GroupId]) -> Micros {
         GroupProtocol::Consumer => of_brokers.unwrap_or_default(),
     });
     sessions.max().unwrap_or_default()
+}
+
+/// When a partition or a broker last changed its state.
+fn last_change(run: &Run) -> Time {
+    let history = run.history();
+    let partitions = history.partitions.iter().filter_map(|own| Some(own.changes.last()?.0));
+    let brokers = history.brokers.iter().filter_map(|own| Some(own.states.last()?.0));
+    partitions.chain(brokers).max().unwrap_or(Time::ZERO)
+}
+
+/// How long the cluster can take to notice a failure. A leader checks its followers twice in
+/// `replica.lag.time.max.ms`.
+fn longest_reaction(schedule: &Schedule) -> Micros {
+    let lag = schedule.brokers.iter().map(|it| it.config.replica_lag_time_max_ms).max();
+    failover(schedule) + lag.map_or(Micros::ZERO, |lag| lag + Micros(lag.0 / 2))
+}
+
+/// How long the controller can take to hold both of its periodic elections. Either may find a
+/// leader for a partition that has none.
+fn election_period(schedule: &Schedule) -> Micros {
+    let config = &schedule.controller_config;
+    config.leader_imbalance_check_interval_seconds.max(config.unclean_leader_election_interval_ms)
 }
 
 impl Unfinished {
@@ -110,13 +109,28 @@ impl Unfinished {
         let consumers = schedule.consumers.iter().map(|spec| spec.config.request_timeout_ms);
         let timeout =
             producers.chain(consumers).fold(longest_session(schedule, &groups), Micros::max);
+        let quiet_since = last_change(run).max(latest.at);
+        let mut next = last.map_or(at, |timed| timed.at);
+        let is_idle = last.is_none() && at.since(quiet_since) >= failover(schedule);
+        if is_idle && repairs.is_empty() && run.can_elect_uncleanly() {
+            next = at.max(quiet_since + election_period(schedule));
+            repairs.extend((next == at).then_some(ELECT_UNCLEAN));
+        }
+        repairs.extend(lower_minimums(run, ledger));
+        if at.since(latest.at) >= longest_reaction(schedule) {
+            repairs.extend(speed_ups(run));
+        }
+        // A cut link can keep the cluster from ever finishing its reaction.
+        let is_blocked = repairs.contains(&Action::HealAll)
+            && at.since(quiet_since) >= longest_reaction(schedule);
+        let is_reacting = run.is_reacting() && !is_blocked;
         // A client that still waits for a broker that is down moves on after its timeout.
         let is_waiting = !needs_repair
             && at.since(latest.at) < timeout
             && repairs.iter().all(|repair| repair.node().is_some());
-        let is_stuck = !repairs.is_empty() && last.is_none() && !run.is_reacting() && !is_waiting;
+        let is_stuck = !repairs.is_empty() && last.is_none() && !is_reacting && !is_waiting;
         let recovery = failover(schedule) + timeout;
-        let until = last.map_or(at, |timed| timed.at) + recovery;
+        let until = next + recovery;
         let until = Time(until.0.div_ceil(ROUND.0).saturating_mul(ROUND.0));
         Some(Unfinished { repairs, is_stuck, at, until })
     }

@@ -36,6 +36,9 @@ fn kind(what: &What) -> &'static str {
         What::Pending { .. } => "pending",
         What::Late { .. } => "late",
         What::HighWatermarkHeld { .. } => "held",
+        What::ProposalRefused { .. } => "proposal",
+        What::Refused { .. } => "refused",
+        What::ElrShrunk { .. } => "elr",
         _ => "something else",
     }
 }

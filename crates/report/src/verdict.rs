@@ -38,7 +38,7 @@ pub struct PartReport {
 pub struct UnfinishedReport {
     /// Actions that would end the failures that still last, in the words of the script.
     pub repairs: Vec<String>,
-    /// True if the cluster stays as it is without them.
+    /// True if the cluster is expected to stay as it is without them.
     pub stuck: bool,
     /// An end of the run that leaves time to recover.
     pub run_until_us: u64,

@@ -1336,7 +1336,7 @@ export interface Trial {
 export interface Unfinished {
   /** Actions that would end the failures that still last, in the words of the script. */
   repairs: string[];
-  /** True if the cluster stays as it is without them. */
+  /** True if the cluster is expected to stay as it is without them. */
   stuck: boolean;
   /** An end of the run that leaves time to recover. */
   run_until_us: number;

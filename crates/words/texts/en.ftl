@@ -771,6 +771,8 @@ why-elr-shrunk = { $members } left the ELR of { $partition }: { $before } → { 
 why-reassigned = { $partition } is assigned to other replicas: { $before } → { $after }
 # $partition, $leader, $error
 why-proposal-refused = The controller refused the ISR that { $leader } proposed for { $partition }: { $error }
+# $partition, $leader, $error
+why-proposal-answered = { $leader } proposed an ISR for { $partition }, and the controller responded with { $error }
 why-fenced = { $broker } was fenced
 why-unfenced = { $broker } was unfenced
 why-node-deleted = The ZooKeeper node of { $broker } is gone, so the controller treats it as down
@@ -1217,6 +1219,9 @@ why-log-deleted = { $replica } deleted its log at { $time }, because a reassignm
 why-removed-in-elr = Kafka kept { $replicas } among the eligible leader replicas (ELR), although a removed replica has no records.
 # $minimum, $time
 why-minimum-raised = The administrator raised min.insync.replicas to { $minimum } at { $time }.
+# $minimum, $time
+why-minimum-lowered = The minimum was lowered to { $minimum } at { $time }, but that alone commits nothing: waiting records need another write to reach the leader, such as a retry.
+why-elr-cleared = The administrator set min.insync.replicas. That always empties the ELR, because records may then be committed without its members.
 why-old-minimum = When { $leader } committed the records, it still used the old minimum.
 why-reassignment-complete = With { $replicas } in the ISR the reassignment is complete.
 why-refused-because = The controller's state was newer than the proposal, or a member can't join ({ $error }).
@@ -2149,8 +2154,11 @@ verdict-is-paused =
        *[other] { $nodes } are paused
     }
 verdict-link-fails = a link is cut or slow
+verdict-broker-slow = a broker or its disk is slow
+verdict-needs-election = a partition gets no leader without an unclean election, which can lose records
+verdict-minimum-too-high = a partition has fewer replicas than min.insync.replicas
 verdict-run-on = To see how it ends, run on with { $lines }.
-verdict-repair-and-run-on = It won't end by itself. To repair it and run on, write { $lines }.
+verdict-repair-and-run-on = To repair it and run on, write { $lines }.
 # $from, $to
 verdict-no-acks = no write succeeded from { $from } to { $to }
 # $longest, $times

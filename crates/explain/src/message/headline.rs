@@ -158,8 +158,16 @@ pub fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
     };
     let down = state(VerdictTexts::is_down, ClientVerb::Start);
     let paused = state(VerdictTexts::is_paused, ClientVerb::Resume);
-    let links = unfinished.repairs.contains(&Action::HealAll).then(|| t.link_fails.to_owned());
-    let states: Vec<String> = [down, paused, links].into_iter().flatten().collect();
+    let other = |repair: &Action| match repair {
+        Action::HealAll => Some(t.link_fails.to_owned()),
+        Action::SlowDisk(..) | Action::SlowBroker(..) => Some(t.broker_slow.to_owned()),
+        Action::ElectLeaders { .. } => Some(t.needs_election.to_owned()),
+        Action::SetTopicConfig { .. } => Some(t.minimum_too_high.to_owned()),
+        _ => None,
+    };
+    let others = unfinished.repairs.iter().map(other);
+    let mut states: Vec<String> = [down, paused].into_iter().chain(others).flatten().collect();
+    states.dedup();
     match states.is_empty() {
         true => t.unrecovered.to_owned(),
         false => t.unfinished(&names.clauses(states)),

@@ -10,7 +10,7 @@ use crate::why::{
     Because, Explanation, Fault, Group, Reason, Setting, Slow, Source, Subject, Value, What,
 };
 use highwater_protocol::config::Features;
-use highwater_protocol::{Micros, NodeId};
+use highwater_protocol::{ErrorCode, Micros, NodeId};
 use highwater_scenario::Lang;
 use highwater_sim::Run;
 
@@ -162,6 +162,9 @@ impl Sentences {
             What::NodeCreated { broker } => t.node_created(&say(broker)),
             What::Reassigned { replicas, .. } => {
                 t.reassigned(&say(partition), &say(&replicas.0), &say(&replicas.1))
+            }
+            What::ProposalRefused { leader, error: error @ ErrorCode::NewLeaderElected } => {
+                t.proposal_answered(&say(partition), &say(leader), &say(error))
             }
             What::ProposalRefused { leader, error } => {
                 t.proposal_refused(&say(partition), &say(leader), &say(error))

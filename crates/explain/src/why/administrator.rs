@@ -1,10 +1,12 @@
-//! What the administrator's requests did to a partition: reassignments, and a higher
+//! What the administrator's requests did to a partition: reassignments, and another
 //! `min.insync.replicas`.
 
 use super::look::Change;
 use super::{Because, Reason, Setting, Value, Why};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
+use highwater_sim::history::Interval;
+use highwater_sim::ledger::DELAY;
 use highwater_sim::{Action, Fact, Run, TraceEvent};
 
 /// The facts about changed settings and deleted replicas.
@@ -84,7 +86,7 @@ impl Why<'_> {
         Some(Setting { value: Value::Number(value as u64), ..setting })
     }
 
-    fn written_minimum(&self, partition: PartitionId, time: Time) -> Option<Setting> {
+    pub(super) fn written_minimum(&self, partition: PartitionId, time: Time) -> Option<Setting> {
         Setting::of_topic(self.run, partition, ConfigKey::MinInsyncReplicas, time)
     }
 
@@ -97,6 +99,24 @@ impl Why<'_> {
             fact.time <= at && above(Time(fact.time.0.saturating_sub(1))).is_none()
         })?;
         Some(Reason::new(Because::MinimumRaised).at(entry.time, *fact).by(above(entry.time)?))
+    }
+
+    /// That the leader lowered its minimum to the size of an ISR, well before a stall ended.
+    pub(super) fn minimum_lowered(
+        &self,
+        id: PartitionId,
+        isr: &[NodeId],
+        (from, until): Interval,
+    ) -> Option<Reason> {
+        let minimums = self.partition(id)?.min_insync_replicas.iter();
+        let (time, _) =
+            minimums.filter(|(time, _)| from < *time && *time + DELAY < until).last()?;
+        let minimum = self.min_isr(id, time).filter(|it| it.number() <= isr.len() as u64)?;
+        let then = self.registration(id, time).filter(|then| then.isr == isr)?;
+        // A member that has failed holds the high watermark, whatever the minimum.
+        let (leader, faults, soon) = (then.leader?, &self.reading.faults, (time, time + DELAY));
+        let works = |member: &NodeId| faults.between(leader, *member, soon).is_none();
+        isr.iter().all(works).then(|| Reason::new(Because::MinimumLowered).when(time).by(minimum))
     }
 
     /// The request since which an ISR has been too small: for a higher minimum, or for another

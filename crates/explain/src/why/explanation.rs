@@ -467,6 +467,10 @@ named! {
         MinimumRaised,
         /// The leader committed records with the minimum from before that (R1.12).
         OldMinimum { leader: NodeId },
+        /// `min.insync.replicas` was lowered far enough, which by itself commits nothing (R4.1).
+        MinimumLowered,
+        /// The administrator set `min.insync.replicas`, and that empties the ELR (R6.34).
+        ElrCleared,
     }
 }
 

@@ -366,6 +366,7 @@ fn says_it_all(because: &Because) -> bool {
     matches!(
         because,
         Because::Asked
+            | Because::ElrCleared
             | Because::MoveAsked { .. }
             | Because::CameBack { .. }
             | Because::Recovered(_)

@@ -3,7 +3,7 @@
 use super::look::Change;
 use super::setting::{Setting, Value};
 use super::{Because, Fault, Reason, Subject, What, Why};
-use highwater_protocol::metadata::{ConfigKey, PartitionRegistration};
+use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{FactId, Micros, NodeId, Offset, PartitionId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::{PartitionHistory, Process};
@@ -247,6 +247,9 @@ impl Why<'_> {
 
     /// Below `min.insync.replicas` the high watermark does not move (R4.2).
     fn below_minimum(&self, of: PartitionId, isr: &[NodeId], when: Interval) -> Vec<Reason> {
+        if !self.features().high_watermark_frozen_below_min_isr {
+            return Vec::new();
+        }
         let (from, until) = when;
         // The minimum can rise while a record waits.
         let minimums = self.partition(of).into_iter().flat_map(|it| it.min_insync_replicas.iter());
@@ -256,8 +259,7 @@ impl Why<'_> {
                 && (*time == from || self.registration(of, *time).is_some_and(|it| it.isr == isr))
         };
         let from = [from].into_iter().chain(later).find(is_above).unwrap_or(from);
-        let is_frozen = self.features().high_watermark_frozen_below_min_isr;
-        let Some(minimum) = self.min_isr(of, from).filter(|_| is_frozen) else { return Vec::new() };
+        let Some(minimum) = self.min_isr(of, from) else { return Vec::new() };
         let small = |isr: &[NodeId]| (isr.len() as u64) < minimum.number();
         let before = Time(until.0.saturating_sub(1));
         let shrunk = || self.last_change(of, before, |change| small(&change.after.isr));
@@ -270,7 +272,9 @@ impl Why<'_> {
         };
         let because = Because::BelowMinIsr { isr: isr.to_vec() };
         let asked = self.made_too_small(of, isr, since).into_iter();
-        Reason::new(because).by(minimum).then(asked.chain(self.shrunk_since(of, isr, since)))
+        let behind = asked.chain(self.shrunk_since(of, isr, since));
+        let lowered = self.minimum_lowered(of, isr, (since, until));
+        Reason::new(because).by(minimum).then(behind.chain(lowered))
     }
 
     pub(super) fn process(&self, broker: NodeId, time: Time) -> Option<Process> {
@@ -280,7 +284,7 @@ impl Why<'_> {
 
     /// `min.insync.replicas` of a partition, as its leader applied it.
     pub(super) fn min_isr(&self, partition: PartitionId, time: Time) -> Option<Setting> {
-        let setting = Setting::of_topic(self.run, partition, ConfigKey::MinInsyncReplicas, time)?;
+        let setting = self.written_minimum(partition, time)?;
         let applied = self.partition(partition)?.min_insync_replicas.at(time);
         let value = applied.map_or(setting.value, |applied| Value::Number(applied.unsigned_abs()));
         Some(Setting { value, ..setting })
@@ -301,7 +305,10 @@ impl Why<'_> {
     /// The faults behind this change and, while the ISR only shrank, behind those before it.
     fn change_faults(&self, change: &Change) -> Vec<Reason> {
         let earlier = self.changes(change.partition).rev().skip_while(|it| it.fact > change.fact);
-        let shrank = earlier.take_while(|it| it.after.isr.len() <= it.before.isr.len());
+        let shrank = earlier.take_while(|it| {
+            let was_whole = it.fact < change.fact && it.after.isr.len() == it.after.replicas.len();
+            it.after.isr.len() <= it.before.isr.len() && !was_whole
+        });
         let mut shrank: Vec<Change> = shrank.collect();
         shrank.reverse();
         shrank.iter().flat_map(|change| self.faults_behind(change)).collect()

@@ -66,6 +66,9 @@ impl Why<'_> {
             ChangeCause::ControlledShutdown(broker) => self.stopping(broker, fact),
             ChangeCause::LeaderElection => self.asked_or_rebalanced(change).into_iter().collect(),
             ChangeCause::Reassignment => self.reassigned(change),
+            ChangeCause::ConfigChange if self.features().kraft && !change.moves_leader() => {
+                vec![Reason::new(Because::ElrCleared)]
+            }
             ChangeCause::ConfigChange => vec![Reason::new(Because::Asked)],
             ChangeCause::TopicCreated | ChangeCause::DirectoryAssignment => Vec::new(),
         }

@@ -70,8 +70,8 @@ pub(super) fn of_reason(reason: &Because) -> String {
     let mut word = String::new();
     let name = match reason {
         Because::Group(own) => own.name(),
-        // Programs know the request for a reassignment by this name.
-        Because::MoveAsked { .. } => Because::Asked.name(),
+        // Programs know these requests by this name.
+        Because::MoveAsked { .. } | Because::ElrCleared => Because::Asked.name(),
         _ => reason.name(),
     };
     for letter in name.chars() {
@@ -89,8 +89,9 @@ mod tests {
     use highwater_protocol::PartitionId;
 
     #[test]
-    fn a_reassignment_keeps_its_released_name() {
+    fn requests_keep_their_released_name() {
         let reason = Because::MoveAsked { partition: PartitionId(0), replicas: Vec::new() };
         assert_eq!(of_reason(&reason), "asked");
+        assert_eq!(of_reason(&Because::ElrCleared), "asked");
     }
 }

@@ -10,6 +10,7 @@ mod groups;
 mod reasons;
 mod records;
 mod scripts;
+mod unfinished;
 
 use highwater_sim::{Run, Schedule};
 use std::collections::{BTreeMap, BTreeSet};

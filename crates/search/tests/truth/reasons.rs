@@ -247,6 +247,14 @@ impl Witness<'_> {
                 let event = self.run.fact(reason.fact?)?.event;
                 matches!(event, TraceEvent::Node(Event::ConfigChanged { .. }))
             }
+            MinimumLowered => {
+                let known = self.run.history().partition(self.subject.partition?)?;
+                let minimum = known.min_insync_replicas.at(at)?;
+                minimum < known.min_insync_replicas.at(Time(at.0 - 1))?
+                    && self.was(at, |then| minimum <= then.isr.len() as i64)
+                    && known.high_watermark.at(at) == known.high_watermark.at(at + DELAY)
+            }
+            ElrCleared => self.was(self.subject.time, |then| then.elr.is_empty()),
             // The history has only the minimum of the controller's leader.
             OldMinimum { leader } if leads(leader, at) => {
                 let known = self.run.history().partition(self.subject.partition?)?;

@@ -3,8 +3,8 @@
 use crate::run::Run;
 use crate::schedule::Action;
 use crate::world::process::Phase;
-use highwater_protocol::NodeId;
 use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::{NodeId, PartitionId};
 
 impl Run {
     /// The actions that would end every failure that lasts now: they start and resume processes,
@@ -30,6 +30,17 @@ impl Run {
         self.partitions().any(|now| now.leader.is_none() || self.has_failed_member(now))
     }
 
+    /// Whether an unclean election would find a leader for a partition that has none (R6.11).
+    pub fn can_elect_uncleanly(&self) -> bool {
+        let has_replica = |(id, now): (PartitionId, &PartitionRegistration)| {
+            let broker = |id: &NodeId| self.world.healthy_broker(&self.layout, *id);
+            now.replicas.iter().filter_map(broker).any(|broker| broker.partition(id).is_some())
+        };
+        let all = (0..).map(PartitionId).zip(&self.world.metadata().partitions);
+        let all = all.filter_map(|(id, now)| Some((id, now.as_deref()?)));
+        all.filter(|(_, now)| now.leader.is_none()).any(has_replica)
+    }
+
     /// Whether the cluster is still going to react to a failure without anybody's help.
     pub fn is_reacting(&self) -> bool {
         let world = &self.world;
@@ -41,8 +52,12 @@ impl Run {
             |index: &usize| world.processes[*index].is_up() && !world.processes[*index].paused;
         let controllers = self.layout.controllers();
         let has_majority = 2 * controllers.clone().filter(is_up).count() > controllers.count();
-        let can_change =
-            |now: &PartitionRegistration| now.leader.is_some() && self.has_failed_member(now);
+        // With ZooKeeper, the controller is one of the brokers.
+        let can_control =
+            self.schedule().features.kraft || self.layout.brokers().any(|index| is_up(&index));
+        let can_change = |now: &PartitionRegistration| {
+            can_control && now.leader.is_some() && self.has_failed_member(now)
+        };
         self.layout.controllers().any(is_changing)
             || has_majority
                 && (self.layout.brokers().any(is_changing) || self.partitions().any(can_change))

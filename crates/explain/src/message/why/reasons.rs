@@ -142,6 +142,8 @@ impl Sentences {
             ReplicaDeleted { replica } => t.log_deleted(&say(replica), &say(found)),
             RemovedInElr { replicas } => t.removed_in_elr(&self.names.nodes(replicas)),
             MinimumRaised => t.minimum_raised(setting, &say(found)),
+            MinimumLowered => t.minimum_lowered(setting, &say(found)),
+            ElrCleared => t.elr_cleared.to_owned(),
             OldMinimum { leader } => t.old_minimum(&say(leader)),
             ReassignmentComplete { added } => t.reassignment_complete(&self.names.nodes(added)),
             HeldBy { replicas } => t.held_by(&self.offsets(Texts::held_member, replicas)),

@@ -132,7 +132,7 @@ impl Why<'_> {
             let faults = faults(&self.without_controller(without));
             Some(Box::new(Causes::new(subject, &[]).gist(faults, point)))
         });
-        Gist { later, ..found }
+        Gist { later: later.or(found.later), ..found }
     }
 
     /// What stood in the way of writes, the worst first.
@@ -281,6 +281,10 @@ impl Why<'_> {
                 || is_out_of_reach && matches!(it, Because::MoveAsked { .. })
         };
         gist.earlier = causes.has(is_request).then(|| Box::new(causes.reason(is_request)));
+        let is_lowering = |it: &Because| *it == Because::MinimumLowered;
+        let lowered = causes.find(|reason| reason.time.filter(|_| is_lowering(&reason.because)));
+        let lowered = lowered.filter(|time| *time < causes.until);
+        gist.later = lowered.map(|_| Box::new(causes.reason(is_lowering)));
         Some(gist)
     }
 

@@ -1,0 +1,72 @@
+//! The repairs beyond [`Run::repairs`]: those of clients, of settings and of slowness.
+
+use crate::why::{FaultKind, Faults, Setting};
+use highwater_protocol::group::GroupId;
+use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::{Acks, PartitionId, order};
+use highwater_sim::ledger::{Ledger, Outages};
+use highwater_sim::schedule::{Client, ClientVerb};
+use highwater_sim::{Action, Run};
+
+/// What brings back the clients whose outage is their own crash or pause. A group needs that only
+/// if no other member runs.
+pub(super) fn client_repairs(run: &Run, ledger: &Ledger, waiting: &[GroupId]) -> Vec<Action> {
+    let mut actions = run.schedule().actions.iter();
+    if !actions.any(|timed| matches!(timed.action, Action::Client(..))) {
+        return Vec::new();
+    }
+    let faults = Faults::of(run);
+    let repair = |client: Client| {
+        let node = match client {
+            Client::Producer(index) => run.producer_node(index.into()),
+            Client::Consumer(index) => run.consumer_node(index.into()),
+        };
+        let fault = faults.last_at(node, run.now()).filter(|fault| fault.until.is_none())?;
+        let is_paused = fault.kind == FaultKind::Paused(node);
+        Some(Action::Client(client, if is_paused { ClientVerb::Resume } else { ClientVerb::Start }))
+    };
+    let is_out = |outages: &Outages| outages.lasts_until(run.now());
+    let producers = (0..).zip(&ledger.producers).filter(|(_, own)| is_out(&own.outages));
+    let consumers = (0..).zip(&ledger.consumers).filter(|(_, own)| is_out(&own.outages));
+    let alone = producers
+        .map(|it| Client::Producer(it.0))
+        .chain(consumers.map(|it| Client::Consumer(it.0)));
+    let of_group = |group: &GroupId| {
+        let members = run.schedule().members(*group);
+        members.map(|(index, _)| repair(Client::Consumer(index))).collect::<Option<Vec<Action>>>()
+    };
+    alone.filter_map(repair).chain(waiting.iter().filter_map(of_group).flatten()).collect()
+}
+
+/// Lowers each `min.insync.replicas` that stops writes because a partition has fewer replicas.
+/// Since 3.7 Kafka does that by itself.
+pub(super) fn lower_minimums(run: &Run, ledger: &Ledger) -> Vec<Action> {
+    let (key, now) = (ConfigKey::MinInsyncReplicas, run.now());
+    let too_few = |id: PartitionId| {
+        let state = &run.history().partition(id)?.changes.last()?.2.registration;
+        let (wanted, replicas) = (Setting::of_topic(run, id, key, now)?, state.replicas.len());
+        let minimum = run.schedule().features.effective_min_isr(wanted.number() as usize, replicas);
+        (replicas < minimum).then_some((state.topic.0, replicas as i64))
+    };
+    let producers = run.schedule().producers.iter().zip(&ledger.producers);
+    let waiting = producers.filter(|(spec, _)| spec.config.acks == Acks::All);
+    let outages = waiting.flat_map(|(_, own)| &own.outages.partitions);
+    let lasting = outages.filter(|(_, own)| own.last().is_some_and(|(_, to)| *to == now));
+    let mut topics: Vec<(u16, i64)> = lasting.filter_map(|(id, _)| too_few(*id)).collect();
+    order::sort(&mut topics);
+    topics.dedup_by_key(|(topic, _)| *topic);
+    let set = |(topic, replicas)| Action::SetTopicConfig { topic, key, value: Some(replicas) };
+    topics.into_iter().map(set).collect()
+}
+
+/// What gives the slow brokers and disks their usual speed again.
+pub(super) fn speed_ups(run: &Run) -> Vec<Action> {
+    let mut open = Vec::new();
+    for timed in run.schedule().actions.iter().take_while(|timed| timed.at <= run.now()) {
+        if matches!(timed.action, Action::SlowDisk(..) | Action::SlowBroker(..)) {
+            open.retain(|repair| *repair != timed.action);
+            open.extend(timed.action.undo().filter(|repair| !open.contains(repair)));
+        }
+    }
+    open
+}
