@@ -49,6 +49,8 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   host.put("index.html", `${readFileSync(join(host.root, "index.html"), "utf8")}<script src="site.js"></script>`);
   await open(page, `${host.url}?lang=zh-CN`);
   await page.click(by("crash-leader"));
+  // The runner waits for the engine only on its own pages.
+  await page.waitForSelector(by("cure"));
   await loaded(page);
   host.close();
   await page.reload();
