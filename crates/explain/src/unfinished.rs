@@ -10,9 +10,9 @@ use highwater_protocol::message::ElectionType;
 use highwater_protocol::{Micros, Time};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Names, edit};
-use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::{DELAY, Ledger};
 use highwater_sim::{Action, Run, Schedule};
-use repairs::{client_repairs, lower_minimums, speed_ups};
+use repairs::{client_repairs, lower_minimums, new_disks, speed_ups};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unfinished {
@@ -21,6 +21,8 @@ pub struct Unfinished {
     /// Whether the cluster is expected to stay as it is without them. A timeout or a periodic
     /// election may still end the failure, so no sentence claims that it lasts.
     pub is_stuck: bool,
+    /// Whether records are at risk. The repairs make no attempt to save them.
+    pub can_lose: bool,
     /// When the run ended.
     pub at: Time,
     /// An end that leaves time to recover.
@@ -39,6 +41,12 @@ fn lacks_majority(schedule: &Schedule, repairs: &[Action]) -> bool {
     let all = schedule.controller_ids();
     2 * repairs.iter().filter_map(Action::node).filter(|node| all.contains(node)).count()
         >= all.len()
+}
+
+/// Whether the newest records are lost, as with a leader that doesn't know that it was replaced.
+fn is_losing(ledger: &Ledger, now: Time) -> bool {
+    let mut records = ledger.producers.iter().flat_map(|own| &own.runs);
+    records.any(|records| records.is_lost() && now.since(records.produced.1) <= DELAY)
 }
 
 /// The groups that make no progress at the end, unless no repair or patience would change that.
@@ -99,8 +107,10 @@ impl Unfinished {
         let groups = waiting_groups(run, ledger, standings);
         let (mut repairs, last) = (run.repairs(), run.future().last());
         repairs.extend(client_repairs(run, ledger, &groups));
-        let needs_repair =
-            totals.at_risk > 0 || run.has_failing_partition() || lacks_majority(schedule, &repairs);
+        let needs_repair = totals.at_risk > 0
+            || run.has_failing_partition()
+            || lacks_majority(schedule, &repairs)
+            || repairs.contains(&Action::HealAll) && is_losing(ledger, at);
         let is_open = needs_repair || !groups.is_empty() || outages.any(|own| own.lasts_until(at));
         let past = schedule.actions.iter().take_while(|timed| timed.at <= at);
         let latest = past.filter(|timed| affects_cluster(&timed.action)).last();
@@ -132,7 +142,8 @@ impl Unfinished {
         let recovery = failover(schedule) + timeout;
         let until = next + recovery;
         let until = Time(until.0.div_ceil(ROUND.0).saturating_mul(ROUND.0));
-        Some(Unfinished { repairs, is_stuck, at, until })
+        let repairs = [new_disks(run, &repairs), repairs].concat();
+        Some(Unfinished { repairs, is_stuck, can_lose: totals.at_risk > 0, at, until })
     }
 
     /// The lines that a script needs to run on: the repairs if it is stuck, then the new length.

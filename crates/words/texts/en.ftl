@@ -997,7 +997,7 @@ why-session-agreed = , for which it takes { $timeout }, between 2 and 20 ticks
 why-session-closed = { $broker } closed its ZooKeeper session when it stopped.
 why-node-gone = The ZooKeeper node of { $broker } was gone. The controller removes such a broker from every ISR, and it can't be a leader.
 why-fenced-leaves-isr = { $broker } was fenced. A fenced broker is removed from every ISR and can't be a leader.
-why-log-dir-lost = A log directory of { $broker } has failed. The broker is removed from the ISR of every partition that it had there and can't lead them; it stays active.
+why-log-dir-lost = A log directory of { $broker } has failed. The broker is removed from the ISR of every partition that it had there and can't lead them.
 # $broker, $time
 why-shutdown-asked = { $broker } asked for a controlled shutdown at { $time }. Before it stops, the controller removes it from every ISR and gives the partitions that it leads to others.
 why-unclean-restart = { $broker } registered again after an unclean shutdown. Records that it had not flushed may be missing, so it is removed from the ISR and the ELR.
@@ -2159,6 +2159,7 @@ verdict-needs-election = a partition gets no leader without an unclean election,
 verdict-minimum-too-high = a partition has fewer replicas than min.insync.replicas
 verdict-run-on = To see how it ends, run on with { $lines }.
 verdict-repair-and-run-on = To repair it and run on, write { $lines }.
+verdict-repair-at-a-risk = To repair everything at once and run on, write { $lines }. That can lose the records that are at risk.
 # $from, $to
 verdict-no-acks = no write succeeded from { $from } to { $to }
 # $longest, $times

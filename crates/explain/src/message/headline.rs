@@ -179,7 +179,11 @@ pub fn run_on(unfinished: &Unfinished, schedule: &Schedule, names: &Names) -> St
     let t = highwater_words::texts(names.lang).verdict;
     let lines = unfinished.lines(schedule).into_iter().map(|line| format!("`{line}`"));
     let lines = names.list(lines.collect());
-    if unfinished.is_stuck { t.repair_and_run_on(&lines) } else { t.run_on(&lines) }
+    match (unfinished.is_stuck, unfinished.can_lose) {
+        (true, true) => t.repair_at_a_risk(&lines),
+        (true, false) => t.repair_and_run_on(&lines),
+        (false, _) => t.run_on(&lines),
+    }
 }
 
 /// The settings that could decide the result and aren't simulated: a sentence for each part of

@@ -1,4 +1,4 @@
-//! The repairs beyond [`Run::repairs`]: those of clients, of settings and of slowness.
+//! The repairs beyond [`Run::repairs`]: those of clients, of settings, of disks and of slowness.
 
 use crate::why::{FaultKind, Faults, Setting};
 use highwater_protocol::group::GroupId;
@@ -61,12 +61,23 @@ pub(super) fn lower_minimums(run: &Run, ledger: &Ledger) -> Vec<Action> {
 
 /// What gives the slow brokers and disks their usual speed again.
 pub(super) fn speed_ups(run: &Run) -> Vec<Action> {
+    not_undone(run, |undo| matches!(undo, Action::SlowDisk(..) | Action::SlowBroker(..)))
+}
+
+/// Replaces the failed disks of the brokers that these repairs start. They may not run without.
+pub(super) fn new_disks(run: &Run, repairs: &[Action]) -> Vec<Action> {
+    not_undone(run, |undo| match undo {
+        Action::ReplaceLogDir { node, .. } => repairs.contains(&Action::Start(*node)),
+        _ => false,
+    })
+}
+
+/// The wanted actions that would undo one of the script's, and that haven't followed it yet.
+fn not_undone(run: &Run, is_wanted: impl Fn(&Action) -> bool) -> Vec<Action> {
     let mut open = Vec::new();
     for timed in run.schedule().actions.iter().take_while(|timed| timed.at <= run.now()) {
-        if matches!(timed.action, Action::SlowDisk(..) | Action::SlowBroker(..)) {
-            open.retain(|repair| *repair != timed.action);
-            open.extend(timed.action.undo().filter(|repair| !open.contains(repair)));
-        }
+        open.retain(|undo| *undo != timed.action);
+        open.extend(timed.action.undo().filter(|undo| is_wanted(undo) && !open.contains(undo)));
     }
     open
 }

@@ -250,7 +250,18 @@ impl Faults {
     /// What stood between two nodes at some time in an interval: at one of them or on the way. What
     /// is slow counts only if there is nothing worse. Of the rest it is the one that lasted longest
     /// then, or the earliest of those.
-    pub(crate) fn between(&self, a: NodeId, b: NodeId, (from, to): Interval) -> Option<Fault> {
+    pub(crate) fn between(&self, a: NodeId, b: NodeId, when: Interval) -> Option<Fault> {
+        self.between_except(a, b, when, &[])
+    }
+
+    /// The same, without faults of some kinds.
+    pub(crate) fn between_except(
+        &self,
+        a: NodeId,
+        b: NodeId,
+        (from, to): Interval,
+        except: &[FaultKind],
+    ) -> Option<Fault> {
         let touches = |fault: &&Fault| match fault.kind {
             FaultKind::Cut(link) | FaultKind::Slowed(link, _) => {
                 self.joins(&self.aimed_at(link, fault.time), a, b)
@@ -262,6 +273,7 @@ impl Faults {
         };
         let found = self.all.iter().filter(touches).filter(lasts);
         found
+            .filter(|fault| !except.contains(&fault.kind))
             .min_by_key(|fault| (fault.kind.is_slow(), Reverse(fault.overlap((from, to)))))
             .copied()
     }

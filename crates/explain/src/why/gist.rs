@@ -62,7 +62,7 @@ impl<'a> Causes<'a> {
     fn gist(&self, faults: impl IntoIterator<Item = Fault>, point: Point) -> Gist {
         let mut faults: Vec<Fault> = faults.into_iter().collect();
         order::sort_by_key(&mut faults, |fault| (fault.time, fault.kind.node()));
-        faults.dedup();
+        faults.dedup_by_key(|fault| fault.fact);
         for fault in &mut faults {
             fault.until = fault.until.filter(|until| *until <= self.until);
         }

@@ -2,7 +2,7 @@
 
 use super::look::Change;
 use super::setting::{Setting, Value};
-use super::{Because, Fault, Reason, Subject, What, Why};
+use super::{Because, Fault, FaultKind, Reason, Subject, What, Why};
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{FactId, Micros, NodeId, Offset, PartitionId, Time};
 use highwater_sim::history::Interval;
@@ -125,6 +125,19 @@ impl Why<'_> {
         self.reading.faults.at(stall.leader, (stall.from + Micros(1), stall.until))
     }
 
+    /// What stood between a leader and a follower or client. Its own controlled shutdown did not,
+    /// as long as it waited to hand over.
+    pub(super) fn obstacle_to(
+        &self,
+        leader: NodeId,
+        peer: NodeId,
+        when: Interval,
+    ) -> Option<Fault> {
+        let shutdown = [FaultKind::Stopped(leader), FaultKind::Restarted(leader)];
+        let serves = self.process(leader, when.1) == Some(Process::Stopping);
+        self.reading.faults.between_except(leader, peer, when, if serves { &shutdown } else { &[] })
+    }
+
     /// A change of leader or ISR that let it advance; `None` if there was none.
     fn what_moved_it(&self, stall: &Stall) -> Option<Reason> {
         let until = stall.until;
@@ -143,7 +156,8 @@ impl Why<'_> {
     /// hear that they had.
     fn holders(&self, stall: &Stall) -> Vec<Reason> {
         let Stall { partition, leader, high_watermark, from, until, then } = *stall;
-        let gone = self.leader_gone(stall).map_or(until, |fault| fault.time);
+        let serves = self.process(leader, from + STALL_MIN) == Some(Process::Stopping);
+        let gone = self.leader_gone(stall).filter(|_| !serves).map_or(until, |fault| fault.time);
         let at = (from + STALL_MIN).min(gone).max(from);
         let members = then.isr.iter().copied().filter(|member| *member != leader);
         let (others, idle): (Vec<NodeId>, Vec<NodeId>) =
@@ -151,14 +165,14 @@ impl Why<'_> {
         let ends = others.iter().map(|member| (*member, self.log_end(partition, *member, at)));
         let (behind, ahead): (Vec<(NodeId, Offset)>, Vec<_>) =
             ends.partition(|(_, end)| *end <= high_watermark);
-        let is_unheard =
-            |member: &NodeId| self.reading.faults.between(*member, leader, (at, at)).is_some();
+        let is_unheard = |member: &NodeId| self.obstacle_to(leader, *member, (at, at)).is_some();
         let unheard: Vec<NodeId> =
             ahead.iter().map(|(member, _)| *member).filter(is_unheard).collect();
         let held = behind.iter().map(|(member, _)| *member);
         let mut faults: Vec<Reason> = Vec::new();
         for member in held.clone().chain(unheard.iter().copied()) {
-            faults.extend(self.kept_back(member, leader, (from, at)));
+            let obstacle = self.obstacle_to(leader, member, (from, at)).map(Reason::from);
+            faults.extend(obstacle.or_else(|| self.kept_back(member, leader, (from, at))));
         }
         let isr = self.registration(partition, at).map_or(&then.isr, |later| &later.isr);
         for replica in held.filter(|member| isr.contains(member)) {

@@ -292,6 +292,10 @@ impl Why<'_> {
                 Some(Reason::new(because).at(fact.time, cut))
             }
             TraceEvent::World(_) => self.lost_on_disk(fact.node, fact.time).map(Reason::from),
+            // A broker notices a failed disk only when it next uses it.
+            TraceEvent::Node(Event::ReplicaOffline { .. }) => {
+                self.reading.faults.disk_of(fact.node, (Time::ZERO, fact.time)).map(Reason::from)
+            }
             TraceEvent::Node(_) => None,
         }
     }

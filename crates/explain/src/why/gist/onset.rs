@@ -82,12 +82,18 @@ impl Why<'_> {
             let brokers = self.run.schedule().brokers.iter();
             brokers.filter(|broker| faults.concerns(other, broker.id)).count() > 1
         };
+        let stops_elections = |other: &Fault| {
+            let FaultKind::Cut(link) = other.kind else { return false };
+            [link.from, link.to].contains(&Endpoint::Everyone)
+                && faults.concerns(other, self.session_keeper(until))
+        };
         let when = (if is_vague { Time::ZERO } else { only.time.min(from) }, until);
         let is_rival = |other: &&Fault| {
             other.fact != only.fact
                 && (only.kind.is_slow() || !other.kind.is_slow())
                 && other.overlap(when) > Micros::ZERO
-                && nodes.iter().any(|node| faults.concerns(other, *node))
+                && (nodes.iter().any(|node| faults.concerns(other, *node))
+                    || is_leaderless && stops_elections(other))
                 && (is_vague || !is_leaderless || !is_between_brokers(other))
                 && !self.is_of_other_client(other, subject)
         };
@@ -130,8 +136,7 @@ impl Why<'_> {
         let is_blocked = !self.features().alter_partition
             && state.isr.iter().any(|member| self.out_of_service(*member, from).is_some());
         peers.extend(is_blocked.then(|| self.session_keeper(to)));
-        let between = |peer, at: Time| self.reading.faults.between(leader, peer, (at, at));
-        let lasting = peers.into_iter().filter_map(|peer| between(peer, to));
+        let lasting = peers.into_iter().filter_map(|peer| self.obstacle_to(leader, peer, (to, to)));
         each_once(lasting.filter(|fault| fault.until != Some(to)))
     }
 }

@@ -161,7 +161,8 @@ impl Why<'_> {
             let point = Point::NoLeader { since: from, until: (to < self.run.now()).then_some(to) };
             return Some(causes.gist(self.down(partition, since), point));
         }
-        if let Some(found) = self.too_few_in_sync(partition, causes) {
+        let too_few = self.too_few_in_sync(partition, causes);
+        if let Some(found) = too_few.filter(|_| !self.was_briefly_too_few(partition, causes)) {
             return Some(found);
         }
         let moved = causes.find(|reason| match reason.because {
@@ -193,6 +194,19 @@ impl Why<'_> {
         let (leader, time) = moved?;
         let behind = faults(&self.leader_moved(partition, time));
         Some(causes.gist(behind, Point::LeaderMoved { leader, time }))
+    }
+
+    /// Whether the leader was gone, and the ISR was too small only for a moment after the election.
+    fn was_briefly_too_few(&self, partition: PartitionId, causes: &Causes<'_>) -> bool {
+        let now = self.run.now();
+        let replaced = causes.find(|reason| match reason.because {
+            Because::LeaderGone { replaced, .. } => replaced,
+            _ => None,
+        });
+        replaced.zip(self.partition(partition)).is_some_and(|(replaced, known)| {
+            let last = known.below_min_isr(now).into_iter().rfind(|it| it.0 <= causes.until);
+            last.is_some_and(|(from, to)| replaced <= from && to < (replaced + DELAY).min(now))
+        })
     }
 
     /// A leader, or this one, was replaced without knowing it. It keeps the requests that it gets.
