@@ -71,6 +71,7 @@ const FOUND_WITH_ADMINISTRATOR: &[(u64, &str)] = &[
     (6163, "a cut link adds nothing to a minimum above the number of replicas"),
     (15795, "nor does a paused leader"),
     (3515, "a follower is paused after the first write was refused"),
+    (10759, "a leader applies a new minimum before it has heard of its newest epoch"),
 ];
 
 #[test]

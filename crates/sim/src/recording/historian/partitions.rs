@@ -135,9 +135,13 @@ impl Historian {
         let Some(index) = layout.roles(process).broker else { return };
         let Some(broker) = world.processes[process].broker() else { return };
         for hosted in broker.partitions() {
-            if self.slot(hosted.id, index).is_some_and(|slot| self.slots[slot].leads) {
+            let Some(history) = self.history.partitions.get_mut(usize::from(hosted.id.0)) else {
+                continue;
+            };
+            let leader = history.changes.last().and_then(|(.., change)| change.registration.leader);
+            // It applies the minimum even if it hasn't heard of its newest leader epoch yet.
+            if hosted.is_leader() && leader == Some(self.history.brokers[index].broker) {
                 let minimum = hosted.effective_min_isr(&layout.schedule.features);
-                let history = &mut self.history.partitions[usize::from(hosted.id.0)];
                 history.min_insync_replicas.push(world.now, minimum as i64);
             }
         }
