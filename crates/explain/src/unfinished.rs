@@ -86,11 +86,12 @@ fn longest_reaction(schedule: &Schedule) -> Micros {
     failover(schedule) + lag.map_or(Micros::ZERO, |lag| lag + Micros(lag.0 / 2))
 }
 
-/// How long the controller can take to hold both of its periodic elections. Either may find a
-/// leader for a partition that has none.
+/// How long to wait for the controller's two periodic elections: at most their default interval.
+/// Either may find a leader for a partition that has none.
 fn election_period(schedule: &Schedule) -> Micros {
     let config = &schedule.controller_config;
-    config.leader_imbalance_check_interval_seconds.max(config.unclean_leader_election_interval_ms)
+    let preferred = config.leader_imbalance_check_interval_seconds;
+    preferred.max(config.unclean_leader_election_interval_ms).min(Micros::from_secs(300))
 }
 
 impl Unfinished {

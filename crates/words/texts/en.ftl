@@ -2155,7 +2155,7 @@ verdict-is-paused =
     }
 verdict-link-fails = a link is cut or slow
 verdict-broker-slow = a broker or its disk is slow
-verdict-needs-election = a partition gets no leader without an unclean election, which can lose records
+verdict-needs-election = a partition still has no leader, and an unclean election can lose records
 verdict-minimum-too-high = a partition has fewer replicas than min.insync.replicas
 verdict-run-on = To see how it ends, run on with { $lines }.
 verdict-repair-and-run-on = To repair it and run on, write { $lines }.
