@@ -7,6 +7,7 @@
 mod administrator;
 mod bootstrap;
 mod broker;
+mod config_changes;
 mod consumer;
 mod controllers;
 mod divergence;
@@ -40,12 +41,13 @@ pub use reference::Reference;
 pub use setting::{Setting, Source, Value};
 pub use subject::{Subject, What};
 
+pub(crate) use config_changes::ConfigChanges;
 pub(crate) use fault::Faults;
 pub(crate) use group::commits_unprocessed;
 pub(crate) use look::reached;
 
 use highwater_protocol::{FactId, Micros, PartitionId, Time};
-use highwater_sim::ledger::{Availability, Ledger};
+use highwater_sim::ledger::{Availability, Ledger, Outages};
 use highwater_sim::{Fact, Run};
 use std::rc::Rc;
 
@@ -68,10 +70,13 @@ pub struct Reading {
     registrations: Vec<(FactId, Fact)>,
     /// Facts about changed settings and deleted replicas.
     administered: Vec<(FactId, Fact)>,
+    config_changes: ConfigChanges,
     /// Facts about brokers that lead or follow from then on.
     roles: Vec<look::Role>,
     /// When each partition could not be used, ascending by id.
     availability: Vec<Availability>,
+    /// By the index of the producer.
+    producer_outages: Vec<Outages>,
     /// When the high watermark of each partition was stuck, by id.
     stalls: Vec<Vec<Subject>>,
     /// When no controller could act.
@@ -101,8 +106,10 @@ impl<'a> Why<'a> {
             faults: Faults::of(run),
             registrations: look::registrations(run),
             administered: administrator::effects(run),
+            config_changes: ConfigChanges::of(run),
             roles: look::roles(run),
             availability: ledger.partitions.clone(),
+            producer_outages: ledger.producers.iter().map(|own| own.outages.clone()).collect(),
             stalls: Vec::new(),
             no_controller: Vec::new(),
             fates: fates::Fates::default(),

@@ -1,6 +1,6 @@
 //! The repairs beyond [`Run::repairs`]: those of clients, of settings, of disks and of slowness.
 
-use crate::why::{FaultKind, Faults, Setting};
+use crate::why::{ConfigChanges, FaultKind, Faults, Setting};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, PartitionId, order};
@@ -42,9 +42,11 @@ pub(super) fn client_repairs(run: &Run, ledger: &Ledger, waiting: &[GroupId]) ->
 /// Since 3.7 Kafka does that by itself.
 pub(super) fn lower_minimums(run: &Run, ledger: &Ledger) -> Vec<Action> {
     let (key, now) = (ConfigKey::MinInsyncReplicas, run.now());
+    let changes = ConfigChanges::of(run);
     let too_few = |id: PartitionId| {
         let state = &run.history().partition(id)?.changes.last()?.2.registration;
-        let (wanted, replicas) = (Setting::of_topic(run, id, key, now)?, state.replicas.len());
+        let (wanted, replicas) =
+            (Setting::of_topic(run, &changes, id, key, now)?, state.replicas.len());
         let minimum = run.schedule().features.effective_min_isr(wanted.number() as usize, replicas);
         (replicas < minimum).then_some((state.topic.0, replicas as i64))
     };

@@ -86,8 +86,17 @@ impl Why<'_> {
         Some(Setting { value: Value::Number(value as u64), ..setting })
     }
 
+    pub(super) fn topic_setting(
+        &self,
+        id: PartitionId,
+        key: ConfigKey,
+        time: Time,
+    ) -> Option<Setting> {
+        Setting::of_topic(self.run, &self.reading.config_changes, id, key, time)
+    }
+
     pub(super) fn written_minimum(&self, partition: PartitionId, time: Time) -> Option<Setting> {
-        Setting::of_topic(self.run, partition, ConfigKey::MinInsyncReplicas, time)
+        self.topic_setting(partition, ConfigKey::MinInsyncReplicas, time)
     }
 
     /// The change that raised `min.insync.replicas` above the size of an ISR, if it was still above

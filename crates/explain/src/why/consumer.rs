@@ -117,7 +117,7 @@ impl Why<'_> {
     pub(super) fn expired_below(&self, id: PartitionId, at: Offset, time: Time) -> Option<Reason> {
         let starts = self.run.history().log_start(id)?;
         let (moved, start) = starts.get(starts.count_until(time).checked_sub(1)?);
-        let limit = |key| Setting::of_topic(self.run, id, key, moved);
+        let limit = |key| self.topic_setting(id, key, moved);
         let by_size = limit(ConfigKey::RetentionBytes).filter(|it| it.source != Source::Default);
         let by_age = limit(ConfigKey::RetentionMs);
         let by_age = by_age.filter(|it| it.source != Source::Default || by_size.is_none());

@@ -1,6 +1,5 @@
 //! Replicas that hold different records, and brokers that stop themselves.
 
-use super::setting::Setting;
 use super::{Because, Reason, Subject, What, Why};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{ErrorCode, Event, NodeId, Time};
@@ -46,7 +45,7 @@ impl Why<'_> {
             }) if !self.features().survives_out_of_range => {
                 let key = ConfigKey::UncleanLeaderElectionEnable;
                 let because = Reason::new(Because::AheadOfLeader { replica: broker, leader });
-                Some(vec![because.at(at, id).by(Setting::of_topic(self.run, partition, key, at))])
+                Some(vec![because.at(at, id).by(self.topic_setting(partition, key, at))])
             }
             _ => None,
         });

@@ -16,7 +16,7 @@ impl Why<'_> {
         }
         let mut reasons = vec![self.candidates(change)];
         let key = ConfigKey::UncleanLeaderElectionEnable;
-        let unclean = Setting::of_topic(self.run, partition, key, time);
+        let unclean = self.topic_setting(partition, key, time);
         let anybody = unclean.is_some_and(|setting| setting.value == Value::Flag(true));
         match after.leader {
             Some(leader) if change.is_unclean() => {

@@ -116,6 +116,13 @@ impl FaultKind {
         matches!(self, Slowed(..) | SlowDisk(..) | SlowBroker(..))
     }
 
+    /// Whether it only adds a latency that is small beside a wait. It can still explain the wait by
+    /// a backlog, so it is the last thing to blame.
+    pub(crate) fn is_slight(&self, wait: Micros) -> bool {
+        use FaultKind::{SlowDisk, Slowed};
+        matches!(self, Slowed(_, latency) | SlowDisk(_, latency) if latency.0 < wait.0 / 20)
+    }
+
     fn is_ended_by(&self, action: &Action) -> bool {
         use FaultKind::*;
         match (*self, action) {

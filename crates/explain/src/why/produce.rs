@@ -198,9 +198,13 @@ impl Why<'_> {
             let between = between.filter(|fault| power.is_none() || !fault.kind.is_slow());
             behind.extend(between.or(power.copied()).map(Reason::from));
         }
-        if behind.is_empty() && silent.is_some() {
-            behind = self.deposed(*partition, broker, at);
-            behind.extend(self.obstacles(*producer, *partition, (from, *time)));
+        let is_slight = |reason: &Reason| matches!(reason.because, Because::Fault(it) if it.kind.is_slight(at.since(from)));
+        if behind.iter().all(is_slight) && silent.is_some() {
+            let mut others = self.deposed(*partition, broker, at);
+            others.extend(self.obstacles(*producer, *partition, (from, *time)));
+            if !others.is_empty() {
+                behind = others;
+            }
         }
         if behind.is_empty() && silent.is_none() {
             // After a power loss, the first request finds out that the connection is gone.

@@ -1,12 +1,12 @@
 //! Settings that play a part in an explanation: name, value, and who has set it.
 
+use super::ConfigChanges;
 use highwater_protocol::config::{
     AutoOffsetReset, BrokerConfig, ConsumerConfig, ControllerConfig, ProducerConfig,
 };
 use highwater_protocol::metadata::{ConfigKey, ConfigResource};
-use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time, TopicId};
-use highwater_sim::history::Interval;
-use highwater_sim::{Action, Run, TraceEvent};
+use highwater_protocol::{Micros, NodeId, PartitionId, Time, TopicId};
+use highwater_sim::Run;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Setting {
@@ -61,11 +61,12 @@ impl Setting {
     /// `flush.messages`, else the broker's `log.flush.interval.messages`.
     pub(crate) fn of_flush(
         run: &Run,
+        changes: &ConfigChanges,
         partition: PartitionId,
         replica: NodeId,
         time: Time,
     ) -> Option<Setting> {
-        let topic = Setting::of_topic(run, partition, ConfigKey::FlushMessages, time);
+        let topic = Setting::of_topic(run, changes, partition, ConfigKey::FlushMessages, time);
         if topic.is_some_and(|setting| setting.source != Source::Default) {
             return topic;
         }
@@ -127,6 +128,7 @@ impl Setting {
     /// cluster's, else the controller's (R6.14, R6.34).
     pub(crate) fn of_topic(
         run: &Run,
+        changes: &ConfigChanges,
         partition: PartitionId,
         key: ConfigKey,
         time: Time,
@@ -150,24 +152,9 @@ impl Setting {
             ConfigKey::SegmentBytes => of_brokers(|config| config.log_segment_bytes),
         };
         let spec = run.schedule().topic_specs().nth(usize::from(topic.0))?;
-        let mut own = spec.configs.iter().find(|(k, _)| *k == key).map(|(_, value)| *value);
-        let mut cluster = None;
-        for (asked, index, _) in run.history().actions.iter().filter(|(at, ..)| *at <= time) {
-            let is_done = |resource| was_changed(run, resource, key, (*asked, time));
-            match run.schedule().actions[*index as usize].action {
-                Action::SetTopicConfig { topic: t, key: k, value }
-                    if t == topic.0 && k == key && is_done(ConfigResource::Topic(topic)) =>
-                {
-                    own = value;
-                }
-                Action::SetClusterConfig { key: k, value }
-                    if k == key && is_done(ConfigResource::Cluster) =>
-                {
-                    cluster = value
-                }
-                _ => {}
-            }
-        }
+        let initial = spec.configs.iter().find(|(k, _)| *k == key).map(|(_, value)| *value);
+        let own = changes.value(ConfigResource::Topic(topic), key, time, initial);
+        let cluster = changes.value(ConfigResource::Cluster, key, time, None);
         let value = |number: i64| match key {
             ConfigKey::UncleanLeaderElectionEnable => Value::Flag(number != 0),
             _ if key.is_time() => Value::Duration(Micros(number.unsigned_abs())),
@@ -203,12 +190,4 @@ impl Setting {
             Value::Word(_) => 0,
         }
     }
-}
-
-/// Whether a setting was changed within an interval. A request can fail, or wait for a controller.
-fn was_changed(run: &Run, resource: ConfigResource, key: ConfigKey, (from, to): Interval) -> bool {
-    let facts = &run.trace().facts;
-    let later = &facts[facts.partition_point(|(_, fact)| fact.time < from)..];
-    let changed = TraceEvent::Node(Event::ConfigChanged { resource, key });
-    later.iter().take_while(|(_, fact)| fact.time <= to).any(|(_, fact)| fact.event == changed)
 }

@@ -41,8 +41,9 @@ impl Why<'_> {
     }
 
     fn unflushed(&self, partition: PartitionId, replica: NodeId, time: Time) -> Reason {
+        let changes = &self.reading.config_changes;
         Reason::new(Because::Unflushed { replica })
-            .by(Setting::of_flush(self.run, partition, replica, time))
+            .by(Setting::of_flush(self.run, changes, partition, replica, time))
     }
 
     /// The same, if a fact tells that a power loss took records.

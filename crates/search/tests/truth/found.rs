@@ -72,6 +72,9 @@ const FOUND_WITH_ADMINISTRATOR: &[(u64, &str)] = &[
     (15795, "nor does a paused leader"),
     (3515, "a follower is paused after the first write was refused"),
     (10759, "a leader applies a new minimum before it has heard of its newest epoch"),
+    (22079, "two changes of a setting wait for a controller, and the first is made"),
+    (20130, "a disk that is a little slow doesn't explain a timeout"),
+    (21709, "records wait at the end of an outage that an earlier failure began"),
 ];
 
 #[test]

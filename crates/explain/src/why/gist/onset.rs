@@ -3,8 +3,8 @@
 
 use super::{Causes, Gist, Point};
 use crate::why::explanation::each_once;
-use crate::why::{Fault, FaultKind, Subject, What, Why};
-use highwater_protocol::{Micros, NodeId, PartitionId, Time};
+use crate::why::{Because, Fault, FaultKind, Subject, What, Why};
+use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::ledger::DELAY;
 use highwater_sim::schedule::Endpoint;
@@ -20,10 +20,17 @@ impl Why<'_> {
     ) -> Option<Gist> {
         let (client, partition) = (subject.what.client()?, subject.partition?);
         let from = match subject.what {
-            What::Late { .. }
-            | What::Pending { .. }
-            | What::Refused { .. }
-            | What::ReadsStopped { .. } => self.waited_since(subject),
+            // A broker that is starting refuses at once, without waiting for anybody.
+            What::Refused { error: ErrorCode::NotLeaderOrFollower, .. }
+                if causes.has(|it| matches!(it, Because::LeaderStarting { .. })) =>
+            {
+                return None;
+            }
+            // Earlier records of the same outage may have timed out.
+            What::Pending { .. } => self.outage_began(subject).unwrap_or(subject.time),
+            What::Late { .. } | What::Refused { .. } | What::ReadsStopped { .. } => {
+                self.waited_since(subject)
+            }
             What::Lost { .. } if gist.point == Point::NeverWritten => {
                 self.records(subject)?.runs().first()?.produced.0
             }
@@ -54,6 +61,13 @@ impl Why<'_> {
             _ => Point::Nothing,
         };
         Some(causes.gist(faults, point))
+    }
+
+    /// The start of the producer's outage in which a subject began.
+    fn outage_began(&self, subject: &Subject) -> Option<Time> {
+        let producer = self.run.producer_index(subject.what.client()?)?;
+        let outages = self.reading.producer_outages[producer].of_partition(subject.partition?);
+        outages.iter().find(|(from, to)| (*from..*to).contains(&subject.time)).map(|it| it.0)
     }
 
     /// If a gist names one fault only: other failures that might have done the same without it.

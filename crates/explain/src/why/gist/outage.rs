@@ -4,6 +4,7 @@ use super::{Causes, Gist, Point, faults};
 use crate::why::gather::TOGETHER;
 use crate::why::{Because, Fault, FaultKind, Reason, Setting, Subject, What, Why};
 use highwater_protocol::{NodeId, PartitionId, Time};
+use highwater_sim::history::Interval;
 use highwater_sim::ledger::{DELAY, clipped};
 
 /// Its end is `None` if it lasts to the end of the run.
@@ -229,13 +230,18 @@ impl Why<'_> {
         let (outages, now) = (&self.availability(partition)?.no_working_leader, self.run.now());
         let own = causes.faults.iter().filter(|fault| fault.kind.node() == Some(leader)).copied();
         let end = replaced.unwrap_or(now);
-        let mut begun = outages.iter().filter(|(from, _)| *from <= causes.until);
+        let terms = self.partition(partition)?.leaderships(now);
+        let terms_within = |(since, until): Interval| {
+            terms.iter().filter(move |((from, to), _)| *from < until && *to > since)
+        };
+        let mut begun = outages.iter().filter(|outage| {
+            outage.0 <= causes.until && terms_within(**outage).any(|(_, of)| *of == Some(leader))
+        });
         let outage = begun.clone().find(|(from, to)| *from < end && end <= *to);
         let Some(&(since, until)) = outage.or_else(|| begun.next_back()) else {
             return Some(causes.gist(own, Point::Nothing));
         };
-        let terms = self.partition(partition)?.leaderships(now).into_iter();
-        let terms = terms.filter(|((from, to), _)| *from < until && *to > since);
+        let terms = terms_within((since, until)).copied();
         let failed = terms.filter_map(|((from, _), of)| self.stopped_serving(of?, from.max(since)));
         let failed: Vec<Fault> = failed.collect();
         Some(match failed[..] {
