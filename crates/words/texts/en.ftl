@@ -189,6 +189,7 @@ page-part-reads = Reads
 page-part-untested = not tested
 page-run-on = Run on
 page-repair-and-run-on = Repair and run on
+page-repair-can-lose = Repairing everything at once can lose the records that are at risk.
 page-refused = refused
 page-in-doubt = timed out
 page-duplicated = duplicated

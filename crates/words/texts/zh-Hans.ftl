@@ -164,6 +164,7 @@ page-part-reads = 读取
 page-part-untested = 未测试
 page-run-on = 继续运行
 page-repair-and-run-on = 恢复并继续运行
+page-repair-can-lose = 一次全部恢复可能丢失有风险的消息。
 page-refused = 被拒绝
 page-in-doubt = 结果未知
 page-duplicated = 重复

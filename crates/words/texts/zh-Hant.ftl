@@ -164,6 +164,7 @@ page-part-reads = 讀取
 page-part-untested = 未測試
 page-run-on = 繼續執行
 page-repair-and-run-on = 恢復並繼續執行
+page-repair-can-lose = 一次全部恢復可能遺失有風險的訊息。
 page-refused = 被拒絕
 page-in-doubt = 結果未知
 page-duplicated = 重複

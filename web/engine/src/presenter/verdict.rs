@@ -55,6 +55,10 @@ impl Snapshot<'_> {
             let words = if open.is_stuck { x.repair_and_run_on } else { x.run_on };
             [words.to_owned(), open.lines(&done.plan.schedule).join("\n")]
         };
+        let open = done.assessment.unfinished.as_ref().filter(|_| !in_lesson);
+        let warning =
+            open.filter(|it| it.is_stuck && it.can_lose).map(|_| x.repair_can_lose.into());
+        let remarks = done.remarks(self.lang).into_iter().map(|remark| remark.text);
         View::Verdict(VerdictView {
             tone: done.assessment.tone().word().into(),
             sentence: done.assessment.headline().sentence(self.lang),
@@ -68,8 +72,8 @@ impl Snapshot<'_> {
                 (Fate::Duplicated, totals.duplicated),
             ],
             parts: Part::ALL.map(|part| self.part(part)).into(),
-            remarks: done.remarks(self.lang).into_iter().map(|remark| remark.text).collect(),
-            run_on: done.assessment.unfinished.as_ref().filter(|_| !in_lesson).map(run_on),
+            remarks: remarks.chain(warning).collect(),
+            run_on: open.map(run_on),
             restarts: done.restarts(self.lang),
             groups: groups::lines(&done.run, &done.ledger, self.lang),
             violated: done.violated(),
