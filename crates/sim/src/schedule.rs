@@ -18,6 +18,10 @@ use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Micros, NodeId, Period, Time};
 
+/// How long a thread of a broker works on a request, roughly: too little to matter, unless all of
+/// it takes several times as long.
+pub const USUAL_HANDLING: Micros = Micros::from_millis(1);
+
 /// Everything that decides a run. Equal schedules give equal runs, natively and in wasm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Schedule {

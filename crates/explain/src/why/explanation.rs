@@ -93,6 +93,11 @@ pub struct Reason {
 }
 
 impl Reason {
+    /// Whether it is a slowdown that is small beside a wait.
+    pub(super) fn is_slight(&self, wait: Micros) -> bool {
+        matches!(self.because, Because::Fault(fault) if fault.kind.is_slight(wait))
+    }
+
     /// A reason that neither time nor fact nor setting belongs to.
     pub(crate) fn new(because: Because) -> Reason {
         Reason { time: None, fact: None, because, settings: Vec::new() }

@@ -5,6 +5,7 @@ use highwater_protocol::{FactId, Micros, NodeId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::schedule::{
     ACTIVE_CONTROLLER, Client, ClientVerb, CombinedNode, ConnectionsSpec, Endpoint, LinkSpec, Rack,
+    USUAL_HANDLING,
 };
 use highwater_sim::{Action, ActionTarget, Process, Run, Schedule, TraceEvent, WorldEvent};
 use std::cmp::Reverse;
@@ -112,15 +113,22 @@ impl FaultKind {
 
     /// Whether it only takes longer, and nothing is in the way.
     pub(crate) fn is_slow(&self) -> bool {
-        use FaultKind::{SlowBroker, SlowDisk, Slowed};
-        matches!(self, Slowed(..) | SlowDisk(..) | SlowBroker(..))
+        self.latency().is_some()
+    }
+
+    /// How long one message, write or request takes, if it is a slowdown.
+    pub(crate) fn latency(&self) -> Option<Micros> {
+        match *self {
+            FaultKind::Slowed(_, latency) | FaultKind::SlowDisk(_, latency) => Some(latency),
+            FaultKind::SlowBroker(_, factor) => Some(USUAL_HANDLING * u64::from(factor)),
+            _ => None,
+        }
     }
 
     /// Whether it only adds a latency that is small beside a wait. It can still explain the wait by
     /// a backlog, so it is the last thing to blame.
     pub(crate) fn is_slight(&self, wait: Micros) -> bool {
-        use FaultKind::{SlowDisk, Slowed};
-        matches!(self, Slowed(_, latency) | SlowDisk(_, latency) if latency.0 < wait.0 / 20)
+        self.latency().is_some_and(|latency| latency.0 < wait.0 / 20)
     }
 
     fn is_ended_by(&self, action: &Action) -> bool {
@@ -256,7 +264,7 @@ impl Faults {
 
     /// What stood between two nodes at some time in an interval: at one of them or on the way. What
     /// is slow counts only if there is nothing worse. Of the rest it is the one that lasted longest
-    /// then, or the earliest of those.
+    /// then, or the earliest of those. Slowdowns are weighted by their latency.
     pub(crate) fn between(&self, a: NodeId, b: NodeId, when: Interval) -> Option<Fault> {
         self.between_except(a, b, when, &[])
     }
@@ -278,10 +286,14 @@ impl Faults {
         let lasts = |fault: &&Fault| {
             fault.time <= to && fault.until.is_none_or(|until| until >= from && until > fault.time)
         };
+        let weight = |fault: &Fault| {
+            let lasted = fault.overlap((from, to)).0;
+            fault.kind.latency().map_or(lasted, |latency| latency.0.saturating_mul(lasted.max(1)))
+        };
         let found = self.all.iter().filter(touches).filter(lasts);
         found
             .filter(|fault| !except.contains(&fault.kind))
-            .min_by_key(|fault| (fault.kind.is_slow(), Reverse(fault.overlap((from, to)))))
+            .min_by_key(|fault| (fault.kind.is_slow(), Reverse(weight(fault))))
             .copied()
     }
 

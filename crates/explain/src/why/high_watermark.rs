@@ -78,7 +78,8 @@ impl Why<'_> {
         let isr = &self.registration(partition, from)?.isr;
         let others = isr.iter().filter(|member| **member != leader);
         let faults = others.filter_map(|other| {
-            self.reading.faults.between(leader, *other, (from, stops)).map(|fault| fault.time)
+            let fault = self.reading.faults.between(leader, *other, (from, stops))?;
+            (!fault.kind.is_slight(STALL_MIN)).then_some(fault.time)
         });
         let fault = faults.min().filter(|fault| *fault < stops);
         let is_held = || !self.below_minimum(partition, isr, (from, stops)).is_empty();
@@ -165,13 +166,17 @@ impl Why<'_> {
         let ends = others.iter().map(|member| (*member, self.log_end(partition, *member, at)));
         let (behind, ahead): (Vec<(NodeId, Offset)>, Vec<_>) =
             ends.partition(|(_, end)| *end <= high_watermark);
-        let is_unheard = |member: &NodeId| self.obstacle_to(leader, *member, (at, at)).is_some();
+        let is_unheard = |member: &NodeId| {
+            let obstacle = self.obstacle_to(leader, *member, (at, at));
+            obstacle.is_some_and(|fault| !fault.kind.is_slight(STALL_MIN))
+        };
         let unheard: Vec<NodeId> =
             ahead.iter().map(|(member, _)| *member).filter(is_unheard).collect();
         let held = behind.iter().map(|(member, _)| *member);
         let mut faults: Vec<Reason> = Vec::new();
         for member in held.clone().chain(unheard.iter().copied()) {
-            let obstacle = self.obstacle_to(leader, member, (from, at)).map(Reason::from);
+            let obstacle = self.obstacle_to(leader, member, (from, at));
+            let obstacle = obstacle.filter(|it| !it.kind.is_slight(STALL_MIN)).map(Reason::from);
             faults.extend(obstacle.or_else(|| self.kept_back(member, leader, (from, at))));
         }
         let isr = self.registration(partition, at).map_or(&then.isr, |later| &later.isr);

@@ -1,6 +1,6 @@
 //! Looking things up in a run: facts, registrations, series.
 
-use super::{Because, CHAIN_MAX, Reason, Why};
+use super::{Because, CHAIN_MAX, FaultKind, Reason, Slow, Why};
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::config::Features;
 use highwater_protocol::metadata::PartitionRegistration as Registration;
@@ -276,11 +276,19 @@ impl<'a> Why<'a> {
     }
 
     /// What kept a replica from having what its leader had, at some time in an interval: a fault at
-    /// one of them or between them, or else what the script makes slow from the start on.
+    /// one of them or between them, unless the script makes something slower from the start on.
     pub(super) fn kept_back(&self, who: NodeId, leader: NodeId, when: Interval) -> Option<Reason> {
-        self.fault_between(who, leader, when)
-            .or_else(|| self.slow_link(who, leader))
-            .or_else(|| self.slow_answers(leader))
+        let fault = self.reading.faults.between(who, leader, when);
+        let is_larger = |reason: &Reason| match (fault, Slow::of(reason)) {
+            (Some(fault), Some(Slow::Link(_, latency) | Slow::Answers(_, latency))) => {
+                // A slowed link no longer has the latency that it began with.
+                !matches!(fault.kind, FaultKind::Slowed(..))
+                    && fault.kind.latency().is_some_and(|own| own < latency)
+            }
+            _ => true,
+        };
+        let from_the_start = self.slow_link(who, leader).or_else(|| self.slow_answers(leader));
+        from_the_start.filter(is_larger).or(fault.map(Reason::from))
     }
 
     pub(super) fn faults_in(&self, chain: &[(FactId, Fact)]) -> Vec<Reason> {

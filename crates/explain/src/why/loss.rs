@@ -94,7 +94,8 @@ impl Why<'_> {
         };
         let (_, missing) = self.copies(last, until);
         let when = (from, Time(until.0.saturating_sub(1)));
-        missing.into_iter().filter_map(|replica| self.kept_back(replica, leader, when)).collect()
+        let all = missing.into_iter().filter_map(|replica| self.kept_back(replica, leader, when));
+        all.filter(|reason| !reason.is_slight(until.since(from))).collect()
     }
 
     /// Why acks=all did not wait for those who lacked the records: they were not in the ISR, and

@@ -195,11 +195,12 @@ impl Why<'_> {
             });
             let until = power.map_or(at, |power| power.time.max(from));
             let between = self.reading.faults.between(node, broker, (from, until));
-            let between = between.filter(|fault| power.is_none() || !fault.kind.is_slow());
+            // A slowdown can delay a response, but it breaks no connection.
+            let may_be_slow = power.is_none() && silent.is_some();
+            let between = between.filter(|fault| may_be_slow || !fault.kind.is_slow());
             behind.extend(between.or(power.copied()).map(Reason::from));
         }
-        let is_slight = |reason: &Reason| matches!(reason.because, Because::Fault(it) if it.kind.is_slight(at.since(from)));
-        if behind.iter().all(is_slight) && silent.is_some() {
+        if behind.iter().all(|it| it.is_slight(at.since(from))) && silent.is_some() {
             let mut others = self.deposed(*partition, broker, at);
             others.extend(self.obstacles(*producer, *partition, (from, *time)));
             if !others.is_empty() {

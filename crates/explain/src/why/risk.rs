@@ -28,12 +28,16 @@ impl Why<'_> {
             behind.extend(held_up.filter(|fault| !fault.kind.is_slow()).map(Reason::from));
         } else if let Some(leader) = last.place.and_then(|place| place.leader) {
             let when = last.place.and_then(|place| place.appended).unwrap_or(last.produced);
-            behind.extend(risk.lacking.iter().filter_map(|it| self.kept_back(*it, leader, when)));
-            // A replica that had them has lost them with a failure, or truncated them after one.
-            let took_copy = |replica: &NodeId| {
+            let lost_copy = |replica: NodeId| {
                 let place = last.place?;
                 let record = (place.offset, place.leader_epoch);
-                let cut = self.had_once(place.partition, *replica, now, record)?.first()?.time?;
+                self.had_once(place.partition, replica, now, record)?.first()?.time
+            };
+            let never_had = risk.lacking.iter().filter(|it| lost_copy(**it).is_none());
+            behind.extend(never_had.filter_map(|it| self.kept_back(*it, leader, when)));
+            // A replica that had them has lost them with a failure, or truncated them after one.
+            let took_copy = |replica: &NodeId| {
+                let cut = lost_copy(*replica)?;
                 self.lost_on_disk(*replica, cut)
                     .or(faults.last_at(*replica, cut))
                     .filter(|fault| fault.time >= when.0)

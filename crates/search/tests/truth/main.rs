@@ -5,6 +5,7 @@
 //! with these `seed` lines.
 
 mod agreement;
+mod bystanders;
 mod found;
 mod groups;
 mod reasons;

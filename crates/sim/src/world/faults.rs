@@ -3,6 +3,7 @@
 use crate::recording::trace::WorldEvent;
 use crate::schedule::{
     Action, ActionTarget, BrokerSpec, ClientVerb, ConnectionsSpec, Endpoint, LinkSpec,
+    USUAL_HANDLING,
 };
 use crate::world::connections::Direction;
 use crate::world::host::HostId;
@@ -17,10 +18,6 @@ use highwater_protocol::broker::{Broker, Pace, ReplicaView, Storage};
 use highwater_protocol::controller::Controller;
 
 use highwater_protocol::{Command, FactId, Micros, Node, Offset, PartitionId};
-
-/// How long a thread of a broker works on a request, roughly: too little to matter, unless all of
-/// it takes several times as long.
-const USUAL_HANDLING: Micros = Micros::from_millis(1);
 
 impl World {
     pub(crate) fn carry_out(&mut self, layout: &Layout, index: u32) {

@@ -55,6 +55,7 @@ impl Why<'_> {
         let controller = self.controller_at(last).unwrap_or(self.run.schedule().controller);
         let before = Time(last.0.saturating_sub(DELAY.0)).max(since);
         let unheard = self.reading.faults.between(leader, controller, (before, last));
+        let unheard = unheard.filter(|fault| !fault.kind.is_slight(last.since(since)));
         let next = records.election().map(|won| won.leader);
         match (replaced, unheard, next) {
             (Some(replaced), Some(unheard), Some(next)) if replaced != unheard => {

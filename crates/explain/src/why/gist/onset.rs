@@ -105,6 +105,7 @@ impl Why<'_> {
         let is_rival = |other: &&Fault| {
             other.fact != only.fact
                 && (only.kind.is_slow() || !other.kind.is_slow())
+                && (only.kind.is_slight(DELAY) || !other.kind.is_slight(DELAY))
                 && other.overlap(when) > Micros::ZERO
                 && (nodes.iter().any(|node| faults.concerns(other, *node))
                     || is_leaderless && stops_elections(other))
@@ -151,6 +152,6 @@ impl Why<'_> {
             && state.isr.iter().any(|member| self.out_of_service(*member, from).is_some());
         peers.extend(is_blocked.then(|| self.session_keeper(to)));
         let lasting = peers.into_iter().filter_map(|peer| self.obstacle_to(leader, peer, (to, to)));
-        each_once(lasting.filter(|fault| fault.until != Some(to)))
+        each_once(lasting.filter(|fault| fault.until != Some(to) && !fault.kind.is_slight(DELAY)))
     }
 }
