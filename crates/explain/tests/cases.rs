@@ -39,6 +39,7 @@ fn kind(what: &What) -> &'static str {
         What::ProposalRefused { .. } => "proposal",
         What::Refused { .. } => "refused",
         What::ElrShrunk { .. } => "elr",
+        What::Fenced { .. } => "fenced",
         _ => "something else",
     }
 }

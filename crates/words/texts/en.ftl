@@ -989,9 +989,9 @@ why-session-ended = The controller last heard from { $broker } at { $last-heard 
 # $broker, $last-heard, $timeout, $noticed
 why-session-ended-at-once = The controller last heard from { $broker } at { $last-heard }. It fences a broker after { $timeout } without a heartbeat (broker.session.timeout.ms); it noticed at { $noticed }.
 # $controller, $broker, $last-heard, $timeout, $interval, $noticed
-why-new-session-ended = { $controller } became the active controller at { $last-heard }, and gave { $broker } a new session. It fences a broker after { $timeout } without a heartbeat (broker.session.timeout.ms); it checks every { $interval } and noticed at { $noticed }.
+why-new-session-ended = { $controller } became active at { $last-heard }, and gave { $broker } a new session. It fences a broker after { $timeout } without a heartbeat (broker.session.timeout.ms); it checks every { $interval } and noticed at { $noticed }.
 # $controller, $broker, $last-heard, $timeout, $noticed
-why-new-session-ended-at-once = { $controller } became the active controller at { $last-heard }, and gave { $broker } a new session. It fences a broker after { $timeout } without a heartbeat (broker.session.timeout.ms); it noticed at { $noticed }.
+why-new-session-ended-at-once = { $controller } became active at { $last-heard }, and gave { $broker } a new session. It fences a broker after { $timeout } without a heartbeat (broker.session.timeout.ms); it noticed at { $noticed }.
 # $broker, $last-heard, $timeout, $agreed, $tick, $noticed
 why-session-expired = ZooKeeper last heard from { $broker } at { $last-heard }. It ends a session after { $timeout } of silence (zookeeper.session.timeout.ms{ $agreed }), at the next tick of { $tick } (tickTime): this one at { $noticed }.
 why-session-agreed = , for which it takes { $timeout }, between 2 and 20 ticks

@@ -706,9 +706,9 @@ why-slow-answers = { $leader } 响应一次拉取要花 { $length }（fetch.send
 why-session-ended = 控制器最后一次收到 { $broker } 的心跳是在 { $last-heard }。超过 { $timeout } 没有心跳的 broker 会被隔离（broker.session.timeout.ms）；控制器每 { $interval } 检查一次，在 { $noticed } 发现。
 why-session-ended-at-once = 控制器最后一次收到 { $broker } 的心跳是在 { $last-heard }。超过 { $timeout } 没有心跳的 broker 会被隔离（broker.session.timeout.ms）；控制器在 { $noticed } 发现。
 # $controller, $broker, $last-heard, $timeout, $interval, $noticed
-why-new-session-ended = { $controller } 在 { $last-heard } 成为活动控制器，并为 { $broker } 建立了新会话。超过 { $timeout } 没有心跳的 broker 会被隔离（broker.session.timeout.ms）；控制器每 { $interval } 检查一次，在 { $noticed } 发现。
+why-new-session-ended = { $controller } 在 { $last-heard } 接管集群，并为 { $broker } 建立了新会话。超过 { $timeout } 没有心跳的 broker 会被隔离（broker.session.timeout.ms）；控制器每 { $interval } 检查一次，在 { $noticed } 发现。
 # $controller, $broker, $last-heard, $timeout, $noticed
-why-new-session-ended-at-once = { $controller } 在 { $last-heard } 成为活动控制器，并为 { $broker } 建立了新会话。超过 { $timeout } 没有心跳的 broker 会被隔离（broker.session.timeout.ms）；控制器在 { $noticed } 发现。
+why-new-session-ended-at-once = { $controller } 在 { $last-heard } 接管集群，并为 { $broker } 建立了新会话。超过 { $timeout } 没有心跳的 broker 会被隔离（broker.session.timeout.ms）；控制器在 { $noticed } 发现。
 why-session-expired = ZooKeeper 最后一次收到 { $broker } 的请求是在 { $last-heard }，而 zookeeper.session.timeout.ms 为 { $timeout }{ $agreed }。ZooKeeper 只在每个 tick 检查会话是否过期（tickTime 为 { $tick }），因此这次会话到 { $noticed } 才结束。
 why-session-agreed = （ZooKeeper 将它限定在 2 到 20 个 tick 之间，取 { $timeout }）
 why-session-closed = { $broker } 停止时关闭了与 ZooKeeper 的会话。

@@ -706,9 +706,9 @@ why-slow-answers = { $leader } 回應一次拉取要花 { $length }（fetch.send
 why-session-ended = 控制器最後一次收到 { $broker } 的心跳是在 { $last-heard }。超過 { $timeout } 沒有心跳的 broker 會被隔離（broker.session.timeout.ms）；控制器每 { $interval } 檢查一次，在 { $noticed } 發現。
 why-session-ended-at-once = 控制器最後一次收到 { $broker } 的心跳是在 { $last-heard }。超過 { $timeout } 沒有心跳的 broker 會被隔離（broker.session.timeout.ms）；控制器在 { $noticed } 發現。
 # $controller, $broker, $last-heard, $timeout, $interval, $noticed
-why-new-session-ended = { $controller } 在 { $last-heard } 成為活躍控制器，並為 { $broker } 建立了新 session。超過 { $timeout } 沒有心跳的 broker 會被隔離（broker.session.timeout.ms）；控制器每 { $interval } 檢查一次，在 { $noticed } 發現。
+why-new-session-ended = { $controller } 在 { $last-heard } 接管叢集，並為 { $broker } 建立了新 session。超過 { $timeout } 沒有心跳的 broker 會被隔離（broker.session.timeout.ms）；控制器每 { $interval } 檢查一次，在 { $noticed } 發現。
 # $controller, $broker, $last-heard, $timeout, $noticed
-why-new-session-ended-at-once = { $controller } 在 { $last-heard } 成為活躍控制器，並為 { $broker } 建立了新 session。超過 { $timeout } 沒有心跳的 broker 會被隔離（broker.session.timeout.ms）；控制器在 { $noticed } 發現。
+why-new-session-ended-at-once = { $controller } 在 { $last-heard } 接管叢集，並為 { $broker } 建立了新 session。超過 { $timeout } 沒有心跳的 broker 會被隔離（broker.session.timeout.ms）；控制器在 { $noticed } 發現。
 why-session-expired = ZooKeeper 最後一次收到 { $broker } 的請求是在 { $last-heard }，而 zookeeper.session.timeout.ms 為 { $timeout }{ $agreed }。ZooKeeper 只在每個 tick 檢查 session 是否過期（tickTime 為 { $tick }），因此這次 session 到 { $noticed } 才結束。
 why-session-agreed = （ZooKeeper 將它限定在 2 到 20 個 tick 之間，取 { $timeout }）
 why-session-closed = { $broker } 停止時關閉了與 ZooKeeper 的 session。

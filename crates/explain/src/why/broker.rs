@@ -87,7 +87,15 @@ impl Why<'_> {
 
     /// The controller that became the active one at this instant, and gave every broker a session.
     fn took_over(&self, time: Time) -> Option<NodeId> {
-        let facts = self.facts();
+        let (facts, schedule) = (self.facts(), self.run.schedule());
+        // A single controller needs no election: it takes over as soon as it has started.
+        if self.controller_at(time).is_none() {
+            let (only, up) = (schedule.controller, TraceEvent::World(WorldEvent::ProcessUp));
+            let (_, start) = facts
+                .iter()
+                .rfind(|(_, it)| it.time <= time && it.node == only && it.event == up)?;
+            return (schedule.environment.ready_at(only, start.time) == time).then_some(only);
+        }
         let first = facts.partition_point(|(_, fact)| fact.time < time);
         let mut then = facts[first..].iter().take_while(|(_, fact)| fact.time == time);
         let activated =

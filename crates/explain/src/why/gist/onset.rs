@@ -47,11 +47,17 @@ impl Why<'_> {
             return None;
         }
         let mut faults = self.in_the_way(client, partition, (from, soon));
+        let slowest = faults.iter().copied().max_by_key(|fault| fault.kind.latency());
+        let overloads = |fault: &Fault| self.overloads(fault, client, soon);
+        faults.retain(|fault| !fault.kind.is_slight(DELAY) || overloads(fault));
         if faults.is_empty() && !is_early {
             faults = super::faults(&self.unaware_leader(partition, (from, soon)));
         }
+        if faults.is_empty() && gist.blamed().next().is_none() {
+            faults.extend(slowest);
+        }
         faults.retain(|fault| gist.blamed().all(|told| told.fact != fault.fact));
-        faults.retain(|fault| !is_early || !fault.kind.is_slow());
+        faults.retain(|fault| !is_early || !fault.kind.is_slow() || overloads(fault));
         let is_cut_off = |fault: &Fault| {
             matches!(fault.kind, FaultKind::Cut(_)) && self.reading.faults.concerns(fault, client)
         };
@@ -61,6 +67,20 @@ impl Why<'_> {
             _ => Point::Nothing,
         };
         Some(causes.gist(faults, point))
+    }
+
+    /// Whether a slowdown is too much for a producer at a time: in two round trips its request
+    /// times out, or it produces more than a batch. A commit can take two fetches.
+    fn overloads(&self, fault: &Fault, client: NodeId, time: Time) -> bool {
+        let Some((latency, index)) = fault.kind.latency().zip(self.run.producer_index(client))
+        else {
+            return false;
+        };
+        let (config, wait) = (&self.run.schedule().producers[index].config, latency * 4);
+        let produced = |time| self.run.history().producers[index].produced.at(time).unwrap_or(0);
+        let records = produced(time) - produced(Time(time.0.saturating_sub(wait.0)));
+        let batch = (config.batch_size / config.record_size.max(1)).max(1);
+        wait > config.request_timeout_ms || records > i64::from(batch)
     }
 
     /// The start of the producer's outage in which a subject began.
@@ -105,7 +125,7 @@ impl Why<'_> {
         let is_rival = |other: &&Fault| {
             other.fact != only.fact
                 && (only.kind.is_slow() || !other.kind.is_slow())
-                && (only.kind.is_slight(DELAY) || !other.kind.is_slight(DELAY))
+                && (!other.kind.is_slight(DELAY) || other.kind.latency() >= only.kind.latency())
                 && other.overlap(when) > Micros::ZERO
                 && (nodes.iter().any(|node| faults.concerns(other, *node))
                     || is_leaderless && stops_elections(other))
@@ -152,6 +172,6 @@ impl Why<'_> {
             && state.isr.iter().any(|member| self.out_of_service(*member, from).is_some());
         peers.extend(is_blocked.then(|| self.session_keeper(to)));
         let lasting = peers.into_iter().filter_map(|peer| self.obstacle_to(leader, peer, (to, to)));
-        each_once(lasting.filter(|fault| fault.until != Some(to) && !fault.kind.is_slight(DELAY)))
+        each_once(lasting.filter(|fault| fault.until != Some(to)))
     }
 }
