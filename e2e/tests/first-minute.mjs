@@ -2,12 +2,13 @@
 // the third; on a desk and on a phone, without scrolling.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, open, script, seek, stage, tab, uncovered } from "../page.mjs";
+import { by, editor, fitsAcross, open, ready, script, seek, stage, tab, uncovered } from "../page.mjs";
 
 /** Fails unless the element is wholly in the window as it stands. */
 async function inSight(page, selector) {
   const element = page.locator(selector);
   await element.waitFor();
+  await ready(page);
   const box = await element.boundingBox();
   const { width, height } = page.viewportSize();
   const within = box.x >= 0 && box.y >= 0 && box.x + box.width <= width;
