@@ -190,12 +190,16 @@ impl Why<'_> {
             return Vec::new();
         };
         let fault = self.fault_between(producer, leader, when);
-        if let Some(between) = fault.or_else(|| self.slow_link(producer, leader)) {
-            return vec![between];
-        }
+        let to_leader = fault.or_else(|| self.slow_link(producer, leader));
         let members = isr.iter().filter(|member| acks == Acks::All && **member != leader);
         let mut reasons: Vec<Reason> =
             members.filter_map(|member| self.kept_back(*member, leader, when)).collect();
+        let has_worse = reasons.iter().any(|reason| !reason.is_slight(DELAY));
+        let matters = |reason: &Reason| !has_worse || !reason.is_slight(DELAY);
+        reasons.retain(matters);
+        if let Some(reason) = to_leader.filter(matters) {
+            return vec![reason];
+        }
         if reasons.is_empty() && !self.features().alter_partition {
             reasons.extend(self.fault_between(leader, self.session_keeper(when.1), when));
         }

@@ -53,7 +53,9 @@ impl Why<'_> {
         if faults.is_empty() && !is_early {
             faults = super::faults(&self.unaware_leader(partition, (from, soon)));
         }
-        if faults.is_empty() && gist.blamed().next().is_none() {
+        // If nothing else explains a wait, other clients may have added to a backlog.
+        let is_wait = gist.point != Point::NeverWritten;
+        if is_wait && faults.is_empty() && gist.blamed().next().is_none() {
             faults.extend(slowest);
         }
         faults.retain(|fault| gist.blamed().all(|told| told.fact != fault.fact));
