@@ -138,7 +138,6 @@ impl Consumer {
     }
 
     /// Lets the member work on the rest of the consumer, if this is a member.
-    #[inline]
     fn as_member(&mut self, work: impl FnOnce(&mut Member, &mut Consumer)) {
         if let Some(mut member) = self.member.take() {
             work(&mut member, self);

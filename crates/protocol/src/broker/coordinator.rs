@@ -209,7 +209,6 @@ impl Broker {
 
     /// A partition's leader or high watermark has changed. If it holds groups, this broker may
     /// have to load them, give them up, or answer.
-    #[inline]
     pub(super) fn coordinate(&mut self, id: PartitionId, out: &mut Outbox) {
         if self.coordinator.as_ref().is_some_and(|own| own.partitions.contains(&id.0))
             && let Some(shard) = self.take_shard(id)
