@@ -18,6 +18,7 @@ const PLAYGROUND = /PLAYGROUND: &str = "(.+)"/.exec(read("crates/scenario/src/li
 /** Documents outside docs/. */
 const ELSEWHERE = {
   "README.md": "index.md",
+  "docs/README.md": "manual.md",
   "CONTRIBUTING.md": "contributing.md",
   "ARCHITECTURE.md": "architecture.md",
   "CHANGELOG.md": "changelog.md",
@@ -103,7 +104,7 @@ function inFolder(name) {
 
 /** The documents under each heading of the sidebar. Those that are missing here come under `start`. */
 const GROUPS = {
-  start: ["index", "playground", "learn", "durability", "consumers", "drill", "import", "incident", "articles"],
+  start: ["index", "manual", "playground", "verdict", "learn", "durability", "consumers", "drill", "import", "incident", "articles"],
   lessons: inFolder("lessons"),
   stories: inFolder("stories"),
   scripts: ["language", "settings", "errors/index", "comparison", "ci", "several-machines", "glossary"],
