@@ -7,6 +7,7 @@ mod golden;
 mod groups;
 mod layout;
 mod legend;
+mod listing;
 mod marks;
 mod messages;
 mod overview;
@@ -102,10 +103,13 @@ fn check(name: &str, text: &str) {
     expect_file![format!("{}/testdata/{name}", env!("CARGO_MANIFEST_DIR"))].assert_eq(text);
 }
 
-/// The same for a picture, whose name says how wide it is and in which language.
+/// The same for the list of a picture's shapes, whose name says how wide it is and in which
+/// language. The picture itself goes to `target/tmp`, to look at.
 fn check_picture(name: &str, picture: &Picture, theme: Theme) {
-    let name = format!("{name}-{}-{}.svg", picture.width, picture.language.tag());
-    check(&name, &svg::render(picture, theme));
+    let name = format!("{name}-{}-{}", picture.width, picture.language.tag());
+    let svg = svg::render(picture, theme);
+    std::fs::write(format!("{}/{name}.svg", env!("CARGO_TARGET_TMPDIR")), &svg).expect("room");
+    check(&format!("{name}.txt"), &listing::of(picture, &svg));
 }
 
 /// The texts of a picture and the room they take, in the order in which they are drawn: from a

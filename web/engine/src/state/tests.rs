@@ -505,7 +505,14 @@ fn list(name: &str, value: Value, out: &mut Shown) {
             let texts =
                 texts.filter(|(tag, text)| !tag.starts_with("style") && !text.trim().is_empty());
             let texts: Vec<&str> = texts.map(|(_, text)| text.trim()).collect();
-            out.insert(name.to_owned(), texts.join(" | "));
+            let mut lines: Vec<String> = Vec::new();
+            for text in texts {
+                match lines.last_mut() {
+                    Some(line) if line.len() + text.len() < 140 => *line += &format!(" | {text}"),
+                    _ => lines.push(text.to_owned()),
+                }
+            }
+            out.insert(name.to_owned(), lines.join("\n  "));
         }
         value => drop(out.insert(name.to_owned(), value.to_string())),
     }
