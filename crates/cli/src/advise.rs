@@ -36,7 +36,8 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     if advice.is_empty() {
         writeln!(out, "{}", texts(lang).advice.nothing)?;
     }
-    for (i, (index, others)) in grouped(advice).into_iter().enumerate() {
+    let shown = grouped(advice);
+    for (i, &(index, others)) in shown.iter().enumerate() {
         if i > 0 {
             writeln!(out)?;
         }
@@ -44,11 +45,12 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
         for (i, line) in writer.advice_for(advice, others).iter().enumerate() {
             writeln!(out, "{}{line}", if i == 0 { "" } else { "  " })?;
         }
-        if options.scripts {
-            for trial in advice.remedies() {
-                writeln!(out, "\n# {}", writer.changes(&trial.changes))?;
-                write!(out, "{}", trial.script)?;
-            }
+    }
+    // After all prose: pipelines cut the last script out, from its heading to the end.
+    if options.scripts {
+        for trial in shown.iter().flat_map(|(index, _)| advice[*index].remedies()) {
+            writeln!(out, "\n# {}", writer.changes(&trial.changes))?;
+            write!(out, "{}", trial.script)?;
         }
     }
     Ok(true)
