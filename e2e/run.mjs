@@ -2,9 +2,10 @@
 // a time as there are processors.
 //   node e2e/run.mjs [--long]     the usual tests, or the long ones
 //   node e2e/run.mjs FILTER       all tests whose name or file holds FILTER
+//   node e2e/run.mjs --list FILE  the tests that FILE names, one a line
 // dist/ must hold the page (`cargo xtask build`). `cargo xtask test e2e [FILTER]` does all of it.
 // With `--tests element --site FOLDER` it runs those of e2e/element on the files in FOLDER.
-import { mkdirSync, readdirSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -76,6 +77,7 @@ const { values: from, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     long: { type: "boolean", default: false },
+    list: { type: "string" },
     tests: { type: "string", default: "tests" },
     site: { type: "string", default: join(here, "../dist") },
   },
@@ -84,7 +86,18 @@ const [filter] = positionals;
 for (const file of readdirSync(join(here, from.tests)).sort()) {
   if (file.endsWith(".mjs")) await import(`./${from.tests}/${file}`);
 }
-const chosen = tests.filter(({ name, file, long }) => (filter ? name.includes(filter) || file.includes(filter) : long === from.long));
+
+function listed(path) {
+  const lines = readFileSync(path, "utf8").split(/\r?\n/).filter((line) => line && !line.startsWith("#"));
+  return lines.map((line) => {
+    const found = tests.find(({ name, file }) => line === `${file}: ${name}`);
+    if (!found) throw new Error(`${path} names a test that doesn't exist: ${line}`);
+    return found;
+  });
+}
+
+const isChosen = ({ name, file, long }) => (filter ? name.includes(filter) || file.includes(filter) : long === from.long);
+const chosen = from.list ? listed(from.list) : tests.filter(isChosen);
 let [next, failed] = [0, 0];
 
 /** Takes one test after another, with a browser and a server of its own. */

@@ -31,12 +31,12 @@ enum Command {
         #[arg(long)]
         open: bool,
     },
-    /// Set up what is missing and run the tests, or one part of them
+    /// Set up what is missing and run `quick`, the tests in WebAssembly and `journeys`, or one part
     Test {
         /// Only this part
         #[arg(value_enum)]
         part: Option<Part>,
-        /// With `e2e`: only tests whose name or file holds this text
+        /// With `quick`, `native` or `e2e`: only tests whose name holds this text
         filter: Option<String>,
     },
     /// Build the page for release into dist/

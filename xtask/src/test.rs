@@ -1,17 +1,18 @@
 //! The tests: native, wasm in the browser, end to end, and those that are only run if asked for.
 
+mod on_request;
 mod tally;
 
 use crate::context::Context;
 use crate::package::{self, Platform};
 use crate::setup::{self, Need};
+use crate::size;
 use crate::workshop::{TARGET, Workshop};
-use crate::{page, process, site, size};
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use std::process::Command;
 use tally::Tally;
 
-/// Crates that run in a browser only; all others are the workspace's default members.
+/// Crates for the browser. All others are the workspace's default members.
 pub const BROWSER_CRATES: [&str; 5] = [
     "highwater-wasm",
     "highwater-web",
@@ -20,13 +21,24 @@ pub const BROWSER_CRATES: [&str; 5] = [
     "highwater-web-readers",
 ];
 
+/// Crates for the browser that are default members too, since their tests also run natively.
+pub const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messages"];
+
 /// A part of the tests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Part {
+    /// Formatting, and the native tests and the engine's, with a tenth of the random cases
+    Quick,
+    /// `native`, `wasm`, `journeys` and `e2e`
+    All,
+    /// The steps of `all` that `cargo xtask test` leaves out
+    Rest,
     /// Formatting, lints, tidiness, unit tests, integration tests and examples in documentation
     Native,
     /// Lints and types of JavaScript; lints and tests of the crates for the browser, in Chromium
     Wasm,
+    /// The main journeys in headless Chromium, on the page that `serve` builds
+    Journeys,
     /// The page, built for release, in headless Chromium
     E2e,
     /// 10,000 random schedules, and the page with every example, lesson and theme; only if asked
@@ -45,148 +57,153 @@ pub enum Part {
     /// Long searches with GNU parallel, Slurm and Kubernetes; only if asked for, needs their
     /// Debian packages
     Machines,
+    /// That no public item of a release's crates has gone; only if asked for, needs
+    /// cargo-semver-checks
+    Api,
 }
 
-/// Runs the usual parts, or one; `filter` chooses among the end to end tests. False if a test
-/// failed.
+/// A step of the parts that need no further programs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Step {
+    Format,
+    Clippy,
+    /// With a tenth of the random cases.
+    QuickTests,
+    NativeTests,
+    WasmTests,
+    Journeys,
+    /// ESLint, `tsc`, and Clippy for wasm.
+    BrowserLints,
+    Package,
+    EndToEnd,
+    Long,
+}
+
+impl Step {
+    fn needs(self) -> &'static [Need] {
+        match self {
+            Step::Format | Step::Clippy | Step::QuickTests | Step::NativeTests => &[],
+            _ => &[Need::Wasm, Need::Browser, Need::Release],
+        }
+    }
+}
+
+/// Runs the README's tests, or one part; `filter` chooses tests by name. False if a test failed.
 ///
 /// # Errors
 /// If something cannot be set up, or a runner cannot be started.
 pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Result<bool> {
-    match part {
-        Some(part @ (Part::Firefox | Part::Webkit)) => return other_browser(context, part),
-        Some(Part::Trunk) => return with_trunk(context),
-        Some(Part::Site) => return whole_site(context, filter),
-        Some(Part::Tools) => return other_tools(context, filter),
-        Some(Part::Machines) => return several_machines(context),
-        _ => {}
-    }
-    let wants = |one: Part| part.is_none_or(|part| part == one);
-    let in_browser = [Need::Wasm, Need::Browser, Need::Release];
-    let needs = if part == Some(Part::Native) { &[][..] } else { &in_browser };
-    let workshop = setup::run(context, needs)?;
-    let mut tally = Tally::default();
-    if wants(Part::Native) {
-        native(context, &mut tally)?;
-    }
-    if wants(Part::Wasm) {
-        javascript(&workshop, &mut tally)?;
-        wasm(&workshop, &mut tally)?;
-    }
-    if wants(Part::E2e) {
-        end_to_end(context, &workshop, filter, &mut tally)?;
-    }
-    if part == Some(Part::Long) {
-        let mut cargo = Command::new("cargo");
-        cargo.current_dir(&context.root).env("SCHEDULES", "10000");
-        tally.tests(
-            "random schedules",
-            cargo.args(["test", "--test", "guarantees", "guarantees_hold"]),
-        )?;
-        end_to_end(context, &workshop, Some("--long"), &mut tally)?;
-    }
-    Ok(tally.close())
-}
-
-/// Builds the page for release, and tries it in Firefox or WebKit.
-fn other_browser(context: &Context, part: Part) -> Result<bool> {
-    let workshop = setup::run(context, &[Need::Wasm, Need::Release])?;
-    let (mut test, name, program) = if part == Part::Firefox {
-        let program = setup::program(context, &["firefox-esr", "firefox"], &["firefox-esr"])?;
-        (workshop.command("node"), "firefox", program)
-    } else {
-        let program = setup::program(context, &["WebKitWebDriver"], &["webkit2gtk-driver"])?;
-        setup::program(context, &["xvfb-run"], &["xvfb", "xauth"])?;
-        let mut xvfb = workshop.command("xvfb-run");
-        xvfb.args(["--auto-servernum", "--server-args=-screen 0 1440x900x24", "node"]);
-        (xvfb, "webkit", program)
-    };
-    let mut tally = Tally::default();
-    if release(&workshop, &mut tally)? {
-        tally.tests(name, test.args(["e2e/browsers.mjs", name]).arg(program))?;
-    }
-    Ok(tally.close())
-}
-
-/// Builds the page with Trunk, and plays the first minute on it.
-fn with_trunk(context: &Context) -> Result<bool> {
-    let help = "install Trunk: `cargo install --locked trunk`, or conda-forge's `trunk`";
-    process::output(Command::new("trunk").arg("--version")).context(help)?;
-    let workshop = setup::run(context, &[Need::Wasm, Need::Browser])?;
-    let mut tally = Tally::default();
-    let mut trunk = workshop.command("trunk");
-    if tally.command("trunk build", trunk.args(["build", "--dist", "target/trunk"]))? {
-        let mut node = workshop.command("node");
-        node.args(["e2e/run.mjs", "--site", "target/trunk", "three clicks"]);
-        tally.tests("the page that it made", &mut node)?;
-    }
-    Ok(tally.close())
-}
-
-/// Builds the site and tests it in a browser.
-fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
-    let mut tally = Tally::default();
-    if !tally.check("page for release", || page::build(context))? {
-        return Ok(tally.close());
-    }
-    let folder = site::build(context)?;
-    let workshop = setup::run(context, &[Need::Browser])?;
-    let mut node = workshop.command("node");
-    node.args(["e2e/run.mjs", "--tests", "site", "--site"]).arg(folder).args(filter);
-    tally.tests("tests of the site", &mut node)?;
-    Ok(tally.close())
-}
-
-/// Builds a small site with each documentation tool in the manual, and tests it in a browser.
-fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
-    let mut tally = Tally::default();
-    let workshop = setup::run(context, &[Need::Wasm, Need::Browser])?;
-    let package = package::build(&workshop, Platform::Web)?;
-    let mut node = workshop.command("node");
-    node.arg("e2e/tools.mjs").arg(package).arg("target/tools/site");
-    if tally.command("sample sites", &mut node)? {
-        let mut node = workshop.command("node");
-        node.args(["e2e/run.mjs", "--tests", "tools", "--site", "target/tools/site"]).args(filter);
-        tally.tests("figures in them", &mut node)?;
-    }
-    Ok(tally.close())
-}
-
-/// Runs the examples of docs/several-machines.md on this machine.
-fn several_machines(context: &Context) -> Result<bool> {
-    let mut tally = Tally::default();
-    let workshop = setup::run(context, &[])?;
-    let mut cargo = workshop.command("cargo");
-    if tally.command("command line tool", cargo.args(["build", "--package", "highwater-cli"]))? {
-        let mut node = workshop.command("node");
-        tally.tests("shared searches", node.args(["e2e/machines.mjs", "target/debug"]))?;
-    }
-    Ok(tally.close())
-}
-
-fn native(context: &Context, tally: &mut Tally) -> Result<()> {
-    let cargo = || {
-        let mut cargo = Command::new("cargo");
-        cargo.current_dir(&context.root);
-        // The same random cases each time, so that a change is judged by what it changes. New ones
-        // come with plain `cargo test`, another seed, or `cargo xtask soak`.
-        if std::env::var_os("PROPTEST_RNG_SEED").is_none() {
-            cargo.env("PROPTEST_RNG_SEED", "20");
+    use Step::*;
+    let steps: &[Step] = match part {
+        None => &[Format, QuickTests, WasmTests, Journeys],
+        Some(Part::Quick) => &[Format, QuickTests],
+        Some(Part::Rest) => &[Clippy, NativeTests, BrowserLints, Package, EndToEnd],
+        Some(Part::All) => {
+            &[Format, Clippy, NativeTests, BrowserLints, WasmTests, Package, Journeys, EndToEnd]
         }
-        cargo
+        Some(Part::Native) => &[Format, Clippy, NativeTests],
+        Some(Part::Wasm) => &[BrowserLints, WasmTests, Package],
+        Some(Part::Journeys) => &[Journeys],
+        Some(Part::E2e) => &[EndToEnd],
+        Some(Part::Long) => &[Long],
+        Some(part @ (Part::Firefox | Part::Webkit)) => {
+            return on_request::other_browser(context, part);
+        }
+        Some(Part::Trunk) => return on_request::with_trunk(context),
+        Some(Part::Site) => return on_request::whole_site(context, filter),
+        Some(Part::Tools) => return on_request::other_tools(context, filter),
+        Some(Part::Machines) => return on_request::several_machines(context),
+        Some(Part::Api) => return on_request::public_items(context),
     };
-    tally.command("format", cargo().args(["fmt", "--all", "--check"]))?;
-    let mut clippy = cargo();
-    tally.command("clippy", clippy.args(["clippy", "--all-targets", "--", "-D", "warnings"]))?;
-    // Tidiness is among them: xtask/tests/tidy.rs.
-    tally.tests("native tests", cargo().args(["test", "--no-fail-fast"]))
+    let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
+    let workshop = setup::run(context, &needs)?;
+    let mut tally = Tally::default();
+    for step in steps {
+        take(*step, context, &workshop, filter, &mut tally)?;
+    }
+    Ok(tally.close())
 }
 
-fn javascript(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
+fn take(
+    step: Step,
+    context: &Context,
+    workshop: &Workshop,
+    filter: Option<&str>,
+    tally: &mut Tally,
+) -> Result<()> {
+    let mut cargo = native_cargo(context);
+    match step {
+        Step::Format => tally.command("format", cargo.args(["fmt", "--all", "--check"])).map(drop),
+        Step::Clippy => {
+            cargo.args(["clippy", "--all-targets", "--", "-D", "warnings"]);
+            tally.command("clippy", &mut cargo).map(drop)
+        }
+        // Tidiness is among them: xtask/tests/tidy.rs.
+        Step::QuickTests | Step::NativeTests => {
+            if step == Step::QuickTests {
+                cargo.env("HIGHWATER_CASES_PERCENT", "10");
+            }
+            cargo.args(["test", "--no-fail-fast"]);
+            cargo.args(filter.iter().flat_map(|filter| ["--tests", filter]));
+            tally.tests("native tests", &mut cargo)
+        }
+        Step::WasmTests => {
+            let mut test = workshop.command("cargo");
+            test.args(["test", "--no-fail-fast"]).args(FOR_WASM).args(browser_packages());
+            tally.tests("wasm tests in Chromium", &mut test)
+        }
+        Step::Journeys => journeys(workshop, tally),
+        Step::BrowserLints => browser_lints(workshop, tally),
+        Step::Package => javascript_package(context, workshop, tally),
+        Step::EndToEnd => end_to_end(context, workshop, filter, tally),
+        Step::Long => {
+            cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
+            tally.tests("random schedules", cargo.arg("guarantees::guarantees_hold"))?;
+            end_to_end(context, workshop, Some("--long"), tally)
+        }
+    }
+}
+
+/// Cargo for the default members. Naming a package or a target would change the features of the
+/// dependencies, and build most crates once more.
+fn native_cargo(context: &Context) -> Command {
+    let mut cargo = Command::new("cargo");
+    cargo.current_dir(&context.root);
+    // The same random cases each time, so that a change is judged by what it changes. New ones
+    // come with plain `cargo test`, another seed, or `cargo xtask soak`.
+    if std::env::var_os("PROPTEST_RNG_SEED").is_none() {
+        cargo.env("PROPTEST_RNG_SEED", "20");
+    }
+    cargo
+}
+
+/// The profile of `cargo xtask serve`, so that the tests and the page share what they can.
+const FOR_WASM: [&str; 4] = ["--target", TARGET, "--profile", "wasm-dev"];
+
+fn browser_packages() -> impl Iterator<Item = &'static str> {
+    BROWSER_CRATES.into_iter().flat_map(|name| ["--package", name])
+}
+
+/// Builds the page as `serve` does, but not into dist/, and takes the main journeys on it.
+fn journeys(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
+    const FOLDER: &str = "target/journeys";
+    let mut build = workshop.command("node");
+    if !tally.command("page", build.args(["web/js/page.mjs", "--dist", FOLDER]))? {
+        tally.not_run("main journeys");
+        return Ok(());
+    }
+    let mut node = workshop.command("node");
+    node.args(["e2e/run.mjs", "--site", FOLDER, "--list", "e2e/journeys.txt"]);
+    tally.tests("main journeys", &mut node)
+}
+
+fn browser_lints(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     for (name, script) in [("eslint", "eslint/bin/eslint.js"), ("tsc", "typescript/bin/tsc")] {
         tally.command(name, workshop.command("node").arg(format!("node_modules/{script}")))?;
     }
-    Ok(())
+    let mut clippy = workshop.command("cargo");
+    clippy.args(["clippy", "--all-targets", "--target", TARGET]).args(browser_packages());
+    tally.command("clippy for wasm", clippy.args(["--", "-D", "warnings"])).map(drop)
 }
 
 fn release(workshop: &Workshop, tally: &mut Tally) -> Result<bool> {
@@ -194,27 +211,19 @@ fn release(workshop: &Workshop, tally: &mut Tally) -> Result<bool> {
     tally.command("page for release", build.args(["web/js/page.mjs", "--release"]))
 }
 
-fn wasm(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
-    let packages = BROWSER_CRATES.iter().flat_map(|name| ["--package", name]);
-    let mut clippy = workshop.command("cargo");
-    clippy.args(["clippy", "--all-targets", "--target", TARGET]).args(packages.clone());
-    tally.command("clippy for wasm", clippy.args(["--", "-D", "warnings"]))?;
-    let mut test = workshop.command("cargo");
-    test.args(["test", "--no-fail-fast", "--target", TARGET]).args(packages);
-    tally.tests("wasm tests in Chromium", &mut test)?;
+fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     let mut build = workshop.command("cargo");
-    build.args(["build", "--package", "highwater-wasm", "--target", TARGET]);
+    build.args(["build", "--package", "highwater-wasm"]).args(FOR_WASM);
     if !tally.command("package for JavaScript", &mut build)? {
         tally.not_run("examples in JavaScript");
         return Ok(());
     }
-    let package = package::bind(workshop, "debug", Platform::Web)?;
+    let package = package::bind(workshop, "wasm-dev", Platform::Web)?;
     let mut node = workshop.command("node");
     node.args(["--import", "./crates/wasm/tests/files.mjs", "crates/wasm/tests/example.mjs"]);
     tally.command("examples in JavaScript", node.arg(&package))?;
-    let mut cargo = Command::new("cargo");
-    cargo.current_dir(&workshop.root).env("HIGHWATER_PACKAGE", &package);
-    // With `--test cli`, Cargo builds the macros with other flags, and so most crates once more.
+    let mut cargo = native_cargo(context);
+    cargo.env("HIGHWATER_PACKAGE", &package);
     cargo.args([
         "test",
         "--quiet",

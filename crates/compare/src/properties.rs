@@ -21,7 +21,7 @@ fn lost(run: &Run) -> u64 {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(60))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(60)))]
 
     #[test]
     fn a_quorum_loses_nothing(schedule in schedules(Weather::Stormy)) {

@@ -1,6 +1,5 @@
 //! Every recorded case, how a case is played, and what a comparison reports.
 
-#[path = "cases/recordings.rs"]
 mod recordings;
 
 use highwater_conformance::{Case, check_seeds, compare, play};

@@ -15,10 +15,6 @@ use std::panic::{
 use std::path::{Path, PathBuf};
 use std::sync::Once;
 
-#[path = "../../protocol/tests/harness/mod.rs"]
-#[allow(dead_code)]
-mod harness;
-#[path = "mutation/scripts.rs"]
 mod scripts;
 
 /// Each switch, its rule, and the test that fails without it.

@@ -1,4 +1,4 @@
-//! The one place where a run is judged: its data, its writes and its reads.
+//! What a verdict says of a run: its data, its writes and its reads.
 
 mod groups;
 

@@ -1,8 +1,6 @@
 //! Whatever happens in a run is explained, and what is said is so.
 
-mod common;
-
-use common::finished;
+use crate::common::finished;
 use highwater_explain::Why;
 use highwater_explain::why::{Because, FaultKind, Point, What};
 use highwater_protocol::Event;

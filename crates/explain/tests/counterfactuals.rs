@@ -1,8 +1,6 @@
 //! What would have helped, for the worked examples and for one case of each kind.
 
-mod common;
-
-use common::finished;
+use crate::common::finished;
 use expect_test::expect_file;
 use highwater_explain::counterfactual::{Advice, AdviceWriter, Advisor, Change, Figures, Work};
 use highwater_protocol::Acks;
@@ -43,12 +41,22 @@ impl Advised {
     }
 }
 
+/// Examples whose advice is compared although it is wrong, so that a change is noticed.
+const KNOWN_TO_BE_WRONG: [(&str, &str); 2] = [
+    ("endless-rolling-restart", "the restart never finishes, and that gets no advice"),
+    ("rolling-restart", "waiting for the ISR should come first, since it ends the outage too"),
+];
+
 /// The advice on every worked example, word for word; in every language on one of them.
 #[test]
 fn advice_on_presets() {
     let mut output = String::new();
     for preset in presets::all() {
-        output += &format!("== {}\n{}", preset.id, advised(preset.script()).output(Lang::En));
+        output += &format!("== {}\n", preset.id);
+        for (_, reason) in KNOWN_TO_BE_WRONG.iter().filter(|(id, _)| *id == preset.id) {
+            output += &format!("KNOWN TO BE WRONG: {reason}\n");
+        }
+        output += &advised(preset.script()).output(Lang::En);
     }
     expect_file!["golden/advice.txt"].assert_eq(&output);
     let advised = advised(presets::find("sync-vs-async").expect("it is there").script());

@@ -1,8 +1,6 @@
 //! Every explanation of the worked examples, and a few in every language.
 
-mod common;
-
-use common::finished;
+use crate::common::finished;
 use expect_test::expect_file;
 use highwater_explain::Why;
 use highwater_explain::message::Sentences;

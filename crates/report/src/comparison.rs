@@ -52,7 +52,7 @@ pub struct SchemeReport {
     timed_out: u64,
     /// Records without a response at the end.
     pending: u64,
-    /// Acknowledged records that are missing from the leader's log at the end.
+    /// Acknowledged records that no possible leader has at the end.
     lost: u64,
     /// Time in which records waited and none was acknowledged for 1 s or more.
     stalled_us: u64,

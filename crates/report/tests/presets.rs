@@ -25,8 +25,11 @@ fn presets_hold() {
 #[test]
 fn presets_hold_for_other_seeds() {
     let all = presets::all().iter();
-    let broken: Vec<String> =
-        all.flat_map(|preset| (2..=20).flat_map(|seed| broken(preset, seed))).collect();
+    let broken: Vec<String> = all
+        .flat_map(|preset| {
+            (2..2 + u64::from(highwater_testing::cases(19))).flat_map(|seed| broken(preset, seed))
+        })
+        .collect();
     assert!(broken.is_empty(), "{broken:#?}");
 }
 

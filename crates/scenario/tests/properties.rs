@@ -46,7 +46,7 @@ fn texts() -> impl Strategy<Value = String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 250,
+        cases: highwater_testing::cases(250),
         failure_persistence: None,
         ..ProptestConfig::default()
     })]
@@ -161,7 +161,7 @@ fn long_texts_are_no_burden() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(24)))]
 
     /// Goal: what a click adds to a script at an instant leaves what happened before as it was.
     /// Method: every worked example with an action more, from an instant on.

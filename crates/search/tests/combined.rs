@@ -5,7 +5,7 @@ use highwater_sim::{Recording, Run};
 
 #[test]
 fn guarantees_hold_with_combined_nodes() {
-    let count = std::env::var("SCHEDULES").map_or(300, |n| n.parse().expect("a number"));
+    let count = highwater_testing::schedules(300) as usize;
     let mut played = 0;
     for seed in (1..).step_by(3).take(count) {
         let weather = if seed % 2 == 0 { Weather::Stormy } else { Weather::Windy };

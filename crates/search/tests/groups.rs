@@ -65,7 +65,7 @@ fn weather(seed: u64) -> Weather {
 /// The checks and the ledger are written apart, so each also checks the other.
 #[test]
 fn no_commit_is_lost_and_no_record_is_skipped() {
-    let count = std::env::var("SCHEDULES").map_or(400, |n| n.parse().expect("a number"));
+    let count = u64::from(highwater_testing::schedules(400));
     let judged = sum(count, |seed| {
         let script =
             script(seed, weather(seed), &["", "commit=after", "commit=after commit.epoch=false"]);
@@ -84,8 +84,7 @@ fn no_commit_is_lost_and_no_record_is_skipped() {
 fn every_client_keeps_the_guarantees() {
     let clients = ["client=spring", "client=librdkafka", "client=sarama", "client=kafka-go"];
     let clients = [&clients[..], &["client=franz-go", "client=kafkajs", "commit=before"]].concat();
-    let count =
-        std::env::var("SCHEDULES").map_or(200, |n| n.parse::<u64>().expect("a number") / 10);
+    let count = u64::from(highwater_testing::schedules(2_000) / 10);
     let skipping = sum(count, |seed| {
         let retention =
             "cluster log.retention.ms=3s log.roll.ms=1s log.retention.check.interval.ms=1s\n";

@@ -24,7 +24,7 @@ fn search(count: u64, features: Option<Features>) -> Report {
 
 #[test]
 fn guarantees_hold() {
-    let count = std::env::var("SCHEDULES").map_or(2_000, |n| n.parse().expect("a number"));
+    let count = u64::from(highwater_testing::schedules(2_000));
     let report = search(count, None);
     if let Some(finding) = report.findings.first() {
         panic!("{:?}\n{}", finding.harm, finding.script);
@@ -43,7 +43,9 @@ fn guarantees_hold_with_the_proposed_fixes() {
         elr_drops_removed_replicas: true,
         ..Features::default()
     };
-    if let Some(finding) = search(300, Some(features)).findings.first() {
+    if let Some(finding) =
+        search(highwater_testing::cases(300).into(), Some(features)).findings.first()
+    {
         panic!("{:?}\n{}", finding.harm, finding.script);
     }
 }

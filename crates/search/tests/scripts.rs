@@ -105,17 +105,20 @@ fn expectations_are_looked_at() {
 }
 
 /// A loss that a KIP prevents: found in the release before it, but not in the one after.
-fn check_known_loss([old, new]: [&str; 2], script: &str, faults: &str, seeds: &[u32]) {
+fn check_known_loss([old, new]: [&str; 2], script: &str, faults: &str) {
     let of = |release: &str| format!("kafka {release}\n{script}");
-    for seed in seeds {
+    for seed in 0..highwater_testing::cases(4) {
         let mut search_old = search(&of(old), faults, 0);
-        search_old.numbers = numbers(*seed, 20_000);
+        search_old.numbers = numbers(seed, 20_000);
         let found = first(&search_old, &search_old.run(2, |_| {}));
         assert!(found.script.lines().filter(|line| line.starts_with("at ")).count() <= 4);
         let fixed = found.script.replace(&format!("kafka {old}"), &format!("kafka {new}"));
         assert_eq!(search(&fixed, faults, 1).run(1, |_| {}).findings, [], "{}", found.script);
     }
-    assert_eq!(search(&of(new), faults, 500).run(2, |_| {}).findings, []);
+    assert_eq!(
+        search(&of(new), faults, highwater_testing::cases(500).into()).run(2, |_| {}).findings,
+        []
+    );
 }
 
 /// Leadership soon returns to the preferred replica.
@@ -131,7 +134,7 @@ const DIVERGED: &str = "producer web acks=all rate=10/s\nexpect diverged of orde
 #[test]
 fn truncation_to_the_high_watermark_loses_records() {
     let script = format!("{ZOOKEEPER}producer web acks=all rate=100/s retries=100\n");
-    check_known_loss(["0.10.2", "0.11"], &script, "crash=2", &[0, 1, 2, 3]);
+    check_known_loss(["0.10.2", "0.11"], &script, "crash=2");
 }
 
 /// KIP-279: a leader that missed an election is elected again, and the one in between keeps other
@@ -139,7 +142,7 @@ fn truncation_to_the_high_watermark_loses_records() {
 #[test]
 fn fast_elections_let_logs_diverge() {
     let script = format!("feature requests-fenced-by-leader-epoch=on\n{ZOOKEEPER}{DIVERGED}");
-    check_known_loss(["1.1", "2.0"], &script, "restart=2,cut=1", &[0, 1, 2, 3]);
+    check_known_loss(["1.1", "2.0"], &script, "restart=2,cut=1");
 }
 
 /// KIP-320: a follower that heard of no election went on fetching from a leader that had been
@@ -147,7 +150,7 @@ fn fast_elections_let_logs_diverge() {
 #[test]
 fn a_follower_that_misses_elections_lets_logs_diverge() {
     let script = format!("{ZOOKEEPER}{DIVERGED}");
-    check_known_loss(["2.0", "2.1"], &script, "cut=2", &[0, 1, 2, 3]);
+    check_known_loss(["2.0", "2.1"], &script, "cut=2");
 }
 
 /// KIP-966: the last replica in sync lost its power. Others had every committed record, but could
@@ -158,7 +161,7 @@ fn the_last_replica_standing_loses_records() {
         controller broker.session.timeout.ms=3s\n\
         topic orders replicas=[1,2,3] min.insync.replicas=2\n\
         producer web acks=all rate=100/s\nrun 30s\n";
-    check_known_loss(["4.0", "4.1"], script, "pause=2,power-loss=1", &[0, 1, 2, 3]);
+    check_known_loss(["4.0", "4.1"], script, "pause=2,power-loss=1");
 }
 
 /// Two replicas in one rack lose their unflushed records together; in two racks they don't.

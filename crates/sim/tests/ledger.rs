@@ -1,15 +1,11 @@
 //! The fate of each record: it adds up, and it is as the world was.
 
-mod common;
-#[path = "common/random.rs"]
-mod random;
-
-use common::finished;
+use crate::common::finished;
+use crate::random::{Weather, schedules};
 use highwater_protocol::{Acks, Event, Micros, NodeId, Time};
 use highwater_sim::ledger::{Answer, DELAY, Presence, ProducerLedger, RecordRun};
 use highwater_sim::{ClusterView, ProducerOutcome, Recording, Run, Schedule, TraceEvent};
 use proptest::prelude::*;
-use random::{Weather, schedules};
 
 /// Schedules in which producers may write twice and out of order, too.
 fn careless() -> impl Strategy<Value = Schedule> {
@@ -143,7 +139,7 @@ fn latencies(run: &Run, producer: usize) -> Vec<u64> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(200)))]
 
     #[test]
     fn fates_add_up(schedule in careless()) {
@@ -178,7 +174,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(40))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(40)))]
 
     #[test]
     fn fates_are_as_the_world_was(schedule in careless()) {
@@ -197,8 +193,8 @@ proptest! {
 /// Without a history there are no notes, and so no fates of records.
 #[test]
 fn without_a_history_there_is_no_ledger() {
-    let mut schedule = common::cluster(3);
-    common::produce(&mut schedule, Acks::All, 10);
+    let mut schedule = crate::common::cluster(3);
+    crate::common::produce(&mut schedule, Acks::All, 10);
     let mut run = Run::recording(schedule, Recording::Outcome);
     run.finish();
     let ledger = run.ledger();

@@ -1,9 +1,7 @@
 //! Messages in a time window. Goal: the report on a message matches what the world did with it.
 //! Method: whole runs with faults, looked at in one piece and in windows.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use highwater_protocol::message::Message;
 use highwater_protocol::{Acks, Event, NodeId, Time};
 use highwater_sim::{Action, Mail, MailFate, Node, Run, Schedule, TraceEvent};

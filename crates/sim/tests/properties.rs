@@ -1,17 +1,13 @@
 //! What holds for every schedule: runs are functions, looking back is exact, checks pass.
 
-mod common;
-#[path = "common/random.rs"]
-mod random;
-
-use common::{check_function, samples};
+use crate::common::{check_function, samples};
+use crate::random::{Weather, schedules};
 use highwater_protocol::Time;
 use highwater_sim::{Recording, Run, Schedule};
 use proptest::prelude::*;
-use random::{Weather, schedules};
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(24)))]
 
     #[test]
     fn runs_are_functions_and_looking_back_is_exact(
@@ -24,7 +20,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(150))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(150)))]
 
     #[test]
     fn guarantees_hold(schedule in schedules(Weather::Windy)) {
@@ -70,7 +66,9 @@ fn a_rule_left_out_is_noticed() {
 /// Without a rule, less is guaranteed. The same runs pass if they are judged by their own rules.
 #[test]
 fn what_is_not_promised_is_not_missed() {
-    for mut schedule in samples(schedules(Weather::Windy)).take(30) {
+    for mut schedule in
+        samples(schedules(Weather::Windy)).take(highwater_testing::cases(30) as usize)
+    {
         schedule.features.pending_shrink_counts_old_isr = false;
         schedule.features.isr_members_must_be_active = false;
         check(schedule).expect("nothing that is promised is broken");

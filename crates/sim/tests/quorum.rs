@@ -1,17 +1,13 @@
 //! Clusters whose controllers are a quorum of voters, under random faults: Raft's own guarantees,
 //! and that they depend on its rules (R6.60, R6.63, R6.65).
 
-mod common;
-#[path = "common/random.rs"]
-mod random;
-
-use common::{at, samples};
+use crate::common::{at, samples};
+use crate::random::{Weather, schedules};
 use highwater_protocol::NodeId;
 use highwater_protocol::config::ControllerConfig;
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, Action, Endpoint, LinkSpec, Schedule};
 use highwater_sim::{Process, Recording, Run};
 use proptest::prelude::*;
-use random::{Weather, schedules};
 
 fn everything(from: NodeId) -> LinkSpec {
     LinkSpec { from: Endpoint::Node(from), to: Endpoint::Everyone, both: true }
@@ -26,10 +22,10 @@ fn with_voters() -> impl Strategy<Value = Schedule> {
     let count = prop_oneof![1 => Just(1), 3 => Just(3), 1 => Just(5)];
     let rules = (any::<bool>(), any::<bool>());
     (schedules, troubles, count, rules).prop_map(|(mut schedule, troubles, count, rules)| {
-        schedule.end = common::ms(50_000);
+        schedule.end = crate::common::ms(50_000);
         schedule.features.voters_ask_before_elections = rules.0;
         schedule.features.leader_without_majority_resigns = rules.0 || rules.1;
-        schedule.voters = (common::CONTROLLER.0..).map(NodeId).take(count).collect();
+        schedule.voters = (crate::common::CONTROLLER.0..).map(NodeId).take(count).collect();
         for (from, length, who, kind) in troubles {
             let who = who.map_or(ACTIVE_CONTROLLER, |at| schedule.voters[at % count]);
             let one_way = LinkSpec { both: false, ..everything(who) };
@@ -48,15 +44,13 @@ fn with_voters() -> impl Strategy<Value = Schedule> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(
-        std::env::var("SCHEDULES").map_or(100, |count| count.parse().expect("a number"))
-    ))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::schedules(100)))]
 
     /// `SCHEDULES=N` runs more.
     #[test]
     fn guarantees_hold_with_a_quorum(schedule in with_voters()) {
         let mut run = Run::checking(schedule, Recording::Outcome);
-        run.advance_to(common::ms(45_000), u32::MAX);
+        run.advance_to(crate::common::ms(45_000), u32::MAX);
         let written = run.view().voters.iter().map(|c| c.voter.committed).max();
         run.finish();
         prop_assert_eq!(run.violations(), []);

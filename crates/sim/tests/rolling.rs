@@ -1,15 +1,13 @@
 //! Rolling restarts at any moment; `crates/explain/tests/golden/world.txt` has whose turn it is.
 
-mod common;
-
-use common::*;
+use crate::common::*;
 use highwater_protocol::{Acks, Micros, NodeId};
 use highwater_sim::schedule::RollWait;
 use highwater_sim::{Action, Recording, Run, TraceEvent, WorldEvent};
 use proptest::prelude::*;
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(24)))]
 
     /// Whatever the wait and the moment, Kafka's guarantees hold; the world at any instant and a
     /// run in slices know whose turn it is.

@@ -1,15 +1,11 @@
 //! A cluster that has settled loses no more records.
 
-mod common;
-#[path = "common/random.rs"]
-mod random;
-
-use common::*;
+use crate::common::*;
+use crate::random::{Weather, schedules};
 use highwater_protocol::{Acks, NodeId};
 use highwater_sim::pause::at_once;
 use highwater_sim::{Action, Recording, Run, Schedule};
 use proptest::prelude::*;
-use random::{Weather, schedules};
 
 fn lost(schedule: &Schedule, end: fn(&mut Run)) -> (Run, Vec<Vec<(u64, u64)>>) {
     let mut run = Run::checking(schedule.clone(), Recording::Outcome);
@@ -20,7 +16,7 @@ fn lost(schedule: &Schedule, end: fn(&mut Run)) -> (Run, Vec<Vec<(u64, u64)>>) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(150))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(150)))]
 
     #[test]
     fn nothing_is_lost_later(mut schedule in schedules(Weather::Stormy)) {

@@ -1,16 +1,12 @@
 //! Going from fact to fact, and what an edit leaves as it was.
 
-mod common;
-#[path = "common/random.rs"]
-mod random;
-
-use common::{finished, recorded};
+use crate::common::{finished, recorded};
+use crate::random::{Weather, schedules};
 use highwater_protocol::{FactId, Micros, NodeId, Time};
 use highwater_sim::schedule::TimedAction;
 use highwater_sim::series::Series;
 use highwater_sim::{Action, Fact, History, Recording, Run, Schedule};
 use proptest::prelude::*;
-use random::{Weather, schedules};
 
 fn chain(all: &[(FactId, Fact)], id: FactId) -> Vec<(FactId, Fact)> {
     let fact = |id: FactId| all.get(id.0 as usize).copied();
@@ -20,7 +16,7 @@ fn chain(all: &[(FactId, Fact)], id: FactId) -> Vec<(FactId, Fact)> {
 const CHAIN: usize = 50;
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(12))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(12)))]
 
     /// Goal: every fact is found, kept or not, with its causes and its neighbours, and can be
     /// stepped to in both directions; the cluster then is as it was.
@@ -73,7 +69,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(12))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(12)))]
 
     /// A look goes on from where the one before it has come to; it sees the same as a first look.
     #[test]
@@ -146,7 +142,10 @@ fn edited(schedule: &Schedule, time: Time, edit: u8, node: u16) -> Schedule {
         0 => add(&mut schedule, Action::Crash(NodeId(node))),
         1 => add(&mut schedule, Action::PowerLoss(NodeId(node))),
         2 => add(&mut schedule, Action::Produce { producer: 0, partition: None, count: 7 }),
-        3 => add(&mut schedule, Action::CreateTopic(common::topic("late", vec![vec![NodeId(1)]]))),
+        3 => add(
+            &mut schedule,
+            Action::CreateTopic(crate::common::topic("late", vec![vec![NodeId(1)]])),
+        ),
         4 => schedule.actions.truncate(later),
         5 => schedule.end = time + Micros(1),
         6 => schedule.actions[later..].iter_mut().for_each(|timed| timed.at += Micros(1_234)),
@@ -156,7 +155,7 @@ fn edited(schedule: &Schedule, time: Time, edit: u8, node: u16) -> Schedule {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(60))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(60)))]
 
     /// Goal: whatever is changed from an instant on leaves all that was before as it was.
     #[test]
@@ -178,7 +177,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(40))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(40)))]
 
     /// Goal: if the future of a run is changed, it equals a run of the changed schedule.
     #[test]

@@ -1,16 +1,12 @@
 //! Clusters with ZooKeeper under random faults: sessions, controllers, and what is guaranteed there
 //! (R7.1-R7.7).
 
-mod common;
-#[path = "common/random.rs"]
-mod random;
-
-use common::{CONTROLLER, check_function, events};
+use crate::common::{CONTROLLER, check_function, events};
+use crate::random::{Weather, schedules};
 use highwater_protocol::config::Features;
 use highwater_protocol::{Event, Micros, Time};
 use highwater_sim::{Action, Recording, Run, Schedule};
 use proptest::prelude::*;
-use random::{Weather, schedules};
 use std::collections::BTreeSet;
 
 /// What came with KRaft, or with the releases before it that had AlterPartition.
@@ -55,7 +51,7 @@ fn random(weather: Weather) -> impl Strategy<Value = Schedule> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(100))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(100)))]
 
     // Goal: I1, I2, I3, I6, I7, I14 and the other guarantees before KRaft hold under any failures.
     #[test]
@@ -120,7 +116,7 @@ fn check_sessions(run: &Run) -> Result<(), TestCaseError> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(12))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(12)))]
 
     #[test]
     fn runs_are_functions_and_looking_back_is_exact(

@@ -1146,7 +1146,7 @@ export interface Scheme {
   timed_out: number;
   /** Records without a response at the end. */
   pending: number;
-  /** Acknowledged records that are missing from the leader's log at the end. */
+  /** Acknowledged records that no possible leader has at the end. */
   lost: number;
   /** Time in which records waited and none was acknowledged for 1 s or more. */
   stalled_us: number;

@@ -1,11 +1,6 @@
 //! Errors in the Fluent files stop the build, and are reported with file and line.
 
-#[path = "../build/tables.rs"]
-mod tables;
-#[path = "../build/template.rs"]
-mod template;
-
-use tables::{Source, tables};
+use crate::tables::{Source, tables};
 
 /// The errors that the build reports for an English and a Chinese file.
 fn problems(english: &str, chinese: &str) -> Vec<String> {

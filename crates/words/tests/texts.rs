@@ -1,15 +1,8 @@
 //! Checks every text against the glossary (docs/glossary.md) and the rules for Chinese.
 
-#![allow(dead_code)] // these tests don't read the names of variables
-
-#[path = "../build/tables.rs"]
-mod tables;
-#[path = "../build/template.rs"]
-mod template;
-
+use crate::tables::Source;
 use std::fs;
 use std::path::Path;
-use tables::Source;
 
 /// A text as a template: its id, then English, Simplified and Traditional Chinese.
 struct Text {
@@ -21,7 +14,7 @@ fn texts() -> Vec<Text> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |name| Source { name, text: fs::read_to_string(folder.join(name)).expect(name) };
     let languages = ["texts/en.ftl", "texts/zh-Hans.ftl", "texts/zh-Hant.ftl"].map(read);
-    let tables = tables::tables(&languages).expect("the crate is built");
+    let tables = crate::tables::tables(&languages).expect("the crate is built");
     let named = tables.into_iter().flat_map(|(table, texts)| {
         texts.into_iter().map(move |(name, text)| (format!("{table}-{name}"), text.templates))
     });
@@ -77,11 +70,13 @@ fn has(text: &str, term: &str) -> bool {
 #[test]
 fn texts_use_the_terms_of_the_glossary() {
     let (mut complaints, mut checked) = (Vec::new(), 0);
-    let texts = texts();
-    for term in glossary() {
-        for Text { id, in_each: [english, chinese @ ..] } in &texts {
-            for (text, words) in chinese.iter().zip(&term.chinese) {
-                if !has(&plain(&translated(english, text)), &term.en) {
+    let glossary = glossary();
+    for Text { id, in_each: [english, chinese @ ..] } in &texts() {
+        for (script, text) in chinese.iter().enumerate() {
+            let original = plain(&translated(english, text));
+            for term in &glossary {
+                let words = &term.chinese[script];
+                if !has(&original, &term.en) {
                     continue;
                 }
                 checked += 1;

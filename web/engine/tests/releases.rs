@@ -9,10 +9,11 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
-/// A line a key: the key, the stored value as JSON, and as JSON what the page must make of it.
-const RECORDS: [&str; 2] = [
+/// Each line has a key or `link`, the stored value, and what the page must make of it, as JSON.
+const RECORDS: [&str; 3] = [
     include_str!("../../../releases/1b3b6b4/storage.txt"),
     include_str!("../../../releases/d7591ff9/storage.txt"),
+    include_str!("../../../releases/0.2.0/storage.txt"),
 ];
 
 /// What the page makes of a stored value.
@@ -27,6 +28,7 @@ fn opened(key: &str, value: String) -> String {
             let all = state.library.scripts().iter();
             all.map(|it| format!("{} ({}): {}", it.name, it.example, it.text)).collect()
         }
+        "link" => link(value),
         storage::LESSONS => lessons(value),
         storage::LANGUAGE => format!("{:?}", Lang::from_tag(&value).expect("it is a language")),
         storage::THEME => format!("{:?}", Theme::from_word(&value).expect("it is a theme")),
@@ -34,6 +36,16 @@ fn opened(key: &str, value: String) -> String {
         storage::SHORTCUTS | storage::SETTINGS => value,
         _ => panic!("the page no longer reads {key}"),
     }
+}
+
+/// The tab, the instant and the zoom that a link opens with.
+fn link(fragment: String) -> String {
+    let (mut state, _) = State::open(Opening { fragment, ..Opening::default() });
+    while state.is_busy() {
+        state.work(&mut || false);
+    }
+    let (from, to) = state.window();
+    format!("{:?} {} {}-{}", state.tab, state.time.0, from.0, to.0)
 }
 
 /// The finished steps, and the script with which the first lesson goes on.

@@ -3,11 +3,12 @@
 //! all who speak to readers. Who is not named is forbidden.
 
 use super::Problem;
-use crate::test::BROWSER_CRATES;
+use crate::test::{ALSO_NATIVE, BROWSER_CRATES};
 use serde_json::Value;
 
 /// Each crate with the crates of the workspace that it may use, directly and in its tests.
 const ALLOWED: &[(&str, &str)] = &[
+    ("testing", ""),
     ("words", ""),
     ("protocol", ""),
     ("sim", "protocol"),
@@ -74,7 +75,7 @@ fn wrong_with(package: &Value, is_default: bool) -> Vec<String> {
     let name = short(full_name);
     let mut messages = Vec::new();
     let in_browser = BROWSER_CRATES.contains(&full_name);
-    if in_browser == is_default {
+    if is_default == (in_browser && !ALSO_NATIVE.contains(&full_name)) {
         let rule = "default-members are all packages but those of the browser";
         messages.push(format!("{name}: {rule}, or its tests are skipped"));
     }
@@ -87,7 +88,7 @@ fn wrong_with(package: &Value, is_default: bool) -> Vec<String> {
         let used = short(name_of(dependency));
         // For tests, or with a feature that is off by default.
         let is_optional = dependency["kind"] == "dev" || dependency["optional"] == true;
-        let for_tests = is_optional && (name, used) == FOR_TESTS;
+        let for_tests = is_optional && ((name, used) == FOR_TESTS || used == "testing");
         let is_ours = (used != name_of(dependency) || used == "xtask") && !for_tests;
         if is_ours && allowed.as_ref().is_some_and(|allowed| !allowed.contains(&used)) {
             messages.push(format!("{name} must not depend on {used}"));

@@ -12,7 +12,7 @@ thread_local! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(150))]
+    #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(150)))]
 
     #[test]
     fn labels_neither_overlap_nor_leave_the_picture(

@@ -60,6 +60,7 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
             let preset = presets::find(name).expect("the example is there");
             return format!("\n```hw\n{}```", preset.script_in(lang));
         }
+        "enums" => schema::enum_rows(),
         "fields" => schema::rows(name),
         "fixed bugs" => fixed_bugs(lang),
         "keys" => keys(name, lang),

@@ -71,7 +71,9 @@ fn no_command_prints_them() {
     calls.push(format!("conform --diff {cases}/a1-seed-example"));
     calls.push("search --schedules 20".to_owned());
     let languages = ["en", "zh-Hans", "zh-Hant"];
-    let examples = presets::all().iter().map(|preset| preset.id);
+    // `cargo xtask test quick` takes one example in ten.
+    let step = 100_usize.div_ceil(highwater_testing::cases(100) as usize);
+    let examples = presets::all().iter().step_by(step).map(|preset| preset.id);
     for (id, lang) in examples.zip(languages.iter().cycle()) {
         calls.push(format!("presets --lang {lang} {id}"));
         calls.push(format!("check --lang {lang} preset:{id}"));

@@ -8,6 +8,7 @@
 
 mod address;
 mod documents;
+mod enums;
 mod folder;
 mod generated;
 mod ids;

@@ -43,14 +43,19 @@ fn entries(text: &str) -> impl Iterator<Item = &str> {
 /// Asserts that nothing is broken but what `releases/exceptions.txt` lists. `broken` gets the text
 /// of the file `name` in each record, and the record's folder.
 fn hold(name: &str, broken: impl Fn(&str, &Path) -> Vec<String>) {
+    hold_in(&records(), name, broken);
+}
+
+fn hold_in(records: &[PathBuf], name: &str, broken: impl Fn(&str, &Path) -> Vec<String>) {
+    assert!(!records.is_empty(), "no record has {name}");
     let exceptions = read(root().join("releases/exceptions.txt"));
     let mut problems = Vec::new();
-    for record in records() {
+    for record in records {
         let release = record.file_name().expect("it has a name").display();
         let start = format!("{release}/{name}: ");
         let known = entries(&exceptions).filter_map(|line| line.strip_prefix(&start));
         let known: BTreeSet<String> = known.map(str::to_owned).collect();
-        let found = BTreeSet::from_iter(broken(&read(record.join(name)), &record));
+        let found = BTreeSet::from_iter(broken(&read(record.join(name)), record));
         problems.extend(found.difference(&known).map(|it| format!("{start}{it}")));
         let stale = known.difference(&found);
         problems.extend(stale.map(|it| format!("remove from exceptions.txt: {start}{it}")));
@@ -87,4 +92,5 @@ macro_rules! documentation {
 documentation! {
     crates_1b3b6b4: "1b3b6b4",
     crates_d7591ff9: "d7591ff9",
+    crates_0_2_0: "0.2.0",
 }

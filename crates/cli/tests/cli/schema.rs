@@ -1,6 +1,7 @@
 //! The JSON schemas, the tables of `docs/json.md` and the TypeScript types are made from the
 //! structs of the reports.
 
+use crate::enums;
 use crate::tool::root;
 use expect_test::expect_file;
 use highwater_import::drill::DrillReport;
@@ -37,7 +38,14 @@ fn schemas() -> [(PathBuf, Value, PathBuf); 6] {
 }
 
 fn schema<T: JsonSchema>() -> Value {
-    generator().into_root_schema_for::<T>().into()
+    let mut schema = generator().into_root_schema_for::<T>().into();
+    enums::mark("", &mut schema);
+    schema
+}
+
+/// Rows of a table: which enums of all schemas can grow.
+pub fn enum_rows() -> String {
+    enums::rows(&schemas().map(|(_, schema, _)| schema))
 }
 
 fn generator() -> SchemaGenerator {

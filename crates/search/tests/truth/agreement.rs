@@ -1,6 +1,6 @@
 //! `run`, `why`, `advise` and `search` agree, and what they blame matters.
 
-use crate::{Case, Claims, finished, for_scripts};
+use super::{Case, Claims, finished, for_scripts};
 use highwater_explain::counterfactual::{Advisor, Figures, HarmKind};
 use highwater_explain::message::Sentences;
 use highwater_explain::why::{Fault, Subject, What};

@@ -2,7 +2,7 @@
 //!
 //! Beyond the usual seeds, a few scripts still name one, such as 231 and 577.
 
-use crate::{Case, Claims, for_scripts};
+use super::{Case, Claims, for_scripts};
 use highwater_explain::Verdict;
 use highwater_protocol::Time;
 use highwater_scenario::Lang;

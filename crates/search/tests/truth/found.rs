@@ -1,7 +1,7 @@
 //! Scripts about which something false was once said. The main properties hold for each, and its
 //! verdict says what it should.
 
-use crate::{Case, Claims, main_properties, scripts};
+use super::{Case, Claims, main_properties, scripts};
 use highwater_explain::Verdict;
 use highwater_scenario::Lang;
 

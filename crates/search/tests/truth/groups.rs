@@ -1,6 +1,6 @@
 //! What is said about consumer groups, held against the ledger and the history.
 
-use crate::{Case, Claims, for_generated, reasons, scripts};
+use super::{Case, Claims, for_generated, reasons, scripts};
 use highwater_explain::counterfactual::{Figures, HarmKind};
 use highwater_explain::headline::{GroupStatement, Trouble};
 use highwater_explain::message::Sentences;

@@ -1,6 +1,6 @@
 //! Every statement of a reason, held against the history at its instant.
 
-use crate::{Case, Claims, for_scripts};
+use super::{Case, Claims, for_scripts};
 use highwater_explain::message::Sentences;
 use highwater_explain::why::{
     Because, Eligibility, Fault, FaultKind, Gist, Point, Reason, Subject, Unclean, Value, What, Why,

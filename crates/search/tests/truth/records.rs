@@ -1,6 +1,6 @@
 //! What the verdict says about records and outages.
 
-use crate::{Case, Claims, finished, for_scripts, scripts};
+use super::{Case, Claims, finished, for_scripts, scripts};
 use highwater_explain::headline::Tone;
 use highwater_explain::{Part, Verdict};
 use highwater_protocol::{Acks, Event, FactId, Micros, Time};

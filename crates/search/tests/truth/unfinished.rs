@@ -1,9 +1,9 @@
 //! The advice at the end of an unfinished run leads to the end of the failure.
 //!
 //! Beyond the usual seeds, a few scripts end in a failure for which no repair is known (see "The
-//! verdict" in docs/language.md), such as 138, 186 and 263.
+//! verdict" in docs/verdict.md), such as 138, 186 and 263.
 
-use crate::{Case, Claims, for_generated, scripts};
+use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::{Unfinished, Verdict};
 use highwater_scenario::Lang;
 

@@ -46,7 +46,10 @@ pub fn play<'a>(tool: &Path, record: &Path, calls: impl Iterator<Item = &'a str>
 
 pub fn call(tool: &Path, folder: &Path, arguments: &str) -> Output {
     let cases = root().join("crates/conformance/cases");
-    let words = arguments.split(' ').map(|word| word.replace("$CASES", &cases.to_string_lossy()));
+    let logs = root().join("crates/incident/tests/cases");
+    let words = arguments.split(' ').map(|word| {
+        word.replace("$CASES", &cases.to_string_lossy()).replace("$LOGS", &logs.to_string_lossy())
+    });
     Command::new(tool).args(words).current_dir(folder).output().expect("the tool starts")
 }
 

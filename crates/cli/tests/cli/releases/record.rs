@@ -3,10 +3,12 @@
 use super::{calls, element, entries, examples, flags, read, schemas, typescript};
 use crate::tool::root;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::{env, fs};
 
 /// Files that users keep, each with the call that prints it.
-const PRINTED: [(&str, &str); 2] = [
+const PRINTED: [(&str, &str); 3] = [
+    ("baseline.json", "drill cluster.txt --plan plan.json --json"),
     ("link.txt", "link loss.hw --at 6.5s"),
     ("plain-link.txt", "link loss.hw --codec p --at 6.5s"),
 ];
@@ -40,6 +42,8 @@ fn record_a_release() {
     }
     write("package.d.ts", typescript::plain(&read(package.join("highwater_wasm.d.ts"))));
     write("crates.rs", documentation(&checkout));
+    let commit = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&checkout).output();
+    write("commit.txt", String::from_utf8(commit.expect("git starts").stdout).expect("a hash"));
 }
 
 fn lines(all: impl IntoIterator<Item = impl AsRef<str>>) -> String {
@@ -72,7 +76,9 @@ fn documentation(checkout: &Path) -> String {
     for folder in crates {
         let source = fs::read_to_string(folder.join("src/lib.rs")).unwrap_or_default();
         let name = folder.file_name().expect("it has a name").display();
-        for (number, example) in (1..).zip(source.split("//! ```\n").skip(1).step_by(2)) {
+        // A fence with a word after it holds something that doesn't run.
+        let blocks = source.split("//! ```").skip(1).step_by(2);
+        for (number, example) in (1..).zip(blocks.filter_map(|block| block.strip_prefix('\n'))) {
             let line = |line: &str| line.replacen("//!", "   ", 1).trim_end().to_owned();
             let body = lines(example.lines().map(line));
             tests.push(format!("#[test]\nfn {name}_{number}() {{\n{body}}}\n"));

@@ -1,17 +1,19 @@
 //! The JSON schemas. They also have the fields that no recorded call prints.
 
 use super::shape::{Comparison, Declarations, Flow, Member, Shape};
-use super::{hold, read};
+use super::{hold_in, read, records};
+use crate::enums;
 use crate::tool::root;
 use serde_json::Value;
 
-pub const FILES: [&str; 4] =
-    ["report.schema.json", "why.schema.json", "advise.schema.json", "compare.schema.json"];
-
-fn parse(text: &str) -> Shape {
-    let whole: Value = serde_json::from_str(text).expect("a schema is JSON");
-    shape(&whole, &whole)
-}
+pub const FILES: [&str; 6] = [
+    "report.schema.json",
+    "why.schema.json",
+    "advise.schema.json",
+    "compare.schema.json",
+    "drill.schema.json",
+    "incident.schema.json",
+];
 
 fn shape(schema: &Value, whole: &Value) -> Shape {
     if let Some(path) = schema["$ref"].as_str() {
@@ -55,15 +57,34 @@ fn object(schema: &Value, whole: &Value) -> Shape {
     Shape::Object(fields.iter().map(member).collect())
 }
 
+/// The values that a recorded schema lacks, of enums that are said never to grow.
+fn grown(recorded: &Value, today: &Value) -> Vec<String> {
+    let mut problems = Vec::new();
+    for (name, now) in enums::all(today) {
+        let known = enums::values(&recorded["$defs"][name]);
+        if now[enums::CAN_GROW] == false && !known.is_empty() {
+            let new = enums::values(now).into_iter().filter(|value| !known.contains(value));
+            problems.extend(new.map(|value| format!("{name} can now be {value}")));
+        }
+    }
+    problems
+}
+
 /// Today's schemas are those in `docs`: `schemas_are_those_of_the_structs` keeps them true.
 #[test]
 fn schemas_have_the_same_fields_and_types() {
+    let parse = |text: &str| serde_json::from_str::<Value>(text).expect("a schema is JSON");
     for file in FILES {
         let (today, none) = (parse(&read(root().join("docs").join(file))), Declarations::new());
-        hold(file, |recorded, _| {
+        // The first two releases had neither command.
+        let is_new = ["drill.schema.json", "incident.schema.json"].contains(&file);
+        let mut records = records();
+        records.retain(|record| !is_new || record.join(file).exists());
+        hold_in(&records, file, |recorded, _| {
+            let recorded = parse(recorded);
             let mut comparison = Comparison { old: &none, new: &none, problems: Vec::new() };
-            comparison.compare("", &parse(recorded), &today, Flow::Out);
-            comparison.problems
+            comparison.compare("", &shape(&recorded, &recorded), &shape(&today, &today), Flow::Out);
+            [comparison.problems, grown(&recorded, &today)].concat()
         });
     }
 }

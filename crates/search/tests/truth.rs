@@ -60,7 +60,8 @@ impl Case {
 fn seeds(every: u64) -> Vec<u64> {
     let number = |text: &str| text.trim().parse::<u64>().expect("a number");
     let Ok(listed) = std::env::var("HIGHWATER_SEEDS") else {
-        let scripts = std::env::var("HIGHWATER_SCRIPTS").map_or(600, |it| number(&it));
+        let usual = highwater_testing::cases(600).into();
+        let scripts = std::env::var("HIGHWATER_SCRIPTS").map_or(usual, |it| number(&it));
         return (0..scripts / every).collect();
     };
     let ranges = listed.split(',').map(|it| it.split_once("..").unwrap_or((it, it)));

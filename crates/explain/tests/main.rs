@@ -1,0 +1,9 @@
+//! The crate's integration tests, as one program: each further one would be linked on its own.
+
+mod cases;
+mod complete;
+mod counterfactuals;
+mod presets;
+mod windows;
+
+mod common;

@@ -1,0 +1,11 @@
+//! The crate's integration tests, as one program: each further one would be linked on its own.
+
+mod controls;
+mod groups;
+mod kafka;
+mod links;
+mod presets;
+mod properties;
+mod runs;
+mod texts;
+mod trace_hashes;

@@ -1,0 +1,104 @@
+//! Tests that need further programs, and so run only if asked for.
+
+use super::tally::Tally;
+use super::{Part, release};
+use crate::context::Context;
+use crate::package::{self, Platform};
+use crate::setup::{self, Need};
+use crate::{page, process, site};
+use anyhow::{Context as _, Result};
+use std::fs;
+use std::process::Command;
+
+/// Builds the page for release, and tries it in Firefox or WebKit.
+pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
+    let workshop = setup::run(context, &[Need::Wasm, Need::Release])?;
+    let (mut test, name, program) = if part == Part::Firefox {
+        let program = setup::program(context, &["firefox-esr", "firefox"], &["firefox-esr"])?;
+        (workshop.command("node"), "firefox", program)
+    } else {
+        let program = setup::program(context, &["WebKitWebDriver"], &["webkit2gtk-driver"])?;
+        setup::program(context, &["xvfb-run"], &["xvfb", "xauth"])?;
+        let mut xvfb = workshop.command("xvfb-run");
+        xvfb.args(["--auto-servernum", "--server-args=-screen 0 1440x900x24", "node"]);
+        (xvfb, "webkit", program)
+    };
+    let mut tally = Tally::default();
+    if release(&workshop, &mut tally)? {
+        tally.tests(name, test.args(["e2e/browsers.mjs", name]).arg(program))?;
+    }
+    Ok(tally.close())
+}
+
+/// Builds the page with Trunk, and plays the first minute on it.
+pub fn with_trunk(context: &Context) -> Result<bool> {
+    let help = "install Trunk: `cargo install --locked trunk`, or conda-forge's `trunk`";
+    process::output(Command::new("trunk").arg("--version")).context(help)?;
+    let workshop = setup::run(context, &[Need::Wasm, Need::Browser])?;
+    let mut tally = Tally::default();
+    let mut trunk = workshop.command("trunk");
+    if tally.command("trunk build", trunk.args(["build", "--dist", "target/trunk"]))? {
+        let mut node = workshop.command("node");
+        node.args(["e2e/run.mjs", "--site", "target/trunk", "three clicks"]);
+        tally.tests("the page that it made", &mut node)?;
+    }
+    Ok(tally.close())
+}
+
+/// Builds the site and tests it in a browser.
+pub fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
+    let mut tally = Tally::default();
+    if !tally.check("page for release", || page::build(context))? {
+        return Ok(tally.close());
+    }
+    let folder = site::build(context)?;
+    let workshop = setup::run(context, &[Need::Browser])?;
+    let mut node = workshop.command("node");
+    node.args(["e2e/run.mjs", "--tests", "site", "--site"]).arg(folder).args(filter);
+    tally.tests("tests of the site", &mut node)?;
+    Ok(tally.close())
+}
+
+/// Builds a small site with each documentation tool in the manual, and tests it in a browser.
+pub fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
+    let mut tally = Tally::default();
+    let workshop = setup::run(context, &[Need::Wasm, Need::Browser])?;
+    let package = package::build(&workshop, Platform::Web)?;
+    let mut node = workshop.command("node");
+    node.arg("e2e/tools.mjs").arg(package).arg("target/tools/site");
+    if tally.command("sample sites", &mut node)? {
+        let mut node = workshop.command("node");
+        node.args(["e2e/run.mjs", "--tests", "tools", "--site", "target/tools/site"]).args(filter);
+        tally.tests("figures in them", &mut node)?;
+    }
+    Ok(tally.close())
+}
+
+/// Runs the examples of docs/several-machines.md on this machine.
+pub fn several_machines(context: &Context) -> Result<bool> {
+    let mut tally = Tally::default();
+    let workshop = setup::run(context, &[])?;
+    let mut cargo = workshop.command("cargo");
+    if tally.command("command line tool", cargo.args(["build", "--package", "highwater-cli"]))? {
+        let mut node = workshop.command("node");
+        tally.tests("shared searches", node.args(["e2e/machines.mjs", "target/debug"]))?;
+    }
+    Ok(tally.close())
+}
+
+/// Compares the crates' public items with those of each release whose record names its commit.
+pub fn public_items(context: &Context) -> Result<bool> {
+    let help = "install cargo-semver-checks: `cargo install --locked cargo-semver-checks`, or \
+                conda-forge's package";
+    process::output(Command::new("cargo").args(["semver-checks", "--version"])).context(help)?;
+    let mut tally = Tally::default();
+    for record in fs::read_dir(context.root.join("releases"))? {
+        let Ok(commit) = fs::read_to_string(record?.path().join("commit.txt")) else { continue };
+        let mut cargo = Command::new("cargo");
+        cargo.current_dir(&context.root).args(["semver-checks", "--workspace"]);
+        // Below 1.0 a new minor version may break anything, so the tool would check nothing.
+        cargo.args(["--release-type", "minor", "--default-features"]);
+        tally.command("public items", cargo.args(["--baseline-rev", commit.trim()]))?;
+    }
+    Ok(tally.close())
+}
