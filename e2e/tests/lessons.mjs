@@ -15,7 +15,7 @@ test("a new reader finds the lessons and finishes the first one", async ({ page,
   assert.equal(await page.locator(by("verdict")).count(), 0, "the run would give the answer away");
   await lesson.locator(by("bet")).getByRole("button", { name: "no", exact: true }).click();
   await lesson.getByText("Right.", { exact: true }).waitFor();
-  await page.locator(by("verdict")).getByText("No acknowledged record was lost, but writes stopped").waitFor();
+  await page.locator(by("verdict")).getByText(/^Writes stopped.*No acknowledged record was lost/).waitFor();
   await page.click(by("next-step"));
   await lesson.getByRole("heading", { name: "Add a replica" }).waitFor();
   await page.click(by("hint"));

@@ -69,8 +69,9 @@ fn main() -> ExitCode {
         }
     }
     let good = report(&rows)
-        & report_why(&rows)
-        & report_group(&rows)
+        & report_ratio(&rows, "why, 300 to 30", [WHY_MANY, WHY_FEW], why::GOAL)
+        & report_ratio(&rows, "causes to run", [WITH_CAUSES, FIVE_FAULTS], why::CAUSES_GOAL)
+        & report_ratio(&rows, "group to no group", [MEMBER, PLAIN], groups::GOAL)
         & report_drill(&rows)
         & logs::report(&rows)
         & (!only.is_empty() || report_recording(&rows, &options));
@@ -107,6 +108,8 @@ const PLAIN: &str = "consumer, no group";
 const MEMBER: &str = "consumer, in a group";
 const WHY_FEW: &str = "why, 30 partitions";
 const WHY_MANY: &str = "why, 300 partitions";
+const FIVE_FAULTS: &str = "five faults";
+const WITH_CAUSES: &str = "five faults, causes";
 const DRILL_FEW: &str = "drill, 20,000";
 const DRILL_MANY: &str = "drill, 200,000";
 /// Clusters of which the guarantees are checked: without checks, and with them.
@@ -151,6 +154,8 @@ fn rows(options: &Options) -> Vec<Row> {
         row(ODDS, Box::new(search::odds_of_a_loss)),
         row(WHY_FEW, Box::new(|| why::everything(30))),
         row(WHY_MANY, Box::new(|| why::everything(300))),
+        row(FIVE_FAULTS, Box::new(|| why::five_faults(false))),
+        row(WITH_CAUSES, Box::new(|| why::five_faults(true))),
         row(DRILL_FEW, Box::new(|| drill::everything(drill::SIZES[0]))),
         row(DRILL_MANY, Box::new(|| drill::everything(drill::SIZES[1]))),
     ]
@@ -197,26 +202,11 @@ fn report(rows: &[Row]) -> bool {
     good
 }
 
-/// How `why` grows with the partitions, if both of its rows ran, and whether its goal was met.
-fn report_why(rows: &[Row]) -> bool {
+/// The ratio of two rows, if both ran, and whether its goal was met.
+fn report_ratio(rows: &[Row], what: &str, [more, less]: [&str; 2], goal: f64) -> bool {
     let best = |name| rows.iter().find(|row| row.name == name).map(|row| row.best.as_secs_f64());
-    let Some((few, many)) = best(WHY_FEW).zip(best(WHY_MANY)) else { return true };
-    let ratio = many / few;
-    tell("why, 300 to 30", &format!("{ratio:.1} x"), &why::GOAL.to_string(), ratio <= why::GOAL)
-}
-
-/// What a group costs, if both of its rows ran, and whether its goal was met.
-fn report_group(rows: &[Row]) -> bool {
-    let best = |name| rows.iter().find(|row| row.name == name).map(|row| row.best.as_secs_f64());
-    let Some(ratio) = best(MEMBER).zip(best(PLAIN)).map(|(member, plain)| member / plain) else {
-        return true;
-    };
-    tell(
-        "group to no group",
-        &format!("{ratio:.2} x"),
-        &groups::GOAL.to_string(),
-        ratio <= groups::GOAL,
-    )
+    let ratio = best(more).zip(best(less)).map(|(more, less)| more / less);
+    ratio.is_none_or(|ratio| tell(what, &format!("{ratio:.2} x"), &goal.to_string(), ratio <= goal))
 }
 
 /// The same for a drill's time and memory.

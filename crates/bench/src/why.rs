@@ -1,8 +1,10 @@
-//! How the time to explain a run grows with the number of partitions.
+//! What it costs to explain a run: by the number of partitions, and with the trials for its causes.
 
 use crate::timed;
+use highwater_explain::Verdict;
 use highwater_explain::why::Why;
-use highwater_sim::Run;
+use highwater_scenario::Lang;
+use highwater_sim::{Recording, Run};
 use std::time::Duration;
 
 /// Ten times the partitions may take this many times as long.
@@ -30,4 +32,36 @@ pub fn everything(partitions: usize) -> (Duration, Result<String, String>) {
     });
     let did = format!("{explained} explanations");
     (time, if explained >= partitions { Ok(did) } else { Err(did) })
+}
+
+/// A run with five faults and its causes may take this many times as long as the run alone.
+pub const CAUSES_GOAL: f64 = 8.0;
+
+/// Three faults lose records together, a fourth stops writes later, and one plays no part.
+const FIVE_FAULTS: &str = "brokers 1..4
+    topic orders replicas=[1,2,3]
+    producer web acks=1 rate=1000/s
+    at 10s crash broker 4 for 5s
+    at 30s pause broker 3 for 4s
+    at 32s crash broker 1 for 8s
+    at 35s crash broker 2 for 2s
+    at 80s cut producer web <-> all for 5s
+    run 120s";
+
+/// CPU time of a run with five faults, and of its verdict if `with_causes`.
+///
+/// # Errors
+/// If the verdict doesn't name the four faults that do harm.
+pub fn five_faults(with_causes: bool) -> (Duration, Result<String, String>) {
+    let plan = highwater_scenario::compile(FIVE_FAULTS).plan.expect("a valid script");
+    let (time, named) = timed(|| {
+        let mut run = Run::recording(plan.schedule.clone(), Recording::History);
+        run.finish();
+        let verdict = with_causes.then(|| Verdict::of(&plan, &run, Lang::En))?;
+        let causes = verdict.causes();
+        let faults = causes.found.causes.iter().flat_map(|cause| cause.faults());
+        Some(causes.lines(&faults.collect()))
+    });
+    let did = named.as_ref().map_or("no trials".to_owned(), |lines| format!("lines {lines:?}"));
+    (time, if named.is_none_or(|lines| lines == [5, 6, 7, 8]) { Ok(did) } else { Err(did) })
 }

@@ -5,12 +5,19 @@ use crate::progress::Stage;
 use crate::run::{Checks, Ran, SLICE, ran};
 use crate::search::{self, Scope};
 use crate::{Answer, json, source};
-use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work, grouped};
+use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Trial, Work, grouped};
+use highwater_explain::headline::Tone;
+use highwater_explain::message::Sentences;
+use highwater_explain::verdict::remarks;
+use highwater_explain::{Headline, Verdict};
 use highwater_report::AdviceReport;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
 use highwater_words::texts;
-use std::io::Write;
+use std::io::{self, Write};
+
+/// The short answer has at most this many lines.
+const LINES_MAX: usize = 20;
 
 /// Runs a script, then with other settings against each harm of it. Yes, whatever is found.
 pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
@@ -34,26 +41,56 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
         return Ok(true);
     }
     if advice.is_empty() {
-        writeln!(out, "{}", texts(lang).advice.nothing)?;
+        nothing_to_try(&Verdict::of(&plan, &run, lang), lang, out)?;
+        return Ok(true);
     }
     let shown = grouped(advice);
-    for (i, &(index, others)) in shown.iter().enumerate() {
-        if i > 0 {
+    let in_full = |(index, others): &(usize, usize)| writer.advice_for(&advice[*index], *others);
+    let sections = match options.all {
+        true => shown.iter().map(in_full).collect(),
+        false => writer.summary(advice, LINES_MAX - 1),
+    };
+    for (place, section) in sections.iter().enumerate() {
+        if place > 0 && options.all {
             writeln!(out)?;
         }
-        let advice = &advice[index];
-        for (i, line) in writer.advice_for(advice, others).iter().enumerate() {
+        for (i, line) in section.iter().enumerate() {
             writeln!(out, "{}{line}", if i == 0 { "" } else { "  " })?;
         }
     }
-    // After all prose: pipelines cut the last script out, from its heading to the end.
+    if !options.all {
+        let seed = options.seed.map_or(String::new(), |seed| format!(" --seed {seed}"));
+        let command = format!("highwater advise --all{seed} {}", source.argument());
+        writeln!(out, "{}", texts(lang).advice.see_all(&command))?;
+    }
     if options.scripts {
-        for trial in shown.iter().flat_map(|(index, _)| advice[*index].remedies()) {
+        // Pipelines cut the last script out, from its heading to the end. So all prose comes before
+        // it, and so do the measures that earlier releases didn't try.
+        let all: Vec<&Trial> = shown.iter().flat_map(|it| advice[it.0].remedies()).collect();
+        let is_measure = |it: &&Trial| it.changes.iter().any(|it| matches!(it, Change::Measure(_)));
+        let (measures, settings): (Vec<&Trial>, Vec<&Trial>) =
+            all.into_iter().partition(is_measure);
+        for trial in measures.into_iter().chain(settings) {
             writeln!(out, "\n# {}", writer.changes(&trial.changes))?;
             write!(out, "{}", trial.script)?;
         }
     }
     Ok(true)
+}
+
+/// Says that all was well only if it was.
+fn nothing_to_try(verdict: &Verdict, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+    let texts = texts(lang).advice;
+    let sentences = Sentences::new(verdict.why().run(), lang);
+    let remarks = remarks(verdict.why(), &verdict.assessment, &sentences);
+    let is_well = verdict.assessment.tone() == Tone::Good && remarks.is_empty();
+    let is_untested = matches!(verdict.headline, Headline::Empty | Headline::NotGuaranteed(_));
+    if is_well || is_untested && remarks.is_empty() && !verdict.assessment.tone().is_harmful() {
+        return writeln!(out, "{}", texts.nothing);
+    }
+    writeln!(out, "{}", verdict.assessment.first_line(lang))?;
+    remarks.iter().try_for_each(|remark| writeln!(out, "  {}", remark.text))?;
+    writeln!(out, "  {}", texts.nothing_to_try)
 }
 
 /// Searches for a loss, then for the single settings with which the same search finds nothing.

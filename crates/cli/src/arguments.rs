@@ -158,10 +158,13 @@ pub struct Why {
     /// many times, with the later failures changed
     #[arg(long, conflicts_with_all = ["at", "partition", "json", "seed"])]
     pub odds: bool,
+    /// Explain every event, in order of time, instead of each harm in a few steps
+    #[arg(long, conflicts_with_all = ["at", "odds"])]
+    pub all: bool,
     /// Explain only the events nearest to this time, e.g. 12.5s
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub at: Option<Time>,
-    /// Explain only this partition and the brokers, e.g. orders/0
+    /// Explain every event of this partition and of the brokers, e.g. orders/0
     #[arg(long, value_name = "TOPIC/N")]
     pub partition: Option<String>,
     /// Print JSON (docs/json.md describes it)
@@ -228,6 +231,9 @@ pub struct Advise {
     /// Print JSON with everything that was tried
     #[arg(long)]
     pub json: bool,
+    /// List every change that was tried, also those that didn't help
+    #[arg(long, conflicts_with_all = ["json", "faults"])]
+    pub all: bool,
     /// Print the scripts with the settings that help, too
     #[arg(long, conflicts_with = "json")]
     pub scripts: bool,

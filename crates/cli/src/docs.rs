@@ -136,7 +136,7 @@ impl<W: Write> Work<'_, W> {
                 return Ok(None);
             }
         };
-        let verdict = Verdict::new(&run, lang);
+        let verdict = Verdict::of(&plan, &run, lang);
         let report = Report::new(&plan, &run, &verdict);
         let failed: Vec<_> = report.expects.iter().filter(|expect| !expect.held).collect();
         if block.fails() && failed.is_empty() {
@@ -154,7 +154,7 @@ impl<W: Write> Work<'_, W> {
         let (account, mut cache) = (Account::of(&run), Cache::default());
         let picture =
             Picture::with_account(run.history(), run.schedule(), &account, &options, &mut cache);
-        let sentence = verdict.headline.sentence(language);
+        let sentence = verdict.assessment.first_line(language);
         Ok(Some(Drawing { svg: svg::render(&picture, svg::Theme::Auto), sentence, place }))
     }
 

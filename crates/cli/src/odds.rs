@@ -13,12 +13,12 @@ use std::io::Write;
 
 /// Prints a line for each moment, with the share of runs that end in the same harm.
 pub fn run(source: &Source, out: &mut impl Write) -> Answer {
-    let Ran { run, .. } = ran(source, None, Recording::History, Checks::Rest)?;
+    let Ran { plan, run } = ran(source, None, Recording::History, Checks::Rest)?;
     let (lang, t) = (source.lang, texts(source.lang).search);
     let Some(odds) = odds(&source.text, FUTURES) else {
         return Err(Failure::new(t.odds_nothing, t.odds_nothing_help));
     };
-    writeln!(out, "{}", Verdict::new(&run, lang).in_short().join(" "))?;
+    writeln!(out, "{}", Verdict::of(&plan, &run, lang).in_short().join(" "))?;
     writeln!(out, "{}", t.odds(&FUTURES.to_string()))?;
     for moment in &odds.moments {
         let share = format!("{}%", odds.percent(moment));

@@ -14,8 +14,11 @@ use highwater_explain::{Rolling, Verdict};
 use highwater_protocol::{FactId, Time};
 use highwater_report::{ExpectReport, Report};
 use highwater_scenario::{Lang, Plan, compile_at, has_errors};
+use highwater_sim::pause::resume;
 use highwater_sim::{Limit, Progress, Recording, Run};
 use std::io::Write;
+use std::pin::pin;
+use std::rc::Rc;
 
 /// Runs the scripts and writes what came of them. No if something that one expects is not so.
 pub fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
@@ -43,7 +46,7 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
     let source = source::read(file, lang)?;
     let recording = if options.all_facts { Recording::Everything } else { Recording::History };
     let Ran { plan, run } = ran(&source, options.seed, recording, Checks::Read)?;
-    let verdict = Verdict::new(&run, lang);
+    let verdict = verdict(&plan, &run, lang);
     let mut report = Report::new(&plan, &run, &verdict);
     if let Some(time) = options.at {
         report = report.with_state(&run, time).ok_or_else(|| beyond_end(time, run.now()))?;
@@ -73,6 +76,22 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
         summary::write(&report, &run, &extras, Style { lang, paint: Paint::of_stdout() }, out)?;
     }
     Ok(!failed(&report))
+}
+
+/// The verdict on a run, with its causes.
+pub fn verdict<'a>(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
+    let verdict = Verdict::of(plan, run, lang);
+    let inquiry = verdict.inquiry();
+    let (spent, budget) = inquiry.progress();
+    let stage = Stage::new(highwater_words::texts(lang).progress.finding_causes, budget);
+    let mut work = pin!(inquiry.causes());
+    loop {
+        if let Some(causes) = resume(work.as_mut()) {
+            verdict.set_causes(Rc::new(causes));
+            return verdict;
+        }
+        stage.set(spent.get());
+    }
 }
 
 fn failed(report: &Report) -> bool {
@@ -120,7 +139,7 @@ const RUNS: &str = "runs to its end";
 fn as_junit(options: &arguments::Run, file: &str, lang: Lang) -> Result<(Suite, bool), Failure> {
     let source = source::read(file, lang)?;
     let Ran { plan, run } = ran(&source, options.seed, Recording::History, Checks::Read)?;
-    let verdict = Verdict::new(&run, lang);
+    let verdict = verdict(&plan, &run, lang);
     let report = Report::new(&plan, &run, &verdict);
     let (style, output) = (Style { lang, paint: Paint::none() }, report.verdict.join("\n"));
     let mut cases = vec![Case { name: RUNS.to_owned(), output, trouble: None }];

@@ -3,10 +3,12 @@
 mod groups;
 
 use crate::headline::{Affected, Headline, Outage, Tone, Totals, Trouble};
+use crate::message::headline;
+use crate::notice::Notice;
 use crate::standing::{Standing, holds_offsets};
 use crate::unfinished::Unfinished;
-use highwater_protocol::{Acks, Micros, PartitionId, Time};
-use highwater_scenario::Names;
+use highwater_protocol::{Acks, Micros, PartitionId, Time, order};
+use highwater_scenario::{Lang, Names};
 use highwater_sim::ledger::{Answer, DELAY, Ledger, Outages, RecordRun, total};
 use highwater_sim::{Action, ActionKind, ActionTarget, Run, Series};
 use std::cmp::Reverse;
@@ -42,6 +44,7 @@ pub struct Assessment {
     /// Whether a setting that isn't simulated could have changed how a failure went.
     is_doubtful: bool,
     pub unfinished: Option<Unfinished>,
+    pub(crate) notices: Vec<Notice>,
 }
 
 impl Assessment {
@@ -68,9 +71,9 @@ impl Assessment {
         statements.extend(judge.member_failed());
         statements.extend(judge.records_of_groups(|sums| sums.repeated, Trouble::Repeated));
         statements.extend(some(failed, Headline::Failed));
-        statements.extend(judge.write_outages().into_iter().map(Headline::WriteOutage));
-        statements.extend(judge.read_outages().into_iter().map(Headline::ReadOutage));
-        statements.extend(judge.group_outages());
+        statements.extend(judge.write_outage().map(Headline::WriteOutage));
+        statements.extend(judge.read_outage().map(Headline::ReadOutage));
+        statements.extend(judge.group_outage());
         statements.extend(judge.went_back());
         statements.extend(judge.beyond_end());
         statements.extend(some(records(&|run| run.out_of_order), Headline::Reordered));
@@ -83,17 +86,40 @@ impl Assessment {
         if totals.lost + totals.at_risk == 0 {
             statements.extend(judge.not_guaranteed());
         }
+        order::sort_by_key(&mut statements, Headline::rank);
         let (schedule, has_records) = (run.schedule(), totals.produced > 0);
         if statements.is_empty() {
             statements.push(if has_records { Headline::Good } else { Headline::Empty });
         }
-        let is_partial = !schedule.environment.omitted.not_simulated.is_empty();
+        let is_partial = !schedule.environment.omitted.not_simulated.is_empty()
+            || headline::other_follower_reads(schedule).is_some();
         Assessment {
             statements,
             has_records,
             has_consumers: !schedule.consumers.is_empty(),
             is_doubtful: is_partial && judge.actions().any(affects_cluster),
             unfinished: Unfinished::of(run, totals, ledger, standings),
+            notices: Notice::all(run, ledger),
+        }
+    }
+
+    /// Every statement, the worst first.
+    pub(crate) fn statements(&self) -> &[Headline] {
+        &self.statements
+    }
+
+    /// The notice that is the worst news, if nothing else went wrong.
+    pub(crate) fn leading_notice(&self) -> Option<&Notice> {
+        self.notices.first().filter(|_| !self.headline().tone().is_harmful())
+    }
+
+    /// The first line of the verdict: the worst news, and what became of the data.
+    #[doc(hidden)]
+    pub fn first_line(&self, lang: Lang) -> String {
+        let sentence = self.headline().sentence(lang);
+        match self.leading_notice() {
+            Some(notice) => crate::message::join(&headline::notice(notice, lang), &sentence),
+            None => sentence,
         }
     }
 
@@ -110,7 +136,9 @@ impl Assessment {
     /// Good only if data, writes and reads were well, and nothing is left open.
     pub fn tone(&self) -> Tone {
         match self.headline().tone() {
+            Tone::Good | Tone::Neutral if self.notices.iter().any(Notice::is_harm) => Tone::Fair,
             Tone::Good if self.is_doubtful || self.unfinished.is_some() => Tone::Neutral,
+            Tone::Good if !self.notices.is_empty() => Tone::Neutral,
             tone => tone,
         }
     }
@@ -184,48 +212,40 @@ impl Judge<'_> {
         Some(Headline::WritesStopped { since, of })
     }
 
-    fn write_outages(&self) -> Vec<Outage> {
+    fn write_outage(&self) -> Option<Outage> {
         let specs = &self.run.schedule().producers;
         let name = |index: usize| (specs.len() > 1).then(|| specs[index].name.clone());
-        let mut outages = self.outages(self.ledger.producers.iter().map(|own| &own.outages), name);
+        let outage = self.outage(self.ledger.producers.iter().map(|own| &own.outages), name)?;
         // `WritesStopped` has said that.
-        let is_said = |outage: &Outage| {
-            outage.partitions.is_none()
-                && matches!(outage.intervals[..], [(_, until)] if until == outage.end)
-        };
-        outages.retain(|outage| !is_said(outage));
-        outages
+        let is_said = outage.partitions.is_none()
+            && matches!(outage.intervals[..], [(_, until)] if until == outage.end);
+        (!is_said).then_some(outage)
     }
 
-    fn read_outages(&self) -> Vec<Outage> {
+    fn read_outage(&self) -> Option<Outage> {
         let name = |index: usize| Some(self.run.schedule().consumers[index].name.clone());
-        self.outages(self.ledger.consumers.iter().map(|own| &own.outages), name)
+        self.outage(self.ledger.consumers.iter().map(|own| &own.outages), name)
     }
 
-    /// For the client that fared worst: the partitions that were out for longest, then when
-    /// nothing got through at all.
-    fn outages<'o>(
+    /// Of the client that fared worst: in the partition that was out for longest, or in all of them
+    /// if that is about the same.
+    fn outage<'o>(
         &self,
         all: impl Iterator<Item = &'o Outages> + Clone,
         name: impl Fn(usize) -> Option<String>,
-    ) -> Vec<Outage> {
+    ) -> Option<Outage> {
         let affected = all.enumerate().filter(|(_, own)| !own.is_empty());
         let worst = affected.clone().max_by_key(|(index, own)| (own.time(), Reverse(*index)));
-        let Some((client, own)) = worst else { return Vec::new() };
-        let mut found = Vec::new();
-        if let Some((id, intervals)) = own.worst().filter(|(_, it)| own.exceed_whole(it)) {
-            let count = own.partitions.iter().filter(|(_, it)| !it.is_empty()).count();
-            found.push((Some(Affected { worst: self.partition(id), count }), intervals.to_vec()));
-        }
-        if !own.whole.is_empty() {
-            found.push((None, own.whole.clone()));
-        }
-        let (mut others, end) = (affected.count() - 1, self.run.now());
-        let outage = |(partitions, intervals)| {
-            let others = std::mem::take(&mut others);
-            Outage { client, name: name(client), others, partitions, intervals, end }
+        let (client, own) = worst?;
+        let (partitions, intervals) = match own.worst().filter(|(_, it)| own.exceed_whole(it)) {
+            Some((id, intervals)) => {
+                let (worst, count) = (self.partition(id), own.partitions.len());
+                (Some(Affected { worst, count }), intervals.to_vec())
+            }
+            None => (None, own.whole.clone()),
         };
-        found.into_iter().map(outage).collect()
+        let (others, end) = (affected.count() - 1, self.run.now());
+        Some(Outage { client, name: name(client), others, partitions, intervals, end })
     }
 
     fn waited(&self) -> Option<Headline> {

@@ -2,7 +2,8 @@
 //! the same schedule with it, from the same seed; and what it would have cost.
 //!
 //! [`Advisor`] works in slices: a page can go on with it between two frames. The order of what it
-//! tries depends on the script alone. Where no single change helps, it tries pairs.
+//! tries depends on the script alone. Where no single change helps, it tries pairs. A change that
+//! helps is tried with further seeds.
 
 mod advisor;
 mod blame;
@@ -11,19 +12,30 @@ mod change;
 mod effect;
 mod figures;
 mod groups;
+mod measures;
+mod merit;
+pub(crate) mod pace;
+mod peers;
 mod price;
 mod racks;
 mod settings;
 mod shape;
+mod summary;
 mod writer;
 
 pub use advisor::{Advisor, Work};
 pub use change::{Burden, Change, Owner};
 pub use figures::{Figures, GroupFigures, PartitionFigures, ProducerFigures};
+#[doc(hidden)]
+pub use measures::Measure;
 pub use price::{GroupPrice, Price};
 pub use writer::AdviceWriter;
 
+pub(crate) use settings::value;
+
 use highwater_protocol::order;
+use highwater_sim::ledger::harms::Kind;
+use std::cmp::Reverse;
 
 /// A problem in a run, such as lost records or a partition without a leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -72,6 +84,22 @@ impl HarmKind {
         matches!(self, Skipped | Repeated | Idle | CommitsStuck)
     }
 
+    fn rank(self) -> Kind {
+        match self {
+            HarmKind::Lost => Kind::Lost,
+            HarmKind::Duplicated => Kind::Duplicated,
+            HarmKind::Failed => Kind::Failed,
+            HarmKind::Waited => Kind::Writes,
+            HarmKind::Leaderless => Kind::Leaderless,
+            HarmKind::AtRisk => Kind::AtRisk,
+            HarmKind::Unread => Kind::Reads,
+            HarmKind::Skipped => Kind::Skipped,
+            HarmKind::Repeated => Kind::Repeated,
+            HarmKind::Idle => Kind::Idle,
+            HarmKind::CommitsStuck => Kind::CommitsStuck,
+        }
+    }
+
     /// Whether it is about what became of records, not about getting them in or out.
     fn is_of_data(self) -> bool {
         use HarmKind::{AtRisk, Duplicated, Lost, Repeated, Skipped};
@@ -79,7 +107,8 @@ impl HarmKind {
     }
 }
 
-/// How far a change goes; the best first.
+/// How far a change goes with every seed that was tried; the best first. One that does more harm
+/// than good doesn't help.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Helps {
     Fully,
@@ -123,24 +152,28 @@ impl Advice {
         self.singles.iter().chain(&self.pairs).filter(|trial| trial.helps == Helps::Fully)
     }
 
-    /// The single changes in the order to list them: the best first, those that weaken durability
-    /// last.
+    /// The single changes in the order to list them: those that remove most harm first, those that
+    /// weaken durability last.
     pub fn ranked(&self) -> impl Iterator<Item = &Trial> {
         let mut all: Vec<&Trial> = self.singles.iter().collect();
         order::sort_by_key(&mut all, |trial| {
-            (trial.weakens_durability, trial.helps, trial.figures.is_none(), trial.burden)
+            let cures = trial.cures(self);
+            let ends = Reverse(if cures { trial.ends(self) } else { 0 });
+            let left = trial.figures.as_ref().filter(|_| !cures && trial.helps == Helps::Partly);
+            let tenths = left.map(|it| it.left(self.harm, &self.before) * 10 / self.amount.max(1));
+            let worth =
+                (!cures, cures && trial.burden == Burden::Timing, ends, trial.helps, tenths);
+            (trial.weakens_durability, worth, trial.figures.is_none(), trial.burden)
         });
         all.into_iter()
     }
 
-    /// The single change to recommend: of those that help fully, weaken no durability, lose no
-    /// other records and don't depend on this run's timing, the one with the least burden, then
-    /// with the lowest price in records, then in time without a leader.
+    /// The single change to recommend. It cures the harm, weakens no durability, loses no other
+    /// records and doesn't depend on this run's timing. Of several, it ends most other harms, then
+    /// has the least burden, then the lowest price in records, then in time without a leader.
     pub fn fix(&self) -> Option<&Trial> {
         let good = |trial: &&Trial| {
-            trial.helps == Helps::Fully
-                && !trial.weakens_durability
-                && trial.burden != Burden::Timing
+            trial.cures(self) && !trial.weakens_durability && trial.burden != Burden::Timing
         };
         let priced = self.singles.iter().filter(good).filter_map(|trial| {
             let price = trial.price(self)?;
@@ -148,7 +181,8 @@ impl Advice {
         });
         let best = priced.min_by_key(|(trial, price)| {
             let repeated = trial.group_price(self).repeated;
-            (trial.burden, price.failed + price.duplicated, repeated, price.leaderless)
+            let worth = (Reverse(trial.ends(self)), trial.helps, trial.burden);
+            (worth, price.failed + price.duplicated, repeated, price.leaderless)
         });
         best.map(|(trial, _)| trial)
     }

@@ -2,11 +2,15 @@
 //! explain it; as data first, as sentences in three languages last.
 
 pub mod assessment;
+#[doc(hidden)]
+pub mod causes;
 pub mod counterfactual;
 mod deprecated;
 pub mod groups;
+mod harms;
 pub mod headline;
 pub mod message;
+mod notice;
 pub mod rolling;
 pub mod standing;
 pub mod synopsis;

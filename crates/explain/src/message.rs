@@ -2,6 +2,8 @@
 
 pub mod actions;
 mod cause;
+#[doc(hidden)]
+pub mod causes;
 mod changes;
 pub mod errors;
 pub mod facts;

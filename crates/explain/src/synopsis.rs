@@ -35,12 +35,12 @@ impl Synopsis {
         let others = Part::ALL.into_iter().filter(|part| *part != Part::of(headline));
         let others = others.filter_map(|part| assessment.about(part).next());
         let others = others.filter(|statement| statement.tone().is_harmful());
-        let mut verdict = vec![(headline.sentence(lang), assessment.tone())];
+        let mut verdict = vec![(assessment.first_line(lang), assessment.tone())];
         verdict.extend(others.map(|statement| (sentence(statement, lang), statement.tone())));
 
         let (mut settings, written) = (basics(why.run(), partition), written(text, plan));
         let basic = settings.len();
-        let reason = why.about(headline).map(|subject| why.explain(subject).settings());
+        let reason = why.about(headline).map(|subject| why.as_it_went(subject).settings());
         let blamed = reason.into_iter().flatten().filter(|setting| setting.is_kafkas());
         let blamed = blamed.map(|setting| {
             let own = written.iter().find(|own| key(own) == setting.key).cloned();

@@ -2,16 +2,19 @@
 //! why, what is left open, and why expectations failed.
 
 use crate::assessment::{Assessment, Part};
-use crate::headline::{GroupStatement, Headline, Totals, Trouble};
-use crate::message::figures::count;
-use crate::message::{Sentences, headline};
-use crate::why::{self, Because, Explanation, Point, What, Why};
+use crate::causes::{Causes, Faults, Inquiry, Kind};
+use crate::headline::{Headline, Totals};
+use crate::message::causes::CauseWriter;
+use crate::message::{Sentences, headline, join};
+use crate::why::{self, Explanation, Point, What, Why};
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
-use highwater_scenario::{Expectation, Lang, Subject};
+use highwater_scenario::{Expectation, Lang, Plan, Subject};
 use highwater_sim::Run;
 use highwater_sim::ledger::Ledger;
-use std::collections::BTreeSet;
+use highwater_sim::pause::at_once;
+use std::cell::OnceCell;
+use std::rc::Rc;
 
 #[derive(Debug)]
 pub struct Verdict<'a> {
@@ -21,14 +24,25 @@ pub struct Verdict<'a> {
     ledger: Ledger,
     why: Why<'a>,
     sentences: Sentences,
+    plan: Option<&'a Plan>,
+    /// Found when they are first needed.
+    causes: OnceCell<Rc<Causes>>,
 }
 
 impl<'a> Verdict<'a> {
+    /// Its causes come from trials, in which like actions at one instant count as one fault.
     pub fn new(run: &'a Run, lang: Lang) -> Verdict<'a> {
         let ledger = run.ledger();
         let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
         let (headline, why) = (assessment.headline().clone(), Why::with(run, &ledger));
-        Verdict { headline, assessment, run, ledger, why, sentences: Sentences::new(run, lang) }
+        let (sentences, causes) = (Sentences::new(run, lang), OnceCell::new());
+        Verdict { headline, assessment, run, ledger, why, sentences, plan: None, causes }
+    }
+
+    /// The same for a run of `plan`: each line of its script is a fault.
+    #[doc(hidden)]
+    pub fn of(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
+        Verdict { plan: Some(plan), ..Verdict::new(run, lang) }
     }
 
     pub fn ledger(&self) -> &Ledger {
@@ -36,100 +50,74 @@ impl<'a> Verdict<'a> {
     }
 
     pub fn why(&self) -> &Why<'a> {
+        self.causes();
         &self.why
+    }
+
+    /// The search for its causes, for callers that show progress or keep the result.
+    #[doc(hidden)]
+    pub fn inquiry(&self) -> Inquiry {
+        Inquiry::new(self.plan, self.run, &self.ledger, &self.assessment)
+    }
+
+    #[doc(hidden)]
+    pub fn set_causes(&self, causes: Rc<Causes>) {
+        self.why.reading().set_causes(Rc::clone(self.causes.get_or_init(|| causes)));
+    }
+
+    #[doc(hidden)]
+    pub fn causes(&self) -> &Rc<Causes> {
+        let causes = self.causes.get_or_init(|| Rc::new(at_once(self.inquiry().causes())));
+        self.why.reading().set_causes(Rc::clone(causes));
+        causes
+    }
+
+    #[doc(hidden)]
+    pub fn writer(&self) -> CauseWriter<'_> {
+        let Verdict { why, sentences, assessment, .. } = self;
+        CauseWriter { causes: self.causes(), why, sentences, assessment }
     }
 
     /// The worst that happened, its causes in order of time, the rest about data, writes and reads,
     /// and the remarks. One or two sentences each.
     pub fn lines(&self) -> Vec<String> {
         let (lang, assessment) = (self.sentences.lang(), &self.assessment);
-        let mut lines = vec![self.headline.sentence(lang)];
-        let worst = self.explanation();
-        lines.extend(worst.iter().flat_map(|worst| self.cause(worst)));
+        let mut lines = Lines { writer: self.writer(), all: Vec::new(), named: Faults::new() };
+        lines.all.push(assessment.first_line(lang));
+        let is_notice_first = assessment.leading_notice().is_some();
+        lines.add_causes(if is_notice_first {
+            Some(Kind::Unfinished)
+        } else {
+            self.headline.kind()
+        });
+        let mut explained = vec![self.headline.kind()];
         for part in Part::ALL {
-            let rest = assessment.about(part).filter(|statement| **statement != self.headline);
-            for statement in rest {
-                lines.push(headline::sentence(statement, lang));
-                lines.extend(self.cause_of_skip(statement));
+            for statement in assessment.about(part).filter(|it| **it != self.headline) {
+                lines.all.push(headline::sentence(statement, lang));
+                if !explained.contains(&statement.kind()) {
+                    lines.add_causes(statement.kind());
+                    explained.push(statement.kind());
+                }
             }
             // The first sentence always says what became of the data.
             if part != Part::Data && assessment.about(part).next().is_none() {
-                lines.push(self.part(part));
+                lines.all.push(self.part(part));
             }
         }
-        let later = worst.and_then(|worst| worst.gist.later);
+        let later = self.explanation().and_then(|worst| worst.gist.later);
         let is_said = later.is_some_and(|it| matches!(it.point, Point::NoController { .. }));
-        let remarks = remarks(&self.why, assessment, &self.sentences);
-        let remarks =
-            remarks.into_iter().filter(|it| !is_said || it.kind != RemarkKind::Controllers);
-        lines.extend(remarks.map(|remark| remark.text));
+        let mut notices = assessment.notices.iter().skip(usize::from(is_notice_first));
+        let unfinished = notices.rfind(|it| it.is_harm()).map(|it| headline::notice(it, lang));
+        for remark in remarks(&self.why, assessment, &self.sentences) {
+            let has_causes = !is_notice_first && Some(&remark.text) == unfinished.as_ref();
+            if !is_said || remark.kind != RemarkKind::Controllers {
+                lines.all.push(remark.text);
+            }
+            lines.add_causes(has_causes.then_some(Kind::Unfinished));
+        }
         let run_on = |open| headline::run_on(open, self.run.schedule(), self.sentences.names());
-        lines.extend(assessment.unfinished.as_ref().map(run_on));
-        lines
-    }
-
-    /// Why a group skipped records, even if a loss has taken the headline.
-    fn cause_of_skip(&self, statement: &Headline) -> Option<String> {
-        let skip = self.why.about(Some(statement).filter(|it| it.is_skip())?)?;
-        let mut explanation = self.why.explain(skip);
-        // The causes of the loss have named the faults that they share.
-        let told = self.explanation().map(|worst| blamed(&worst)).unwrap_or_default();
-        if blamed(&explanation).is_subset(&told) {
-            explanation.gist.earlier = None;
-        }
-        Some(self.sentences.gist(&explanation))
-    }
-
-    /// The causes of the worst event, and how much of the headline that is if it isn't all.
-    fn cause(&self, worst: &Explanation) -> Vec<String> {
-        let texts = highwater_words::texts(self.sentences.lang()).verdict;
-        let alike = self.records_alike(worst);
-        let mut whole = worst.clone();
-        if let What::Lost { count, .. } | What::Duplicated { count, .. } = &mut whole.subject.what {
-            *count = alike;
-        }
-        let mut lines = self.sentences.cause(&whole);
-        match &self.headline {
-            Headline::WriteOutage(outage)
-            | Headline::ReadOutage(outage)
-            | Headline::Group(GroupStatement { trouble: Trouble::Idle(outage), .. })
-                if outage.intervals.len() > 1 =>
-            {
-                lines.iter_mut().take(1).for_each(|line| *line = texts.longest(line));
-            }
-            Headline::Lost(all)
-            | Headline::Group(GroupStatement {
-                trouble: Trouble::Skipped(all) | Trouble::Repeated(all),
-                ..
-            }) => lines.extend((alike < *all).then(|| texts.explains(&count(alike)))),
-            _ => {}
-        }
-        lines
-    }
-
-    /// How many records were lost, skipped, repeated or written again because of the same faults as
-    /// these.
-    fn records_alike(&self, worst: &Explanation) -> u64 {
-        let records = |subject: &why::Subject| match (&subject.what, &worst.subject.what) {
-            (What::Lost { count, .. }, What::Lost { .. })
-            | (What::Duplicated { count, .. }, What::Duplicated { .. }) => Some(*count),
-            (What::Skipped { group, records, .. }, What::Skipped { group: own, .. })
-            | (What::Repeated { group, records, .. }, What::Repeated { group: own, .. }) => {
-                (group == own).then_some(*records)
-            }
-            _ => None,
-        };
-        let (faults, all) = (blamed(worst), self.why.subjects().iter());
-        let groups =
-            all.filter(|it| records(it).is_some() && !self.why.is_grouped_with_earlier(it));
-        let alike = groups.map(|it| self.why.group(it).explanation).filter(|it| {
-            let own = blamed(it);
-            (own == faults || !own.is_disjoint(&faults)) && way(it) == way(worst)
-        });
-        // Of duplicates, only one or several is said.
-        let is_twice = matches!(worst.subject.what, What::Duplicated { .. });
-        let most = if is_twice { 2 } else { usize::MAX };
-        alike.take(most).filter_map(|it| records(&it.subject)).sum()
+        lines.all.extend(assessment.unfinished.as_ref().map(run_on));
+        lines.all
     }
 
     /// All that there is to say about data, writes or reads.
@@ -137,27 +125,27 @@ impl<'a> Verdict<'a> {
         headline::part(&self.assessment, part, self.sentences.lang())
     }
 
-    /// The worst that happened, and the most important reason: one sentence each.
+    /// The worst that happened, and its causes: one line each.
     pub fn in_short(&self) -> Vec<String> {
-        let reason = self.explanation().map(|worst| self.sentences.gist(&worst));
-        [self.headline.sentence(self.sentences.lang())].into_iter().chain(reason).collect()
+        let first = self.assessment.first_line(self.sentences.lang());
+        [first].into_iter().chain(self.cause_in_short(self.headline.kind())).collect()
     }
 
     /// The same for skipped records, whatever else happened; `None` if no group skipped any.
     pub fn skips_in_short(&self) -> Option<Vec<String>> {
         let statement = self.assessment.about(Part::Reads).find(|it| it.is_skip())?;
-        let reason = self.why.about(statement).map(|it| self.sentences.gist(&self.why.explain(it)));
-        Some(
-            [headline::sentence(statement, self.sentences.lang())]
-                .into_iter()
-                .chain(reason)
-                .collect(),
-        )
+        let first = headline::sentence(statement, self.sentences.lang());
+        Some([first].into_iter().chain(self.cause_in_short(statement.kind())).collect())
+    }
+
+    fn cause_in_short(&self, kind: Option<Kind>) -> Option<String> {
+        let lines = self.writer().lines(self.causes().cause(kind?)?, false);
+        lines.into_iter().reduce(|all, next| join(&all, &next))
     }
 
     /// Why the worst happened, and all that went the same way.
     pub fn explanation(&self) -> Option<Explanation> {
-        self.worst().map(|worst| self.why.group(worst).explanation)
+        self.worst().map(|worst| self.why().group(worst).explanation)
     }
 
     /// The harm that the headline is about, if there is any.
@@ -204,17 +192,29 @@ impl<'a> Verdict<'a> {
     }
 }
 
-fn blamed(explanation: &Explanation) -> BTreeSet<FactId> {
-    explanation.gist.blamed().map(|fault| fault.fact).collect()
+/// The lines of a verdict so far.
+struct Lines<'a> {
+    writer: CauseWriter<'a>,
+    all: Vec<String>,
+    /// The faults that they name.
+    named: Faults,
 }
 
-/// How a group came to skip or repeat records, or that lost records never reached a log.
-fn way(explanation: &Explanation) -> Option<&'static str> {
-    explanation.reasons.iter().find_map(|reason| match reason.because {
-        Because::Group(because) => Some(because.name()),
-        Because::NeverAppended { .. } => Some(reason.because.name()),
-        _ => None,
-    })
+impl Lines<'_> {
+    /// The first harm gets all its causes. A later one gets them if it has a fault that is new.
+    fn add_causes(&mut self, kind: Option<Kind>) {
+        let Some(cause) = kind.and_then(|kind| self.writer.causes.cause(kind)) else { return };
+        let (is_first, faults) = (self.all.len() == 1, cause.faults());
+        if is_first || cause.kind == Kind::Skipped || !faults.is_subset(&self.named) {
+            self.all.extend(self.writer.lines(cause, is_first));
+            self.named.extend(faults);
+        } else {
+            let said = self.all.concat();
+            let settings =
+                self.writer.settings(cause.kind).filter(|it| it.suspect.values().is_some());
+            self.all.extend(settings.filter_map(|it| self.writer.setting(it, &said)));
+        }
+    }
 }
 
 /// Something that a reader must know without asking for it.
@@ -252,5 +252,12 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
     let omitted = omitted.map(|text| Remark { kind: RemarkKind::NotSimulated, text });
     let open = assessment.unfinished.iter().map(|open| headline::unfinished(open, names));
     let open = open.map(|text| Remark { kind: RemarkKind::Unfinished, text });
-    events.into_iter().flatten().chain(omitted).chain(open).collect()
+    let notices =
+        assessment.notices.iter().skip(usize::from(assessment.leading_notice().is_some()));
+    let notices = notices.map(|notice| headline::notice(notice, sentences.lang()));
+    let known = why.known_causes();
+    let untried =
+        known.and_then(|causes| CauseWriter { why, sentences, assessment, causes }.untried());
+    let more = notices.chain(untried).map(|text| Remark { kind: RemarkKind::Unfinished, text });
+    events.into_iter().flatten().chain(more).chain(omitted).chain(open).collect()
 }

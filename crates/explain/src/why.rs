@@ -8,6 +8,7 @@ mod administrator;
 mod bootstrap;
 mod broker;
 mod config_changes;
+mod confirmed;
 mod consumer;
 mod controllers;
 mod divergence;
@@ -46,9 +47,11 @@ pub(crate) use fault::Faults;
 pub(crate) use group::commits_unprocessed;
 pub(crate) use look::reached;
 
+use crate::causes::Causes;
 use highwater_protocol::{FactId, Micros, PartitionId, Time};
-use highwater_sim::ledger::{Availability, Ledger, Outages};
+use highwater_sim::ledger::{Availability, Ledger};
 use highwater_sim::{Fact, Run};
+use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
 
 /// So many facts back along the causes at most: a record's way from the producer through a
@@ -59,13 +62,18 @@ const CHAIN_MAX: usize = 16;
 pub struct Why<'a> {
     run: &'a Run,
     reading: Rc<Reading>,
+    /// Those of the reading, or a copy that knows which of them a harm needs.
+    faults: Rc<Faults>,
 }
 
 /// What is read of a run once, before anything of it is explained. Reading takes about as long as
 /// the run's ledger; an explanation may have to replay a stretch of the run.
 #[derive(Debug)]
 pub struct Reading {
-    faults: Faults,
+    faults: Rc<Faults>,
+    /// Found when a harm is first explained, unless somebody else is looking for them.
+    causes: OnceCell<Rc<Causes>>,
+    is_waiting: Cell<bool>,
     /// Facts about brokers' registration, by which it is known who was active when.
     registrations: Vec<(FactId, Fact)>,
     /// Facts about changed settings and deleted replicas.
@@ -75,8 +83,6 @@ pub struct Reading {
     roles: Vec<look::Role>,
     /// When each partition could not be used, ascending by id.
     availability: Vec<Availability>,
-    /// By the index of the producer.
-    producer_outages: Vec<Outages>,
     /// When the high watermark of each partition was stuck, by id.
     stalls: Vec<Vec<Subject>>,
     /// When no controller could act.
@@ -93,6 +99,17 @@ impl Reading {
     pub fn subjects(&self) -> &[Subject] {
         &self.subjects
     }
+
+    /// Has explanations run no trials themselves: [`Reading::set_causes`] will follow.
+    #[doc(hidden)]
+    pub fn wait_for_causes(&self) {
+        self.is_waiting.set(true);
+    }
+
+    #[doc(hidden)]
+    pub fn set_causes(&self, causes: Rc<Causes>) {
+        self.causes.get_or_init(|| causes);
+    }
 }
 
 impl<'a> Why<'a> {
@@ -103,13 +120,14 @@ impl<'a> Why<'a> {
     /// The same, of a run whose ledger is there already.
     pub fn with(run: &'a Run, ledger: &Ledger) -> Why<'a> {
         let reading = Reading {
-            faults: Faults::of(run),
+            faults: Rc::new(Faults::of(run)),
+            causes: OnceCell::new(),
+            is_waiting: Cell::new(false),
             registrations: look::registrations(run),
             administered: administrator::effects(run),
             config_changes: ConfigChanges::of(run),
             roles: look::roles(run),
             availability: ledger.partitions.clone(),
-            producer_outages: ledger.producers.iter().map(|own| own.outages.clone()).collect(),
             stalls: Vec::new(),
             no_controller: Vec::new(),
             fates: fates::Fates::default(),
@@ -117,7 +135,7 @@ impl<'a> Why<'a> {
             groups: group::accounts(run, ledger),
             subjects: Vec::new(),
         };
-        let mut why = Why { run, reading: Rc::new(reading) };
+        let mut why = Why::again(run, Rc::new(reading));
         let fates = fates::Fates::of(&why, ledger);
         why.reading_mut().fates = fates;
         let stalls = run.history().partitions.iter().map(|known| why.stalls(known)).collect();
@@ -131,7 +149,7 @@ impl<'a> Why<'a> {
 
     /// Goes on with what was read of this run before.
     pub fn again(run: &'a Run, reading: Rc<Reading>) -> Why<'a> {
-        Why { run, reading }
+        Why { run, faults: Rc::clone(&reading.faults), reading }
     }
 
     pub fn run(&self) -> &'a Run {
@@ -199,7 +217,26 @@ impl<'a> Why<'a> {
         }
     }
 
+    /// `None` while somebody else is looking for them.
+    #[doc(hidden)]
+    pub fn causes(&self) -> Option<&Causes> {
+        let Reading { causes, is_waiting, .. } = &*self.reading;
+        let find = || Rc::new(Causes::of(None, self.run));
+        if is_waiting.get() { causes.get() } else { Some(causes.get_or_init(find)) }.map(Rc::as_ref)
+    }
+
+    /// The same, but it never runs trials.
+    pub(crate) fn known_causes(&self) -> Option<&Causes> {
+        self.reading.causes.get().map(Rc::as_ref)
+    }
+
+    /// Of a harm, it names only faults that trials have confirmed. The first such call runs them.
     pub fn explain(&self, subject: &Subject) -> Explanation {
+        self.confirmed(subject).unwrap_or_else(|| self.as_it_went(subject))
+    }
+
+    /// What the history shows, whether or not a harm needed all of it.
+    pub(crate) fn as_it_went(&self, subject: &Subject) -> Explanation {
         let mut reasons = distinct(self.reasons(subject));
         reasons.extend(self.sessions_not_over(subject, &reasons));
         let mut gist = self.gist(subject, &reasons);
@@ -207,11 +244,7 @@ impl<'a> Why<'a> {
             gist.end_with(subject, &reason);
             reasons.push(reason);
         }
-        // The story has every fault that the one sentence blames.
-        let blamed = gist.blamed().filter_map(|fault| self.reading.faults.told_by(fault.fact));
-        let is_told = |fault: &Fault| reasons.iter().any(|it| it.fact == Some(fault.fact));
-        let missing: Vec<Fault> = blamed.filter(|fault| !is_told(fault)).collect();
-        reasons.extend(missing.into_iter().map(Reason::from));
+        self.add_blamed(&gist, &mut reasons);
         let omitted = &self.run.schedule().environment.omitted;
         for settings in reasons.iter_mut().map(|reason| &mut reason.settings) {
             settings.retain(|setting| !omitted.not_in_release.contains(&setting.key));
@@ -220,6 +253,14 @@ impl<'a> Why<'a> {
             defaults.for_each(|setting| setting.source = Source::Default);
         }
         Explanation { subject: subject.clone(), gist, reasons, features: *self.features() }
+    }
+
+    /// The story has every fault that the one sentence blames.
+    fn add_blamed(&self, gist: &Gist, reasons: &mut Vec<Reason>) {
+        let blamed = gist.blamed().filter_map(|fault| self.faults.told_by(fault.fact));
+        let is_told = |fault: &Fault| reasons.iter().any(|it| it.fact == Some(fault.fact));
+        let missing: Vec<Fault> = blamed.filter(|fault| !is_told(fault)).collect();
+        reasons.extend(missing.into_iter().map(Reason::from));
     }
 
     /// What a fact is part of, or led to, or came from: the nearest subject along its causes.
@@ -254,7 +295,7 @@ impl<'a> Why<'a> {
     }
 }
 
-/// So much farther away is what lasts than what happens.
+/// Distance penalty for intervals, so that instants win.
 const LASTING_AWAY: Micros = Micros::from_millis(500);
 
 /// Subjects after a fact that are asked whether it led to them.

@@ -5,7 +5,7 @@ use highwater_explain::Why;
 use highwater_explain::why::{Because, FaultKind, Point, What};
 use highwater_protocol::Event;
 use highwater_scenario::presets;
-use highwater_sim::schedule::ClientVerb;
+use highwater_sim::schedule::{ACTIVE_CONTROLLER, ClientVerb};
 use highwater_sim::{Action, Run, TraceEvent};
 use std::fs;
 
@@ -84,7 +84,9 @@ fn faults_and_times_are_real() {
                 }
                 if let FaultKind::Crashed(node) = fault.kind {
                     let of_client = matches!(timed.action, Action::Client(_, ClientVerb::Crash));
-                    assert!(of_client || timed.action == Action::Crash(node), "{name}");
+                    let is_its =
+                        [node, ACTIVE_CONTROLLER].map(Action::Crash).contains(&timed.action);
+                    assert!(of_client || is_its, "{name}");
                 }
             }
         }

@@ -2,7 +2,9 @@
 
 use crate::common::finished;
 use expect_test::expect_file;
-use highwater_explain::counterfactual::{Advice, AdviceWriter, Advisor, Change, Figures, Work};
+use highwater_explain::counterfactual::{
+    Advice, AdviceWriter, Advisor, Change, Figures, Measure, Work,
+};
 use highwater_protocol::Acks;
 use highwater_scenario::{Compiled, Lang, Plan, compile, presets};
 use highwater_sim::Run;
@@ -42,10 +44,8 @@ impl Advised {
 }
 
 /// Examples whose advice is compared although it is wrong, so that a change is noticed.
-const KNOWN_TO_BE_WRONG: [(&str, &str); 2] = [
-    ("endless-rolling-restart", "the restart never finishes, and that gets no advice"),
-    ("rolling-restart", "waiting for the ISR should come first, since it ends the outage too"),
-];
+const KNOWN_TO_BE_WRONG: [(&str, &str); 1] =
+    [("endless-rolling-restart", "the restart never finishes, and that gets no advice")];
 
 /// The advice on every worked example, word for word; in every language on one of them.
 #[test]
@@ -109,6 +109,7 @@ fn is_weaker(change: &Change) -> bool {
         Change::Acks { acks, .. } => *acks != Acks::All,
         Change::UncleanLeaderElection { enable, .. } => *enable,
         Change::EligibleLeaderReplicas { on } => !on,
+        Change::Measure(measure) => matches!(measure, Measure::ElectByHand(_)),
         // Two copies survive any one failure.
         Change::MinInsyncReplicas { value, .. } => *value == 1,
         _ => false,

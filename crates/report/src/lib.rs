@@ -15,6 +15,7 @@
 //! ```
 
 mod advice;
+mod causes;
 mod changes;
 mod clients;
 mod cluster;
@@ -33,6 +34,8 @@ mod words;
 mod zookeeper;
 
 pub use advice::{AdviceReport, ChangedSettingReport, HarmReport, PriceReport, TrialReport};
+#[doc(hidden)]
+pub use causes::{CauseReport, CauseSettingReport, PieceReport, SeedsReport};
 pub use comparison::{ComparisonReport, SchemeReport};
 pub use diagnostic::{Collection, DiagnosticReport, PresetReport, SourceReport};
 pub use groups::{
@@ -73,8 +76,8 @@ pub const FORMAT: u32 = 1;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Report {
-    /// What happened to the data, in one sentence; then the causes in order of time, the rest about
-    /// writes and reads, and what is left open.
+    /// The worst news and what happened to the data; then the causes in order of time, the rest
+    /// about writes and reads, and what is left open.
     pub verdict: Vec<String>,
     /// `good` if data, writes and reads were well; `bad` if acknowledged records were lost or a
     /// group skipped records; `fair` for other harm; `neutral` if there was none, but the run
@@ -83,6 +86,8 @@ pub struct Report {
     pub tone: Tone,
     /// The verdict on `data`, `writes` and `reads`, each with its `tone` and `text`.
     pub parts: PartsReport,
+    /// For each harm, the worst first, the faults and settings that cause it.
+    pub causes: Vec<CauseReport>,
     /// If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`.
     pub unfinished: Option<UnfinishedReport>,
     /// Settings of the script that aren't simulated, although they could decide the result.
@@ -406,6 +411,7 @@ impl Report {
             verdict: verdict.lines(),
             tone: verdict.assessment.tone(),
             parts: PartsReport::new(verdict),
+            causes: causes::causes(plan, verdict),
             unfinished: unfinished.map(|open| UnfinishedReport::new(open, &names)),
             not_simulated: run.schedule().environment.omitted.not_simulated.clone(),
             diverged: verdict::divergences(run, &names),

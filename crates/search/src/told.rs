@@ -30,7 +30,13 @@ impl Finding {
     /// The same sentences on a run of its script.
     pub fn sentences_on(&self, run: &Run, lang: Lang) -> Vec<String> {
         let t = texts(lang).search;
-        let verdict = Verdict::new(run, lang);
+        let plan = compile(&self.script)
+            .plan
+            .filter(|plan| plan.schedule.actions == run.schedule().actions);
+        let verdict = match &plan {
+            Some(plan) => Verdict::of(plan, run, lang),
+            None => Verdict::new(run, lang),
+        };
         let mut sentences = verdict.in_short();
         match &self.harm {
             Harm::Lost(_) => {}

@@ -5,14 +5,16 @@
 //! with these `seed` lines.
 
 mod agreement;
-mod bystanders;
 mod found;
 mod groups;
 mod reasons;
 mod records;
 mod scripts;
+mod subsets;
 mod unfinished;
 
+use highwater_explain::Verdict;
+use highwater_scenario::Lang;
 use highwater_sim::{Run, Schedule};
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -49,6 +51,10 @@ fn finished(schedule: Schedule) -> Run {
 }
 
 impl Case {
+    fn verdict(&self) -> Verdict<'_> {
+        Verdict::of(&self.plan, &self.run, Lang::En)
+    }
+
     fn new(script: String) -> Case {
         let compiled = highwater_scenario::compile(&script);
         let plan = compiled.plan.unwrap_or_else(|| panic!("{script}{:?}", compiled.diagnostics));
@@ -85,13 +91,28 @@ fn for_scripts(every: u64, check: fn(&Case, &mut Claims)) {
 
 fn for_generated(script: fn(u64) -> String, every: u64, check: fn(&Case, &mut Claims)) {
     let seeds = seeds(every);
+    let (checked, wrong) = examine(script, &seeds, check);
+    assert!(wrong.is_empty(), "of {checked} statements:\n{}", listed(&wrong));
+    assert!(checked >= seeds.len() as u64 / 20, "only {checked} statements were checked");
+    #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
+    {
+        eprintln!("{checked} statements were true");
+    }
+}
+
+/// How many statements were checked, and the false ones by kind.
+fn examine(
+    script: fn(u64) -> String,
+    seeds: &[u64],
+    check: fn(&Case, &mut Claims),
+) -> (u64, BTreeMap<&'static str, Wrong>) {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let threads =
         std::env::var("RUST_TEST_THREADS").map_or(cores, |it| it.parse().expect("a number"));
     let found = Mutex::new((0, BTreeMap::<&str, Wrong>::new()));
     std::thread::scope(|scope| {
         for thread in 0..threads {
-            let (found, seeds) = (&found, &seeds);
+            let found = &found;
             scope.spawn(move || {
                 for seed in seeds.iter().copied().skip(thread).step_by(threads) {
                     let mut claims = Claims::default();
@@ -114,16 +135,14 @@ fn for_generated(script: fn(u64) -> String, every: u64, check: fn(&Case, &mut Cl
             });
         }
     });
-    let (checked, wrong) = found.into_inner().unwrap();
+    found.into_inner().unwrap()
+}
+
+fn listed(wrong: &BTreeMap<&str, Wrong>) -> String {
     let list = wrong.iter().map(|(kind, Wrong { count, seeds, shortest })| {
         format!("## {kind}: {count}, seeds {seeds:?}\n{}\n", shortest.as_deref().unwrap_or(""))
     });
-    assert!(wrong.is_empty(), "of {checked} statements:\n{}", list.collect::<String>());
-    assert!(checked >= seeds.len() as u64 / 20, "only {checked} statements were checked");
-    #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
-    {
-        eprintln!("{checked} statements were true");
-    }
+    list.collect()
 }
 
 /// The properties that are about every script, on one run of it.
@@ -131,11 +150,10 @@ fn main_properties(case: &Case, claims: &mut Claims) {
     records::fates(case, claims);
     reasons::statements(case, claims);
     agreement::figures(case, claims);
-    agreement::trigger(case, claims);
 }
 
 #[test]
-#[ignore = "repeats four other tests with fewer runs, for many scripts"]
+#[ignore = "repeats three other tests with fewer runs, for many scripts"]
 fn main_properties_hold() {
     for_scripts(1, main_properties);
 }

@@ -10,6 +10,8 @@
 mod availability;
 mod candidates;
 mod groups;
+#[doc(hidden)]
+pub mod harms;
 mod latency;
 mod locations;
 mod losses;

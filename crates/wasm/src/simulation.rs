@@ -12,14 +12,20 @@ use highwater_chart::{
     Account, Cache, Picture, Selection, SpaceTime, first_partition, readout, svg,
 };
 use highwater_compare::Comparison;
+use highwater_explain::Verdict;
+use highwater_explain::causes::Causes;
 use highwater_explain::why::{Subject, concerns};
-use highwater_explain::{Verdict, Why};
 use highwater_protocol::{FactId, Time};
 use highwater_report::{ComparisonReport, FactReport, Report, StateReport, WhyReport, trace_hash};
 use highwater_scenario::{Lang, Plan, compile};
 use highwater_sim::{Progress, Recording, Run, Schedule};
 use js_sys::{JsString, Number};
+use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
+
+/// How far a run has come: its events and its time.
+type Reached = (u64, Time);
 
 /// A run, carried out in slices so that a page stays responsive.
 #[wasm_bindgen]
@@ -30,6 +36,8 @@ pub struct Simulation {
     cache: Cache,
     /// For the pictures, with how far the run had come when it was made.
     account: Option<(u64, Time, Account)>,
+    /// Likewise for the verdict.
+    causes: Cell<Option<(Reached, Rc<Causes>)>>,
 }
 
 #[wasm_bindgen]
@@ -62,7 +70,7 @@ impl Simulation {
     /// The results so far, with the verdict in the language of a BCP 47 tag.
     #[wasm_bindgen(unchecked_return_type = "Report")]
     pub fn report(&self, lang: Option<JsString>) -> Result<JsValue, JsValue> {
-        let verdict = Verdict::new(&self.run, argument::lang(lang)?);
+        let verdict = self.verdict(argument::lang(lang)?);
         Ok(to_js(&Report::new(&self.plan, &self.run, &verdict)))
     }
 
@@ -246,7 +254,14 @@ impl Simulation {
             return Err(Refusal::script(&compiled.diagnostics, &text, lang));
         };
         let run = start(plan.schedule.clone());
-        Ok(Simulation { text, plan, run, cache: Cache::default(), account: None })
+        Ok(Simulation {
+            text,
+            plan,
+            run,
+            cache: Cache::default(),
+            account: None,
+            causes: Cell::default(),
+        })
     }
 
     /// A finished run whose guarantees aren't checked: only a report shows them. Errors of the
@@ -272,6 +287,17 @@ impl Simulation {
     }
 
     /// Explanations of everything, of what lies nearest to an instant, or of one fact.
+    /// The trials for its causes run once for each point that the run has reached.
+    fn verdict(&self, lang: Lang) -> Verdict<'_> {
+        let (verdict, reached) =
+            (Verdict::of(&self.plan, &self.run, lang), (self.run.events(), self.run.now()));
+        if let Some((_, causes)) = self.causes.take().filter(|(then, _)| *then == reached) {
+            verdict.set_causes(causes);
+        }
+        self.causes.set(Some((reached, Rc::clone(verdict.causes()))));
+        verdict
+    }
+
     pub(crate) fn explained(&self, options: WhyOptions) -> Result<JsValue, Refusal> {
         let lang = language(options.lang.as_deref());
         let partition = partition(&self.run, options.partition.as_deref())?;
@@ -279,7 +305,8 @@ impl Simulation {
         if at.is_some_and(|at| at > self.run.now()) {
             return Err(Refusal::not_reached(&self.run));
         }
-        let why = Why::new(&self.run);
+        let verdict = self.verdict(lang);
+        let why = verdict.why();
         let all = why.subjects().iter();
         let subjects: Vec<&Subject> = match (options.fact.map(FactId), at) {
             (Some(_), Some(_)) => {
@@ -294,7 +321,7 @@ impl Simulation {
             (None, Some(at)) => why.around(at, partition).into_iter().collect(),
             (None, None) => all.filter(|subject| concerns(subject, partition)).collect(),
         };
-        Ok(to_js(&WhyReport::new(&self.run, &why, &subjects, lang)))
+        Ok(to_js(&WhyReport::new(&self.run, why, &subjects, lang)))
     }
 
     pub(crate) fn searching(&self, options: &SearchOptions) -> Result<Searching, Refusal> {

@@ -105,6 +105,34 @@ export interface Broker {
   fenced: boolean;
 }
 
+/** The causes of one harm. Each was confirmed by running the script with a change. */
+export interface Cause {
+  /** `lost`, `at_risk`, `duplicated`, `reordered`, `diverged`, `failed`, `writes`, `slow`, `leaderless`, `reads`, `missed`, `read_and_gone` or `unfinished`; of groups `skipped`, `repeated`, `idle`, `never_read`, `member_failed`, `commits_stuck`, `behind`, `offset_went_back`, `offset_beyond_end` or `processed_and_gone`. More can be added. */
+  harm: string;
+  /** The script's lines of all faults that are named for it, ascending. Empty if it needs none. */
+  lines: number[];
+  /** The parts of it that have different causes, in order of time. */
+  pieces: Piece[];
+  /** Settings with which there is less of it: `key`, `value`, and the value that was `tried`. */
+  settings: CauseSetting[];
+  /** Only for the worst harm, if it depends on the seed: how many seeds were `tried`, and how many of them were `harmed`. */
+  seeds: Seeds | null;
+  /** True if a run with only these faults had the harm. False if the budget ran out first. */
+  proved: boolean;
+  /** The lines of the faults that the budget left no trial for. */
+  untried: number[];
+}
+
+/** A setting that a harm depends on. */
+export interface CauseSetting {
+  /** Its name in a script. */
+  key: string;
+  /** The value that it has. */
+  value: string;
+  /** The value with which there was less of the harm. */
+  tried: string;
+}
+
 /** A partition after a change. */
 export interface Change {
   /** When it happened. */
@@ -776,6 +804,18 @@ export interface Parts {
   reads: Part;
 }
 
+/** As much of a harm as has the same causes. */
+export interface Piece {
+  /** When its largest stretch began. For a producer's records, when the first was produced. */
+  from_us: number;
+  /** When that stretch ended. */
+  to_us: number;
+  /** The lines of the faults that it needs. */
+  needed: number[];
+  /** Lists of lines. With the needed ones, any one list gives it. Empty, or at least two lists. */
+  either: number[][];
+}
+
 /** Where a consumer is in one partition. */
 export interface Position {
   /** Name of the topic. */
@@ -1032,12 +1072,14 @@ export interface Replica {
 
 /** What `highwater run --json` prints. */
 export interface Report {
-  /** What happened to the data, in one sentence; then the causes in order of time, the rest about writes and reads, and what is left open. */
+  /** The worst news and what happened to the data; then the causes in order of time, the rest about writes and reads, and what is left open. */
   verdict: string[];
   /** `good` if data, writes and reads were well; `bad` if acknowledged records were lost or a group skipped records; `fair` for other harm; `neutral` if there was none, but the run doesn't show that all is well. */
   tone: Tone;
   /** The verdict on `data`, `writes` and `reads`, each with its `tone` and `text`. */
   parts: Parts;
+  /** For each harm, the worst first, the faults and settings that cause it. */
+  causes: Cause[];
   /** If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`. */
   unfinished: Unfinished | null;
   /** Settings of the script that aren't simulated, although they could decide the result. */
@@ -1182,6 +1224,14 @@ export interface SearchResult {
   script: string | null;
   /** The part of a link from `#` on that opens this script. */
   link: string | null;
+}
+
+/** How much a harm depends on chance. */
+export interface Seeds {
+  /** How many seeds were run, the script's own included. */
+  tried: number;
+  /** How many of them had the harm. */
+  harmed: number;
 }
 
 /** How a session ended. */

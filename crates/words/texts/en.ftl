@@ -1156,6 +1156,7 @@ why-out-of-range = The leader has no such offset.
 why-out-of-range-at = The leader has no offset { $offset }.
 # $offset, $policy
 why-goes-on-at = auto.offset.reset is { $policy }, so the consumer continues at offset { $offset }.
+why-goes-on-at-start = The consumer continues at the start of the log, offset { $offset }, as its library always does.
 # $offset, $policy
 why-goes-on-where-parted = The consumer continues at offset { $offset }, where the logs diverge (KIP-320). auto.offset.reset is { $policy }; only with none would it stop there.
 why-no-reset-policy = auto.offset.reset is none: the application must decide.
@@ -1550,7 +1551,7 @@ why-act-everything = all partitions
 gist-so = { $cause }, so { $effect }
 # $first, $second
 gist-and-so = { $first }, and { $second }
-gist-besides = besides, { $faults }
+gist-besides = { $faults }, which would have been enough instead
 # $time, $effect
 gist-since = from { $time } { $effect }
 # $time, $end, $effect
@@ -1726,6 +1727,85 @@ gist-acknowledged-alone =
 # $leader, $isr
 gist-acknowledged-by-isr = { $leader } was the leader. With acks=all it waited only for the ISR, which was { $isr }.
 
+## Causes that trials have confirmed
+
+# $time, $end, $cause
+cause-from-to = From { $time } to { $end }: { $cause }
+# $count, $cause
+cause-some-records = { $count } of them: { $cause }
+# $count, $lines
+cause-rest =
+    { $count ->
+        [one] The rest needs { $count } more fault{ $lines }.
+       *[other] The rest needs { $count } more faults{ $lines }.
+    }
+cause-in-brackets = { " " }({ $lines })
+# $lines, $count
+cause-lines =
+    { $count ->
+        [one] line { $lines }
+       *[other] lines { $lines }
+    }
+# $first, $second
+cause-either = Either was enough: { $first }, or { $second }.
+cause-any = Any one of these was enough: { $ways }.
+# $time, $action
+cause-request = at { $time } the administrator ran `{ $action }`
+# $time, $action
+cause-action = at { $time } the script had `{ $action }`
+# $setting, $value
+cause-setting = { $setting } is a cause: with { $value }, this doesn't happen.
+# $setting, $value
+cause-setting-partly = { $setting } is a cause: with { $value }, there is less of it.
+cause-session = { $setting } is a cause: the group waits that long for a silent member.
+cause-links = The script's `link` lines are a cause: without them, this doesn't happen.
+cause-links-partly = The script's `link` lines are a cause: without them, there is less of it.
+# $group, $capacity, $rate
+cause-too-slow = Group { $group } can handle { $capacity } records a second, while { $rate } are written.
+cause-no-fault = It happens without the script's faults too.
+# $replicas, $isr, $count
+cause-out-of-sync =
+    { $count ->
+        [one] { $replicas } was running, but could not become leader: the ISR was { $isr }.
+       *[other] { $replicas } were running, but could not become leader: the ISR was { $isr }.
+    }
+# $count, $seeds
+cause-chance = It depends on chance: it happens with { $count } of { $seeds } seeds.
+# $seeds, $least, $most
+cause-chance-amount = The number depends on chance: with { $seeds } seeds, it is between { $least } and { $most }.
+# $count, $lines
+cause-untried =
+    { $count ->
+        [one] The causes may be incomplete: the run is too long to try it without { $count } of its faults{ $lines }.
+       *[other] The causes may be incomplete: the run is too long to try it without each of { $count } faults{ $lines }.
+    }
+cause-unproved = The causes may be incomplete: the run is too long to try whether these faults alone are enough.
+cause-settings-untried = The run is too long to try other settings and seeds.
+cause-pending = Running the script without each fault, to find the causes…
+cause-writes-resumed = Writes resumed at { $time }.
+cause-ended = It ended at { $time }.
+cause-lasts = It lasted until the run ended.
+cause-same = The same faults caused this.
+cause-tried = Each fault that is named was checked by running the script without it.
+cause-bystanders = No part in these harms: { $lines }.
+cause-see-all = For every event, run: { $command }
+cause-mark-needed = cause
+cause-mark-either = alternative cause
+cause-mark-bystander = plays no part
+cause-restart-unfinished = the rolling restart had not finished when the run ended
+cause-move-unfinished = the reassignment of { $partitions } had not finished when the run ended
+# $action, $time
+cause-no-effect = `{ $action }` at { $time } had no effect
+cause-no-effect-running = { $clause }, because the broker was still running
+# $clause, $count
+cause-no-effect-more =
+    { $count ->
+        [one] { $clause }; nor had { $count } more action
+       *[other] { $clause }; nor had { $count } more actions
+    }
+cause-follower-reads = Highwater doesn't simulate how { $library } reads from followers: it uses the Java client's rules.
+cause-without-threads = on a slow broker, that can decide which requests wait
+
 ## Advice: what would have prevented a loss, and at what price
 
 # $count, $subject
@@ -1816,6 +1896,30 @@ advice-weaker = { " " }Weaker durability: a later failure can lose records.
 advice-copies-cost = { " " }Another copy of each record needs more disk space and network traffic.
 advice-machines-cost = { " " }It takes more machines.
 advice-timing = { " " }Whether it helps depends on how long a failure lasts.
+advice-session-cost = { " " }Shorter pauses then count as failures, and get a broker fenced.
+advice-member-session-cost = { " " }Shorter pauses of a member then start a rebalance.
+advice-lag-cost = { " " }Shorter delays then take a follower out of the ISR.
+advice-request-cost = { " " }Requests that are only slow are then sent again.
+advice-retention-cost = { " " }Logs then need more disk space, and a lag can grow unnoticed.
+advice-patience-cost = { " " }The application then hears of a failure later.
+advice-upgrade = Kafka { $release }
+advice-upgrade-cost = { " " }It takes an upgrade of brokers and clients, which changes defaults too.
+advice-third-site = move controller { $controller } to a third site
+advice-third-site-cost = { " " }It takes a machine in a third site.
+advice-orderly-restart = stop each broker cleanly, and wait until it is back in the ISR before the next
+advice-orderly-restart-cost = { " " }This holds only for planned restarts, and they take longer.
+# $broker, $time
+advice-stop-isolated = kill broker { $broker } at { $time }, while it can't reach the controller
+advice-elect-by-hand = an unclean election by hand at { $time }
+advice-operator-cost = { " " }Somebody has to notice the failure and act in time.
+# $group, $setting
+advice-keep-up = consumers that keep up: { $setting } for group { $group }
+advice-keep-up-cost = { " " }It takes faster processing, or more members and partitions.
+advice-by-chance = Helps only with some seeds: { $change }.
+advice-here-only = Prevents it in this run, and reduces it with other seeds: { $change }.
+advice-worse = Does more harm than good: { $change }.
+advice-none-helps = Nothing that was tried helps.
+advice-see-all = For every change that was tried, run: { $command }
 advice-needs-all = { " " }One offline broker then stops writes with acks=all.
 advice-disks-cost = { " " }On a real disk each record waits for the flush, which takes no time here.
 advice-price = { " " }Trade-off: { $prices }.
@@ -1903,7 +2007,7 @@ advice-repeated =
 # $length, $group
 advice-idle = Group { $group } processed nothing for { $length }, although records were waiting.
 # $length, $group
-advice-commits-stuck = The committed offset of group { $group } was stuck for { $length }.
+advice-commits-stuck = The committed offset of group { $group } was stuck for { $length } in all.
 # $setting, $group
 advice-of-group = { $setting } for the members of group { $group }
 advice-offsets-replicas = { $factor } replicas of __consumer_offsets (offsets.topic.replication.factor, or a reassignment if the topic exists)
@@ -2010,6 +2114,7 @@ search-only-losses = The search went on after this loss. No group skipped a reco
 
 ## Verdict of a run
 
+# Deprecated: only programs written against 0.2.0 read it.
 verdict-head-duplicated =
     { $count ->
         [one] No acknowledged record was lost, but { $count } was written more than once.
@@ -2017,7 +2122,7 @@ verdict-head-duplicated =
     }
 # $acks
 verdict-head-not-guaranteed = No acknowledged record was lost this time, but acks={ $acks } doesn't guarantee it.
-verdict-head-but = No acknowledged record was lost, but { $problem }.
+verdict-head-but = { $problem }. No acknowledged record was lost.
 # Deprecated: only programs written against 0.1.0 read it.
 verdict-head-lost =
     { $count ->
@@ -2105,6 +2210,7 @@ verdict-for-often = for { $length } of { $run }, in { $count } outages
 verdict-for-up-to = for up to { $length }
 verdict-for-up-to-in-all = for up to { $length } in all
 verdict-longest = The longest outage: { $cause }
+# Deprecated: only programs written against 0.2.0 read it.
 verdict-explains = That explains { $count } of them. The others have another cause.
 # $outage, $count
 verdict-more-producers =
@@ -2466,6 +2572,8 @@ account-no-offset = The group had no committed offset, and auto.offset.reset is 
 account-no-offset-fails = The group had no committed offset, and auto.offset.reset is none. So { $node } had nowhere to start.
 # $node, $time, $from, $to, $policy
 account-reset = Offset { $from } was not in the log, and auto.offset.reset is { $policy }. So at { $time } { $node } went to offset { $to }.
+# $node, $time, $from, $to
+account-reset-to-start = Offset { $from } was not in the log. So at { $time } { $node } went to its start, offset { $to }, as this library always does.
 # $node, $time, $end
 account-shorter-log = { $node } became leader at { $time } with a log that ended at offset { $end }, without records that the group has read.
 account-not-in-any-log = No replica that can still become leader has those records.
@@ -2488,6 +2596,8 @@ account-sum-idle = no progress for { $length }
 account-sum-stuck = committed offset stuck for { $length }
 account-sum-failed = stopped with { $error }
 account-sum-lag = lag { $count }
+account-sum-committed-lag = lag { $count } by its committed offsets
+account-sum-stuck-in-all = committed offset stuck for { $length } in all
 account-sum-no-offset = no committed offset
 
 ## Errors of Kafka: what they mean, and what clients do
@@ -4157,6 +4267,7 @@ progress-running = Running the script
 progress-checking = Checking the scripts
 progress-searching = Trying failures
 progress-advising = Trying settings
+progress-finding-causes = Trying which faults were needed
 
 open-at = Highwater is open at { $address }
 open-by-hand = Open this address in a browser: { $address }

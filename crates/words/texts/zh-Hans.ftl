@@ -809,6 +809,7 @@ why-cut-below-position = 消费者已读到偏移量 { $position }，但新 lead
 why-out-of-range = leader 没有这个偏移量。
 why-out-of-range-at = leader 没有偏移量 { $offset }。
 why-goes-on-at = auto.offset.reset 为 { $policy }，因此消费者从偏移量 { $offset } 继续。
+why-goes-on-at-start = 消费者从日志的开头，即偏移量 { $offset } 继续；该客户端库总是如此。
 why-goes-on-where-parted = 消费者从日志不一致之处，即偏移量 { $offset } 继续（KIP-320）。auto.offset.reset 为 { $policy }，只有设为 none 才会在此停止。
 why-no-reset-policy = auto.offset.reset 为 none：由应用程序决定。
 why-appended-by =
@@ -1043,7 +1044,7 @@ why-act-everything = 所有分区
 
 gist-so = { $cause }，因此 { $effect }
 gist-and-so = { $first }，{ $second }
-gist-besides = 此外，{ $faults }
+gist-besides = { $faults }，这本来也足以导致同样的结果
 gist-since = 从 { $time } 起，{ $effect }
 gist-from-to = 从 { $time } 到 { $end }，{ $effect }
 gist-it = 它
@@ -1138,6 +1139,49 @@ gist-acknowledged-alone =
     }
 gist-acknowledged-by-isr = 当时的 leader 是 { $leader }。acks=all 时，它只等待 ISR，而 ISR 为 { $isr }。
 
+## Causes that trials have confirmed
+
+cause-from-to = { $time } 至 { $end }：{ $cause }
+cause-some-records = 其中 { $count } 条：{ $cause }
+cause-rest = 其余部分还需要另外 { $count } 个故障{ $lines }。
+cause-in-brackets = （{ $lines }）
+cause-lines = 第 { $lines } 行
+cause-either = 两者之一即已足够：{ $first }，或者 { $second }。
+cause-any = 以下任何一项即已足够：{ $ways }。
+cause-request = 管理员在 { $time } 执行了 `{ $action }`
+cause-action = 脚本在 { $time } 执行了 `{ $action }`
+cause-setting = { $setting } 是原因之一：改为 { $value } 就不会发生。
+cause-setting-partly = { $setting } 是原因之一：改为 { $value } 会减轻。
+cause-session = { $setting } 是原因之一：成员失联后，消费者组要等这么久。
+cause-links = 脚本中的 `link` 行是原因之一：去掉这些链路的设置就不会发生。
+cause-links-partly = 脚本中的 `link` 行是原因之一：去掉这些链路的设置会减轻。
+cause-too-slow = 消费者组 { $group } 每秒最多处理 { $capacity } 条消息，而每秒写入 { $rate } 条。
+cause-no-fault = 没有脚本中的故障，这也会发生。
+cause-out-of-sync = { $replicas } 在运行，但不能成为 leader：ISR 为 { $isr }。
+cause-chance = 这取决于偶然：{ $seeds } 个种子中有 { $count } 个会发生。
+cause-chance-amount = 数量取决于偶然：{ $seeds } 个种子的结果在 { $least } 到 { $most } 之间。
+cause-untried = 原因可能不完整：运行太长，有 { $count } 个故障未能逐一去掉重试{ $lines }。
+cause-unproved = 原因可能不完整：运行太长，未能试验仅凭这些故障是否足够。
+cause-settings-untried = 运行太长，未能试验其他参数和种子。
+cause-pending = 正在逐一去掉故障重新运行，以查找原因…
+cause-writes-resumed = 写入在 { $time } 恢复。
+cause-ended = 这在 { $time } 结束。
+cause-lasts = 这一直持续到运行结束。
+cause-same = 它由同样的故障造成。
+cause-tried = 提到的每个故障，都通过去掉它重新运行脚本验证过。
+cause-bystanders = 与这些损害无关：{ $lines }。
+cause-see-all = 要查看所有事件，运行：{ $command }
+cause-mark-needed = 原因
+cause-mark-either = 可互相替代的原因
+cause-mark-bystander = 无关
+cause-restart-unfinished = 运行结束时，滚动重启仍未完成
+cause-move-unfinished = 运行结束时，{ $partitions } 的重分配仍未完成
+cause-no-effect = { $time } 的 `{ $action }` 没有效果
+cause-no-effect-running = { $clause }，因为该 broker 仍在运行
+cause-no-effect-more = { $clause }；另有 { $count } 个操作也没有效果
+cause-follower-reads = Highwater 不模拟 { $library } 自己从 follower 读取的逻辑，而是采用 Java 客户端的规则。
+cause-without-threads = 在缓慢的 broker 上，这可能决定哪些请求要等待
+
 ## Advice: what would have prevented a loss, and at what price
 
 advice-lost = { $subject } 有 { $count } 条已确认的消息丢失。
@@ -1178,6 +1222,28 @@ advice-weaker = 持久性变弱：之后的故障可能导致消息丢失。
 advice-copies-cost = 每条消息多存一份，会占用更多磁盘和网络。
 advice-machines-cost = 需要更多机器。
 advice-timing = 是否有效取决于故障持续多久。
+advice-session-cost = 较短的暂停也会被当作故障，使 broker 被隔离。
+advice-member-session-cost = 成员较短的暂停也会触发再均衡。
+advice-lag-cost = 较短的延迟也会使 follower 被移出 ISR。
+advice-request-cost = 只是较慢的请求也会被重新发送。
+advice-retention-cost = 日志会占用更多磁盘空间，积压也可能不断增长而无人察觉。
+advice-patience-cost = 应用会更晚得知失败。
+advice-upgrade = Kafka { $release }
+advice-upgrade-cost = 需要升级 broker 和客户端，默认值也会随之改变。
+advice-third-site = 把控制器 { $controller } 移到第三个站点
+advice-third-site-cost = 需要在第三个站点有一台机器。
+advice-orderly-restart = 逐个正常停止 broker，等它回到 ISR 后再处理下一个
+advice-orderly-restart-cost = 只适用于计划内的重启，而且耗时更长。
+advice-stop-isolated = 在 { $time } 杀掉连不上控制器的 broker { $broker }
+advice-elect-by-hand = 在 { $time } 手动进行 unclean 选举
+advice-operator-cost = 需要有人及时发现故障并处理。
+advice-keep-up = 让消费者跟上写入：消费者组 { $group } 使用 { $setting }
+advice-keep-up-cost = 需要更快的处理，或者更多成员和分区。
+advice-by-chance = 只对部分种子有效：{ $change }。
+advice-here-only = 本次运行中可避免，换用其他种子则只能减轻：{ $change }。
+advice-worse = 弊大于利：{ $change }。
+advice-none-helps = 试过的改动都没有帮助。
+advice-see-all = 要查看试过的所有改动，运行：{ $command }
 advice-needs-all = 但这样只要有一个 broker 离线，acks=all 的写入就会停止。
 advice-disks-cost = 在真实的磁盘上，每条消息都要等待刷盘；这里刷盘不耗时间。
 advice-price = 代价：{ $prices }。
@@ -1210,7 +1276,7 @@ advice-list = ，
 advice-skipped = 消费者组 { $group } 跳过了 { $count } 条消息。
 advice-repeated = 消费者组 { $group } 重复处理了 { $count } 条消息。
 advice-idle = 有消息等待处理，但消费者组 { $group } 有 { $length } 没有进展。
-advice-commits-stuck = 消费者组 { $group } 的已提交偏移量停滞了 { $length }。
+advice-commits-stuck = 消费者组 { $group } 的已提交偏移量共停滞了 { $length }。
 advice-of-group = 消费者组 { $group } 的成员使用 { $setting }
 advice-offsets-replicas = 让 __consumer_offsets 有 { $factor } 个副本（offsets.topic.replication.factor；主题已存在时要重分配）
 advice-price-skipped = 多跳过 { $count } 条消息
@@ -1260,7 +1326,7 @@ search-only-losses = 发现丢失后搜索继续进行。在 { $schedules } 种�
 
 verdict-head-duplicated = 已确认的消息没有丢失，但有 { $count } 条消息重复写入。
 verdict-head-not-guaranteed = 这次没有丢失已确认的消息，但 acks={ $acks } 并不保证这一点。
-verdict-head-but = 已确认的消息没有丢失，但 { $problem }。
+verdict-head-but = { $problem }。已确认的消息没有丢失。
 verdict-head-lost = 丢失了 { $count } 条已确认的消息。
 verdict-head-stopped = 已确认的消息没有丢失，但从 { $time } 起没有一次写入成功。
 verdict-head-stopped-of = 已确认的消息没有丢失，但从 { $time } 起 { $partition } 没有一次写入成功。
@@ -1464,6 +1530,7 @@ account-worked-on = 消费者组已把分区交给 { $successor }，但 { $node 
 account-no-offset = 消费者组没有已提交偏移量，而 auto.offset.reset 为 { $policy }。因此 { $node } 在 { $time } 从偏移量 { $offset } 开始。
 account-no-offset-fails = 消费者组没有已提交偏移量，而 auto.offset.reset 为 none。因此 { $node } 无法确定从哪里开始。
 account-reset = 日志中没有偏移量 { $from }，而 auto.offset.reset 为 { $policy }。因此 { $node } 在 { $time } 移到偏移量 { $to }。
+account-reset-to-start = 日志中没有偏移量 { $from }。因此 { $node } 在 { $time } 移到日志的开头，即偏移量 { $to }；该客户端库总是如此。
 account-shorter-log = { $node } 在 { $time } 成为 leader，它的 LEO 只有 { $end }，缺少消费者组读过的消息。
 account-not-in-any-log = 仍可能成为 leader 的副本都没有这些消息。
 account-without-epoch = 已提交偏移量不带 leader epoch，或客户端库忽略了它，因此 { $node } 无法发现该偏移量之前的日志已经改变。
@@ -1480,6 +1547,8 @@ account-sum-idle = { $length } 没有进展
 account-sum-stuck = 已提交偏移量停滞 { $length }
 account-sum-failed = 因 { $error } 停止
 account-sum-lag = 积压 { $count } 条
+account-sum-committed-lag = 按已提交偏移量计积压 { $count } 条
+account-sum-stuck-in-all = 已提交偏移量共停滞 { $length }
 account-sum-no-offset = 没有已提交偏移量
 
 ## Kafka 的错误：含义，以及客户端的处理
@@ -2962,6 +3031,7 @@ progress-running = 正在运行脚本
 progress-checking = 正在检查脚本
 progress-searching = 正在尝试故障
 progress-advising = 正在尝试参数
+progress-finding-causes = 正在试验哪些故障是必需的
 
 open-at = Highwater 已在此打开：{ $address }
 open-by-hand = 请在浏览器中打开：{ $address }

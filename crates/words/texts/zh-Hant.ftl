@@ -809,6 +809,7 @@ why-cut-below-position = 消費者已讀到 offset { $position }，但新 leader
 why-out-of-range = leader 沒有這個 offset。
 why-out-of-range-at = leader 沒有 offset { $offset }。
 why-goes-on-at = auto.offset.reset 為 { $policy }，所以消費者從 offset { $offset } 繼續。
+why-goes-on-at-start = 消費者從日誌的開頭，即 offset { $offset } 繼續；這個用戶端程式庫總是如此。
 why-goes-on-where-parted = 消費者從日誌不一致之處，即 offset { $offset } 繼續（KIP-320）。auto.offset.reset 為 { $policy }，只有設為 none 才會在此停止。
 why-no-reset-policy = auto.offset.reset 為 none：由應用程式決定。
 why-appended-by =
@@ -1043,7 +1044,7 @@ why-act-everything = 所有 partition
 
 gist-so = { $cause }，所以 { $effect }
 gist-and-so = { $first }，{ $second }
-gist-besides = 此外，{ $faults }
+gist-besides = { $faults }，這本來也足以導致同樣的結果
 gist-since = 從 { $time } 起，{ $effect }
 gist-from-to = 從 { $time } 到 { $end }，{ $effect }
 gist-it = 它
@@ -1138,6 +1139,49 @@ gist-acknowledged-alone =
     }
 gist-acknowledged-by-isr = 當時的 leader 是 { $leader }。acks=all 時，它只等待 ISR，而 ISR 為 { $isr }。
 
+## Causes that trials have confirmed
+
+cause-from-to = { $time } 至 { $end }：{ $cause }
+cause-some-records = 其中 { $count } 筆：{ $cause }
+cause-rest = 其餘部分還需要另外 { $count } 個故障{ $lines }。
+cause-in-brackets = （{ $lines }）
+cause-lines = 第 { $lines } 行
+cause-either = 兩者之一即已足夠：{ $first }，或者 { $second }。
+cause-any = 以下任何一項即已足夠：{ $ways }。
+cause-request = 管理員在 { $time } 執行了 `{ $action }`
+cause-action = 腳本在 { $time } 執行了 `{ $action }`
+cause-setting = { $setting } 是原因之一：改為 { $value } 就不會發生。
+cause-setting-partly = { $setting } 是原因之一：改為 { $value } 會減輕。
+cause-session = { $setting } 是原因之一：成員失聯後，消費者群組要等這麼久。
+cause-links = 腳本中的 `link` 行是原因之一：去掉這些鏈路的設定就不會發生。
+cause-links-partly = 腳本中的 `link` 行是原因之一：去掉這些鏈路的設定會減輕。
+cause-too-slow = 消費者群組 { $group } 每秒最多處理 { $capacity } 筆訊息，而每秒寫入 { $rate } 筆。
+cause-no-fault = 沒有腳本中的故障，這也會發生。
+cause-out-of-sync = { $replicas } 在執行，但不能成為 leader：ISR 為 { $isr }。
+cause-chance = 這取決於偶然：{ $seeds } 個種子中有 { $count } 個會發生。
+cause-chance-amount = 數量取決於偶然：{ $seeds } 個種子的結果在 { $least } 到 { $most } 之間。
+cause-untried = 原因可能不完整：執行太長，有 { $count } 個故障未能逐一去掉重試{ $lines }。
+cause-unproved = 原因可能不完整：執行太長，未能試驗僅憑這些故障是否足夠。
+cause-settings-untried = 執行太長，未能試驗其他設定和種子。
+cause-pending = 正在逐一去掉故障重新執行，以找出原因…
+cause-writes-resumed = 寫入在 { $time } 恢復。
+cause-ended = 這在 { $time } 結束。
+cause-lasts = 這一直持續到執行結束。
+cause-same = 它由同樣的故障造成。
+cause-tried = 提到的每個故障，都透過去掉它重新執行腳本驗證過。
+cause-bystanders = 與這些損害無關：{ $lines }。
+cause-see-all = 要查看所有事件，執行：{ $command }
+cause-mark-needed = 原因
+cause-mark-either = 可互相替代的原因
+cause-mark-bystander = 無關
+cause-restart-unfinished = 執行結束時，滾動重啟仍未完成
+cause-move-unfinished = 執行結束時，{ $partitions } 的重新分配仍未完成
+cause-no-effect = { $time } 的 `{ $action }` 沒有效果
+cause-no-effect-running = { $clause }，因為該 broker 仍在執行
+cause-no-effect-more = { $clause }；另有 { $count } 個操作也沒有效果
+cause-follower-reads = Highwater 不模擬 { $library } 自己從 follower 讀取的邏輯，而是採用 Java 用戶端的規則。
+cause-without-threads = 在緩慢的 broker 上，這可能決定哪些請求要等待
+
 ## Advice: what would have prevented a loss, and at what price
 
 advice-lost = { $subject } 有 { $count } 筆已確認的訊息遺失。
@@ -1178,6 +1222,28 @@ advice-weaker = 持久性變弱：之後的故障可能導致訊息遺失。
 advice-copies-cost = 每筆訊息多存一份，會占用更多磁碟和網路。
 advice-machines-cost = 需要更多機器。
 advice-timing = 是否有效取決於故障持續多久。
+advice-session-cost = 較短的暫停也會被當作故障，使 broker 被隔離。
+advice-member-session-cost = 成員較短的暫停也會觸發再平衡。
+advice-lag-cost = 較短的延遲也會使 follower 被移出 ISR。
+advice-request-cost = 只是較慢的請求也會被重新傳送。
+advice-retention-cost = 日誌會占用更多磁碟空間，lag 也可能不斷增長而無人察覺。
+advice-patience-cost = 應用程式會更晚得知失敗。
+advice-upgrade = Kafka { $release }
+advice-upgrade-cost = 需要升級 broker 和用戶端，預設值也會隨之改變。
+advice-third-site = 把控制器 { $controller } 移到第三個站點
+advice-third-site-cost = 需要在第三個站點有一台機器。
+advice-orderly-restart = 逐一正常停止 broker，等它回到 ISR 後再處理下一個
+advice-orderly-restart-cost = 只適用於計畫內的重啟，而且耗時更長。
+advice-stop-isolated = 在 { $time } 終止連不上控制器的 broker { $broker }
+advice-elect-by-hand = 在 { $time } 手動進行 unclean 選舉
+advice-operator-cost = 需要有人及時發現故障並處理。
+advice-keep-up = 讓消費者跟上寫入：消費者群組 { $group } 使用 { $setting }
+advice-keep-up-cost = 需要更快的處理，或者更多成員和 partition。
+advice-by-chance = 只對部分種子有效：{ $change }。
+advice-here-only = 本次執行中可避免，換用其他種子則只能減輕：{ $change }。
+advice-worse = 弊大於利：{ $change }。
+advice-none-helps = 試過的改動都沒有幫助。
+advice-see-all = 要查看試過的所有改動，執行：{ $command }
 advice-needs-all = 但這樣只要有一個 broker 離線，acks=all 的寫入就會停止。
 advice-disks-cost = 在真正的磁碟上，每筆訊息都要等待 flush；這裡 flush 不花時間。
 advice-price = 代價：{ $prices }。
@@ -1210,7 +1276,7 @@ advice-list = ，
 advice-skipped = 消費者群組 { $group } 跳過了 { $count } 筆訊息。
 advice-repeated = 消費者群組 { $group } 重複處理了 { $count } 筆訊息。
 advice-idle = 有訊息等待處理，但消費者群組 { $group } 有 { $length } 沒有進展。
-advice-commits-stuck = 消費者群組 { $group } 的已提交 offset 停滯了 { $length }。
+advice-commits-stuck = 消費者群組 { $group } 的已提交 offset 共停滯了 { $length }。
 advice-of-group = 消費者群組 { $group } 的成員使用 { $setting }
 advice-offsets-replicas = 讓 __consumer_offsets 有 { $factor } 個副本（offsets.topic.replication.factor；topic 已存在時要重新分配）
 advice-price-skipped = 多跳過 { $count } 筆訊息
@@ -1260,7 +1326,7 @@ search-only-losses = 發現遺失後搜尋繼續進行。在 { $schedules } 種�
 
 verdict-head-duplicated = 已確認的訊息沒有遺失，但有 { $count } 筆訊息重複寫入。
 verdict-head-not-guaranteed = 這次沒有遺失已確認的訊息，但 acks={ $acks } 並不保證這一點。
-verdict-head-but = 已確認的訊息沒有遺失，但 { $problem }。
+verdict-head-but = { $problem }。已確認的訊息沒有遺失。
 verdict-head-lost = 遺失了 { $count } 筆已確認的訊息。
 verdict-head-stopped = 已確認的訊息沒有遺失，但從 { $time } 起沒有一次寫入成功。
 verdict-head-stopped-of = 已確認的訊息沒有遺失，但從 { $time } 起 { $partition } 沒有一次寫入成功。
@@ -1464,6 +1530,7 @@ account-worked-on = 消費者群組已把 partition 交給 { $successor }，但 
 account-no-offset = 消費者群組沒有已提交 offset，而 auto.offset.reset 為 { $policy }。所以 { $node } 在 { $time } 從 offset { $offset } 開始。
 account-no-offset-fails = 消費者群組沒有已提交 offset，而 auto.offset.reset 為 none。所以 { $node } 無法確定從哪裡開始。
 account-reset = 日誌中沒有 offset { $from }，而 auto.offset.reset 為 { $policy }。所以 { $node } 在 { $time } 移到 offset { $to }。
+account-reset-to-start = 日誌中沒有 offset { $from }。所以 { $node } 在 { $time } 移到日誌的開頭，即 offset { $to }；這個用戶端程式庫總是如此。
 account-shorter-log = { $node } 在 { $time } 成為 leader，它的 LEO 只有 { $end }，缺少消費者群組讀過的訊息。
 account-not-in-any-log = 仍可能成為 leader 的副本都沒有這些訊息。
 account-without-epoch = 已提交 offset 不帶 leader epoch，或用戶端函式庫忽略了它，所以 { $node } 無法發現該 offset 之前的日誌已經改變。
@@ -1480,6 +1547,8 @@ account-sum-idle = { $length } 沒有進展
 account-sum-stuck = 已提交 offset 停滯 { $length }
 account-sum-failed = 因 { $error } 停止
 account-sum-lag = 積壓 { $count } 筆
+account-sum-committed-lag = 按已提交 offset 計積壓 { $count } 筆
+account-sum-stuck-in-all = 已提交 offset 共停滯 { $length }
 account-sum-no-offset = 沒有已提交 offset
 
 ## Kafka 的錯誤：含義，以及用戶端的處理
@@ -2962,6 +3031,7 @@ progress-running = 正在執行腳本
 progress-checking = 正在檢查腳本
 progress-searching = 正在嘗試故障
 progress-advising = 正在嘗試設定
+progress-finding-causes = 正在試驗哪些故障是必需的
 
 open-at = Highwater 已在此開啟：{ $address }
 open-by-hand = 請在瀏覽器中開啟：{ $address }

@@ -3,6 +3,7 @@
 //! the language change texts.
 
 mod advice;
+mod causes;
 mod compare;
 mod drawing;
 mod faults;
@@ -24,6 +25,7 @@ mod title;
 mod why;
 
 pub use advice::{Advised, Variant, tried};
+pub use causes::Inquiring;
 pub use compare::{Compared, scheme_name};
 pub use drawing::{Subject, drawing, picture};
 pub use faults::{Fault, faults, moved, read_action, words};

@@ -130,6 +130,7 @@ impl State {
         let now = Snapshot { done, view, partition, time, window, lang, x: i18n::texts(lang) };
         let run = (done.clone(), partition, lang);
         let cluster = (run.clone(), view.clone());
+        let with_causes = (run.clone(), done.has_causes());
         let (compared, stage) = (&self.comparison, &self.comparison.stage);
         match query {
             Query::Advice => {
@@ -171,6 +172,7 @@ impl State {
             Query::Network => memo.view(cluster, || now.network()),
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
+            Query::Pins(width) => memo.view((with_causes, window), || now.pins(*width)),
             Query::Present => {
                 let past = self.listing.count_until(done.facts(), time);
                 memo.view((self.listing.clone(), past), || now.present(&self.listing, past))
@@ -189,10 +191,10 @@ impl State {
             Query::Verdict => {
                 let (next, edited) = (self.next_step(), self.edited && self.preset.is_some());
                 let in_lesson = self.lessons.place.is_some();
-                let sources = (run, next.clone(), edited, in_lesson);
+                let sources = (with_causes, next.clone(), edited, in_lesson);
                 memo.view(sources, || now.verdict(next, edited, in_lesson))
             }
-            Query::Why => memo.view((run, time, self.asked()), || now.why(self.asked())),
+            Query::Why => memo.view((with_causes, time, self.asked()), || now.why(self.asked())),
             Query::ZooKeeper => memo.view(cluster, || now.zookeeper()),
             _ => memo.view((), || View::Nothing),
         }

@@ -2,6 +2,7 @@
 //! of it can be tested without one.
 
 mod advising;
+mod causes;
 mod comparing;
 mod deciding;
 mod faults;
@@ -25,7 +26,7 @@ pub use losses::{LossSearch, Prevention};
 pub use records::Records;
 
 use crate::AttrValue;
-use crate::engine::{Done, Job, Preset, Script};
+use crate::engine::{Done, Inquiring, Job, Preset, Script};
 use crate::filter::Listing;
 use crate::i18n::{self, Lang, Texts};
 use crate::library;
@@ -77,6 +78,8 @@ pub struct State {
     asked: Option<(Time, Asked)>,
     /// Whether a control changed the script, and the run that shows what came of it is not done.
     acted: bool,
+    /// The trials for the causes of the run shown, while they are under way.
+    inquiry: Option<Inquiring>,
     search_for_advice: advising::Search,
     trying: Option<advising::AppliedFix>,
     pub comparison: comparing::Comparison,
@@ -132,8 +135,9 @@ enum Work {
     Compile,
     /// Carry on with the run.
     Run,
-    /// A run is shown: look for advice.
+    /// A run is shown: look for causes and advice.
     Examine,
+    FindCauses,
     /// Continue the replay towards the instant to be shown.
     Approach,
     /// Write the fault that is being moved into the script.
@@ -202,6 +206,7 @@ impl State {
             Some(Work::Compile) => self.compile(spare),
             Some(Work::Run) => self.run_more(spare),
             Some(Work::Examine) => self.examine(),
+            Some(Work::FindCauses) => self.find_causes_more(spare),
             Some(Work::Approach) => self.approach(spare),
             Some(Work::WriteMoved) => self.write_moved(),
             Some(Work::Advise) => self.advise_more(spare),

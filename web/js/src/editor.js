@@ -105,6 +105,16 @@ const nowField = marks(setNow, (line, doc) => {
   return there ? Decoration.set([nowLine.range(doc.line(line).from)]) : Decoration.none;
 });
 
+// The part that each fault plays in the harms.
+const setRoles = StateEffect.define();
+const roleField = marks(setRoles, (/** @type {[number, string, string][]} */ roles, doc) => {
+  const lines = roles.filter(([line]) => line <= doc.lines).map(([line, name, label]) => {
+    const attributes = { "data-role": name, "data-label": label };
+    return Decoration.line({ attributes }).range(doc.line(line).from);
+  });
+  return Decoration.set(lines, true);
+});
+
 // Words that a control of the page has written a moment ago.
 const point = StateEffect.define();
 const pointed = Decoration.mark({ class: "cm-pointed" });
@@ -143,6 +153,7 @@ export function makeEditor(parent, text, label, ask) {
         highlighter(ask),
         hover(ask),
         nowField,
+        roleField,
         pointField,
         EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
         EditorView.contentAttributes.of({ "aria-label": label, spellcheck: "false" }),
@@ -235,6 +246,15 @@ class Editor {
     const { value, from } = state.field(nowField).iter();
     const isMarked = value ? line >= 1 && line <= state.doc.lines && state.doc.line(line).from === from : line === 0;
     if (!isMarked) this.view.dispatch({ effects: setNow.of(line) });
+  }
+
+  /**
+   * While the roles aren't known, the last ones are hidden but keep their room, so that lines don't jump.
+   * @param {[number, string, string][]} [roles] A line, its role's name and its label each.
+   */
+  setRoles(roles) {
+    this.view.dom.toggleAttribute("data-roles-unknown", !roles);
+    if (roles?.length || (roles && this.view.state.field(roleField).size)) this.view.dispatch({ effects: setRoles.of(roles) });
   }
 
   // Puts the cursor there and shows it.

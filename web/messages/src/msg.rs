@@ -2,7 +2,7 @@
 
 use crate::i18n::Lang;
 use crate::library::{Change, ScriptId};
-use crate::view::{Appearance, Fate, Filter, Problem, Zoom};
+use crate::view::{Appearance, Fate, Filter, LineRole, Problem, Zoom};
 use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 use highwater_scenario::ast::ProcessVerb;
 use serde::{Deserialize, Serialize};
@@ -234,6 +234,9 @@ pub enum Effect {
     Mark(Vec<Problem>),
     /// Highlight this line of the script as the present; 0 for none.
     Now(u32),
+    /// Say beside these lines of the script what part their faults play; `None` while that
+    /// isn't known.
+    Roles(Option<Vec<LineRole>>),
     /// Put the editor's cursor there (UTF-16 code units).
     Select(u32, u32),
     /// Show these words of the script for a moment: from and to (UTF-16 code units).

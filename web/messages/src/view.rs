@@ -70,6 +70,8 @@ pub enum Query {
     MessageNote(MessageOptions, (f64, f64)),
     /// The marks of a slider of this width.
     Marks(u32),
+    /// The steps to the worst harm, for a slider of this width.
+    Pins(u32),
     /// The messages around the instant shown.
     Messages(MessageOptions),
     Metrics,
@@ -128,6 +130,7 @@ pub enum View {
     Losses(Losses),
     MessageNote(MessageNote),
     Marks(Vec<Mark>),
+    Pins(Vec<Pin>),
     Messages(Messages),
     Metrics(Vec<Metric>),
     Network(Network),

@@ -46,6 +46,7 @@ impl Browser {
             Effect::Redo => self.port.redo(),
             Effect::Mark(problems) => self.port.mark(&problems),
             Effect::Now(line) => self.port.now(line),
+            Effect::Roles(roles) => self.port.roles(roles.as_deref()),
             Effect::Select(from, to) => {
                 let port = self.port.clone();
                 once_drawn(self.store.clone(), move || port.select(from, to));

@@ -9,7 +9,7 @@ use crate::i18n::{self, Lang};
 use crate::msg::Msg;
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_store, use_ui};
-use crate::view::Problem;
+use crate::view::{LineRole, Problem};
 use answers::{answers, object};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
@@ -129,6 +129,15 @@ impl Port {
     /// Highlights a line as the present; 0 for none.
     pub fn now(&self, line: u32) {
         self.with(|editor| editor.set_now(line));
+    }
+
+    /// Says beside each fault's line what part it plays.
+    pub fn roles(&self, roles: Option<&[LineRole]>) {
+        let entry = |role: &LineRole| {
+            js_sys::Array::of3(&role.line.into(), &(&role.name).into(), &(&role.label).into())
+        };
+        let roles = roles.map(|roles| roles.iter().map(entry).collect());
+        self.with(|editor| editor.set_roles(roles.as_ref()));
     }
 
     /// Selects a stretch and takes the focus; in the plain field if that is all there is.

@@ -1,6 +1,7 @@
 //! The slider on the time axis, with marks where something happens.
 
 mod marks;
+mod pins;
 
 use super::charts::size::use_size;
 use crate::browser::dom;
@@ -11,6 +12,7 @@ use crate::text::instant;
 use crate::view::{Mark, Query, View};
 use highwater_protocol::Time;
 use marks::{at, draw, explain, near};
+use pins::Pins;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -89,6 +91,7 @@ pub fn Scrub(props: &ScrubProps) -> Html {
             onfocusin={set_focused(true)} onfocusout={set_focused(false)}>
             <div class="marks" ref={field} aria-hidden="true">
                 { for marks.iter().map(draw) }
+                <Pins {width} />
                 if let Some(mark) = shown { { explain(mark) } }
             </div>
             <input type="range" min={millis(from.0 / step)} max={millis(to.0.div_ceil(step))}

@@ -98,6 +98,15 @@ pub fn public_items(context: &Context) -> Result<bool> {
         cargo.current_dir(&context.root).args(["semver-checks", "--workspace"]);
         // Below 1.0 a new minor version may break anything, so the tool would check nothing.
         cargo.args(["--release-type", "minor", "--default-features"]);
+        for folder in fs::read_dir(context.root.join("crates"))? {
+            let name = folder?.file_name().to_string_lossy().into_owned();
+            let mut git = Command::new("git");
+            git.current_dir(&context.root).args(["cat-file", "-e"]);
+            // A crate that the release didn't have has nothing to be compared with.
+            if process::output(git.arg(format!("{}:crates/{name}", commit.trim()))).is_err() {
+                cargo.args(["--exclude", &format!("highwater-{name}")]);
+            }
+        }
         tally.command("public items", cargo.args(["--baseline-rev", commit.trim()]))?;
     }
     Ok(tally.close())

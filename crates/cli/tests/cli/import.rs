@@ -12,7 +12,7 @@ fn every_command_takes_the_file_and_leaves_it_as_it_is() {
         let script = folder.call(&["import", "server.properties"], 0).stdout;
         folder.put("same.hw", &script);
         for command in ["link", "why"] {
-            let answer = |file| folder.call(&[command, file], 0).stdout;
+            let answer = |file| folder.call(&[command, file], 0).stdout.replace(file, "FILE");
             assert_eq!(answer("server.properties"), answer("same.hw"), "{command}");
         }
         folder.call(&["check", "server.properties"], 0);

@@ -7,6 +7,7 @@
 //! files, those of `calls/`, and the blocks in the project's documents.
 
 mod address;
+mod answers;
 mod documents;
 mod enums;
 mod folder;

@@ -49,14 +49,12 @@ impl Judge<'_> {
     }
 
     /// Of a group that never read, [`Judge::never_read`] has said all.
-    pub(super) fn group_outages(&self) -> Vec<Headline> {
+    pub(super) fn group_outage(&self) -> Option<Headline> {
         let none = Outages::default();
         let all = self.ledger.groups.iter().zip(self.standings);
         let all = all.map(|(own, it)| if it.never_read.is_some() { &none } else { &own.outages });
-        let outages = self.outages(all, |_| None).into_iter();
-        outages
-            .map(|it| self.of_group(GroupId(it.client as u16), it.others, Trouble::Idle(it)))
-            .collect()
+        let worst = self.outage(all, |_| None)?;
+        Some(self.of_group(GroupId(worst.client as u16), worst.others, Trouble::Idle(worst)))
     }
 
     pub(super) fn went_back(&self) -> Option<Headline> {

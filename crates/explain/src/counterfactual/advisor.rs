@@ -3,6 +3,7 @@
 use super::settings::weakens_durability;
 use super::{
     Advice, Burden, Change, Figures, GroupPrice, Harm, Helps, Price, Trial, blame, candidates,
+    merit,
 };
 use crate::why::Why;
 use highwater_protocol::order;
@@ -12,6 +13,9 @@ use std::collections::BTreeMap;
 
 /// As many pairs of changes are run at most. Single changes are always run.
 const PAIRS_MAX: usize = 64;
+
+/// A change that helps is tried with so many further seeds.
+const MORE_SEEDS: u64 = 2;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Work {
@@ -33,9 +37,11 @@ pub struct Advisor {
     waiting: Vec<Vec<Change>>,
     in_pairs: bool,
     pairs_run: usize,
+    /// The script with the next of them, and the run that is under way for it.
+    text_tried: Option<String>,
     run: Option<Box<Run>>,
-    /// What scripts came to that were tried already.
-    known: BTreeMap<String, Known>,
+    /// What scripts came to that were tried already, by text and by the distance of the seed.
+    known: BTreeMap<(String, u64), Known>,
 }
 
 #[derive(Clone, Debug)]
@@ -47,7 +53,7 @@ struct Known {
 
 impl Advisor {
     /// Begins to look for advice on a finished run of `plan`, made from the script `text`. The run
-    /// is made anew with other settings, from the run's own seed.
+    /// is made anew with other settings, from the run's own seed and the next ones.
     pub fn new(text: &str, plan: &Plan, run: &Run) -> Advisor {
         let ledger = run.ledger();
         let before = Figures::new(run, &run.outcome(), &ledger);
@@ -77,12 +83,13 @@ impl Advisor {
         let mut advisor = Advisor {
             text: text.to_owned(),
             schedule: plan.schedule.clone(),
-            candidates: candidates::all(&plan.schedule, &harms, blamed),
+            candidates: candidates::all(plan, &harms, blamed),
             advice: harms.into_iter().map(advice).collect(),
             current: 0,
             waiting: Vec::new(),
             in_pairs: false,
             pairs_run: 0,
+            text_tried: None,
             run: None,
             known: BTreeMap::new(),
         };
@@ -153,20 +160,18 @@ impl Advisor {
 
     /// Works on a trial for at most this many events. Returns how many it took, at least one.
     fn attempt(&mut self, changes: &[Change], events: u64) -> u64 {
-        let text = Change::apply_all(changes, &self.text);
-        if let Some(known) = self.known.get(&text).cloned() {
-            self.conclude(changes, text, known);
-            return 1;
-        }
-        let mut run = match self.run.take() {
-            Some(run) => run,
-            None => {
-                let Some(run) = self.begin(&text) else {
-                    self.waiting.pop();
-                    return 1;
-                };
-                Box::new(run)
+        let text =
+            self.text_tried.get_or_insert_with(|| Change::apply_all(changes, &self.text)).clone();
+        let key = match self.judge(changes, &text) {
+            Ok(helps) => {
+                self.conclude(changes, text, helps);
+                return 1;
             }
+            Err(key) => key,
+        };
+        let Some(mut run) = self.run.take().or_else(|| self.begin(&key).map(Box::new)) else {
+            self.drop_trial();
+            return 1;
         };
         let before = run.events();
         let progress = run.advance(events);
@@ -179,38 +184,61 @@ impl Advisor {
             figures: (!run.is_cut_short()).then(|| Figures::of(&run)),
             weakens_durability: weakens_durability(&self.schedule, run.schedule()),
         };
-        self.known.insert(text.clone(), known.clone());
-        self.conclude(changes, text, known);
+        self.known.insert(key, known);
         taken
     }
 
-    /// The run of a changed script; none if it makes no sense so, or there were enough.
-    fn begin(&mut self, text: &str) -> Option<Run> {
-        if self.in_pairs && self.pairs_run == PAIRS_MAX {
+    fn drop_trial(&mut self) {
+        self.waiting.pop();
+        self.text_tried = None;
+    }
+
+    /// How much the script `text` helps with every seed, or else the run that is still missing.
+    fn judge(&self, changes: &[Change], text: &str) -> Result<Helps, (String, u64)> {
+        let Advice { harm, before, .. } = &self.advice[self.current];
+        let figures = |text: &str, step: u64| {
+            let key = (text.to_owned(), step);
+            self.known.get(&key).map(|known| known.figures.as_ref()).ok_or(key)
+        };
+        let helps = |before, after: Option<_>| {
+            after.map_or(Helps::Not, |it| merit::helps(*harm, before, it))
+        };
+        let mut least = helps(before, figures(text, 0)?);
+        // Another seed places replicas elsewhere, so these moves would be the wrong ones.
+        let is_for_this_seed = changes.iter().any(|it| matches!(it, Change::Reassign { .. }));
+        for step in (1..=MORE_SEEDS).filter(|_| !is_for_this_seed) {
+            if least == Helps::Not || self.in_pairs && least != Helps::Fully {
+                break;
+            }
+            if let Some(before) = figures(&self.text, step)?.filter(|it| it.amount(*harm) > 0) {
+                least = least.max(helps(before, figures(text, step)?));
+            }
+        }
+        Ok(least)
+    }
+
+    /// The run of a script with a seed; none if a change makes no sense so, or there were enough.
+    fn begin(&mut self, (text, step): &(String, u64)) -> Option<Run> {
+        let is_new_pair = self.in_pairs && *step == 0;
+        if is_new_pair && self.pairs_run == PAIRS_MAX {
             self.advice[self.current].is_incomplete = true;
             return None;
         }
         let mut plan = compile(text).plan?;
-        plan.schedule.seed = self.schedule.seed;
+        plan.schedule.seed = self.schedule.seed.wrapping_add(*step);
         // A length that was not written depends on the actions: the runs are to be as long.
         plan.schedule.end = self.schedule.end;
         if plan.schedule == self.schedule {
             return None;
         }
-        self.pairs_run += usize::from(self.in_pairs);
+        self.pairs_run += usize::from(is_new_pair);
         Some(Run::recording(plan.schedule, Recording::History))
     }
 
-    fn conclude(&mut self, changes: &[Change], script: String, known: Known) {
-        let Known { figures, weakens_durability } = known;
-        self.waiting.pop();
+    fn conclude(&mut self, changes: &[Change], script: String, helps: Helps) {
+        let Known { figures, weakens_durability } = self.known[&(script.clone(), 0)].clone();
+        self.drop_trial();
         let advice = &mut self.advice[self.current];
-        let after = figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before));
-        let helps = match after {
-            Some(0) => Helps::Fully,
-            Some(after) if after <= advice.amount - advice.amount.div_ceil(10) => Helps::Partly,
-            _ => Helps::Not,
-        };
         let trials = match self.in_pairs {
             false => &mut advice.singles,
             // Of pairs only those that help are worth listing.

@@ -7,7 +7,8 @@ use crate::why::{Setting, Subject, Value, Why};
 use highwater_protocol::{Acks, Micros, Time};
 use highwater_scenario::keys::{self, Levels};
 use highwater_scenario::literal::Duration;
-use highwater_sim::Run;
+use highwater_sim::schedule::BrokerSpec;
+use highwater_sim::{Run, Schedule};
 use std::mem::discriminant;
 
 /// So many subjects of each kind and client are explained at most. More of them name no other
@@ -29,7 +30,7 @@ pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
             continue;
         }
         kinds.push(kind);
-        for setting in why.explain(subject).settings() {
+        for setting in why.as_it_went(subject).settings() {
             let Some(change) = other_value(why.run(), subject, &setting) else { continue };
             if !changes.iter().any(|known| known.is_of_same_setting(&change)) {
                 changes.push(change);
@@ -63,6 +64,8 @@ fn other_value(run: &Run, subject: &Subject, setting: &Setting) -> Option<Change
             "delivery.timeout.ms" | "max.block.ms" | "leader.imbalance.check.interval.seconds",
             Value::Duration(now),
         ) => length(Micros((now + schedule.end.since(Time::ZERO)).0.next_multiple_of(MINUTE))),
+        // A session must outlast a heartbeat, and the limit of a lag a fetch.
+        (_, Value::Duration(now)) if now.0 / 2 <= floor(schedule, key).0 => return None,
         (_, Value::Duration(now)) => length(Micros((now.0 / 2_000).max(1) * 1_000)),
         (_, Value::Flag(now)) => (!now).to_string(),
         (_, Value::Number(1)) => "2".to_owned(),
@@ -86,6 +89,15 @@ fn other_value(run: &Run, subject: &Subject, setting: &Setting) -> Option<Change
         _ => Owner::Cluster,
     };
     Some(Change::Setting { key, value, of })
+}
+
+fn floor(schedule: &Schedule, key: &str) -> Micros {
+    let of = |spec: &BrokerSpec| match key {
+        "broker.session.timeout.ms" => spec.config.broker_heartbeat_interval_ms,
+        "replica.lag.time.max.ms" => spec.config.replica_fetch_wait_max_ms,
+        _ => Micros::ZERO,
+    };
+    schedule.brokers.iter().map(of).max().unwrap_or_default()
 }
 
 const MINUTE: u64 = 60_000_000;

@@ -1,10 +1,11 @@
 //! What might have helped: the settings that bear on a harm, as far as they are otherwise.
 
 use super::settings::{is_timeout, min_insync_replicas, topic_of, topic_with, value};
-use super::{Change, Harm, HarmKind, groups, shape};
+use super::{Change, Harm, HarmKind, groups, measures, shape};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, Micros, PartitionId};
+use highwater_scenario::Plan;
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{Action, RollWait, TopicSpec};
 use highwater_words::Thing;
@@ -16,7 +17,8 @@ const REPLICA_LAG: Micros = Micros::from_secs(10);
 
 /// For each harm the changes to try, in the order of trying. Every `blamed` setting is among them:
 /// a timeout for each harm that takes time, any other for the first harm unless one has it already.
-pub(super) fn all(schedule: &Schedule, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Change>> {
+pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Change>> {
+    let schedule = &plan.schedule;
     let has = |all: &[Change], change| all.iter().any(|own| own.is_of_same_setting(change));
     let mut all: Vec<Vec<Change>> = harms.iter().map(|harm| candidates(schedule, *harm)).collect();
     for (harm, own) in harms.iter().zip(&mut all).filter(|(harm, _)| !harm.kind.is_of_data()) {
@@ -31,6 +33,9 @@ pub(super) fn all(schedule: &Schedule, harms: &[Harm], blamed: &[Change]) -> Vec
             let first = harms.iter().position(|harm| may_affect(schedule, change, *harm));
             all.get_mut(first.unwrap_or(0)).into_iter().for_each(|own| own.push(change.clone()));
         }
+    }
+    for (harm, own) in harms.iter().zip(&mut all) {
+        own.extend(measures::all(plan, harm.kind, harm.of));
     }
     all
 }

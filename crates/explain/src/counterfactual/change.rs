@@ -1,7 +1,7 @@
 //! A setting, or what an operator did, as it might have been.
 
-use super::groups;
 use super::settings::{is_timeout, topic_named};
+use super::{Measure, groups, peers};
 use highwater_protocol::group::OFFSETS_TOPIC;
 use highwater_protocol::{Acks, Time};
 use highwater_scenario::ast::Ids;
@@ -57,6 +57,9 @@ pub enum Change {
     Reassign { brokers: Vec<u16>, moves: Vec<(Time, String)> },
     /// More replicas of `__consumer_offsets`, on these brokers.
     OffsetsReplicas { before: u16, factor: u16, brokers: Vec<u16> },
+    /// Something else that people do.
+    #[doc(hidden)]
+    Measure(Measure),
 }
 
 /// Whose setting it is.
@@ -90,6 +93,8 @@ impl Change {
     /// Its burden in this schedule.
     pub(super) fn burden(&self, schedule: &Schedule) -> Burden {
         match self {
+            Change::Measure(measure) => measure.burden(),
+            Change::Setting { key: "retention.bytes", .. } => Burden::Timing,
             Change::FlushEveryRecord { .. } => Burden::Flushes,
             Change::ReplicationFactor { .. } | Change::OffsetsReplicas { .. } => Burden::Copies,
             Change::MoreControllers { .. }
@@ -107,6 +112,23 @@ impl Change {
             }
             _ => Burden::Nothing,
         }
+    }
+
+    /// What it costs in ways that a run doesn't show, if its burden doesn't say that.
+    pub(super) fn cost(&self, texts: &AdviceTexts) -> Option<&'static str> {
+        if let Change::Measure(measure) = self {
+            return Some(measure.cost(texts));
+        }
+        let (key, value) = self.setting();
+        Some(match key {
+            "broker.session.timeout.ms" | "zookeeper.session.timeout.ms" => texts.session_cost,
+            "session.timeout.ms" if value == groups::SHORT_SESSION => texts.member_session_cost,
+            "replica.lag.time.max.ms" => texts.lag_cost,
+            "request.timeout.ms" => texts.request_cost,
+            "retention.ms" | "retention.bytes" => texts.retention_cost,
+            "retries" | "delivery.timeout.ms" | "max.block.ms" => texts.patience_cost,
+            _ => return None,
+        })
     }
 
     /// The text of a script with all of these changes.
@@ -132,6 +154,7 @@ impl Change {
             Change::ReplicationFactor { topic, factor, brokers } => {
                 edit::add_replica(text, topic, brokers, *factor)
             }
+            Change::Measure(measure) => measure.apply(text),
             Change::ReplicaLag => edit::set_replica_lag(text, "10"),
             Change::EligibleLeaderReplicas { .. } => edit::set_feature(text, key, &value),
             Change::NoElectUnclean => edit::drop_unclean_elections(text),
@@ -156,7 +179,9 @@ impl Change {
             }
             Change::MoreControllers { ids } => edit::set_controllers(text, ids),
             Change::AnotherBroker { topic, factor, broker } => {
-                edit::add_replica(&edit::add_broker(text, *broker), topic, &[*broker], *factor)
+                let added =
+                    edit::add_replica(&edit::add_broker(text, *broker), topic, &[*broker], *factor);
+                peers::share_faults(text, added, *broker, false)
             }
             Change::Racks { topic, racks, replicas } => {
                 let text =
@@ -164,8 +189,9 @@ impl Change {
                 with_replicas(text, topic, replicas.as_deref())
             }
             Change::AnotherRack { topic, broker, replicas } => {
-                let text = edit::add_rack(&edit::add_broker(text, *broker), &[*broker]);
-                with_replicas(text, topic, replicas.as_deref())
+                let added = edit::add_rack(&edit::add_broker(text, *broker), &[*broker]);
+                let added = with_replicas(added, topic, replicas.as_deref());
+                peers::share_faults(text, added, *broker, true)
             }
             Change::Reassign { moves, .. } => {
                 let insert = |text: String, (at, action): &(Time, String)| {
@@ -180,6 +206,7 @@ impl Change {
     pub(super) fn conduct(&self, texts: &AdviceTexts) -> Option<String> {
         let ids = |ids: &[u16]| Ids::of(ids.iter().copied()).to_string();
         Some(match self {
+            Change::Measure(measure) => measure.words(texts),
             Change::NoElectUnclean => texts.no_elect_unclean.to_owned(),
             Change::RestartInSync => texts.restart_in_sync.to_owned(),
             Change::MoreControllers { ids } if ids.len() == 3 => texts.three_controllers.to_owned(),
@@ -230,6 +257,7 @@ impl Change {
             Change::Racks { racks, .. } => ("broker.rack", lists(racks)),
             Change::AnotherRack { broker, .. } => ("broker.rack", lists(&[vec![*broker]])),
             Change::Reassign { .. } => ("reassign", String::new()),
+            Change::Measure(measure) => measure.setting(),
         }
     }
 
@@ -273,7 +301,9 @@ impl Change {
             | Change::AnotherRack { topic, .. }
             | Change::SpreadOverRacks { topic, .. }
             | Change::Setting { of: Owner::Topic(topic), .. } => Some((Thing::Topic, topic)),
-            Change::ReplicaLag
+            Change::Measure(Measure::KeepUp { group, .. }) => Some((Thing::Group, group)),
+            Change::Measure(_)
+            | Change::ReplicaLag
             | Change::EligibleLeaderReplicas { .. }
             | Change::NoElectUnclean
             | Change::RestartInSync

@@ -4,7 +4,7 @@ use super::{Harm, HarmKind};
 use crate::assessment::slowest;
 use crate::deprecated::patience;
 use crate::standing::{Standing, holds_offsets, owner_at};
-use highwater_protocol::{Micros, PartitionId};
+use highwater_protocol::{Micros, PartitionId, order};
 use highwater_sim::history::{GroupHistory, GroupPartition};
 use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
 use highwater_sim::{ActionTarget, GroupOutcome, Outcome, Run};
@@ -199,7 +199,10 @@ impl Figures {
             (0..count as u16).map(move |of| (kind, of))
         });
         let all = of_clients.chain(self.partitions.iter().map(|own| (Leaderless, own.partition.0)));
-        all.map(|(kind, of)| Harm { kind, of }).filter(|harm| self.amount(*harm) > 0).collect()
+        let all = all.map(|(kind, of)| Harm { kind, of }).filter(|harm| self.amount(*harm) > 0);
+        let mut all: Vec<Harm> = all.collect();
+        order::sort_by_key(&mut all, |harm| harm.kind.rank());
+        all
     }
 
     /// Records of all producers.

@@ -13,11 +13,16 @@ use highwater_scenario::literal::Duration;
 use highwater_scenario::{compile, edit, parse};
 use highwater_sim::schedule::{Action, Client, ClientVerb, TopicSpec};
 use highwater_sim::{ActionKind, ActionTarget, Schedule};
+use std::ops::RangeInclusive;
 
 /// Kafka's default for `retention.ms`.
 pub(super) const WEEK: &str = "604800000";
 /// The session that members had before 3.0.
-const SHORT_SESSION: Micros = Micros::from_secs(10);
+pub(super) const SHORT_SESSION: &str = "10s";
+const SHORT_SESSION_LENGTH: Micros = Micros::from_secs(10);
+/// The sessions that brokers allow by default, with the classic protocol and with the new one.
+const CLASSIC_SESSIONS: RangeInclusive<Micros> = Micros::from_secs(6)..=Micros::from_secs(1_800);
+const CONSUMER_SESSIONS: RangeInclusive<Micros> = Micros::from_secs(45)..=Micros::from_secs(60);
 const SHORT_COMMIT_INTERVAL: Micros = Micros::from_secs(1);
 
 /// The changes to try against a harm of a group.
@@ -103,14 +108,20 @@ impl Members<'_> {
         self.schedule.actions.iter().any(|timed| timed.action.kind() == ActionKind::Cut)
     }
 
-    /// The change of the session timeout to what `new` makes of today's.
+    /// The change of the session timeout to what `new` makes of today's, as far as Kafka allows.
     fn session(&self, new: impl Fn(Micros) -> Option<Micros>) -> Option<Change> {
         let config = self.configs().next()?;
+        let allowed = |now: Micros, range: RangeInclusive<Micros>| {
+            let wanted = new(now)?;
+            let value = wanted.clamp(*range.start(), *range.end());
+            (value.cmp(&now) == wanted.cmp(&now)).then(|| written(value))
+        };
         if config.group_protocol == GroupProtocol::Classic {
-            return Some(self.set("session.timeout.ms", written(new(config.session_timeout_ms)?)));
+            let value = allowed(config.session_timeout_ms, CLASSIC_SESSIONS)?;
+            return Some(self.set("session.timeout.ms", value));
         }
         let now = self.schedule.brokers.first()?.config.group_consumer_session_timeout_ms;
-        let (key, value) = ("group.consumer.session.timeout.ms", written(new(now)?));
+        let (key, value) = ("group.consumer.session.timeout.ms", allowed(now, CONSUMER_SESSIONS)?);
         Some(Change::Setting { key, value, of: Owner::Cluster })
     }
 
@@ -161,7 +172,9 @@ impl Members<'_> {
             self.suffers(ClientVerb::Crash) || self.suffers(ClientVerb::Pause) || self.is_cut_off();
         let fails = |it: &ConsumerConfig| it.auto_offset_reset == AutoOffsetReset::None;
         let own = [
-            self.session(|now| (is_silent && now > SHORT_SESSION).then_some(SHORT_SESSION)),
+            self.session(|now| {
+                (is_silent && now > SHORT_SESSION_LENGTH).then_some(SHORT_SESSION_LENGTH)
+            }),
             self.set_if(("auto.offset.reset", "earliest"), fails),
         ];
         own.into_iter().flatten().collect()

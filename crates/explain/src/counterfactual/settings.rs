@@ -28,7 +28,7 @@ pub(super) fn topic_with(schedule: &Schedule, partition: PartitionId) -> Option<
 }
 
 /// A topic's value of a setting at the start of the run.
-pub(super) fn value(schedule: &Schedule, topic: &TopicSpec, key: ConfigKey) -> i64 {
+pub(crate) fn value(schedule: &Schedule, topic: &TopicSpec, key: ConfigKey) -> i64 {
     let own = topic.configs.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
     own.unwrap_or_else(|| default_value(schedule, key))
 }

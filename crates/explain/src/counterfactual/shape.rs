@@ -37,7 +37,13 @@ fn more_controllers(schedule: &Schedule) -> Option<Change> {
         _ => false,
     };
     let hit = schedule.actions.iter().filter(|timed| hits(&timed.action)).count();
-    if !schedule.features.kraft || schedule.voters.len() >= wanted || hit < failures {
+    // What takes all controllers at once would take further ones too.
+    let takes_all = schedule.actions.chunk_by(|a, b| a.at == b.at).any(|same| {
+        let is_hit =
+            |id: &NodeId| same.iter().any(|it| hits(&it.action) && it.action.node() == Some(*id));
+        now.len() > 1 && now.iter().all(is_hit)
+    });
+    if !schedule.features.kraft || schedule.voters.len() >= wanted || hit < failures || takes_all {
         return None;
     }
     let mut ids: Vec<u16> = now.iter().map(|id| id.0).collect();

@@ -1,6 +1,6 @@
 //! Advice in sentences.
 
-use super::{Advice, Burden, Change, GroupPrice, Harm, HarmKind, Helps, Price, Trial};
+use super::{Advice, Burden, Change, GroupPrice, Harm, HarmKind, Helps, Price, Trial, merit};
 use crate::message::figures::{count, rough_duration};
 use crate::message::join;
 use highwater_protocol::group::GroupId;
@@ -102,7 +102,7 @@ impl AdviceWriter<'_> {
     }
 
     /// A change, marked if it weakens durability.
-    fn marked(&self, advice: &Advice, trial: &Trial) -> String {
+    pub(super) fn marked(&self, advice: &Advice, trial: &Trial) -> String {
         let sign = if trial.weakens_durability { "⚠ " } else { "" };
         format!("{sign}{}", self.trial(advice, trial))
     }
@@ -112,22 +112,34 @@ impl AdviceWriter<'_> {
         let what = self.changes(&trial.changes);
         let left = trial.figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before));
         let amount = left.map(|left| self.amount(advice.harm, left)).unwrap_or_default();
+        let (harm, before) = (advice.harm, &advice.before);
+        let after = trial.figures.as_ref();
+        let has_effect =
+            left.is_some_and(|left| left <= advice.amount - advice.amount.div_ceil(10));
+        let is_worse = has_effect && after.is_some_and(|it| merit::makes_worse(harm, before, it));
         let verdict = match (left, trial.helps) {
             (None, _) => texts.cut_short(&what),
+            (_, Helps::Not) if is_worse => texts.worse(&what),
+            (_, Helps::Not) if has_effect => texts.by_chance(&what),
+            (Some(0), Helps::Partly) => texts.here_only(&what),
             (_, Helps::Fully) => texts.helps(&what),
             (_, Helps::Not) => texts.no_use(&what),
             (_, Helps::Partly) if advice.harm.kind.is_time() => texts.partly_time(&what, &amount),
             (_, Helps::Partly) => texts.partly_records(&what, &amount),
         };
         let weaker = if trial.weakens_durability { texts.weaker } else { "" };
-        if trial.helps == Helps::Not {
+        if trial.helps == Helps::Not && !is_worse {
             return format!("{verdict}{weaker}");
         }
         let several = advice.before.partitions.len() > 1;
         let (price, of_groups) =
             (trial.price(advice).unwrap_or_default(), trial.group_price(advice));
         let price = price_of(&price, of_groups, several, texts);
+        let mut costs: Vec<&str> = trial.changes.iter().filter_map(|it| it.cost(texts)).collect();
+        costs.dedup();
+        let is_measure = trial.changes.iter().all(|it| matches!(it, Change::Measure(_)));
         let unseen = match trial.burden {
+            _ if is_measure => "",
             Burden::Nothing => "",
             Burden::Flushes => texts.disks_cost,
             Burden::Copies => texts.copies_cost,
@@ -135,6 +147,7 @@ impl AdviceWriter<'_> {
             Burden::NeedsAll => texts.needs_all,
             Burden::Timing => texts.timing,
         };
+        let unseen = costs.concat() + unseen;
         let free = if price.is_empty() && weaker.is_empty() && unseen.is_empty() {
             texts.at_no_price
         } else {

@@ -10,9 +10,21 @@ pub fn instant(time: Time) -> String {
     format!("{}.{:03} s", millis / 1_000, millis % 1_000)
 }
 
-/// An instant in as many digits as it needs, as in headings: `20 s`, `13.094 s`.
+/// An instant in as many digits as it needs, as in headings: `20 s`, `13.094 s`. From the first
+/// hour on, it is as on a clock: `2:04:58`.
 pub fn short_instant(time: Time) -> String {
-    duration(Micros(time.0 / 1_000 * 1_000))
+    clock(time).unwrap_or_else(|| duration(Micros(time.0 / 1_000 * 1_000)))
+}
+
+/// The same to a tenth of a second.
+pub(crate) fn rough_instant(time: Time) -> String {
+    clock(time).unwrap_or_else(|| rough_duration(Micros(time.0)))
+}
+
+fn clock(time: Time) -> Option<String> {
+    let seconds = time.0 / 1_000_000;
+    let (hours, minutes) = (seconds / 3_600, seconds / 60 % 60);
+    (hours > 0).then(|| format!("{hours}:{minutes:02}:{:02}", seconds % 60))
 }
 
 /// An instant of a run that can take days, for those who wait for it: `12.3 s`, `57.2 h`.
@@ -87,6 +99,8 @@ mod tests {
         assert_eq!(instant(Time(13_094_999)), "13.094 s");
         assert_eq!(short_instant(Time(20_000_000)), "20 s");
         assert_eq!(short_instant(Time(0)), "0 s");
+        assert_eq!(short_instant(Time(3_599_500_000)), "3599.5 s");
+        assert_eq!(short_instant(Time(7_498_744_000)), "2:04:58");
         let coarse = [12_345_678, 754_000_000, 3_600_000_000_000].map(Time).map(coarse_instant);
         assert_eq!(coarse, ["12.3 s", "12.5 min", "1,000 h"]);
         assert_eq!(duration(Micros(6_200_000)), "6.2 s");

@@ -15,8 +15,7 @@ impl Sentences {
     /// after.
     pub fn gist(&self, explanation: &Explanation) -> String {
         let Explanation { subject, gist, .. } = explanation;
-        let all = gist.earlier.as_deref().into_iter().chain([gist]).chain(gist.later.as_deref());
-        let sentences = all.map(|gist| self.one_gist(gist, subject));
+        let sentences = gist.parts().into_iter().map(|gist| self.one_gist(gist, subject));
         let sentences = sentences.chain(self.besides(&gist.besides));
         sentences.reduce(|all, next| join(&all, &next)).unwrap_or_default()
     }
@@ -27,7 +26,7 @@ impl Sentences {
         (!faults.is_empty()).then(|| capital(clause() + self.full_stop()))
     }
 
-    fn one_gist(&self, gist: &Gist, subject: &Subject) -> String {
+    pub(super) fn one_gist(&self, gist: &Gist, subject: &Subject) -> String {
         if let Point::Reason(reason) = &gist.point {
             return self.reason(reason);
         }

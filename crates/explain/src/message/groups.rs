@@ -21,15 +21,26 @@ pub fn lines(run: &Run, ledger: &Ledger, lang: Lang) -> Vec<String> {
     let each = run.schedule().groups().zip(&ledger.groups).zip(Standing::of(run, ledger));
     let lines = each.map(|(((group, name), own), standing)| {
         let sums = own.sums();
+        // Where the verdict has another figure for the same trouble, this one states its scope.
+        let longest = standing.stuck.iter().map(|(_, (from, to))| to.since(*from)).max();
+        let stuck = match longest == Some(standing.time_stuck()) {
+            true => AccountTexts::sum_stuck,
+            false => AccountTexts::sum_stuck_in_all,
+        };
+        let behind: u64 = standing.behind.iter().map(|(_, records)| records).sum();
+        let lag = |lag| match behind == 0 || u64::try_from(lag) == Ok(behind) {
+            true => t.sum_lag(&count(lag)),
+            false => t.sum_committed_lag(&count(lag)),
+        };
         let parts = [
             Some(t.sum_processed(&count(sums.processed))),
             records(sums.skipped).map(|it| t.sum_skipped(&it)),
             records(sums.repeated).map(|it| t.sum_repeated(&it)),
             records(sums.gone).map(|it| t.sum_gone(&it)),
             time(own.outages.time()).map(|it| t.sum_idle(&it)),
-            time(standing.time_stuck()).map(|it| t.sum_stuck(&it)),
+            time(standing.time_stuck()).map(|it| stuck(t, &it)),
             standing.failures.first().map(|it| t.sum_failed(it.error.name())),
-            Some(standing.lag.map_or(t.sum_no_offset.to_owned(), |lag| t.sum_lag(&count(lag)))),
+            Some(standing.lag.map_or(t.sum_no_offset.to_owned(), lag)),
         ];
         let parts = parts.into_iter().flatten().collect::<Vec<_>>().join(texts(lang).verdict.list);
         t.sums(name, &count(run.schedule().members(group).count()), &parts)
@@ -180,6 +191,9 @@ impl Sentences {
             NoCommittedOffset { member, to: None } => t.no_offset_fails(&say(&member)),
             NoCommittedOffset { member, to } => {
                 t.no_offset(&say(&member), time, &say(&to), setting)
+            }
+            ResetByPolicy { member, from, to } if reason.settings.is_empty() => {
+                t.reset_to_start(&self.with_library(member), time, &say(&from), &say(&to))
             }
             ResetByPolicy { member, from, to } => {
                 t.reset(&say(&member), time, &say(&from), &say(&to), setting)

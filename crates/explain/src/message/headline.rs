@@ -4,8 +4,9 @@ use super::figures::{count, rough_duration, short_instant};
 use super::{Names, capital, join, texts};
 use crate::assessment::{Assessment, Part};
 use crate::headline::{Headline, Outage, Tone};
+use crate::notice::Notice;
 use crate::unfinished::Unfinished;
-use highwater_protocol::{Micros, NodeId, Time};
+use highwater_protocol::{NodeId, Time};
 use highwater_scenario::Lang;
 use highwater_scenario::keys::Unsimulated;
 use highwater_sim::ledger::{Interval, total};
@@ -17,19 +18,22 @@ pub(crate) fn first_sentence(statement: &Headline, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
     match statement {
         Headline::NotGuaranteed(acks) => t.head_not_guaranteed(&acks.to_string()),
-        Headline::Duplicated(records) => t.head_duplicated(&count(*records)),
         Headline::Lost(_)
         | Headline::AtRisk(_)
         | Headline::NoWrites
         | Headline::Good
         | Headline::Empty => sentence(statement, lang),
-        _ => t.head_but(&clause(statement, lang)),
+        _ => capital(t.head_but(&clause(statement, lang))),
     }
 }
 
 /// A statement that follows the first sentence.
 pub fn sentence(statement: &Headline, lang: Lang) -> String {
     capital(clause(statement, lang) + texts(lang).full_stop)
+}
+
+pub(crate) fn notice(notice: &Notice, lang: Lang) -> String {
+    capital(notice.clause(lang) + texts(lang).full_stop)
 }
 
 /// All that there is to say about a part, in one or a few sentences.
@@ -140,7 +144,7 @@ pub(super) fn stretch((from, to): Interval, end: Time, t: &VerdictTexts) -> Stri
 }
 
 fn rough(time: Time) -> String {
-    rough_duration(Micros(time.0))
+    super::figures::rough_instant(time)
 }
 
 /// That a run ends in the middle of a failure, and which one.
@@ -190,16 +194,26 @@ pub fn run_on(unfinished: &Unfinished, schedule: &Schedule, names: &Names) -> St
 /// Kafka that they belong to.
 pub fn not_simulated(schedule: &Schedule, names: &Names) -> Vec<String> {
     let words = highwater_words::texts(names.lang);
-    let mut parts: Vec<(Unsimulated, Vec<String>)> = Vec::new();
+    let mut parts: Vec<(Option<Unsimulated>, Vec<String>)> = Vec::new();
     for key in &schedule.environment.omitted.not_simulated {
-        let Some(part) = Unsimulated::of(key) else { continue };
+        let part = Unsimulated::of(key);
         match parts.iter_mut().find(|(known, _)| *known == part) {
             Some((_, keys)) => keys.push(key.clone()),
             None => parts.push((part, vec![key.clone()])),
         }
     }
-    let sentence = |(part, keys): (Unsimulated, Vec<String>)| {
-        words.verdict.not_simulated(&names.list(keys), part.consequence(words))
+    let sentence = |(part, keys): (Option<Unsimulated>, Vec<String>)| {
+        // The one other setting that is listed is the number of network threads.
+        let consequence = part.map_or(words.cause.without_threads, |it| it.consequence(words));
+        words.verdict.not_simulated(&names.list(keys), consequence)
     };
-    parts.into_iter().map(sentence).collect()
+    let library = other_follower_reads(schedule).map(|name| words.cause.follower_reads(name));
+    parts.into_iter().map(sentence).chain(library).collect()
+}
+
+/// A library other than Kafka's own with which a consumer may read from a follower.
+pub(crate) fn other_follower_reads(schedule: &Schedule) -> Option<&'static str> {
+    let configs = schedule.consumers.iter().map(|spec| &spec.config);
+    let mut libraries = configs.filter(|it| it.client_rack.is_some()).map(|it| it.client);
+    libraries.find(|name| !matches!(*name, "java" | "spring"))
 }

@@ -123,7 +123,7 @@ impl Why<'_> {
         let minimum = self.min_isr(id, time).filter(|it| it.number() <= isr.len() as u64)?;
         let then = self.registration(id, time).filter(|then| then.isr == isr)?;
         // A member that has failed holds the high watermark, whatever the minimum.
-        let (leader, faults, soon) = (then.leader?, &self.reading.faults, (time, time + DELAY));
+        let (leader, faults, soon) = (then.leader?, &self.faults, (time, time + DELAY));
         let works = |member: &NodeId| faults.between(leader, *member, soon).is_none();
         isr.iter().all(works).then(|| Reason::new(Because::MinimumLowered).when(time).by(minimum))
     }

@@ -21,7 +21,7 @@ impl Why<'_> {
             return self.stopping(broker, fact);
         };
         let ended = self.session_ended(broker, last_contact, noticed).at(noticed, id);
-        let between = self.reading.faults.between(broker, controller, (last_contact, noticed));
+        let between = self.faults.between(broker, controller, (last_contact, noticed));
         let faults = self.stopped_serving(broker, noticed).into_iter().chain(between);
         ended.then(faults.min_by_key(|fault| (fault.kind.is_slow(), fault.time)))
     }
@@ -54,7 +54,7 @@ impl Why<'_> {
         let (since, ..) = before
             .take_while(|(_, process, _)| !matches!(process, Process::Running | Process::Stopping))
             .last()?;
-        let faults = &self.reading.faults;
+        let faults = &self.faults;
         let last = faults.last_at(broker, *since);
         last.filter(|fault| fault.until.is_none_or(|until| until >= *since))
     }
@@ -62,10 +62,8 @@ impl Why<'_> {
     /// The fault that takes a broker out of the cluster at a time: its own, or a cut link to the
     /// controller.
     pub(super) fn out_of_service(&self, broker: NodeId, time: Time) -> Option<Fault> {
-        let cuts =
-            || self.reading.faults.cuts_at(&[broker, self.session_keeper(time)], just_before(time));
-        let stopping =
-            || self.reading.faults.at(broker, (time, time)).filter(|it| it.until != Some(time));
+        let cuts = || self.faults.cuts_at(&[broker, self.session_keeper(time)], just_before(time));
+        let stopping = || self.faults.at(broker, (time, time)).filter(|it| it.until != Some(time));
         self.stopped_serving(broker, time).or_else(stopping).or_else(|| cuts().into_iter().next())
     }
 
@@ -163,7 +161,7 @@ impl Why<'_> {
         let Some((id, time, broker)) = asked else { return self.faults_in(&chain) };
         let mut own = self.faults_in(&chain);
         if own.is_empty() {
-            own.extend(self.reading.faults.at(broker, (time, time)).map(Reason::from));
+            own.extend(self.faults.at(broker, (time, time)).map(Reason::from));
         }
         if own.is_empty() {
             own = self.stopped_itself(broker, time);
@@ -219,7 +217,7 @@ impl Why<'_> {
         let last_contact = down.map(|(_, time)| time);
         let timeout = self.session_timeout_of(broker);
         let because = Because::SessionLives { broker, last_contact, until: subject.until };
-        let fault = last_contact.and_then(|time| self.reading.faults.at(broker, (time, time)));
+        let fault = last_contact.and_then(|time| self.faults.at(broker, (time, time)));
         Reason::new(because).by(timeout).then(fault)
     }
 }

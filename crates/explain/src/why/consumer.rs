@@ -25,7 +25,8 @@ impl Why<'_> {
         if let Some((to, crash)) = to.zip(self.restart(consumer, partition, subject.time)) {
             return Reason::new(Because::StartedAnew { consumer, to }).then([crash]);
         }
-        let policy = Setting::reset_policy(self.run, consumer);
+        let position = (partition, from.unwrap_or(Offset::MAX));
+        let policy = self.policy_after_retention(consumer, position, subject.time);
         let expired = from.and_then(|from| self.expired_below(partition, from, subject.time));
         let cut = self.cut_below(partition, from, subject.time).filter(|_| expired.is_none());
         let because = match to {
@@ -45,7 +46,7 @@ impl Why<'_> {
 
     /// The crash since which a consumer without a group has had no position.
     fn restart(&self, consumer: NodeId, partition: PartitionId, time: Time) -> Option<Fault> {
-        let crashes = self.reading.faults.all.iter().filter(|fault| fault.time < time);
+        let crashes = self.faults.all.iter().filter(|fault| fault.time < time);
         let crash = crashes.rev().find(|fault| fault.kind == FaultKind::Crashed(consumer))?;
         let is_reset = |event| matches!(event, Event::PositionReset { .. }).then_some(());
         let placed = self.last_of(consumer, partition, time, is_reset);
@@ -113,22 +114,35 @@ impl Why<'_> {
         self.run.history().log_start(partition)?.at(time)
     }
 
+    /// `auto.offset.reset`, unless the consumer's library goes to the log start whatever it says.
+    pub(super) fn policy_after_retention(
+        &self,
+        consumer: NodeId,
+        (id, position): (PartitionId, Offset),
+        time: Time,
+    ) -> Option<Setting> {
+        let config = &self.run.schedule().consumers[self.run.consumer_index(consumer)?].config;
+        let is_ignored = config.waits_for_offset && self.log_start(id, time) > Some(position);
+        Setting::reset_policy(self.run, consumer).filter(|_| !is_ignored)
+    }
+
     /// That retention had deleted the record at an offset by a time.
     pub(super) fn expired_below(&self, id: PartitionId, at: Offset, time: Time) -> Option<Reason> {
         let starts = self.run.history().log_start(id)?;
-        let (moved, start) = starts.get(starts.count_until(time).checked_sub(1)?);
+        let last = starts.count_until(time).checked_sub(1)?;
+        let (moved, start) = (0..=last).map(|it| starts.get(it)).find(|(_, start)| *start > at)?;
         let limit = |key| self.topic_setting(id, key, moved);
         let by_size = limit(ConfigKey::RetentionBytes).filter(|it| it.source != Source::Default);
         let by_age = limit(ConfigKey::RetentionMs);
         let by_age = by_age.filter(|it| it.source != Source::Default || by_size.is_none());
         let reason = Reason::new(Because::Expired { start }).when(moved);
-        (start > at).then(|| reason.by(by_age).by(by_size))
+        Some(reason.by(by_age).by(by_size))
     }
 
     /// Why a new leader's log was shorter: what allowed its election, what happened to the leader
     /// before it, and what had kept it back.
     pub(super) fn behind_shorter_log(&self, change: &Change) -> Vec<Reason> {
-        let (Change { partition, time, .. }, faults) = (*change, &self.reading.faults);
+        let (Change { partition, time, .. }, faults) = (*change, &self.faults);
         let Some(leader) = change.after.leader else { return Vec::new() };
         let left = self.last_change(partition, time, |it| {
             it.before.isr.contains(&leader) && !it.after.isr.contains(&leader)
@@ -187,7 +201,7 @@ impl Why<'_> {
             reasons.extend(self.position(failed));
         }
         reasons.extend(self.fetch_unanswered(consumer, partition, when).unwrap_or_default());
-        reasons.extend(self.reading.faults.at(consumer, (from + Micros(1), to)).map(Reason::from));
+        reasons.extend(self.faults.at(consumer, (from + Micros(1), to)).map(Reason::from));
         if reasons.len() == 1 {
             let leader = self.registration(partition, from).and_then(|then| then.leader);
             reasons.extend(leader.and_then(|leader| self.fault_between(consumer, leader, when)));

@@ -30,7 +30,7 @@ impl Why<'_> {
     pub(super) fn failed_controllers(&self, time: Time) -> Vec<Fault> {
         let instant = (time, time + Micros(1));
         let of = |node: NodeId| {
-            let mut own = self.reading.faults.all.iter().filter(|it| it.kind.node() == Some(node));
+            let mut own = self.faults.all.iter().filter(|it| it.kind.node() == Some(node));
             own.find(|fault| fault.overlap(instant) > Micros::ZERO).copied()
         };
         self.controllers().into_iter().filter_map(of).collect()
@@ -39,7 +39,7 @@ impl Why<'_> {
     pub(super) fn times_without_controller(&self) -> Vec<Subject> {
         let (of, now) = (self.controllers().len(), self.run.now());
         let failures = |node: NodeId| {
-            let own = self.reading.faults.all.iter().filter(|it| it.kind.node() == Some(node));
+            let own = self.faults.all.iter().filter(|it| it.kind.node() == Some(node));
             merged(own.map(|it| (it.time, it.until.unwrap_or(now))).collect())
         };
         let failures: Vec<Vec<Interval>> = self.controllers().into_iter().map(failures).collect();
@@ -77,7 +77,7 @@ impl Why<'_> {
         let What::NoController { down, of } = &subject.what else { return Vec::new() };
         let mut faults = self.failed_controllers(subject.time);
         if down.is_empty() {
-            faults.extend(self.reading.faults.cuts_at(&self.controllers(), subject.interval()));
+            faults.extend(self.faults.cuts_at(&self.controllers(), subject.interval()));
         }
         let because = Because::NoController { down: down.clone(), of: *of, since: subject.time };
         Reason::new(because).when(subject.time).then(faults)

@@ -220,6 +220,12 @@ impl Why<'_> {
 
     /// Explains a subject together with all that went the same way.
     pub fn group(&self, subject: &Subject) -> Group {
+        let (whole, values) = self.whole(subject);
+        Group { explanation: self.explain(&whole), values }
+    }
+
+    /// The subject and the numbers of a [`Group`].
+    pub(super) fn whole(&self, subject: &Subject) -> (Subject, Vec<(u64, u64)>) {
         let (mut whole, mut values) = (subject.clone(), Vec::<(u64, u64)>::new());
         if let Some((_, group)) = self.losses_of(subject)
             && let What::Lost { first, count, .. } | What::AtRisk { first, count, .. } =
@@ -233,7 +239,7 @@ impl Why<'_> {
                 }
             }
         }
-        Group { explanation: self.explain(&whole), values }
+        (whole, values)
     }
 
     /// Records that came twice are not grouped: each retry has its own reason.

@@ -220,6 +220,8 @@ pub(crate) struct Faults {
     /// The active controller from each time on, where there are several.
     controllers: Vec<(Time, NodeId)>,
     combined: Vec<CombinedNode>,
+    /// The actions that trials have confirmed for the harm that is being explained.
+    confirmed: Vec<u32>,
 }
 
 impl Faults {
@@ -254,7 +256,17 @@ impl Faults {
             racks: run.schedule().environment.racks.clone(),
             controllers: active.filter_map(|(time, node, _)| Some((*time, (*node)?))).collect(),
             combined: run.schedule().environment.combined.clone(),
+            confirmed: Vec::new(),
         }
+    }
+
+    /// The same faults; where several stood in the way, those of these actions are chosen.
+    pub(crate) fn preferring(&self, confirmed: &[u32]) -> Faults {
+        Faults { confirmed: confirmed.to_vec(), ..self.clone() }
+    }
+
+    pub(crate) fn of_action(&self, index: u32) -> Option<Fault> {
+        self.all.iter().chain(&self.disks).find(|fault| fault.action == index).copied()
     }
 
     /// The node that actions name for this one: a combined node's broker for its controller.
@@ -293,7 +305,9 @@ impl Faults {
         let found = self.all.iter().filter(touches).filter(lasts);
         found
             .filter(|fault| !except.contains(&fault.kind))
-            .min_by_key(|fault| (fault.kind.is_slow(), Reverse(weight(fault))))
+            .min_by_key(|it| {
+                (!self.confirmed.contains(&it.action), it.kind.is_slow(), Reverse(weight(it)))
+            })
             .copied()
     }
 
@@ -333,18 +347,6 @@ impl Faults {
         let lasts =
             |fault: &&Fault| fault.time <= to && fault.until.is_none_or(|until| until >= from);
         self.of_node(node).find(lasts).copied()
-    }
-
-    /// Another failure of the same node that began before this one was over, or the reverse.
-    pub(crate) fn in_a_row_with(&self, fault: &Fault) -> Option<Fault> {
-        let follows = |first: &Fault, next: &Fault| {
-            matches!(first.kind, FaultKind::Paused(_) | FaultKind::Stopped(_))
-                && matches!(next.kind, FaultKind::Crashed(_) | FaultKind::LostPower(_))
-                && (first.time..=first.until.unwrap_or(Time::NEVER)).contains(&next.time)
-        };
-        let fault = self.told_by(fault.fact)?;
-        let mut own = self.of_node(fault.kind.node()?);
-        own.find(|other| follows(&fault, other) || follows(other, &fault)).copied()
     }
 
     pub(crate) fn last_at(&self, node: NodeId, time: Time) -> Option<Fault> {

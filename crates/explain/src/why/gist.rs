@@ -3,7 +3,6 @@
 mod data;
 mod group;
 mod loss;
-mod onset;
 mod outage;
 
 pub use data::{Gist, Point, Slow};
@@ -11,7 +10,7 @@ pub use data::{Gist, Point, Slow};
 use super::explanation::each_once;
 use super::fault::{Fault, FaultKind};
 use super::{Because, Reason, Subject, Unclean, What, Why};
-use highwater_protocol::{ErrorCode, NodeId, PartitionId, Time, order};
+use highwater_protocol::{NodeId, PartitionId, Time, order};
 use highwater_sim::Process;
 use highwater_sim::schedule::Endpoint;
 
@@ -67,24 +66,11 @@ impl<'a> Causes<'a> {
             fault.until = fault.until.filter(|until| *until <= self.until);
         }
         let slow = if faults.is_empty() { slow(self.reasons) } else { Vec::new() };
-        Gist { earlier: None, faults, slow, point, during: None, besides: Vec::new(), later: None }
+        Gist { slow, ..Gist::of(faults, point) }
     }
 
     fn all(&self, point: Point) -> Gist {
         self.gist(self.faults.clone(), point)
-    }
-
-    /// What set off a harm whose gist names nothing: a change of leader without a failure, or else
-    /// every fault among the reasons.
-    fn trigger(&self, gist: &Gist) -> Option<Gist> {
-        let found = match self.has(Because::is_handover) {
-            true => self.reason(Because::is_handover),
-            false => {
-                let begun = self.faults.iter().copied().filter(|fault| fault.time <= self.until);
-                Some(self.gist(begun, Point::Nothing)).filter(|it| !it.faults.is_empty())?
-            }
-        };
-        (found != *gist).then_some(found)
     }
 
     /// The leader had to wait for these replicas, because of their faults.
@@ -194,48 +180,16 @@ impl Why<'_> {
             _ => None,
         };
         let found = found.unwrap_or_else(|| causes.reason(says_it_all));
-        let found = self.with_faults_in_a_row(found, causes.until);
-        if self.harm(subject).is_some() { self.with_origin(found, subject, &causes) } else { found }
-    }
-
-    /// Adds what began a harm, and the other failures that might have done the same.
-    fn with_origin(&self, found: Gist, subject: &Subject, causes: &Causes) -> Gist {
-        if self.lacks_replicas(subject, &found) {
-            return found;
+        // A harm can begin with a change of leader that no failure has brought about.
+        let is_bare = found.blamed().next().is_none() && found.earlier.is_none();
+        let handover =
+            (is_bare && self.harm(subject).is_some() && causes.has(Because::is_handover))
+                .then(|| causes.reason(Because::is_handover))
+                .filter(|handover| *handover != found);
+        match handover {
+            Some(handover) => Gist { earlier: Some(Box::new(handover)), ..found },
+            None => found,
         }
-        let is_bare = found.blamed().next().is_none() && found.slow.is_empty();
-        // These records went to the former leader, whatever was in the way of the new one.
-        let is_misdirected = is_bare
-            && causes.has(Because::is_handover)
-            && matches!(
-                subject.what,
-                What::Refused { error: ErrorCode::NotLeaderOrFollower, .. } | What::Lost { .. }
-            );
-        let onset = self.onset(subject, &found, causes).filter(|_| !is_misdirected);
-        let mut gist = match (onset, &found.earlier) {
-            (Some(onset), Some(_)) => Gist { besides: onset.faults, ..found },
-            (Some(onset), None) => Gist { earlier: Some(Box::new(onset)), ..found },
-            (None, None) if is_bare => Gist {
-                earlier: causes.until(self.decided_at(subject)).trigger(&found).map(Box::new),
-                ..found
-            },
-            (None, _) => found,
-        };
-        let rivals = self.rivals(subject, &gist);
-        gist.besides.extend(causes.gist(rivals, Point::Nothing).faults);
-        gist
-    }
-
-    /// A pause that ends in a crash is one failure: either of them would have done the same.
-    fn with_faults_in_a_row(&self, mut gist: Gist, until: Time) -> Gist {
-        gist.earlier = gist.earlier.map(|it| Box::new(self.with_faults_in_a_row(*it, until)));
-        let is_told = |fault: &Fault| gist.blamed().any(|it| it.fact == fault.fact);
-        let next = gist.faults.iter().filter_map(|it| self.reading.faults.in_a_row_with(it));
-        let more: Vec<Fault> =
-            next.filter(|fault| fault.time <= until && !is_told(fault)).collect();
-        gist.faults.extend(more);
-        order::sort_by_key(&mut gist.faults, |fault| (fault.time, fault.kind.node()));
-        gist
     }
 
     fn replicas(&self, partition: PartitionId, time: Time) -> &[NodeId] {

@@ -78,7 +78,7 @@ impl Why<'_> {
         let isr = &self.registration(partition, from)?.isr;
         let others = isr.iter().filter(|member| **member != leader);
         let faults = others.filter_map(|other| {
-            let fault = self.reading.faults.between(leader, *other, (from, stops))?;
+            let fault = self.faults.between(leader, *other, (from, stops))?;
             (!fault.kind.is_slight(STALL_MIN)).then_some(fault.time)
         });
         let fault = faults.min().filter(|fault| *fault < stops);
@@ -123,7 +123,7 @@ impl Why<'_> {
 
     /// The leader's own fault during a stall. One that ended when the stall began is none.
     fn leader_gone(&self, stall: &Stall) -> Option<Fault> {
-        self.reading.faults.at(stall.leader, (stall.from + Micros(1), stall.until))
+        self.faults.at(stall.leader, (stall.from + Micros(1), stall.until))
     }
 
     /// What stood between a leader and a follower or client. Its own controlled shutdown did not,
@@ -136,7 +136,7 @@ impl Why<'_> {
     ) -> Option<Fault> {
         let shutdown = [FaultKind::Stopped(leader), FaultKind::Restarted(leader)];
         let serves = self.process(leader, when.1) == Some(Process::Stopping);
-        self.reading.faults.between_except(leader, peer, when, if serves { &shutdown } else { &[] })
+        self.faults.between_except(leader, peer, when, if serves { &shutdown } else { &[] })
     }
 
     /// A change of leader or ISR that let it advance; `None` if there was none.
@@ -163,7 +163,12 @@ impl Why<'_> {
         let members = then.isr.iter().copied().filter(|member| *member != leader);
         let (others, idle): (Vec<NodeId>, Vec<NodeId>) =
             members.partition(|member| self.follows(partition, *member, leader, at));
-        let ends = others.iter().map(|member| (*member, self.log_end(partition, *member, at)));
+        // The leader knows nothing of what a member has lost with its power.
+        let reached = |member| match self.process(member, at) {
+            Some(Process::Down) => self.log_end(partition, member, at).max(high_watermark),
+            _ => self.log_end(partition, member, at),
+        };
+        let ends = others.iter().map(|member| (*member, reached(*member)));
         let (behind, ahead): (Vec<(NodeId, Offset)>, Vec<_>) =
             ends.partition(|(_, end)| *end <= high_watermark);
         let is_unheard = |member: &NodeId| {

@@ -43,7 +43,7 @@ impl Why<'_> {
         if let Some(first) = self.first_step(change) {
             return self.trigger(&first);
         }
-        let (time, fact, faults) = (change.time, Some(change.fact), &self.reading.faults);
+        let (time, fact, faults) = (change.time, Some(change.fact), &self.faults);
         match change.cause {
             ChangeCause::IsrShrink => self.lagging(change),
             // A leader can report its recovery and propose a follower in the same request.
@@ -134,7 +134,7 @@ impl Why<'_> {
     pub(super) fn slow_link(&self, replica: NodeId, leader: NodeId) -> Option<Reason> {
         let environment = &self.run.schedule().environment;
         let mut links = environment.links.iter().rev();
-        let own = links.find(|own| self.reading.faults.joins(&own.link, replica, leader));
+        let own = links.find(|own| self.faults.joins(&own.link, replica, leader));
         let between =
             LinkSpec { from: Endpoint::Node(leader), to: Endpoint::Node(replica), both: true };
         let latency = own.and_then(|own| own.latency).unwrap_or(environment.latency);
@@ -278,14 +278,14 @@ impl Why<'_> {
             reasons.push(Reason::new(because).at(restarted, up));
             let (controller, under_way) = (self.session_keeper(time), (time, change.time));
             reasons.extend(self.fault_between(leader, controller, under_way));
-            reasons.extend(self.reading.faults.disk_of(replica, under_way).map(Reason::from));
+            reasons.extend(self.faults.disk_of(replica, under_way).map(Reason::from));
         }
         reasons
     }
 
     /// The last fault between two nodes that had begun at one time and was over at another.
     pub(super) fn recovered(&self, a: NodeId, b: NodeId, times: Interval) -> Option<Reason> {
-        let ((begun, over), faults) = (times, &self.reading.faults);
+        let ((begun, over), faults) = (times, &self.faults);
         let was_between =
             |fault: &&Fault| faults.between(a, b, (fault.time, fault.time)) == Some(**fault);
         let ended = |fault: &&Fault| fault.until.is_some_and(|until| until <= over);

@@ -272,13 +272,13 @@ impl<'a> Why<'a> {
     }
 
     pub(super) fn fault_between(&self, a: NodeId, b: NodeId, when: Interval) -> Option<Reason> {
-        self.reading.faults.between(a, b, when).map(Reason::from)
+        self.faults.between(a, b, when).map(Reason::from)
     }
 
     /// What kept a replica from having what its leader had, at some time in an interval: a fault at
     /// one of them or between them, unless the script makes something slower from the start on.
     pub(super) fn kept_back(&self, who: NodeId, leader: NodeId, when: Interval) -> Option<Reason> {
-        let fault = self.reading.faults.between(who, leader, when);
+        let fault = self.faults.between(who, leader, when);
         let is_larger = |reason: &Reason| match (fault, Slow::of(reason)) {
             (Some(fault), Some(Slow::Link(_, latency) | Slow::Answers(_, latency))) => {
                 // A slowed link no longer has the latency that it began with.
@@ -292,7 +292,7 @@ impl<'a> Why<'a> {
     }
 
     pub(super) fn faults_in(&self, chain: &[(FactId, Fact)]) -> Vec<Reason> {
-        let faults = chain.iter().filter_map(|(id, _)| self.reading.faults.told_by(*id));
+        let faults = chain.iter().filter_map(|(id, _)| self.faults.told_by(*id));
         faults.map(Reason::from).collect()
     }
 }

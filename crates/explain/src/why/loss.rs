@@ -141,7 +141,7 @@ impl Why<'_> {
                 && fault.time <= time
                 && fault.until.is_none_or(|until| until + latency >= time))
         };
-        let disk = || self.reading.faults.all.iter().find(hangs).copied().map(Reason::from);
+        let disk = || self.faults.all.iter().find(hangs).copied().map(Reason::from);
         let late = self.fault_between(leader, self.session_keeper(since), (since, time));
         let unaware = Reason::new(Because::OldMinimum { leader }).when(time);
         unaware.then([raised].into_iter().chain(late.or_else(disk)))
@@ -295,7 +295,7 @@ impl Why<'_> {
             TraceEvent::World(_) => self.lost_on_disk(fact.node, fact.time).map(Reason::from),
             // A broker notices a failed disk only when it next uses it.
             TraceEvent::Node(Event::ReplicaOffline { .. }) => {
-                self.reading.faults.disk_of(fact.node, (Time::ZERO, fact.time)).map(Reason::from)
+                self.faults.disk_of(fact.node, (Time::ZERO, fact.time)).map(Reason::from)
             }
             TraceEvent::Node(_) => None,
         }

@@ -40,7 +40,7 @@ impl Why<'_> {
         let attempt =
             Attempt { producer, partition, time: subject.time, chain: self.chain(subject.fact) };
         if error == ErrorCode::ProducerCrashed {
-            let crash = self.reading.faults.last_at(producer, subject.time);
+            let crash = self.faults.last_at(producer, subject.time);
             return Reason::new(Because::DiedWithProducer { producer }).then(crash);
         }
         if error == ErrorCode::RequestTimedOut
@@ -117,7 +117,7 @@ impl Why<'_> {
             matches!(event, Event::ProduceRefused { .. }).then_some(node)
         });
         let Some((id, at, broker)) = refused else { return Vec::new() };
-        let failed = self.reading.faults.disk_of(broker, (Time::ZERO, attempt.time));
+        let failed = self.faults.disk_of(broker, (Time::ZERO, attempt.time));
         Reason::new(Because::LogDirLost { broker }).at(at, id).then(failed)
     }
 
@@ -189,12 +189,12 @@ impl Why<'_> {
         let mut behind = self.faults_in(chain);
         if behind.is_empty() {
             // A request to a machine without power is never answered, whatever happens later.
-            let power = self.reading.faults.all.iter().find(|fault| {
+            let power = self.faults.all.iter().find(|fault| {
                 fault.kind == FaultKind::LostPower(broker)
                     && fault.overlap((from, at)) > Micros::ZERO
             });
             let until = power.map_or(at, |power| power.time.max(from));
-            let between = self.reading.faults.between(node, broker, (from, until));
+            let between = self.faults.between(node, broker, (from, until));
             // A slowdown can delay a response, but it breaks no connection.
             let may_be_slow = power.is_none() && silent.is_some();
             let between = between.filter(|fault| may_be_slow || !fault.kind.is_slow());
@@ -209,7 +209,7 @@ impl Why<'_> {
         }
         if behind.is_empty() && silent.is_none() {
             // After a power loss, the first request finds out that the connection is gone.
-            let last = self.reading.faults.last_at(broker, at);
+            let last = self.faults.last_at(broker, at);
             behind.extend(
                 last.filter(|it| it.kind == FaultKind::LostPower(broker)).map(Reason::from),
             );
@@ -288,7 +288,7 @@ impl Why<'_> {
     ) -> Option<Reason> {
         let leaders = [when.1, when.0].map(|time| self.registration(partition, time)?.leader);
         let cuts = leaders.into_iter().flatten();
-        let cuts = cuts.flat_map(|leader| self.reading.faults.cuts_at(&[client, leader], when));
+        let cuts = cuts.flat_map(|leader| self.faults.cuts_at(&[client, leader], when));
         cuts.max_by_key(|cut| cut.overlap(when)).map(Reason::from)
     }
 
@@ -384,12 +384,12 @@ impl Why<'_> {
                 let gone = Reason::new(Because::LeaderGone { leader, replaced });
                 reasons.extend(gone.when(replaced.unwrap_or(fault.time.max(start))).then([fault]));
             } else if !is_starting && end <= to && end < now {
-                let stopped = self.reading.faults.at(leader, (end, end));
+                let stopped = self.faults.at(leader, (end, end));
                 reasons
                     .extend(stopped.map_or_else(Vec::new, |_| self.leader_moved(partition, end)));
             } else if is_starting {
                 let starting = Reason::new(Because::LeaderStarting { leader }).when(first);
-                reasons.extend(starting.then(self.reading.faults.last_at(leader, first)));
+                reasons.extend(starting.then(self.faults.last_at(leader, first)));
             }
         }
         reasons

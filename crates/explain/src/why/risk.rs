@@ -11,7 +11,7 @@ impl Why<'_> {
         let Some(records) = self.records(subject) else { return Vec::new() };
         let Some(last) = records.last() else { return Vec::new() };
         let Some(risk) = &last.risk else { return Vec::new() };
-        let (now, faults) = (self.run.now(), &self.reading.faults);
+        let (now, faults) = (self.run.now(), &self.faults);
         let mut reasons: Vec<Reason> = appended(records.runs()).into_iter().collect();
         reasons.extend(self.acknowledgement(records, producer));
         let state = subject.partition.and_then(|id| self.registration(id, now));

@@ -26,7 +26,7 @@ impl Why<'_> {
             return Vec::new();
         };
         if let What::PowerLost { replica, .. } = subject.what {
-            let lost = self.reading.faults.last_at(replica, subject.time);
+            let lost = self.faults.last_at(replica, subject.time);
             return self.unflushed(partition, replica, subject.time).then(lost);
         }
         let Some(cut) = self.cut_of(fact) else { return Vec::new() };
@@ -209,8 +209,8 @@ impl Why<'_> {
 
     /// What took records off a disk, or out of memory, at a time.
     pub(super) fn lost_on_disk(&self, node: NodeId, time: Time) -> Option<Fault> {
-        let power = self.reading.faults.last_at(node, time).filter(|fault| fault.time == time);
-        self.reading.faults.disk_of(node, (time, time)).or(power)
+        let power = self.faults.last_at(node, time).filter(|fault| fault.time == time);
+        self.faults.disk_of(node, (time, time)).or(power)
     }
 
     /// That a leader was elected though it lacked records, and what allowed that if it was unclean.

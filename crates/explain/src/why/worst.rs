@@ -35,91 +35,25 @@ pub enum Harm {
 impl Why<'_> {
     /// The worst harm of a run, in the order of [`Harm`]. If two are equally bad, the earlier one.
     pub fn worst(&self) -> Option<&Subject> {
-        self.worst_of(|subject| self.harm(subject))
+        self.among(&|_| true).worst_of(|subject| self.harm(subject))
     }
 
     /// What explains a statement of the verdict best; `None` if it is about no harm.
     pub fn about(&self, statement: &Headline) -> Option<&Subject> {
-        let of_kind = |is_it: fn(Harm) -> bool| {
-            self.worst_of(|subject| self.harm(subject).filter(|harm| is_it(*harm)))
-        };
-        match statement {
-            Headline::Lost(_) | Headline::AtRisk(_) => {
-                of_kind(|harm| matches!(harm, Harm::Lost(_) | Harm::AtRisk(_)))
-            }
-            Headline::Group(statement) => self.about_group(statement),
-            Headline::Diverged { .. } => of_kind(|harm| harm == Harm::Diverged),
-            Headline::Duplicated(_) => of_kind(|harm| matches!(harm, Harm::Duplicated(_))),
-            Headline::Missed { .. } => of_kind(|harm| matches!(harm, Harm::Missed(_))),
-            Headline::ReadOutage(_) => self.worst_of(|subject| {
-                matches!(subject.what, What::ReadsStopped { .. }).then(|| subject.length())
-            }),
-            Headline::NoLeader { .. } => of_kind(|harm| matches!(harm, Harm::Unavailable(_))),
-            Headline::NoWrites | Headline::WritesStopped { .. } => {
-                of_kind(|harm| matches!(harm, Harm::Unwritten(_)))
-            }
-            Headline::Failed(_) => self.worst_of(|subject| match subject.what {
-                What::Refused { records, .. } => Some(records),
-                _ => None,
-            }),
-            Headline::WriteOutage(outage) => {
-                self.longest_wait(Some(self.run.producer_node(outage.client)))
-            }
-            Headline::Waited(_) => self.longest_wait(None),
-            Headline::Reordered(_) => self.worst_of(|subject| match subject.what {
-                What::Retried { batches, .. } => Some(batches),
-                _ => None,
-            }),
-            Headline::ReadAndGone(_) => self.worst_of(|subject| match subject.what {
-                What::Truncated { removed, .. } | What::PowerLost { removed, .. } => Some(removed),
-                _ => None,
-            }),
-            Headline::NotGuaranteed(_) | Headline::Good | Headline::Empty => None,
-        }
+        self.among(&|_| true).about(statement)
     }
 
-    fn about_group(&self, statement: &GroupStatement) -> Option<&Subject> {
-        self.worst_of(|subject| {
-            let group = subject.what.group().or_else(|| self.group_of(subject.what.client()?));
-            let measure = match (&statement.trouble, &subject.what) {
-                (Trouble::Skipped(_), What::Skipped { records, .. })
-                | (Trouble::Repeated(_), What::Repeated { records, .. })
-                | (Trouble::Behind(_), What::GroupBehind { records, .. }) => *records,
-                (Trouble::Gone(_), What::ProcessedAndGone { offsets: (first, end), .. })
-                | (
-                    Trouble::BeyondEnd { .. },
-                    What::OffsetBeyondEnd { committed: first, end, .. },
-                ) => first.abs_diff(*end),
-                (Trouble::WentBack { .. }, What::OffsetWentBack { from, to, .. }) => {
-                    from.abs_diff(to.unwrap_or(0))
-                }
-                (Trouble::Idle(_), What::GroupStopped { idle, .. }) => idle.0,
-                (Trouble::Stuck { .. }, What::CommitsStuck { .. }) => subject.length().0,
-                (Trouble::NeverRead { .. }, What::GroupNeverRead { .. })
-                | (Trouble::MemberFailed { .. }, What::ConsumerFailed { .. }) => 0,
-                _ => return None,
-            };
-            (group == Some(statement.group)).then_some(measure)
-        })
+    /// The same of the subjects that are `selected`.
+    pub(super) fn about_some(
+        &self,
+        statement: &Headline,
+        selected: &dyn Fn(&Subject) -> bool,
+    ) -> Option<&Subject> {
+        self.among(selected).about(statement)
     }
 
-    /// The longest wait for a response, of one producer or of any.
-    fn longest_wait(&self, of: Option<NodeId>) -> Option<&Subject> {
-        self.worst_of(|subject| {
-            let (producer, wait) = match subject.what {
-                What::Late { producer, longest, .. } => (producer, longest),
-                What::Pending { producer, .. } => (producer, self.run.now().since(subject.time)),
-                _ => return None,
-            };
-            of.is_none_or(|of| of == producer).then_some(wait)
-        })
-    }
-
-    /// The earliest of the subjects with the highest measure.
-    fn worst_of<T: Ord + Copy>(&self, measure: impl Fn(&Subject) -> Option<T>) -> Option<&Subject> {
-        let subjects = self.reading.subjects.iter().rev();
-        let measured = subjects.filter_map(|subject| Some((measure(subject)?, subject)));
-        measured.max_by_key(|(measure, _)| *measure).map(|(_, subject)| subject)
+    fn among<'s, 'f>(&'s self, selected: &'f dyn Fn(&Subject) -> bool) -> Among<'s, 'f> {
+        Among { why: self, selected }
     }
 
     pub fn harm(&self, subject: &Subject) -> Option<Harm> {
@@ -161,5 +95,101 @@ impl Why<'_> {
         let last =
             index.and_then(|index| self.run.history().producers[index].acknowledged.last_point());
         last.is_some_and(|(at, _)| at > time)
+    }
+}
+
+/// Chooses among some of a run's subjects.
+struct Among<'s, 'f> {
+    why: &'s Why<'s>,
+    selected: &'f dyn Fn(&Subject) -> bool,
+}
+
+impl<'s> Among<'s, '_> {
+    fn about(&self, statement: &Headline) -> Option<&'s Subject> {
+        let of_kind = |is_it: fn(Harm) -> bool| {
+            self.worst_of(|subject| self.why.harm(subject).filter(|harm| is_it(*harm)))
+        };
+        match statement {
+            Headline::Lost(_) | Headline::AtRisk(_) => {
+                of_kind(|harm| matches!(harm, Harm::Lost(_) | Harm::AtRisk(_)))
+            }
+            Headline::Group(statement) => self.about_group(statement),
+            Headline::Diverged { .. } => of_kind(|harm| harm == Harm::Diverged),
+            Headline::Duplicated(_) => of_kind(|harm| matches!(harm, Harm::Duplicated(_))),
+            Headline::Missed { .. } => of_kind(|harm| matches!(harm, Harm::Missed(_))),
+            Headline::ReadOutage(_) => self.worst_of(|subject| {
+                matches!(subject.what, What::ReadsStopped { .. }).then(|| subject.length())
+            }),
+            Headline::NoLeader { .. } => of_kind(|harm| matches!(harm, Harm::Unavailable(_))),
+            Headline::NoWrites | Headline::WritesStopped { .. } => {
+                of_kind(|harm| matches!(harm, Harm::Unwritten(_)))
+            }
+            Headline::Failed(_) => self.worst_of(|subject| match subject.what {
+                What::Refused { records, .. } => Some(records),
+                _ => None,
+            }),
+            Headline::WriteOutage(outage) => {
+                self.longest_wait(Some(self.why.run.producer_node(outage.client)))
+            }
+            Headline::Waited(_) => self.longest_wait(None),
+            Headline::Reordered(_) => self.worst_of(|subject| match subject.what {
+                What::Retried { batches, .. } => Some(batches),
+                _ => None,
+            }),
+            Headline::ReadAndGone(_) => self.worst_of(|subject| match subject.what {
+                What::Truncated { removed, .. } | What::PowerLost { removed, .. } => Some(removed),
+                _ => None,
+            }),
+            Headline::NotGuaranteed(_) | Headline::Good | Headline::Empty => None,
+        }
+    }
+
+    fn about_group(&self, statement: &GroupStatement) -> Option<&'s Subject> {
+        self.worst_of(|subject| {
+            let group = subject.what.group().or_else(|| self.why.group_of(subject.what.client()?));
+            let measure = match (&statement.trouble, &subject.what) {
+                (Trouble::Skipped(_), What::Skipped { records, .. })
+                | (Trouble::Repeated(_), What::Repeated { records, .. })
+                | (Trouble::Behind(_), What::GroupBehind { records, .. }) => *records,
+                (Trouble::Gone(_), What::ProcessedAndGone { offsets: (first, end), .. })
+                | (
+                    Trouble::BeyondEnd { .. },
+                    What::OffsetBeyondEnd { committed: first, end, .. },
+                ) => first.abs_diff(*end),
+                (Trouble::WentBack { .. }, What::OffsetWentBack { from, to, .. }) => {
+                    from.abs_diff(to.unwrap_or(0))
+                }
+                (Trouble::Idle(_), What::GroupStopped { idle, .. }) => idle.0,
+                (Trouble::Stuck { .. }, What::CommitsStuck { .. }) => subject.length().0,
+                (Trouble::NeverRead { .. }, What::GroupNeverRead { .. })
+                | (Trouble::MemberFailed { .. }, What::ConsumerFailed { .. }) => 0,
+                _ => return None,
+            };
+            (group == Some(statement.group)).then_some(measure)
+        })
+    }
+
+    /// The longest wait for a response, of one producer or of any.
+    fn longest_wait(&self, of: Option<NodeId>) -> Option<&'s Subject> {
+        self.worst_of(|subject| {
+            let (producer, wait) = match subject.what {
+                What::Late { producer, longest, .. } => (producer, longest),
+                What::Pending { producer, .. } => {
+                    (producer, self.why.run.now().since(subject.time))
+                }
+                _ => return None,
+            };
+            of.is_none_or(|of| of == producer).then_some(wait)
+        })
+    }
+
+    /// The earliest of the subjects with the highest measure.
+    fn worst_of<T: Ord + Copy>(
+        &self,
+        measure: impl Fn(&Subject) -> Option<T>,
+    ) -> Option<&'s Subject> {
+        let subjects = self.why.subjects().iter().rev().filter(|it| (self.selected)(it));
+        let measured = subjects.filter_map(|subject| Some((measure(subject)?, subject)));
+        measured.max_by_key(|(measure, _)| *measure).map(|(_, subject)| subject)
     }
 }

@@ -1,7 +1,7 @@
 //! Settings: known keys, in their place, with values that fit.
 
 use super::{Lowering, roles};
-use crate::ast::Setting;
+use crate::ast::{Action, Setting, Statement};
 use crate::diagnostic::Problem;
 use crate::generation::name_of;
 use crate::keys::{self, Key, Levels, Typed, Unsimulated, read_value};
@@ -90,7 +90,9 @@ impl Lowering<'_> {
         if name == roles::ROLES && self.is_about_roles(name) {
             return None;
         }
-        if Unsimulated::of(name).is_none() || self.is_about_roles(name) {
+        let can_decide = Unsimulated::of(name).is_some()
+            || name == "num.network.threads" && self.slows_a_broker();
+        if !can_decide || self.is_about_roles(name) {
             self.harmless.push(key.clone());
             return None;
         }
@@ -100,6 +102,13 @@ impl Lowering<'_> {
             noted.push(name.clone());
         }
         None
+    }
+
+    fn slows_a_broker(&self) -> bool {
+        let is_it = |(_, statement): &(u32, &Statement)| {
+            matches!(statement, Statement::At { action: Action::SlowBroker { .. }, .. })
+        };
+        self.statements.iter().any(is_it)
     }
 
     /// Reports all harmless settings at once, and notes the settings that the release lacks.

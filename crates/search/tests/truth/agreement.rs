@@ -1,16 +1,13 @@
-//! `run`, `why`, `advise` and `search` agree, and what they blame matters.
+//! `run`, `why`, `advise` and `search` agree.
 
-use super::{Case, Claims, finished, for_scripts};
+use super::{Case, Claims, for_scripts};
 use highwater_explain::counterfactual::{Advisor, Figures, HarmKind};
-use highwater_explain::message::Sentences;
-use highwater_explain::why::{Fault, Subject, What};
+use highwater_explain::why::What;
 use highwater_explain::{Headline, Part, Verdict};
 use highwater_protocol::Micros;
 use highwater_scenario::Lang;
 use highwater_search::{Harm, Search, Space};
 use highwater_sim::ledger::total;
-use highwater_sim::schedule::TimedAction;
-use highwater_sim::{ActionKind, TraceEvent, WorldEvent};
 
 /// The figure that the verdict states for a kind of harm.
 fn stated(verdict: &Verdict, kind: HarmKind) -> Option<u64> {
@@ -26,7 +23,7 @@ fn stated(verdict: &Verdict, kind: HarmKind) -> Option<u64> {
 }
 
 pub fn figures(case: &Case, claims: &mut Claims) {
-    let (verdict, figures) = (Verdict::new(&case.run, Lang::En), Figures::of(&case.run));
+    let (verdict, figures) = (case.verdict(), Figures::of(&case.run));
     let advised = |kind| {
         let harms = figures.harms().into_iter().filter(move |harm| harm.kind == kind);
         harms.map(|harm| figures.amount(harm)).collect::<Vec<u64>>()
@@ -81,15 +78,9 @@ fn search(case: &Case, verdict: &Verdict, claims: &mut Claims) {
     });
     let lost = stated(verdict, HarmKind::Lost);
     claims.check("search", found.map(|(_, records)| records) == lost, &(&finding, lost));
-    let (Some((finding, _)), Some(worst)) = (found, verdict.explanation()) else { return };
-    let lines = verdict.lines();
-    let short = finding.sentences(Lang::En);
-    let sentences = Sentences::new(&case.run, Lang::En);
-    claims.check("search's words", short == [lines[0].clone(), sentences.gist(&worst)], &short);
-    for fault in worst.gist.blamed() {
-        let time = highwater_explain::message::figures::short_instant(fault.time);
-        claims.check("blame", lines.iter().any(|line| line.contains(&time)), &(&short, &lines));
-    }
+    let Some((finding, _)) = found else { return };
+    let (short, own) = (finding.sentences(Lang::En), verdict.in_short());
+    claims.check("search's words", short == own, &(short, own));
 }
 
 #[test]
@@ -97,40 +88,10 @@ fn all_commands_give_the_same_figure_and_blame_the_same_fault() {
     for_scripts(1, figures);
 }
 
-pub fn trigger(case: &Case, claims: &mut Claims) {
-    let verdict = Verdict::new(&case.run, Lang::En);
-    let (Some(subject), Some(worst)) = (verdict.worst(), verdict.explanation()) else { return };
-    let blamed: Vec<&Fault> = worst.gist.blamed().collect();
-    let [trigger] = blamed[..] else { return };
-    let mut schedule = case.plan.schedule.clone();
-    // A failure that had no effect, such as a second crash, would take the trigger's place. A
-    // repair that the trigger made idle stays: it ends another failure.
-    let is_ignored = |index: u32| {
-        let ignored = TraceEvent::World(WorldEvent::ActionIgnored(index));
-        case.run.trace().facts.iter().any(|(_, fact)| fact.event == ignored)
-    };
-    let is_idle = |index, timed: &TimedAction| {
-        timed.action.kind() != ActionKind::Recovery && is_ignored(index)
-    };
-    let all = (0..).zip(std::mem::take(&mut schedule.actions));
-    let kept = all.filter(|(index, timed)| *index != trigger.action && !is_idle(*index, timed));
-    schedule.actions = kept.map(|(_, timed)| timed).collect();
-    let without = finished(schedule);
-    let other = Verdict::new(&without, Lang::En);
-    let is_same = |it: &Subject| Subject { fact: subject.fact, ..it.clone() } == *subject;
-    let happens = other.headline == verdict.headline && other.why().subjects().iter().any(is_same);
-    claims.check("trigger", !happens, &verdict.lines());
-}
-
-#[test]
-fn without_its_only_trigger_a_run_has_another_result() {
-    for_scripts(1, trigger);
-}
-
 #[test]
 fn advice_tries_every_setting_that_a_reason_names() {
     for_scripts(10, |case, claims| {
-        let verdict = Verdict::new(&case.run, Lang::En);
+        let verdict = case.verdict();
         let mut advisor = Advisor::new(&case.script, &case.plan, &case.run);
         if advisor.advice().is_empty() {
             return;

@@ -2,8 +2,6 @@
 //! verdict says what it should.
 
 use super::{Case, Claims, main_properties, scripts};
-use highwater_explain::Verdict;
-use highwater_scenario::Lang;
 
 /// The `seed` line of a random script, what it showed, and words of its verdict.
 const FOUND: &[(u64, &str, &str)] = &[
@@ -23,10 +21,10 @@ const FOUND: &[(u64, &str, &str)] = &[
         "writes failed",
     ),
     (19513, "a pause ends when the high watermark gets stuck", "it acknowledged them"),
-    (52668, "a leader refuses a batch when there is none", "no write has succeeded"),
+    (52668, "a leader refuses a batch when there is none", "No write has succeeded"),
     (65630, "with acks=0, a record is lost after the cluster has settled", "never written"),
     (54060, "a crash ends a pause", "was paused from 4.042 s"),
-    (6986, "two failures of one broker, each of them enough", "Besides, broker 3 was paused"),
+    (6986, "two failures of one broker, each of them enough", ", or broker 3 was paused"),
     (1895, "the outage began before its largest obstacle", "Broker 1 crashed at 6.982 s"),
     (2153, "with acks=1, a stuck high watermark delays nothing", "producer p could not reach"),
     (808, "a leader is down behind a cut link", "Broker 1 crashed at 1.273 s"),
@@ -36,7 +34,7 @@ const FOUND: &[(u64, &str, &str)] = &[
     (227, "a new controller finds that a session has expired", "was cut from 13.185 s"),
     (95, "records expire while the ISR is too small", "only broker 2 was in sync"),
     (3122, "the run ends while a deposed leader keeps requests", "ZooKeeper was cut from 21.381 s"),
-    (9156, "a broker fails again before the first failure has been dealt with", "Besides"),
+    (9156, "a broker fails again before the first failure has been dealt with", "Either was"),
     (231, "the preferred leader takes over without a failure", "is the preferred leader"),
 ];
 
@@ -51,7 +49,7 @@ fn what_was_false_once_is_true() {
     for (seed, what, words) in FOUND {
         let (case, mut claims) = (Case::new(scripts::script(seed - 1) + TIMING), Claims::default());
         main_properties(&case, &mut claims);
-        let verdict = Verdict::new(&case.run, Lang::En).lines().join(" ");
+        let verdict = case.verdict().lines().join(" ");
         claims.check("words", verdict.contains(words), &(&verdict, &case.script));
         wrong.extend(claims.wrong.iter().map(|claim| format!("{seed}, {what}: {claim:?}\n")));
     }

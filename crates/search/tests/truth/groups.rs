@@ -118,8 +118,7 @@ fn explains_skip(verdict: &Verdict, subject: &Subject, reasons: &[Reason]) -> Op
 }
 
 fn statements(case: &Case, claims: &mut Claims) {
-    let (verdict, sentences) =
-        (Verdict::new(&case.run, Lang::En), Sentences::new(&case.run, Lang::En));
+    let (verdict, sentences) = (case.verdict(), Sentences::new(&case.run, Lang::En));
     let is_whole = |lines: &[String]| lines.iter().all(|it| it.len() > 10 && !it.contains('?'));
     figures(case, &verdict, claims);
     reasons::statements(case, claims);

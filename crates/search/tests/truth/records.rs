@@ -139,7 +139,7 @@ fn a_run_without_failures_is_green() {
 #[test]
 fn green_means_that_all_parts_were_well() {
     for_scripts(1, |case, claims| {
-        let verdict = Verdict::new(&case.run, Lang::En);
+        let verdict = case.verdict();
         let (ledger, tone) = (verdict.ledger(), verdict.assessment.tone());
         let is_well = ledger.producers.iter().all(|own| own.outages.is_empty())
             && ledger.consumers.iter().all(|own| own.outages.is_empty() && own.missed.is_empty())

@@ -96,6 +96,21 @@ pub fn with_administrator(seed: u64) -> String {
     text
 }
 
+/// The same script with its brokers in two racks, one of which fails.
+pub fn with_racks(seed: u64) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 3));
+    let text = script(seed).replace("0.8.1\n", "2.2\n").replace("0.8.2\n", "2.6\n");
+    let mut text = text.replace("kafka 0.9\n", "kafka 3.1\n");
+    let plan = highwater_scenario::compile(&text).plan.expect("a valid script");
+    for broker in 1..=plan.schedule.brokers.len() {
+        let _ = writeln!(text, "broker {broker} broker.rack={}", ["a", "b"][broker % 2]);
+    }
+    let failure = dice.of(&["power-loss rack a", "crash rack b", "cut rack a <-> rack b"]);
+    let (at, length) = (dice.between(1_000, 25_000), dice.between(100, 20_000));
+    let _ = writeln!(text, "at {at}ms {failure} for {length}ms");
+    text
+}
+
 fn generate(seed: u64, fails: bool) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 0));
     let release = dice.of(&RELEASES);

@@ -4,11 +4,10 @@
 //! verdict" in docs/verdict.md), such as 138, 186 and 263.
 
 use super::{Case, Claims, for_generated, scripts};
-use highwater_explain::{Unfinished, Verdict};
-use highwater_scenario::Lang;
+use highwater_explain::Unfinished;
 
 fn unfinished(case: &Case) -> Option<Unfinished> {
-    Verdict::new(&case.run, Lang::En).assessment.unfinished
+    case.verdict().assessment.unfinished
 }
 
 /// The case with the lines that its verdict suggests.

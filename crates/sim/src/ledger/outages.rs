@@ -72,6 +72,10 @@ impl Outages {
     }
 }
 
+/// The requests in flight that excuse a wait. Some libraries allow a million, but responses arrive
+/// all the while that a broker works through those.
+const IN_FLIGHT_MAX: u16 = 5;
+
 /// How long a client may wait although nothing has failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct UsualWait {
@@ -96,6 +100,7 @@ impl UsualWait {
                 _ => spec.config.fetch_send_time + spec.config.replica_fetch_wait_max_ms,
             });
         let round_trip = link * 2 + fetches.max().unwrap_or_default();
+        let requests = requests.min(IN_FLIGHT_MAX);
         UsualWait { chosen, network: round_trip * (2 * u64::from(requests) + 2) }
     }
 }

@@ -159,9 +159,12 @@ impl Reading {
     pub fn passing(&self, offset: Offset) -> (Time, Move) {
         let moves = self.moves.iter().map(|start| (start.time, start.to, *start));
         let passes = self.passes.iter().map(|it| (it.times.0, it.offsets.0, self.moves[it.start]));
-        let before = moves.clone().chain(passes.clone()).filter(|(_, from, _)| *from < offset);
-        let since = before.map(|(time, ..)| time).max().unwrap_or(Time::ZERO);
-        let later = moves.chain(passes).filter(|(time, from, _)| *time >= since && *from >= offset);
+        let below = |(time, from, _): (Time, Offset, Move)| (from < offset).then_some(time);
+        let moved = moves.clone().filter_map(below).max().unwrap_or(Time::ZERO);
+        let read = passes.clone().filter_map(below).fold(moved, Time::max);
+        // After a move, a member still processes the records that it had fetched before.
+        let later = moves.filter(|it| it.0 >= moved).chain(passes.filter(|it| it.0 >= read));
+        let later = later.filter(|(_, from, _)| *from >= offset);
         let last = self.moves[self.moves.len() - 1];
         later
             .min_by_key(|(time, ..)| *time)

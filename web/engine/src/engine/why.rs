@@ -19,8 +19,8 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub struct Reasons {
     reading: Rc<Reading>,
-    /// By the places of the subjects.
-    explained: Vec<OnceCell<Explanation>>,
+    /// By the places of the subjects: before the causes are known, and after.
+    explained: Vec<[OnceCell<Explanation>; 2]>,
 }
 
 /// How many later explanations are checked for naming a fact as a reason.
@@ -47,7 +47,8 @@ pub struct Moment {
 impl Reasons {
     pub fn new(run: &Run, ledger: &Ledger) -> Reasons {
         let reading = Why::with(run, ledger).reading();
-        let explained = reading.subjects().iter().map(|_| OnceCell::new()).collect();
+        reading.wait_for_causes();
+        let explained = reading.subjects().iter().map(|_| Default::default()).collect();
         Reasons { reading, explained }
     }
 }
@@ -63,7 +64,11 @@ impl Done {
 
     fn explanation(&self, place: usize) -> &Explanation {
         let explain = || self.analysis().explain(&self.subjects()[place]);
-        self.reasons.explained[place].get_or_init(explain)
+        self.explained(place).get_or_init(explain)
+    }
+
+    fn explained(&self, place: usize) -> &OnceCell<Explanation> {
+        &self.reasons.explained[place][usize::from(self.has_causes())]
     }
 
     /// What explains a fact best, of these places: it itself, what it is a reason of, what its
@@ -79,7 +84,7 @@ impl Done {
             let close = (near..near + NEAR_MAX).contains(i);
             let known = match close {
                 true => Some(self.explanation(own[*i])),
-                false => self.reasons.explained[own[*i]].get(),
+                false => self.explained(own[*i]).get(),
             };
             known.is_some_and(|known| known.reasons.iter().any(|r| r.fact == Some(fact)))
         };

@@ -2,7 +2,7 @@
 
 use super::Snapshot;
 use crate::filter::{Listing, filter_of};
-use crate::view::{Asked, EventRow, Events, Present, View, Why};
+use crate::view::{Asked, EventRow, Events, Present, Steps, View, Why};
 use highwater_chart::is_recovery;
 use highwater_explain::message::errors::meaning;
 use highwater_explain::why::{Reason, Subject};
@@ -80,6 +80,8 @@ impl Snapshot<'_> {
             (sentences.together(reasons), way)
         };
         let sources = explanation.references().into_iter();
+        let is_pending = self.done.awaits_causes(subject);
+        let steps = self.done.steps(Some(subject), self.lang);
         View::Why(Why {
             time: subject.time,
             later: subject.time > self.time,
@@ -87,7 +89,11 @@ impl Snapshot<'_> {
             before: shown.before.map(way),
             after: shown.after.map(way),
             subject: sentences.subject(subject),
-            gist: sentences.reason_in_full(explanation),
+            gist: match is_pending {
+                true => highwater_words::texts(self.lang).cause.pending.to_owned(),
+                false => sentences.reason_in_full(explanation),
+            },
+            steps: steps.map(|it| Steps { title: it.title, steps: it.steps, notes: it.notes }),
             error: subject.what.error().map(|error| meaning(error, self.lang).into()),
             story: explanation.story().iter().map(line).collect(),
             sources: sources.map(|page| (page.url(), page.title())).collect(),

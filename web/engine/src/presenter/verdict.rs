@@ -61,7 +61,7 @@ impl Snapshot<'_> {
         let remarks = done.remarks(self.lang).into_iter().map(|remark| remark.text);
         View::Verdict(VerdictView {
             tone: done.assessment.tone().word().into(),
-            sentence: done.assessment.headline().sentence(self.lang),
+            sentence: done.assessment.first_line(self.lang),
             next,
             acknowledged: totals.acknowledged,
             figures: vec![

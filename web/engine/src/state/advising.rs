@@ -80,6 +80,7 @@ impl State {
     /// wants to know of each run.
     pub(super) fn examine(&mut self) {
         let Some(done) = self.done.clone().filter(|_| self.job.is_none()) else { return };
+        self.find_causes();
         self.decide();
         if std::mem::take(&mut self.comparison.is_wanted) {
             self.compare();

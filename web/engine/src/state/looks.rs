@@ -73,7 +73,7 @@ impl State {
     fn speak(&mut self, lang: Lang) {
         let before = std::mem::replace(&mut self.lang, lang);
         self.list_events();
-        self.effects.extend([self.dress(), self.mark()]);
+        self.effects.extend([self.dress(), self.mark(), self.roles()]);
         if let Some(preset) = self.preset.filter(|preset| preset.script_in(before) == *self.text) {
             let text = preset.script_in(lang);
             if text != *self.text {

@@ -61,13 +61,14 @@ impl State {
             // The way to the full page takes the script along, whether or not it can run.
             let _ = self.refresh_link();
         }
-        self.effects.push(self.mark());
+        self.effects.extend([self.mark(), self.roles()]);
         self.remember_soon();
         if self.script.is_blank() {
             self.done = None;
             self.view = None;
             self.playing = None;
             self.preset = None;
+            self.inquiry = None;
         } else {
             self.begin_run();
             self.run_more(spare);
@@ -86,6 +87,11 @@ impl State {
     fn begin_run(&mut self) {
         let first = self.arrival.as_ref().map_or(Some(self.time), |arrival| arrival.time);
         self.job = engine::begin_run(&self.script, first, self.embed);
+        match self.job {
+            Some(_) => self.inquiry = None,
+            // While the script has errors, the last run stays on screen and still needs its causes.
+            None => self.find_causes(),
+        }
     }
 
     /// The reader stops the run under way: what was simulated so far is shown.
@@ -115,7 +121,7 @@ impl State {
         let within = |it: Window| done.interesting.clamp(it.from, it.to);
         let first = arrival.time.or(arrival.window.map(within)).unwrap_or(done.interesting);
         let linked = arrival.why.and_then(|place| done.asked_at(place));
-        self.done = Some(done);
+        (self.done, self.inquiry) = (Some(done), None);
         self.list_events();
         self.examine_lesson();
         self.show(first);
@@ -311,7 +317,7 @@ impl State {
         if there {
             let earlier = self.undo.drain(..).map(|text| text.to_string());
             self.effects.push(Effect::History(earlier.collect()));
-            self.effects.extend([self.mark(), Effect::Now(self.line_now())]);
+            self.effects.extend([self.mark(), self.roles(), Effect::Now(self.line_now())]);
         }
     }
 

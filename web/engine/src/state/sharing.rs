@@ -189,7 +189,7 @@ impl State {
 
     fn sentence(&self) -> String {
         let done = self.done.as_ref();
-        done.map_or_else(String::new, |done| done.assessment.headline().sentence(self.lang))
+        done.map_or_else(String::new, |done| done.assessment.first_line(self.lang))
     }
 
     /// The picture of a form, under the script's title and its verdict, as an SVG document.

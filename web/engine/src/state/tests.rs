@@ -411,6 +411,11 @@ impl Browser {
                 Effect::Store(change) => self.scripts.apply(change),
                 Effect::Title(title) => drop(page.marks.insert("title".to_owned(), title)),
                 Effect::Now(line) => drop(page.marks.insert("line".to_owned(), line.to_string())),
+                Effect::Roles(roles) => {
+                    let each =
+                        roles.iter().flatten().map(|role| format!("{} {}", role.line, role.label));
+                    page.marks.insert("roles".to_owned(), each.collect::<Vec<_>>().join(", "));
+                }
                 Effect::After(..) | Effect::Mark(_) | Effect::SetText(_) | Effect::History(_) => {}
                 effect => rest.push(format!("{effect:?}")),
             }

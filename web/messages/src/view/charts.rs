@@ -156,6 +156,17 @@ pub struct Mark {
     pub said: Vec<String>,
 }
 
+/// Steps to the worst harm that lie close together on the time axis.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Pin {
+    pub time: Time,
+    /// Distance from the left end of the slider in CSS pixels.
+    pub x: f64,
+    pub numbers: String,
+    /// A line for each step.
+    pub said: String,
+}
+
 /// A fault of the script, or an action that ends one.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Fault {

@@ -76,10 +76,31 @@ pub struct Why {
     pub after: Option<WhyTarget>,
     pub subject: String,
     pub gist: String,
+    /// How the worst harm came about, if the subject is a part of it.
+    pub steps: Option<Steps>,
     /// What the error of the subject means.
     pub error: Option<AttrValue>,
     /// The reasons in order of time.
     pub story: Vec<(String, Option<WhyTarget>)>,
     /// Further reading: addresses and titles.
     pub sources: Vec<(String, String)>,
+}
+
+/// A harm in a few numbered steps.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Steps {
+    pub title: String,
+    pub steps: Vec<(Time, String)>,
+    /// Other ways to the harm, its settings, and how much is chance.
+    pub notes: Vec<String>,
+}
+
+/// The part that a fault plays in the harms, for its line in the editor.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct LineRole {
+    /// From 1.
+    pub line: u32,
+    /// `needed`, `either` or `bystander`.
+    pub name: String,
+    pub label: String,
 }

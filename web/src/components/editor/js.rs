@@ -46,6 +46,9 @@ extern "C" {
     #[wasm_bindgen(method, js_name = setNow)]
     pub fn set_now(this: &Editor, line: u32);
 
+    #[wasm_bindgen(method, js_name = setRoles)]
+    pub fn set_roles(this: &Editor, roles: Option<&js_sys::Array>);
+
     #[wasm_bindgen(method)]
     pub fn jump(this: &Editor, from: u32, to: u32);
 }

@@ -9,6 +9,8 @@ fn deprecated_texts_are_there_in_every_language() {
         let (page, verdict) = (texts(lang).page, texts(lang).verdict);
         let all = [
             page.advice_none,
+            verdict.explains,
+            verdict.head_duplicated,
             verdict.head_empty,
             verdict.head_failed,
             verdict.head_good,

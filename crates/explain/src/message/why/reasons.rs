@@ -233,6 +233,7 @@ impl Sentences {
             CutBelowPosition { position, end } => t.cut_below_position(&say(position), &say(end)),
             OutOfRange { position: None } => t.out_of_range.to_owned(),
             OutOfRange { position } => t.out_of_range_at(&say(position)),
+            GoesOnAt { to, parted: false } if !has_setting => t.goes_on_at_start(&say(to)),
             GoesOnAt { to, parted } => {
                 let text = if *parted { Texts::goes_on_where_parted } else { Texts::goes_on_at };
                 text(t, &say(to), setting)

@@ -17,7 +17,7 @@ pub struct Gist {
     pub point: Point,
     /// From when to when the point held, if that is only a part of the time that it explains.
     pub during: Option<(Time, Option<Time>)>,
-    /// Other failures, which might have done the same without the one that it names.
+    /// Other failures, which give the same harm in a trial without one that it names.
     pub besides: Vec<Fault>,
     /// That no controller could act, if that made it last longer; or a second reason.
     pub later: Option<Box<Gist>>,
@@ -29,10 +29,22 @@ impl Gist {
         self.slow.contains(&slow) || self.earlier.as_ref().is_some_and(|it| it.has_slow(slow))
     }
 
+    /// Its sentences in their order: the earlier ones, its own, and the later ones.
+    pub(crate) fn parts(&self) -> Vec<&Gist> {
+        let [earlier, later] = [&self.earlier, &self.later]
+            .map(|other| other.as_deref().map(Gist::parts).unwrap_or_default());
+        [earlier, vec![self], later].concat()
+    }
+
+    /// Faults, and what they led to.
+    pub(crate) fn of(faults: Vec<Fault>, point: Point) -> Gist {
+        let (slow, besides) = (Vec::new(), Vec::new());
+        Gist { earlier: None, faults, slow, point, during: None, besides, later: None }
+    }
+
     /// Every fault that it names.
     pub fn blamed(&self) -> impl Iterator<Item = &Fault> {
-        let all = self.earlier.as_deref().into_iter().chain([self]).chain(self.later.as_deref());
-        all.flat_map(|gist| {
+        self.parts().into_iter().flat_map(|gist| {
             let ended = match &gist.point {
                 Point::OnlyHad { ended, .. } => &ended[..],
                 _ => &[],

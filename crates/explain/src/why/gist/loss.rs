@@ -42,8 +42,7 @@ impl Why<'_> {
 
     /// What kept a broker from the controller at a time.
     pub(in crate::why) fn cut_off(&self, broker: NodeId, time: Time) -> Option<Fault> {
-        let between =
-            || self.reading.faults.between(broker, self.session_keeper(time), (time, time));
+        let between = || self.faults.between(broker, self.session_keeper(time), (time, time));
         self.out_of_service(broker, time).or_else(between)
     }
 
@@ -54,7 +53,7 @@ impl Why<'_> {
         let last = records.last().and_then(|run| Some(run.place?.appended?.1)).unwrap_or(since);
         let controller = self.controller_at(last).unwrap_or(self.run.schedule().controller);
         let before = Time(last.0.saturating_sub(DELAY.0)).max(since);
-        let unheard = self.reading.faults.between(leader, controller, (before, last));
+        let unheard = self.faults.between(leader, controller, (before, last));
         let unheard = unheard.filter(|fault| !fault.kind.is_slight(last.since(since)));
         let next = records.election().map(|won| won.leader);
         match (replaced, unheard, next) {
@@ -106,15 +105,16 @@ impl Why<'_> {
             return causes.gist([], Point::TruncatedFirst { replica: leader, time });
         };
         let Election { time, unclean, .. } = won;
-        let passed_over = unclean && !others.is_empty();
-        if matches!(fault.kind, FaultKind::LostPower(_)) && !passed_over {
-            let gist = self.unflushed_with(fault, causes);
-            return match others.is_empty() {
-                true => gist,
-                false => Gist { point: Point::LeaderUnflushed { leader, time }, ..gist },
-            };
+        let led_without = Point::LedWithout { leader, time, unclean };
+        if !matches!(fault.kind, FaultKind::LostPower(_)) {
+            return causes.gist([*fault], led_without);
         }
-        causes.gist([*fault], Point::LedWithout { leader, time, unclean })
+        let gist = self.unflushed_with(fault, causes);
+        match (others.is_empty(), unclean) {
+            (true, _) => gist,
+            (false, true) => Gist { point: led_without, ..gist },
+            (false, false) => Gist { point: Point::LeaderUnflushed { leader, time }, ..gist },
+        }
     }
 
     /// A power loss, and those of other brokers at the same instant.
@@ -125,7 +125,7 @@ impl Why<'_> {
             }
             _ => false,
         };
-        causes.gist(self.reading.faults.all.iter().copied().filter(is_alike), Point::Unflushed)
+        causes.gist(self.faults.all.iter().copied().filter(is_alike), Point::Unflushed)
     }
 
     fn lacked(&self, records: &Records, won: Election, causes: &Causes<'_>) -> Option<Gist> {

@@ -112,7 +112,7 @@ impl Why<'_> {
         let client = subject.what.client()?;
         let leader = self.registration(subject.partition?, self.waited_since(subject))?.leader?;
         let is_it = |fault: &&Fault| match fault.kind {
-            FaultKind::Cut(link) => self.reading.faults.joins(&link, client, leader),
+            FaultKind::Cut(link) => self.faults.joins(&link, client, leader),
             _ => false,
         };
         let cut = causes.faults.iter().find(is_it)?;

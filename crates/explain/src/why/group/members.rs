@@ -124,7 +124,7 @@ impl<'a> Scope<'a> {
         let Some((because, mut reason, time, reporter)) = found else { return Vec::new() };
         let length = reason.duration().unwrap_or(Micros::ZERO);
         let silence = (Time(time.0.saturating_sub(length.0)), time);
-        let (faults, each) = (&self.why.reading.faults, self.config(member).process_time);
+        let (faults, each) = (&self.why.faults, self.config(member).process_time);
         // A new coordinator gives each member a new session, so a crash can be longer ago.
         let crash =
             || faults.last_at(member, time).filter(|it| it.kind == FaultKind::Crashed(member));
@@ -144,7 +144,7 @@ impl<'a> Scope<'a> {
 
     /// Why a member that got the partition at the start of an interval no longer had it at its end.
     pub(super) fn handover(&self, member: NodeId, when: Interval) -> Vec<Reason> {
-        let ended = self.why.reading.faults.all.iter().find(|fault| {
+        let ended = self.why.faults.all.iter().find(|fault| {
             [FaultKind::Crashed(member), FaultKind::Stopped(member)].contains(&fault.kind)
                 && (when.0..=when.1).contains(&fault.time)
         });

@@ -72,7 +72,7 @@ impl<'a> Scope<'a> {
             Start::Reset => {
                 let id = self.own.partition;
                 let from = why.position_before(member, id, start.time).unwrap_or(to);
-                let policy = Setting::reset_policy(why.run, member);
+                let policy = why.policy_after_retention(member, (id, from), start.time);
                 let reset = Reason::from(InGroup::ResetByPolicy { member, from, to });
                 let reset = reset.at(start.time, start.fact).by(policy);
                 if let Some(expired) = why.expired_below(id, from, start.time) {
@@ -193,7 +193,7 @@ impl<'a> Scope<'a> {
             return reasons;
         }
         let replicas = self.why.registration(self.own.partition, now).map(|it| it.replicas.clone());
-        let last = |replica| self.why.reading.faults.last_at(replica, now);
+        let last = |replica| self.why.faults.last_at(replica, now);
         Reason::from(InGroup::NotInAnyLog).then(replicas.into_iter().flatten().filter_map(last))
     }
 

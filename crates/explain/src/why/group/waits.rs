@@ -55,7 +55,7 @@ impl Scope<'_> {
 
     /// The fault that kept a member from running for longest within an interval.
     fn fault_of(&self, member: NodeId, when: Interval) -> Option<Fault> {
-        let own = self.why.reading.faults.all.iter().filter(|it| it.kind.node() == Some(member));
+        let own = self.why.faults.all.iter().filter(|it| it.kind.node() == Some(member));
         let longest = own.max_by_key(|fault| fault.overlap(when));
         longest.filter(|fault| fault.overlap(when) > Micros::ZERO).copied()
     }
@@ -67,7 +67,7 @@ impl Scope<'_> {
         let mut reasons: Vec<Reason> = awaited.flat_map(|it| self.removal(it, when)).collect();
         let fault = owner.and_then(|owner| self.fault_of(owner, when));
         // A crash can be over long before the member's session is.
-        let crash = owner.and_then(|owner| self.why.reading.faults.last_at(owner, from));
+        let crash = owner.and_then(|owner| self.why.faults.last_at(owner, from));
         let crash = crash.filter(|it| matches!(it.kind, FaultKind::Crashed(_)) && has_moved);
         let Some((member, fault)) = owner.zip(fault.or(crash)) else { return reasons };
         let is_out = |member| {

@@ -1,0 +1,117 @@
+use super::{Answer, EMPTY_DISK, LAST_ONE_MISSING, PAUSED_LEADER, TOO_SLOW, ask, on_three};
+
+fn advice(script: &str) -> Answer {
+    let answer = ask("advise", script);
+    assert!(answer.0.lines().count() <= 20, "{}", answer.0);
+    answer.lacks("Little or no effect");
+    answer
+}
+
+/// The first cure for the worst harm.
+fn first(script: &str) -> Answer {
+    Answer(advice(script).0.lines().nth(1).unwrap().to_owned())
+}
+
+#[test]
+fn an_added_broker_loses_power_with_its_peers() {
+    let script = on_three("producer p rate=10/s\nat 10s power-loss brokers 1..3 for 10s\nrun 50s");
+    advice(&script)
+        .says(&["lost", "Prevents it: flush.messages=1", "real disk"])
+        .lacks("more broker");
+}
+
+#[test]
+fn a_gain_by_chance_is_no_cure() {
+    let answer = advice(PAUSED_LEADER);
+    let loss = Answer(answer.0.split("\nWrites").next().unwrap().to_owned());
+    loss.says(&["Prevents it: acks=all"]).lacks("Reduces it");
+}
+
+#[test]
+fn stopping_all_writes_is_no_cure() {
+    let script = on_three(
+        "producer p rate=10/s
+        consumer c group.id=g
+        at 5s stop broker 2 for 60s
+        at 22s crash consumer c for 5s
+        run 90s",
+    );
+    advice(&script).says(&["records again"]).lacks("min.insync.replicas");
+}
+
+#[test]
+fn a_consumer_that_keeps_up_comes_before_a_log_without_end() {
+    first(TOO_SLOW).says(&["Prevents it: consumers that keep up"]);
+    advice(TOO_SLOW).says(&["retention.bytes=-1", "more disk space"]);
+}
+
+#[test]
+fn no_value_is_one_that_kafka_refuses() {
+    let script = on_three(
+        "producer p rate=5/s
+        consumer c group.id=g group.protocol=consumer
+        at 12s crash consumer c for 5s
+        run 70s",
+    );
+    ask("advise --all", &script).says(&["processed nothing"]).lacks("session.timeout.ms=10s");
+}
+
+#[test]
+fn two_sites_need_a_third() {
+    let script = "brokers 1..2 broker.rack=east
+        brokers 3..4 broker.rack=west
+        controllers 101..102 broker.rack=east
+        controller 103 broker.rack=west
+        topic t replication.factor=4 min.insync.replicas=2
+        producer p rate=2/s
+        at 5s power-loss rack east for 150s
+        run 190s";
+    first(script).says(&["Prevents it: move controller", "to a third site"]);
+}
+
+#[test]
+fn a_newer_release_is_tried() {
+    first(LAST_ONE_MISSING).says(&["Prevents it: Kafka 4.3"]);
+}
+
+#[test]
+fn an_election_by_hand_is_tried() {
+    advice(EMPTY_DISK).says(&["Prevents it: an unclean election by hand", "Weaker durability"]);
+}
+
+#[test]
+fn a_cluster_without_a_controller_gets_no_all_clear() {
+    let script = on_three(
+        "controllers 101..103
+        producer p rate=2/s
+        at 5s crash controllers 101..102
+        run 30s",
+    );
+    advice(&script).says(&["majority"]).lacks("Nothing to prevent");
+}
+
+#[test]
+fn a_rolling_restart_first_waits_for_the_isr() {
+    let script = crate::tool::highwater("presets rolling-restart", "").stdout;
+    first(&script).says(&["only when the last one is back in sync"]);
+}
+
+#[test]
+fn a_shorter_session_has_its_price() {
+    let script = on_three("producer p rate=5/s\nat 5s crash broker 3\nrun 30s");
+    advice(&script)
+        .says(&["broker.session.timeout.ms=4.5s", "get a broker fenced"])
+        .lacks("acks=1");
+}
+
+#[test]
+fn crashes_are_no_planned_restart() {
+    let script = on_three(
+        "producer p rate=5/s
+        at 3s stop broker 3 for 40s
+        at 6s crash broker 2 for 40s
+        at 25s crash broker 1 for 5s
+        run 60s",
+    );
+    advice(&script).says(&["stopped"]).lacks("stop each broker cleanly");
+}

@@ -1,0 +1,162 @@
+//! Internal, and no part of the released interface: the causes of a run's harms, found by running
+//! its schedule again with fewer faults, with other settings and with other seeds.
+
+mod settings;
+
+use crate::assessment::Assessment;
+use crate::harms;
+use crate::headline::{Headline, Totals};
+use highwater_scenario::Plan;
+use highwater_sim::Run;
+use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::harms::Harm;
+use highwater_sim::pause::at_once;
+use highwater_trials::causes::{Found, find};
+use highwater_trials::{Fault, Runner};
+use std::cell::Cell;
+use std::rc::Rc;
+
+pub use highwater_sim::ledger::harms::Kind;
+pub use highwater_trials::causes::{Cause, Faults, Piece};
+pub use settings::{Suspect, TestedSetting};
+
+/// The worst harm is tried with so many further seeds, and with `SEEDS` in all if they differ.
+const FIRST_SEEDS: u64 = 2;
+const SEEDS: u64 = 8;
+
+/// An amount that is this many times another one isn't about the same.
+const SPREAD: u64 = 2;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Causes {
+    pub faults: Vec<Fault>,
+    /// For each harm that the verdict states, the worst first.
+    pub found: Found,
+    pub settings: Vec<TestedSetting>,
+    /// If the worst harm depends on the seed.
+    pub chance: Option<Chance>,
+    /// Whether the budget ran out among the settings or the seeds.
+    pub lacks_settings: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Chance {
+    pub kind: Kind,
+    /// How many seeds were run, the script's own included, and how many of them had the harm.
+    pub seeds: u64,
+    pub harmed: u64,
+    /// The least and the greatest amount.
+    pub range: (u64, u64),
+}
+
+/// What a fault has to do with the harms.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Role {
+    Needed,
+    /// It is enough for a harm, and so is another one.
+    Either,
+    Bystander,
+}
+
+/// The search for the causes of a run. It doesn't borrow the run.
+pub struct Inquiry {
+    runner: Runner,
+    harms: Vec<Harm>,
+}
+
+impl Inquiry {
+    /// Without the `plan`, faults have no lines: see [`Fault::all`].
+    pub fn new(plan: Option<&Plan>, run: &Run, ledger: &Ledger, verdict: &Assessment) -> Inquiry {
+        let mut all = harms::of(run, ledger);
+        let stated = verdict.statements().iter().filter_map(Headline::kind);
+        let mut take = |kind| Some(all.remove(all.iter().position(|it| it.kind == kind)?));
+        let harms: Vec<Harm> = stated.chain([Kind::Unfinished]).filter_map(&mut take).collect();
+        let lines = plan.map(|plan| &plan.action_lines[..]);
+        Inquiry { runner: Runner::new(run, lines, &harms, harms::of), harms }
+    }
+
+    /// Lowers the budget to this many events.
+    pub fn limited(mut self, events: u64) -> Inquiry {
+        self.runner.limit(events);
+        self
+    }
+
+    /// The events spent, which go on changing, and the budget.
+    pub fn progress(&self) -> (Rc<Cell<u64>>, u64) {
+        self.runner.progress()
+    }
+
+    /// Runs the trials, with a pause after each moment of work.
+    pub async fn causes(self) -> Causes {
+        let Inquiry { mut runner, harms } = self;
+        let Some(worst) = harms.first() else { return Causes::default() };
+        let found = find(&mut runner, &harms).await;
+        let mut causes = Causes { found, faults: runner.faults.clone(), ..Causes::default() };
+        let is_done = settings::test(&mut runner, &harms, &mut causes.settings).await.is_some();
+        match chance(&mut runner, worst).await.filter(|_| is_done) {
+            Some(chance) => causes.chance = chance,
+            None => causes.lacks_settings = true,
+        }
+        causes
+    }
+}
+
+fn amount(harms: &[Harm], kind: Kind) -> u64 {
+    harms.iter().find(|harm| harm.kind == kind).map_or(0, Harm::amount)
+}
+
+/// The outer `None` if the budget runs out.
+async fn chance(runner: &mut Runner, harm: &Harm) -> Option<Option<Chance>> {
+    let (kind, own) = (harm.kind, harm.amount());
+    let mut chance = Chance { kind, seeds: 1, harmed: 1, range: (own, own) };
+    // Only numbers of records are compared: an outage can outlast a trial.
+    let is_counted = matches!(kind, Kind::Lost | Kind::Skipped | Kind::AtRisk);
+    let varies =
+        |it: &Chance| it.harmed < it.seeds || is_counted && it.range.1 > it.range.0 * SPREAD;
+    while chance.seeds <= FIRST_SEEDS || varies(&chance) && chance.seeds < SEEDS {
+        let step = chance.seeds;
+        let other = runner.with_change(&|it| it.seed = it.seed.wrapping_add(step)).await?;
+        let other = amount(&other, kind);
+        chance.seeds += 1;
+        chance.harmed += u64::from(other > 0);
+        chance.range = (chance.range.0.min(other), chance.range.1.max(other));
+    }
+    Some(varies(&chance).then_some(chance))
+}
+
+impl Causes {
+    /// Finds them without pauses.
+    pub fn of(plan: Option<&Plan>, run: &Run) -> Causes {
+        let ledger = run.ledger();
+        let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
+        at_once(Inquiry::new(plan, run, &ledger, &assessment).causes())
+    }
+
+    pub fn cause(&self, kind: Kind) -> Option<&Cause> {
+        self.found.causes.iter().find(|cause| cause.kind == kind)
+    }
+
+    /// The script's lines of these faults, ascending.
+    pub fn lines(&self, faults: &Faults) -> Vec<u32> {
+        let mut lines: Vec<u32> = faults.iter().filter_map(|it| self.faults[*it].line).collect();
+        highwater_protocol::order::sort(&mut lines);
+        lines
+    }
+
+    /// Whether a trial showed that a harm doesn't depend on this.
+    pub(crate) fn refutes(&self, kind: Kind, is_it: impl Fn(&Suspect) -> bool) -> bool {
+        self.settings.iter().any(|it| it.kind == kind && is_it(&it.suspect) && !it.is_cause())
+    }
+
+    /// The line of each fault whose role is known. One that only changes a sliver has none.
+    pub fn roles(&self) -> Vec<(u32, Role)> {
+        let pieces = || self.found.causes.iter().flat_map(|cause| &cause.pieces);
+        let role = |fault: usize| match () {
+            () if pieces().any(|it| it.needed.contains(&fault)) => Some(Role::Needed),
+            () if pieces().any(|it| it.faults().contains(&fault)) => Some(Role::Either),
+            () => self.found.bystanders.contains(&fault).then_some(Role::Bystander),
+        };
+        let each = self.faults.iter().enumerate();
+        each.filter_map(|(place, fault)| fault.line.zip(role(place))).collect()
+    }
+}

@@ -1,0 +1,62 @@
+//! Whether a change is worth it, and which of several is best.
+
+use super::{Advice, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial};
+use highwater_protocol::Micros;
+
+/// An outage that grows by less than this is a trade-off, not a new harm.
+const NOTICED: Micros = Micros::from_secs(2);
+
+/// How much a change helps in one pair of runs.
+pub(super) fn helps(harm: Harm, before: &Figures, after: &Figures) -> Helps {
+    let amount = before.amount(harm);
+    match after.left(harm, before) {
+        _ if makes_worse(harm, before, after) => Helps::Not,
+        0 => Helps::Fully,
+        left if left <= amount - amount.div_ceil(10) => Helps::Partly,
+        _ => Helps::Not,
+    }
+}
+
+/// Whether a change against `harm` does more harm than good. Writes may stop for a while to save
+/// records, but not to save time or a repeat.
+pub(super) fn makes_worse(harm: Harm, before: &Figures, after: &Figures) -> bool {
+    let (price, of_groups) = (Price::new(harm, before, after), GroupPrice::new(before, after));
+    let acknowledged = |it: &Figures| it.sum(|own| own.acknowledged - own.lost - own.at_risk);
+    let waited = |it: &Figures| it.sum(|own| own.waited.0);
+    if matches!(harm.kind, HarmKind::Lost | HarmKind::AtRisk | HarmKind::Skipped) {
+        let left = after.left(harm, before);
+        let saved = before.amount(harm).saturating_sub(left);
+        let is_lost_elsewhere = harm.kind == HarmKind::Skipped && price.lost >= saved.max(1);
+        return is_lost_elsewhere || acknowledged(after) < acknowledged(before) / 10;
+    }
+    let longer = waited(after).saturating_sub(waited(before));
+    price.lost + of_groups.skipped > 0
+        || acknowledged(after) < acknowledged(before) - acknowledged(before) / 10
+        || harm.kind != HarmKind::Failed && longer > NOTICED.0.max(waited(before) / 2)
+}
+
+impl Trial {
+    /// Whether it leaves less than a tenth of a harm.
+    pub(super) fn nearly_ends(&self, harm: Harm, before: &Figures) -> bool {
+        let left = self.figures.as_ref().map(|after| after.left(harm, before));
+        left.is_some_and(|left| left * 10 < before.amount(harm))
+    }
+
+    /// How many kinds of the run's harms it nearly ends. The outage of a partition and that of its
+    /// clients are one.
+    pub(super) fn ends(&self, advice: &Advice) -> usize {
+        let harms = advice.before.harms();
+        let has_clients = harms.iter().any(|harm| harm.kind == HarmKind::Waited);
+        let kinds = harms.chunk_by(|a, b| a.kind == b.kind);
+        let kinds = kinds.filter(|same| !has_clients || same[0].kind != HarmKind::Leaderless);
+        kinds.filter(|same| same.iter().all(|it| self.nearly_ends(*it, &advice.before))).count()
+    }
+
+    /// Whether it ends the harm, or all but a rest of one that takes no records for good.
+    pub(super) fn cures(&self, advice: &Advice) -> bool {
+        self.helps == Helps::Fully
+            || self.helps == Helps::Partly
+                && !advice.harm.kind.is_of_data()
+                && self.nearly_ends(advice.harm, &advice.before)
+    }
+}

@@ -1,0 +1,78 @@
+//! What the script asked for and didn't get, whatever became of data, writes and reads.
+
+use crate::message::figures::{count, short_instant};
+use crate::rolling::Rolling;
+use highwater_protocol::Time;
+use highwater_scenario::{Lang, Names};
+use highwater_sim::ledger::Ledger;
+use highwater_sim::{ActionTarget, Run, TraceEvent, WorldEvent};
+use highwater_trials::Fault;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Notice {
+    /// A rolling restart had not finished at the end.
+    Restart,
+    /// Nor had the reassignment of this partition, and of so many others.
+    Reassignment { partition: String, others: usize },
+    /// The first fault without effect, in the words of the script, and how many more there were.
+    NoEffect { action: String, time: Time, is_of_disk: bool, others: usize },
+}
+
+impl Notice {
+    pub(crate) fn all(run: &Run, ledger: &Ledger) -> Vec<Notice> {
+        operations(run, ledger).into_iter().chain(no_effect(run)).collect()
+    }
+
+    pub(crate) fn is_harm(&self) -> bool {
+        !matches!(self, Notice::NoEffect { .. })
+    }
+
+    pub(crate) fn clause(&self, lang: Lang) -> String {
+        let words = highwater_words::texts(lang);
+        let t = words.cause;
+        match self {
+            Notice::Restart => t.restart_unfinished.to_owned(),
+            Notice::Reassignment { partition, others: 0 } => t.move_unfinished(partition),
+            Notice::Reassignment { others, .. } => {
+                t.move_unfinished(&words.verdict.partitions(&count(others + 1)))
+            }
+            Notice::NoEffect { action, time, is_of_disk, others } => {
+                let clause = t.no_effect(action, &short_instant(*time));
+                let clause = if *is_of_disk { t.no_effect_running(&clause) } else { clause };
+                if *others == 0 { clause } else { t.no_effect_more(&clause, &count(*others)) }
+            }
+        }
+    }
+}
+
+/// The operations that are still under way, if the run has reached its end.
+pub(crate) fn operations(run: &Run, ledger: &Ledger) -> Vec<Notice> {
+    if run.now() < run.schedule().end {
+        return Vec::new();
+    }
+    let rolling = Rolling::of(run, ledger);
+    let is_restarting =
+        !rolling.waiting.is_empty() || rolling.restarts.iter().any(|it| it.back.is_none());
+    let mut moving = run.history().partitions.iter().filter(|own| {
+        own.changes.last().is_some_and(|(.., change)| change.registration.is_reassigning())
+    });
+    let reassignment = moving.next().map(|first| Notice::Reassignment {
+        partition: Names::new(run.schedule()).partition(first),
+        others: moving.count(),
+    });
+    is_restarting.then_some(Notice::Restart).into_iter().chain(reassignment).collect()
+}
+
+/// A repair without effect is no news: what it should have ended was over.
+fn no_effect(run: &Run) -> Option<Notice> {
+    let mut ignored = run.history().actions.iter().filter_map(|(time, index, fact)| {
+        let action = &run.schedule().actions[*index as usize].action;
+        let event = run.trace().get(*fact)?.event;
+        let is_ignored = event == TraceEvent::World(WorldEvent::ActionIgnored(*index));
+        (is_ignored && Fault::can_harm(action)).then_some((*time, action))
+    });
+    let (time, action) = ignored.next()?;
+    let is_of_disk = matches!(action.target(), ActionTarget::Disk(_)) && action.undo().is_none();
+    let action = Names::new(run.schedule()).action(action);
+    Some(Notice::NoEffect { action, time, is_of_disk, others: ignored.count() })
+}

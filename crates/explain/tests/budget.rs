@@ -1,0 +1,35 @@
+//! An answer that runs out of its budget says what it didn't try.
+
+use highwater_explain::Verdict;
+use highwater_scenario::{Lang, compile};
+use highwater_sim::Run;
+use highwater_sim::pause::at_once;
+
+const SCRIPT: &str = "brokers 1..4
+    topic orders replicas=[1,2,3]
+    producer web acks=1 rate=20/s
+    at 2s crash broker 4 for 3s
+    at 10s pause brokers 2..3 for 3s
+    at 12s crash broker 1
+    run 30s";
+
+#[test]
+fn with_any_budget_an_answer_is_whole_or_says_that_it_is_not() {
+    let plan = compile(SCRIPT).plan.unwrap();
+    let mut run = Run::new(plan.schedule.clone());
+    run.finish();
+    let whole = Verdict::of(&plan, &run, Lang::En);
+    let mut partial = 0;
+    for halves in 0..24 {
+        let verdict = Verdict::of(&plan, &run, Lang::En);
+        let inquiry = verdict.inquiry().limited(run.events() * halves / 2);
+        verdict.set_causes(at_once(inquiry.causes()).into());
+        let lines = verdict.lines();
+        let admits = lines.iter().any(|line| line.contains("run is too long to try"));
+        assert!(admits || lines == whole.lines(), "{lines:#?}");
+        let roles = verdict.causes().roles();
+        assert!(roles.iter().all(|role| whole.causes().roles().contains(role)), "{roles:?}");
+        partial += usize::from(admits);
+    }
+    assert!((2..24).contains(&partial), "{partial}");
+}

@@ -1,0 +1,101 @@
+//! The causes of each harm, as programs read them.
+
+use highwater_explain::Verdict;
+use highwater_explain::causes::{Cause, Causes, Faults, Piece};
+use highwater_scenario::Plan;
+use serde::Serialize;
+
+/// The causes of one harm. Each was confirmed by running the script with a change.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct CauseReport {
+    /// `lost`, `at_risk`, `duplicated`, `reordered`, `diverged`, `failed`, `writes`, `slow`,
+    /// `leaderless`, `reads`, `missed`, `read_and_gone` or `unfinished`; of groups `skipped`,
+    /// `repeated`, `idle`, `never_read`, `member_failed`, `commits_stuck`, `behind`,
+    /// `offset_went_back`, `offset_beyond_end` or `processed_and_gone`. More can be added.
+    pub harm: String,
+    /// The script's lines of all faults that are named for it, ascending. Empty if it needs none.
+    pub lines: Vec<u32>,
+    /// The parts of it that have different causes, in order of time.
+    pub pieces: Vec<PieceReport>,
+    /// Settings with which there is less of it: `key`, `value`, and the value that was `tried`.
+    pub settings: Vec<CauseSettingReport>,
+    /// Only for the worst harm, if it depends on the seed: how many seeds were `tried`, and how
+    /// many of them were `harmed`.
+    pub seeds: Option<SeedsReport>,
+    /// True if a run with only these faults had the harm. False if the budget ran out first.
+    pub proved: bool,
+    /// The lines of the faults that the budget left no trial for.
+    pub untried: Vec<u32>,
+}
+
+/// As much of a harm as has the same causes.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct PieceReport {
+    /// When its largest stretch began. For a producer's records, when the first was produced.
+    pub from_us: u64,
+    /// When that stretch ended.
+    pub to_us: u64,
+    /// The lines of the faults that it needs.
+    pub needed: Vec<u32>,
+    /// Lists of lines. With the needed ones, any one list gives it. Empty, or at least two lists.
+    pub either: Vec<Vec<u32>>,
+}
+
+/// A setting that a harm depends on.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct CauseSettingReport {
+    /// Its name in a script.
+    pub key: String,
+    /// The value that it has.
+    pub value: String,
+    /// The value with which there was less of the harm.
+    pub tried: String,
+}
+
+/// How much a harm depends on chance.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct SeedsReport {
+    /// How many seeds were run, the script's own included.
+    pub tried: u64,
+    /// How many of them had the harm.
+    pub harmed: u64,
+}
+
+pub(crate) fn causes(plan: &Plan, verdict: &Verdict<'_>) -> Vec<CauseReport> {
+    let (causes, end): (&Causes, _) = (verdict.causes(), verdict.why().run().now());
+    // A verdict that was made without the plan doesn't know the lines.
+    let lines = |faults: &Faults| {
+        let first = faults.iter().map(|it| causes.faults[*it].actions[0] as usize);
+        let lines = first.filter_map(|action| plan.action_lines.get(action).copied());
+        Vec::from_iter(lines.collect::<std::collections::BTreeSet<u32>>())
+    };
+    let piece = |piece: &Piece| PieceReport {
+        from_us: piece.times[0].0.0,
+        to_us: piece.times[0].1.min(end).0,
+        needed: lines(&piece.needed),
+        either: piece.either.iter().map(lines).collect(),
+    };
+    let report = |cause: &Cause| {
+        let settings = verdict.writer().settings(cause.kind).filter_map(|it| it.suspect.values());
+        let setting = |(key, value, tried): (&str, _, _)| CauseSettingReport {
+            key: key.to_owned(),
+            value,
+            tried,
+        };
+        let chance = causes.chance.filter(|it| it.kind == cause.kind);
+        CauseReport {
+            harm: cause.kind.name().to_owned(),
+            lines: lines(&cause.faults()),
+            pieces: cause.pieces.iter().map(piece).collect(),
+            settings: settings.map(setting).collect(),
+            seeds: chance.map(|it| SeedsReport { tried: it.seeds, harmed: it.harmed }),
+            proved: cause.is_proved,
+            untried: lines(&causes.found.untried),
+        }
+    };
+    causes.found.causes.iter().map(report).collect()
+}

@@ -1,0 +1,163 @@
+//! The causes that a verdict names, held against a run of every subset of the script's faults.
+//!
+//! This test deletes lines from the text, runs each script to its end and adds up the ledger. The
+//! trials that it checks work on schedules, end early and compare stretches of time.
+
+use super::{Case, Claims, examine, listed, scripts, seeds};
+use highwater_explain::causes::{Cause, Kind};
+use highwater_explain::headline::Totals;
+use highwater_explain::message::figures::short_instant;
+use highwater_explain::standing::Standing;
+use highwater_explain::{Assessment, Headline, Part, Verdict};
+use highwater_protocol::Time;
+use highwater_sim::Run;
+use highwater_sim::ledger::{DELAY, Outages, RecordRun, total};
+use std::collections::BTreeSet;
+
+/// How much of each harm a run has: records, microseconds or occasions.
+fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
+    let (ledger, history) = (run.ledger(), run.history());
+    let standings = Standing::of(run, &ledger);
+    let records = |is_it: &dyn Fn(&RecordRun) -> bool| {
+        let all = ledger.producers.iter().flat_map(|it| &it.runs);
+        all.filter(|it| is_it(it)).map(|it| it.count).sum()
+    };
+    let time = |own: &Outages| own.partitions.iter().map(|(_, times)| total(times).0).sum::<u64>();
+    let of_groups = |amount: fn(&Standing) -> u64| standings.iter().map(amount).sum();
+    let is_alone = |index: u16| run.schedule().consumers[usize::from(index)].group().is_none();
+    let holds_offsets = |id| history.groups.iter().any(|it| it.offsets_partition == Some(id));
+    let (groups, consumers) = (ledger.groups.iter(), ledger.consumers.iter());
+    let amount = |kind: &Kind| match kind {
+        Kind::Lost => records(&RecordRun::is_lost),
+        Kind::AtRisk => records(&|it| it.risk.is_some()),
+        Kind::Duplicated => records(&|it| !it.copies.is_empty()),
+        Kind::Failed => records(&|it| it.answer.is_failure()),
+        Kind::Reordered => records(&|it| it.out_of_order),
+        Kind::ReadAndGone => {
+            records(&|it| it.is_read_and_gone() && it.read.iter().any(|by| is_alone(by.0)))
+        }
+        Kind::Writes => ledger.producers.iter().map(|it| time(&it.outages)).sum(),
+        Kind::Reads => consumers.clone().map(|it| time(&it.outages)).sum(),
+        Kind::Missed => consumers.clone().flat_map(|it| &it.missed).map(|it| it.1).sum(),
+        Kind::Idle => groups.clone().map(|it| time(&it.outages)).sum(),
+        Kind::Skipped => groups.clone().map(|it| it.sums().skipped).sum(),
+        Kind::Repeated => groups.clone().map(|it| it.sums().repeated).sum(),
+        Kind::ProcessedAndGone => groups.clone().map(|it| it.sums().gone).sum(),
+        Kind::Leaderless => {
+            let own = ledger.partitions.iter().filter(|it| !holds_offsets(it.partition));
+            own.map(|it| it.time_without_working_leader().0).sum()
+        }
+        Kind::Diverged => run.divergences().iter().filter(|it| it.is_lasting).count() as u64,
+        Kind::NeverRead => of_groups(|it| it.never_read.is_some().into()),
+        Kind::MemberFailed => of_groups(|it| it.failures.len() as u64),
+        Kind::OffsetWentBack => of_groups(|it| it.rewinds.len() as u64),
+        Kind::OffsetBeyondEnd => of_groups(|it| it.beyond.len() as u64),
+        Kind::CommitsStuck => of_groups(|it| it.stuck.iter().map(|it| total(&[it.1]).0).sum()),
+        Kind::Behind => of_groups(|it| it.behind.iter().map(|it| it.1).sum()),
+        Kind::Slow => {
+            let verdict = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
+            verdict.about(Part::Writes).any(|it| matches!(it, Headline::Waited(_))).into()
+        }
+        Kind::Unfinished => {
+            let last = history.partitions.iter().filter_map(|own| own.changes.last());
+            last.filter(|(.., it)| it.registration.is_reassigning()).count() as u64
+        }
+    };
+    kinds.iter().map(amount).collect()
+}
+
+/// A line of the script that begins with `at`.
+struct Fault {
+    line: u32,
+    at: Time,
+    is_request: bool,
+}
+
+fn faults(script: &str) -> Vec<Fault> {
+    let fault = |(line, text): (u32, &str)| {
+        let millis: u64 = text.strip_prefix("at ")?.split_once("ms")?.0.parse().unwrap();
+        let is_request = ["reassign", "set", "elect"].contains(&text.split(' ').nth(2)?);
+        Some(Fault { line, at: Time(millis * 1000), is_request })
+    };
+    (1..).zip(script.lines()).filter_map(fault).collect()
+}
+
+/// The script with the faults whose bits are set in `subset`.
+fn with_only(script: &str, faults: &[Fault], subset: usize) -> String {
+    let place = |line: u32| faults.iter().position(|fault| fault.line == line);
+    let kept = |(line, _): &(u32, &str)| place(*line).is_none_or(|bit| subset >> bit & 1 == 1);
+    (1..).zip(script.lines()).filter(kept).map(|(_, text)| format!("{text}\n")).collect()
+}
+
+fn causes(case: &Case, claims: &mut Claims) {
+    let (verdict, faults) = (case.verdict(), faults(&case.script));
+    let found = &verdict.causes().found.causes;
+    let mut kinds: Vec<Kind> = found.iter().map(|cause| cause.kind).collect();
+    kinds.extend([Kind::Lost, Kind::Writes]);
+    let all = (1 << faults.len()) - 1;
+    let run = |subset| Case::new(with_only(&case.script, &faults, subset)).run;
+    let runs: Vec<Vec<u64>> = (0..=all).map(|subset| amounts(&run(subset), &kinds)).collect();
+    for place in found.len()..kinds.len() {
+        let is_explained = found.iter().any(|cause| cause.kind == kinds[place]);
+        claims.check("a harm has causes", is_explained || runs[all][place] == 0, &kinds[place]);
+    }
+    for (place, cause) in found.iter().enumerate() {
+        let harm = |subset: usize| runs[subset][place];
+        let lines = verdict.causes().lines(&cause.faults());
+        let bits = (0..faults.len()).filter(|bit| lines.contains(&faults[*bit].line));
+        let noise = (harm(all) / 20).min(if cause.kind.is_time() { DELAY.0 } else { u64::MAX });
+        let named: usize = bits.map(|bit| 1 << bit).sum();
+        let shown = (cause.kind, &lines, (0..=all).map(harm).collect::<Vec<u64>>());
+        claims.check("the named faults give the harm", harm(named) * 2 >= harm(all), &shown);
+        for bit in (0..faults.len()).map(|place| 1 << place) {
+            if named & bit == 0 {
+                claims.check("no needed fault is missing", harm(all - bit) * 2 > harm(all), &shown);
+            } else {
+                let adds = |subset: usize| harm(subset | bit) > harm(subset) + noise;
+                claims.check("none is a bystander", (0..=all).any(adds), &shown);
+            }
+        }
+        words(&verdict, cause, &faults, claims);
+    }
+}
+
+/// The words that come before the time of a failure.
+const FAILED: [&str; 6] =
+    ["crashed at", "power at", "paused from", "cut from", "shut down at", "ms from"];
+
+/// The sentences on a harm tell each of its faults, and no other.
+fn words(verdict: &Verdict, cause: &Cause, faults: &[Fault], claims: &mut Claims) {
+    let text = verdict.writer().lines(cause, true).join(" ");
+    let lines = verdict.causes().lines(&cause.faults());
+    for fault in faults {
+        let (at, shown) = (short_instant(fault.at), (cause.kind, fault.line, &text));
+        if lines.contains(&fault.line) {
+            let is_told = text.contains(&at)
+                || text.contains("(line")
+                || fault.is_request && text.contains("administrator");
+            claims.check("a cause is told", is_told, &shown);
+        } else {
+            let is_told = FAILED.iter().any(|words| text.contains(&format!("{words} {at}")))
+                || text.contains(&format!("t {at} the administrator"));
+            claims.check("only causes are told", !is_told, &shown);
+        }
+    }
+}
+
+fn script(seed: u64) -> String {
+    use scripts::{script, with_administrator, with_group, with_racks};
+    [script, with_group, with_racks, with_administrator][seed as usize % 4](seed)
+}
+
+#[test]
+fn causes_agree_with_every_subset_of_the_faults() {
+    let seeds = seeds(3);
+    let (checked, wrong) = examine(script, &seeds, causes);
+    let disagree: BTreeSet<&u64> = wrong.values().flat_map(|it| &it.seeds).collect();
+    let figure = format!("{} of {} scripts disagree", disagree.len(), seeds.len());
+    #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
+    {
+        eprintln!("{figure}; {checked} statements were checked\n{}", listed(&wrong));
+    }
+    assert!(disagree.len() * 50 <= seeds.len(), "{figure}");
+}

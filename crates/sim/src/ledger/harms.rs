@@ -1,0 +1,220 @@
+//! Internal, and no part of the released interface: what went wrong in a run, for whom, and in
+//! which records or stretches of time.
+
+use super::{DELAY, Interval, Ledger, Offsets, Outages, RecordRun};
+use crate::run::Run;
+use highwater_protocol::{Offset, PartitionId, Time, order};
+
+/// The kinds of harm, the worst first. Verdict, reasons and advice rank by this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Kind {
+    Lost,
+    /// A group went past records without processing them.
+    Skipped,
+    AtRisk,
+    /// No member of a group got as far as reading.
+    NeverRead,
+    Diverged,
+    Duplicated,
+    /// A consumer without a group went past records.
+    Missed,
+    MemberFailed,
+    Repeated,
+    /// Records were refused or timed out.
+    Failed,
+    /// A producer's outage.
+    Writes,
+    /// The outage of a consumer without a group.
+    Reads,
+    /// A group's outage.
+    Idle,
+    OffsetWentBack,
+    OffsetBeyondEnd,
+    Reordered,
+    /// Writes never stopped, but took far too long.
+    Slow,
+    CommitsStuck,
+    /// A group doesn't keep up.
+    Behind,
+    Leaderless,
+    /// A consumer without a group read records that no longer exist.
+    ReadAndGone,
+    ProcessedAndGone,
+    /// A rolling restart or a reassignment had not finished when the run ended.
+    Unfinished,
+}
+
+impl Kind {
+    /// Whether it consists of stretches of time, not of records or of a state.
+    pub fn is_time(self) -> bool {
+        use Kind::{CommitsStuck, Idle, Leaderless, Reads, Writes};
+        matches!(self, Writes | Reads | Idle | CommitsStuck | Leaderless)
+    }
+
+    /// Its name in the JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Kind::Lost => "lost",
+            Kind::Skipped => "skipped",
+            Kind::AtRisk => "at_risk",
+            Kind::NeverRead => "never_read",
+            Kind::Diverged => "diverged",
+            Kind::Duplicated => "duplicated",
+            Kind::Missed => "missed",
+            Kind::MemberFailed => "member_failed",
+            Kind::Repeated => "repeated",
+            Kind::Failed => "failed",
+            Kind::Writes => "writes",
+            Kind::Reads => "reads",
+            Kind::Idle => "idle",
+            Kind::OffsetWentBack => "offset_went_back",
+            Kind::OffsetBeyondEnd => "offset_beyond_end",
+            Kind::Reordered => "reordered",
+            Kind::Slow => "slow",
+            Kind::CommitsStuck => "commits_stuck",
+            Kind::Behind => "behind",
+            Kind::Leaderless => "leaderless",
+            Kind::ReadAndGone => "read_and_gone",
+            Kind::ProcessedAndGone => "processed_and_gone",
+            Kind::Unfinished => "unfinished",
+        }
+    }
+}
+
+/// All harm of one kind in a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Harm {
+    pub kind: Kind,
+    /// Ascending by client, partition and time, and never empty.
+    pub parts: Vec<Part>,
+}
+
+/// The harm to one client in one partition at one time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Part {
+    /// The index of the producer, consumer or group; 0 for a partition's own harm.
+    pub of: u16,
+    pub partition: Option<PartitionId>,
+    /// When it lasted; for a producer's records, when they were produced. A state at the end of the
+    /// run has all time.
+    pub when: Interval,
+    /// For a group's records: the first offset, and the one after the last.
+    pub offsets: Option<(Offset, Offset)>,
+    /// Records, or microseconds.
+    pub amount: u64,
+}
+
+impl Part {
+    pub fn time(of: u16, partition: PartitionId, when: Interval) -> Part {
+        Part { of, partition: Some(partition), when, offsets: None, amount: when.1.since(when.0).0 }
+    }
+
+    /// Harm that belongs to no particular time.
+    pub fn state(of: u16, partition: Option<PartitionId>, amount: u64) -> Part {
+        Part { of, partition, when: (Time::ZERO, Time::NEVER), offsets: None, amount }
+    }
+
+    fn of_group(of: u16, records: &Offsets, when: Interval) -> Part {
+        let (partition, offsets) = (Some(records.partition), Some(records.bounds()));
+        Part { of, partition, when, offsets, amount: records.count() }
+    }
+}
+
+impl Harm {
+    /// `None` without parts. Records that follow each other closely become one part.
+    pub fn new(kind: Kind, parts: impl IntoIterator<Item = Part>) -> Option<Harm> {
+        Harm::of_parts(kind, parts.into_iter().collect())
+    }
+
+    fn of_parts(kind: Kind, mut parts: Vec<Part>) -> Option<Harm> {
+        order::sort_by_key(&mut parts, |part| (part.of, part.partition, part.when));
+        parts.dedup_by(|next, last| {
+            let joins = (next.of, next.partition) == (last.of, last.partition)
+                && !kind.is_time()
+                && next.offsets.is_none()
+                && next.when.0.since(last.when.1) <= DELAY;
+            if joins {
+                last.when.1 = last.when.1.max(next.when.1);
+                last.amount += next.amount;
+            }
+            joins
+        });
+        (!parts.is_empty()).then_some(Harm { kind, parts })
+    }
+
+    /// Records, or microseconds summed over clients and partitions.
+    pub fn amount(&self) -> u64 {
+        self.parts.iter().map(|part| part.amount).sum()
+    }
+}
+
+/// The harms that the ledger shows, the worst first.
+pub fn of(run: &Run, ledger: &Ledger) -> Vec<Harm> {
+    let records = |kind, selected: &dyn Fn(&RecordRun) -> bool| {
+        let parts = (0..).zip(&ledger.producers).flat_map(|(of, own)| {
+            own.runs.iter().filter(|it| selected(it)).map(move |it| {
+                let (partition, when) = (it.partition, it.produced);
+                Part { of, partition, when, offsets: None, amount: it.count }
+            })
+        });
+        Harm::new(kind, parts)
+    };
+    let is_alone = |index: u16| run.schedule().consumers[usize::from(index)].group().is_none();
+    let was_read = |it: &RecordRun| it.read.iter().any(|(index, _)| is_alone(*index));
+    let missed = (0..).zip(&ledger.consumers).flat_map(|(of, own)| {
+        own.missed.iter().map(move |(id, records)| Part::state(of, Some(*id), *records))
+    });
+    let diverged = run.divergences().into_iter().filter(|found| found.is_lasting);
+    let all = [
+        records(Kind::Lost, &RecordRun::is_lost),
+        records(Kind::AtRisk, &|it| it.risk.is_some()),
+        records(Kind::Duplicated, &|it| !it.copies.is_empty()),
+        records(Kind::Failed, &|it| it.answer.is_failure()),
+        records(Kind::Reordered, &|it| it.out_of_order),
+        records(Kind::ReadAndGone, &|it| it.is_read_and_gone() && was_read(it)),
+        outages(Kind::Writes, ledger.producers.iter().map(|own| &own.outages).collect()),
+        outages(Kind::Reads, ledger.consumers.iter().map(|own| &own.outages).collect()),
+        outages(Kind::Idle, ledger.groups.iter().map(|own| &own.outages).collect()),
+        Harm::new(Kind::Missed, missed),
+        Harm::new(Kind::Diverged, diverged.map(|it| Part::state(0, Some(it.partition), 1))),
+        leaderless(run, ledger),
+    ];
+    let mut all: Vec<Harm> = all.into_iter().chain(of_groups(ledger)).flatten().collect();
+    order::sort_by_key(&mut all, |harm| harm.kind);
+    all
+}
+
+fn outages(kind: Kind, clients: Vec<&Outages>) -> Option<Harm> {
+    let mut parts = Vec::new();
+    for (of, own) in (0..).zip(clients) {
+        for (id, times) in &own.partitions {
+            parts.extend(times.iter().map(|when| Part::time(of, *id, *when)));
+        }
+    }
+    Harm::new(kind, parts)
+}
+
+/// `__consumer_offsets` counts only by what happens to its groups.
+fn leaderless(run: &Run, ledger: &Ledger) -> Option<Harm> {
+    let groups = &run.history().groups;
+    let all = ledger.partitions.iter().filter(|own| {
+        own.time_without_working_leader() > DELAY
+            && groups.iter().all(|group| group.offsets_partition != Some(own.partition))
+    });
+    let parts = all.flat_map(|own| {
+        own.no_working_leader.iter().map(|when| Part::time(0, own.partition, *when))
+    });
+    Harm::new(Kind::Leaderless, parts)
+}
+
+fn of_groups(ledger: &Ledger) -> [Option<Harm>; 3] {
+    let (mut skipped, mut repeated, mut gone) = (Vec::new(), Vec::new(), Vec::new());
+    for (of, own) in (0..).zip(&ledger.groups) {
+        let (skips, repeats) = (own.skipped.iter(), own.repeated.iter());
+        skipped.extend(skips.map(|it| Part::of_group(of, &it.offsets, (it.time, it.time))));
+        repeated.extend(repeats.map(|it| Part::of_group(of, &it.offsets, it.times)));
+        gone.extend(own.gone.iter().map(|it| Part::state(of, Some(it.partition), it.count())));
+    }
+    [(Kind::Skipped, skipped), (Kind::Repeated, repeated), (Kind::ProcessedAndGone, gone)]
+        .map(|(kind, parts)| Harm::new(kind, parts))
+}

@@ -1,0 +1,16 @@
+//! Internal, and no part of the released interface: runs a schedule again with changes, and says
+//! what remains of a harm.
+//!
+//! [`slices`] carries out any trial with pauses, for causes, advice, odds and shrinking. A
+//! [`Runner`] forks trials from one run and keeps to a budget. [`causes`] chooses the trials that
+//! show which faults a harm needs.
+#![doc(hidden)]
+
+pub mod causes;
+mod episode;
+mod fault;
+mod runner;
+pub mod slices;
+
+pub use fault::Fault;
+pub use runner::{Observe, Runner};

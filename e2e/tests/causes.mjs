@@ -1,0 +1,38 @@
+// The causes of a harm: steps on the time axis, and the part that each fault's line plays.
+import assert from "node:assert/strict";
+import { test } from "../harness.mjs";
+import { by, open, write } from "../page.mjs";
+
+const SCRIPT = `brokers 1..4
+topic orders replicas=[1,2,3]
+producer web acks=1 rate=20/s
+at 2s crash broker 4 for 3s
+at 10s pause brokers 2..3 for 3s
+at 12s crash broker 1
+run 30s
+`;
+
+const labels = (page) =>
+  page.locator(".cm-line[data-role]").evaluateAll((lines) => lines.map((line) => [line.textContent, line.dataset.label]));
+
+test("the editor marks each fault, and the steps to a loss are on the time axis", async ({ page, url }) => {
+  await open(page, url);
+  await write(page, SCRIPT);
+  await page.waitForSelector('.cm-line[data-role="bystander"]');
+  assert.deepEqual(await labels(page), [
+    ["at 2s crash broker 4 for 3s", "plays no part"],
+    ["at 10s pause brokers 2..3 for 3s", "cause"],
+    ["at 12s crash broker 1", "cause"],
+  ]);
+  await page.click(`${by("pin")}[title*="Broker 1 crashed at 12 s"]`);
+  await page.waitForSelector(`${by("time")}[data-time-us="12000000"]`);
+  const pinned = await page.locator(by("pin")).evaluateAll((pins) => pins.flatMap((pin) => pin.title.split("\n")));
+  await page.click(by("why-worst"));
+  await page.click(`${by("why-story")} summary`);
+  await page.waitForSelector(by("why-steps"));
+  const listed = await page.locator(`${by("why-steps")} li`).allTextContents();
+  assert.deepEqual(pinned.toSorted(), listed.map((step, place) => `${place + 1}. ${step}`));
+  await write(page, SCRIPT.replace(/^at 1.*\n/gm, ""));
+  await page.waitForSelector(by("pin"), { state: "detached" });
+  assert.deepEqual(await labels(page), [], "without a harm there are no causes");
+});

@@ -1,0 +1,72 @@
+//! What trials have found about the harms of a run: the steps to the worst one, and the part that
+//! each fault plays.
+
+use super::run::{CutShort, Done};
+use super::script::Script;
+use crate::i18n::Lang;
+use crate::view::LineRole;
+use highwater_explain::causes::{Causes, Inquiry, Role};
+use highwater_explain::message::causes::{CauseWriter, Story};
+use highwater_explain::why::Subject;
+use highwater_sim::pause::Task;
+use std::rc::Rc;
+
+/// The trials of a page get at most so many events: a few seconds of work. They get fewer in a
+/// frame, and if the reader has stopped the run itself.
+const EVENTS_MAX: u64 = 10_000_000;
+const FEW_EVENTS_MAX: u64 = 1_000_000;
+
+pub type Inquiring = Task<Causes, ()>;
+
+impl Script {
+    pub fn is_run_by(&self, done: &Done) -> bool {
+        self.plan().is_some_and(|plan| Rc::ptr_eq(plan, &done.plan))
+    }
+}
+
+impl Done {
+    pub fn inquire(&self, in_frame: bool) -> Inquiring {
+        let is_brief = in_frame || self.cut_short == Some(CutShort::Reader);
+        let inquiry = Inquiry::new(Some(&self.plan), &self.run, &self.ledger, &self.assessment);
+        let inquiry = inquiry.limited(if is_brief { FEW_EVENTS_MAX } else { EVENTS_MAX });
+        Task::new((), |_| inquiry.causes())
+    }
+
+    pub fn has_causes(&self) -> bool {
+        self.analysis().causes().is_some()
+    }
+
+    pub fn set_causes(&self, causes: Causes) {
+        self.analysis().reading().set_causes(Rc::new(causes));
+    }
+
+    /// Whether the reason for an event has to wait for the trials.
+    pub fn awaits_causes(&self, subject: &Subject) -> bool {
+        !self.has_causes() && !subject.harms().is_empty()
+    }
+
+    /// The steps to the worst harm. With a subject, only if that is a part of this harm.
+    pub fn steps(&self, subject: Option<&Subject>, lang: Lang) -> Option<Story> {
+        let (why, sentences) = (self.analysis(), self.sentences(lang));
+        let causes = why.causes()?;
+        let worst = causes.found.causes.first()?.kind;
+        let writer =
+            CauseWriter { why: &why, sentences: &sentences, assessment: &self.assessment, causes };
+        let is_wanted = subject.is_none_or(|subject| subject.harms().contains(&worst));
+        is_wanted.then(|| writer.stories().next())?
+    }
+
+    pub fn roles(&self, lang: Lang) -> Vec<LineRole> {
+        let t = highwater_words::texts(lang).cause;
+        let marked = |(line, role)| {
+            let (name, label) = match role {
+                Role::Needed => ("needed", t.mark_needed),
+                Role::Either => ("either", t.mark_either),
+                Role::Bystander => ("bystander", t.mark_bystander),
+            };
+            LineRole { line, name: name.to_owned(), label: label.to_owned() }
+        };
+        let roles = self.analysis().causes().map(Causes::roles).unwrap_or_default();
+        roles.into_iter().map(marked).collect()
+    }
+}
