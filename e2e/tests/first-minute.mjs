@@ -132,7 +132,7 @@ test("the longest verdict fits on a phone", async ({ page, url }) => {
   ];
   await open(page, `${url}#p:${encodeURIComponent(lines.join("\n"))}`);
   const sentence = page.locator(`${by("verdict")} .sentence span`).last();
-  assert.match(await sentence.textContent(), /no write has succeeded since/);
+  assert.match(await sentence.textContent(), /No write has succeeded since/);
   const [{ y, height }, next] = [await sentence.boundingBox(), await inSight(page, by("why-worst"))];
   assert.ok(y + height <= next.y, `${y + height} reaches into the buttons at ${next.y}`);
 });

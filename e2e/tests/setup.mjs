@@ -42,7 +42,7 @@ test("a Compose file pasted into the editor gives findings, and a click plays on
   assert.equal(await script(page), before);
 
   await page.click(by("play-finding"));
-  await page.locator(by("verdict")).getByText(/writes stopped/).first().waitFor();
+  await page.locator(by("verdict")).getByText(/Writes stopped/).first().waitFor();
   assert.match(await script(page), /topic events replicas=\[1\].*crash broker 1/s);
   await page.click(by("check-setup"));
   await page.click(by("open-setup"));
