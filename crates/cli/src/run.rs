@@ -18,7 +18,7 @@ use highwater_sim::pause::resume;
 use highwater_sim::{Limit, Progress, Recording, Run};
 use std::io::Write;
 use std::pin::pin;
-use std::rc::Rc;
+use std::sync::Arc;
 
 /// Runs the scripts and writes what came of them. No if something that one expects is not so.
 pub fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
@@ -87,7 +87,7 @@ pub fn verdict<'a>(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
     let mut work = pin!(inquiry.causes());
     loop {
         if let Some(causes) = resume(work.as_mut()) {
-            verdict.set_causes(Rc::new(causes));
+            verdict.set_causes(Arc::new(causes));
             return verdict;
         }
         stage.set(spent.get());

@@ -14,7 +14,7 @@ use highwater_sim::Run;
 use highwater_sim::ledger::Ledger;
 use highwater_sim::pause::at_once;
 use std::cell::OnceCell;
-use std::rc::Rc;
+use std::sync::Arc;
 
 #[derive(Debug)]
 pub struct Verdict<'a> {
@@ -26,7 +26,7 @@ pub struct Verdict<'a> {
     sentences: Sentences,
     plan: Option<&'a Plan>,
     /// Found when they are first needed.
-    causes: OnceCell<Rc<Causes>>,
+    causes: OnceCell<Arc<Causes>>,
 }
 
 impl<'a> Verdict<'a> {
@@ -61,14 +61,14 @@ impl<'a> Verdict<'a> {
     }
 
     #[doc(hidden)]
-    pub fn set_causes(&self, causes: Rc<Causes>) {
-        self.why.reading().set_causes(Rc::clone(self.causes.get_or_init(|| causes)));
+    pub fn set_causes(&self, causes: Arc<Causes>) {
+        self.why.reading().set_causes(Arc::clone(self.causes.get_or_init(|| causes)));
     }
 
     #[doc(hidden)]
-    pub fn causes(&self) -> &Rc<Causes> {
-        let causes = self.causes.get_or_init(|| Rc::new(at_once(self.inquiry().causes())));
-        self.why.reading().set_causes(Rc::clone(causes));
+    pub fn causes(&self) -> &Arc<Causes> {
+        let causes = self.causes.get_or_init(|| Arc::new(at_once(self.inquiry().causes())));
+        self.why.reading().set_causes(Arc::clone(causes));
         causes
     }
 

@@ -51,8 +51,9 @@ use crate::causes::Causes;
 use highwater_protocol::{FactId, Micros, PartitionId, Time};
 use highwater_sim::ledger::{Availability, Ledger};
 use highwater_sim::{Fact, Run};
-use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 
 /// So many facts back along the causes at most: a record's way from the producer through a
 /// follower and back, and on to who waited for it.
@@ -63,17 +64,17 @@ pub struct Why<'a> {
     run: &'a Run,
     reading: Rc<Reading>,
     /// Those of the reading, or a copy that knows which of them a harm needs.
-    faults: Rc<Faults>,
+    faults: Arc<Faults>,
 }
 
 /// What is read of a run once, before anything of it is explained. Reading takes about as long as
 /// the run's ledger; an explanation may have to replay a stretch of the run.
 #[derive(Debug)]
 pub struct Reading {
-    faults: Rc<Faults>,
+    faults: Arc<Faults>,
     /// Found when a harm is first explained, unless somebody else is looking for them.
-    causes: OnceCell<Rc<Causes>>,
-    is_waiting: Cell<bool>,
+    causes: OnceLock<Arc<Causes>>,
+    is_waiting: AtomicBool,
     /// Facts about brokers' registration, by which it is known who was active when.
     registrations: Vec<(FactId, Fact)>,
     /// Facts about changed settings and deleted replicas.
@@ -94,6 +95,12 @@ pub struct Reading {
     subjects: Vec<Subject>,
 }
 
+// Released programs may share it between threads.
+const _: () = {
+    const fn is_shared<T: Send + Sync + std::panic::RefUnwindSafe>() {}
+    is_shared::<Reading>();
+};
+
 impl Reading {
     /// All that can be explained, by time.
     pub fn subjects(&self) -> &[Subject] {
@@ -103,11 +110,11 @@ impl Reading {
     /// Has explanations run no trials themselves: [`Reading::set_causes`] will follow.
     #[doc(hidden)]
     pub fn wait_for_causes(&self) {
-        self.is_waiting.set(true);
+        self.is_waiting.store(true, Ordering::Relaxed);
     }
 
     #[doc(hidden)]
-    pub fn set_causes(&self, causes: Rc<Causes>) {
+    pub fn set_causes(&self, causes: Arc<Causes>) {
         self.causes.get_or_init(|| causes);
     }
 }
@@ -120,9 +127,9 @@ impl<'a> Why<'a> {
     /// The same, of a run whose ledger is there already.
     pub fn with(run: &'a Run, ledger: &Ledger) -> Why<'a> {
         let reading = Reading {
-            faults: Rc::new(Faults::of(run)),
-            causes: OnceCell::new(),
-            is_waiting: Cell::new(false),
+            faults: Arc::new(Faults::of(run)),
+            causes: OnceLock::new(),
+            is_waiting: AtomicBool::new(false),
             registrations: look::registrations(run),
             administered: administrator::effects(run),
             config_changes: ConfigChanges::of(run),
@@ -149,7 +156,7 @@ impl<'a> Why<'a> {
 
     /// Goes on with what was read of this run before.
     pub fn again(run: &'a Run, reading: Rc<Reading>) -> Why<'a> {
-        Why { run, faults: Rc::clone(&reading.faults), reading }
+        Why { run, faults: Arc::clone(&reading.faults), reading }
     }
 
     pub fn run(&self) -> &'a Run {
@@ -221,13 +228,14 @@ impl<'a> Why<'a> {
     #[doc(hidden)]
     pub fn causes(&self) -> Option<&Causes> {
         let Reading { causes, is_waiting, .. } = &*self.reading;
-        let find = || Rc::new(Causes::of(None, self.run));
-        if is_waiting.get() { causes.get() } else { Some(causes.get_or_init(find)) }.map(Rc::as_ref)
+        let find = || Arc::new(Causes::of(None, self.run));
+        let is_waiting = is_waiting.load(Ordering::Relaxed);
+        if is_waiting { causes.get() } else { Some(causes.get_or_init(find)) }.map(Arc::as_ref)
     }
 
     /// The same, but it never runs trials.
     pub(crate) fn known_causes(&self) -> Option<&Causes> {
-        self.reading.causes.get().map(Rc::as_ref)
+        self.reading.causes.get().map(Arc::as_ref)
     }
 
     /// Of a harm, it names only faults that trials have confirmed. The first such call runs them.

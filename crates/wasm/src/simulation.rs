@@ -21,7 +21,7 @@ use highwater_scenario::{Lang, Plan, compile};
 use highwater_sim::{Progress, Recording, Run, Schedule};
 use js_sys::{JsString, Number};
 use std::cell::Cell;
-use std::rc::Rc;
+use std::sync::Arc;
 use wasm_bindgen::prelude::*;
 
 /// How far a run has come: its events and its time.
@@ -37,7 +37,7 @@ pub struct Simulation {
     /// For the pictures, with how far the run had come when it was made.
     account: Option<(u64, Time, Account)>,
     /// Likewise for the verdict.
-    causes: Cell<Option<(Reached, Rc<Causes>)>>,
+    causes: Cell<Option<(Reached, Arc<Causes>)>>,
 }
 
 #[wasm_bindgen]
@@ -294,7 +294,7 @@ impl Simulation {
         if let Some((_, causes)) = self.causes.take().filter(|(then, _)| *then == reached) {
             verdict.set_causes(causes);
         }
-        self.causes.set(Some((reached, Rc::clone(verdict.causes()))));
+        self.causes.set(Some((reached, Arc::clone(verdict.causes()))));
         verdict
     }
 

@@ -7,6 +7,7 @@ use highwater_protocol::{Acks, NodeId, Time, order};
 use highwater_sim::Action;
 use highwater_sim::ledger::{DELAY, Interval};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Of a line whose actions follow each other, such as `roll`, so many of the last are named.
 const IN_TURN_MAX: usize = 2;
@@ -153,7 +154,7 @@ impl Why<'_> {
     }
 
     fn explain_by(&self, subject: &Subject, finding: &Finding) -> Explanation {
-        let faults = Rc::new(self.faults.preferring(&finding.actions(&finding.told)));
+        let faults = Arc::new(self.faults.preferring(&finding.actions(&finding.told)));
         let why = Why { run: self.run, reading: Rc::clone(&self.reading), faults };
         self.confined(why.as_it_went(subject), finding)
     }

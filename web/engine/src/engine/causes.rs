@@ -10,6 +10,7 @@ use highwater_explain::message::causes::{CauseWriter, Story};
 use highwater_explain::why::Subject;
 use highwater_sim::pause::Task;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The trials of a page get at most so many events: a few seconds of work. They get fewer in a
 /// frame, and if the reader has stopped the run itself.
@@ -37,7 +38,7 @@ impl Done {
     }
 
     pub fn set_causes(&self, causes: Causes) {
-        self.analysis().reading().set_causes(Rc::new(causes));
+        self.analysis().reading().set_causes(Arc::new(causes));
     }
 
     /// Whether the reason for an event has to wait for the trials.
