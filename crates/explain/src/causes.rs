@@ -92,9 +92,8 @@ impl Inquiry {
         let Some(worst) = harms.first() else { return Causes::default() };
         let found = find(&mut runner, &harms).await;
         let mut causes = Causes { found, faults: runner.faults.clone(), ..Causes::default() };
-        let (all, tested) = (&causes.found.causes, &mut causes.settings);
-        let is_done = settings::test(&mut runner, &harms, all, tested).await.is_some();
-        match chance(&mut runner, worst, &all[0]).await.filter(|_| is_done) {
+        let is_done = settings::test(&mut runner, &harms, &mut causes.settings).await.is_some();
+        match chance(&mut runner, worst).await.filter(|_| is_done) {
             Some(chance) => causes.chance = chance,
             None => causes.lacks_settings = true,
         }
@@ -107,7 +106,7 @@ fn amount(harms: &[Harm], kind: Kind) -> u64 {
 }
 
 /// The outer `None` if the budget runs out.
-async fn chance(runner: &mut Runner, harm: &Harm, cause: &Cause) -> Option<Option<Chance>> {
+async fn chance(runner: &mut Runner, harm: &Harm) -> Option<Option<Chance>> {
     let (kind, own) = (harm.kind, harm.amount());
     let mut chance = Chance { kind, seeds: 1, harmed: 1, range: (own, own) };
     // Only numbers of records are compared: an outage can outlast a trial.
@@ -116,7 +115,7 @@ async fn chance(runner: &mut Runner, harm: &Harm, cause: &Cause) -> Option<Optio
         |it: &Chance| it.harmed < it.seeds || is_counted && it.range.1 > it.range.0 * SPREAD;
     while chance.seeds <= FIRST_SEEDS || varies(&chance) && chance.seeds < SEEDS {
         let step = chance.seeds;
-        let other = runner.with_change(cause, &|it| it.seed = it.seed.wrapping_add(step)).await?;
+        let other = runner.with_change(&|it| it.seed = it.seed.wrapping_add(step)).await?;
         let other = amount(&other, kind);
         chance.seeds += 1;
         chance.harmed += u64::from(other > 0);

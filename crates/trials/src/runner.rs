@@ -1,7 +1,6 @@
 //! Runs the trials of one run, within a budget.
 
 use crate::Fault;
-use crate::causes::Cause;
 use crate::slices::{STEP, advance_to};
 use highwater_protocol::{Micros, Time};
 use highwater_sim::ledger::harms::{Harm, Kind};
@@ -9,7 +8,7 @@ use highwater_sim::ledger::{DELAY, Ledger};
 use highwater_sim::pause::pause;
 use highwater_sim::{BYTES_MAX, EVENTS_MAX, Recording, Run, Schedule};
 use std::cell::Cell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Reads the harms of a run.
@@ -22,10 +21,6 @@ const BUDGET_LEAST: u64 = 10_000_000;
 
 /// What it costs to copy and to read one partition of a trial, in events.
 const PARTITION_COST: u64 = 100;
-
-/// Added to the time between two looks at whether a trial has settled. In step with a producer's
-/// batches, each look would find one on its way.
-const OUT_OF_STEP: Micros = Micros(1_300);
 
 pub struct Runner {
     schedule: Schedule,
@@ -101,31 +96,16 @@ impl Runner {
         let past = is_kept.len() - run.future().len();
         let future = self.schedule.actions.iter().zip(is_kept).skip(past);
         run.set_future(future.filter(|(_, kept)| *kept).map(|(timed, _)| timed.clone()));
-        let harms = self.finish(run, self.horizon.0).await?;
+        let harms = self.finish(run).await?;
         self.known.insert(kept.to_vec(), Rc::clone(&harms));
         Some(harms)
     }
 
-    /// The harms with other settings or another seed. `None` if the budget has run out. A trial
-    /// about a loss leaves out the faults that begin after the loss and all its causes.
-    pub async fn with_change(
-        &mut self,
-        about: &Cause,
-        change: &dyn Fn(&mut Schedule),
-    ) -> Option<Rc<[Harm]>> {
-        let (mut schedule, mut horizon) = (self.schedule.clone(), self.horizon.0);
-        if about.kind == Kind::Lost && about.is_proved && horizon < self.end {
-            let ends = about.pieces.iter().flat_map(|piece| &piece.shares).map(|(_, when)| when.1);
-            let causes = about.faults().into_iter().map(|fault| self.faults[fault].at);
-            horizon =
-                ends.chain(causes).max().map_or(horizon, |last| horizon.min(last + DELAY * 2));
-            let later = self.faults.iter().filter(|fault| fault.at > horizon);
-            let later: BTreeSet<u32> = later.flat_map(|fault| &fault.actions).copied().collect();
-            let all = (0..).zip(std::mem::take(&mut schedule.actions));
-            schedule.actions = all.filter(|it| !later.contains(&it.0)).map(|it| it.1).collect();
-        }
+    /// The harms with other settings or another seed. `None` if the budget has run out.
+    pub async fn with_change(&mut self, change: &dyn Fn(&mut Schedule)) -> Option<Rc<[Harm]>> {
+        let mut schedule = self.schedule.clone();
         change(&mut schedule);
-        self.finish(Run::recording(schedule, Recording::History), horizon).await
+        self.finish(Run::recording(schedule, Recording::History)).await
     }
 
     /// A copy of the run just before `time`.
@@ -158,11 +138,11 @@ impl Runner {
         (!run.is_cut_short()).then_some(())
     }
 
-    async fn finish(&mut self, mut run: Run, horizon: Time) -> Option<Rc<[Harm]>> {
-        let (_, must_settle) = self.horizon;
+    async fn finish(&mut self, mut run: Run) -> Option<Rc<[Harm]>> {
+        let (horizon, must_settle) = self.horizon;
         self.advance(&mut run, horizon).await?;
         while must_settle && run.now() < self.end && !run.is_settled() {
-            let step = Micros(STEP.0.max(self.end.0 / 500) + OUT_OF_STEP.0);
+            let step = Micros(STEP.0.max(self.end.0 / 500));
             let next = self.end.min(run.now() + step);
             self.advance(&mut run, next).await?;
             pause().await;

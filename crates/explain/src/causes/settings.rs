@@ -1,6 +1,6 @@
 //! The settings that a harm may depend on, each tried with another value.
 
-use super::{Cause, Kind, amount};
+use super::{Kind, amount};
 use crate::counterfactual::pace::Pace;
 use highwater_protocol::group::{GroupId, GroupProtocol};
 use highwater_protocol::metadata::ConfigKey;
@@ -107,15 +107,14 @@ impl Suspect {
 pub(super) async fn test(
     runner: &mut Runner,
     harms: &[Harm],
-    causes: &[Cause],
     tested: &mut Vec<TestedSetting>,
 ) -> Option<()> {
     let mut known: Vec<(Suspect, Rc<[Harm]>)> = Vec::new();
-    for (harm, cause) in harms.iter().zip(causes) {
+    for harm in harms {
         for suspect in suspects(runner.schedule(), harm) {
             let trial = match known.iter().find(|(own, _)| *own == suspect) {
                 Some((_, trial)) => Rc::clone(trial),
-                None => runner.with_change(cause, &|schedule| suspect.change(schedule)).await?,
+                None => runner.with_change(&|schedule| suspect.change(schedule)).await?,
             };
             // Records that are at risk instead of lost, or the reverse, have not been saved.
             let of = |harms: &[Harm]| match harm.kind {
@@ -127,8 +126,7 @@ pub(super) async fn test(
             let before = harm.amount();
             let after = before.saturating_sub(of(harms).saturating_sub(of(&trial)));
             tested.push(TestedSetting { kind: harm.kind, suspect, before, after });
-            // A trial about a loss may have ended before the other harms.
-            known.extend((harm.kind != Kind::Lost).then_some((suspect, trial)));
+            known.push((suspect, trial));
         }
     }
     Some(())
