@@ -1,10 +1,11 @@
 //! Generates the Rust code and the language files from validated tables.
 
-use super::tables::{Table, Tables, Text};
+use super::tables::{Status, Table, Tables, Text};
 use std::fmt::Write as _;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
+const HIDDEN: &str = "#[doc(hidden)]\n";
 
 /// Tables whose texts can also be looked up by name at run time.
 const BY_NAME: [&str; 4] = ["error", "goal", "guarantee", "word"];
@@ -18,7 +19,7 @@ pub fn code(tables: &Tables) -> String {
     let mut count = 0;
     for (prefix, table) in tables {
         let name = type_name(prefix);
-        let _ = writeln!(fields, "/// The texts `{prefix}-...`.\npub {prefix}: &'static {name},");
+        let _ = writeln!(fields, "{}pub {prefix}: &'static {name},", table_doc(prefix, table));
         let _ = writeln!(values, "{prefix}: {prefix}(lang),");
         out += &structure(prefix, table);
         out += &constructor(prefix, table, count);
@@ -29,7 +30,7 @@ pub fn code(tables: &Tables) -> String {
         if AS_ENUM.contains(&prefix.as_str()) {
             out += &as_enum(prefix, table);
         }
-        count += table.len();
+        count += in_files(table).count();
     }
     format!(
         "{out}/// All texts in one language.\n{DERIVED}\npub struct Texts {{\n{fields}}}\n\n\
@@ -45,24 +46,29 @@ fn structure(prefix: &str, table: &Table) -> String {
     let mut fields = String::new();
     for (field, text) in table {
         fields += &doc(text);
-        if !text.variables.is_empty() {
+        if !text.variables.is_empty() && text.status != Status::Retired {
             let _ = writeln!(fields, "#[deprecated(note = \"call the method `{field}`\")]");
         }
         let _ = writeln!(fields, "pub {field}: &'static str,");
     }
     let name = type_name(prefix);
-    format!("/// The texts `{prefix}-...`.\n{DERIVED}\npub struct {name} {{\n{fields}}}\n\n")
+    format!("{}{DERIVED}\npub struct {name} {{\n{fields}}}\n\n", table_doc(prefix, table))
 }
 
 /// The function that returns a table in a language. `start` is the index of the table's first text
 /// in a language file. The lines are an array, so that no field needs a bounds check.
 fn constructor(prefix: &str, table: &Table, start: usize) -> String {
-    let (name, count) = (type_name(prefix), table.len());
-    let fields: String =
-        table.keys().enumerate().map(|(i, field)| format!("{field}: lines[{i}],\n")).collect();
+    let (name, count, doc) = (type_name(prefix), in_files(table).count(), table_doc(prefix, table));
+    let mut fields = String::new();
+    for (index, (field, _)) in in_files(table).enumerate() {
+        let _ = writeln!(fields, "{field}: lines[{index}],");
+    }
+    for (field, text) in table.iter().filter(|(_, text)| text.status == Status::Retired) {
+        let own = format!("{:?}[lang as usize]", text.templates);
+        let _ = writeln!(fields, "{field}: if IS_EMBEDDED {{ {own} }} else {{ \"\" }},");
+    }
     format!(
-        "/// The texts `{prefix}-...` in a language.\n\
-         pub fn {prefix}(lang: Lang) -> &'static {name} {{\n\
+        "{doc}pub fn {prefix}(lang: Lang) -> &'static {name} {{\n\
          static CACHE: ByLang<Box<{name}>> = [const {{ OnceLock::new() }}; 3];\n\
          table(&CACHE, lang, {start}, |lines: &[&'static str; {count}]| {name} {{\n\
          {fields}}})\n}}\n\n"
@@ -138,9 +144,24 @@ fn as_enum(prefix: &str, table: &Table) -> String {
     )
 }
 
-/// The English template as a doc attribute.
+/// The English template as a doc attribute, and the attribute for the text's status.
 fn doc(text: &Text) -> String {
-    format!("#[doc = {:?}]\n", text.templates[0])
+    let status = match text.status {
+        Status::Internal => HIDDEN,
+        Status::Public => "",
+        Status::Retired => "#[deprecated(note = \"Highwater no longer shows this text\")]\n",
+    };
+    format!("#[doc = {:?}]\n{status}", text.templates[0])
+}
+
+fn table_doc(prefix: &str, table: &Table) -> String {
+    let is_internal = table.values().all(|text| text.status == Status::Internal);
+    format!("/// The texts `{prefix}-...`.\n{}", if is_internal { HIDDEN } else { "" })
+}
+
+/// The texts that the language files have.
+fn in_files(table: &Table) -> impl Iterator<Item = (&String, &Text)> {
+    table.iter().filter(|(_, text)| text.status != Status::Retired)
 }
 
 /// Turns `broker_id` into `BrokerId`.
@@ -156,7 +177,7 @@ fn type_name(prefix: &str) -> String {
 
 /// A language file: the edition, then one template per line.
 pub fn file(tables: &Tables, language: usize) -> String {
-    let texts = tables.values().flat_map(Table::values);
+    let texts = tables.values().flat_map(in_files).map(|(_, text)| text);
     let lines = texts.flat_map(|text| [&text.templates[language], "\n"]);
     format!("{}\n", edition(tables)) + &lines.collect::<String>()
 }

@@ -20,6 +20,9 @@
 //!
 //! Programs contain every language. The page contains none (the feature `files`), and [`load`]s
 //! the one that its reader chooses.
+//!
+//! `texts/public.txt` lists the texts that other programs may use. The others are internal. A text
+//! that Highwater no longer shows is deprecated, and empty in a program that loads its texts.
 
 mod fill;
 mod lang;
@@ -38,7 +41,7 @@ use std::sync::OnceLock;
 #[expect(deprecated, reason = "the methods wrap the raw templates")]
 #[allow(clippy::too_many_lines, clippy::too_many_arguments, clippy::wrong_self_convention)]
 mod generated {
-    use super::{ByLang, Lang, OnceLock, fill, table};
+    use super::{ByLang, IS_EMBEDDED, Lang, OnceLock, fill, table};
 
     include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 }
@@ -49,6 +52,9 @@ pub const FILES: [&str; 3] = [
     include_str!(concat!(env!("OUT_DIR"), "/zh-Hans.txt")),
     include_str!(concat!(env!("OUT_DIR"), "/zh-Hant.txt")),
 ];
+
+/// Whether the program contains the texts, instead of loading them.
+const IS_EMBEDDED: bool = cfg!(any(feature = "all-languages", not(feature = "files")));
 
 /// One lazily initialised value per language, indexed by [`Lang`].
 type ByLang<T> = [OnceLock<T>; 3];
@@ -80,11 +86,7 @@ pub fn load(lang: Lang, text: &'static str) -> bool {
 }
 
 fn file(lang: Lang) -> Option<&'static str> {
-    if cfg!(all(feature = "files", not(feature = "all-languages"))) {
-        LOADED[lang as usize].get().copied()
-    } else {
-        Some(FILES[lang as usize])
-    }
+    if IS_EMBEDDED { Some(FILES[lang as usize]) } else { LOADED[lang as usize].get().copied() }
 }
 
 /// `lang` if it is loaded, otherwise the first loaded language, with its file.
@@ -99,7 +101,7 @@ fn table<T, const N: usize>(
     cache: &'static ByLang<Box<T>>,
     lang: Lang,
     start: usize,
-    build: fn(&[&'static str; N]) -> T,
+    build: impl FnOnce(&[&'static str; N]) -> T,
 ) -> &'static T {
     let (lang, file) = available(lang);
     cache[lang as usize].get_or_init(|| {

@@ -1,4 +1,4 @@
-//! Checks every text against the glossary (docs/glossary.md) and the rules for Chinese.
+//! Checks every text against the glossary (docs/reference/glossary.md) and the rules for Chinese.
 
 use crate::tables::Source;
 use std::fs;
@@ -28,7 +28,7 @@ struct Term {
 }
 
 fn glossary() -> Vec<Term> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/glossary.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/glossary.md");
     let text = fs::read_to_string(path).expect("the glossary");
     let rows = text.lines().filter(|line| line.starts_with("| ")).skip(1);
     let words = |cell: &str| cell.split(" / ").map(|word| word.trim().to_owned()).collect();

@@ -71,7 +71,7 @@ page-replaying = Making the replay…
 page-paste-another = Paste another file here
 page-own-scripts = Your scripts
 page-not-stored = This browser can't store your script. Share it to keep a link.
-page-secret-masked = Text that looks like a password is replaced by *** in links and in the browser's storage.
+page-secret-masked = Passwords and keys are replaced by *** in links and in the browser's storage.
 # $reason, $help
 page-file-unreadable = Can't open the file: { $reason }. To fix this, { $help }.
 page-broker-count =
@@ -4300,7 +4300,7 @@ fix-longest = write a shorter time
 fix-invisible = delete it, or type the word again
 fix-second-block = keep one block; for a whole document, use `highwater docs` or `highwater lesson`
 fix-crowded-fence = delete the fence
-fix-secret = `***` hides text that looks like a password or a key. Delete that text: no run needs it
+fix-secret = `***` hides a password or a key. Delete it: no run needs it
 fix-smaller-ids = ids go up to 65535: number the brokers from 1 instead
 fix-run-longer = choose an earlier time, or write `run { $time }`
 fix-take-down-first = take it down first, such as with `crash broker { $broker }`
@@ -4593,6 +4593,9 @@ incident-not-reproduced = not reproduced
 incident-as-script = { $name } has logs, so this is their replay. To see it, run: { $command }
 # $name, $command
 incident-not-a-setup = { $name } has logs. To see what happened, run: { $command }
+incident-whole = Whole incident
+incident-title = What happened?
+incident-never-below = No partition is known to have been below `min.insync.replicas`.
 incident-play-again = Play it again as a script
 incident-no-replay = These lines give no partition's leader and ISR together, so there is nothing to play.
 incident-show-example = Open the example
@@ -4732,15 +4735,24 @@ drill-open-nodes = the nodes are not known
 # $source, $brokers
 drill-no-transactions = As it is now, transactions can't start: { $source }, and the number of brokers is { $brokers }.
 drill-needs-more-brokers = Transactions need at least that many brokers.
-drill-add-voters = Add two nodes with the role `controller`, and name all three in every node's `controller.quorum.voters`. A static quorum can't be changed this way while it runs: that takes a new cluster, or a dynamic quorum and `kafka-metadata-quorum.sh add-controller`.
+drill-add-voters = Add nodes with the role `controller` until there are three, and name all three in every node's `controller.quorum.voters`. A static quorum can't be changed this way while it runs: that takes a new cluster, or a dynamic quorum and `kafka-metadata-quorum.sh add-controller`.
 drill-fixed-quorum = That is for a new cluster: Strimzi and Bitnami's chart can't scale the controllers of a running one.
 drill-without-other-topics = Topics that the listing doesn't show, and brokers that have only those.
 drill-without-context = A line beside a change looks like a secret, so it was left out. Apply this diff with `git apply --unidiff-zero`.
 drill-missing = What is missing
 drill-not-read = Not read, although they mention Kafka
-drill-steps = Steps beyond the patch
+drill-steps = Further steps, in this order
 drill-patch = The changes
 drill-no-edits = There is nothing to edit.
+drill-paste-more = Paste another file here, such as a producer's settings
+drill-play = See it happen
+drill-add-msk-configuration = In { $file }, give the cluster an MSK configuration with:
+drill-other-encoding = `git apply` may refuse { $file } for its encoding. Save it as UTF-8 without a BOM and run this again, or change it by hand.
+drill-apply-elsewhere = The files are outside this folder. Apply this diff with `{ $command }`.
+drill-only-here = This would harm another setup that has the same file, so make it for this one only. { $change }
+drill-reassign-existing = Reassign the topics that exist already with `kafka-reassign-partitions.sh`. They keep their replicas until then.
+drill-check-first = Check with `kafka-topics.sh --describe` that every topic has three replicas in the ISR, no two in one rack. Reassign the others first: otherwise what follows can stop their writes.
+drill-only-steps = There is no patch: these changes need steps by hand.
 drill-details = Details
 drill-get-patch = For all changes as one patch, run: { $command }
 drill-column-setup = setup
@@ -4928,7 +4940,7 @@ link-damaged = it was changed on the way
 link-not-text = it contains something that is not text
 link-script-too-long = the script is too long for a link: the limit is 1 MB
 link-not-faithful = the link would not open the same script. Please report this script
-link-secret-masked = { $place }: text that looks like a password is replaced by `***` in output and links
+link-secret-masked = { $place }: a password or a key is replaced by `***` in the link
 unreadable-too-large = it is larger than the limit of { $mebibytes } MiB
 unreadable-too-large-help = check that it is the right file
 unreadable-encoding = line { $line } is not UTF-8 or UTF-16 text
@@ -5146,3 +5158,16 @@ goal-last-stable-offset = The last stable offset of { $subject }
 goal-committed-offset = The committed offset of group { $subject }
 goal-lag = The lag of group { $subject }
 goal-rebalances = The number of rebalances of group { $subject }
+
+## The right command for an input
+
+# $name, $command
+signpost-script = { $name } is a script. To see its result, run: { $command }
+# $name, $command
+signpost-setup = { $name } is a setup. To see which failures it survives, run: { $command }
+# $name, $command
+signpost-folder = { $name } is a folder. To check the setups in it, run: { $command }
+# $name, $docs, $lesson
+signpost-document = { $name } is a document. Check its scripts with `{ $docs }`, or a lesson with `{ $lesson }`.
+signpost-error = To see what this error means, run: { $command }
+signpost-not-checked = Not checked: { $name } isn't a script. `highwater drill` checks a setup, and `highwater incident` reads logs.

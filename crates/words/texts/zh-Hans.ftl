@@ -1,5 +1,5 @@
 ### Highwater in Simplified Chinese. The texts and their ids are those of en.ftl.
-### Terms: docs/glossary.md. One space between a Chinese character and a Latin word or a number.
+### Terms: docs/reference/glossary.md. One space between a Chinese character and a Latin word or a number.
 
 ## Page: frame of the page
 
@@ -68,7 +68,7 @@ page-replaying = 正在生成重放脚本…
 page-paste-another = 在这里粘贴另一个文件
 page-own-scripts = 你的脚本
 page-not-stored = 浏览器无法保存你的脚本。点击“分享”可留下链接。
-page-secret-masked = 疑似密码的内容在链接和浏览器存储中会替换为 ***。
+page-secret-masked = 密码和密钥在链接和浏览器存储中会替换为 ***。
 page-file-unreadable = 无法打开文件：{ $reason }。{ $help }。
 page-broker-count = { $count } 个 broker
 page-list-separator = 、
@@ -3000,7 +3000,7 @@ fix-longest = 请写一个更短的时间
 fix-invisible = 请删除它，或重新输入这个词
 fix-second-block = 只保留一个代码块；整篇文档请用 `highwater docs` 或 `highwater lesson`
 fix-crowded-fence = 请删除代码块标记
-fix-secret = `***` 隐藏了疑似密码或密钥的内容。请删除这些内容：运行用不到它们
+fix-secret = `***` 隐藏了密码或密钥。请删除它：运行用不到它
 fix-smaller-ids = 编号最大为 65535：请改为从 1 开始给 broker 编号
 fix-run-longer = 请选一个更早的时间，或者写 `run { $time }`
 fix-take-down-first = 请先让它离线，例如用 `crash broker { $broker }`
@@ -3241,6 +3241,9 @@ incident-replay-elections = 下面的选举来自日志
 incident-not-reproduced = 未重现
 incident-as-script = { $name } 包含日志，所以这里用的是它们的重放。查看脚本：{ $command }
 incident-not-a-setup = { $name } 里是日志。要查看发生了什么，请运行：{ $command }
+incident-whole = 整个过程
+incident-title = 发生了什么？
+incident-never-below = 没有发现低于 `min.insync.replicas` 的分区。
 incident-play-again = 作为脚本重放
 incident-no-replay = 这些行没有同时给出任何分区的 leader 和 ISR，所以无法重放。
 incident-show-example = 打开示例
@@ -3346,15 +3349,24 @@ drill-development = 只有一个 broker，这是开发用的配置，本来就�
 drill-open-nodes = 节点未知
 drill-no-transactions = 目前事务无法启动：{ $source }，而 broker 只有 { $brokers } 个。
 drill-needs-more-brokers = 事务至少需要这么多个 broker。
-drill-add-voters = 添加两个角色为 `controller` 的节点，并在每个节点的 `controller.quorum.voters` 中写上全部三个。静态 quorum 在运行中不能这样修改：需要新建集群，或者使用动态 quorum 和 `kafka-metadata-quorum.sh add-controller`。
+drill-add-voters = 添加角色为 `controller` 的节点，凑足三个，并在每个节点的 `controller.quorum.voters` 中写上全部三个。静态 quorum 在运行中不能这样修改：需要新建集群，或者使用动态 quorum 和 `kafka-metadata-quorum.sh add-controller`。
 drill-fixed-quorum = 这适用于新集群：Strimzi 和 Bitnami 的 chart 不能改变运行中集群的控制器数量。
 drill-without-other-topics = 列表中没有的主题，以及只存放这些主题的 broker。
 drill-without-context = 修改处旁边有一行像是机密信息，已略去。请用 `git apply --unidiff-zero` 应用这个 diff。
 drill-missing = 缺少什么
 drill-not-read = 提到 Kafka 但没有读取的文件
-drill-steps = 补丁之外的步骤
+drill-steps = 其余步骤，请按顺序进行
 drill-patch = 修改
 drill-no-edits = 没有需要修改的地方。
+drill-paste-more = 在这里粘贴另一个文件，例如生产者的参数
+drill-play = 看它如何发生
+drill-add-msk-configuration = 在 { $file } 中，给集群添加一个 MSK 配置，其中写上：
+drill-other-encoding = `git apply` 可能因编码而拒绝 { $file }。请将它保存为不带 BOM 的 UTF-8 后重新运行，或手动修改。
+drill-apply-elsewhere = 这些文件不在当前文件夹中。请用 `{ $command }` 应用这个 diff。
+drill-only-here = 这项修改会损害使用同一文件的另一套配置，请只对这一套修改。{ $change }
+drill-reassign-existing = 用 `kafka-reassign-partitions.sh` 重分配已经存在的主题。在此之前，它们的副本不会改变。
+drill-check-first = 用 `kafka-topics.sh --describe` 确认每个主题的 ISR 中都有三个副本，且没有两个在同一机架。不满足的请先重分配，否则下面的修改可能使其无法写入。
+drill-only-steps = 没有补丁：这些修改需要手动完成。
 drill-details = 详情
 drill-get-patch = 要得到包含全部修改的补丁，请运行：{ $command }
 drill-column-setup = 配置
@@ -3496,7 +3508,7 @@ link-damaged = 它在传递中被改动
 link-not-text = 其中的内容不是文本
 link-script-too-long = 脚本过长，链接最多容纳 1 MB
 link-not-faithful = 链接打开后不会是同一个脚本，请报告此脚本
-link-secret-masked = { $place }：疑似密码的内容在输出和链接中会替换为 `***`
+link-secret-masked = { $place }：密码或密钥在链接中已替换为 `***`
 unreadable-too-large = 它超过了 { $mebibytes } MiB 的上限
 unreadable-too-large-help = 请确认文件没有选错
 unreadable-encoding = 第 { $line } 行不是 UTF-8 或 UTF-16 文本
@@ -3676,3 +3688,10 @@ goal-last-stable-offset = { $subject } 的最后稳定偏移量
 goal-committed-offset = 消费者组 { $subject } 的已提交偏移量
 goal-lag = 消费者组 { $subject } 的消费延迟
 goal-rebalances = 消费者组 { $subject } 的再均衡次数
+
+signpost-script = { $name } 是脚本。要查看结果，请运行：{ $command }
+signpost-setup = { $name } 是一套配置。要查看它能承受哪些故障，请运行：{ $command }
+signpost-folder = { $name } 是文件夹。要检查其中的配置，请运行：{ $command }
+signpost-document = { $name } 是文档。用 `{ $docs }` 检查其中的脚本；如果是课程，用 `{ $lesson }`。
+signpost-error = 要了解这个错误的含义，请运行：{ $command }
+signpost-not-checked = 未检查：{ $name } 不是脚本。配置请用 `highwater drill` 检查，日志请用 `highwater incident` 读取。

@@ -1,5 +1,5 @@
 ### Highwater in Traditional Chinese, as written in Taiwan. The texts and their ids are those of en.ftl.
-### Terms: docs/glossary.md. One space between a Chinese character and a Latin word or a number.
+### Terms: docs/reference/glossary.md. One space between a Chinese character and a Latin word or a number.
 
 ## Page: frame of the page
 
@@ -68,7 +68,7 @@ page-replaying = 正在產生重播腳本…
 page-paste-another = 在這裡貼上另一個檔案
 page-own-scripts = 你的腳本
 page-not-stored = 瀏覽器無法儲存你的腳本。點選「分享」可留下連結。
-page-secret-masked = 疑似密碼的內容在連結和瀏覽器的儲存空間中會以 *** 取代。
+page-secret-masked = 密碼和金鑰在連結和瀏覽器的儲存空間中會以 *** 取代。
 page-file-unreadable = 無法開啟檔案：{ $reason }。{ $help }。
 page-broker-count = { $count } 個 broker
 page-list-separator = 、
@@ -3000,7 +3000,7 @@ fix-longest = 請寫一個更短的時間
 fix-invisible = 請刪除它，或重新輸入這個詞
 fix-second-block = 只保留一個區塊；整份文件請用 `highwater docs` 或 `highwater lesson`
 fix-crowded-fence = 請刪除區塊標記
-fix-secret = `***` 隱藏了疑似密碼或金鑰的內容。請刪除這些內容：執行時用不到
+fix-secret = `***` 隱藏了密碼或金鑰。請刪除它：執行時用不到
 fix-smaller-ids = 編號最大為 65535：請改為從 1 開始替 broker 編號
 fix-run-longer = 請選一個更早的時間，或者寫 `run { $time }`
 fix-take-down-first = 請先讓它離線，例如用 `crash broker { $broker }`
@@ -3241,6 +3241,9 @@ incident-replay-elections = 下面的選舉來自日誌
 incident-not-reproduced = 未重現
 incident-as-script = { $name } 包含日誌，所以這裡用的是它們的重播。檢視腳本：{ $command }
 incident-not-a-setup = { $name } 裡是日誌。要查看發生了什麼，請執行：{ $command }
+incident-whole = 整個過程
+incident-title = 發生了什麼？
+incident-never-below = 沒有發現低於 `min.insync.replicas` 的 partition。
 incident-play-again = 作為腳本重播
 incident-no-replay = 這些行沒有同時給出任何 partition 的 leader 和 ISR，所以無法重播。
 incident-show-example = 開啟範例
@@ -3346,15 +3349,24 @@ drill-development = 只有一個 broker，這是開發用的配置，本來就�
 drill-open-nodes = 節點未知
 drill-no-transactions = 目前交易無法啟動：{ $source }，而 broker 只有 { $brokers } 個。
 drill-needs-more-brokers = 交易至少需要這麼多個 broker。
-drill-add-voters = 新增兩個角色為 `controller` 的節點，並在每個節點的 `controller.quorum.voters` 中寫上全部三個。靜態 quorum 在執行中不能這樣修改：需要建立新叢集，或者使用動態 quorum 和 `kafka-metadata-quorum.sh add-controller`。
+drill-add-voters = 新增角色為 `controller` 的節點，湊足三個，並在每個節點的 `controller.quorum.voters` 中寫上全部三個。靜態 quorum 在執行中不能這樣修改：需要建立新叢集，或者使用動態 quorum 和 `kafka-metadata-quorum.sh add-controller`。
 drill-fixed-quorum = 這適用於新叢集：Strimzi 和 Bitnami 的 chart 不能改變執行中叢集的控制器數量。
 drill-without-other-topics = 清單中沒有的 topic，以及只存放這些 topic 的 broker。
 drill-without-context = 修改處旁邊有一行像是機密資訊，已略去。請用 `git apply --unidiff-zero` 套用這個 diff。
 drill-missing = 缺少什麼
 drill-not-read = 提到 Kafka 但沒有讀取的檔案
-drill-steps = 修補檔之外的步驟
+drill-steps = 其餘步驟，請依序進行
 drill-patch = 修改
 drill-no-edits = 沒有需要修改的地方。
+drill-paste-more = 在這裡貼上另一個檔案，例如生產者的設定
+drill-play = 看它如何發生
+drill-add-msk-configuration = 在 { $file } 中，給叢集加上一個 MSK 組態，其中寫上：
+drill-other-encoding = `git apply` 可能因編碼而拒絕 { $file }。請將它儲存為不帶 BOM 的 UTF-8 後重新執行，或手動修改。
+drill-apply-elsewhere = 這些檔案不在目前的資料夾中。請用 `{ $command }` 套用這個 diff。
+drill-only-here = 這項修改會損害使用同一檔案的另一套配置，請只對這一套修改。{ $change }
+drill-reassign-existing = 用 `kafka-reassign-partitions.sh` 重新分配已經存在的 topic。在此之前，它們的副本不會改變。
+drill-check-first = 用 `kafka-topics.sh --describe` 確認每個 topic 的 ISR 中都有三個副本，且沒有兩個在同一機架。不符合的請先重新分配，否則下面的修改可能使其無法寫入。
+drill-only-steps = 沒有修補檔：這些修改需要手動完成。
 drill-details = 詳情
 drill-get-patch = 要得到包含全部修改的修補檔，請執行：{ $command }
 drill-column-setup = 配置
@@ -3496,7 +3508,7 @@ link-damaged = 它在傳遞中被更動
 link-not-text = 其中的內容不是文字
 link-script-too-long = 腳本過長，連結最多容納 1 MB
 link-not-faithful = 連結開啟後不會是同一份腳本，請回報此腳本
-link-secret-masked = { $place }：疑似密碼的內容在輸出和連結中會以 `***` 取代
+link-secret-masked = { $place }：密碼或金鑰在連結中已以 `***` 取代
 unreadable-too-large = 它超過了 { $mebibytes } MiB 的上限
 unreadable-too-large-help = 請確認檔案沒有選錯
 unreadable-encoding = 第 { $line } 行不是 UTF-8 或 UTF-16 文字
@@ -3676,3 +3688,10 @@ goal-last-stable-offset = { $subject } 的最後穩定 offset
 goal-committed-offset = 消費者群組 { $subject } 的已提交 offset
 goal-lag = 消費者群組 { $subject } 的消費延遲
 goal-rebalances = 消費者群組 { $subject } 的再平衡次數
+
+signpost-script = { $name } 是腳本。要查看結果，請執行：{ $command }
+signpost-setup = { $name } 是一套配置。要查看它能承受哪些故障，請執行：{ $command }
+signpost-folder = { $name } 是資料夾。要檢查其中的配置，請執行：{ $command }
+signpost-document = { $name } 是文件。用 `{ $docs }` 檢查其中的腳本；如果是課程，用 `{ $lesson }`。
+signpost-error = 要了解這個錯誤的意思，請執行：{ $command }
+signpost-not-checked = 未檢查：{ $name } 不是腳本。配置請用 `highwater drill` 檢查，日誌請用 `highwater incident` 讀取。

@@ -1,13 +1,18 @@
 //! Texts that nothing shows any more, but that were public fields in a release.
 #![expect(deprecated, reason = "programs for earlier releases read these fields")]
 
-use highwater_words::{Lang, texts};
+use highwater_words::{FILES, Lang, Texts, texts};
 
 #[test]
 fn deprecated_texts_are_there_in_every_language() {
     for (lang, tag) in Lang::ALL {
-        let (page, verdict) = (texts(lang).page, texts(lang).verdict);
+        let Texts { drill, incident, page, verdict, .. } = texts(lang);
         let all = [
+            drill.paste_more,
+            drill.play,
+            incident.never_below,
+            incident.title,
+            incident.whole,
             page.advice_none,
             verdict.explains,
             verdict.head_duplicated,
@@ -21,5 +26,6 @@ fn deprecated_texts_are_there_in_every_language() {
             verdict.head_waited,
         ];
         assert!(all.iter().all(|text| !text.is_empty()), "{tag}");
+        assert!(!FILES[lang as usize].contains(incident.never_below), "the page loads it");
     }
 }
