@@ -39,7 +39,7 @@ test("no pasted password is stored or linked", async ({ page, url }) => {
   await (await editor(page)).click();
   await page.keyboard.press("Control+End");
   for (const text of OWN) await paste(page, text);
-  await page.getByText("Text that looks like a password is replaced").first().waitFor();
+  await page.getByText("Passwords and keys are replaced").first().waitFor();
   await page.waitForFunction(() => localStorage.getItem("highwater.scripts.1")?.includes("password=***"));
   assert.equal((await script(page)).match(/Zq7/g).length, OWN.length);
   assert.doesNotMatch(await stored(page), /Zq7/);
@@ -49,7 +49,7 @@ test("no pasted password is stored or linked", async ({ page, url }) => {
   await page.evaluate(() => localStorage.clear());
   await page.goto("about:blank");
   await open(page, address);
-  assert.match(await script(page), /# \*\*\*\n.*password=\*\*\*/s);
+  assert.match(await script(page), /# password: \*\*\*\n.*password=\*\*\*/s);
   assert.doesNotMatch(await script(page), /Zq7/);
 });
 
@@ -62,7 +62,7 @@ test("a password that is typed as the page goes is not stored", async ({ page, u
 });
 
 test("a script that was stored with a password opens whole, and stays stored", async ({ page, url }) => {
-  const old = "a.1\t\t\ttopic old # token=Zq7\\nrun 2s\\n\n";
+  const old = "a.1\t\t\ttopic old # password=Zq7\\nrun 2s\\n\n";
   await open(page, url);
   await page.evaluate((old) => localStorage.setItem("highwater.scripts.1", old), old);
   await page.goto("about:blank");
@@ -70,12 +70,12 @@ test("a script that was stored with a password opens whole, and stays stored", a
   await page.waitForFunction(() => location.hash.startsWith("#d1:"));
   await page.reload();
   await ready(page);
-  assert.match(await script(page), /token=Zq7/);
+  assert.match(await script(page), /password=Zq7/);
   assert.equal(await page.evaluate(() => localStorage.getItem("highwater.scripts.1")), old);
 });
 
 test("the file of `highwater open` gets its password, and the browser doesn't when saving fails", async ({ page, url }) => {
-  const text = "topic mine # token=Zq7\nrun 2s\n";
+  const text = "topic mine # password=Zq7\nrun 2s\n";
   const opened = { address: "/file", name: "mine.hw", text, lost: { en: "The tool has gone." } };
   const source = readFileSync(new URL("../../crates/cli/src/open/file.js", import.meta.url), "utf8");
   await page.addInitScript(`window.realStorage = localStorage; ${source.replace("OPENED", JSON.stringify(opened))}`);
@@ -84,10 +84,10 @@ test("the file of `highwater open` gets its password, and the browser doesn't wh
   await open(page, url);
   const saving = page.waitForRequest((request) => request.method() === "PUT");
   await write(page, text.replace("2s", "3s"));
-  assert.match((await saving).postDataJSON().text, /token=Zq7\nrun 3s/);
+  assert.match((await saving).postDataJSON().text, /password=Zq7\nrun 3s/);
   await page.getByText(opened.lost.en).waitFor();
   const kept = await page.evaluate(() => JSON.stringify([{ ...window.realStorage }, { ...sessionStorage }]));
-  assert.match(kept, /topic mine # \*\*\*/);
+  assert.match(kept, /topic mine # password=\*\*\*/);
   assert.doesNotMatch(kept, /Zq7/);
-  assert.match(await script(page), /token=Zq7\nrun 3s/);
+  assert.match(await script(page), /password=Zq7\nrun 3s/);
 });

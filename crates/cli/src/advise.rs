@@ -13,6 +13,7 @@ use highwater_explain::verdict::remarks;
 use highwater_explain::{Headline, Verdict};
 use highwater_report::AdviceReport;
 use highwater_scenario::Lang;
+use highwater_scenario::secrets::mask;
 use highwater_sim::Recording;
 use highwater_words::texts;
 use std::io::{self, Write};
@@ -38,7 +39,13 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     let writer = AdviceWriter { schedule: &plan.schedule, history: run.history(), lang };
     let advice = advisor.advice();
     if options.json {
-        json::write(&AdviceReport::new(advice, &writer), out)?;
+        let mut quoted = advice.to_vec();
+        for trial in
+            quoted.iter_mut().flat_map(|advice| advice.singles.iter_mut().chain(&mut advice.pairs))
+        {
+            trial.script = mask(&trial.script).into_owned();
+        }
+        json::write(&AdviceReport::new(&quoted, &writer), out)?;
         return Ok(true);
     }
     if advice.is_empty() {
@@ -73,7 +80,7 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
             all.into_iter().partition(is_measure);
         for trial in measures.into_iter().chain(settings) {
             writeln!(out, "\n# {}", writer.changes(&trial.changes))?;
-            write!(out, "{}", trial.script)?;
+            write!(out, "{}", mask(&trial.script))?;
         }
     }
     Ok(true)

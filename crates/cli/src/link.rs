@@ -14,17 +14,19 @@ pub fn run(options: &Link, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     check(&source, options.at)?;
     let view = View { time: options.at, ..View::default() };
+    let text = source.to_share();
     let made = match options.codec {
-        Codec::D1 => link::encode(&source.text, &view),
-        Codec::P => link::encode_plain(&source.text, &view),
+        Codec::D1 => link::encode(&text, &view),
+        Codec::P => link::encode_plain(&text, &view),
     };
     let fragment =
         made.map_err(|error| format!("can't make a link to {}: {error}", source.name))?;
     let earlier = source::earlier(&source, options.before.as_deref())?;
     earlier.iter().try_for_each(|earlier| check(earlier, None))?;
-    let before = earlier.map(|earlier| link::encode_before(&earlier.text)).unwrap_or_default();
+    let before =
+        earlier.map(|earlier| link::encode_before(&earlier.to_share())).unwrap_or_default();
     let address = format!("{}{fragment}{before}", options.base);
-    prove(&address, &source, &view, options.codec)?;
+    prove(&address, &text, &view, options.codec)?;
     writeln!(out, "{address}")?;
     Ok(true)
 }
@@ -46,10 +48,10 @@ fn check(source: &Source, at: Option<Time>) -> Result<(), Failure> {
 }
 
 /// Reads the whole address as a stranger would: it has to give script and view back.
-fn prove(address: &str, source: &Source, view: &View, codec: Codec) -> Result<(), Failure> {
+fn prove(address: &str, text: &str, view: &View, codec: Codec) -> Result<(), Failure> {
     let expected = match codec {
-        Codec::D1 => highwater_scenario::format(&source.text),
-        Codec::P => source.text.clone(),
+        Codec::D1 => highwater_scenario::format(text),
+        Codec::P => text.to_owned(),
     };
     let faithful = link::decode(address).is_ok_and(|it| it.text == expected && it.view == *view);
     if faithful {

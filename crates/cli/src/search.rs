@@ -6,6 +6,7 @@ use crate::progress::{self, Stage};
 use crate::run::{Checks, ran};
 use crate::source::{self, Source};
 use crate::{Answer, cores, shards, terminal};
+use highwater_scenario::secrets::mask;
 use highwater_scenario::{Lang, link};
 use highwater_search::{Budget, Finding, Report, Search, Space, numbers, without_faults};
 use highwater_sim::Recording;
@@ -94,8 +95,9 @@ pub fn tell(finding: &Finding, lang: Lang, out: &mut impl Write) -> std::io::Res
     for sentence in finding.sentences(lang) {
         writeln!(out, "{sentence}")?;
     }
-    writeln!(out, "\n{}", finding.script)?;
-    match link::encode(&finding.script, &Default::default()) {
+    let script = mask(&finding.script);
+    writeln!(out, "\n{script}")?;
+    match link::encode(&script, &Default::default()) {
         Ok(link) => writeln!(out, "{}{link}\n", link::PLAYGROUND),
         Err(error) => writeln!(out, "{}\n", error.message(lang)),
     }
@@ -107,7 +109,7 @@ fn tell_of_panics() {
     panic::set_hook(Box::new(move |info| {
         usual(info);
         if let Some(script) = highwater_search::trying() {
-            terminal::complain(&format!("with this script:\n{script}\n"));
+            terminal::complain(&format!("with this script:\n{}\n", mask(&script)));
         }
     }));
 }

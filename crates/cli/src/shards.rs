@@ -2,6 +2,7 @@
 
 use crate::failure::Failure;
 use crate::{files, json};
+use highwater_scenario::secrets::mask;
 use highwater_search::{Covered, Report, Search, Space, Weather};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -132,7 +133,9 @@ fn read(folder: &Path) -> Result<Vec<Part>, Failure> {
 
 fn question(search: &Search) -> Question {
     let (script, faults, stormy) = match &search.space {
-        Space::Script { script, budget } => (Some(script.clone()), budget.to_string(), false),
+        Space::Script { script, budget } => {
+            (Some(mask(script).into_owned()), budget.to_string(), false)
+        }
         Space::Random { weather, .. } => (None, String::new(), *weather == Weather::Stormy),
     };
     Question {

@@ -2,11 +2,11 @@
 
 use crate::failure::Failure;
 use crate::files::{self, ReadError, TextFile};
-use crate::paint::Paint;
 use crate::{import, incident, progress, terminal};
 use highwater_import::{Failure as ExampleFailure, Input};
 use highwater_scenario::link::{self, View, is_link};
-use highwater_scenario::{Lang, compile, presets, secrets, text};
+use highwater_scenario::{Lang, presets, secrets, text};
+use std::borrow::Cow;
 use std::io;
 use std::path::Path;
 
@@ -20,7 +20,7 @@ pub struct Source {
     pub first_line: u32,
     /// The language of whatever is said about it.
     pub lang: Lang,
-    /// The file that holds this text, if one does. Only [`read_as_written`] masks nothing in it.
+    /// The file that holds this text, if one does.
     pub file: Option<TextFile>,
     /// The path of the file of which it was made, if that is no script.
     pub imported_from: Option<String>,
@@ -45,6 +45,20 @@ impl Source {
         }
     }
 
+    /// Whether it was made of a setup or of logs.
+    pub fn is_generated(&self) -> bool {
+        self.imported_from.is_some() || self.name == "<import <stdin>>"
+    }
+
+    /// The text for a link. Warns if that lacks a password.
+    pub fn to_share(&self) -> Cow<'_, str> {
+        if let Some(first) = secrets::find(&self.text).first() {
+            let place = format!("{}:{}", self.name, self.text[..first.end].lines().count());
+            import::warn(&highwater_words::texts(self.lang).link.secret_masked(&place));
+        }
+        secrets::mask(&self.text)
+    }
+
     /// The argument that names this source again; `FILE` for standard input and for long links.
     pub fn argument(&self) -> String {
         let is_named = self.file.is_some() || self.name.starts_with("preset:");
@@ -55,25 +69,12 @@ impl Source {
 
 /// Reads what `argument` names: see the help of the command line.
 pub fn read(argument: &str, lang: Lang) -> Result<Source, Failure> {
-    read_or_import(argument, ExampleFailure::Example, lang).map(without_secrets)
+    read_or_import(argument, ExampleFailure::Example, lang)
 }
 
 /// The same for a command that adds failures of its own.
 pub fn read_for_search(argument: &str, lang: Lang) -> Result<Source, Failure> {
-    read_or_import(argument, ExampleFailure::None, lang).map(without_secrets)
-}
-
-/// Commands print parts of a script and links to it, so they get it with its passwords masked. A
-/// script with errors stays as it is, because a mask could hide an error. Its excerpts are masked.
-fn without_secrets(source: Source) -> Source {
-    let Some(first) = secrets::find(&source.text).into_iter().next() else { return source };
-    if compile(&source.text).plan.is_none() {
-        return source;
-    }
-    let place = format!("{}:{}", source.name, source.text[..first.end].lines().count());
-    let said = highwater_words::texts(source.lang).link.secret_masked(&place);
-    terminal::complain(&format!("{}: {said}\n", Paint::of_stderr().yellow("warning")));
-    Source { text: secrets::mask(&source.text).into_owned(), ..source }
+    read_or_import(argument, ExampleFailure::None, lang)
 }
 
 fn read_or_import(argument: &str, failure: ExampleFailure, lang: Lang) -> Result<Source, Failure> {
@@ -161,7 +162,7 @@ fn from_link(link: &str, what: &str, lang: Lang) -> Result<Source, Failure> {
 
 /// The script to compare a source with: the one that `argument` names, or that of its link.
 pub fn earlier(source: &Source, argument: Option<&str>) -> Result<Option<Source>, Failure> {
-    let linked = |text: &String| without_secrets(Source::new("<link>", text.clone(), source.lang));
+    let linked = |text: &String| Source::new("<link>", text.clone(), source.lang);
     let named = argument.map(|argument| read(argument, source.lang)).transpose()?;
     Ok(named.or_else(|| source.before.as_ref().map(linked)))
 }

@@ -12,6 +12,7 @@ use crate::message::figures::{count, short_instant};
 use crate::message::join;
 use fate::Fate;
 use highwater_protocol::Time;
+use highwater_scenario::secrets::mask;
 use highwater_sim::{Ledger, Outcome, Run};
 use highwater_words::Lang;
 use std::cmp::Ordering;
@@ -62,7 +63,7 @@ impl Contrast {
         let fate = Fate::of(before, after);
         let waited = [fate, Fate::of(after, before)].map(|fate| fate?.waited_since());
         Contrast {
-            changes: lines::changes(before.text, after.text),
+            changes: lines::changes(&mask(before.text), &mask(after.text)),
             summaries: [before, after].map(|it| Summary::new(it.run, it.outcome, it.ledger)),
             parting: parting::of(before, after)
                 .into_iter()

@@ -7,6 +7,7 @@ use crate::message::why::value;
 use crate::why::Why;
 use highwater_protocol::PartitionId;
 use highwater_scenario::ast::{Setting, Statement};
+use highwater_scenario::secrets::mask;
 use highwater_scenario::{Plan, parse, title};
 use highwater_sim::Run;
 use highwater_words::Lang;
@@ -81,7 +82,7 @@ fn basics(run: &Run, partition: PartitionId) -> Vec<String> {
 /// What the script sets, as it is written there, but not where things are placed.
 fn written(text: &str, plan: &Plan) -> Vec<String> {
     const PLACES: [&str; 5] = ["topic", "partition", "group.id", "broker.rack", "client.rack"];
-    let (script, mut found) = (parse(text).0, Vec::new());
+    let (script, mut found) = (parse(&mask(text)).0, Vec::new());
     for (line, statement) in script.statements() {
         let (prefix, settings): (&str, &[Setting]) = match statement {
             _ if line.era.is_some_and(|era| !era.covers(plan.generation.version())) => continue,

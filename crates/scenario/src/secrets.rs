@@ -1,28 +1,55 @@
-//! Internal, and no part of the released interface: which lines may hold a password or a key, and
-//! what is stored, linked or printed in their place.
+//! Internal, and no part of the released interface: finds passwords and keys, and masks them in
+//! what is stored, linked or quoted. A run always takes the text as it was written.
 
 mod pasted;
 mod settings;
 mod shapes;
+mod statements;
 
 pub use pasted::{is_part_of_script, is_question};
 
 use crate::parse::STATEMENT_WORDS;
-use settings::Context;
+use highwater_protocol::order;
 use std::borrow::Cow;
 use std::ops::Range;
 
 /// Replaces a secret. The language reads it as a value, so a script still runs.
 pub const MASK: &str = "***";
 
-/// Whether a line of any format looks as if it holds a secret.
-pub fn is_secret(line: &str) -> bool {
-    !in_line(line).is_empty()
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    /// A script or a lesson. The masked copy may be the only one, so a secret must be certain.
+    Script,
+    /// A configuration file or a log. It is only quoted, so a likely secret counts too.
+    File,
 }
 
-/// The text with [`MASK`] in place of everything that [`find`] finds. It keeps its line numbers.
+/// Whether a line of a configuration file or a log may hold a secret.
+pub fn is_secret(line: &str) -> bool {
+    !find_in_file(line).is_empty()
+}
+
+/// A script or a lesson with [`MASK`] in place of each secret. It keeps its line numbers.
 pub fn mask(text: &str) -> Cow<'_, str> {
-    let found = find(text);
+    replace(text, find(text))
+}
+
+/// The same for a part of a configuration file or a log.
+pub fn mask_in_file(text: &str) -> Cow<'_, str> {
+    replace(text, find_in_file(text))
+}
+
+/// The bytes of each value in a script or a lesson that is certainly a secret, in order.
+pub fn find(text: &str) -> Vec<Range<usize>> {
+    find_in(text, Scope::Script)
+}
+
+/// The bytes of each value in a configuration file or a log that may be a secret, in order.
+pub fn find_in_file(text: &str) -> Vec<Range<usize>> {
+    find_in(text, Scope::File)
+}
+
+fn replace(text: &str, found: Vec<Range<usize>>) -> Cow<'_, str> {
     if found.is_empty() {
         return Cow::Borrowed(text);
     }
@@ -34,18 +61,40 @@ pub fn mask(text: &str) -> Cow<'_, str> {
     Cow::Owned(masked + &text[at..])
 }
 
-/// The bytes to hide, in order: a value in a statement, a whole comment, or a whole line of another
-/// format. Unlike [`is_secret`], this also finds a value on the lines below its name.
-pub fn find(text: &str) -> Vec<Range<usize>> {
+fn find_in(text: &str, scope: Scope) -> Vec<Range<usize>> {
     let (mut found, mut below) = (Vec::new(), Below::Nothing);
     for line in crate::text::lines(text).filter(|line| !line.text.trim().is_empty()) {
-        let continues = below.takes(line.text);
-        let own = if continues { vec![content(line.text)] } else { in_line(line.text) };
-        below = below.after(line.text, continues, !own.is_empty());
-        let own = own.into_iter().filter(|it| !["", MASK].contains(&&line.text[it.clone()]));
-        found.extend(own.map(|it| line.start + it.start..line.start + it.end));
+        let continued = below.value(line.text);
+        below = below.after(line.text, continued.is_some(), scope);
+        let own = continued.map_or_else(|| in_line(line.text, scope), |value| vec![value]);
+        found.extend(shifted(own, line.start));
     }
+    found.retain(|value| !is_placeholder(&text[value.clone()]));
+    order::sort_by_key(&mut found, |value| value.start);
+    found.dedup_by(|next, kept| {
+        let overlaps = next.start < kept.end;
+        kept.end = if overlaps { kept.end.max(next.end) } else { kept.end };
+        overlaps
+    });
     found
+}
+
+/// `***`, `${PASSWORD}`, `<password>`, `true`, or the sign of a block in YAML.
+fn is_placeholder(value: &str) -> bool {
+    let variable = value.strip_prefix('$').map(|name| name.trim_matches(['{', '}']));
+    let is_variable = |name: &str| name.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+    let word = value.trim_end_matches(',').to_ascii_lowercase();
+    ["", MASK, "...", "|", "|-", ">", ">-", "{", "["].contains(&value)
+        || ["true", "false", "null", "none", "yes", "no"].contains(&&*word)
+        || value.starts_with('<') && value.ends_with('>')
+        || variable.is_some_and(is_variable)
+}
+
+fn shifted(
+    ranges: impl IntoIterator<Item = Range<usize>>,
+    by: usize,
+) -> impl Iterator<Item = Range<usize>> {
+    ranges.into_iter().map(move |range| range.start + by..range.end + by)
 }
 
 /// Which of the next lines belong to a secret.
@@ -63,30 +112,41 @@ enum Below {
 }
 
 impl Below {
-    fn takes(self, line: &str) -> bool {
-        let said = &line[content(line)];
-        !is_statement(line)
-            && match self {
-                Below::Nothing => false,
-                Below::Next => true,
-                Below::Value => said.trim_start_matches(['"', '<']).starts_with("value"),
-                Below::Deeper(indent) => content(line).start > indent,
-                Below::Key => !said.trim_end_matches([' ', '\\', '+']).contains(' '),
+    /// The part of a line that belongs to the secret above.
+    fn value(self, line: &str) -> Option<Range<usize>> {
+        let Range { start, end } = Some(content(line)).filter(|_| !is_statement(line))?;
+        let (said, is_comment) = (&line[start..end], line[..start].contains('#'));
+        let belongs = match self {
+            Below::Nothing => false,
+            Below::Key => said.trim_matches([' ', '\\', '"']).chars().all(shapes::is_base64),
+            _ if is_comment => false,
+            Below::Next => true,
+            Below::Deeper(indent) => start > indent,
+            Below::Value => {
+                let rest = said.trim_start_matches(['"', '<']).strip_prefix("value")?;
+                let rest = rest.trim_start_matches('"').strip_prefix([':', '>'])?.trim_start();
+                let start = end - rest.len();
+                return Some(start..start + rest.trim_end_matches("</value>").len());
             }
+        };
+        belongs.then_some(start..end)
     }
 
-    fn after(self, line: &str, continues: bool, is_hidden: bool) -> Below {
+    fn after(self, line: &str, continues: bool, scope: Scope) -> Below {
         let Range { start, end } = content(line);
+        let goes_on = line[..end].ends_with('\\');
         match self {
             Below::Deeper(_) | Below::Key if continues => self,
             _ if shapes::begins_key(line) => Below::Key,
-            _ if is_hidden && line[..end].ends_with('\\') => Below::Next,
-            _ if is_statement(line) || line.trim_start().starts_with('#') => Below::Nothing,
-            _ => match settings::ends_with_name(&line[start..end]) {
+            _ if is_statement(line) || line[..start].contains('#') => Below::Nothing,
+            _ if scope == Scope::File && goes_on && continues => Below::Next,
+            _ => match settings::ends_with_name(&line[start..end], scope) {
                 Some("" | "\"" | "\"," | "'") => Below::Value,
-                Some(rest) if rest.ends_with('\\') => Below::Next,
-                Some(_) => Below::Deeper(start),
-                None => Below::Nothing,
+                Some(_) if goes_on => Below::Next,
+                Some(rest) if scope == Scope::File || rest.contains(['|', '>']) => {
+                    Below::Deeper(start)
+                }
+                _ => Below::Nothing,
             },
         }
     }
@@ -117,44 +177,18 @@ fn comment_at(line: &str) -> usize {
     line.find(begins).unwrap_or(line.len())
 }
 
-fn in_line(line: &str) -> Vec<Range<usize>> {
-    let holds = |text: &str, context| {
-        shapes::find(text, context).is_some() || settings::find(text, context).next().is_some()
-    };
-    if !is_statement(line) {
-        let is_comment = first_word(line).starts_with('#');
-        let context = if is_comment { Context::Comment } else { Context::Foreign };
-        return Vec::from_iter(Some(content(line)).filter(|it| holds(&line[it.clone()], context)));
+fn in_line(line: &str, scope: Scope) -> Vec<Range<usize>> {
+    if scope == Scope::Script && is_statement(line) {
+        return statements::find(line);
     }
-    let (code, end) = (comment_at(line), line.trim_end().len());
-    let shape = shapes::find(&line[..code], Context::Statement);
-    let (mut values, mut found) = (settings::find(&line[..code], Context::Statement), Vec::new());
-    let mut at = 0;
-    while let Some(start) =
-        [values.find(|it| *it >= at), shape.filter(|it| *it >= at)].into_iter().flatten().min()
-    {
-        // After a shape, the value that was passed over is hidden too.
-        at = if Some(start) == shape { end } else { value_end(&line[..end], start) };
-        found.push(start..at);
-    }
-    let comment = content(&line[code..]);
-    if at <= code && holds(&line[code..][comment.clone()], Context::Comment) {
-        found.push(code + comment.start..code + comment.end);
-    }
-    found
+    // A file's comments are prose too. Elsewhere `#` can be part of a password.
+    let at = comment_at(line);
+    let is_comment = line[..at].chars().next_back().is_none_or(char::is_whitespace);
+    let (code, comment) = line.split_at(if is_comment { at } else { line.len() });
+    let in_comment = shifted(in_text(comment, Scope::Script), code.len());
+    in_text(code, scope).into_iter().chain(in_comment).collect()
 }
 
-/// A value ends where the statement visibly goes on. Otherwise the rest may be part of the secret.
-fn value_end(line: &str, start: usize) -> usize {
-    let length = match line[start..].strip_prefix('"') {
-        Some(quoted) => quoted.find('"').map(|at| at + 2),
-        None => line[start..].find(char::is_whitespace),
-    };
-    let Some(end) = length.map(|length| start + length) else { return line.len() };
-    let next = first_word(&line[end..]);
-    let goes_on = next.contains('=')
-        || next.starts_with(['#', '='])
-        || line[end..].split_whitespace().nth(1).is_some_and(|it| it.starts_with('='))
-        || ["from", "for", "since", "before"].contains(&next);
-    if goes_on && line[end..].starts_with(char::is_whitespace) { end } else { line.len() }
+fn in_text(text: &str, scope: Scope) -> Vec<Range<usize>> {
+    [settings::find(text, scope), shapes::find(text, scope)].concat()
 }

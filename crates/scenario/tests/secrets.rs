@@ -1,24 +1,20 @@
 //! Passwords are found in every notation, and scripts give no false alarm. `Zq7` marks a secret.
 
-use highwater_scenario::secrets::{is_part_of_script, is_question, is_secret, mask};
+use highwater_scenario::secrets::{is_part_of_script, is_question, is_secret, mask, mask_in_file};
 use highwater_scenario::{Lang, compile, presets, title};
 use proptest::prelude::*;
 use std::path::Path;
 
 const LINES: &str = r##"ssl.key.password=Zq7
-ssl.keystore.password = Zq7 and more
-ssl.truststore.password Zq7
   KAFKA_CLIENT_PASSWORDS: Zq7
   - KAFKA_PASSWORD_ADMIN=Zq7
 {"saslPassword":"Zq7","acks":1}
-"{\"token\": \"Zq7\"}"
 docker run -e DB_PASS=Zq7 kafka
-ENV API_TOKEN Zq7
 tool --password Zq7
 keytool -list -storepass Zq7
 curl -u admin:Zq7 http://registry
 Authorization: Bearer Zq7
-sasl.jaas.config=a.PlainLoginModule required username="Zq7" password="Zq7";
+sasl.jaas.config=a.PlainLoginModule required username="app" password="Zq7";
   user_admin="Zq7";
 basic.auth.user.info=name:Zq7
 url = "postgres://admin:Zq7@db:5432/orders"
@@ -29,39 +25,43 @@ config.Net.SASL.Password = "Zq7"
 <password>Zq7</password>
 <property name="password" value="Zq7"/>
 password: ${PASSWORD:-Zq7}
-machine broker login admin password Zq7abc
-key = "Zq7aaaabbbbccccdddd"
 -----BEGIN PRIVATE KEY-----Zq7
 ghp_Zq7aaaaaaaaaaaaaaaaaaaaa
-Zq7aB3dE5fG7hJ9kL1mN3pQ5rS7tU9vW1xY3
-ALTER USER app IDENTIFIED BY 'Zq7abc';
-$c = ConvertTo-SecureString "Zq7abc" -AsPlainText
-db:5432:orders:app:Zq7
-the login is app / Zq7abc
-sasl: {:plain, "app", "Zq7abc"}
 # password: Zq7
-# the password is Zq7abc
-# 密码：Zq7
-topic orders # token=Zq7
+topic orders # password=Zq7
 producer web ssl.key.password=Zq7 acks=1 ssl.keystore.password="Zq7 Zq7"
 producer web ssl.key.password=a#Zq7
-producer web ssl.key.password=a Zq7
 producer web ssl.key.password=Zq7，Zq7
 producer web ssl.key.password="Zq7
 producer web sasl.jaas.config="a required password="Zq7";"
-producer web acks=https://a:Zq7@b
+producer web sasl.oauthbearer.token.endpoint.url=https://a:Zq7@b
 # ask the admin, password=Zq7abc
+producer web ssl.key.password＝Zq7
+producer web sasl.jaas.config=a.PlainLoginModule required password="Zq7";"##;
+
+/// Likely secrets, which are hidden where a file or a log is quoted.
+const IN_FILES: &str = r##"ssl.truststore.password Zq7
+ssl.keystore.password = Zq7 and more
+"{\"token\": \"Zq7\"}"
+ENV API_TOKEN Zq7
+Zq7aB3dE5fG7hJ9kL1mN3pQ5rS7tU9vW1xY3
 kafka --password Zq7
-kafka password: Zq7"##;
+kafka password: Zq7
+secret: Zq7"##;
+
+/// No rule knows these secrets, but their lines are no part of a script.
+const UNKNOWN: &str = r##"ALTER USER app IDENTIFIED BY 'Zq7abc';
+$c = ConvertTo-SecureString "Zq7abc" -AsPlainText
+db:5432:orders:app:Zq7
+sasl: {:plain, "app", "Zq7abc"}"##;
 
 const TEXTS: &[&str] = &[
     "-----BEGIN RSA PRIVATE KEY-----\nZq7\n\nZq7==\n-----END RSA PRIVATE KEY-----\n",
     "# -----BEGIN PRIVATE KEY-----\n# Zq7\n",
     "password: |-\n  Zq7\n  Zq7\n",
-    "passwords:\r\n  - Zq7\r\n",
     "- name: KAFKA_PASSWORD\n  value: Zq7\n",
     "<name>ssl.key.password</name>\n<value>Zq7</value>\n",
-    "sasl.jaas.config=a required \\\n  username=Zq7 \\\n  other=Zq7;\n",
+    "sasl.jaas.config=a.PlainLoginModule required \\\n  username=app \\\n  password=Zq7;\n",
     "tool --password \\\n  Zq7\n",
 ];
 
@@ -75,6 +75,25 @@ ask "What is the secret: acks=all?" records lost = 0
 cluster delegation.token.max.lifetime.ms=1000 password.encoder.iterations=4096
 # The secret: followers fetch from the leader.
 # The key: acks=all
+# Basic 3-broker cluster
+# Root cause identified: Broker3 ran out of disk
+# fencing token = leader epoch
+# fencing token=5
+# partition key: tenant42-orders
+# 轮换密钥：逐台重启
+# SASL login fails on Broker2
+# password: rotated at 5s
+# password: unchanged
+# ssl.key.password: not simulated
+# Use --password to log in.
+# After the new password, "orders" stops.
+# ssl.key.password=<yours>
+# user_id="42" is the key
+# ASIA-SOUTHEAST1-CLUSTER
+producer shop acks=1 rate=9/s  # second pass: acks=all
+producer web rate=100/s client.id=web:1@eu acks=1
+producer web client.id="web:1@eu" acks=1
+default.replication.factor=1 # second pass: was 2
 # token-service: 100/s
 # Password resets: the password is sent by mail.
 # https://issues.apache.org/jira/browse/KAFKA-7128
@@ -103,12 +122,33 @@ fn a_secret_is_masked_and_no_diagnostic_quotes_it() {
 }
 
 #[test]
-fn a_masked_script_runs_as_before() {
-    let text = "topic a\nproducer web ssl.key.password=\"Zq7 b\" acks=1 # fast\nrun 1s # pwd=Zq7\n";
-    let masked = "topic a\nproducer web ssl.key.password=*** acks=1 # fast\nrun 1s # ***\n";
-    assert_eq!(mask(text), masked);
-    let schedule = |text| compile(text).plan.expect("it has no errors").schedule;
-    assert_eq!(schedule(text), schedule(masked));
+fn a_quoted_file_lacks_its_likely_secrets() {
+    for text in IN_FILES.lines().chain(TEXTS.iter().copied()).chain(["passwords:\r\n  - Zq7\r\n"]) {
+        assert!(!mask_in_file(text).contains("Zq7"), "{text}");
+    }
+}
+
+#[test]
+fn only_the_value_is_masked() {
+    for text in [
+        "producer web ssl.key.password=\"Zq7\" acks=1 # fast",
+        "run 1s # was password=Zq7 until May",
+        "# see https://admin:Zq7@example.org/a for more",
+        "# sasl.jaas.config=a.PlainLoginModule required username=\"app\" password=\"Zq7\";",
+        "# jdbc:postgresql://db/x?user=a&password=Zq7&ssl=true",
+        "# 设置ssl.key.password=Zq7后重启",
+        "Set `ssl.key.password=Zq7`, and run again.",
+    ] {
+        assert_eq!(mask(text), text.replace("Zq7", "***"));
+    }
+}
+
+#[test]
+fn a_lesson_keeps_its_prose() {
+    let lesson = "# Epochs\n\nIt works as a fencing token: brokers refuse an older one.\n\n\
+        First pass: guess the leader.\n\nHere is the secret: the first replica wins.\n\n\
+        Passwords:\n  - are not simulated\n\n`ssl.key.password`: leave it out.\n";
+    assert_eq!(mask(lesson), lesson);
 }
 
 #[test]
@@ -121,6 +161,7 @@ fn no_correction_writes_a_mask_into_the_editor() {
 #[test]
 fn scripts_and_examples_give_no_false_alarm() {
     assert_eq!(Vec::from_iter(HARMLESS.lines().filter(|line| is_secret(line))), [""; 0]);
+    assert_eq!(mask(HARMLESS), HARMLESS);
     for preset in presets::all() {
         for text in Lang::ALL.map(|(lang, _)| preset.script_in(lang)) {
             assert_eq!(mask(&text), text);
@@ -161,6 +202,7 @@ fn only_parts_of_scripts_are_pasted_into_the_editor() {
     ];
     assert_eq!(Vec::from_iter(own.iter().filter(|it| !is_part_of_script(it))), [&""; 0]);
     let lines = LINES.lines().take_while(|line| !line.starts_with('#'));
+    let lines = lines.chain(IN_FILES.lines()).chain(UNKNOWN.lines());
     let others = ["acks=all\nlinger.ms=5", "kcat -L", "topic = \"a\"\nset -e", "topic: a", "a\nb"];
     assert_eq!(Vec::from_iter(lines.chain(others).filter(|it| is_part_of_script(it))), [""; 0]);
 }
@@ -192,10 +234,36 @@ fn errors_and_questions_are_told_from_words_of_a_script() {
 const PIECES: &str =
     "(topic |password|token|密码|ghp_Aaaaaaaaaaaaaaaaaaaa|[ =:#\"'\\\\\n|é\u{feff}a1@]){0,30}";
 
+/// Settings that hold a secret or look like one, and settings that decide the run.
+const SETTINGS: &str = "( (ssl\\.key\\.password|sasl\\.jaas\\.config|client\\.id\
+    |transactional\\.id)\
+    (=|=| = )(Zq7|web:1@eu|https://a:b@c|a,b==|ghp_A1aaaaaaaaaaaaaaaa|a#b|\"a password=b\"|\"b=\"|)\
+    | ?acks=all| linger\\.ms=7| # password=a ){1,3}";
+
 proptest! {
+    /// A run is a function of its schedule.
+    #[test]
+    fn masking_changes_no_run(
+        name in "web|token|reset-password|ghp_A1aaaaaaaaaaaaaaaa",
+        settings in SETTINGS,
+        group in "g|password=a|https://a:b@c",
+        comment in PIECES,
+    ) {
+        let comment = comment.replace('\n', "\n# ");
+        let text = format!(
+            "topic a # {comment}\nproducer {name} {settings} rate=5/s\n\
+             consumer c group.id={group}\nrun 1s\nexpect records lost of {name} = 0\n"
+        );
+        let plan = |text: &str| compile(text).plan.map(|it| (it.schedule, it.expectations.len()));
+        let written = plan(&text);
+        prop_assume!(written.is_some());
+        prop_assert_eq!(plan(&mask(&text)), written);
+    }
+
     #[test]
     fn any_text_keeps_its_lines(text in PIECES) {
         prop_assert_eq!(mask(&text).lines().count(), text.lines().count());
+        prop_assert_eq!(mask_in_file(&text).lines().count(), text.lines().count());
         compile(&text);
         is_part_of_script(&text);
     }

@@ -26,7 +26,7 @@ fn sample(text: &str) -> String {
     // password.
     let unquoted = first.split('\'').step_by(2).collect::<Vec<_>>().join("***");
     let first = if first.contains("JAAS") { &unquoted } else { first };
-    let masked = highwater_scenario::secrets::mask(first);
+    let masked = highwater_scenario::secrets::mask_in_file(first);
     let mut plain = masked.chars().filter(|character| !character.is_control());
     let start: String = plain.by_ref().take(SAMPLE_MAX).collect();
     if plain.next().is_some() { start + "…" } else { start }
