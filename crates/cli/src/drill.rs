@@ -2,6 +2,7 @@
 
 mod formats;
 mod markdown;
+mod paths;
 
 use crate::arguments::{Drill, DrillFormat};
 use crate::failure::Failure;
@@ -36,7 +37,7 @@ pub fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
     let report = survey.drill(&asked, known.as_ref()).map_err(|error| error.message(lang))?;
     match (options.script, options.format()) {
         (Some(number), _) => out.write_script(script(&report, number)?)?,
-        _ if options.diff => diff(&survey.patch(&asked), &report, lang, out)?,
+        _ if options.diff => diff(survey.patch(&asked), &report, &options.files, lang, out)?,
         (_, DrillFormat::Text) => {
             formats::text(&report, &command(options), lang, Paint::of_stdout(), out)?
         }
@@ -61,12 +62,19 @@ pub fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
 }
 
 /// Only the diff goes to standard output, so that it can be piped to `git apply`.
-fn diff(patch: &Patch, report: &DrillReport, lang: Lang, out: &mut Output) -> std::io::Result<()> {
+fn diff(
+    mut patch: Patch,
+    report: &DrillReport,
+    arguments: &[String],
+    lang: Lang,
+    out: &mut Output,
+) -> std::io::Result<()> {
+    let mut said = paths::make_relative(&mut patch, arguments, lang);
     let (t, (diff, hint)) = (texts(lang).drill, patch.diff(lang));
     out.write_script(&diff)?;
-    let mut said: Vec<String> =
-        hint.or(diff.is_empty().then_some(t.no_edits)).map(str::to_owned).into_iter().collect();
-    for (heading, lines) in [(t.steps, &formats::steps(patch)), (t.missing, &report.cannot_tell)] {
+    let empty = if patch.steps.is_empty() { t.no_edits } else { t.only_steps };
+    said.extend(hint.or(diff.is_empty().then_some(empty)).map(str::to_owned));
+    for (heading, lines) in [(t.steps, &formats::steps(&patch)), (t.missing, &report.cannot_tell)] {
         said.extend((!lines.is_empty()).then(|| heading.to_owned()));
         said.extend(lines.iter().map(|line| format!("  {line}")));
     }

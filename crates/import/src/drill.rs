@@ -14,6 +14,7 @@ mod notation;
 mod remarks;
 mod report;
 mod restart;
+pub(crate) mod rollout;
 mod subject;
 mod trials;
 mod wording;
@@ -62,6 +63,24 @@ pub fn drill(
     inputs: &[Input],
     options: &Options,
 ) -> Result<DrillReport, UnknownNode> {
+    report(setup, inputs, options, false)
+}
+
+/// The same with the changes for every topic, however many there are.
+pub(crate) fn for_patch(
+    setup: &Setup,
+    inputs: &[Input],
+    options: &Options,
+) -> Result<DrillReport, UnknownNode> {
+    report(setup, inputs, options, true)
+}
+
+fn report(
+    setup: &Setup,
+    inputs: &[Input],
+    options: &Options,
+    is_for_patch: bool,
+) -> Result<DrillReport, UnknownNode> {
     let mut cluster = Cluster::of(setup);
     let known = || crate::script::ranges(setup.nodes.iter().map(|node| node.id.value));
     let index =
@@ -69,7 +88,8 @@ pub fn drill(
     let down = options.down.iter().map(index).collect::<Result<Vec<usize>, _>>()?;
     let (trials, tallies) = trials::run(&mut cluster, down);
     let words = Wording::new(&cluster, options.lang);
-    let changes = Changes { cluster: &cluster, files: Files::new(setup, inputs, options.lang) };
+    let changes =
+        Changes { cluster: &cluster, files: Files::new(setup, inputs, options.lang), is_for_patch };
     let doubts = Doubts::of(setup);
     let mut findings = findings::of(&tallies, &trials, &changes, &words, &doubts);
     let zookeeper = zookeeper::finding(&cluster, options.lang).filter(|_| options.down.is_empty());

@@ -53,6 +53,7 @@ pub struct Input<'a> {
 /// Never fails: what can't be read is in [`Setup::notes`], and what is missing is assumed.
 pub fn read(inputs: &[Input], kafka: Option<Generation>) -> Setup {
     let mut reader = reader::Reader::default();
+    reader.shared = syntax::variables::Shared::of(inputs);
     formats::read(inputs, &mut reader);
     complete::complete(reader, kafka)
 }

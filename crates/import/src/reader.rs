@@ -6,6 +6,7 @@ use crate::note::{Doubt, Note, Problem};
 use crate::setup::*;
 use crate::spelling;
 use crate::syntax::Entry;
+use crate::syntax::variables::Shared;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Further notes about a file are only counted.
@@ -30,6 +31,7 @@ pub struct Choice {
 #[derive(Default)]
 pub struct Reader {
     pub choice: Choice,
+    pub shared: Shared,
     /// The names of the clusters that the files describe, and Compose's profiles with nodes.
     pub clusters: Vec<String>,
     pub profiles: Vec<String>,
@@ -186,6 +188,7 @@ impl Reader {
                 settings.retain(|setting| setting.name != allowed.name);
                 continue;
             }
+            let entry = &self.where_to_change(entry);
             match allowed.value(&entry.value).filter(|_| !entry.is_unresolved()) {
                 Some(value) => settings.set(Setting {
                     written: entry.written.clone(),
@@ -198,6 +201,18 @@ impl Reader {
             }
         }
         settings
+    }
+
+    /// The entry at the place where a change affects nothing else: before the first variable that
+    /// has another use.
+    fn where_to_change(&self, entry: &Entry) -> Entry {
+        let mut references = entry.references.iter();
+        match references
+            .find(|it| self.shared.contains(&self.files[it.place.file].name, &it.variable))
+        {
+            Some(own) => Entry::new(&own.key, &entry.value, own.place).renamed(&entry.key),
+            None => entry.clone(),
+        }
     }
 
     fn take(&mut self, entry: &Entry, kind: Option<deciding::Kind>) {
@@ -317,7 +332,8 @@ impl Reader {
             factor.filter(|it| it.is_unresolved()).map(|it| Origin::Inferred(it.place).of(0));
         factor.into_iter().for_each(|it| self.take(it, Some(deciding::Kind::Replicas)));
         let partitions = self.count(partitions, 1..);
-        let factor = self.count(factor, 1..=32_767).or(open);
+        let factor = factor.map(|factor| self.where_to_change(factor));
+        let factor = self.count(factor.as_ref(), 1..=32_767).or(open);
         let settings = self.settings(Level::Topic, config, &str::to_owned);
         let topic = self.topic(&name.value, name.origin);
         topic.partition_count = partitions.unwrap_or(topic.partition_count);

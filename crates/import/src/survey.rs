@@ -15,6 +15,7 @@ use crate::drill::{self, DrillReport, Options, UnknownNode};
 use crate::formats::{self, Outline, others};
 use crate::reader::{Choice, Reader};
 use crate::setup::{Format, Setup};
+use crate::syntax::variables::Shared;
 use crate::{Input, Note, Problem, complete, paths};
 use cores::Core;
 use highwater_scenario::generation::Generation;
@@ -57,6 +58,7 @@ pub struct Survey<'a> {
     /// The files that are about Kafka or were named, and are in no setup.
     unread: Vec<(usize, Note)>,
     sources: &'a [Source],
+    shared: Shared,
 }
 
 /// What the files of a survey are by themselves.
@@ -93,6 +95,8 @@ pub fn may_matter(input: &Input) -> bool {
     [".tf", ".tfvars", ".tfvars.json", ".hcl", ".env"].iter().any(|end| name.ends_with(end))
         || ["kustomization", "application", "bootstrap"].iter().any(|start| name.starts_with(start))
         || formats::is_values_file(name)
+        // It can have another use for a variable that a patch would change.
+        || (name.ends_with(".sh") || name == "Makefile") && input.text.contains(".env")
         || ["kind: ConfigMap", "(id: ", "BrokerNodeGroupInfo"]
             .iter()
             .chain(&MARKS)
@@ -141,13 +145,14 @@ impl Files<'_> {
     }
 
     fn read(&self, files: &[usize], choice: &Choice) -> Reader {
-        read(self.inputs, files, choice)
+        read(self.inputs, files, choice, &Shared::default())
     }
 }
 
-fn read(inputs: &[Input], files: &[usize], choice: &Choice) -> Reader {
+fn read(inputs: &[Input], files: &[usize], choice: &Choice, shared: &Shared) -> Reader {
     let mut reader = Reader::default();
     reader.choice = choice.clone();
+    reader.shared = shared.clone();
     formats::read(&files.iter().map(|file| inputs[*file]).collect::<Vec<_>>(), &mut reader);
     reader
 }
@@ -184,7 +189,14 @@ impl<'a> Survey<'a> {
             };
             Some((file, Note { place, problem }))
         });
-        Survey { inputs, kafka, unread: unread.collect(), groups, sources }
+        Survey {
+            inputs,
+            kafka,
+            unread: unread.collect(),
+            groups,
+            sources,
+            shared: Shared::of(inputs),
+        }
     }
 
     /// Names the setups from a folder on, so that a baseline fits wherever that folder is.
@@ -211,7 +223,7 @@ impl<'a> Survey<'a> {
     }
 
     fn setup(&self, group: &Group, inputs: &[Input]) -> Setup {
-        complete::complete(read(inputs, &group.files, &group.choice), self.kafka)
+        complete::complete(read(inputs, &group.files, &group.choice, &self.shared), self.kafka)
     }
 
     /// Why files that a person named weren't read.
@@ -237,15 +249,6 @@ impl<'a> Survey<'a> {
         let is_found = |file: &usize| self.sources[*file] != Source::Named;
         !self.groups.is_empty()
             || self.unread.iter().any(|(file, it)| is_found(file) && self.is_in_the_way(*file, it))
-    }
-
-    fn drill_group(
-        &self,
-        group: &Group,
-        inputs: &[Input],
-        options: &Options,
-    ) -> Result<DrillReport, UnknownNode> {
-        drill::drill(&self.setup(group, inputs), &group.own(inputs), options)
     }
 
     /// Drills every setup. `known` takes the place of the baseline in `options`.

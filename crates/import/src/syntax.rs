@@ -4,6 +4,7 @@ pub mod hcl;
 pub mod placeholders;
 pub mod properties;
 pub mod shell;
+pub mod variables;
 pub mod yaml;
 
 use crate::setup::Place;
@@ -16,11 +17,27 @@ pub struct Entry {
     pub place: Place,
     /// The key in the file, if `key` is a translation of it.
     pub written: Option<String>,
+    /// The references that lead to `place`, from the setting's own line on.
+    pub references: Vec<Reference>,
+}
+
+/// A key whose value is one variable.
+#[derive(Clone, Debug)]
+pub struct Reference {
+    pub key: String,
+    pub variable: String,
+    pub place: Place,
 }
 
 impl Entry {
     pub fn new(key: &str, value: &str, place: Place) -> Entry {
-        Entry { key: key.trim().to_owned(), value: value.trim().to_owned(), place, written: None }
+        Entry {
+            key: key.trim().to_owned(),
+            value: value.trim().to_owned(),
+            place,
+            written: None,
+            references: Vec::new(),
+        }
     }
 
     /// From `key=value`.
@@ -31,6 +48,13 @@ impl Entry {
     pub fn renamed(&self, key: &str) -> Entry {
         let written = self.written.clone().or((key != self.key).then(|| self.key.clone()));
         Entry { key: key.to_owned(), written, ..self.clone() }
+    }
+
+    /// This entry with the value and the place of `source`, which sets the variable that it names.
+    pub fn following(&self, variable: &str, source: &Entry) -> Entry {
+        let own = Reference { key: self.name(), variable: variable.to_owned(), place: self.place };
+        let references = [&self.references[..], &[own], &source.references].concat();
+        Entry { references, ..source.renamed(&self.key) }
     }
 
     pub fn with_value(&self, value: &str) -> Entry {

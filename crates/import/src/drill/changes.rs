@@ -7,19 +7,23 @@ use super::report::{DrillCause as Cause, DrillChange, DrillWhen as When};
 use super::subject::{MIN_ISR, Subject, UNCLEAN, server_setting};
 use super::trials::{Key, Member, Tally};
 use crate::script::ranges;
-use crate::setup::{Format, Notation, Origin, Roles, Setting};
+use crate::setup::{Format, Origin, Roles, Setting};
 use std::collections::BTreeSet;
 
 /// The usual number of replicas, and of controllers.
 const USUAL: usize = 3;
-/// Changes are written for this many topics of a finding, and for this many of its partitions.
+/// A report has changes for this many topics of a finding, and for this many of its partitions.
 const TOPICS_MAX: usize = 5;
 const PARTITIONS_MAX: usize = 3;
+/// The steps of a patch have a whole plan up to this many partitions.
+const PLAN_MAX: usize = 1_000;
 const ALTER: &str = "kafka-configs.sh --bootstrap-server $B --alter";
 
 pub struct Changes<'a> {
     pub cluster: &'a Cluster<'a>,
     pub files: Files<'a>,
+    /// A patch needs the changes for all topics.
+    pub is_for_patch: bool,
 }
 
 impl Changes<'_> {
@@ -68,6 +72,24 @@ impl Changes<'_> {
         self.start_first(key, tally).into_iter().chain(changes).collect()
     }
 
+    fn topics_max(&self) -> usize {
+        if self.is_for_patch { usize::MAX } else { TOPICS_MAX }
+    }
+
+    /// A topic with too few replicas refuses writes afterwards. So this is an edit only if the
+    /// files show every topic.
+    pub fn raise_minimum(&self, subjects: &[&Subject]) -> Vec<DrillChange> {
+        let (cluster, mut changes) = (self.cluster, self.set_on_topics(subjects, MIN_ISR, "2"));
+        let is_known = cluster.shows_all_topics();
+        let may_stop = !is_known || cluster.partitions.iter().any(|it| it.isr.len() < USUAL);
+        for change in &mut changes {
+            change.needs_replicas = may_stop;
+            change.edits.retain(|_| is_known);
+        }
+        let check = may_stop.then(|| step(self.files.texts.check_first, None));
+        check.into_iter().chain(changes).collect()
+    }
+
     /// A partition gets no further replica while its only one is down.
     fn start_first(&self, key: &Key, tally: &Tally) -> Option<DrillChange> {
         let (cluster, t) = (self.cluster, self.files.texts);
@@ -86,7 +108,7 @@ impl Changes<'_> {
             (client.origin, client.settings.get("acks").map(|it| it.origin))
         });
         let set = |client: &&&crate::Client| self.files.set_on_producer(client, "acks", "all");
-        distinct(clients.iter().take(TOPICS_MAX).flat_map(set).collect())
+        distinct(clients.iter().take(self.topics_max()).flat_map(set).collect())
     }
 
     /// Changes a setting where each topic has it from: its own settings, or the servers'.
@@ -113,8 +135,10 @@ impl Changes<'_> {
                 None => files.set_on_servers(name, value),
             }
         };
-        let mut changes = distinct(subjects.iter().take(TOPICS_MAX).flat_map(set).collect());
-        changes.extend((subjects.len() > TOPICS_MAX).then(|| step(files.texts.other_topics, None)));
+        let mut changes = distinct(subjects.iter().take(self.topics_max()).flat_map(set).collect());
+        changes.extend(
+            (subjects.len() > self.topics_max()).then(|| step(files.texts.other_topics, None)),
+        );
         changes
     }
 
@@ -123,18 +147,30 @@ impl Changes<'_> {
         let (cluster, files) = (self.cluster, &self.files);
         let subjects: BTreeSet<usize> =
             tally.members.iter().map(|it| it.subject(cluster)).collect();
-        let is_listed = |subject: &&Subject| {
-            subject.unplaced == 0 && files.editable(subject.topic.origin).is_none()
+        let subjects = subjects.iter().map(|at| &cluster.subjects[*at]);
+        let is_declared = |subject: &&Subject| {
+            let own = subject.topic.replication_factor;
+            match subject.is_listed() {
+                true => files.editable(own.origin).is_some() && own.value as usize != factor,
+                false => subject.unplaced > 0 || files.editable(subject.topic.origin).is_some(),
+            }
         };
-        let (listed, others): (Vec<&Subject>, Vec<&Subject>) =
-            subjects.iter().map(|at| &cluster.subjects[*at]).partition(is_listed);
-        let mut changes: Vec<DrillChange> =
-            others.iter().take(TOPICS_MAX).flat_map(|it| self.set_factor(it, factor)).collect();
-        changes.extend((others.len() > TOPICS_MAX).then(|| step(files.texts.other_topics, None)));
-        let is_script = cluster.setup.home.is_some_and(|home| home.notation == Notation::Script);
-        if !listed.is_empty() {
+        let others: Vec<&Subject> = subjects.clone().filter(is_declared).collect();
+        let mut changes: Vec<DrillChange> = others
+            .iter()
+            .take(self.topics_max())
+            .flat_map(|it| self.set_factor(it, factor))
+            .collect();
+        changes.extend(
+            (others.len() > self.topics_max()).then(|| step(files.texts.other_topics, None)),
+        );
+        if subjects.clone().any(|it| it.is_listed() || !is_declared(&it)) {
             changes.extend(self.reassignment(tally, &|_| factor));
-        } else if may_exist && !is_script {
+        }
+        if may_exist
+            && !cluster.shows_all_topics()
+            && others.iter().any(|subject| !subject.is_listed())
+        {
             changes.push(step(files.texts.existing_topics, None));
         }
         changes
@@ -206,7 +242,7 @@ impl Changes<'_> {
                 .then(|| format!("[{}]", lists()))
                 .map(|lists| (Edit::value(place, "replicas", &lists), format!("replicas={lists}")))
         };
-        let edits = files.replace(all.iter().take(TOPICS_MAX).filter_map(in_script));
+        let edits = files.replace(all.iter().take(self.topics_max()).filter_map(in_script));
         if !edits.is_empty() {
             return edits;
         }
@@ -215,9 +251,11 @@ impl Changes<'_> {
                 (&topic(partition).name, partition.number, replicas(partition));
             format!(r#"{{"topic":"{name}","partition":{number},"replicas":{ids}}}"#)
         };
-        let first: Vec<String> = all.iter().take(PARTITIONS_MAX).map(planned).collect();
+        let most =
+            if self.is_for_patch && all.len() <= PLAN_MAX { PLAN_MAX } else { PARTITIONS_MAX };
+        let first: Vec<String> = all.iter().take(most).map(planned).collect();
         let t = files.texts;
-        let message = if all.len() > PARTITIONS_MAX { t.reassign_some } else { t.reassign_all };
+        let message = if all.len() > most { t.reassign_some } else { t.reassign_all };
         vec![step(message, Some(format!(r#"{{"version":1,"partitions":[{}]}}"#, first.join(","))))]
     }
 
@@ -293,7 +331,7 @@ impl Changes<'_> {
         [step(t.three_controllers, None)].into_iter().chain(how).chain(counted).collect()
     }
 
-    /// Raises the count that a node comes from, in the formats that have one.
+    /// Raises the count that a node comes from, in the formats that have one. A patch adds no node.
     fn more_nodes(&self, node: usize) -> Vec<DrillChange> {
         let (files, node, value) = (&self.files, self.cluster.node(node), USUAL.to_string());
         // The list of voters and the subnets would have to grow too.
@@ -305,6 +343,7 @@ impl Changes<'_> {
             |key| Some((Edit::value(place, key, &value), files.rewritten(place, key, &value)?));
         let mut changes =
             files.replace(["controller.replicaCount", "replicas"].into_iter().find_map(rewrite));
+        changes.iter_mut().for_each(|change| change.edits.clear());
         let is_voter = !changes.is_empty() && node.roles.value != Roles::Broker;
         changes.extend(is_voter.then(|| step(files.texts.fixed_quorum, None)));
         changes

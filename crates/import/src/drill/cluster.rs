@@ -2,8 +2,8 @@
 //!
 //! Nodes are named by their index in [`Setup::nodes`].
 
-use super::subject::{self, Subject};
-use crate::setup::{Node, Partition, Roles, Setup};
+use super::subject::{self, Role, Subject};
+use crate::setup::{Node, Notation, Partition, Roles, Setup};
 use highwater_protocol::config::Features;
 use std::collections::BTreeMap;
 
@@ -89,6 +89,14 @@ impl<'a> Cluster<'a> {
         cluster.partitions = listed.map(|(subject, it)| cluster.listed(subject, it)).collect();
         cluster.index_partitions();
         cluster
+    }
+
+    /// Whether the files show the replicas of every topic that exists. A listing of all topics has
+    /// `__consumer_offsets`, and a script starts a new cluster.
+    pub fn shows_all_topics(&self) -> bool {
+        let mut offsets = self.subjects.iter().filter(|subject| subject.role == Role::Offsets);
+        self.setup.home.is_some_and(|home| home.notation == Notation::Script)
+            || offsets.any(Subject::is_listed)
     }
 
     pub fn node(&self, index: usize) -> &'a Node {

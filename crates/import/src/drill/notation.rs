@@ -23,7 +23,14 @@ pub struct Files<'a> {
 
 /// A step that changes none of the files.
 pub fn step(message: impl Into<String>, text: Option<String>) -> DrillChange {
-    DrillChange { message: message.into(), text, file: None, lines: Vec::new(), edits: Vec::new() }
+    DrillChange {
+        message: message.into(),
+        text,
+        file: None,
+        lines: Vec::new(),
+        edits: Vec::new(),
+        needs_replicas: false,
+    }
 }
 
 /// The new text for a line, and the edit that writes it.
@@ -106,8 +113,12 @@ impl<'a> Files<'a> {
     pub fn edit(&self, setting: &Setting, value: &str) -> Option<Rewrite> {
         let place = self.editable(setting.origin)?;
         let key = setting.written.as_deref().unwrap_or(setting.name);
-        let text =
-            self.rewritten(place, key, value).or_else(|| self.rewritten(place, "value", value));
+        // Kubernetes refuses a number where it expects a string.
+        let quoted = format!("\"{value}\"");
+        let is_string =
+            self.format(place) == Some(Format::Kubernetes) && !self.line(place).contains('=');
+        let own = self.rewritten(place, key, if is_string { &quoted } else { value });
+        let text = own.or_else(|| self.rewritten(place, "value", &quoted));
         Some((Edit::value(place, key, value), text.unwrap_or(format!("{key}={value}"))))
     }
 
@@ -122,7 +133,7 @@ impl<'a> Files<'a> {
             let message = self.texts.change_lines(file, &same.len().to_string(), &named);
             let (text, file) = (Some(same[0].1.clone()), Some(file.to_owned()));
             let edits = same.iter().map(|(edit, _)| edit.clone()).collect();
-            DrillChange { message, text, file, lines: lines.collect(), edits }
+            DrillChange { file, lines: lines.collect(), edits, ..step(message, text) }
         };
         edits
             .chunk_by(|a, b| (a.0.place.file, &a.1) == (b.0.place.file, &b.1))
@@ -168,6 +179,8 @@ impl<'a> Files<'a> {
             true => step(t.add_to_values(key), Some(text)),
             false => under(key, text),
         };
+        let has_configuration =
+            || ["properties", "ServerProperties"].iter().any(|key| self.text(place).contains(key));
         let change = match notation {
             Notation::Variables(prefix) => {
                 let is_list = self.text(place).contains(&format!("- {prefix}"));
@@ -191,6 +204,9 @@ impl<'a> Files<'a> {
             }
             Notation::Kubernetes(prefix) => {
                 under("env", format!("- {{ name: {}, value: \"{value}\" }}", variable(prefix)))
+            }
+            Notation::Msk | Notation::Terraform if !has_configuration() => {
+                self.add(place, |file| t.add_msk_configuration(file), property)
             }
             Notation::Msk => under("ServerProperties", property),
             Notation::Terraform => under("server_properties", property),

@@ -3,7 +3,7 @@
 use super::changes::Changes;
 use super::cluster::Cluster;
 use super::report::{DrillCause, DrillChange, DrillFinding, DrillRemark};
-use super::subject::{MIN_ISR, Role, Subject, UNCLEAN, brokers_for_groups, server_setting};
+use super::subject::{Role, Subject, UNCLEAN, brokers_for_groups, server_setting};
 use crate::note::Problem;
 use crate::setup::{ClientKind, Notation, Origin, Setting, Topic};
 use highwater_words::{Lang, texts};
@@ -32,17 +32,18 @@ pub fn of(findings: &[DrillFinding], changes: &Changes) -> Vec<DrillRemark> {
         let changes = changes.set_on_topics(&unclean, UNCLEAN, "false");
         remarks.push(remark(&first.unclean, t.unclean_is_on, changes));
     }
-    let low = those(&|it| {
-        it.minimum() == 1
-            && it.minimum.origin != Origin::Assumed
-            && it.topic.replication_factor.value > 2
-    });
-    if let Some(first) = low.first() {
-        remarks.push(remark(
-            &first.minimum,
-            t.low_minimum,
-            changes.set_on_topics(&low, MIN_ISR, "2"),
-        ));
+    for role in [Role::Data, Role::Transactions] {
+        let is_low = |subject: &&Subject| {
+            subject.role == role
+                && subject.minimum() == 1
+                && subject.minimum.origin != Origin::Assumed
+                && subject.topic.replication_factor.value > 2
+        };
+        let low: Vec<&Subject> = cluster.subjects.iter().filter(is_low).collect();
+        if let Some(first) = low.first() {
+            let minimum = Setting { name: role.minimum_setting(), ..first.minimum.clone() };
+            remarks.push(remark(&minimum, t.low_minimum, changes.raise_minimum(&low)));
+        }
     }
     let limits = [("retries", RETRIES_ENOUGH), ("delivery.timeout.ms", TIME_LIMIT_ENOUGH_MS)];
     let producers = cluster.setup.clients.iter().filter(|it| it.kind == ClientKind::Producer);
@@ -76,6 +77,10 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
         return None;
     }
     let mut changes = files.set_on_servers(factor.name, &brokers.to_string());
+    // With two brokers, the topic would need both: a finding that the setup doesn't have now.
+    if brokers > 1 && server_setting(setup, role.minimum_setting()).number()? >= brokers as u64 {
+        changes.iter_mut().for_each(|change| change.edits.clear());
+    }
     // A drill after the patch shows whether this release needs the lower minimum.
     let minimum = files.set_on_servers(role.minimum_setting(), "1");
     changes.extend(minimum.into_iter().map(|change| DrillChange { edits: Vec::new(), ..change }));

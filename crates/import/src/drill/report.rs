@@ -200,6 +200,9 @@ pub struct DrillChange {
     /// The same for a patch.
     #[serde(skip)]
     pub(crate) edits: Vec<Edit>,
+    /// Whether it stops the writes to a topic that has too few replicas.
+    #[serde(skip)]
+    pub(crate) needs_replicas: bool,
 }
 
 /// The state now, the state after a reassignment, or one failure.

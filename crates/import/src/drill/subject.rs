@@ -58,6 +58,11 @@ impl Subject<'_> {
         self.minimum.number().map_or(1, |minimum| minimum as usize)
     }
 
+    /// Whether a listing of the running cluster has it.
+    pub fn is_listed(&self) -> bool {
+        self.topic.partitions.iter().any(|partition| partition.state.is_some())
+    }
+
     pub fn is_unclean(&self) -> bool {
         self.unclean.value.eq_ignore_ascii_case("true")
     }

@@ -34,7 +34,10 @@ impl Stack {
     /// The entry, or the default of the parameter that it refers to.
     fn resolved(&self, entry: Entry) -> Entry {
         match self.parameters.get(&entry.value) {
-            Some(default) => Entry { place: default.place, ..entry.with_value(&default.value) },
+            Some(default) => {
+                let source = Entry { place: default.place, ..entry.with_value(&default.value) };
+                entry.following(entry.value.trim_matches(['$', '{', '}']), &source)
+            }
             None => entry,
         }
     }

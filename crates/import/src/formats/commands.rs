@@ -52,7 +52,7 @@ fn assigned(option: Entry, variables: &[Entry]) -> Entry {
     let mut all = variables.iter().filter(|variable| Some(&*variable.key) == name);
     let (only, other) = (all.next(), all.next());
     let entry =
-        only.filter(|_| other.is_none()).map_or(option.clone(), |it| it.renamed(&option.key));
+        only.filter(|_| other.is_none()).map_or(option.clone(), |it| option.following(&it.key, it));
     let filled = entry.with_value(&placeholders::fill(&entry.value, Dialect::Compose, &|_| None));
     // `$1` is no value either, and the option says better what is missing.
     if filled.is_unresolved() || other.is_some() { option } else { filled }

@@ -270,7 +270,7 @@ impl<'a> Project<'a> {
         let value = placeholders::fill(&entry.value, Dialect::Compose, &lookup);
         let source = placeholders::only_name(&entry.value).and_then(|name| self.values.get(name));
         match source.filter(|it| it.value == value && value.parse::<u32>().is_ok()) {
-            Some(source) => source.renamed(&entry.key),
+            Some(source) => entry.following(&source.key, source),
             None => entry.with_value(&value),
         }
     }

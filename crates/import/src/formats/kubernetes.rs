@@ -117,7 +117,8 @@ impl Maps<'_> {
         let name = item.text_at("name")?;
         let in_map = |reference: &Yaml| {
             let key = reference.text_at("key")?;
-            Some(self.data(reference)?.get(key)?.entry(key).renamed(name))
+            let source = self.data(reference)?.get(key)?.entry(key);
+            Some(Entry::new(name, "", item.place).following(key, &source))
         };
         let given = item.get("value").map(|value| value.entry(name));
         let known = given.or_else(|| in_map(item.at("valueFrom.configMapKeyRef")?));

@@ -63,6 +63,11 @@ pub fn read(documents: &[Yaml], reader: &mut Reader) -> bool {
     found
 }
 
+/// The expression in a value that is nothing else.
+fn reference(value: &str) -> Option<&str> {
+    value.strip_prefix("${")?.strip_suffix('}')
+}
+
 struct Modules<'a> {
     documents: &'a [Yaml],
     files: &'a [File],
@@ -106,8 +111,8 @@ impl<'a> Modules<'a> {
     /// Follows a value that is one reference.
     fn follow(&self, mut found: (&'a str, &'a Yaml)) -> (&'a str, &'a Yaml) {
         for _ in 0..DEPTH_MAX {
-            let reference = found.1.text().and_then(|it| it.strip_prefix("${")?.strip_suffix('}'));
-            let Some(next) = reference.and_then(|it| self.lookup(it, found.1.place)) else { break };
+            let variable = found.1.text().and_then(reference);
+            let Some(next) = variable.and_then(|it| self.lookup(it, found.1.place)) else { break };
             found = next;
         }
         found
@@ -115,22 +120,20 @@ impl<'a> Modules<'a> {
 
     /// A value that is one reference stands where that is set.
     fn filled(&self, entry: Entry) -> Entry {
-        let node = Yaml::of_text(&entry.value, entry.place);
-        let modules = Modules { documents: self.documents, files: self.files };
-        match modules.follow(("", &node)) {
-            (key, value) if !key.is_empty() && !value.entry(key).is_unresolved() => {
-                value.entry(key).renamed(&entry.key)
-            }
-            _ => entry,
+        let mut found = entry.clone();
+        for _ in 0..DEPTH_MAX {
+            let Some(variable) = reference(&found.value) else { break };
+            let Some((key, value)) = self.lookup(variable, found.place) else { break };
+            found = found.following(variable, &value.entry(key));
         }
+        if found.is_unresolved() { entry } else { found }
     }
 
     fn entry(&self, block: &'a Yaml, path: &'a str) -> Option<Entry> {
-        let key = path.rsplit('.').next()?;
-        let (written, value) = self.follow((key, block.at(path)?));
-        let entry = self.filled(value.entry(written).renamed(key));
+        let (key, node) = (path.rsplit('.').next()?, block.at(path)?);
+        let entry = self.filled(node.entry(key));
         // What is missing has the name that the reader looks for.
-        Some(if entry.is_unresolved() { Entry { written: None, ..entry } } else { entry })
+        Some(if entry.is_unresolved() { self.follow((key, node)).1.entry(key) } else { entry })
     }
 
     /// Settings as a map, or as the text of a properties file.

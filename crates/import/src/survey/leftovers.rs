@@ -13,7 +13,8 @@ pub type Taken = BTreeSet<(usize, Kind, String)>;
 impl Survey<'_> {
     pub(super) fn taken(&self) -> Taken {
         let of_group = |group: &Group| {
-            let own = read(self.inputs, &group.files, &group.choice).taken.into_iter();
+            let own =
+                read(self.inputs, &group.files, &group.choice, &self.shared).taken.into_iter();
             own.map(|(file, kind, value)| (group.files[file], kind, value)).collect::<Vec<_>>()
         };
         self.groups.iter().flat_map(of_group).collect()

@@ -285,7 +285,11 @@ impl Attempt {
             }
             Event::Alias(anchor) => {
                 // Only an alias inside its own anchor is unknown here.
-                let node = self.anchors.get(&anchor).ok_or(Expands)?.clone();
+                let mut node = self.anchors.get(&anchor).ok_or(Expands)?.clone();
+                // A single value is changed here, since its anchor may have other uses.
+                if node.text().is_some_and(|text| !text.contains(['\n', '=', ' '])) {
+                    node.place = place;
+                }
                 self.expansion += node.size;
                 self.add(node, 0);
             }

@@ -44,11 +44,15 @@ fn cases_have_their_answers_and_patches() {
         let changed =
             diff.lines().filter(|it| it.starts_with(['+', '-']) && !it.starts_with("--- a/"));
         lines.extend(changed.chain(hint).map(|it| format!("| {it}")));
-        lines.extend(patch.steps.iter().map(|(message, _)| format!("> {message}")));
+        for (message, text) in &patch.steps {
+            lines.extend([message].into_iter().chain(text).map(|it| format!("> {it}")));
+        }
         let after = report(&new, None);
         let causes: Vec<_> = after.findings.iter().map(|it| it.cause).collect();
         lines.extend((!diff.is_empty()).then(|| format!("then {:?} {causes:?}", after.result)));
-        assert_eq!(patched(&new).0.files.len(), 0, "one patch is enough: {lines:#?}");
+        let waits =
+            patch.steps.iter().any(|it| it.1.as_ref().is_some_and(|it| it.contains("acks")));
+        assert!(waits || patched(&new).0.files.is_empty(), "one patch is enough: {lines:#?}");
         lines.join("\n") + "\n"
     });
 }
@@ -59,6 +63,21 @@ fn two_settings_on_one_line_are_both_patched() {
         ["min.insync.replicas", "offsets.topic.replication.factor"].map(|it| (it, "2".into()));
     let (_, new) = patched(&within("repo", &cluster(3, 1, &set)));
     assert_eq!(new[0].1.matches("value: \"1\"").count(), 2, "{}", new[0].1);
+}
+
+#[test]
+fn every_topic_is_patched() {
+    let block = |n| format!("resource \"kafka_topic\" \"t{n}\" {{\n  replication_factor = 1\n}}\n");
+    let resource = |n| {
+        let text = format!("kind: KafkaTopic\nmetadata: {{ name: t{n} }}\nspec:\n  replicas: 1\n");
+        (format!("t{n}.yaml"), text)
+    };
+    let in_one = vec![("main.tf".to_owned(), (0..300).map(block).collect())];
+    for files in [in_one, (0..300).map(resource).collect()] {
+        let (patch, new) = patched(&within("repo", &files));
+        assert_eq!(patch.brief().matches("\n+  replica").count(), 300);
+        assert_eq!(report(&new, None).findings, []);
+    }
 }
 
 #[test]
@@ -200,16 +219,51 @@ proptest! {
     #[test]
     fn a_setup_is_clean_after_its_patch(files in setups()) {
         let (patch, new) = patched(&within("repo", &files));
-        let after = report(&new, None);
+        let (before, mut after) = (report(&within("repo", &files), None), report(&new, None));
         prop_assert!(after.result != DrillResult::CannotTell, "{after:#?}");
+        prop_assert_eq!(&after.setup, &before.setup, "a patch adds no node");
+        // `acks=all` can wait for a reassignment. The second patch takes that as done.
+        if patch.steps.iter().any(|(_, text)| text.as_deref() == Some("acks: all")) {
+            prop_assert!(patch.steps.iter().any(|(step, _)| step.contains("Reassign the topics")));
+            after = report(&patched(&new).1, None);
+        }
         if after.development {
-            // No edit gives these formats more machines, and none hides that.
             let mut causes = after.findings.iter().map(|it| it.cause);
             prop_assert!(causes.all(|it| it == DrillCause::OnlyBroker), "{after:#?}");
             prop_assert!(patch.steps.iter().any(|(step, _)| step.contains("three brokers")));
         } else {
             prop_assert!(after.findings.is_empty(), "{after:#?}\n{}", patch.brief());
         }
-        prop_assert!(after.remarks.is_empty(), "{after:#?}\n{}", patch.brief());
+        // Only a higher minimum is left, as the last step.
+        for remark in &after.remarks {
+            let minimums = ["min.insync.replicas=1", "min.isr=1"];
+            prop_assert!(minimums.iter().any(|it| remark.message.contains(it)), "{after:#?}");
+            let text = &remark.changes.last().expect("it has a change").text;
+            prop_assert!(patch.steps.iter().any(|(_, own)| own == text), "{:?}", patch.steps);
+        }
+    }
+
+    /// The topics exist whether or not the patch was made with their listing.
+    #[test]
+    fn no_failure_stops_more_of_the_existing_topics_after_a_patch(
+        format in prop::sample::select(&[0_u8, 4][..]),
+        (factor, minimum) in (1..=3_u8, 1..=3_u8),
+        replicas in prop::array::uniform2(1..=3_usize),
+        is_given in any::<bool>(),
+    ) {
+        let set = [("default.replication.factor", factor), ("min.insync.replicas", minimum)];
+        let files = within("repo", &cluster(format, 3, &set.map(|it| (it.0, it.1.to_string()))));
+        let topic = |(name, count): (&str, usize)| {
+            let ids = ["1", "2", "3"][..count].join(",");
+            format!("\tTopic: {name}\tPartition: 0\tLeader: 1\tReplicas: {ids}\tIsr: {ids}\n")
+        };
+        let listing = ["orders", "__consumer_offsets"].into_iter().zip(replicas).map(topic);
+        let listing = vec![("repo/topics.txt".to_owned(), listing.collect::<String>())];
+        let with_listing = |files: Files| [files, listing.clone()].concat();
+        let old = with_listing(files.clone());
+        let new = if is_given { patched(&old).1 } else { with_listing(patched(&files).1) };
+        for (old, new) in report(&old, None).trials.iter().zip(report(&new, None).trials) {
+            prop_assert!(new.without_writes <= old.without_writes, "{old:?} {new:?}");
+        }
     }
 }

@@ -8,7 +8,10 @@ use std::ops::Range;
 /// parameter, or Terraform's variable.
 const ELSEWHERE: [&str; 3] = ["value", "Default", "default"];
 
-pub fn splice(text: &str, edit: &Edit) -> Option<Splice> {
+/// Says whether a variable has several uses.
+pub type IsShared<'a> = &'a dyn Fn(&str) -> bool;
+
+pub fn splice(text: &str, edit: &Edit, is_shared: IsShared) -> Option<Splice> {
     let mut lines = text.split_inclusive('\n');
     let start: usize = lines.by_ref().take(edit.place.line as usize - 1).map(str::len).sum();
     let line = lines.next()?.trim_end_matches(['\r', '\n']);
@@ -17,7 +20,7 @@ pub fn splice(text: &str, edit: &Edit) -> Option<Splice> {
             let found = pair(line, key).map(|(_, range)| range).or_else(|| elsewhere(line, key));
             // A command of several lines can have the place of its first or its last.
             let Some(range) = found else { return nearby(text, start, key, value) };
-            (range, value.clone())
+            (default_in(line, &range, is_shared).unwrap_or(range), value.clone())
         }
         Kind::Pair { old, key, value } => {
             let (name, range) = pair(line, old)?;
@@ -31,6 +34,16 @@ pub fn splice(text: &str, edit: &Edit) -> Option<Splice> {
         _ => return None,
     };
     Some((start + range.start..start + range.end, new))
+}
+
+/// The default in `${NAME:-1}`, unless the variable has other uses: then the setting must stop
+/// following it.
+fn default_in(line: &str, value: &Range<usize>, is_shared: IsShared) -> Option<Range<usize>> {
+    let inner = line[value.clone()].strip_prefix("${")?.strip_suffix('}')?;
+    let (name, default) = inner.split_once([':', '-'])?;
+    let end = value.end - 1;
+    let length = default.trim_start_matches([':', '-']).len();
+    (!is_shared(name) && !name.starts_with("var.")).then_some(end - length..end)
 }
 
 /// A line can list several variables, so the search begins at the name if the line has it.
@@ -65,12 +78,12 @@ fn value_after(line: &str, at: usize, is_option: bool) -> Option<Range<usize>> {
     let rest =
         rest.strip_prefix(['=', ':']).or(is_option.then_some(rest))?.trim_start_matches(SPACE);
     let start = line.len() - rest.len();
-    // Of `${NAME:-1}`, only the default.
-    if let Some(inner) = rest.strip_prefix("${").and_then(|it| it.split('}').next()) {
-        let name = inner.find([':', '-'])?;
-        let default = inner[name..].trim_start_matches([':', '-']);
-        let end = start + 2 + inner.len();
-        return Some(end - default.len()..end);
+    if rest.trim_start_matches('$').starts_with('{') && rest.starts_with('$') {
+        return Some(start..start + rest.find('}')? + 1);
+    }
+    // Other places take their value from a YAML anchor.
+    if rest.starts_with('&') {
+        return None;
     }
     let is_end = |c: char| c.is_whitespace() || !rest.starts_with('[') && "\"',;}]\\#".contains(c);
     let length = rest.find(is_end).unwrap_or(rest.len());

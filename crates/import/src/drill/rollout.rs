@@ -1,0 +1,101 @@
+//! Whether a changed setup is safe to roll out on the cluster that the old one describes.
+
+use super::cluster::{Cluster, Health, Placed};
+use super::subject::Subject;
+use crate::Setup;
+use std::collections::BTreeMap;
+
+/// Whether `new` has the same nodes and topics, and no partition fares worse under any failure that
+/// a drill tries. That must hold for the topics that exist, which keep their replicas, and also
+/// once they have the replicas that the files ask for.
+pub fn is_safe(old: &Setup, new: &Setup) -> bool {
+    let nodes = |setup: &Setup| {
+        Vec::from_iter(setup.nodes.iter().map(|node| (node.id.value, node.roles.value)))
+    };
+    let topics = |setup: &Setup| Vec::from_iter(setup.topics.iter().map(|it| it.name.clone()));
+    if nodes(old) != nodes(new) || topics(old) != topics(new) {
+        return false;
+    }
+    let [mut before, mut existing, mut reassigned] = [old, new, new].map(Cluster::of);
+    keep_replicas(&mut existing, &before);
+    if is_worse(&existing, &before) {
+        return false;
+    }
+    before.reassign();
+    reassigned.reassign();
+    !is_worse(&reassigned, &before)
+}
+
+/// Without a listing, any topic that the old files could create may exist.
+fn keep_replicas(cluster: &mut Cluster, before: &Cluster) {
+    if before.shows_all_topics() {
+        return;
+    }
+    let old = before.subjects.iter().filter(|subject| !subject.is_impossible);
+    let factors: BTreeMap<_, _> = old.map(|it| (name(it), it.topic.replication_factor)).collect();
+    for subject in cluster.subjects.iter_mut().filter(|subject| subject.unplaced > 0) {
+        if let Some(factor) = factors.get(name(subject)) {
+            subject.topic.to_mut().replication_factor = *factor;
+        }
+    }
+}
+
+fn name<'a>(subject: &'a Subject) -> &'a str {
+    if subject.is_default() { "" } else { &subject.topic.name }
+}
+
+fn is_worse(after: &Cluster, before: &Cluster) -> bool {
+    let before = outcomes(before);
+    outcomes(after).iter().any(|(partition, new)| {
+        before.get(partition).is_some_and(|old| {
+            // A producer that now waits for `acks=all` stops where it could write before.
+            let stops_more = new.weak_producers < old.weak_producers;
+            let mut pairs = new.worst.into_iter().zip(old.worst);
+            pairs.any(|(new, old)| new > old || new == Health::NoWrites && stops_more)
+        })
+    })
+}
+
+struct Outcome {
+    /// As the cluster is now, with any node down, and with any rack down.
+    worst: [Health; 3],
+    weak_producers: usize,
+}
+
+/// By topic and partition. The partitions in unknown places have no number.
+fn outcomes<'a>(cluster: &'a Cluster) -> BTreeMap<(&'a str, Option<u32>), Outcome> {
+    let all_nodes = 0..cluster.on_node.len();
+    let failures: [Vec<Vec<usize>>; 3] = [
+        vec![Vec::new()],
+        all_nodes.map(|node| vec![node]).collect(),
+        cluster.racks.iter().map(|(_, nodes)| nodes.clone()).collect(),
+    ];
+    let mut all = BTreeMap::new();
+    let start = |subject: &Subject, health| Outcome {
+        worst: [health; 3],
+        weak_producers: subject.weak.len(),
+    };
+    for subject in cluster.subjects.iter().filter(|subject| subject.is_impossible) {
+        all.insert((name(subject), None), start(subject, Health::NoLeader));
+    }
+    for (kind, failures) in failures.iter().enumerate() {
+        for nodes in failures {
+            let is_down = |node| cluster.is_down_now(node) || nodes.contains(&node);
+            let mut count = |partition: &Placed, number| {
+                let subject = &cluster.subjects[partition.subject];
+                let own = all.entry((name(subject), number));
+                let worst = &mut own.or_insert(start(subject, Health::Fine)).worst[kind];
+                *worst = cluster.health(partition, &is_down).max(*worst);
+            };
+            let is_hit =
+                |it: &&Placed| kind == 0 || it.replicas.iter().any(|it| nodes.contains(it));
+            for partition in cluster.partitions.iter().filter(is_hit) {
+                count(partition, Some(partition.number));
+            }
+            for partition in cluster.worst_partitions(&|node| is_down(node).into()) {
+                count(&partition, None);
+            }
+        }
+    }
+    all
+}

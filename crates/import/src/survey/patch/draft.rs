@@ -1,0 +1,127 @@
+//! The files of a patch while it grows. An edit stays only if it helps and is safe to roll out.
+
+use super::edited;
+use crate::drill::{self, DrillChange, DrillReport, Options, rollout};
+use crate::survey::{Group, Survey};
+use crate::{Input, Setup};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The texts of the files that have changed, by their index among the inputs.
+pub type Texts = BTreeMap<usize, String>;
+
+/// Why a change is not part of the patch.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Refusal {
+    /// It is no edit, can't be written, or has no effect.
+    NoEdit,
+    /// The cluster would fare worse than it does now.
+    Unsafe,
+    /// So would another setup that has the same file.
+    UnsafeForOthers,
+}
+
+pub struct Draft<'a> {
+    survey: &'a Survey<'a>,
+    options: &'a Options,
+    /// Each group's setup before the patch.
+    originals: Vec<Setup>,
+    pub texts: Texts,
+}
+
+pub fn changes(report: &DrillReport) -> impl Iterator<Item = &DrillChange> {
+    let of_findings = report.findings.iter().flat_map(|finding| &finding.changes);
+    of_findings.chain(report.remarks.iter().flat_map(|remark| &remark.changes))
+}
+
+impl<'a> Draft<'a> {
+    pub fn new(survey: &'a Survey<'a>, options: &'a Options) -> Draft<'a> {
+        let originals = survey.groups.iter().map(|it| survey.setup(it, survey.inputs)).collect();
+        Draft { survey, options, originals, texts: Texts::new() }
+    }
+
+    pub fn report(&self, group: &Group) -> Option<DrillReport> {
+        Some(self.drill(group, &self.texts)?.1)
+    }
+
+    fn drill(&self, group: &Group, texts: &Texts) -> Option<(Setup, DrillReport)> {
+        let mut inputs: Vec<Input> = self.survey.inputs.to_vec();
+        texts.iter().for_each(|(file, text)| inputs[*file].text = text);
+        let setup = self.survey.setup(group, &inputs);
+        let report = drill::for_patch(&setup, &group.own(&inputs), self.options).ok()?;
+        Some((setup, report))
+    }
+
+    /// Makes some of a report's changes. False if it can make none.
+    pub fn advance(&mut self, group: &Group, report: &DrillReport) -> bool {
+        // A new line moves those below it, so it needs a drill of its own.
+        let (insertions, in_place): (Vec<_>, Vec<_>) = changes(report)
+            .filter(|change| !change.edits.is_empty())
+            .partition(|change| change.edits.iter().any(|edit| edit.kind.adds_lines()));
+        self.make(group, report, &in_place)
+            || insertions.into_iter().any(|change| self.make(group, report, &[change]))
+    }
+
+    /// Makes the changes together, or else each half of them.
+    fn make(&mut self, group: &Group, report: &DrillReport, changes: &[&DrillChange]) -> bool {
+        if let Ok(texts) = self.try_changes(group, report, changes) {
+            self.texts = texts;
+            return true;
+        }
+        let (first, second) = changes.split_at(changes.len() / 2);
+        !first.is_empty() && self.make(group, report, first) | self.make(group, report, second)
+    }
+
+    /// The texts after some changes of a report.
+    pub fn try_changes(
+        &self,
+        group: &Group,
+        report: &DrillReport,
+        made: &[&DrillChange],
+    ) -> Result<Texts, Refusal> {
+        let next = self.with_changes(group, made).ok_or(Refusal::NoEdit)?;
+        let is_changed = |file: &usize| self.texts.get(file) != next.get(file);
+        let mut harms_another = false;
+        for (other, original) in self.survey.groups.iter().zip(&self.originals) {
+            if !other.files.iter().any(is_changed) {
+                continue;
+            }
+            let (setup, after) = self.drill(other, &next).ok_or(Refusal::NoEdit)?;
+            let is_safe = rollout::is_safe(original, &setup);
+            if !std::ptr::eq(other, group) {
+                harms_another |= !is_safe;
+            } else if after.cannot_tell.len() > report.cannot_tell.len()
+                || made.iter().any(|change| is_left(change, &after))
+            {
+                return Err(Refusal::NoEdit);
+            } else if !is_safe {
+                return Err(Refusal::Unsafe);
+            }
+        }
+        if harms_another { Err(Refusal::UnsafeForOthers) } else { Ok(next) }
+    }
+
+    /// `None` if there is no edit, or one can't be made.
+    fn with_changes(&self, group: &Group, changes: &[&DrillChange]) -> Option<Texts> {
+        let (mut next, edits) = (self.texts.clone(), changes.iter().flat_map(|it| &it.edits));
+        let files: BTreeSet<usize> = edits.clone().map(|edit| edit.place.file).collect();
+        for own in &files {
+            let file = group.files[*own];
+            let Input { name, text } = self.survey.inputs[file];
+            let text = self.texts.get(&file).map_or(text, String::as_str);
+            let edits = edits.clone().filter(|edit| edit.place.file == *own);
+            let is_shared = |variable: &str| self.survey.shared.contains(name, variable);
+            next.insert(file, edited(text, edits, &is_shared)?);
+        }
+        (!files.is_empty()).then_some(next)
+    }
+}
+
+/// Whether a report still asks for a change. The lines move with an edit, so they aren't compared.
+/// Two settings on one line can have the same message.
+fn is_left(change: &DrillChange, report: &DrillReport) -> bool {
+    changes(report).any(|asked| {
+        (&asked.message, &asked.text) == (&change.message, &change.text)
+            && asked.edits.iter().any(|edit| change.edits.iter().any(|own| own.kind == edit.kind))
+            && asked.edits.len() >= change.edits.len()
+    })
+}

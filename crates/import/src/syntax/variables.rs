@@ -1,0 +1,71 @@
+//! Which variables have several uses. A change of one setting must leave such a variable alone.
+
+use crate::{Input, paths};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Lines that only print or check a value.
+const READ_ONLY: [&str; 5] = ["#", "echo ", "printf ", "condition ", "error_message "];
+
+/// The variables that give their value to keys with different names.
+#[derive(Clone, Default, Debug)]
+pub struct Shared(Rc<BTreeSet<String>>);
+
+impl Shared {
+    pub fn of(inputs: &[Input]) -> Shared {
+        let (mut first_keys, mut shared) = (BTreeMap::new(), BTreeSet::new());
+        for Input { name: file, text } in inputs {
+            for (key, variable) in uses(text) {
+                let variable = scoped(file, variable);
+                if *first_keys.entry(variable.clone()).or_insert(key) != key {
+                    shared.insert(variable);
+                }
+            }
+        }
+        Shared(Rc::new(shared))
+    }
+
+    /// `variable` is a name that `file` refers to, such as `COPIES` or `var.copies`.
+    pub fn contains(&self, file: &str, variable: &str) -> bool {
+        self.0.contains(&scoped(file, variable))
+    }
+}
+
+fn is_terraforms(word: &str) -> bool {
+    word.starts_with("var.") || word.starts_with("local.")
+}
+
+/// Terraform's variables belong to a folder.
+fn scoped(file: &str, variable: &str) -> String {
+    if is_terraforms(variable) { paths::beside(file, variable) } else { variable.to_owned() }
+}
+
+/// Each key with the variable that it refers to: `$NAME`, `${NAME}`, Terraform's `var.name`,
+/// CloudFormation's `Ref`, or a `key` of a ConfigMap.
+fn uses(text: &str) -> Vec<(&str, &str)> {
+    let (mut found, mut key, mut previous) = (Vec::new(), "", "");
+    let mut name_in_capitals = "";
+    let is_part = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
+    let lines = text.lines().map(str::trim_start);
+    for line in lines.filter(|line| !READ_ONLY.iter().any(|start| line.starts_with(start))) {
+        let mut at = 0;
+        for piece in line.split_inclusive(|c| !is_part(c)) {
+            let (before, word) = (&line[..at], piece.trim_end_matches(|c| !is_part(c)));
+            at += piece.len();
+            match previous {
+                _ if word.is_empty() => continue,
+                _ if is_terraforms(word) => found.push((key, word)),
+                _ if before.ends_with('$') || before.ends_with("${") => {
+                    found.extend(word.split(['-', '.']).next().map(|name| (key, name)));
+                }
+                "Ref" => found.push((key, word)),
+                "key" => found.push((name_in_capitals, word)),
+                "name" if !word.contains(char::is_lowercase) => name_in_capitals = word,
+                _ if word != "Ref" => key = word,
+                _ => {}
+            }
+            previous = word;
+        }
+    }
+    found
+}
