@@ -29,8 +29,7 @@ file is not formatted; 2 the command could not run, for example because the scri
     name = "highwater",
     version,
     about = "See what happens to your data when Kafka brokers fail",
-    after_help = FILES,
-    disable_help_subcommand = true
+    after_help = FILES
 )]
 pub struct Arguments {
     /// Language: en, zh-Hans or zh-Hant
@@ -71,7 +70,7 @@ pub enum Command {
     Link(Link),
     /// Open the playground in a browser, and save the script to its file
     Open(Open),
-    /// Explain why records were lost, leaders elected and the ISR changed
+    /// Explain a run's losses and outages; with --all, every election and ISR change too
     Why(Why),
     /// Draw a run as an SVG picture
     Render(Render),
@@ -123,7 +122,7 @@ pub struct Run {
     /// Scripts to read
     #[arg(required = true, value_name = "FILE")]
     pub files: Vec<String>,
-    /// Format of the result (docs/json.md describes `json`, docs/ci.md describes `junit`)
+    /// Format of the result (docs/reference/json.md describes `json`, docs/ci.md describes `junit`)
     #[arg(long, value_enum, default_value_t = Format::Text, conflicts_with = "json")]
     pub format: Format,
     /// The same as --format json
@@ -176,7 +175,7 @@ pub struct Why {
     /// Explain every event of this partition and of the brokers, e.g. orders/0
     #[arg(long, value_name = "TOPIC/N")]
     pub partition: Option<String>,
-    /// Print JSON (docs/why-json.md describes it)
+    /// Print JSON (docs/reference/why-json.md describes it)
     #[arg(long)]
     pub json: bool,
     /// Use this seed instead of the script's

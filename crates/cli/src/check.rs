@@ -13,6 +13,11 @@ pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
         let source = source::read(file, lang)?;
         let diagnostics = compile(&source.text).diagnostics;
         let of = |severity| diagnostics.iter().filter(move |d| d.severity() == severity).count();
+        if source.is_generated() && of(Severity::Error) == 0 {
+            // "0 errors" would read as a verdict on the setup or the logs.
+            writeln!(out, "{}", highwater_words::signpost(lang).not_checked(file))?;
+            return Ok(true);
+        }
         scripts += 1;
         errors += of(Severity::Error);
         warnings += of(Severity::Warning);

@@ -19,10 +19,10 @@ use std::path::PathBuf;
 #[derive(Args, Debug)]
 pub struct Arguments {
     /// The earlier script, or a link that holds both
-    before: String,
+    pub before: String,
     /// The later script
     after: Option<String>,
-    /// Print JSON (docs/before-after-json.md describes it)
+    /// Print JSON (docs/reference/before-after-json.md describes it)
     #[arg(long)]
     json: bool,
     /// Draw both runs to this SVG file; `-` prints the SVG instead of the table

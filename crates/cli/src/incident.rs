@@ -22,8 +22,8 @@ pub struct Arguments {
     /// Logs of any number of nodes, folders of them, or `-` for standard input. Settings are taken
     /// from any server.properties among them (docs/incident.md)
     #[arg(required = true, value_name = "FILE|DIR")]
-    files: Vec<String>,
-    /// Print JSON (docs/incident-json.md describes it)
+    pub files: Vec<String>,
+    /// Print JSON (docs/reference/incident-json.md describes it)
     #[arg(long)]
     json: bool,
     /// Print a script that plays it again

@@ -21,7 +21,7 @@ pub struct Arguments {
     /// An error, a stack trace, an alert's name or a question; or one file, or `-` for standard
     /// input
     #[arg(value_name = "TEXT", required_unless_present = "list")]
-    text: Vec<String>,
+    pub text: Vec<String>,
     /// List the errors and alerts that Highwater knows
     #[arg(long, conflicts_with_all = ["text", "script"])]
     list: bool,

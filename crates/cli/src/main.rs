@@ -17,6 +17,7 @@ mod excerpt;
 mod failure;
 mod files;
 mod format;
+mod help;
 mod import;
 mod incident;
 mod json;
@@ -36,6 +37,7 @@ mod render;
 mod run;
 mod search;
 mod shards;
+mod signpost;
 mod site;
 mod source;
 mod style;
@@ -47,7 +49,7 @@ mod walk;
 mod why;
 
 use arguments::{Arguments, Command};
-use clap::Parser;
+use clap::FromArgMatches;
 use failure::Failure;
 use highwater_scenario::Lang;
 use progress::Stage;
@@ -60,7 +62,8 @@ type Answer = Result<bool, Failure>;
 
 fn main() -> ExitCode {
     let mut out = terminal::stdout();
-    let answer = match Arguments::try_parse() {
+    let parsed = help::command().try_get_matches().and_then(|it| Arguments::from_arg_matches(&it));
+    let answer = match &parsed {
         Ok(arguments) => carry_out(&arguments.command, arguments.lang, &mut out),
         Err(error) if error.use_stderr() => {
             // It may quote an argument.
@@ -71,7 +74,7 @@ fn main() -> ExitCode {
     };
     progress::end();
     let flushed = out.flush().map_err(Failure::from);
-    match answer.and_then(|good| flushed.map(|()| good)) {
+    let status = match answer.and_then(|good| flushed.map(|()| good)) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
         // Who reads has seen enough, as `head` has.
@@ -80,7 +83,13 @@ fn main() -> ExitCode {
             failure.report();
             ExitCode::from(2)
         }
-    }
+    };
+    let hint = match &parsed {
+        Ok(arguments) => signpost::after(&arguments.command, status, arguments.lang),
+        Err(error) => signpost::after_wrong_usage(error),
+    };
+    hint.into_iter().for_each(|hint| terminal::complain(&(hint + "\n")));
+    status
 }
 
 /// Does the same with every file. A file that fails is reported, and the others are still done.

@@ -72,10 +72,6 @@ fn playground(base: Option<&str>) -> Result<Files, Failure> {
         (file.path().to_string_lossy().into_owned(), file.contents().to_vec())
     };
     let mut files: Files = page::files()?.files().map(named).collect();
-    if !files.contains_key("high-water.js") {
-        let message = "this `highwater` has the playground for development, without figures";
-        return Err(Failure::new(message, "run `cargo xtask build`, then build the tool again"));
-    }
     if let Some(document) = files.get_mut("index.html") {
         let head = format!("</title>{}", html::playground_head(base));
         *document = String::from_utf8_lossy(document).replacen("</title>", &head, 1).into_bytes();

@@ -16,12 +16,12 @@ use std::io::{self, Write};
 #[derive(Args, Debug)]
 pub struct Arguments {
     /// Script to read
-    file: String,
+    pub file: String,
     /// One or two things to vary: a setting (`acks`, `min.insync.replicas=1..3`, `web:acks=1,all`),
     /// the length of a fault (`for=1s..20s:2s`, or `for@LINE=...`), `seed` or `kafka`
     #[arg(required = true, num_args = 1..=2, value_name = "NAME[=VALUES]")]
     varied: Vec<String>,
-    /// Format of the result (docs/before-after-json.md describes them)
+    /// Format of the result (docs/reference/before-after-json.md describes them)
     #[arg(long, value_enum, default_value_t = Format::Table, conflicts_with = "json")]
     format: Format,
     /// The same as --format json

@@ -169,6 +169,16 @@ mod tests {
     }
 
     #[test]
+    fn the_list_of_a_release_is_read() {
+        let (folder, list) = (tempfile::tempdir().unwrap(), "../../releases/0.3.0/site.txt");
+        let root = folder.path();
+        fs::copy(list, root.join(LIST)).unwrap();
+        let made = Folder::open(root).ok().map(|folder| folder.made.len());
+        assert_eq!(made, text(root, LIST).map(|list| list.lines().count() - 1));
+        assert_eq!(write(root, &[("a.js", "1")]), Ok(0));
+    }
+
+    #[test]
     fn nothing_outside_the_folder_is_touched() {
         let folder = tempfile::tempdir().unwrap();
         let (outside, root) = (folder.path(), &folder.path().join("site"));

@@ -55,15 +55,87 @@ fn nothing_is_read_from_outside_the_folder() {
     folder.call(&["drill", "."], 0);
 }
 
+/// Runs `git apply` in the subfolder `place`.
+fn apply(folder: &Folder, place: &str, diff: &[u8]) {
+    fs::write(folder.path("fix.diff"), diff).unwrap();
+    let mut git = Command::new("git");
+    git.arg("apply").arg(folder.path("fix.diff")).current_dir(folder.path(place));
+    assert!(git.env("GIT_CEILING_DIRECTORIES", folder.path("..")).status().unwrap().success());
+}
+
+#[test]
+fn the_patch_applies_however_the_folder_was_named() {
+    let (folder, file) = (Folder::with("repo/app/notes.txt", ""), "repo/my kafka/compose.yml");
+    let absolute = folder.path("repo").display().to_string();
+    for (here, named) in
+        [("repo", &*absolute), ("repo", "../repo/"), ("repo", "app/.."), ("repo/app", "..")]
+    {
+        folder.put(file, with_copies("1"));
+        let mut drill = folder.command(&["drill", named, "--diff"]);
+        let output = drill.current_dir(folder.path(here)).output().unwrap();
+        assert_eq!(String::from_utf8_lossy(&output.stderr).contains("`git -C "), here != "repo");
+        apply(&folder, "repo", &output.stdout);
+        assert_eq!(folder.text(file), with_copies("3"), "{named}");
+    }
+}
+
+#[test]
+fn a_variable_that_a_shell_script_uses_too_stays() {
+    let folder = Folder::with("compose.yml", with_copies("${N}"));
+    folder.put(".env", "N=1\n");
+    assert!(folder.call(&["drill", ".", "--diff"], 1).stdout.contains("+N=3"));
+    folder.put("up.sh", ". ./.env\ndocker compose up --scale web=$N\n");
+    let diff = folder.call(&["drill", ".", "--diff"], 1).stdout;
+    assert!(diff.contains("FACTOR: 3") && !diff.contains(".env"), "{diff}");
+}
+
+#[test]
+fn a_patch_for_another_encoding_has_a_hint() {
+    let text = with_copies("1 # caf\u{e9}");
+    let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let latin1 = text.chars().map(|c| c as u8).collect();
+    for (bytes, has_hint) in [(utf16, true), (latin1, true), (text.into_bytes(), false)] {
+        let said = Folder::with("compose.yml", bytes).call(&["drill", ".", "--diff"], 1).stderr;
+        assert_eq!(said.contains("Save it as UTF-8"), has_hint, "{said}");
+    }
+}
+
+#[test]
+fn a_command_names_the_one_that_takes_its_input() {
+    let folder = Folder::with("compose.yml", with_copies("1"));
+    folder.put("a.hw", "topic a\nrun 1s\n");
+    folder.put("a.md", "# A\n\nSome text.\n\n```hw\ntopic a\nrun 1s\n```\n");
+    folder.put("app.txt", "org.apache.kafka.common.errors.NotEnoughReplicasException: no\n");
+    folder.put("logs/a.log", "[2024-01-01 10:00:00,000] INFO Started (kafka.Kafka)\n".repeat(5));
+    folder.put("empty/notes.txt", "");
+    for (call, status, right) in [
+        ("run logs/a.log", 2, "highwater incident logs/a.log"),
+        ("check compose.yml", 0, "highwater drill compose.yml"),
+        ("incident compose.yml", 2, "highwater drill compose.yml"),
+        ("compose.yml", 2, "highwater drill compose.yml"),
+        ("run empty", 2, "highwater drill empty"),
+        ("incident a.hw", 2, "highwater run a.hw"),
+        ("run a.md", 2, "highwater lesson a.md"),
+        ("drill app.txt", 2, "highwater lookup app.txt"),
+        ("why NOT_ENOUGH_REPLICAS", 2, "highwater lookup NOT_ENOUGH_REPLICAS"),
+        ("compare a.hw a.hw", 2, "highwater diff"),
+    ] {
+        let said = folder.call(&Vec::from_iter(call.split(' ')), status);
+        assert!(said.stderr.contains(right), "{call}: {}", said.stderr);
+        assert!(!said.stdout.contains("0 errors"), "{call}: {}", said.stdout);
+    }
+    for call in [["check", "a.hw"], ["lookup", "app.txt"], ["help", "why"]] {
+        assert_eq!(folder.call(&call, 0).stderr, "", "{call:?}");
+    }
+    assert_eq!(folder.call(&["help"], 0).stdout, folder.call(&["--help"], 0).stdout);
+}
+
 #[test]
 fn git_applies_the_patch_and_the_folder_then_passes() {
     let folder = Folder::with("dev/compose.yml", with_copies("1"));
-    folder.put("prod/compose.yml", with_copies("2").replace('\n', "\r\n"));
+    folder.put("prod/compose.yml", with_copies("1").replace('\n', "\r\n"));
     folder.put("prod/app/application.properties", "spring.kafka.producer.acks=1");
-    fs::write(folder.path("fix.diff"), folder.call(&["drill", ".", "--diff"], 1).stdout).unwrap();
-    let mut git = Command::new("git");
-    git.args(["apply", "fix.diff"]).current_dir(folder.path(""));
-    assert!(git.env("GIT_CEILING_DIRECTORIES", folder.path("..")).status().unwrap().success());
+    apply(&folder, "", folder.call(&["drill", ".", "--diff"], 1).stdout.as_bytes());
     assert_eq!(folder.text("dev/compose.yml"), with_copies("3"));
     assert_eq!(folder.text("prod/compose.yml"), with_copies("3").replace('\n', "\r\n"));
     assert_eq!(folder.call(&["drill", ".", "--diff"], 0).stdout, "");
