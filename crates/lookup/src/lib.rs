@@ -9,6 +9,7 @@
 //! let found = highwater_lookup::errors("Local: Message timed out");
 //! assert_eq!(found[0].id, "delivery-timeout");
 //! ```
+#![doc(hidden)]
 
 mod answer;
 mod catalogue;

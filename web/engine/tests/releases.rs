@@ -5,15 +5,13 @@ use highwater_web_messages::i18n::Lang;
 use highwater_web_messages::msg::{Learn, Msg, Theme};
 use highwater_web_messages::storage;
 use highwater_web_messages::wire::Opening;
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
-
-wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 /// Each line has a key or `link`, the stored value, and what the page must make of it, as JSON.
-const RECORDS: [&str; 3] = [
+const RECORDS: [&str; 4] = [
     include_str!("../../../releases/1b3b6b4/storage.txt"),
     include_str!("../../../releases/d7591ff9/storage.txt"),
     include_str!("../../../releases/0.2.0/storage.txt"),
+    include_str!("../../../releases/0.3.0/storage.txt"),
 ];
 
 /// What the page makes of a stored value.
@@ -32,6 +30,9 @@ fn opened(key: &str, value: String) -> String {
         storage::LESSONS => lessons(value),
         storage::LANGUAGE => format!("{:?}", Lang::from_tag(&value).expect("it is a language")),
         storage::THEME => format!("{:?}", Theme::from_word(&value).expect("it is a theme")),
+        storage::SCRIPT_WIDTH | storage::CLUSTER_HEIGHT => {
+            format!("{}px", value.parse::<i32>().expect("it is a number of pixels"))
+        }
         // Only their presence counts.
         storage::SHORTCUTS | storage::SETTINGS => value,
         _ => panic!("the page no longer reads {key}"),
@@ -59,7 +60,7 @@ fn lessons(progress: String) -> String {
     format!("{finished:?} {}", state.text)
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn what_releases_stored_opens() {
     for line in RECORDS.iter().flat_map(|record| record.lines()) {
         let columns: Vec<&str> = line.split('\t').collect();

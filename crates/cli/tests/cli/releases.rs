@@ -24,8 +24,9 @@ const TOOL: &str = env!("CARGO_BIN_EXE_highwater");
 fn records() -> Vec<PathBuf> {
     let entries = fs::read_dir(root().join("releases")).expect("it is a folder");
     let folders = entries.map(|entry| entry.expect("it can be read").path());
-    let records: Vec<PathBuf> =
-        folders.filter(|it| it.is_dir() && !it.ends_with("files")).collect();
+    let records: Vec<PathBuf> = folders
+        .filter(|it| it.is_dir() && !it.ends_with("files") && !it.ends_with("api"))
+        .collect();
     assert!(records.len() >= 2, "records are never removed");
     records
 }
@@ -93,4 +94,5 @@ documentation! {
     crates_1b3b6b4: "1b3b6b4",
     crates_d7591ff9: "d7591ff9",
     crates_0_2_0: "0.2.0",
+    crates_0_3_0: "0.3.0",
 }

@@ -1,6 +1,6 @@
 //! Calls of the tool: their exit statuses, and the fields of the JSON that they print.
 
-use super::{TOOL, entries, hold, read};
+use super::{TOOL, entries, hold, hold_in, records};
 use crate::tool::root;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -104,17 +104,27 @@ fn broken(field: &str, today: &BTreeSet<String>) -> Option<String> {
     (!fits).then(|| format!("{path} was {kind}, now {}", kinds.join(" or ")))
 }
 
+/// Each record's calls are made once, for their statuses and for their JSON.
 #[test]
-fn calls_have_the_same_exit_status() {
-    hold("calls.txt", |calls, record| play(Path::new(TOOL), record, entries(calls)).differences);
+fn calls_have_the_same_exit_status_and_json_fields() {
+    hold("calls.txt", |calls, record| {
+        let played = play(Path::new(TOOL), record, entries(calls));
+        hold_in(&[record.to_owned()], "fields.txt", |fields, _| {
+            entries(fields).filter_map(|field| broken(field, &played.fields)).collect()
+        });
+        played.differences
+    });
 }
 
+pub const SWEEP_AS_CSV: &str = "sweep loss.hw acks=1,all --format csv";
+
 #[test]
-fn json_has_the_same_fields() {
-    hold("fields.txt", |fields, record| {
-        let calls = read(record.join("calls.txt"));
-        let played = play(Path::new(TOOL), record, entries(&calls).filter(|it| prints_json(it)));
-        let broken = entries(fields).filter_map(|field| broken(field, &played.fields));
-        broken.chain(played.differences).collect()
+fn a_sweep_has_the_same_columns() {
+    let today = call(Path::new(TOOL), &root().join("releases/files"), SWEEP_AS_CSV).stdout;
+    let mut records = records();
+    records.retain(|record| record.join("stored/sweep.csv").exists());
+    hold_in(&records, "stored/sweep.csv", |recorded, _| {
+        let header = recorded.lines().next().expect("it has a header");
+        Vec::from_iter((!today.starts_with(header.as_bytes())).then(|| header.to_owned()))
     });
 }

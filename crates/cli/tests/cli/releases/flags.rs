@@ -22,7 +22,7 @@ fn add_command(tool: &Path, command: &str, lines: &mut BTreeSet<String>) {
     };
     for line in section("Commands:") {
         let name = line.split(' ').next().unwrap_or_default();
-        if name != "help" {
+        if name != "help" && !line.ends_with(':') {
             add_command(tool, &format!("{command} {name}"), lines);
         }
     }

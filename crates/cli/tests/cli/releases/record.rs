@@ -7,7 +7,9 @@ use std::process::Command;
 use std::{env, fs};
 
 /// Files that users keep, each with the call that prints it.
-const PRINTED: [(&str, &str); 3] = [
+const PRINTED: [(&str, &str); 5] = [
+    ("both-link.txt", "link safe.hw --before loss.hw"),
+    ("sweep.csv", calls::SWEEP_AS_CSV),
     ("baseline.json", "drill cluster.txt --plan plan.json --json"),
     ("link.txt", "link loss.hw --at 6.5s"),
     ("plain-link.txt", "link loss.hw --codec p --at 6.5s"),
@@ -40,10 +42,18 @@ fn record_a_release() {
     for file in schemas::FILES {
         write(file, read(checkout.join("docs").join(file)));
     }
+    write("site.txt", site(&tool));
     write("package.d.ts", typescript::plain(&read(package.join("highwater_wasm.d.ts"))));
     write("crates.rs", documentation(&checkout));
     let commit = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&checkout).output();
     write("commit.txt", String::from_utf8(commit.expect("git starts").stdout).expect("a hash"));
+}
+
+/// The list that `highwater site` keeps of its files. `e2e/tests/site.mjs` reads it.
+fn site(tool: &Path) -> String {
+    let folder = tempfile::tempdir().expect("there is room for temporary files");
+    calls::call(tool, folder.path(), "site .");
+    read(folder.path().join(".highwater-site"))
 }
 
 fn lines(all: impl IntoIterator<Item = impl AsRef<str>>) -> String {

@@ -6,13 +6,15 @@ use crate::enums;
 use crate::tool::root;
 use serde_json::Value;
 
-pub const FILES: [&str; 6] = [
+pub const FILES: [&str; 8] = [
     "report.schema.json",
     "why.schema.json",
     "advise.schema.json",
     "compare.schema.json",
     "drill.schema.json",
     "incident.schema.json",
+    "diff.schema.json",
+    "sweep.schema.json",
 ];
 
 fn shape(schema: &Value, whole: &Value) -> Shape {
@@ -76,8 +78,8 @@ fn schemas_have_the_same_fields_and_types() {
     let parse = |text: &str| serde_json::from_str::<Value>(text).expect("a schema is JSON");
     for file in FILES {
         let (today, none) = (parse(&read(root().join("docs").join(file))), Declarations::new());
-        // The first two releases had neither command.
-        let is_new = ["drill.schema.json", "incident.schema.json"].contains(&file);
+        // Only the first four were in every release.
+        let is_new = !FILES[..4].contains(&file);
         let mut records = records();
         records.retain(|record| !is_new || record.join(file).exists());
         hold_in(&records, file, |recorded, _| {
