@@ -68,6 +68,7 @@ export function holdEngine() {
     held.push(() => post.apply(this, message));
   };
   window.releaseEngine = () => {
+    delete window.releaseEngine;
     Worker.prototype.postMessage = post;
     held.forEach((send) => send());
   };

@@ -1,6 +1,6 @@
 // Runs the end to end tests: every module of e2e/tests, one page a test, in headless Chromium, as many at
 // a time as there are processors.
-//   node e2e/run.mjs [--long]     the usual tests, or the long ones
+//   node e2e/run.mjs [--long]     the usual tests, or the long ones; both with --all
 //   node e2e/run.mjs FILTER       all tests whose name or file holds FILTER
 //   node e2e/run.mjs --list FILE  the tests that FILE names, one a line
 // dist/ must hold the page (`cargo xtask build`). `cargo xtask test e2e [FILTER]` does all of it.
@@ -24,14 +24,15 @@ const ACTIONS = [
 
 /** Has what a test does to a page end when the page's engine, a worker, has answered. */
 function followUp(page) {
-  const settled = () => !document.documentElement.hasAttribute("data-busy");
+  const settled = () => window.releaseEngine || !document.documentElement.hasAttribute("data-busy");
   const wrap = (owner, pageOf) => {
     for (const name of ACTIONS.filter((name) => name in owner)) {
       const act = owner[name];
       owner[name] = async function (...args) {
         const result = await act.apply(this, args);
-        // The page can be gone by now.
-        await pageOf(this).waitForFunction(settled).catch(() => {});
+        await pageOf(this).waitForFunction(settled).catch((error) => {
+          if (!pageOf(this).isClosed()) throw error;
+        });
         return result;
       };
     }
@@ -78,6 +79,7 @@ const { values: from, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     long: { type: "boolean", default: false },
+    all: { type: "boolean" },
     list: { type: "string" },
     tests: { type: "string", default: "tests" },
     site: { type: "string", default: join(here, "../dist") },
@@ -97,7 +99,7 @@ function listed(path) {
   });
 }
 
-const isChosen = ({ name, file, long }) => (filter ? name.includes(filter) || file.includes(filter) : long === from.long);
+const isChosen = ({ name, file, long }) => (filter ? name.includes(filter) || file.includes(filter) : from.all || long === from.long);
 const chosen = from.list ? listed(from.list) : tests.filter(isChosen);
 let [next, failed] = [0, 0];
 

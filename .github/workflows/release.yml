@@ -9,9 +9,11 @@ jobs:
   page:
     name: Page, site and package for JavaScript
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
+      - run: cargo xtask test release
+      - run: cargo xtask test firefox
       - run: cargo xtask site
       - run: tar -czf highwater-site.tar.gz -C target/site .
       - run: npm pack "$(cargo xtask package | tail -n 1)"
@@ -45,7 +47,7 @@ jobs:
           name: page
           path: dist
       - run: rustup target add ${{ matrix.target }}
-      - run: cargo xtask binary --keep-page --target ${{ matrix.target }}
+      - run: cargo xtask binary --publish --keep-page --target ${{ matrix.target }}
       - uses: actions/upload-artifact@v6
         with:
           name: highwater-${{ matrix.target }}

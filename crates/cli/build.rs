@@ -42,7 +42,8 @@ fn page() -> Result<PathBuf, Box<dyn Error>> {
     let dist = root.join("dist");
     // While there is no such folder, Cargo runs this again for each build.
     println!("cargo::rerun-if-changed={}", dist.display());
-    if dist.join("index.html").exists() {
+    // The page of `cargo xtask serve` has no figure, and expects its own server.
+    if dist.join("high-water.js").exists() {
         return Ok(dist);
     }
     if Command::new("node").arg("--version").output().is_err() {
@@ -52,7 +53,7 @@ fn page() -> Result<PathBuf, Box<dyn Error>> {
     copy_sources(root, &copy)?;
     let mut cargo = Command::new("cargo");
     // Cargo reads a build script's standard output as instructions.
-    cargo.args(["xtask", "build"]).current_dir(&copy).stdout(io::stderr());
+    cargo.args(["xtask", "build", "--quick"]).current_dir(&copy).stdout(io::stderr());
     for name in NOT_INHERITED {
         cargo.env_remove(name);
     }

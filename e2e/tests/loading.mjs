@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { test } from "../harness.mjs";
-import { by, editor, hold, open, ready, script, seek, tab } from "../page.mjs";
+import { by, editor, hold, holdEngine, open, ready, script, seek, tab } from "../page.mjs";
 
 test("the document holds the first example, for readers without scripts too", async (tools) => {
   const context = await tools.context.browser().newContext({ javaScriptEnabled: false });
@@ -156,16 +156,12 @@ test("typing goes on from the plain field to the editor", async ({ page, url }) 
   await page.keyboard.type("\n");
   await page.keyboard.press("ArrowUp");
   await page.keyboard.type("# one two");
-  // From now on, the engine takes many frames to answer.
-  await page.evaluate(() => {
-    const post = Worker.prototype.postMessage;
-    Worker.prototype.postMessage = function (data) {
-      setTimeout(() => post.call(this, data), 200);
-    };
-  });
+  await page.evaluate(holdEngine);
   bringEditor();
   await editor(page);
   await page.keyboard.type(" three");
+  await page.evaluate(() => window.releaseEngine());
+  await ready(page);
   assert.match(await script(page), /^# one two three\nbrokers/);
 });
 
@@ -194,8 +190,8 @@ test("what the engine hasn't read when the page goes is there at the next visit"
 /** The page writes the address after a timeout. From now on it never does. */
 const freezeAddress = (page) =>
   page.evaluate(() => {
-    const set = setTimeout;
-    window.setTimeout = (then, millis) => set(then, millis === 600 ? 600_000 : millis);
+    const replace = history.replaceState.bind(history);
+    history.replaceState = (state, title, address) => address || replace(state, title);
   });
 
 for (const [how, change] of Object.entries({
@@ -338,8 +334,8 @@ const WORKERS = {
   },
   "a worker that fails": () => {
     window.Worker = class {
-      constructor() {
-        setTimeout(() => this.onerror(new Event("error")), 50);
+      set onerror(report) {
+        queueMicrotask(() => report?.(new Event("error")));
       }
       postMessage() {}
       terminate() {}

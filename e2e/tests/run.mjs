@@ -27,24 +27,6 @@ test("an example is on screen where it gets interesting, with charts", async ({ 
   await cursorAt(page, "expect leader of orders/0 = 3 at 12s");
 });
 
-for (const part of [0, 1, 2]) {
-  test.long(`every example runs, and its expectations hold: part ${part}`, async ({ page, url }) => {
-    await open(page, url);
-    const { stdout } = await highwater(["presets", "--json"]);
-    const ids = JSON.parse(stdout).map((preset) => preset.id);
-    assert.ok(ids.length >= 6);
-    for (const id of ids.filter((_, i) => i % 3 === part)) {
-      await preset(page, id);
-      await page.waitForSelector(`${by("problems")}[data-count="0"]`);
-      if (!/^expect /m.test(await script(page))) continue;
-      const expectations = page.locator(by("verdict"));
-      await expectations.waitFor({ state: "attached" });
-      const { held, expected } = await expectations.evaluate((element) => ({ ...element.dataset }));
-      assert.equal(held, expected, id);
-    }
-  });
-}
-
 test("leader, ISR and offsets at three instants are those of the tool", async ({ page, url }) => {
   await open(page, url);
   await preset(page, "sync-vs-async");

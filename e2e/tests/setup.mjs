@@ -76,11 +76,19 @@ test("a file of Kafka's from the menu is checked, after a second try if the read
   await page.evaluate(() => {
     const post = Worker.prototype.postMessage;
     Worker.prototype.postMessage = function (data) {
-      if (data.files) setTimeout(() => post.call(this, data), 1_000);
-      else post.call(this, data);
+      if (!data.files) return post.call(this, data);
+      Worker.prototype.postMessage = post;
+      window.releaseFiles = () => post.call(this, data);
     };
   });
+  const failing = page.context().waitForEvent("requestfinished", (request) => request.url().includes("readers_bg.wasm"));
+  const starting = page.waitForEvent("worker");
   await chooser.setFiles({ name: "compose.yml", mimeType: "text/yaml", buffer: Buffer.from(COMPOSE) });
+  await failing;
+  // The worker refuses the empty module before this later one.
+  await (await starting).evaluate(() => WebAssembly.compileStreaming(new Response("", { headers: { "content-type": "application/wasm" } })).catch(() => {}));
+  await page.waitForFunction(() => window.releaseFiles);
+  await page.evaluate(() => window.releaseFiles());
   await page.click(by("again"));
   await says(page, "In compose.yml, add to the environment of each Kafka service:");
   assert.equal(await script(page), before);

@@ -1,8 +1,9 @@
 // The page's texts on every example contain no internal ids, no hashes, no values as Rust prints
 // them, no placeholders, and nothing in another language.
 import assert from "node:assert/strict";
+import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, open, preset, tab } from "../page.mjs";
+import { by, open, preset, script, tab } from "../page.mjs";
 
 const FORBIDDEN = {
   "a rule, a guarantee or a scenario": /(?<![\w.:/=-])(?:R\d+\.\d+\w?|[IS]\d{1,2})(?![\w.=-])/,
@@ -69,7 +70,7 @@ test("what must not be shown is recognised", async () => {
 
 const PARTS = 6;
 for (const [lang, part] of ["en", "zh-Hans"].flatMap((lang) => [0, 1, 2, 3, 4, 5].map((part) => [lang, part]))) {
-  test.long(`examples show nothing that is not for readers: ${lang}, part ${part}`, async ({ page, url }) => {
+  test.long(`examples run as expected, and show nothing that is not for readers: ${lang}, part ${part}`, async ({ page, url }) => {
     await open(page, `${url}?lang=${lang}`);
     const found = new Map();
     const look = async (where) => {
@@ -81,10 +82,16 @@ for (const [lang, part] of ["en", "zh-Hans"].flatMap((lang) => [0, 1, 2, 3, 4, 5
     const menu = page.locator("[data-preset]");
     const ids = await menu.evaluateAll((items) => items.map((item) => item.dataset.preset));
     assert.ok(ids.length > 30, `${ids.length} examples`);
+    const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
+    assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
     await page.keyboard.press("Escape");
     for (const [i, id] of ids.filter((_, i) => i % PARTS === part).entries()) {
       await preset(page, id);
       await page.waitForSelector(`${by("problems")}[data-count="0"]`);
+      if (/^expect /m.test(await script(page))) {
+        const { held, expected } = await page.locator(by("verdict")).evaluate((element) => ({ ...element.dataset }));
+        assert.equal(held, expected, id);
+      }
       for (const name of ["logs", "controller"]) {
         await tab(page, name);
         if (name === "controller") await page.click(by("metrics-toggle"));

@@ -14,7 +14,7 @@ const NAME = "highwater_figure";
  * @param {string} profile Cargo's.
  */
 export async function addFigure(folder, profile) {
-  const made = await compile(profile, "--package", "highwater-wasm", "--no-default-features");
+  const made = await compile(profile, "--lib", "--no-default-features");
   const module = made.flatMap(({ filenames = [] }) => filenames).find((name) => name.endsWith("highwater_wasm.wasm"));
   if (!module) throw new Error("cargo has made no module for the figure");
   await bind(module, folder, NAME);

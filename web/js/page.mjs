@@ -1,5 +1,5 @@
 // Builds the page into dist/ from index.html. It follows the same marks there as Trunk:
-//   node web/js/page.mjs [--release] [--dist FOLDER] [--serve PORT [--open]]
+//   node web/js/page.mjs [--release [--quick]] [--dist FOLDER] [--serve PORT [--open]]
 // With --serve, it builds again after each change, and the browser reloads the page.
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -9,7 +9,6 @@ import { parseArgs } from "node:util";
 import { bind, compile, run, WASM_BINDGEN } from "./programs.mjs";
 import { serve } from "./server.mjs";
 
-const PACKAGES = ["highwater-web", "highwater-web-engine", "highwater-web-readers"];
 /** Reloads the page after a change. */
 const RELOAD = `<script>new EventSource("changes").onmessage = () => location.reload();</script>`;
 const WATCHED = ["index.html", "web", "crates", "Cargo.toml"];
@@ -17,6 +16,7 @@ const WATCHED = ["index.html", "web", "crates", "Cargo.toml"];
 const { values: options } = parseArgs({
   options: {
     release: { type: "boolean" },
+    quick: { type: "boolean" },
     dist: { type: "string", default: "dist" },
     serve: { type: "string" },
     open: { type: "boolean" },
@@ -25,11 +25,11 @@ const { values: options } = parseArgs({
 const profile = options.release ? "release" : "dev";
 const stage = `${options.dist}.new`;
 
-Object.assign(process.env, { TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: stage });
+Object.assign(process.env, { TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: stage, HIGHWATER_PROFILE: options.quick ? "wasm-quick" : "" });
 
 /** Builds the modules of all these packages at the same time. The result finds one by name. */
 async function compileAll(profile) {
-  const messages = await compile(profile, ...PACKAGES.flatMap((name) => ["--package", name]), "--bins");
+  const messages = await compile(profile, "--bins");
   const made = messages.filter(({ executable }) => executable);
   return new Map(made.map(({ executable, target }) => [target.name, executable]));
 }
@@ -52,7 +52,7 @@ const marks = {
   async rust(mark) {
     // At the same time as the page, whose last crates leave a core free.
     modules ??= Promise.all([
-      compileAll(mark[`data-cargo-profile-${profile}`]),
+      compileAll(process.env.HIGHWATER_PROFILE || mark[`data-cargo-profile-${profile}`]),
       WASM_BINDGEN || run("cargo", "build", "--quiet", "--package", "highwater-bindgen"),
       // web/js/post-build.mjs runs it.
       run("cargo", "build", "--quiet", "--package", "highwater-words", "--example", "files"),

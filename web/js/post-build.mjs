@@ -1,6 +1,6 @@
 // Finishes a build of the page. Trunk calls this as its `post_build` hook, and so does page.mjs.
 // It adds the texts and lessons. For a release it also optimises, minifies, adds the figure and draws
-// the first picture.
+// the first picture. `HIGHWATER_PROFILE` names a quicker profile of Cargo, whose modules stay as they are.
 import { transformSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -50,7 +50,9 @@ function finishDocument(folder) {
 /** @param {string} folder */
 async function release(folder) {
   const paths = readdirSync(folder).map((name) => join(folder, name));
-  await Promise.all([addFigure(folder, "wasm-release"), ...paths.filter((path) => path.endsWith(".wasm")).map(optimise)]);
+  const cargoProfile = process.env.HIGHWATER_PROFILE || "wasm-release";
+  const optimised = cargoProfile === "wasm-release" ? paths.filter((path) => path.endsWith(".wasm")) : [];
+  await Promise.all([addFigure(folder, cargoProfile), ...optimised.map(optimise)]);
   for (const path of [...paths.filter((path) => path.endsWith(".js")), join(folder, "highwater_figure.js")]) {
     const source = readFileSync(path, "utf8");
     const { code } = transformSync(source, { minify: true, target: "es2022", legalComments: "inline" });

@@ -25,14 +25,18 @@ export function run(program, ...args) {
   });
 }
 
+/** Cargo chooses features by the packages that are named. With the same ones, each build reuses the core. */
+const PACKAGES = ["highwater-wasm", "highwater-web", "highwater-web-engine", "highwater-web-messages", "highwater-web-readers"];
+
 /**
  * Builds for the browser. Resolves to what Cargo says of each thing that it has made.
  * @param {string} profile
- * @param {string[]} choice Cargo's arguments for packages and features.
+ * @param {string[]} choice Cargo's arguments for targets and features.
  * @returns {Promise<{ target: { name: string }, executable?: string, filenames?: string[] }[]>}
  */
 export async function compile(profile, ...choice) {
-  const told = await run("cargo", "build", ...choice, "--target", TARGET, "--profile", profile, "--message-format", "json-render-diagnostics");
+  const packages = PACKAGES.flatMap((name) => ["--package", name]);
+  const told = await run("cargo", "build", ...packages, ...choice, "--target", TARGET, "--profile", profile, "--message-format", "json-render-diagnostics");
   return told.split("\n").filter(Boolean).map((line) => JSON.parse(line));
 }
 

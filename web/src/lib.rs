@@ -10,7 +10,3 @@ pub mod store;
 pub mod workspace;
 
 pub use highwater_web_messages::{brought, i18n, library, msg, shared, text, view, wire};
-
-// The driver gives up on a page that doesn't answer for 30 s. In a worker, tests can take longer.
-#[cfg(test)]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -14,7 +14,7 @@ pub fn run(context: &Context, options: &[String]) -> Result<bool> {
     }
     let mut cargo = Command::new("cargo");
     cargo.current_dir(&context.root);
-    cargo.args(["run", "--release", "--package", "highwater-bench", "--"]).args(options);
+    cargo.args(["run", "--profile", "dist", "--package", "highwater-bench", "--"]).args(options);
     let native = process::status(&mut cargo)?.success();
     let workshop = setup::run(context, &[Need::Wasm])?;
     let mut node = workshop.command("node");

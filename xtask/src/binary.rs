@@ -12,11 +12,17 @@ const PAPERS: [&str; 4] = ["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT", "dis
 
 /// Builds the tool for `target` (by default this machine), packs it with its manual, completions
 /// and licences, and prints the archive. With `keep_page`, the page in dist/ is taken as it is.
-pub fn run(context: &Context, target: Option<&str>, keep_page: bool) -> Result<bool> {
-    if !keep_page && !page::build(context)? {
+pub fn run(
+    context: &Context,
+    target: Option<&str>,
+    keep_page: bool,
+    publish: bool,
+) -> Result<bool> {
+    let build_page = if publish { page::build } else { page::build_quickly };
+    if !keep_page && !build_page(context)? {
         return Ok(false);
     }
-    let built = build(context, target)?;
+    let built = build(context, target, if publish { "dist" } else { "release" })?;
     let folder = package::target_folder(&setup::run(context, &[])?)?;
     let name = format!("highwater-{}", target.map_or_else(host, |target| Ok(target.to_owned()))?);
     let archives = folder.join("archives");
@@ -41,16 +47,15 @@ pub fn run(context: &Context, target: Option<&str>, keep_page: bool) -> Result<b
 }
 
 /// Builds the tool with the page in dist/, and returns its path.
-pub fn build(context: &Context, target: Option<&str>) -> Result<PathBuf> {
+pub fn build(context: &Context, target: Option<&str>, profile: &str) -> Result<PathBuf> {
     let mut cargo = Command::new("cargo");
-    cargo.current_dir(&context.root).args(["build", "--release", "--locked"]);
+    cargo.current_dir(&context.root).args(["build", "--profile", profile, "--locked"]);
     cargo.args(["--package", "highwater-cli", "--features", "page"]);
     cargo.args(target.iter().flat_map(|target| ["--target", target]));
-    // Nobody can read a backtrace without the file that belongs to it.
-    process::run(cargo.env("CARGO_PROFILE_RELEASE_STRIP", "symbols"))?;
+    process::run(&mut cargo)?;
     let folder = package::target_folder(&setup::run(context, &[])?)?;
     let tool = format!("highwater{}", std::env::consts::EXE_SUFFIX);
-    Ok(folder.join(target.unwrap_or_default()).join("release").join(tool))
+    Ok(folder.join(target.unwrap_or_default()).join(profile).join(tool))
 }
 
 /// The target that this machine is.

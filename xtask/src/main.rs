@@ -40,7 +40,11 @@ enum Command {
         filter: Option<String>,
     },
     /// Build the page for release into dist/
-    Build,
+    Build {
+        /// Take half the time, and make larger files
+        #[arg(long)]
+        quick: bool,
+    },
     /// Build the command line tool with the page in it, and print its archive
     Binary {
         /// Build for this target instead of this machine, e.g. x86_64-unknown-linux-musl
@@ -49,6 +53,9 @@ enum Command {
         /// Take the page in dist/ as it is
         #[arg(long)]
         keep_page: bool,
+        /// Optimise the tool and its page fully, which takes about twice as long
+        #[arg(long)]
+        publish: bool,
     },
     /// Build the playground and the documents as one site, and print its folder
     Site {
@@ -103,9 +110,10 @@ fn run(arguments: Arguments) -> Result<bool> {
     Ok(match arguments.command {
         Command::Serve { port, open } => page::serve(&context, port, open)?,
         Command::Test { part, filter } => test::run(&context, part, filter.as_deref())?,
-        Command::Build => page::build(&context)?,
-        Command::Binary { target, keep_page } => {
-            binary::run(&context, target.as_deref(), keep_page)?
+        Command::Build { quick: false } => page::build(&context)?,
+        Command::Build { quick: true } => page::build_quickly(&context)?,
+        Command::Binary { target, keep_page, publish } => {
+            binary::run(&context, target.as_deref(), keep_page, publish)?
         }
         Command::Site { base } => site::run(&context, base.as_deref())?,
         Command::Package { target } => package::run(&context, target)?,

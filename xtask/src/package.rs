@@ -32,9 +32,7 @@ pub fn run(context: &Context, platform: Platform) -> Result<bool> {
 /// # Errors
 /// If it cannot be built.
 pub fn build(workshop: &Workshop, platform: Platform) -> Result<PathBuf> {
-    let mut cargo = workshop.command("cargo");
-    cargo.args(["build", "--package", "highwater-wasm", "--target", TARGET]);
-    process::run(cargo.args(["--profile", "wasm-release"]))?;
+    process::run(workshop.cargo_for_wasm("build", "wasm-release").arg("--lib"))?;
     let folder = bind(workshop, "wasm-release", platform)?;
     let module = folder.join(MODULE);
     process::run(workshop.command("wasm-opt").arg("-Oz").arg(&module).arg("-o").arg(&module))?;
@@ -57,9 +55,15 @@ pub fn bind(workshop: &Workshop, profile: &str, platform: Platform) -> Result<Pa
     let name = platform.to_possible_value().context("every platform has a name")?;
     let folder = target.join("package").join(profile).join(name.get_name());
     let module = target.join(TARGET).join(profile).join("highwater_wasm.wasm");
-    let mut bindgen = workshop.command("cargo");
-    bindgen.args(["run", "--quiet", "--package", "highwater-bindgen", "--"]).arg(module);
-    process::run(bindgen.arg(&folder).args(["highwater_wasm", name.get_name()]))?;
+    if workshop.has("WASM_BINDGEN") {
+        let mut bindgen = workshop.command("wasm-bindgen");
+        bindgen.arg(module).args(["--target", name.get_name(), "--out-dir"]);
+        process::run(bindgen.arg(&folder))?;
+    } else {
+        let mut bindgen = workshop.command("cargo");
+        bindgen.args(["run", "--quiet", "--package", "highwater-bindgen", "--"]).arg(module);
+        process::run(bindgen.arg(&folder).args(["highwater_wasm", name.get_name()]))?;
+    }
     let types = folder.join("highwater_wasm.d.ts");
     fs::write(&types, DISPOSABLE.to_owned() + &fs::read_to_string(&types)?)?;
     if platform == Platform::Web {

@@ -18,12 +18,22 @@ pub fn serve(context: &Context, port: u16, open: bool) -> Result<bool> {
 
 /// Builds the page for release into dist/ and prints its sizes.
 pub fn build(context: &Context) -> Result<bool> {
+    build_with(context, &["--release"])?;
+    size::run(context)
+}
+
+/// The same files, with larger modules: without link-time optimisation and `wasm-opt`.
+pub fn build_quickly(context: &Context) -> Result<bool> {
+    build_with(context, &["--release", "--quick"]).map(|()| true)
+}
+
+fn build_with(context: &Context, flags: &[&str]) -> Result<()> {
     let start = Instant::now();
-    process::run(command(context, &[Need::Wasm, Need::Release])?.arg("--release"))?;
+    process::run(command(context, &[Need::Wasm, Need::Release])?.args(flags))?;
     let mut node = Command::new("node");
     process::run(node.current_dir(&context.root).args(["xtask/notices.mjs", "dist/NOTICES.txt"]))?;
     println!("[build] dist/ is done after {:.1} s", start.elapsed().as_secs_f64());
-    size::run(context)
+    Ok(())
 }
 
 fn command(context: &Context, needs: &[Need]) -> Result<Command> {

@@ -2,7 +2,8 @@
 //!
 //! The ecosystem's usual way comes first (`rustup target add`, `cargo install`, `npm ci`); where
 //! its hosts are out of reach and the machine is Debian's, Debian's packages can take their place.
-//! They change the system, so that takes `--system`, or a machine of CI.
+//! Chromium is unpacked into the cache. The others change the system, so they take `--system`, or a
+//! machine of CI.
 //! All it says goes to the standard error, so that `cargo xtask env` prints nothing but commands.
 
 mod browser;
@@ -11,6 +12,7 @@ mod node;
 mod rustup;
 mod target;
 mod tools;
+mod unpack;
 
 use crate::context::Context;
 use crate::process;
@@ -43,9 +45,10 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
         step("npm packages", || node::set_up(context, &mut workshop))?;
     }
     if needs.contains(&Need::Browser) {
+        // The browser may be missing for good, so it comes before the runner's long build.
+        step("chromium and chromedriver", || browser::set_up(context, &mut workshop))?;
         let name = format!("wasm-bindgen-test-runner {}", context.wasm_bindgen);
         step(&name, || tools::set_up(context, &mut workshop))?;
-        step("chromium and chromedriver", || browser::set_up(context, &mut workshop))?;
     }
     if needs.contains(&Need::Wasm) {
         tools::offer_bindgen(context, &mut workshop);

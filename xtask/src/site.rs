@@ -34,7 +34,7 @@ pub fn build(context: &Context, base: Option<&str>) -> Result<PathBuf> {
     if site.exists() {
         fs::remove_dir_all(&site)?;
     }
-    let mut tool = Command::new(binary::build(context, None)?);
+    let mut tool = Command::new(binary::build(context, None, "release")?);
     process::run(tool.arg("site").arg(&site).args(base.iter().flat_map(|base| ["--base", base])))?;
     // Pages may import the package from the site.
     for file in ["highwater_wasm.js", "highwater_wasm_bg.wasm"] {

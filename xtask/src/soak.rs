@@ -5,7 +5,7 @@ use crate::process;
 use anyhow::Result;
 use std::process::Command;
 
-/// Builds the tool with full optimisation and searches. False if a promise was broken.
+/// Builds the tool for release and searches. False if a promise was broken.
 pub fn run(context: &Context, options: &[String]) -> Result<bool> {
     let mut cargo = Command::new("cargo");
     cargo.current_dir(&context.root);

@@ -7,7 +7,7 @@ use crate::context::Context;
 use crate::package::{self, Platform};
 use crate::setup::{self, Need};
 use crate::size;
-use crate::workshop::{TARGET, Workshop};
+use crate::workshop::Workshop;
 use anyhow::Result;
 use std::path::PathBuf;
 use std::process::Command;
@@ -28,24 +28,23 @@ pub const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messa
 /// A part of the tests.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Part {
-    /// Formatting, and the native tests and the engine's, with a tenth of the random cases
+    /// Formatting, and the native tests but the slowest, with a tenth of the random cases
     Quick,
-    /// `native`, `wasm`, `journeys` and `e2e`
+    /// `native`, `api`, `wasm`, `e2e` and `long`, each step once; CI runs this
     All,
-    /// The steps of `all` that `cargo xtask test` leaves out
-    Rest,
     /// Formatting, lints, tidiness, unit tests, integration tests and examples in documentation
     Native,
     /// Lints and types of JavaScript; lints and tests of the crates for the browser, in Chromium
     Wasm,
     /// The main journeys in headless Chromium, on the page that `serve` builds
     Journeys,
-    /// The page, built for release, in headless Chromium
+    /// The whole page, built quickly, in headless Chromium
     E2e,
-    /// 10,000 random schedules, and the page with every example, lesson and theme; only if asked
-    /// for, as CI does
+    /// The same on the fully optimised page, and its sizes; only if asked for
+    Release,
+    /// 10,000 random schedules, and the page with every example, lesson and theme
     Long,
-    /// The first minute, a link and an embed in Firefox; only if asked for, as CI does
+    /// The first minute, a link and an embed in Firefox; only if asked for
     Firefox,
     /// The same in WebKit; only if asked for, needs Debian's webkit2gtk-driver and xvfb
     Webkit,
@@ -58,8 +57,7 @@ pub enum Part {
     /// Long searches with GNU parallel, Slurm and Kubernetes; only if asked for, needs their
     /// Debian packages
     Machines,
-    /// That no public item of a release's crates has gone; only if asked for, needs
-    /// cargo-semver-checks
+    /// That the crates have the public items of releases/api, and no others
     Api,
     /// That Compose projects are read as `docker compose config` reads them; only if asked for,
     /// needs Docker Compose
@@ -71,26 +69,75 @@ pub enum Part {
 enum Step {
     Format,
     Clippy,
-    /// With a tenth of the random cases.
-    QuickTests,
-    NativeTests,
-    WasmTests,
+    PublicItems,
+    /// With a tenth of the random cases, and without the tests that have these names.
+    QuickTests(&'static [&'static str]),
+    /// Without the tests that have these names.
+    NativeTests(&'static [&'static str]),
+    ManySchedules,
+    WasmTests(Build),
     Journeys,
     /// ESLint, `tsc`, and Clippy for wasm.
     BrowserLints,
     Package,
-    EndToEnd,
-    Long,
+    /// With these arguments for `e2e/run.mjs`.
+    EndToEnd(Build, &'static [&'static str]),
+}
+
+/// How the crates for the browser are built. The steps of a part share one build.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Build {
+    /// As by `cargo xtask serve`.
+    Development,
+    Quick,
+    Release,
+}
+
+impl Build {
+    fn profile(self) -> &'static str {
+        match self {
+            Build::Development => "wasm-dev",
+            Build::Quick => "wasm-quick",
+            Build::Release => "wasm-release",
+        }
+    }
 }
 
 impl Step {
     fn needs(self) -> &'static [Need] {
+        use Step::*;
         match self {
-            Step::Format | Step::Clippy | Step::QuickTests | Step::NativeTests => &[],
-            _ => &[Need::Wasm, Need::Browser, Need::Release],
+            Format | Clippy | PublicItems | QuickTests(_) | NativeTests(_) | ManySchedules => &[],
+            _ => &[Need::Wasm, Need::Browser],
         }
     }
 }
+
+/// `quick` leaves these to `cargo xtask test`. They go through every document, example, release or
+/// recorded log, or take huge inputs.
+const SLOW_TESTS: &[&str] = &[
+    "a_break_fails_even_if_new_items_are_offered",
+    "a_clock_that_is_off",
+    "are_no_burden",
+    "a_file_past_the_limit_is_refused",
+    "counterfactuals::",
+    "docs_keeps_an_edit_that_was_made_while_it_ran",
+    "documents::",
+    "every_shape_and_letter",
+    "every_word_can_be_hovered",
+    "ids::",
+    "no_label_is_clipped_or_covers_another",
+    "nothing_is_invented_when_logs_are_missing",
+    "omissions::",
+    "releases::calls::",
+    "run::fates_add_up",
+    "run::world_and_history_agree",
+    "state::tests::verdict",
+    "truth::found::",
+];
+
+/// The test that `long` runs with more schedules.
+const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
 
 /// Runs the README's tests, or one part; `filter` chooses tests by name. False if a test failed.
 ///
@@ -99,17 +146,26 @@ impl Step {
 pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Result<bool> {
     use Step::*;
     let steps: &[Step] = match part {
-        None => &[Format, QuickTests, WasmTests, Journeys],
-        Some(Part::Quick) => &[Format, QuickTests],
-        Some(Part::Rest) => &[Clippy, NativeTests, BrowserLints, Package, EndToEnd],
-        Some(Part::All) => {
-            &[Format, Clippy, NativeTests, BrowserLints, WasmTests, Package, Journeys, EndToEnd]
-        }
-        Some(Part::Native) => &[Format, Clippy, NativeTests],
-        Some(Part::Wasm) => &[BrowserLints, WasmTests, Package],
+        None => &[Format, QuickTests(&[]), Journeys, WasmTests(Build::Development)],
+        Some(Part::Quick) => &[Format, QuickTests(SLOW_TESTS)],
+        Some(Part::All) => &[
+            Format,
+            Clippy,
+            NativeTests(&[SCHEDULES_TEST]),
+            ManySchedules,
+            PublicItems,
+            BrowserLints,
+            Package,
+            WasmTests(Build::Quick),
+            EndToEnd(Build::Quick, &["--all"]),
+        ],
+        Some(Part::Native) => &[Format, Clippy, NativeTests(&[])],
+        Some(Part::Api) => &[PublicItems],
+        Some(Part::Wasm) => &[BrowserLints, Package, WasmTests(Build::Quick)],
         Some(Part::Journeys) => &[Journeys],
-        Some(Part::E2e) => &[EndToEnd],
-        Some(Part::Long) => &[Long],
+        Some(Part::E2e) => &[EndToEnd(Build::Quick, &[])],
+        Some(Part::Release) => &[EndToEnd(Build::Release, &[])],
+        Some(Part::Long) => &[ManySchedules, EndToEnd(Build::Quick, &["--long"])],
         Some(part @ (Part::Firefox | Part::Webkit)) => {
             return on_request::other_browser(context, part);
         }
@@ -117,7 +173,6 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         Some(Part::Site) => return on_request::whole_site(context, filter),
         Some(Part::Tools) => return on_request::other_tools(context, filter),
         Some(Part::Machines) => return on_request::several_machines(context),
-        Some(Part::Api) => return on_request::public_items(context),
         Some(Part::Compose) => return on_request::with_compose(context),
     };
     let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
@@ -143,30 +198,44 @@ fn take(
             cargo.args(["clippy", "--all-targets", "--", "-D", "warnings"]);
             tally.command("clippy", &mut cargo).map(drop)
         }
-        // Tidiness is among them: xtask/tests/tidy.rs.
-        Step::QuickTests | Step::NativeTests => {
-            if step == Step::QuickTests {
-                cargo.env("HIGHWATER_CASES_PERCENT", "10");
-            }
-            cargo.args(["test", "--no-fail-fast"]);
-            cargo.args(filter.iter().flat_map(|filter| ["--tests", filter]));
-            tally.tests("native tests", &mut cargo)
+        Step::PublicItems => {
+            cargo.args(["run", "--quiet", "--package", "highwater-api"]);
+            tally.command("public items", &mut cargo).map(drop)
         }
-        Step::WasmTests => {
-            let mut test = workshop.command("cargo");
-            test.args(["test", "--no-fail-fast"]).args(FOR_WASM).args(browser_packages());
-            tally.tests("wasm tests in Chromium", &mut test)
+        Step::QuickTests(skipped) => {
+            native_tests(cargo.env("HIGHWATER_CASES_PERCENT", "10"), filter, skipped, tally)
+        }
+        Step::NativeTests(skipped) => native_tests(&mut cargo, filter, skipped, tally),
+        Step::ManySchedules => {
+            cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
+            tally.tests("random schedules", cargo.arg(SCHEDULES_TEST))
+        }
+        Step::WasmTests(build) => {
+            let mut test = workshop.cargo_for_wasm("test", build.profile());
+            tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))
         }
         Step::Journeys => journeys(workshop, tally),
         Step::BrowserLints => browser_lints(workshop, tally),
         Step::Package => javascript_package(context, workshop, tally),
-        Step::EndToEnd => end_to_end(context, workshop, filter, tally),
-        Step::Long => {
-            cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
-            tally.tests("random schedules", cargo.arg("guarantees::guarantees_hold"))?;
-            end_to_end(context, workshop, Some("--long"), tally)
+        Step::EndToEnd(build, flags) => {
+            end_to_end(build, context, workshop, &[flags, filter.as_slice()].concat(), tally)
         }
     }
+}
+
+/// Tidiness is among them: xtask/tests/tidy.rs.
+fn native_tests(
+    cargo: &mut Command,
+    filter: Option<&str>,
+    skipped: &[&str],
+    tally: &mut Tally,
+) -> Result<()> {
+    cargo.args(["test", "--no-fail-fast"]);
+    match filter {
+        Some(filter) => cargo.args(["--tests", filter]),
+        None => cargo.arg("--").args(skipped.iter().flat_map(|name| ["--skip", name])),
+    };
+    tally.tests("native tests", cargo)
 }
 
 /// Cargo for the default members. Naming a package or a target would change the features of the
@@ -182,23 +251,16 @@ fn native_cargo(context: &Context) -> Command {
     cargo
 }
 
-/// The profile of `cargo xtask serve`, so that the tests and the page share what they can.
-const FOR_WASM: [&str; 4] = ["--target", TARGET, "--profile", "wasm-dev"];
+/// The page for development stays out of dist/.
+const JOURNEYS_FOLDER: &str = "target/journeys";
 
-fn browser_packages() -> impl Iterator<Item = &'static str> {
-    BROWSER_CRATES.into_iter().flat_map(|name| ["--package", name])
-}
-
-/// Builds the page as `serve` does, but not into dist/, and takes the main journeys on it.
 fn journeys(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
-    const FOLDER: &str = "target/journeys";
-    let mut build = workshop.command("node");
-    if !tally.command("page", build.args(["web/js/page.mjs", "--dist", FOLDER]))? {
+    if !build_page(Build::Development, workshop, tally)? {
         tally.not_run("main journeys");
         return Ok(());
     }
     let mut node = workshop.command("node");
-    node.args(["e2e/run.mjs", "--site", FOLDER, "--list", "e2e/journeys.txt"]);
+    node.args(["e2e/run.mjs", "--site", JOURNEYS_FOLDER, "--list", "e2e/journeys.txt"]);
     tally.tests("main journeys", &mut node)
 }
 
@@ -206,29 +268,35 @@ fn browser_lints(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     for (name, script) in [("eslint", "eslint/bin/eslint.js"), ("tsc", "typescript/bin/tsc")] {
         tally.command(name, workshop.command("node").arg(format!("node_modules/{script}")))?;
     }
-    let mut clippy = workshop.command("cargo");
-    clippy.args(["clippy", "--all-targets", "--target", TARGET]).args(browser_packages());
-    tally.command("clippy for wasm", clippy.args(["--", "-D", "warnings"])).map(drop)
+    let mut clippy = workshop.cargo_for_wasm("clippy", "dev");
+    tally
+        .command("clippy for wasm", clippy.args(["--all-targets", "--", "-D", "warnings"]))
+        .map(drop)
 }
 
-fn release(workshop: &Workshop, tally: &mut Tally) -> Result<bool> {
-    let mut build = workshop.command("node");
-    tally.command("page for release", build.args(["web/js/page.mjs", "--release"]))
+fn build_page(build: Build, workshop: &Workshop, tally: &mut Tally) -> Result<bool> {
+    let flags: &[&str] = match build {
+        Build::Development => &["--dist", JOURNEYS_FOLDER],
+        Build::Quick => &["--release", "--quick"],
+        Build::Release => &["--release"],
+    };
+    tally.command("page", workshop.command("node").arg("web/js/page.mjs").args(flags))
 }
 
 /// Builds the package for JavaScript quickly. Returns its folder, unless that fails.
 fn package_for_tests(workshop: &Workshop, tally: &mut Tally) -> Result<Option<PathBuf>> {
-    let mut build = workshop.command("cargo");
-    build.args(["build", "--package", "highwater-wasm"]).args(FOR_WASM);
-    let is_built = tally.command("package for JavaScript", &mut build)?;
-    is_built.then(|| package::bind(workshop, "wasm-dev", Platform::Web)).transpose()
+    let profile = Build::Quick.profile();
+    let mut build = workshop.cargo_for_wasm("build", profile);
+    let is_built = tally.command("package for JavaScript", build.arg("--lib"))?;
+    is_built.then(|| package::bind(workshop, profile, Platform::Web)).transpose()
 }
 
-/// Builds the command line tool with the page in dist/.
+/// Builds the command line tool with the page in dist/. With `--examples`, the dependencies have
+/// the same features as in the native tests, so only the tool's own crate is compiled.
 fn tool(context: &Context, tally: &mut Tally) -> Result<bool> {
-    let mut cargo = Command::new("cargo");
-    cargo.current_dir(&context.root).args(["build", "--package", "highwater-cli"]);
-    tally.command("command line tool", cargo.args(["--features", "page"]))
+    let mut cargo = native_cargo(context);
+    cargo.args(["build", "--bin", "highwater", "--examples", "--features", "highwater-cli/page"]);
+    tally.command("command line tool", &mut cargo)
 }
 
 fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally) -> Result<()> {
@@ -262,21 +330,23 @@ fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally)
     tally.tests("<high-water> in other pages", &mut node)
 }
 
-/// `choice` is an argument of `e2e/run.mjs`.
+/// `choice` has the arguments of `e2e/run.mjs`.
 fn end_to_end(
+    build: Build,
     context: &Context,
     workshop: &Workshop,
-    choice: Option<&str>,
+    choice: &[&str],
     tally: &mut Tally,
 ) -> Result<()> {
-    if !release(workshop, tally)? {
-        tally.not_run("sizes");
+    // Tests compare the page with the tool.
+    if !build_page(build, workshop, tally)? || !tool(context, tally)? {
         tally.not_run("end to end tests");
         return Ok(());
     }
-    tally.command("sizes", &mut size::command(context))?;
-    // Tests compare the page with it. Built here, it does not count against a test's time.
-    tool(context, tally)?;
+    if build == Build::Release {
+        tally.command("sizes", &mut size::command(context))?;
+    }
     let mut node = workshop.command("node");
+    node.env("HIGHWATER_TOOL", package::target_folder(workshop)?.join("debug/highwater"));
     tally.tests("end to end tests", node.arg("e2e/run.mjs").args(choice))
 }

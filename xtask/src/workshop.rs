@@ -1,6 +1,7 @@
 //! The environment in which commands for wasm run.
 
 use crate::context::Context;
+use crate::test::BROWSER_CRATES;
 use std::env;
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -30,6 +31,10 @@ impl Workshop {
         self.variables.push((name, value.into()));
     }
 
+    pub fn has(&self, variable: &str) -> bool {
+        self.variables.iter().any(|(name, _)| *name == variable)
+    }
+
     /// Programs in `folder` are found before the user's own of the same name.
     pub fn prefer(&mut self, folder: PathBuf) {
         if !self.path.contains(&folder) {
@@ -43,6 +48,15 @@ impl Workshop {
         command.current_dir(&self.root).env("PATH", self.path());
         command.envs(self.variables.iter().map(|(name, value)| (name, value)));
         command
+    }
+
+    /// A command of Cargo for the browser. It names the same packages as `web/js/programs.mjs`, so
+    /// that their crates have the same features and are built once.
+    pub fn cargo_for_wasm(&self, command: &str, profile: &str) -> Command {
+        let mut cargo = self.command("cargo");
+        cargo.args([command, "--target", TARGET, "--profile", profile]);
+        cargo.args(BROWSER_CRATES.into_iter().flat_map(|name| ["--package", name]));
+        cargo
     }
 
     /// Prints the same environment as shell commands.

@@ -59,6 +59,15 @@ const TYPES: &str = include_str!("types.ts");
 #[wasm_bindgen(typescript_custom_section)]
 const ERROR: &str = include_str!("error.ts");
 
+/// The package has every language, also where it shares its crates with the page, which has none.
+#[doc(hidden)]
+#[wasm_bindgen(start, private)]
+pub fn load_languages() {
+    for ((lang, _), file) in Lang::ALL.into_iter().zip(highwater_words::FILES) {
+        highwater_words::load(lang, file);
+    }
+}
+
 /// Types that programs import, but that no struct has.
 #[wasm_bindgen(typescript_custom_section)]
 const ALIASES: &str = include_str!("aliases.ts");

@@ -13,6 +13,7 @@ const HASHES: &str = include_str!("../../scenario/tests/goldens/trace-hashes.txt
 /// Every preset runs in wasm to the very hash that it has natively.
 #[wasm_bindgen_test]
 fn runs_are_as_they_are_natively() {
+    highwater_wasm::load_languages();
     let text = |value: &JsValue, key: &str| {
         Reflect::get(value, &key.into()).ok().and_then(|text| text.as_string()).expect("a text")
     };

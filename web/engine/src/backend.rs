@@ -95,9 +95,8 @@ impl Backend {
 mod tests {
     use super::*;
     use crate::msg::{Effect, Own};
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn a_guest_runs_its_own_script_and_is_neither_stored_nor_linked() {
         let mut backend = Backend::open(Opening::default());
         backend.handle(Request::Invite(7, "#p:topic%20guest%0Arun%202s".to_owned()));
@@ -112,7 +111,7 @@ mod tests {
         assert!(!guest.effects.iter().any(keeps) && !backend.state.text.contains("guest"));
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn what_the_reader_typed_last_is_not_replaced_by_an_earlier_edit() {
         let edits = |messages: &[Msg]| {
             let mut backend = Backend::open(Opening::default());
@@ -125,7 +124,7 @@ mod tests {
         assert_eq!(edits(&[import, typed]), 0);
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn an_address_is_not_sent_after_the_reader_has_left_its_entry() {
         let edits = |messages: [Msg; 2]| {
             let mut backend = Backend::open(Opening::default());

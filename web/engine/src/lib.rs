@@ -14,7 +14,3 @@ pub mod state;
 pub mod text;
 
 use highwater_web_messages::{AttrValue, i18n, library, msg, shared, storage, view, wire};
-
-// The driver gives up on a page that doesn't answer for 30 s. In a worker, tests can take longer.
-#[cfg(test)]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

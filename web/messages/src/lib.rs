@@ -3,8 +3,11 @@
 //! The interface sends a [`msg::Msg`] for what the reader does, and a [`view::Query`] for each part
 //! on screen. The engine answers with a [`view::View`] for each query, and with [`msg::Effect`]s
 //! for the browser. [`wire`] turns all of these into bytes.
+//!
+//! [`gesture`] and [`track`] are parts of the interface that need no browser, and are tested here.
 
 pub mod brought;
+pub mod gesture;
 pub mod i18n;
 pub mod library;
 pub mod msg;
@@ -12,6 +15,7 @@ pub mod secrets;
 pub mod shared;
 pub mod storage;
 pub mod text;
+pub mod track;
 pub mod view;
 pub mod window;
 pub mod wire;

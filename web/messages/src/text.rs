@@ -68,9 +68,8 @@ fn broker_id(text: &str) -> Option<(NodeId, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn brokers_are_found_in_sentences() {
         let marked = |sentence| {
             let pieces = broker_names(sentence).into_iter();

@@ -1,6 +1,5 @@
 //! The charts under their time axis, which is track of faults, slider and zoom at once.
 
-mod gesture;
 mod overview;
 mod readout;
 pub(super) mod size;
@@ -18,8 +17,8 @@ use crate::shared::Shared;
 use crate::store::{use_ui, use_view};
 use crate::text::Num;
 use crate::view::{ChartPoint, Drawing, Query, View};
-use gesture::{Gesture, Pointer, Step, Wish};
 use highwater_protocol::Time;
+use highwater_web_messages::gesture::{Gesture, Pointer, Step, Wish};
 use readout::readout;
 use size::use_size;
 use std::cell::RefCell;

@@ -1,7 +1,6 @@
 //! Faults: what can be made to happen, and what the script makes happen when.
 
 mod handles;
-mod layout;
 mod panel;
 mod track;
 

@@ -1,7 +1,7 @@
-//! Chromium and its driver: the machine's own if they fit together, else Debian's, else a build
+//! Chromium and its driver: the machine's own if they fit together, else Debian's or a build
 //! made for tests, in the folder of our tools.
 
-use super::{debian, say};
+use super::{say, unpack};
 use crate::context::Context;
 use crate::process;
 use crate::workshop::Workshop;
@@ -41,7 +41,7 @@ pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
         Ok(browser) => (browser, true),
         Err(missing) => {
             say(&format!("{missing:#}"));
-            install(context, &fetched)?;
+            install(&fetched)?;
             (find(&fetched)?, false)
         }
     };
@@ -107,7 +107,7 @@ fn major(program: &Path) -> Result<u32> {
     major.with_context(|| format!("{} tells no version: {said}", program.display()))
 }
 
-fn install(context: &Context, folder: &Path) -> Result<()> {
+fn install(folder: &Path) -> Result<()> {
     for variable in ["CHROMIUM", "CHROMEDRIVER"] {
         let help = "set CHROMIUM and CHROMEDRIVER to programs of the same version, or set neither";
         ensure!(
@@ -115,8 +115,11 @@ fn install(context: &Context, folder: &Path) -> Result<()> {
             "{variable} is set, so nothing is installed: {help}"
         );
     }
-    match debian::install(context, &["chromium", "chromium-driver"]) {
-        Ok(()) => return Ok(()),
+    match unpack::chromium(&folder.join("debian")) {
+        Ok([chromium, driver]) => {
+            remember(folder, "chrome", &chromium.to_string_lossy())?;
+            return remember(folder, "chromedriver", &driver.to_string_lossy());
+        }
         Err(error) => say(&format!("{error:#}")),
     }
     let fetch_all = || fetch(folder, "chrome").and_then(|()| fetch(folder, "chromedriver"));
@@ -138,8 +141,12 @@ fn fetch(folder: &Path, what: &str) -> Result<()> {
     // The last line is `chrome@156.0.8078.79 <path>`.
     match last.split_once(' ') {
         Some((_, path)) if status.success() && Path::new(path).is_file() => {
-            Ok(fs::write(folder.join(format!("{what}.path")), path)?)
+            remember(folder, what, path)
         }
         _ => bail!("{what} could not be fetched ({status}) {last}"),
     }
+}
+
+fn remember(folder: &Path, program: &str, path: &str) -> Result<()> {
+    Ok(fs::write(folder.join(format!("{program}.path")), path)?)
 }

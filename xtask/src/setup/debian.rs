@@ -1,4 +1,4 @@
-//! Debian's packages, for machines that do not reach rustup's host or have no browser. They change
+//! Debian's packages, for machines that do not reach rustup's host or lack Firefox. They change
 //! the system, so that nothing here happens without `--system`.
 //!
 //! Debian keeps a recent rustc for its browsers (package rustc-web) together with the source of
@@ -22,7 +22,7 @@ const PACKAGES: [&str; 5] =
 const STAMP: &str = ".built-by";
 
 /// Whether the machine is Debian itself (its derivatives lack these packages).
-fn is_here() -> bool {
+pub fn is_here() -> bool {
     let release = fs::read_to_string("/etc/os-release").unwrap_or_default();
     release.lines().any(|line| line == "ID=debian") && Path::new("/usr/bin/apt-get").exists()
 }

@@ -1,12 +1,11 @@
 //! Tests that need further programs, and so run only if asked for.
 
 use super::tally::Tally;
-use super::{Part, package_for_tests, release, tool};
+use super::{Build, Part, build_page, package_for_tests, tool};
 use crate::context::Context;
 use crate::setup::{self, Need};
 use crate::{package, page, process, site};
 use anyhow::{Context as _, Result};
-use std::fs;
 use std::process::Command;
 
 /// Builds the page for release, and tries it in Firefox or WebKit.
@@ -23,7 +22,7 @@ pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
         (xvfb, "webkit", program)
     };
     let mut tally = Tally::default();
-    if release(&workshop, &mut tally)? {
+    if build_page(Build::Release, &workshop, &mut tally)? {
         tally.tests(name, test.args(["e2e/browsers.mjs", name]).arg(program))?;
     }
     Ok(tally.close())
@@ -62,7 +61,7 @@ pub fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
 pub fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
     let mut tally = Tally::default();
     let workshop = setup::run(context, &[Need::Wasm, Need::Browser, Need::Release])?;
-    if !release(&workshop, &mut tally)? || !tool(context, &mut tally)? {
+    if !build_page(Build::Quick, &workshop, &mut tally)? || !tool(context, &mut tally)? {
         return Ok(tally.close());
     }
     let Some(package) = package_for_tests(&workshop, &mut tally)? else { return Ok(tally.close()) };
@@ -94,31 +93,5 @@ pub fn with_compose(context: &Context) -> Result<bool> {
     let (mut tally, mut cargo) = (Tally::default(), super::native_cargo(context));
     cargo.args(["test", "--quiet", "--tests", "compose::projects", "--", "--ignored"]);
     tally.tests("Compose projects", &mut cargo)?;
-    Ok(tally.close())
-}
-
-/// Compares the crates' public items with those of each release whose record names its commit.
-pub fn public_items(context: &Context) -> Result<bool> {
-    let help = "install cargo-semver-checks: `cargo install --locked cargo-semver-checks`, or \
-                conda-forge's package";
-    process::output(Command::new("cargo").args(["semver-checks", "--version"])).context(help)?;
-    let mut tally = Tally::default();
-    for record in fs::read_dir(context.root.join("releases"))? {
-        let Ok(commit) = fs::read_to_string(record?.path().join("commit.txt")) else { continue };
-        let mut cargo = Command::new("cargo");
-        cargo.current_dir(&context.root).args(["semver-checks", "--workspace"]);
-        // Below 1.0 a new minor version may break anything, so the tool would check nothing.
-        cargo.args(["--release-type", "minor", "--default-features"]);
-        for folder in fs::read_dir(context.root.join("crates"))? {
-            let name = folder?.file_name().to_string_lossy().into_owned();
-            let mut git = Command::new("git");
-            git.current_dir(&context.root).args(["cat-file", "-e"]);
-            // A crate that the release didn't have has nothing to be compared with.
-            if process::output(git.arg(format!("{}:crates/{name}", commit.trim()))).is_err() {
-                cargo.args(["--exclude", &format!("highwater-{name}")]);
-            }
-        }
-        tally.command("public items", cargo.args(["--baseline-rev", commit.trim()]))?;
-    }
     Ok(tally.close())
 }

@@ -44,6 +44,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("web-readers", "words protocol scenario import chart lookup incident web-messages"),
     ("web", "words protocol web-messages"),
     ("bench", "words protocol sim scenario import search explain incident"),
+    ("api", ""),
     ("bindgen", ""),
     ("xtask", ""),
 ];

@@ -37,9 +37,12 @@ fn wrong_with(file: &File, line: &str) -> Option<String> {
     if file.extension() == "rs" && length > LINE_CHARACTERS {
         return Some(format!("{length} characters, over {LINE_CHARACTERS}"));
     }
-    let in_browser = file.path.starts_with("web/") || file.path.starts_with("crates/wasm/");
-    if in_browser && line.trim() == "#[test]" {
-        let message = "the browser's runner does not see #[test]: write #[wasm_bindgen_test]";
+    let in_browser =
+        ["web/src/", "web/readers/", "crates/wasm/"].iter().any(|it| file.path.starts_with(it));
+    let is_run = file.path == "crates/wasm/tests/api.rs";
+    let is_test = line.trim() == "#[test]" || line.contains("#[wasm_bindgen_test") && !is_run;
+    if in_browser && is_test {
+        let message = "nothing runs this test: put it into web/messages or web/engine";
         return Some(message.to_owned());
     }
     if line.ends_with([' ', '\t', '\r']) && !file.is_data() {

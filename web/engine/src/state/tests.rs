@@ -17,7 +17,6 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, from_str, from_value, json, to_value};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Write as _;
-use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The lessons that tests open, in the form of the file that the page loads.
 const LESSONS: &str = concat!(
@@ -57,7 +56,7 @@ struct Page {
     watched: Vec<(Query, Memo, View)>,
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn a_link_opens_at_its_instant_however_far_the_run_before_has_come() {
     for slices in 0.. {
         let (mut state, _) = State::open(Opening::default());
@@ -74,7 +73,7 @@ fn a_link_opens_at_its_instant_however_far_the_run_before_has_come() {
     }
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn the_address_says_what_to_look_at_during_a_run_and_after_it() {
     let script = "#p:topic%20a%20partitions=2%0Aat%205s%20crash%20broker%201%0Arun%2030s";
     let written = |state: &mut State| match state.update(Msg::Remember).pop() {
@@ -97,87 +96,87 @@ fn the_address_says_what_to_look_at_during_a_run_and_after_it() {
     }
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn advice() {
     check("advice", include_str!("../../tests/pages/advice.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn before() {
     check("before", include_str!("../../tests/pages/before.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn cluster() {
     check("cluster", include_str!("../../tests/pages/cluster.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn faults() {
     check("faults", include_str!("../../tests/pages/faults.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn first() {
     check("first", include_str!("../../tests/pages/first.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn lessons() {
     check("lessons", include_str!("../../tests/pages/lessons.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn library() {
     check("library", include_str!("../../tests/pages/library.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn links() {
     check("links", include_str!("../../tests/pages/links.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn losses() {
     check("losses", include_str!("../../tests/pages/losses.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn parts() {
     check("parts", include_str!("../../tests/pages/parts.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn records() {
     check("records", include_str!("../../tests/pages/records.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn script() {
     check("script", include_str!("../../tests/pages/script.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn secrets() {
     check("secrets", include_str!("../../tests/pages/secrets.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn settings() {
     check("settings", include_str!("../../tests/pages/settings.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn time() {
     check("time", include_str!("../../tests/pages/time.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn verdict() {
     check("verdict", include_str!("../../tests/pages/verdict.txt"));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn window() {
     check("window", include_str!("../../tests/pages/window.txt"));
 }

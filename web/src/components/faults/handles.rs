@@ -1,6 +1,5 @@
 //! The handles on the track, and the menus that they open.
 
-use super::layout::{Axis, END_WIDTH, Spot, width};
 use super::track::{Event, Track};
 use crate::components::colour;
 use crate::components::icon::icon;
@@ -11,6 +10,7 @@ use crate::text::Num;
 use crate::text::figures::short_instant;
 use crate::view::{Entry, Fault, Look};
 use highwater_protocol::Time;
+use highwater_web_messages::track::{Axis, END_WIDTH, Spot, width};
 use yew::prelude::*;
 
 pub(super) fn selector(grip: DragHandle) -> String {

@@ -2,7 +2,6 @@
 //! delete. Every move changes the fault's line.
 
 use super::handles::selector;
-use super::layout::{Axis, Item, Spot, stops, width};
 use crate::browser::dom;
 use crate::components::charts::size::use_size;
 use crate::i18n;
@@ -11,6 +10,7 @@ use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Fault, Query, View};
 use highwater_protocol::Time;
+use highwater_web_messages::track::{Axis, Item, Spot, stops, width};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 use yew::prelude::*;

@@ -149,7 +149,6 @@ pub fn stops(spots: &[Spot]) -> Vec<DragHandle> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     const AXIS: Axis = Axis { width: 600.0, from: Time::ZERO, to: Time(30_000_000) };
 
@@ -158,7 +157,7 @@ mod tests {
         Item { line, time: time(millis), end: end.map(time), width: 34.0 }
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn a_pause_and_a_crash_within_it_have_a_row_each() {
         let spots = AXIS.place(&[item(6, 6_000, None), item(5, 5_000, Some(7_000))]);
         let rows: Vec<_> = spots.iter().map(|spot| (spot.lines.clone(), spot.row)).collect();
@@ -167,7 +166,7 @@ mod tests {
         assert_eq!(stops(&spots), [grip(5, false), grip(6, false), grip(5, true)]);
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn two_hundred_faults_stay_apart() {
         let items: Vec<Item> =
             (0..200).map(|i| item(i + 1, u64::from(i) * 150, Some(29_000))).collect();
@@ -181,7 +180,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn times_snap_and_stay_on_the_axis() {
         let from = Time(6_000_000);
         assert_eq!(AXIS.shifted(from, -20.0, 100_000), Time(5_000_000));

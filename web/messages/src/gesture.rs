@@ -107,7 +107,6 @@ fn pinch(before: Pointer, now: Pointer, other: Pointer) -> (Gesture, Wish) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     /// Plays steps of pointers with these ids and places. The mouse has the id 0.
     fn play(steps: &[(Step, i32, f64, f64)]) -> Vec<Wish> {
@@ -118,20 +117,20 @@ mod tests {
         steps.iter().map(step).filter(|wish| *wish != Wish::Nothing).collect()
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn a_drag_that_returns_to_its_start_neither_zooms_nor_clicks() {
         let steps = [(Step::Down, 50.0), (Step::Move, 90.0), (Step::Move, 52.0), (Step::Up, 52.0)];
         let wishes = play(&steps.map(|(step, x)| (step, 0, x, 0.0)));
         assert_eq!(wishes, [Wish::Select(50.0); 2]);
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn a_finger_that_moves_down_leaves_the_time_alone() {
         let steps = [(Step::Down, 1, 50.0, 0.0), (Step::Move, 1, 58.0, 40.0)];
         assert_eq!(play(&[steps[0], steps[1], (Step::Up, 1, 58.0, 40.0)]), []);
     }
 
-    #[wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn fingers_that_part_zoom_in_and_lifting_them_is_no_tap() {
         let wishes = play(&[
             (Step::Down, 1, 100.0, 0.0),

@@ -1,0 +1,18 @@
+name: Nightly
+on:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+
+jobs:
+  published:
+    name: The fully optimised page, in Chromium and Firefox
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask test release
+      - run: cargo xtask test firefox
