@@ -2,7 +2,7 @@
 
 use highwater_protocol::Time;
 use highwater_scenario::editor::{complete, highlight, hover};
-use highwater_scenario::link::{View, decode, encode, encode_plain};
+use highwater_scenario::link::{View, decode, encode, encode_exact, encode_plain};
 use highwater_scenario::{Lang, compile, edit, format, parse, presets, print, print_compact};
 use proptest::prelude::*;
 
@@ -100,7 +100,13 @@ proptest! {
 
     #[test]
     fn any_fragment_is_a_link_or_an_error(text in "(#?(d1|p):)?[A-Za-z0-9%_=&#-]{0,60}") {
-        let _ = decode(&text);
+        match decode(&text) {
+            Ok(link) => {
+                let again = decode(&encode_exact(&link.text).expect("it fits"));
+                prop_assert_eq!(again.map(|it| it.text), Ok(link.text));
+            }
+            Err(error) => prop_assert_ne!(error.message(Lang::En), error.message(Lang::ZhHans)),
+        }
     }
 
     #[test]

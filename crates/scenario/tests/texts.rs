@@ -8,7 +8,7 @@ use highwater_protocol::{Micros, Time};
 use highwater_scenario::ast::ProcessVerb;
 use highwater_scenario::edit::{Control, Refusal, Source};
 use highwater_scenario::editor::{complete, highlight, hover};
-use highwater_scenario::{Lang, compile, edit, eras, format, parse, presets};
+use highwater_scenario::{Lang, compile, edit, eras, format, keys, parse, presets};
 use highwater_sim::Schedule;
 use highwater_sim::schedule::Environment;
 use std::fmt::Write;
@@ -247,8 +247,8 @@ fn at_cursor(input: &str) -> (String, usize) {
     (input.replacen('|', "", 1), offset)
 }
 
-// Goal: every setting of a preset can be asked about. Method: hover the first letter of every word
-// of every preset.
+/// The first word of each statement has a text, and so has each setting that is simulated. What the
+/// editor offers at any word is about that word.
 #[test]
 fn every_word_can_be_hovered() {
     for preset in presets::all() {
@@ -258,8 +258,19 @@ fn every_word_can_be_hovered() {
         };
         for offset in (1..bytes.len()).filter(begins) {
             for (lang, _) in Lang::ALL {
-                let _ = hover(preset.script(), offset, lang);
-                let _ = complete(preset.script(), offset, lang);
+                let (before, rest) = preset.script().split_at(offset);
+                let line = before.rsplit('\n').next().unwrap_or_default();
+                let is_key = rest.split_once('=').is_some_and(|(key, _)| keys::find(key).is_some());
+                let is_setting = is_key && line.ends_with(' ') && !line.contains(['#', '"']);
+                let place = format!("{}: {line}|", preset.id);
+                match hover(preset.script(), offset, lang) {
+                    Some(it) => {
+                        assert!(it.range.contains(&offset) && !it.text.is_empty(), "{place}")
+                    }
+                    None => assert!(!line.is_empty() && !is_setting, "{place}"),
+                }
+                let offered = complete(preset.script(), offset, lang);
+                assert!(offered.iter().all(|it| it.range.end == offset), "{place}");
             }
         }
     }

@@ -34,6 +34,9 @@ pub fn hover(document: &str, offset: usize, lang: Lang) -> Option<Hover> {
         return of_word(word, range, lang);
     }
     let level = level_of(&words)?;
+    // A broker can be a controller too.
+    let level =
+        if level == keys::Levels::BROKER { level.and(keys::Levels::CONTROLLER) } else { level };
     let key = keys::find(word).filter(|key| key.levels.meets(level))?;
     Some(of_key(key, range, &parse(document).0, lang))
 }
