@@ -30,14 +30,14 @@ const listing = ["ls-files", "--cached", "--others", "--exclude-standard", "*.md
 const files = execFileSync("git", listing, { cwd: root, encoding: "utf8" }).split("\n");
 
 /** The English document of which a file is a translation, or the file itself. */
-const english = (file) => file.replace(/\.zh-(CN|TW)\.md$/, ".md");
+const english = (file) => file.replace(/\.zh-(CN|TW)\.md$/, ".md").replace("docs/zh-CN/", "docs/");
 
-/** The place of a document within its language: `learn.md` for `docs/learn.zh-CN.md`. */
+/** The place of a document within its language: `learn.md` for `docs/zh-CN/learn.md`. */
 const placeOf = (file) =>
   ELSEWHERE[english(file)] ??
-  english(file).replace(/^docs\//, "").replace(/README\.md$/, "index.md");
+  english(file).replace(/^docs\/(reference\/)?/, "").replace(/README\.md$/, "index.md");
 
-const documents = files.filter((file) => ELSEWHERE[file] || /^docs\/.*(?<!zh-\w\w)\.md$/.test(file));
+const documents = files.filter((file) => ELSEWHERE[file] || (file.startsWith("docs/") && english(file) === file));
 
 /** The text with links to the playground in this site: to start it, or to open an example. */
 function withPlayground(text, { lang, start: [open, or] }) {
@@ -56,11 +56,11 @@ function withPlayground(text, { lang, start: [open, or] }) {
 /** A document in a language: its file, and its text for the site. */
 function translated(document, language) {
   const { lang, versions, onlyEnglish } = language;
-  const names = versions.map((version) => document.replace(/\.md$/, `${version}.md`));
+  const names = versions.flatMap((version) => [document.replace(/\.md$/, `${version}.md`), document.replace(/^(docs\/)?/, `$1${version.slice(1)}/`)]);
   const file = names.find((name) => files.includes(name)) ?? document;
   // The site has a menu for languages instead of this line.
   let text = read(file).replace(/^.*\| (English|简体中文|\[简体中文\].*)( \| .*)?\n\n/m, "");
-  if (file.endsWith(".zh-CN.md") && lang === "zh-Hant") text = toTaiwan(text);
+  if (file.includes("zh-CN") && lang === "zh-Hant") text = toTaiwan(text);
   if (file === document && onlyEnglish) text = text.replace(/\n\n/, `\n\n*${onlyEnglish}*\n\n`);
   return { file, text: withPlayground(text, language) };
 }
@@ -74,7 +74,7 @@ for (const language of LANGUAGES) {
     return `<a href="${SITE}${place}" target="_self">${title}</a>`;
   };
   for (const [place, text] of reference(language, link)) {
-    pages.set(folder + place, { file: "docs/settings.md", text });
+    pages.set(folder + place, { file: "docs/reference/settings.md", text });
   }
   for (const document of documents) {
     pages.set(folder + placeOf(document), translated(document, language));
@@ -110,7 +110,7 @@ const GROUPS = {
   scripts: ["language", "settings", "errors/index", "comparison", "ci", "several-machines", "glossary"],
   embed: ["embedding", "pictures", "documentation-tools", "javascript", "json", "why-json", "before-after-json", "drill-json", "incident-json"],
   kafka: ["fidelity", "kafka-bugs", "kafka-bugs-reports", "evidence", "protocol/index", "recorded-clusters"],
-  develop: ["contributing", "architecture", "speed", "voice", "security", "changelog"],
+  develop: ["contributing", "architecture", "dependencies", "speed", "voice", "security", "changelog"],
 };
 const named = new Set(Object.values(GROUPS).flat());
 const others = documents.map((document) => placeOf(document).replace(/\.md$/, ""));

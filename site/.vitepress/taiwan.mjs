@@ -1,5 +1,5 @@
 // Traditional Chinese as it is written in Taiwan, made from the simplified documents. OpenCC converts
-// characters and everyday words; here are the words of this field, as in docs/glossary.md.
+// characters and everyday words; here are the words of this field, as in docs/reference/glossary.md.
 import { Converter, CustomConverter } from "opencc-js/cn2t";
 
 /** Words as OpenCC writes them, and as engineers in Taiwan do. The longest match counts. */

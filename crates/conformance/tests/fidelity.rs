@@ -1,4 +1,4 @@
-//! What `docs/evidence.md` names is there.
+//! What `docs/reference/evidence.md` names is there.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -8,7 +8,7 @@ fn root() -> PathBuf {
 }
 
 fn text() -> String {
-    std::fs::read_to_string(root().join("docs/evidence.md")).expect("the evidence")
+    std::fs::read_to_string(root().join("docs/reference/evidence.md")).expect("the evidence")
 }
 
 fn quoted(text: &str) -> Vec<&str> {

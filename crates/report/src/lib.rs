@@ -1,8 +1,8 @@
 //! The results of a run: its report, metrics, guarantees and expectations. Also everything else
 //! that programs read, as plain data for JSON and JavaScript.
 //!
-//! Programs of others read the types named `...Report`, with `docs/json.md` as the manual. Fields
-//! can be added. To remove one or change its meaning, raise [`FORMAT`].
+//! Programs of others read the types named `...Report`, with `docs/reference/json.md` as the
+//! manual. Fields can be added. To remove one or change its meaning, raise [`FORMAT`].
 //!
 //! ```
 //! use highwater_report::expect;

@@ -5,7 +5,7 @@ use crate::generation;
 use crate::parse::{ACTION_WORDS, STATEMENT_WORDS};
 
 const MANUAL: &str = include_str!("../../../docs/language.md");
-const SETTINGS: &str = include_str!("../../../docs/settings.md");
+const SETTINGS: &str = include_str!("../../../docs/reference/settings.md");
 
 #[test]
 fn every_word_is_in_the_manual() {

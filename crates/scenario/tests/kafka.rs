@@ -1,5 +1,5 @@
 //! What is known of Kafka from elsewhere: other people's tests (`outside/`), differences between
-//! releases (`releases/`), and the fixes that `docs/kafka-bugs-reports.md` proposes.
+//! releases (`releases/`), and the fixes that `docs/reference/kafka-bugs-reports.md` proposes.
 
 use highwater_protocol::{Micros, Time};
 use highwater_scenario::{compile, eras, expect};

@@ -34,7 +34,8 @@ fn guarantees_hold() {
     assert!(events > count * 1_000, "{events} events: the schedules are idle");
 }
 
-/// With the fixes of `docs/kafka-bugs-reports.md`, the checks excuse none of the three losses.
+/// With the fixes of `docs/reference/kafka-bugs-reports.md`, the checks excuse none of the three
+/// losses.
 #[test]
 fn guarantees_hold_with_the_proposed_fixes() {
     let features = Features {

@@ -15,7 +15,16 @@ use std::thread;
 /// Every document: at the top, in `docs/`, and beside the recorded clusters. Lessons and stories
 /// have tests of their own in `crates/lesson`.
 pub fn documents() -> Vec<PathBuf> {
-    markdown(&["", "docs", "docs/protocol", "crates/conformance/cases", "releases"])
+    markdown(&[
+        "",
+        "docs",
+        "docs/protocol",
+        "docs/reference",
+        "docs/zh-CN",
+        "docs/zh-CN/reference",
+        "crates/conformance/cases",
+        "releases",
+    ])
 }
 
 pub fn markdown(folders: &[impl AsRef<Path>]) -> Vec<PathBuf> {
@@ -165,7 +174,7 @@ fn calls_print_what_is_shown() {
         expect_file![&path].assert_eq(&renewed(&updated, &path));
         calls += count;
     }
-    assert!(calls >= 3, "README and docs/json.md show calls");
+    assert!(calls >= 3, "README and docs/reference/json.md show calls");
 }
 
 /// The same for the documents of `tests/calls`, which are tests of the tool's commands.
@@ -223,12 +232,12 @@ fn translations_are_in_step() {
     let mut compared = 0;
     for path in documents() {
         let file = path.to_string_lossy();
-        let Some(english) = file.strip_suffix(".zh-CN.md") else { continue };
+        let english = file.replace("/zh-CN/", "/");
         // READMEs show Chinese output: `the_readme_tells_the_truth`.
-        if english.ends_with("README") {
+        if english == file || english.ends_with("README.md") {
             continue;
         }
-        let [ours, theirs] = [&*file, &format!("{english}.md")]
+        let [ours, theirs] = [&*file, &english]
             .map(|file| fs::read_to_string(file).expect("a translation has an original"));
         for (ours, theirs) in facts(&ours).iter().zip(facts(&theirs)) {
             assert_eq!(*ours, theirs, "{file}");

@@ -1,4 +1,4 @@
-//! Which enums of the JSON can get new values, for the schemas and for `docs/json.md`.
+//! Which enums of the JSON can get new values, for the schemas and for `docs/reference/json.md`.
 
 use serde_json::Value;
 use std::collections::BTreeMap;

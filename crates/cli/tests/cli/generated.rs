@@ -16,7 +16,7 @@ use std::fs;
 use std::path::Path;
 
 /// Where the documents send readers to start the playground, until it has a public address.
-const START: [&str; 2] = ["../README.md#try-it", "../README.zh-CN.md#动手试试"];
+const START: [&str; 2] = ["../README.md#try-it", "../../README.zh-CN.md#动手试试"];
 
 /// The document with these parts made anew.
 pub fn renewed(text: &str, path: &Path) -> String {
@@ -36,7 +36,7 @@ pub fn renewed(text: &str, path: &Path) -> String {
             updated = updated.replace(&format!("]({start})"), &format!("]({playground})"));
         }
     }
-    if path.file_name().is_some_and(|name| name == "ci.md" || name == "ci.zh-CN.md") {
+    if path.file_name().is_some_and(|name| name == "ci.md") {
         updated = address::with_images(&updated, REPOSITORY);
     }
     updated
@@ -75,7 +75,7 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
 
 fn lang_of(path: &Path) -> Lang {
     match path.to_string_lossy() {
-        name if name.ends_with(".zh-CN.md") => Lang::ZhHans,
+        name if name.ends_with(".zh-CN.md") || name.contains("/zh-CN/") => Lang::ZhHans,
         name if name.ends_with(".zh-TW.md") => Lang::ZhHant,
         _ => Lang::En,
     }

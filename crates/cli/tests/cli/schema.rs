@@ -1,5 +1,5 @@
-//! The JSON schemas, the tables of `docs/json.md` and the TypeScript types are made from the
-//! structs of the reports.
+//! The JSON schemas, the tables of `docs/reference/json.md` and the TypeScript types are made from
+//! the structs of the reports.
 
 use crate::enums;
 use crate::tool::root;
@@ -28,14 +28,14 @@ use std::path::PathBuf;
 fn schemas() -> [(PathBuf, Value, PathBuf); 8] {
     let docs = root().join("docs");
     [
-        ("report", schema::<Report>(), "json.md"),
-        ("why", schema::<WhyReport>(), "why-json.md"),
-        ("incident", schema::<highwater_incident::Account>(), "incident-json.md"),
-        ("advise", schema::<AdviceReport>(), "why-json.md"),
+        ("report", schema::<Report>(), "reference/json.md"),
+        ("why", schema::<WhyReport>(), "reference/why-json.md"),
+        ("incident", schema::<highwater_incident::Account>(), "reference/incident-json.md"),
+        ("advise", schema::<AdviceReport>(), "reference/why-json.md"),
         ("compare", schema::<ComparisonReport>(), "comparison.md"),
-        ("diff", schema::<DiffReport>(), "before-after-json.md"),
-        ("sweep", schema::<SweepReport>(), "before-after-json.md"),
-        ("drill", schema::<DrillReport>(), "drill-json.md"),
+        ("diff", schema::<DiffReport>(), "reference/before-after-json.md"),
+        ("sweep", schema::<SweepReport>(), "reference/before-after-json.md"),
+        ("drill", schema::<DrillReport>(), "reference/drill-json.md"),
     ]
     .map(|(name, schema, page)| (docs.join(format!("{name}.schema.json")), schema, docs.join(page)))
 }

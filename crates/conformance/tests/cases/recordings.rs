@@ -106,7 +106,7 @@ pub fn assert_counted(replays: &[(Recording, Outcome)]) {
         releases.iter().rev().map(|((_, name), own)| format!("| {name} | {} |", counts(own)));
     let rows = rows.collect::<Vec<_>>().join("\n");
     let sums = counts(&replays.iter().map(|(_, outcome)| outcome).collect::<Vec<_>>());
-    for (file, total) in [("fidelity.md", "all"), ("fidelity.zh-CN.md", "合计")] {
+    for (file, total) in [("fidelity.md", "all"), ("zh-CN/fidelity.md", "合计")] {
         let path = Path::new(CRATE).join("../../docs").join(file);
         let text = fs::read_to_string(&path).expect(file);
         let (before, rest) = text.split_at(text.find("<!-- recordings -->").expect("the mark"));
