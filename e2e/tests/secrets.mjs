@@ -74,6 +74,16 @@ test("a script that was stored with a password opens whole, and stays stored", a
   assert.equal(await page.evaluate(() => localStorage.getItem("highwater.scripts.1")), old);
 });
 
+test("a lesson that speaks of tokens and secrets is whole after a reload", async ({ page, url }) => {
+  const prose = ["The epoch is a fencing token: brokers refuse an older one.", "First pass: guess. The secret: the order decides."];
+  const step = '```hw\ntopic a replicas=[1,2,3]\nrun 2s\nask "Who leads?" leader of a/0 = 1\n```';
+  await open(page, url);
+  await bring(page, "header.bar", { "epochs.md": ["# Epochs", ...prose, step, "The first replica leads.\n"].join("\n\n") });
+  await page.waitForFunction(() => location.hash.startsWith("#t1:"));
+  await page.reload();
+  for (const paragraph of prose) await page.locator(by("lesson")).getByText(paragraph).waitFor();
+});
+
 test("the file of `highwater open` gets its password, and the browser doesn't when saving fails", async ({ page, url }) => {
   const text = "topic mine # password=Zq7\nrun 2s\n";
   const opened = { address: "/file", name: "mine.hw", text, lost: { en: "The tool has gone." } };

@@ -76,6 +76,10 @@ cluster delegation.token.max.lifetime.ms=1000 password.encoder.iterations=4096
 # The secret: followers fetch from the leader.
 # The key: acks=all
 # Basic 3-broker cluster
+# Authorization: Basic setup, without ACLs
+# Authorization: Basic ACLs
+# Authorization: Basic 3-broker cluster
+# Authorization: Bearer tokens expire at 5s
 # Root cause identified: Broker3 ran out of disk
 # fencing token = leader epoch
 # fencing token=5
@@ -137,6 +141,7 @@ fn only_the_value_is_masked() {
         "# sasl.jaas.config=a.PlainLoginModule required username=\"app\" password=\"Zq7\";",
         "# jdbc:postgresql://db/x?user=a&password=Zq7&ssl=true",
         "# 设置ssl.key.password=Zq7后重启",
+        "# --add-config SCRAM-SHA-512=[password=Zq7]",
         "Set `ssl.key.password=Zq7`, and run again.",
     ] {
         assert_eq!(mask(text), text.replace("Zq7", "***"));

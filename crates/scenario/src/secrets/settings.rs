@@ -90,6 +90,9 @@ fn value(text: &str, name: Range<usize>, scope: Scope) -> Option<Range<usize>> {
         None => inner.find(|c: char| !c.is_ascii_graphic() || ends.contains(c)),
     };
     let (value, tail) = inner.split_at(length.unwrap_or(inner.len()));
+    // `SCRAM-SHA-512=[password=...]`
+    let is_in_brackets = quote.is_none() && before.ends_with(['[', ',']);
+    let value = value.strip_suffix(']').filter(|_| is_in_brackets).unwrap_or(value);
     let is_qualified = name.trim_end_matches('.').contains(['.', '_']);
     let is_key = before.trim_end_matches(['#', '-', ' ', '\t']).is_empty()
         || before.ends_with(['"', '\''])

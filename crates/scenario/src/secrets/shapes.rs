@@ -20,7 +20,9 @@ pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
     for piece in text.split_inclusive(is_between) {
         let word = piece.trim_end_matches(is_between);
         let own = match before {
-            ["Authorization:", "Bearer" | "Basic"] => Some(0..word.len()),
+            ["Authorization:", "Bearer" | "Basic"] if scope == Scope::File || !is_prose(word) => {
+                Some(0..word.len())
+            }
             [_, "-u" | "--user"] if is_curl => word.find(':').map(|colon| colon + 1..word.len()),
             _ if is_token(word) || scope == Scope::File && is_encoded(word) => Some(0..word.len()),
             _ => None,
@@ -31,6 +33,16 @@ pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
     }
     found.extend(text.match_indices("://").filter_map(|(at, _)| login(text, at + "://".len())));
     found
+}
+
+/// A word that a sentence could have, such as `setup`, `ACLs` or `3-broker`.
+fn is_prose(word: &str) -> bool {
+    let is_mixed = |part: &str| {
+        let has = |class: fn(&char) -> bool| part.chars().skip(1).any(|c| class(&c));
+        has(char::is_ascii_lowercase)
+            && (has(char::is_ascii_digit) || part.len() >= 8 && has(char::is_ascii_uppercase))
+    };
+    !word.split('-').any(is_mixed)
 }
 
 fn is_between(c: char) -> bool {
