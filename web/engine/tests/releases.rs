@@ -52,7 +52,7 @@ fn link(fragment: String) -> String {
 /// The finished steps, and the script with which the first lesson goes on.
 fn lessons(progress: String) -> String {
     let (mut state, _) = State::open(Opening { lessons: progress, ..Opening::default() });
-    let steps = (0..4).flat_map(|lesson| (0..4).map(move |step| (lesson, step)));
+    let steps = (0..17).flat_map(|lesson| (0..4).map(move |step| (lesson, step)));
     let finished: Vec<_> = steps.filter(|step| state.lessons.is_finished(*step)).collect();
     state.update(Msg::Learn(Learn::Open(Some(0))));
     let lesson = include_str!("../../../releases/files/lesson.md");
