@@ -4,20 +4,22 @@ use super::cluster::{Cluster, Placed};
 use super::edit::{Edit, Kind, Leaf};
 use super::notation::{Files, step};
 use super::report::{DrillCause as Cause, DrillChange, DrillWhen as When};
-use super::subject::{MIN_ISR, Subject, UNCLEAN, server_setting};
+use super::subject::{MIN_ISR, Role, Subject, UNCLEAN, server_setting};
 use super::trials::{Key, Member, Tally};
 use crate::script::ranges;
-use crate::setup::{Format, Origin, Roles, Setting};
+use crate::setup::{Format, Notation, Origin, Roles, Setting};
 use std::collections::BTreeSet;
 
 /// The usual number of replicas, and of controllers.
-const USUAL: usize = 3;
+pub const USUAL: usize = 3;
 /// A report has changes for this many topics of a finding, and for this many of its partitions.
 const TOPICS_MAX: usize = 5;
 const PARTITIONS_MAX: usize = 3;
 /// The steps of a patch have a whole plan up to this many partitions.
 const PLAN_MAX: usize = 1_000;
 const ALTER: &str = "kafka-configs.sh --bootstrap-server $B --alter";
+
+type Members = BTreeSet<Member>;
 
 pub struct Changes<'a> {
     pub cluster: &'a Cluster<'a>,
@@ -42,24 +44,28 @@ impl Changes<'_> {
                 [advice(t.add_brokers), self.more_nodes(cluster.brokers[0])].concat()
             }
             Cause::NoMajority => self.keep_majority(key.when),
-            Cause::TooFewBrokers => self.set_replicas(tally, brokers, false),
+            Cause::TooFewBrokers => self.set_replicas(&tally.members, brokers, false),
             Cause::OneReplica => {
                 let needed =
                     subjects.iter().map(|it| it.minimum() + 1).max().unwrap_or(0).max(USUAL);
                 match brokers {
                     1 => advice(t.add_brokers),
-                    _ => self.set_replicas(tally, needed.min(brokers), true),
+                    _ => self.set_replicas(&tally.members, needed.min(brokers), true),
                 }
             }
             Cause::HighMinimum if replicas < USUAL && minimum < brokers => {
-                self.set_replicas(tally, (minimum + 1).max(USUAL).min(brokers), true)
+                self.set_replicas(&tally.members, (minimum + 1).max(USUAL).min(brokers), true)
+            }
+            Cause::HighMinimum if replicas < USUAL && brokers >= USUAL => {
+                let lower = self.set_on_topics(&subjects, MIN_ISR, "2");
+                [lower, self.set_replicas(&tally.members, USUAL, true)].concat()
             }
             Cause::HighMinimum => {
                 let lower = (replicas - 1).max(1);
                 let mut changes = self.set_on_topics(&subjects, MIN_ISR, &lower.to_string());
                 if lower == 1 && brokers > 1 {
                     // A patch would hide that a broker is missing.
-                    changes.iter_mut().for_each(|change| change.edits.clear());
+                    changes = by_hand(changes);
                 }
                 changes.extend((lower == 1).then(|| step(t.rather_add_brokers, None)));
                 changes
@@ -80,20 +86,51 @@ impl Changes<'_> {
     /// files show every topic.
     pub fn raise_minimum(&self, subjects: &[&Subject]) -> Vec<DrillChange> {
         let (cluster, mut changes) = (self.cluster, self.set_on_topics(subjects, MIN_ISR, "2"));
-        let is_known = cluster.shows_all_topics();
-        let may_stop = !is_known || cluster.partitions.iter().any(|it| it.isr.len() < USUAL);
+        let first = by_hand(self.add_replicas_for_minimum(subjects));
+        let is_ready = cluster.shows_all_topics() && first.is_empty();
+        let may_stop = !is_ready || cluster.partitions.iter().any(|it| it.isr.len() < USUAL);
         for change in &mut changes {
             change.needs_replicas = may_stop;
-            change.edits.retain(|_| is_known);
+            change.edits.retain(|_| is_ready);
         }
         let check = may_stop.then(|| step(self.files.texts.check_first, None));
-        check.into_iter().chain(changes).collect()
+        first.into_iter().chain(check).chain(changes).collect()
+    }
+
+    /// More replicas for the other topics that get the minimum of `raised`, and for new ones. A
+    /// topic with one replica has a finding of its own.
+    fn add_replicas_for_minimum(&self, raised: &[&Subject]) -> Vec<DrillChange> {
+        let cluster = self.cluster;
+        let sources: BTreeSet<_> =
+            raised.iter().map(|it| (it.role.minimum_setting(), it.minimum.origin)).collect();
+        let is_raised = |member: &Member| {
+            let subject = &cluster.subjects[member.subject(cluster)];
+            let replicas = match member {
+                Member::Placed(at) => cluster.partitions[*at].replicas.len(),
+                Member::Unplaced(_) => subject.topic.replication_factor.value as usize,
+            };
+            replicas == 2
+                && sources.contains(&(subject.role.minimum_setting(), subject.minimum.origin))
+        };
+        let unplaced = cluster.unplaced.iter().copied().map(Member::Unplaced);
+        let all = (0..cluster.partitions.len()).map(Member::Placed).chain(unplaced);
+        let mut changes = self.set_replicas(&all.filter(is_raised).collect(), USUAL, false);
+        let default = server_setting(cluster.setup, Role::Data.factor_setting());
+        if cluster.setup.home.is_some_and(|home| home.notation != Notation::Script)
+            && !cluster.subjects.iter().any(Subject::is_default)
+            && default.number() < Some(USUAL as u64)
+            && sources.contains(&(MIN_ISR, server_setting(cluster.setup, MIN_ISR).origin))
+        {
+            changes.extend(self.files.set_on_servers(default.name, &USUAL.to_string()));
+        }
+        distinct(changes)
     }
 
     /// A partition gets no further replica while its only one is down.
     fn start_first(&self, key: &Key, tally: &Tally) -> Option<DrillChange> {
         let (cluster, t) = (self.cluster, self.files.texts);
-        let replicas = placed(cluster, tally).into_iter().flat_map(|it| &it.replicas).copied();
+        let replicas =
+            placed(cluster, &tally.members).into_iter().flat_map(|it| &it.replicas).copied();
         let down: BTreeSet<usize> = replicas.filter(|it| cluster.is_down_now(*it)).collect();
         let ids = cluster.ids(&Vec::from_iter(down));
         let named = t.brokers_named(&ids.len().to_string(), &ranges(ids.iter().copied()));
@@ -142,11 +179,10 @@ impl Changes<'_> {
         changes
     }
 
-    /// Gives a finding's partitions another number of replicas.
-    fn set_replicas(&self, tally: &Tally, factor: usize, may_exist: bool) -> Vec<DrillChange> {
+    /// Gives partitions another number of replicas.
+    fn set_replicas(&self, members: &Members, factor: usize, may_exist: bool) -> Vec<DrillChange> {
         let (cluster, files) = (self.cluster, &self.files);
-        let subjects: BTreeSet<usize> =
-            tally.members.iter().map(|it| it.subject(cluster)).collect();
+        let subjects: BTreeSet<usize> = members.iter().map(|it| it.subject(cluster)).collect();
         let subjects = subjects.iter().map(|at| &cluster.subjects[*at]);
         let is_declared = |subject: &&Subject| {
             let own = subject.topic.replication_factor;
@@ -165,7 +201,7 @@ impl Changes<'_> {
             (others.len() > self.topics_max()).then(|| step(files.texts.other_topics, None)),
         );
         if subjects.clone().any(|it| it.is_listed() || !is_declared(&it)) {
-            changes.extend(self.reassignment(tally, &|_| factor));
+            changes.extend(self.reassignment(members, &|_| factor));
         }
         if may_exist
             && !cluster.shows_all_topics()
@@ -225,10 +261,14 @@ impl Changes<'_> {
         files.replace([rewrite])
     }
 
-    /// A plan for the first of a finding's partitions, which `--plan` reads too. A script gets new
+    /// A plan for the first of the partitions, which `--plan` reads too. A script gets new
     /// `replicas` instead.
-    fn reassignment(&self, tally: &Tally, factor: &dyn Fn(&Placed) -> usize) -> Vec<DrillChange> {
-        let (cluster, files, all) = (self.cluster, &self.files, placed(self.cluster, tally));
+    fn reassignment(
+        &self,
+        members: &Members,
+        factor: &dyn Fn(&Placed) -> usize,
+    ) -> Vec<DrillChange> {
+        let (cluster, files, all) = (self.cluster, &self.files, placed(self.cluster, members));
         let topic = |partition: &Placed| &cluster.subjects[partition.subject].topic;
         let replicas = |partition: &Placed| {
             let ids = cluster.ids(&self.spread_replicas(partition, factor(partition)));
@@ -289,8 +329,9 @@ impl Changes<'_> {
         let all = racks(&cluster.brokers).len();
         let could_spread = |it: &&Placed| racks(&it.replicas).len() < all.min(it.replicas.len());
         let mut changes = Vec::new();
-        if placed(cluster, tally).iter().any(could_spread) {
-            changes.extend(self.reassignment(tally, &|partition| partition.replicas.len()));
+        if placed(cluster, &tally.members).iter().any(could_spread) {
+            changes
+                .extend(self.reassignment(&tally.members, &|partition| partition.replicas.len()));
         }
         if changes.is_empty() || all < USUAL {
             changes.push(step(t.more_racks, None));
@@ -302,7 +343,7 @@ impl Changes<'_> {
         let cluster = self.cluster;
         let mut behind: BTreeSet<usize> = BTreeSet::new();
         for partition in
-            placed(cluster, tally).into_iter().chain(tally.witness.iter().map(|it| &it.2))
+            placed(cluster, &tally.members).into_iter().chain(tally.witness.iter().map(|it| &it.2))
         {
             let is_behind =
                 |node: &&usize| !partition.isr.contains(node) || cluster.is_down_now(**node);
@@ -341,22 +382,26 @@ impl Changes<'_> {
         let Some(place) = files.editable(node.origin).filter(is_counted) else { return Vec::new() };
         let rewrite =
             |key| Some((Edit::value(place, key, &value), files.rewritten(place, key, &value)?));
-        let mut changes =
-            files.replace(["controller.replicaCount", "replicas"].into_iter().find_map(rewrite));
-        changes.iter_mut().for_each(|change| change.edits.clear());
+        let count = ["controller.replicaCount", "replicas"].into_iter().find_map(rewrite);
+        let mut changes = by_hand(files.replace(count));
         let is_voter = !changes.is_empty() && node.roles.value != Roles::Broker;
         changes.extend(is_voter.then(|| step(files.texts.fixed_quorum, None)));
         changes
     }
 }
 
-/// The partitions of a finding whose place is known.
-fn placed<'a>(cluster: &'a Cluster, tally: &Tally) -> Vec<&'a Placed> {
+/// The partitions whose place is known.
+fn placed<'a>(cluster: &'a Cluster, members: &Members) -> Vec<&'a Placed> {
     let placed = |member: &Member| match member {
         Member::Placed(index) => Some(&cluster.partitions[*index]),
         Member::Unplaced(_) => None,
     };
-    tally.members.iter().filter_map(placed).collect()
+    members.iter().filter_map(placed).collect()
+}
+
+/// The same changes as steps, which no patch makes.
+pub fn by_hand(changes: Vec<DrillChange>) -> Vec<DrillChange> {
+    changes.into_iter().map(|change| DrillChange { edits: Vec::new(), ..change }).collect()
 }
 
 fn distinct(changes: Vec<DrillChange>) -> Vec<DrillChange> {

@@ -183,7 +183,10 @@ impl<'a> Files<'a> {
             || ["properties", "ServerProperties"].iter().any(|key| self.text(place).contains(key));
         let change = match notation {
             Notation::Variables(prefix) => {
-                let is_list = self.text(place).contains(&format!("- {prefix}"));
+                let lines = self.text(place).lines().skip(place.line as usize).map(str::trim);
+                let mut variables =
+                    lines.filter(|it| it.trim_start_matches(['-', ' ', '"']).starts_with(prefix));
+                let is_list = variables.next().is_some_and(|line| line.starts_with('-'));
                 let text =
                     format!("{}{}{value}", variable(prefix), if is_list { "=" } else { ": " });
                 match self.misspelt(&variable(prefix), value, &text) {

@@ -1,8 +1,8 @@
 //! Weak settings that no tried failure turns into a finding, and what isn't judged at all.
 
-use super::changes::Changes;
+use super::changes::{Changes, by_hand};
 use super::cluster::Cluster;
-use super::report::{DrillCause, DrillChange, DrillFinding, DrillRemark};
+use super::report::{DrillCause, DrillFinding, DrillRemark};
 use super::subject::{Role, Subject, UNCLEAN, brokers_for_groups, server_setting};
 use crate::note::Problem;
 use crate::setup::{ClientKind, Notation, Origin, Setting, Topic};
@@ -38,6 +38,7 @@ pub fn of(findings: &[DrillFinding], changes: &Changes) -> Vec<DrillRemark> {
                 && subject.minimum() == 1
                 && subject.minimum.origin != Origin::Assumed
                 && subject.topic.replication_factor.value > 2
+                && cluster.brokers.len() > 2
         };
         let low: Vec<&Subject> = cluster.subjects.iter().filter(is_low).collect();
         if let Some(first) = low.first() {
@@ -79,11 +80,10 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
     let mut changes = files.set_on_servers(factor.name, &brokers.to_string());
     // With two brokers, the topic would need both: a finding that the setup doesn't have now.
     if brokers > 1 && server_setting(setup, role.minimum_setting()).number()? >= brokers as u64 {
-        changes.iter_mut().for_each(|change| change.edits.clear());
+        changes = by_hand(changes);
     }
     // A drill after the patch shows whether this release needs the lower minimum.
-    let minimum = files.set_on_servers(role.minimum_setting(), "1");
-    changes.extend(minimum.into_iter().map(|change| DrillChange { edits: Vec::new(), ..change }));
+    changes.extend(by_hand(files.set_on_servers(role.minimum_setting(), "1")));
     let (t, source) = (files.texts, files.source(&factor));
     let message = t.remark(&source, t.needs_more_brokers);
     Some((t.no_transactions(&source, &brokers.to_string()), DrillRemark { message, changes }))

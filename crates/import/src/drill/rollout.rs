@@ -1,9 +1,14 @@
 //! Whether a changed setup is safe to roll out on the cluster that the old one describes.
 
+use super::changes::USUAL;
 use super::cluster::{Cluster, Health, Placed};
-use super::subject::Subject;
-use crate::Setup;
+use super::subject::{Role, Subject, server_setting};
+use crate::note::Problem;
+use crate::setup::{Notation, Origin, Setup};
+use highwater_words::DrillTexts;
 use std::collections::BTreeMap;
+
+const ROLES: [Role; 3] = [Role::Data, Role::Offsets, Role::Transactions];
 
 /// Whether `new` has the same nodes and topics, and no partition fares worse under any failure that
 /// a drill tries. That must hold for the topics that exist, which keep their replicas, and also
@@ -24,6 +29,41 @@ pub fn is_safe(old: &Setup, new: &Setup) -> bool {
     before.reassign();
     reassigned.reassign();
     !is_worse(&reassigned, &before)
+}
+
+/// Whether `new` raises a broker's replication factor above the known number of brokers.
+pub fn needs_unknown_brokers(old: &Setup, new: &Setup) -> bool {
+    ROLES.into_iter().any(|role| {
+        let factor = |setup| server_setting(setup, role.factor_setting()).number().unwrap_or(1);
+        factor(new) > factor(old) && may_lack_brokers(old, factor(new))
+    })
+}
+
+/// Whether the brokers are assumed, and none of their settings asks for this many replicas already.
+fn may_lack_brokers(setup: &Setup, replicas: u64) -> bool {
+    let shows_enough = |role: Role| {
+        let factor = server_setting(setup, role.factor_setting());
+        matches!(factor.origin, Origin::File(_)) && factor.number() >= Some(replicas)
+    };
+    let mut problems = setup.notes.iter().map(|note| &note.problem);
+    problems.any(|it| matches!(it, Problem::BrokersAssumed { .. } | Problem::NoCluster))
+        && !ROLES.into_iter().any(shows_enough)
+}
+
+/// The checks before a rollout that only the operator can make.
+pub fn checks(old: &Setup, new: &Setup, adds_replicas: bool, t: &DrillTexts) -> Vec<&'static str> {
+    let settings = |setup: &Setup| {
+        let all = setup.nodes.iter().map(|node| &node.settings).chain([&setup.cluster]);
+        Vec::from_iter(all.flat_map(|it| it.iter()).map(|it| (it.name, it.value.clone())))
+    };
+    // The volumes of Compose aren't read.
+    let may_lose_data = old.home.is_some_and(|it| matches!(it.notation, Notation::Variables(_)))
+        || old.notes.iter().any(|note| note.problem == Problem::Ephemeral);
+    let all = [
+        (adds_replicas && may_lack_brokers(old, USUAL as u64), t.check_brokers),
+        (may_lose_data && settings(old) != settings(new), t.check_volumes),
+    ];
+    all.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect()
 }
 
 /// Without a listing, any topic that the old files could create may exist.

@@ -6,8 +6,9 @@ mod lines;
 mod tree;
 
 use super::{Group, Survey};
+use crate::Setup;
 use crate::drill::edit::{Edit, Kind};
-use crate::drill::{DrillChange, Options};
+use crate::drill::{DrillChange, Options, rollout};
 use draft::{Draft, Refusal, changes};
 use highwater_scenario::secrets;
 use highwater_words::{DrillTexts, texts};
@@ -25,11 +26,18 @@ type Splice = (Range<usize>, String);
 pub struct Patch {
     /// The name, the old text and the new one of each file that changes.
     pub files: Vec<(String, String, String)>,
-    /// What to do after the patch, numbered in order, with what to write or to run.
+    /// What to do besides the patch, numbered in order, with what to write or to run.
     pub steps: Vec<Step>,
 }
 
 type Step = (String, Option<String>);
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Stage {
+    BeforeRollout,
+    AfterRollout,
+    AfterReassignment,
+}
 
 impl Survey<'_> {
     pub fn patch(&self, options: &Options) -> Patch {
@@ -37,18 +45,22 @@ impl Survey<'_> {
         // Steps name lines, so they come after the edits of all setups.
         let reassigns: Vec<bool> = self.groups.iter().map(|it| edit(&mut draft, it, t)).collect();
         let mut all = Vec::new();
-        for (group, reassigns) in self.groups.iter().zip(reassigns) {
-            for (mut message, text) in steps(&draft, group, reassigns, t) {
+        for ((group, old), reassigns) in self.groups.iter().zip(&draft.originals).zip(reassigns) {
+            for (stage, (mut message, text)) in steps(&draft, group, old, reassigns, t) {
                 if self.groups.len() > 1 {
                     message = t.of_setup(&group.name, &message);
                 }
-                all.push((format!("{}. {message}", all.len() + 1), text));
+                all.push((stage, message, text));
             }
         }
+        // Several setups can be parts of one cluster.
+        all.sort_by_key(|(stage, ..)| *stage);
+        let number = |(number, (_, message, text))| (format!("{number}. {message}"), text);
+        let steps = (1..).zip(all).map(number).collect();
         let file = |(file, new): (usize, String)| {
             (self.inputs[file].name.to_owned(), self.inputs[file].text.to_owned(), new)
         };
-        Patch { files: draft.texts.into_iter().map(file).collect(), steps: all }
+        Patch { files: draft.texts.into_iter().map(file).collect(), steps }
     }
 }
 
@@ -67,8 +79,14 @@ fn edit(draft: &mut Draft, group: &Group, t: &DrillTexts) -> bool {
 }
 
 /// The changes that are left. Those that need enough replicas come last, after a check.
-fn steps(draft: &Draft, group: &Group, reassigns: bool, t: &DrillTexts) -> Vec<Step> {
-    let Some(report) = draft.report(group) else { return Vec::new() };
+fn steps(
+    draft: &Draft,
+    group: &Group,
+    old: &Setup,
+    reassigns: bool,
+    t: &DrillTexts,
+) -> Vec<(Stage, Step)> {
+    let Some((setup, report)) = draft.drill(group, &draft.texts) else { return Vec::new() };
     let (mut first, mut later) = (Vec::new(), Vec::new());
     let is_added_below =
         |it: &DrillChange| [t.existing_topics, t.check_first].contains(&&*it.message);
@@ -82,9 +100,16 @@ fn steps(draft: &Draft, group: &Group, reassigns: bool, t: &DrillTexts) -> Vec<S
         }
     }
     first.extend(reassigns.then(|| (t.reassign_existing.to_owned(), None)));
-    first.extend((!later.is_empty()).then(|| (t.check_first.to_owned(), None)));
+    if !later.is_empty() {
+        later.insert(0, (t.check_first.to_owned(), None));
+    }
+    let checks = rollout::checks(old, &setup, reassigns, t).into_iter();
+    let all = checks
+        .map(|check| (Stage::BeforeRollout, (check.to_owned(), None)))
+        .chain(first.into_iter().map(|step| (Stage::AfterRollout, step)))
+        .chain(later.into_iter().map(|step| (Stage::AfterReassignment, step)));
     let mut seen = BTreeSet::new();
-    first.into_iter().chain(later).filter(|step| seen.insert(step.clone())).collect()
+    all.filter(|(_, step)| seen.insert(step.clone())).collect()
 }
 
 /// `None` if one of the edits can't be made, or if a line with a secret would be in the patch.

@@ -217,7 +217,15 @@ proptest! {
     }
 
     #[test]
-    fn a_setup_is_clean_after_its_patch(files in setups()) {
+    fn a_setup_is_clean_after_its_patch(mut files in setups()) {
+        // One broker's file gets more replicas once the other brokers are known.
+        let alone = patched(&within("repo", &files)).0;
+        if alone.steps.iter().any(|(step, _)| step.contains("at least three brokers")) {
+            prop_assert!(!alone.brief().contains("replication.factor=3"), "{}", alone.brief());
+            let text = |id| files[0].1.replace("broker.id=1", &format!("broker.id={id}"));
+            let others = [2, 3].map(|id| (format!("server-{id}.properties"), text(id)));
+            files.extend(others);
+        }
         let (patch, new) = patched(&within("repo", &files));
         let (before, mut after) = (report(&within("repo", &files), None), report(&new, None));
         prop_assert!(after.result != DrillResult::CannotTell, "{after:#?}");

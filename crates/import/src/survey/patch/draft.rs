@@ -14,6 +14,8 @@ pub type Texts = BTreeMap<usize, String>;
 pub enum Refusal {
     /// It is no edit, can't be written, or has no effect.
     NoEdit,
+    /// The cluster may have too few brokers.
+    UnknownBrokers,
     /// The cluster would fare worse than it does now.
     Unsafe,
     /// So would another setup that has the same file.
@@ -24,7 +26,7 @@ pub struct Draft<'a> {
     survey: &'a Survey<'a>,
     options: &'a Options,
     /// Each group's setup before the patch.
-    originals: Vec<Setup>,
+    pub originals: Vec<Setup>,
     pub texts: Texts,
 }
 
@@ -43,7 +45,7 @@ impl<'a> Draft<'a> {
         Some(self.drill(group, &self.texts)?.1)
     }
 
-    fn drill(&self, group: &Group, texts: &Texts) -> Option<(Setup, DrillReport)> {
+    pub fn drill(&self, group: &Group, texts: &Texts) -> Option<(Setup, DrillReport)> {
         let mut inputs: Vec<Input> = self.survey.inputs.to_vec();
         texts.iter().for_each(|(file, text)| inputs[*file].text = text);
         let setup = self.survey.setup(group, &inputs);
@@ -86,6 +88,9 @@ impl<'a> Draft<'a> {
                 continue;
             }
             let (setup, after) = self.drill(other, &next).ok_or(Refusal::NoEdit)?;
+            if rollout::needs_unknown_brokers(original, &setup) {
+                return Err(Refusal::UnknownBrokers);
+            }
             let is_safe = rollout::is_safe(original, &setup);
             if !std::ptr::eq(other, group) {
                 harms_another |= !is_safe;
