@@ -41,7 +41,7 @@ enum Command {
     },
     /// Build the page for release into dist/
     Build {
-        /// Take half the time, and make larger files
+        /// Take less time, and make larger files
         #[arg(long)]
         quick: bool,
     },
@@ -53,7 +53,7 @@ enum Command {
         /// Take the page in dist/ as it is
         #[arg(long)]
         keep_page: bool,
-        /// Optimise the tool and its page fully, which takes about twice as long
+        /// Optimise the tool and its page fully, which takes longer
         #[arg(long)]
         publish: bool,
     },
