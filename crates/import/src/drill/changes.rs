@@ -156,18 +156,25 @@ impl Changes<'_> {
         value: &str,
     ) -> Vec<DrillChange> {
         let (files, setup) = (&self.files, self.cluster.setup);
+        let alter = |subject: &Subject| {
+            Some(format!("{ALTER} --topic {} --add-config {name}={value}", subject.topic.name))
+        };
         let set = |subject: &&Subject| {
             let is_created = subject.topic.origin.place().is_some();
             let own = subject.topic.settings.get(name).filter(|_| is_created);
             match own.and_then(|setting| files.edit(setting, value)) {
                 Some(edit) => files.replace([edit]),
                 None if own.is_some() || is_created && setup.home.is_none() => {
-                    let topic = &subject.topic.name;
-                    let command = format!("{ALTER} --topic {topic} --add-config {name}={value}");
-                    vec![step(files.texts.run, Some(command))]
+                    vec![step(files.texts.run, alter(subject))]
                 }
                 None if name == MIN_ISR => {
-                    files.set_on_servers(subject.role.minimum_setting(), value)
+                    let mut changes = files.set_on_servers(subject.role.minimum_setting(), value);
+                    if subject.role == Role::Transactions
+                        && (subject.is_listed() || !self.cluster.shows_all_topics())
+                    {
+                        changes.push(step(files.texts.existing_transactions, alter(subject)));
+                    }
+                    changes
                 }
                 None => files.set_on_servers(name, value),
             }

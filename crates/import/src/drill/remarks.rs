@@ -78,12 +78,15 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
         return None;
     }
     let mut changes = files.set_on_servers(factor.name, &brokers.to_string());
-    // With two brokers, the topic would need both: a finding that the setup doesn't have now.
-    if brokers > 1 && server_setting(setup, role.minimum_setting()).number()? >= brokers as u64 {
-        changes = by_hand(changes);
+    let minimum = server_setting(setup, role.minimum_setting());
+    if minimum.number()? >= brokers.max(2) as u64 {
+        // The minimum comes first: the topic keeps the value with which it was created.
+        changes = [files.set_on_servers(minimum.name, "1"), changes].concat();
+        // A patch would hide that a broker is missing.
+        if brokers > 1 {
+            changes = by_hand(changes);
+        }
     }
-    // A drill after the patch shows whether this release needs the lower minimum.
-    changes.extend(by_hand(files.set_on_servers(role.minimum_setting(), "1")));
     let (t, source) = (files.texts, files.source(&factor));
     let message = t.remark(&source, t.needs_more_brokers);
     Some((t.no_transactions(&source, &brokers.to_string()), DrillRemark { message, changes }))

@@ -90,8 +90,10 @@ fn is_worse(after: &Cluster, before: &Cluster) -> bool {
         before.get(partition).is_some_and(|old| {
             // A producer that now waits for `acks=all` stops where it could write before.
             let stops_more = new.weak_producers < old.weak_producers;
+            let is_weakened = old.needs_follower && !new.needs_follower;
             let mut pairs = new.worst.into_iter().zip(old.worst);
-            pairs.any(|(new, old)| new > old || new == Health::NoWrites && stops_more)
+            is_weakened && old.worst[0] == Health::Fine
+                || pairs.any(|(new, old)| new > old || new == Health::NoWrites && stops_more)
         })
     })
 }
@@ -100,6 +102,8 @@ struct Outcome {
     /// As the cluster is now, with any node down, and with any rack down.
     worst: [Health; 3],
     weak_producers: usize,
+    /// Whether a write with `acks=all` must reach two replicas.
+    needs_follower: bool,
 }
 
 /// By topic and partition. The partitions in unknown places have no number.
@@ -114,6 +118,7 @@ fn outcomes<'a>(cluster: &'a Cluster) -> BTreeMap<(&'a str, Option<u32>), Outcom
     let start = |subject: &Subject, health| Outcome {
         worst: [health; 3],
         weak_producers: subject.weak.len(),
+        needs_follower: subject.minimum() > 1 && subject.topic.replication_factor.value > 1,
     };
     for subject in cluster.subjects.iter().filter(|subject| subject.is_impossible) {
         all.insert((name(subject), None), start(subject, Health::NoLeader));

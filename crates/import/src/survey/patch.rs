@@ -8,7 +8,7 @@ mod tree;
 use super::{Group, Survey};
 use crate::Setup;
 use crate::drill::edit::{Edit, Kind};
-use crate::drill::{DrillChange, Options, rollout};
+use crate::drill::{DrillCause, DrillChange, Options, rollout};
 use draft::{Draft, Refusal, changes};
 use highwater_scenario::secrets;
 use highwater_words::{DrillTexts, texts};
@@ -37,16 +37,18 @@ enum Stage {
     BeforeRollout,
     AfterRollout,
     AfterReassignment,
+    /// The other steps of a development setup assume its one broker.
+    ForProduction,
 }
 
 impl Survey<'_> {
     pub fn patch(&self, options: &Options) -> Patch {
         let (t, mut draft) = (texts(options.lang).drill, Draft::new(self, options));
         // Steps name lines, so they come after the edits of all setups.
-        let reassigns: Vec<bool> = self.groups.iter().map(|it| edit(&mut draft, it, t)).collect();
+        let pending: Vec<_> = self.groups.iter().map(|it| edit(&mut draft, it, t)).collect();
         let mut all = Vec::new();
-        for ((group, old), reassigns) in self.groups.iter().zip(&draft.originals).zip(reassigns) {
-            for (stage, (mut message, text)) in steps(&draft, group, old, reassigns, t) {
+        for ((group, old), pending) in self.groups.iter().zip(&draft.originals).zip(&pending) {
+            for (stage, (mut message, text)) in steps(&draft, group, old, pending, t) {
                 if self.groups.len() > 1 {
                     message = t.of_setup(&group.name, &message);
                 }
@@ -64,52 +66,59 @@ impl Survey<'_> {
     }
 }
 
-/// Makes a setup's edits. Returns whether its existing topics need more replicas.
-fn edit(draft: &mut Draft, group: &Group, t: &DrillTexts) -> bool {
-    let (mut report, mut reassigns) = (draft.report(group), false);
+/// Makes a setup's edits. Returns the changes of existing topics, which a drill of the new files no
+/// longer asks for.
+fn edit(draft: &mut Draft, group: &Group, t: &DrillTexts) -> Vec<DrillChange> {
+    let (mut report, mut pending) = (draft.report(group), Vec::new());
+    let is_for_existing =
+        |it: &&DrillChange| [t.existing_topics, t.existing_transactions].contains(&&*it.message);
     for _ in 0..report.iter().flat_map(changes).count() + FOLLOW_UPS_MAX {
         let Some(last) = &report else { break };
-        reassigns |= changes(last).any(|change| change.message == t.existing_topics);
+        pending.extend(changes(last).filter(is_for_existing).cloned());
         if !draft.advance(group, last) {
             break;
         }
         report = draft.report(group);
     }
-    reassigns
+    pending
 }
 
-/// The changes that are left. Those that need enough replicas come last, after a check.
+/// The changes that are left, and the checks before them.
 fn steps(
     draft: &Draft,
     group: &Group,
     old: &Setup,
-    reassigns: bool,
+    pending: &[DrillChange],
     t: &DrillTexts,
 ) -> Vec<(Stage, Step)> {
     let Some((setup, report)) = draft.drill(group, &draft.texts) else { return Vec::new() };
-    let (mut first, mut later) = (Vec::new(), Vec::new());
+    let reassigns = pending.iter().any(|change| change.message == t.existing_topics);
+    let say = |stage, message: &str| (stage, (message.to_owned(), None));
+    let checks = rollout::checks(old, &setup, reassigns, t).into_iter();
+    let mut all = Vec::from_iter(checks.map(|check| say(Stage::BeforeRollout, check)));
+    let only_broker = report.findings.iter().find(|it| it.cause == DrillCause::OnlyBroker);
     let is_added_below =
         |it: &DrillChange| [t.existing_topics, t.check_first].contains(&&*it.message);
-    for change in changes(&report).filter(|change| !is_added_below(change)) {
-        let (message, text) = (change.message.clone(), change.text.clone());
-        match draft.try_changes(group, &report, &[change]) {
-            Err(Refusal::UnsafeForOthers) => later.push((t.only_here(&message), text)),
-            Err(Refusal::Unsafe) => later.push((message, text)),
-            _ if change.needs_replicas => later.push((message, text)),
-            _ => first.push((message, text)),
-        }
+    for change in changes(&report).chain(pending).filter(|change| !is_added_below(change)) {
+        let message = change.message.clone();
+        let (stage, message) = match draft.try_changes(group, &report, &[change]) {
+            Err(Refusal::UnsafeForOthers) => (Stage::AfterReassignment, t.only_here(&message)),
+            Err(Refusal::Unsafe) => (Stage::AfterReassignment, message),
+            _ if change.needs_replicas => (Stage::AfterReassignment, message),
+            _ if only_broker.is_some_and(|it| it.changes.contains(change)) => {
+                (Stage::ForProduction, message)
+            }
+            _ => (Stage::AfterRollout, message),
+        };
+        all.push((stage, (message, change.text.clone())));
     }
-    first.extend(reassigns.then(|| (t.reassign_existing.to_owned(), None)));
-    if !later.is_empty() {
-        later.insert(0, (t.check_first.to_owned(), None));
+    all.extend(reassigns.then(|| say(Stage::AfterRollout, t.reassign_existing)));
+    if let Some(first) = all.iter().position(|(stage, _)| *stage == Stage::AfterReassignment) {
+        all.insert(first, say(Stage::AfterReassignment, t.check_first));
     }
-    let checks = rollout::checks(old, &setup, reassigns, t).into_iter();
-    let all = checks
-        .map(|check| (Stage::BeforeRollout, (check.to_owned(), None)))
-        .chain(first.into_iter().map(|step| (Stage::AfterRollout, step)))
-        .chain(later.into_iter().map(|step| (Stage::AfterReassignment, step)));
     let mut seen = BTreeSet::new();
-    all.filter(|(_, step)| seen.insert(step.clone())).collect()
+    all.retain(|(_, step)| seen.insert(step.clone()));
+    all
 }
 
 /// `None` if one of the edits can't be made, or if a line with a secret would be in the patch.
