@@ -162,6 +162,13 @@ impl<'a> Files<'a> {
         changes
     }
 
+    /// The service at `place` has its variables in a list or in a map.
+    fn sign_of_variables(&self, place: Place, prefix: &str) -> &'static str {
+        let mut lines = self.text(place).lines().skip(place.line as usize).map(str::trim);
+        let first = lines.find(|it| it.trim_start_matches(['-', ' ', '"']).starts_with(prefix));
+        if first.is_some_and(|line| line.starts_with('-')) { "=" } else { ": " }
+    }
+
     fn add_to_servers(&self, name: &str, value: &str) -> Vec<DrillChange> {
         let (t, property) = (self.texts, format!("{name}={value}"));
         let home = self.setup.home.filter(|home| self.editable(Origin::File(home.place)).is_some());
@@ -183,12 +190,7 @@ impl<'a> Files<'a> {
             || ["properties", "ServerProperties"].iter().any(|key| self.text(place).contains(key));
         let change = match notation {
             Notation::Variables(prefix) => {
-                let lines = self.text(place).lines().skip(place.line as usize).map(str::trim);
-                let mut variables =
-                    lines.filter(|it| it.trim_start_matches(['-', ' ', '"']).starts_with(prefix));
-                let is_list = variables.next().is_some_and(|line| line.starts_with('-'));
-                let text =
-                    format!("{}{}{value}", variable(prefix), if is_list { "=" } else { ": " });
+                let text = variable(prefix) + self.sign_of_variables(place, prefix) + value;
                 match self.misspelt(&variable(prefix), value, &text) {
                     changes if changes.is_empty() => {
                         self.add(place, |file| t.add_variable(file), text)
