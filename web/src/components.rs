@@ -38,6 +38,7 @@ pub mod settings;
 pub mod share_menu;
 pub mod splitter;
 pub mod stage;
+pub mod story;
 pub mod sweep;
 pub mod tabs;
 pub mod transport;

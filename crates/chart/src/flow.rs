@@ -25,6 +25,7 @@ pub(crate) mod scene;
 pub(crate) mod sketch;
 mod transactions;
 pub(crate) mod trips;
+mod waits;
 pub(crate) mod ways;
 mod zones;
 

@@ -74,7 +74,8 @@ fn write_table(
     let heading =
         second.iter().flat_map(|axis| axis.values.iter().map(|it| format!("{}={it}", axis.name)));
     let row = |(index, value): (usize, &String)| {
-        let own = cells[index..].iter().step_by(first.values.len()).map(|cell| cell.words(lang));
+        let own =
+            cells[index..].iter().step_by(first.values.len()).map(|cell| cell.words(cells, lang));
         let verdict = second.is_none().then(|| cells[index].sentence(lang));
         [value.clone()].into_iter().chain(own).chain(verdict).collect()
     };
@@ -96,7 +97,7 @@ fn write_table(
     table::write(&rows, painted, out)?;
     // In a grid, these cells have no room for their reasons.
     let is_vague = |cell: &Cell| match cell {
-        Cell::Ran(summary) => summary.worst().is_none() && cell.tone() != Tone::Good,
+        Cell::Ran(summary) => summary.tally.worst().is_none() && cell.tone() != Tone::Good,
         Cell::CannotRun(_) => true,
     };
     let mut vague = cells.iter().enumerate().filter(|(_, cell)| second.is_some() && is_vague(cell));
@@ -114,16 +115,18 @@ fn write_csv(
     let mut table = csv::Writer::from_writer(out);
     let mut heading: Vec<&str> = variations.axes.iter().map(|it| &*it.name).collect();
     heading.push("tone");
-    heading.extend(Measure::all().map(|it| -> &str { it.word() }));
+    heading.extend(Measure::COLUMNS.map(|(_, name)| name));
     heading.push("verdict");
     table.write_record(heading)?;
     for (number, cell) in cells.iter().enumerate() {
         let (tone, amounts): (_, Vec<String>) = match cell {
             Cell::Ran(summary) => (
                 cell.tone().word(),
-                Measure::all().map(|it| summary.amount(it).to_string()).collect(),
+                Measure::COLUMNS
+                    .map(|(measure, _)| summary.tally.amount(measure).to_string())
+                    .into(),
             ),
-            Cell::CannotRun(_) => ("", vec![String::new(); Measure::ALL.len()]),
+            Cell::CannotRun(_) => ("", vec![String::new(); Measure::COLUMNS.len()]),
         };
         let values = variations.values(number).into_iter().chain([tone]).map(String::from);
         table.write_record(values.chain(amounts).chain([cell.sentence(lang)]))?;

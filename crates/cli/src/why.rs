@@ -4,17 +4,17 @@ use crate::paint::Paint;
 use crate::{Answer, arguments, json, odds, render, run, source};
 use highwater_explain::Verdict;
 use highwater_explain::message::Sentences;
-use highwater_explain::message::causes::{Story, words};
+use highwater_explain::message::causes::Story;
 use highwater_explain::message::figures::short_instant;
 use highwater_explain::message::why::value;
 use highwater_explain::why::{Group, Reference, Subject, concerns};
-use highwater_report::WhyReport;
+use highwater_report::FullWhyReport;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
 use std::io::{self, Write};
 
-/// The short answer has at most this many words.
-const WORDS_MAX: usize = 400;
+/// After so many steps, further harms are only named.
+const STEPS_MAX: usize = 36;
 
 /// Runs the script and explains what happened: each harm in a few steps, every event by time, or
 /// what lies nearest to an instant.
@@ -34,7 +34,15 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
     if !options.all && !options.json && options.at.is_none() && partition.is_none() {
         let seed = options.seed.map_or(String::new(), |seed| format!(" --seed {seed}"));
         let command = format!("highwater why --all{seed} {}", source.argument());
-        in_short(&verdict, &command, lang, out)?;
+        let logs = crate::incident::read_if_logs(&options.file, lang)?;
+        if let Some(incident) = &logs {
+            let known = incident.account(lang).report.verdict.join("\n  ");
+            writeln!(out, "{known}\n\n{}", highwater_words::story(lang).replay)?;
+        }
+        // Trials of a replay prove nothing about the real cluster.
+        let mut footnotes = if logs.is_some() { Vec::new() } else { verdict.writer().footnotes() };
+        footnotes.push(highwater_words::texts(lang).cause.see_all(&command));
+        in_short(&verdict, &footnotes, out)?;
         return Ok(true);
     }
     let why = verdict.why();
@@ -43,7 +51,7 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
         None => why.subjects().iter().filter(|subject| concerns(subject, partition)).collect(),
     };
     if options.json {
-        json::write(&WhyReport::new(&run, why, &subjects, lang), out)?;
+        json::write(&FullWhyReport::new(why, &subjects, lang), out)?;
         return Ok(true);
     }
     let (sentences, paint) = (Sentences::new(&run, lang), Paint::of_stdout());
@@ -53,7 +61,7 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
         if i > 0 {
             writeln!(out)?;
         }
-        write(&why.group(subject), &sentences, paint, out)?;
+        write(&why.tell_group(subject), &sentences, paint, out)?;
     }
     if subjects.is_empty() {
         writeln!(out, "{}", sentences.nothing())?;
@@ -61,35 +69,32 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
     Ok(true)
 }
 
-/// Each harm in numbered steps. Once the words run out, the lesser harms have only their titles.
-fn in_short(verdict: &Verdict, command: &str, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+/// The story of each harm, with the time of each step.
+fn in_short(verdict: &Verdict, footnotes: &[String], out: &mut impl Write) -> io::Result<()> {
     let (writer, paint) = (verdict.writer(), Paint::of_stdout());
-    let mut stories: Vec<Story> = writer.stories().collect();
-    let mut footnotes = writer.footnotes();
+    let mut stories: Vec<Story> = writer.stories();
+
     if stories.is_empty() {
         let mut lines = verdict.lines().into_iter();
         let title = lines.next().unwrap_or_default();
-        stories.push(Story { title, steps: Vec::new(), notes: lines.collect() });
+        stories.push(Story { kind: None, title, steps: Vec::new(), notes: lines.collect() });
     }
-    footnotes.push(highwater_words::texts(lang).cause.see_all(command));
-    let mut left = WORDS_MAX.saturating_sub(footnotes.iter().map(|it| words(it)).sum());
-    stories.retain(|story| take(&mut left, words(&story.title)));
-    for (place, story) in stories.iter().enumerate() {
-        writeln!(out, "{}", paint.bold(&story.title))?;
-        if take(&mut left, story.words() - words(&story.title)) || place == 0 {
-            for (number, (_, step)) in (1..).zip(&story.steps) {
-                writeln!(out, "  {number}. {step}")?;
-            }
-            story.notes.iter().try_for_each(|note| writeln!(out, "  {note}"))?;
+
+    let mut told = 0;
+    for story in &mut stories {
+        if told > STEPS_MAX {
+            (story.steps, story.notes) = Default::default();
         }
+        told += story.steps.len();
+        writeln!(out, "{}", paint.bold(&story.title))?;
+        let width = story.steps.iter().map(|step| step.time().chars().count()).max().unwrap_or(0);
+        for step in &story.steps {
+            writeln!(out, "  {}  {}", paint.dim(&format!("{:width$}", step.time())), step.text)?;
+        }
+        story.notes.iter().try_for_each(|note| writeln!(out, "  {note}"))?;
         writeln!(out)?;
     }
     footnotes.iter().try_for_each(|note| writeln!(out, "{}", paint.dim(note)))
-}
-
-/// Takes so many words from those that are `left`, if there are enough.
-fn take(left: &mut usize, words: usize) -> bool {
-    left.checked_sub(words).map(|rest| *left = rest).is_some()
 }
 
 fn write(

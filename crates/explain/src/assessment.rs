@@ -9,9 +9,10 @@ use crate::notice::Notice;
 use crate::standing::Standing;
 use crate::unfinished::Unfinished;
 use highwater_protocol::message::IsolationLevel;
-use highwater_protocol::{Acks, Micros, PartitionId, Time, order};
+use highwater_protocol::{Acks, Micros, PartitionId, Time};
 use highwater_scenario::{Lang, Names};
-use highwater_sim::ledger::{Answer, DELAY, Ledger, Outages, RecordRun, total};
+use highwater_sim::ledger::harms::{Harm, Kind, Rank};
+use highwater_sim::ledger::{Answer, DELAY, Ledger, Outages, total};
 use highwater_sim::{Action, ActionKind, ActionTarget, Run, Series};
 use std::cmp::Reverse;
 
@@ -42,6 +43,8 @@ impl Part {
 pub struct Assessment {
     /// What was wrong, the worst first. If nothing was, [`Headline::Good`] or [`Headline::Empty`].
     statements: Vec<Headline>,
+    /// The one list of harms, from which the statements come.
+    pub(crate) harms: Vec<(Rank, Harm)>,
     has_records: bool,
     has_consumers: bool,
     /// Whether a setting that isn't simulated could have changed how a failure went.
@@ -52,50 +55,17 @@ pub struct Assessment {
 
 impl Assessment {
     pub fn new(run: &Run, totals: &Totals, ledger: &Ledger) -> Assessment {
-        let some =
-            |count: u64, statement: fn(u64) -> Headline| (count > 0).then(|| statement(count));
-        let records = |selected: &dyn Fn(&RecordRun) -> bool| {
-            ledger.producers.iter().map(|own| own.count(selected)).sum::<u64>()
-        };
         let standings = &Standing::of(run, ledger);
-        let judge = Judge { run, ledger, standings };
-        let failed = totals.refused + totals.timed_out;
-        let stopped = judge.writes_stopped();
-        let no_writes = totals.acknowledged == 0 && (failed > 0 || stopped.is_some());
-        let mut statements = Vec::new();
-        statements.extend(some(totals.lost, Headline::Lost));
-        statements.extend(judge.records_of_groups(|sums| sums.skipped, Trouble::Skipped));
-        statements.extend(some(totals.at_risk, Headline::AtRisk));
-        statements.extend(if no_writes { Some(Headline::NoWrites) } else { stopped });
-        statements.extend(judge.never_read());
-        statements.extend(judge.diverged());
-        statements.extend(some(totals.duplicated, Headline::Duplicated));
-        statements.extend(judge.missed());
-        statements.extend(judge.member_failed());
-        statements.extend(judge.repeated());
-        statements.extend(some(failed, Headline::Failed));
-        statements.extend(judge.write_outage().map(Headline::WriteOutage));
-        statements.extend(judge.read_outage().map(|outage| {
-            let level = run.schedule().consumers[outage.client].config.isolation_level;
-            let reads_committed = level == IsolationLevel::ReadCommitted;
-            Headline::ReadOutage(Outage { reads_committed, ..outage })
-        }));
-        statements.extend(judge.group_outage());
-        statements.extend(judge.went_back());
-        statements.extend(judge.beyond_end());
-        statements.extend(some(records(&|run| run.out_of_order), Headline::Reordered));
-        statements.extend(judge.waited());
-        statements.extend(judge.commits_stuck());
-        statements.extend(judge.behind());
-        statements.extend(judge.no_leader());
-        statements.extend(some(records(&|it| judge.is_read_and_gone(it)), Headline::ReadAndGone));
-        statements.extend(judge.records_of_groups(|sums| sums.gone, Trouble::Gone));
-        statements.extend(judge.delivery());
+        let stops = &Vec::from_iter(ledger.producers.iter().map(|own| own.outages.stops()));
+        let judge = Judge { run, ledger, standings, stops };
+        let harms = crate::harms::ranked(run, ledger, standings);
+        let mut statements: Vec<Headline> =
+            harms.iter().flat_map(|(_, harm)| judge.statements(harm, totals)).flatten().collect();
         if totals.lost + totals.at_risk == 0 {
             statements.extend(judge.not_guaranteed());
         }
         statements.extend(judge.exactly_once());
-        order::sort_by_key(&mut statements, Headline::rank);
+
         let (schedule, has_records) = (run.schedule(), totals.produced > 0);
         if statements.is_empty() {
             statements.push(if has_records { Headline::Good } else { Headline::Empty });
@@ -103,6 +73,7 @@ impl Assessment {
         let is_partial = !schedule.environment.omitted.not_simulated.is_empty()
             || headline::other_follower_reads(schedule).is_some();
         Assessment {
+            harms,
             statements,
             has_records,
             has_consumers: !schedule.consumers.is_empty(),
@@ -158,6 +129,14 @@ impl Assessment {
         let well = if is_used { Tone::Good } else { Tone::Neutral };
         self.about(part).next().map_or(well, Headline::tone)
     }
+
+    /// The harms that have a statement or a notice, the worst first.
+    pub(crate) fn stated(&self) -> impl Iterator<Item = &(Rank, Harm)> {
+        let is_stated = |kind| {
+            kind == Kind::Unfinished || self.statements.iter().any(|own| own.kind() == Some(kind))
+        };
+        self.harms.iter().filter(move |(_, harm)| is_stated(harm.kind))
+    }
 }
 
 /// Whether an action is more than a client's own behaviour.
@@ -194,9 +173,56 @@ struct Judge<'a> {
     run: &'a Run,
     ledger: &'a Ledger,
     standings: &'a [Standing],
+    /// The outages of each producer that are more than slowness.
+    stops: &'a [Outages],
 }
 
 impl Judge<'_> {
+    /// What to say of a harm. Nothing if the statement on another harm has said it.
+    fn statements(&self, harm: &Harm, totals: &Totals) -> [Option<Headline>; 2] {
+        use Kind::*;
+        let amount = harm.amount();
+        let no_writes = (totals.acknowledged == 0).then_some(Headline::NoWrites);
+        let statement = match harm.kind {
+            Writes => {
+                let stopped = self.writes_stopped().map(|stopped| no_writes.unwrap_or(stopped));
+                return [stopped, self.write_outage().map(Headline::WriteOutage)];
+            }
+            Failed => {
+                return [
+                    no_writes.filter(|_| self.writes_stopped().is_none()),
+                    Some(Headline::Failed(amount)),
+                ];
+            }
+            Lost => Some(Headline::Lost(amount)),
+            AtRisk => Some(Headline::AtRisk(amount)),
+            Duplicated => Some(Headline::Duplicated(amount)),
+            Reordered => Some(Headline::Reordered(amount)),
+            ReadAndGone => Some(Headline::ReadAndGone(amount)),
+            Slow => harm.parts.iter().map(|part| Micros(part.amount)).max().map(Headline::Waited),
+            Reads => self.read_outage().map(Headline::ReadOutage),
+            Diverged => self.diverged(),
+            Missed => self.missed(),
+            Leaderless => self.no_leader(),
+            Skipped => self.records_of_groups(|sums| sums.skipped, Trouble::Skipped),
+            ProcessedAndGone => self.records_of_groups(|sums| sums.gone, Trouble::Gone),
+            NeverRead => self.never_read(),
+            MemberFailed => self.member_failed(),
+            Loop => self.in_loop(harm),
+            Repeated => self.repeated(),
+            Idle => self.group_outage(),
+            OffsetWentBack => self.went_back(),
+            OffsetBeyondEnd => self.beyond_end(),
+            CommitsStuck => self.commits_stuck(),
+            Behind => self.behind(),
+            Unwritten | Exposed | Hanging | WrittenAgain | ProducerFailed | ProcessedOutOfOrder
+            | ReadAborted | Aborted => Some(self.delivery(harm)),
+            // See `Notice`.
+            Unfinished => None,
+        };
+        [statement, None]
+    }
+
     /// The actions that have happened.
     fn actions(&self) -> impl Iterator<Item = &Action> {
         let all = &self.run.schedule().actions;
@@ -209,10 +235,11 @@ impl Judge<'_> {
     }
 
     fn writes_stopped(&self) -> Option<Headline> {
-        let all = self.ledger.producers.iter().zip(&self.run.schedule().producers);
+        let all =
+            self.ledger.producers.iter().zip(self.stops.iter().zip(&self.run.schedule().producers));
         let sending = all.filter(|(own, _)| !own.runs.is_empty());
-        let stopped = sending.clone().filter_map(|(own, spec)| {
-            let (since, until) = own.outages.whole.last()?;
+        let stopped = sending.clone().filter_map(|(_, (stops, spec))| {
+            let (since, until) = stops.whole.last()?;
             (*until == self.run.now()).then_some((*since, &spec.name))
         });
         let since = stopped.clone().map(|(since, _)| since).max()?;
@@ -224,7 +251,7 @@ impl Judge<'_> {
     fn write_outage(&self) -> Option<Outage> {
         let specs = &self.run.schedule().producers;
         let name = |index: usize| (specs.len() > 1).then(|| specs[index].name.clone());
-        let outage = self.outage(self.ledger.producers.iter().map(|own| &own.outages), name)?;
+        let outage = self.outage(self.stops.iter(), name)?;
         // `WritesStopped` has said that.
         let is_said = outage.partitions.is_none()
             && matches!(outage.intervals[..], [(_, until)] if until == outage.end);
@@ -233,7 +260,9 @@ impl Judge<'_> {
 
     fn read_outage(&self) -> Option<Outage> {
         let name = |index: usize| Some(self.run.schedule().consumers[index].name.clone());
-        self.outage(self.ledger.consumers.iter().map(|own| &own.outages), name)
+        let outage = self.outage(self.ledger.consumers.iter().map(|own| &own.outages), name)?;
+        let level = self.run.schedule().consumers[outage.client].config.isolation_level;
+        Some(Outage { reads_committed: level == IsolationLevel::ReadCommitted, ..outage })
     }
 
     /// Of the client that fared worst: in the partition that was out for longest, or in all of them
@@ -263,22 +292,6 @@ impl Judge<'_> {
             end,
             reads_committed: false,
         })
-    }
-
-    fn waited(&self) -> Option<Headline> {
-        let steady =
-            self.ledger.producers.iter().enumerate().filter(|(_, own)| own.outages.is_empty());
-        steady
-            .filter_map(|(index, _)| slowest(self.run, self.ledger, index))
-            .max()
-            .map(Headline::Waited)
-    }
-
-    /// What members have read counts for their groups instead.
-    fn is_read_and_gone(&self, records: &RecordRun) -> bool {
-        let consumers = &self.run.schedule().consumers;
-        let is_alone = |index: u16| consumers[usize::from(index)].group().is_none();
-        records.is_read_and_gone() && records.read.iter().any(|(index, _)| is_alone(*index))
     }
 
     /// An internal topic counts only by what happens to its groups and transactions.

@@ -5,12 +5,12 @@ mod settings;
 
 use crate::assessment::Assessment;
 use crate::harms;
-use crate::headline::{Headline, Totals};
+use crate::headline::Totals;
 use highwater_scenario::Plan;
 use highwater_sim::Run;
-use highwater_sim::ledger::Ledger;
 use highwater_sim::ledger::harms::Harm;
 use highwater_sim::pause::at_once;
+use highwater_sim::waits::{Outage, Phase, Replay};
 use highwater_trials::causes::{Found, find};
 use highwater_trials::{Fault, Runner};
 use std::cell::Cell;
@@ -26,12 +26,16 @@ const SEEDS: u64 = 8;
 
 /// An amount that is this many times another one isn't about the same.
 const SPREAD: u64 = 2;
+/// Further outages of a harm are only counted.
+const OUTAGES_MAX: usize = 400;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Causes {
     pub faults: Vec<Fault>,
     /// For each harm that the verdict states, the worst first.
     pub found: Found,
+    /// The longest outages of those harms, ascending.
+    pub outages: Vec<(Outage, Vec<Phase>)>,
     pub settings: Vec<TestedSetting>,
     /// If the worst harm depends on the seed.
     pub chance: Option<Chance>,
@@ -62,17 +66,16 @@ pub enum Role {
 pub struct Inquiry {
     runner: Runner,
     harms: Vec<Harm>,
+    replay: Replay,
 }
 
 impl Inquiry {
     /// Without the `plan`, faults have no lines: see [`Fault::all`].
-    pub fn new(plan: Option<&Plan>, run: &Run, ledger: &Ledger, verdict: &Assessment) -> Inquiry {
-        let mut all = harms::of(run, ledger);
-        let stated = verdict.statements().iter().filter_map(Headline::kind);
-        let mut take = |kind| Some(all.remove(all.iter().position(|it| it.kind == kind)?));
-        let harms: Vec<Harm> = stated.chain([Kind::Unfinished]).filter_map(&mut take).collect();
+    pub fn new(plan: Option<&Plan>, run: &Run, verdict: &Assessment) -> Inquiry {
+        let harms: Vec<Harm> = verdict.stated().map(|(_, harm)| harm.clone()).collect();
+        let replay = Replay::new(run, harms.iter().flat_map(longest_outages).collect());
         let lines = plan.map(|plan| &plan.action_lines[..]);
-        Inquiry { runner: Runner::new(run, lines, &harms, harms::of), harms }
+        Inquiry { runner: Runner::new(run, lines, &harms, harms::of), harms, replay }
     }
 
     /// Lowers the budget to this many events.
@@ -88,10 +91,15 @@ impl Inquiry {
 
     /// Runs the trials, with a pause after each moment of work.
     pub async fn causes(self) -> Causes {
-        let Inquiry { mut runner, harms } = self;
+        let Inquiry { mut runner, harms, replay } = self;
         let Some(worst) = harms.first() else { return Causes::default() };
         let found = find(&mut runner, &harms).await;
-        let mut causes = Causes { found, faults: runner.faults.clone(), ..Causes::default() };
+        let mut causes = Causes {
+            found,
+            outages: replay.phases().await,
+            faults: runner.faults.clone(),
+            ..Causes::default()
+        };
         let is_done = settings::test(&mut runner, &harms, &mut causes.settings).await.is_some();
         match chance(&mut runner, worst).await.filter(|_| is_done) {
             Some(chance) => causes.chance = chance,
@@ -99,6 +107,14 @@ impl Inquiry {
         }
         causes
     }
+}
+
+pub(crate) fn longest_outages(harm: &Harm) -> Vec<Outage> {
+    let mut all: Vec<Outage> =
+        harm.parts.iter().filter_map(|part| Outage::of(harm.kind, part)).collect();
+    highwater_protocol::order::sort_by_key(&mut all, |outage| std::cmp::Reverse(outage.length()));
+    all.truncate(OUTAGES_MAX);
+    all
 }
 
 fn amount(harms: &[Harm], kind: Kind) -> u64 {
@@ -129,7 +145,7 @@ impl Causes {
     pub fn of(plan: Option<&Plan>, run: &Run) -> Causes {
         let ledger = run.ledger();
         let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
-        at_once(Inquiry::new(plan, run, &ledger, &assessment).causes())
+        at_once(Inquiry::new(plan, run, &assessment).causes())
     }
 
     pub fn cause(&self, kind: Kind) -> Option<&Cause> {

@@ -6,16 +6,19 @@ mod lines;
 mod parting;
 mod tally;
 
-pub use tally::{Measure, Summary};
+pub use tally::{Measure, Summary, Tally};
 
+use crate::causes::Kind;
 use crate::message::figures::{count, short_instant};
 use crate::message::join;
 use fate::Fate;
+use highwater_protocol::Micros;
 use highwater_protocol::Time;
 use highwater_scenario::secrets::mask;
 use highwater_sim::{Ledger, Outcome, Run};
 use highwater_words::Lang;
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 
 /// In one cell, further changes of the script are only counted.
 const CHANGES_MAX: usize = 3;
@@ -76,14 +79,21 @@ impl Contrast {
 
     /// The usual measures, and the others where a run has any.
     pub fn results(&self, lang: Lang) -> Vec<Row> {
-        let [before, after] = &self.summaries;
-        let shown = Measure::all().filter(|it| before.shows(*it) || after.shows(*it));
-        let row = |measure: Measure| Row {
-            name: measure.name(lang).to_owned(),
-            cells: [before, after].map(|side| side.written(measure)),
-            trend: measure.trend(before.amount(measure), after.amount(measure)),
-        };
-        shown.map(row).collect()
+        let [before, after] = self.tallies();
+        let usual = [Kind::Lost, Kind::Writes]
+            .map(Measure::Harm)
+            .into_iter()
+            .chain((before.latency + after.latency > Micros::ZERO).then_some(Measure::Latency));
+        let shown: BTreeSet<Measure> = usual.chain(Tally::measures(&[before, after])).collect();
+        shown
+            .into_iter()
+            .map(|measure| before.row(after, measure, lang))
+            .chain(before.client_rows(after, lang))
+            .collect()
+    }
+
+    fn tallies(&self) -> [&Tally; 2] {
+        self.summaries.each_ref().map(|summary| &summary.tally)
     }
 
     /// All changes of the script as one row.
@@ -102,13 +112,13 @@ impl Contrast {
 
     /// What became of the worst harm; `None` if neither run has one that is measured.
     pub fn fate(&self, lang: Lang) -> Option<String> {
-        let (t, [before, after]) = (highwater_words::diff(lang), &self.summaries);
-        let worst = before.worst().into_iter().chain(after.worst()).min()?;
+        let (t, [before, after]) = (highwater_words::diff(lang), self.tallies());
+        let worst = *Tally::measures(&[before, after]).first()?;
         let amounts = [before, after].map(|side| side.amount(worst));
         let trend = worst.trend(amounts[0], amounts[1]);
         let [from, to] = [before, after].map(|side| side.written(worst));
         let harm = format!("{}: {from} → {to}", worst.name(lang));
-        Some(match (self.fate.filter(|fate| fate.was == worst), trend) {
+        Some(match (self.fate.filter(|fate| Measure::Harm(fate.was) == worst), trend) {
             (_, Ordering::Greater) => t.worse(&harm),
             (_, Ordering::Equal) => t.stays(&harm),
             _ if self.lacks_clients => t.other_clients(&harm),

@@ -79,6 +79,9 @@ pub enum HarmKind {
     Unwritten,
     /// Inputs of a group are in its output more than once.
     WrittenAgain,
+    /// A group doesn't keep up.
+    #[doc(hidden)]
+    Behind,
 }
 
 impl HarmKind {
@@ -89,28 +92,38 @@ impl HarmKind {
     }
 
     pub fn is_of_group(self) -> bool {
-        use HarmKind::{CommitsStuck, Idle, Repeated, Skipped, Unwritten, WrittenAgain};
-        matches!(self, Skipped | Repeated | Idle | CommitsStuck | Unwritten | WrittenAgain)
+        use HarmKind::{Behind, CommitsStuck, Idle, Repeated, Skipped, Unwritten, WrittenAgain};
+        matches!(self, Skipped | Repeated | Idle | CommitsStuck | Unwritten | WrittenAgain | Behind)
     }
 
-    fn rank(self) -> Kind {
-        match self {
-            HarmKind::Lost => Kind::Lost,
-            HarmKind::Duplicated => Kind::Duplicated,
-            HarmKind::Failed => Kind::Failed,
-            HarmKind::Waited => Kind::Writes,
-            HarmKind::Leaderless => Kind::Leaderless,
-            HarmKind::AtRisk => Kind::AtRisk,
-            HarmKind::Unread => Kind::Reads,
-            HarmKind::Skipped => Kind::Skipped,
-            HarmKind::Repeated => Kind::Repeated,
-            HarmKind::Idle => Kind::Idle,
-            HarmKind::CommitsStuck => Kind::CommitsStuck,
-            HarmKind::Reordered => Kind::Reordered,
-            HarmKind::Misdecided => Kind::Exposed,
-            HarmKind::Unwritten => Kind::Unwritten,
-            HarmKind::WrittenAgain => Kind::WrittenAgain,
-        }
+    /// The advice against a kind of harm; `None` if no change is known to help.
+    fn against(kind: Kind) -> Option<HarmKind> {
+        Some(match kind {
+            Kind::Lost => HarmKind::Lost,
+            Kind::Duplicated => HarmKind::Duplicated,
+            Kind::Failed | Kind::ProducerFailed | Kind::Aborted => HarmKind::Failed,
+            Kind::Writes | Kind::Slow => HarmKind::Waited,
+            Kind::Leaderless => HarmKind::Leaderless,
+            Kind::AtRisk => HarmKind::AtRisk,
+            Kind::Reads => HarmKind::Unread,
+            Kind::Skipped => HarmKind::Skipped,
+            Kind::Repeated | Kind::Loop => HarmKind::Repeated,
+            Kind::Idle | Kind::NeverRead | Kind::MemberFailed => HarmKind::Idle,
+            Kind::CommitsStuck => HarmKind::CommitsStuck,
+            Kind::Reordered | Kind::ProcessedOutOfOrder => HarmKind::Reordered,
+            Kind::Exposed | Kind::Hanging => HarmKind::Misdecided,
+            Kind::Unwritten => HarmKind::Unwritten,
+            Kind::WrittenAgain => HarmKind::WrittenAgain,
+            Kind::Behind => HarmKind::Behind,
+            Kind::Diverged
+            | Kind::Missed
+            | Kind::ReadAborted
+            | Kind::OffsetWentBack
+            | Kind::OffsetBeyondEnd
+            | Kind::ReadAndGone
+            | Kind::ProcessedAndGone
+            | Kind::Unfinished => return None,
+        })
     }
 
     /// Whether it is about what became of records, not about getting them in or out.
@@ -175,7 +188,13 @@ impl Advice {
             let tenths = left.map(|it| it.left(self.harm, &self.before) * 10 / self.amount.max(1));
             let worth =
                 (!cures, cures && trial.burden == Burden::Timing, ends, trial.helps, tenths);
-            (trial.weakens_durability, worth, trial.figures.is_none(), trial.burden)
+            (
+                trial.weakens_durability,
+                worth,
+                trial.figures.is_none(),
+                trial.changes.len(),
+                trial.burden,
+            )
         });
         all.into_iter()
     }
@@ -193,7 +212,7 @@ impl Advice {
         });
         let best = priced.min_by_key(|(trial, price)| {
             let repeated = trial.group_price(self).repeated;
-            let worth = (Reverse(trial.ends(self)), trial.helps, trial.burden);
+            let worth = (Reverse(trial.ends(self)), trial.helps, trial.changes.len(), trial.burden);
             (worth, price.failed + price.duplicated, repeated, price.leaderless)
         });
         best.map(|(trial, _)| trial)

@@ -147,6 +147,9 @@ pub enum Trouble {
     BeyondEnd { partition: String, committed: Offset, end: Offset },
     /// It processed records that no longer exist.
     Gone(u64),
+    /// It starts over at its committed offset again and again.
+    #[doc(hidden)]
+    Loop { partition: String, offset: Offset, times: u64 },
 }
 
 /// The outages of the producer or consumer that had the longest.

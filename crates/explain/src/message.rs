@@ -16,6 +16,7 @@ pub mod rolling;
 mod roster;
 mod transactions;
 pub mod verdict;
+mod waits;
 pub mod why;
 
 pub use highwater_words::WhyTexts as Texts;

@@ -4,7 +4,9 @@ use crate::message::figures::{count, short_instant};
 use crate::rolling::Rolling;
 use highwater_protocol::Time;
 use highwater_scenario::{Lang, Names};
+use highwater_sim::Action;
 use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::harms::Part;
 use highwater_sim::{ActionTarget, Run, TraceEvent, WorldEvent};
 use highwater_trials::Fault;
 
@@ -42,6 +44,27 @@ impl Notice {
                 if *others == 0 { clause } else { t.no_effect_more(&clause, &count(*others)) }
             }
         }
+    }
+
+    /// An unfinished operation as a harm: since its last step, in a partition that holds it up.
+    pub(crate) fn part(&self, run: &Run) -> Part {
+        let is_restart = *self == Notice::Restart;
+        let step = run.history().actions.iter().rfind(|(_, index, _)| {
+            match run.schedule().actions[*index as usize].action {
+                Action::Restart { .. } => is_restart,
+                Action::Reassign { .. } => !is_restart,
+                _ => false,
+            }
+        });
+        let mut states =
+            run.history().partitions.iter().filter_map(|own| Some(&own.changes.last()?.2));
+        let first = states.clone().next();
+        let open = states.find(|change| match &change.registration {
+            state if is_restart => state.isr.len() < state.replicas.len(),
+            state => state.is_reassigning(),
+        });
+        let when = (step.map_or(Time::ZERO, |(time, ..)| *time), run.now());
+        Part { when, ..Part::state(0, open.or(first).map(|change| change.partition), 1) }
     }
 }
 

@@ -1,6 +1,6 @@
 //! Internal, and no part of the released interface: the result of each script of a sweep.
 
-use crate::contrast::Summary;
+use crate::contrast::{Measure, Summary, Tally};
 use crate::headline::Tone;
 use highwater_scenario::diagnostic::Severity;
 use highwater_scenario::vary::Variations;
@@ -39,14 +39,31 @@ impl Cell {
         }
     }
 
-    /// The worst harm in a few words. Only a good verdict is called harmless.
-    pub fn words(&self, lang: Lang) -> String {
+    /// The worst harm in a few words, and another one if only that varies among `all` cells. Only a
+    /// good verdict is called harmless.
+    pub fn words<'a>(&self, all: impl IntoIterator<Item = &'a Cell>, lang: Lang) -> String {
         let t = highwater_words::sweep(lang);
         let Cell::Ran(summary) = self else { return t.invalid.to_owned() };
-        match summary.worst() {
+        match summary.tally.worst() {
             Some(worst) => {
-                let (amount, name) = (summary.written(worst), worst.name(lang));
-                highwater_words::diff(lang).amount(&amount, name)
+                let all: Vec<&Tally> = all
+                    .into_iter()
+                    .filter_map(
+                        |cell| if let Cell::Ran(other) = cell { Some(&other.tally) } else { None },
+                    )
+                    .collect();
+                let varies = |measure: &Measure| {
+                    all.iter().any(|other| {
+                        measure.trend(all[0].amount(*measure), other.amount(*measure)).is_ne()
+                    })
+                };
+                let second =
+                    Tally::measures(&all).into_iter().find(varies).filter(|_| !varies(&worst));
+                let each = [worst].into_iter().chain(second).map(|measure| {
+                    highwater_words::diff(lang)
+                        .amount(&summary.tally.written(measure), measure.name(lang))
+                });
+                each.collect::<Vec<_>>().join(highwater_words::advice(lang).list)
             }
             None if self.tone() == Tone::Good => t.fine.to_owned(),
             None if self.tone() == Tone::Fair => t.lucky.to_owned(),

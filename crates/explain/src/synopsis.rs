@@ -41,7 +41,8 @@ impl Synopsis {
 
         let (mut settings, written) = (basics(why.run(), partition), written(text, plan));
         let basic = settings.len();
-        let reason = why.about(headline).map(|subject| why.as_it_went(subject).settings());
+        let reason =
+            why.about(headline).map(|subject| why.explain_from_history(subject).settings());
         let blamed = reason.into_iter().flatten().filter(|setting| setting.is_kafkas());
         let blamed = blamed.map(|setting| {
             let own = written.iter().find(|own| key(own) == setting.key).cloned();

@@ -5,8 +5,8 @@ use crate::assessment::{Assessment, Part};
 use crate::causes::{Causes, Faults, Inquiry, Kind};
 use crate::headline::{Headline, Totals};
 use crate::message::causes::CauseWriter;
-use crate::message::{Sentences, headline, join};
-use crate::why::{self, Explanation, Point, What, Why};
+use crate::message::{Sentences, headline};
+use crate::why::{self, Explanation, What, Why};
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Plan, Subject};
@@ -57,7 +57,7 @@ impl<'a> Verdict<'a> {
     /// The search for its causes, for callers that show progress or keep the result.
     #[doc(hidden)]
     pub fn inquiry(&self) -> Inquiry {
-        Inquiry::new(self.plan, self.run, &self.ledger, &self.assessment)
+        Inquiry::new(self.plan, self.run, &self.assessment)
     }
 
     #[doc(hidden)]
@@ -74,8 +74,8 @@ impl<'a> Verdict<'a> {
 
     #[doc(hidden)]
     pub fn writer(&self) -> CauseWriter<'_> {
-        let Verdict { why, sentences, assessment, .. } = self;
-        CauseWriter { causes: self.causes(), why, sentences, assessment }
+        let Verdict { why, ledger, sentences, assessment, .. } = self;
+        CauseWriter { causes: self.causes(), why, ledger, sentences, assessment }
     }
 
     /// The worst that happened, its causes in order of time, the rest about data, writes and reads,
@@ -104,15 +104,12 @@ impl<'a> Verdict<'a> {
                 lines.all.push(self.part(part));
             }
         }
-        let later = self.explanation().and_then(|worst| worst.gist.later);
-        let is_said = later.is_some_and(|it| matches!(it.point, Point::NoController { .. }));
+
         let mut notices = assessment.notices.iter().skip(usize::from(is_notice_first));
         let unfinished = notices.rfind(|it| it.is_harm()).map(|it| headline::notice(it, lang));
         for remark in remarks(&self.why, assessment, &self.sentences) {
             let has_causes = !is_notice_first && Some(&remark.text) == unfinished.as_ref();
-            if !is_said || remark.kind != RemarkKind::Controllers {
-                lines.all.push(remark.text);
-            }
+            lines.all.push(remark.text);
             lines.add_causes(has_causes.then_some(Kind::Unfinished));
         }
         let run_on = |open| headline::run_on(open, self.run.schedule(), self.sentences.names());
@@ -139,8 +136,11 @@ impl<'a> Verdict<'a> {
     }
 
     fn cause_in_short(&self, kind: Option<Kind>) -> Option<String> {
-        let lines = self.writer().lines(self.causes().cause(kind?)?, false);
-        lines.into_iter().reduce(|all, next| join(&all, &next))
+        let (writer, kind) = (self.writer(), kind?);
+        let notes = writer.conditions(kind).into_iter();
+        Some(notes.fold(writer.in_short(self.causes().cause(kind)?)?, |all, note| {
+            crate::message::join(&all, &note)
+        }))
     }
 
     /// Why the worst happened, and all that went the same way.
@@ -187,7 +187,7 @@ impl<'a> Verdict<'a> {
         };
         let subject = of_records.or_else(of_group).or_else(|| self.why().of_fact(fact?));
         let subject = subject.filter(|subject| self.worst() != Some(*subject));
-        let explained = subject.map(|subject| self.why().explain(subject));
+        let explained = subject.map(|subject| self.why().tell(subject));
         explained.map_or_else(Vec::new, |explained| self.sentences.explanation(&explained))
     }
 }
@@ -205,15 +205,14 @@ impl Lines<'_> {
     fn add_causes(&mut self, kind: Option<Kind>) {
         let Some(cause) = kind.and_then(|kind| self.writer.causes.cause(kind)) else { return };
         let (is_first, faults) = (self.all.len() == 1, cause.faults());
-        if is_first || cause.kind == Kind::Skipped || !faults.is_subset(&self.named) {
-            self.all.extend(self.writer.lines(cause, is_first));
-            self.named.extend(faults);
-        } else {
-            let said = self.all.concat();
-            let settings =
-                self.writer.settings(cause.kind).filter(|it| it.suspect.values().is_some());
-            self.all.extend(settings.filter_map(|it| self.writer.setting(it, &said)));
+        if is_first {
+            self.all.extend(self.writer.lines(cause));
+        } else if matches!(cause.kind, Kind::Skipped | Kind::Duplicated)
+            || !faults.is_subset(&self.named)
+        {
+            self.all.extend(self.writer.in_short(cause));
         }
+        self.named.extend(faults);
     }
 }
 
@@ -256,8 +255,9 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
         assessment.notices.iter().skip(usize::from(assessment.leading_notice().is_some()));
     let notices = notices.map(|notice| headline::notice(notice, sentences.lang()));
     let known = why.known_causes();
-    let untried =
-        known.and_then(|causes| CauseWriter { why, sentences, assessment, causes }.untried());
+    let untried = known.and_then(|causes| {
+        CauseWriter { why, ledger: &Ledger::default(), sentences, assessment, causes }.untried()
+    });
     let more = notices.chain(untried).map(|text| Remark { kind: RemarkKind::Unfinished, text });
     events.into_iter().flatten().chain(more).chain(omitted).chain(open).collect()
 }

@@ -5,7 +5,6 @@
 //! made of that in [`crate::message`].
 
 mod administrator;
-mod bootstrap;
 mod broker;
 mod config_changes;
 mod confirmed;
@@ -19,13 +18,14 @@ mod fault;
 mod gather;
 mod gist;
 mod group;
-mod high_watermark;
 mod isr;
 mod late;
+mod lives;
 mod look;
 mod loss;
-mod produce;
+mod phases;
 mod reference;
+mod released;
 mod risk;
 mod rules;
 mod setting;
@@ -45,15 +45,26 @@ pub use subject::{Subject, What};
 pub use transactions::InTransaction;
 
 pub(crate) use config_changes::ConfigChanges;
+pub(crate) use explanation::each_once;
 pub(crate) use fault::Faults;
 pub(crate) use group::commits_unprocessed;
 pub(crate) use look::reached;
+#[doc(hidden)]
+pub use {
+    lives::{Stage, StageKind},
+    phases::ToldPhase,
+};
 
 use crate::causes::Causes;
+use crate::standing::Standing;
 use highwater_protocol::{FactId, Micros, PartitionId, Time};
+use highwater_sim::ledger::harms::Rank;
 use highwater_sim::ledger::{Availability, Ledger, RecordRun};
+use highwater_sim::waits::{Outage, Phase};
 use highwater_sim::{Fact, Run};
+use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
@@ -86,12 +97,14 @@ pub struct Reading {
     roles: Vec<look::Role>,
     /// When each partition could not be used, ascending by id.
     availability: Vec<Availability>,
-    /// When the high watermark of each partition was stuck, by id.
-    stalls: Vec<Vec<Subject>>,
-    /// When no controller could act.
-    no_controller: Vec<Subject>,
+    /// The outages that have been replayed.
+    phases: Mutex<BTreeMap<Outage, Vec<Phase>>>,
+    /// The records that producers gave up on.
+    failed: Vec<RecordRun>,
+    ranks: Vec<Rank>,
+
     fates: fates::Fates,
-    late: Vec<late::LateRun>,
+
     /// The records whose transaction is broken, each with the index of its producer.
     broken: Vec<(usize, RecordRun)>,
     /// By group id.
@@ -111,7 +124,7 @@ impl Reading {
         &self.subjects
     }
 
-    /// Has explanations run no trials themselves: [`Reading::set_causes`] will follow.
+    /// Disables lazy trials: the caller supplies the causes with [`Reading::set_causes`].
     #[doc(hidden)]
     pub fn wait_for_causes(&self) {
         self.is_waiting.store(true, Ordering::Relaxed);
@@ -130,6 +143,7 @@ impl<'a> Why<'a> {
 
     /// The same, of a run whose ledger is there already.
     pub fn with(run: &'a Run, ledger: &Ledger) -> Why<'a> {
+        let standings = Standing::of(run, ledger);
         let reading = Reading {
             faults: Arc::new(Faults::of(run)),
             causes: OnceLock::new(),
@@ -139,21 +153,28 @@ impl<'a> Why<'a> {
             config_changes: ConfigChanges::of(run),
             roles: look::roles(run),
             availability: ledger.partitions.clone(),
-            stalls: Vec::new(),
-            no_controller: Vec::new(),
+            phases: Mutex::default(),
+            failed: ledger
+                .producers
+                .iter()
+                .flat_map(|own| &own.runs)
+                .filter(|records| records.answer.is_failure())
+                .cloned()
+                .collect(),
+            ranks: crate::harms::ranked(run, ledger, &standings)
+                .into_iter()
+                .map(|(rank, _)| rank)
+                .collect(),
+
             fates: fates::Fates::default(),
-            late: late::intervals(run, ledger),
+
             broken: transactions::broken(ledger),
-            groups: group::accounts(run, ledger),
+            groups: group::accounts(ledger, standings),
             subjects: Vec::new(),
         };
         let mut why = Why::again(run, Rc::new(reading));
         let fates = fates::Fates::of(&why, ledger);
         why.reading_mut().fates = fates;
-        let stalls = run.history().partitions.iter().map(|known| why.stalls(known)).collect();
-        why.reading_mut().stalls = stalls;
-        let no_controller = why.times_without_controller();
-        why.reading_mut().no_controller = no_controller;
         let subjects = gather::subjects(&why, ledger);
         why.reading_mut().subjects = subjects;
         why
@@ -182,9 +203,6 @@ impl<'a> Why<'a> {
 
     fn reasons(&self, subject: &Subject) -> Vec<Reason> {
         let (time, fact) = (subject.time, subject.fact);
-        if let Some(reasons) = self.held_up_by_transaction(subject) {
-            return reasons;
-        }
         match subject.what {
             What::Elected { .. }
             | What::ElrShrunk { .. }
@@ -205,29 +223,39 @@ impl<'a> Why<'a> {
             }
             What::ShuttingDown { broker } => self.stopping(broker, fact),
             What::RegistrationRefused { broker, .. } => self.refused_registration(broker, subject),
-            What::HighWatermarkHeld { leader, .. } => {
-                self.held(subject).into_iter().chain(self.others_waited(subject, leader)).collect()
-            }
             What::Truncated { .. } | What::PowerLost { .. } => self.cut(subject),
-            What::Refused { .. } | What::Retried { .. } => self.failed_produce(subject),
+            What::Refused {
+                producer,
+                error: highwater_protocol::ErrorCode::ProducerCrashed,
+                ..
+            } => Reason::new(Because::DiedWithProducer { producer })
+                .then(self.faults.last_at(producer, time)),
+            What::Refused { .. } => {
+                self.refusal(subject).into_iter().chain(self.waits_of(subject)).collect()
+            }
             What::PositionReset { .. } | What::ConsumerFailed { .. } => self.position(subject),
             What::Lost { .. } | What::Duplicated { .. } => self.way_of_records(subject),
-            What::Late { .. } | What::Pending { .. } => self.delay(subject),
+            What::Late { .. }
+            | What::Pending { .. }
+            | What::Retried { .. }
+            | What::HighWatermarkHeld { .. }
+            | What::ReadsStopped { .. }
+            | What::Unavailable
+            | What::GroupStopped { .. }
+            | What::GroupNeverRead { .. }
+            | What::CommitsStuck { .. } => self.waits_of(subject),
             What::AtRisk { .. } => self.risk(subject),
             What::NoController { .. } => self.without_controller(subject),
             What::StoppedItself { broker } => self.stopped_itself(broker, subject.time),
             What::Diverged { .. } => self.divergence(),
-            What::ReadsStopped { consumer } => self.unread(consumer, subject),
+
             What::Missed { consumer, .. } => self.passed_over(consumer, subject),
-            What::Unavailable => self.unavailable(subject),
+
             What::Delivery { .. } => self.delivery_reasons(subject),
             What::Skipped { .. }
             | What::Repeated { .. }
             | What::ProcessedAndGone { .. }
-            | What::GroupStopped { .. }
-            | What::GroupNeverRead { .. }
             | What::GroupBehind { .. }
-            | What::CommitsStuck { .. }
             | What::OffsetWentBack { .. }
             | What::OffsetBeyondEnd { .. } => self.group_reasons(subject),
         }
@@ -249,18 +277,19 @@ impl<'a> Why<'a> {
 
     /// Of a harm, it names only faults that trials have confirmed. The first such call runs them.
     pub fn explain(&self, subject: &Subject) -> Explanation {
-        self.confirmed(subject).unwrap_or_else(|| self.as_it_went(subject))
+        self.with_released_reasons(self.tell(subject))
+    }
+
+    /// Internal: the same with waits only as phases.
+    #[doc(hidden)]
+    pub fn tell(&self, subject: &Subject) -> Explanation {
+        self.confirmed(subject).unwrap_or_else(|| self.explain_from_history(subject))
     }
 
     /// What the history shows, whether or not a harm needed all of it.
-    pub(crate) fn as_it_went(&self, subject: &Subject) -> Explanation {
+    pub(crate) fn explain_from_history(&self, subject: &Subject) -> Explanation {
         let mut reasons = distinct(self.reasons(subject));
-        reasons.extend(self.sessions_not_over(subject, &reasons));
-        let mut gist = self.gist(subject, &reasons);
-        if let Some(reason) = self.knew_nobody(subject) {
-            gist.end_with(subject, &reason);
-            reasons.push(reason);
-        }
+        let gist = self.gist(subject, &reasons);
         self.add_blamed(&gist, &mut reasons);
         let omitted = &self.run.schedule().environment.omitted;
         for settings in reasons.iter_mut().map(|reason| &mut reason.settings) {
@@ -323,16 +352,11 @@ pub fn concerns(subject: &Subject, partition: Option<PartitionId>) -> bool {
     partition.is_none() || subject.partition.is_none() || subject.partition == partition
 }
 
-/// Each reason once: what lies at the root of one often lies at the root of another. One reason
-/// about a replaced leader is enough.
+/// Each reason once: what lies at the root of one often lies at the root of another.
 fn distinct(reasons: Vec<Reason>) -> Vec<Reason> {
-    let same = |a: &Because, b: &Because| match (a, b) {
-        (Because::LeaderGone { leader: a, .. }, Because::LeaderGone { leader: b, .. }) => a == b,
-        _ => a == b,
-    };
     let mut all: Vec<Reason> = Vec::with_capacity(reasons.len());
     for reason in reasons {
-        if !all.iter().any(|known| same(&known.because, &reason.because)) {
+        if !all.iter().any(|known| known.because == reason.because) {
             all.push(reason);
         }
     }

@@ -109,6 +109,7 @@ fn is_weaker(change: &Change) -> bool {
         Change::Acks { acks, .. } => *acks != Acks::All,
         Change::UncleanLeaderElection { enable, .. } => *enable,
         Change::EligibleLeaderReplicas { on } => !on,
+        Change::Measure(Measure::LeaveOut(line)) => line.ends_with("min.insync.replicas=2"),
         Change::Measure(measure) => matches!(measure, Measure::ElectByHand(_)),
         // Two copies survive any one failure.
         Change::MinInsyncReplicas { value, .. } => *value == 1,

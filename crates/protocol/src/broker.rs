@@ -25,6 +25,7 @@ mod storage;
 mod transactions;
 mod verification;
 mod view;
+mod waits;
 mod zookeeper;
 
 pub use handlers::Pace;

@@ -10,6 +10,7 @@ mod errors;
 mod metadata;
 mod network;
 mod updater;
+mod waits;
 
 pub use backoff::ExponentialBackoff;
 pub use metadata::Metadata;

@@ -38,7 +38,9 @@ use crate::metadata::{
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
+use crate::types::TopicId;
 use crate::types::{BrokerEpoch, NodeId, PartitionId};
+use crate::wait::{Timeout, Wait, WaitKind};
 use heartbeat::Heartbeats;
 use log_ends::LogEnds;
 use metadata_log::MetadataLog;
@@ -232,6 +234,7 @@ impl Controller {
     /// What an active controller starts with: every unfenced broker counts as heard of just now,
     /// and in 4.0 every other too (R6.3), and the timers run.
     fn activate(&mut self, now: Time) {
+        self.sessions.began = now;
         let all = !self.features.new_controller_skips_fenced;
         for broker in self.log.latest().brokers.iter().filter(|b| all || !b.fenced) {
             self.sessions.touch(now, broker.broker, broker.epoch);
@@ -353,5 +356,33 @@ impl Controller {
     /// Writes a record on account of what the step is about just now.
     fn append(&mut self, record: MetadataRecord, change: Option<ChangeCause>, out: &Outbox) {
         self.log.append(record, out.cause(), change);
+    }
+
+    /// Internal: the session of a broker.
+    #[doc(hidden)]
+    pub fn session_wait(&self, broker: NodeId) -> Option<Wait> {
+        let (since, next_check) =
+            (self.last_contact(broker)?, self.timers.get(Timer::Sessions as usize));
+        let is_new = since == self.sessions.began && since > Time::ZERO;
+        let kind = if is_new { WaitKind::NewBrokerSession } else { WaitKind::BrokerSession };
+        Some(Wait::new(kind, self.id).on(&[broker]).until(self.sessions.timeout(
+            since,
+            next_check,
+            &self.features,
+        )))
+    }
+
+    /// Internal: the next periodic unclean election, if a topic allows one.
+    #[doc(hidden)]
+    pub fn unclean_election_wait(&self, topic: TopicId) -> Option<Wait> {
+        let due = self.timers.get(Timer::UncleanElection as usize);
+        let timeout = Timeout::until(
+            "unclean.leader.election.interval.ms",
+            self.config.unclean_leader_election_interval_ms,
+            due,
+        );
+        let wait = Wait::new(WaitKind::UncleanElection, self.id)
+            .until((due != Time::NEVER).then_some(timeout));
+        self.unclean_election_enabled(topic).then_some(wait)
     }
 }

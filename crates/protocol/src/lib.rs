@@ -34,6 +34,8 @@ pub mod time;
 pub mod timer;
 pub mod transaction;
 pub mod types;
+#[doc(hidden)]
+pub mod wait;
 pub mod zookeeper;
 
 pub use error_code::ErrorCode;

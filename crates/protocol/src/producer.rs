@@ -16,6 +16,7 @@ mod partition;
 mod sender;
 mod transactions;
 mod unreachable;
+mod waits;
 
 use crate::client::{BrokerIndex, NetworkClient};
 use crate::config::{Features, ProducerConfig};

@@ -21,6 +21,7 @@ use crate::metadata::WrittenRecord;
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::types::{NodeId, Offset};
+use crate::wait::Timeout;
 use leader::LeaderState;
 use requests::HeldFetch;
 
@@ -275,6 +276,12 @@ impl RaftClient {
         let least = self.config.controller_quorum_election_timeout_ms;
         let more = u32::try_from(least.0).unwrap_or(u32::MAX).max(1);
         least + Micros(self.random.below(more).into())
+    }
+
+    /// When a follower gives its leader up.
+    pub fn follower_timeout(&self) -> Option<Timeout> {
+        let State::Follower { until, .. } = self.state else { return None };
+        Some(Timeout::until("controller.quorum.fetch.timeout.ms", self.fetch_timeout(), until))
     }
 }
 

@@ -106,7 +106,7 @@ pub struct Transaction {
     pub marker: Identity,
     pub partitions: Vec<PartitionId>,
     pub timeout: Micros,
-    started: Time,
+    pub(crate) started: Time,
 }
 
 /// The state to write, or else what to answer at once.

@@ -25,6 +25,7 @@ use crate::metadata::{BrokerRegistration, MetadataImage, MetadataRecord};
 use crate::order;
 use crate::time::{Micros, Time};
 use crate::types::{NodeId, PartitionId};
+use crate::wait::{Timeout, Wait, WaitKind};
 use assignment::Assigner;
 use sessions::Sessions;
 
@@ -301,5 +302,17 @@ impl ZooKeeper {
             let message = Message::WatchedEvent(watch);
             out.send(Envelope { connection, correlation: 0, message });
         }
+    }
+
+    /// Internal: the session that keeps a broker registered, or makes it the controller.
+    #[doc(hidden)]
+    pub fn session_wait(&self, broker: NodeId) -> Option<Wait> {
+        let own = self
+            .sessions()
+            .iter()
+            .find(|own| own.broker == broker && (own.owns_broker || own.owns_controller))?;
+        let (length, since, due) = (own.timeout, own.last_contact, self.sessions.expiry(own));
+        let timeout = Timeout { setting: "zookeeper.session.timeout.ms", length, since, due };
+        Some(Wait::new(WaitKind::BrokerSession, self.id).on(&[broker]).until(timeout))
     }
 }

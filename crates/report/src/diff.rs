@@ -2,6 +2,7 @@
 //! sweep. `docs/reference/before-after-json.md` is its manual.
 
 use crate::FORMAT;
+use highwater_explain::causes::Kind;
 use highwater_explain::contrast::{Contrast, Measure, Row, Summary};
 use highwater_explain::sweep::Cell;
 use highwater_scenario::Lang;
@@ -113,16 +114,16 @@ impl RunResultReport {
         RunResultReport {
             verdict: summary.assessment.first_line(lang),
             tone: summary.assessment.tone().word().to_owned(),
-            lost: summary.amount(Measure::Lost),
-            skipped: summary.amount(Measure::Skipped),
-            at_risk: summary.amount(Measure::AtRisk),
-            duplicated: summary.amount(Measure::Duplicated),
-            repeated: summary.amount(Measure::Repeated),
-            failed: summary.amount(Measure::Failed),
-            reordered: summary.amount(Measure::Reordered),
-            writes_stopped_us: summary.amount(Measure::Writes),
-            reads_stopped_us: summary.amount(Measure::Reads),
-            latency_us: summary.amount(Measure::Latency),
+            lost: summary.tally.amount(Measure::Harm(Kind::Lost)),
+            skipped: summary.tally.amount(Measure::Harm(Kind::Skipped)),
+            at_risk: summary.tally.amount(Measure::Harm(Kind::AtRisk)),
+            duplicated: summary.tally.amount(Measure::Harm(Kind::Duplicated)),
+            repeated: summary.tally.amount(Measure::Harm(Kind::Repeated)),
+            failed: summary.tally.amount(Measure::Harm(Kind::Failed)),
+            reordered: summary.tally.amount(Measure::Harm(Kind::Reordered)),
+            writes_stopped_us: summary.tally.amount(Measure::Harm(Kind::Writes)),
+            reads_stopped_us: summary.tally.amount(Measure::Harm(Kind::Reads)),
+            latency_us: summary.tally.amount(Measure::Latency),
         }
     }
 }

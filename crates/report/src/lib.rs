@@ -55,6 +55,8 @@ pub use verdict::{
     DivergenceReport, OutagesReport, PartReport, PartitionOutagesReport, PartsReport, RiskReport,
     UnfinishedReport,
 };
+#[doc(hidden)]
+pub use why::FullWhyReport;
 pub use why::{
     ExplanationKind, ExplanationReport, LinkReport, ReasonReport, SettingReport, WhyReport,
 };

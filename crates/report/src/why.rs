@@ -1,8 +1,10 @@
 //! Explanations as programs read them.
 
 mod kind;
+mod phases;
 
 pub use kind::ExplanationKind;
+pub use phases::FullWhyReport;
 
 use crate::FORMAT;
 use crate::words::Language;

@@ -94,6 +94,7 @@ pub enum HarmWord {
     Misdecided,
     Unwritten,
     WrittenAgain,
+    Behind,
 }
 
 /// Why a group skipped records.

@@ -89,6 +89,12 @@ impl Library {
         }
         setting
     }
+
+    /// Internal: its own name for one of Kafka's settings.
+    #[doc(hidden)]
+    pub fn name_of(self, key: &'static str) -> &'static str {
+        self.names().find(|(_, kafkas)| *kafkas == key).map_or(key, |(own, _)| own)
+    }
 }
 
 #[cfg(test)]

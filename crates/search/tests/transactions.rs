@@ -8,7 +8,7 @@ use highwater_search::{Budget, Harm, Search, Space, numbers};
 use highwater_sim::{Recording, Run};
 
 /// A random script with a transactional producer, and a group that writes its records to `out`.
-fn script(seed: u64, extra: &str) -> String {
+pub fn script(seed: u64, extra: &str) -> String {
     let mut random = SplitMix64::new(seed);
     let text = highwater_search::script(seed, weather(seed));
     let schedule = highwater_scenario::compile(&text).plan.expect("it has no errors").schedule;

@@ -7,6 +7,8 @@
 mod agreement;
 mod found;
 mod groups;
+mod lives;
+mod phases;
 mod reasons;
 mod records;
 mod scripts;

@@ -10,6 +10,8 @@ mod recording;
 mod replay;
 pub mod run;
 pub mod schedule;
+#[doc(hidden)]
+pub mod waits;
 mod world;
 
 pub use recording::{course, history, series, trace};

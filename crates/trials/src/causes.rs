@@ -7,6 +7,7 @@
 
 use crate::Runner;
 use crate::episode::{Episode, Missing};
+use crate::timing::{self, Timing};
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::{Harm, Kind, Part};
@@ -27,6 +28,8 @@ pub struct Cause {
     /// Whether a trial had the harm with only the faults that are named. Otherwise the budget ran
     /// out.
     pub is_proved: bool,
+    /// If it depends on the very instants of its faults.
+    pub timing: Option<Timing>,
 }
 
 /// As much of a harm as has the same causes.
@@ -99,7 +102,20 @@ pub async fn find(runner: &mut Runner, harms: &[Harm]) -> Found {
             }
         }
         let is_proved = untried.is_empty() && complete(runner, &mut tested).await.is_some();
-        let cause = Cause { kind: harm.kind, pieces: pieces(harm.kind, &tested), is_proved };
+        for own in &mut tested {
+            let moved = timing::only_moving(
+                runner,
+                &own.episode,
+                own.needs.iter().map(|(fault, _)| *fault).collect(),
+            )
+            .await;
+            own.needs.retain(|(fault, _)| !moved.contains(fault));
+        }
+        let mut cause =
+            Cause { kind: harm.kind, pieces: pieces(harm.kind, &tested), is_proved, timing: None };
+        if causes.is_empty() || harm.kind.is_grave() {
+            timing::test(runner, harm, &mut cause).await;
+        }
         bystanders = if is_proved { &bystanders - &cause.faults() } else { Faults::new() };
         causes.push(cause);
     }
@@ -110,7 +126,7 @@ struct Tested {
     episode: Episode,
     /// The faults without which much of it is missing.
     needs: Vec<(usize, Missing)>,
-    /// What it takes besides, in each way to it.
+    /// Alternative sets of faults that complete `needs`.
     either: Vec<Faults>,
 }
 
@@ -154,7 +170,7 @@ async fn complete(runner: &mut Runner, all: &mut [Tested]) -> Option<()> {
 /// Splits episodes where their causes change, and joins what has the same causes.
 fn pieces(kind: Kind, all: &[Tested]) -> Vec<Piece> {
     let mut split: Vec<Piece> = all.iter().flat_map(|it| split(kind, it)).collect();
-    // These come with the faults of the others, whichever of them are there.
+    // Drop pieces without a cause, if others have one.
     if split.iter().any(|piece| !piece.faults().is_empty()) {
         split.retain(|piece| !piece.faults().is_empty());
     }

@@ -14,7 +14,7 @@ const SLIVER_SHARE: u64 = 20;
 /// One client's parts of a harm that overlap in time or follow each other closely.
 #[derive(Clone, Debug)]
 pub(crate) struct Episode {
-    kind: Kind,
+    pub(crate) kind: Kind,
     pub(crate) parts: Vec<Part>,
     pub(crate) when: Interval,
     pub(crate) amount: u64,

@@ -25,7 +25,8 @@ impl Fault {
         let mut before = None;
         for (index, timed) in (0..).zip(&schedule.actions) {
             let line = lines.and_then(|lines| lines.get(index as usize)).copied();
-            let kind = (Fault::can_harm(&timed.action) && timed.at <= end)
+            let kind = ((Fault::can_harm(&timed.action) || is_surge(schedule, &timed.action))
+                && timed.at <= end)
                 .then(|| (timed.at, discriminant(&timed.action)));
             let place = match line {
                 Some(line) => places.get(&line).copied(),
@@ -42,12 +43,24 @@ impl Fault {
         faults
     }
 
-    /// Repairs, the load and new topics are in every trial.
+    /// Repairs, the usual load and new topics are in every trial.
     pub fn can_harm(action: &Action) -> bool {
         match action.kind() {
             ActionKind::Recovery => action.loses_log_dir(),
             ActionKind::Workload => false,
             _ => !matches!(action, Action::CreateTopic(_)),
         }
+    }
+}
+
+/// Whether an action adds to the load of a producer that has a steady rate.
+fn is_surge(schedule: &Schedule, action: &Action) -> bool {
+    let usual = |producer: u16| schedule.producers[usize::from(producer)].interval;
+    match *action {
+        Action::Produce { producer, .. } => usual(producer).is_some(),
+        Action::SetRate { producer, interval: Some(interval), .. } => {
+            Some(interval) < usual(producer)
+        }
+        _ => false,
     }
 }

@@ -11,6 +11,7 @@ mod episode;
 mod fault;
 mod runner;
 pub mod slices;
+pub mod timing;
 
 pub use fault::Fault;
 pub use runner::{Observe, Runner};

@@ -6,6 +6,7 @@ use highwater_protocol::{Micros, Time};
 use highwater_sim::ledger::harms::{Harm, Kind};
 use highwater_sim::ledger::{DELAY, Ledger};
 use highwater_sim::pause::pause;
+use highwater_sim::waits::{Outage, Phase, Replay};
 use highwater_sim::{BYTES_MAX, EVENTS_MAX, Recording, Run, Schedule};
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -153,5 +154,21 @@ impl Runner {
         self.spend(PARTITION_COST * run.history().partitions.len() as u64);
         let ledger = run.ledger_in_slices().await;
         Some((self.observe)(&run, &ledger).into())
+    }
+
+    /// The phases of all outages that a schedule gives the same client in the same partition.
+    pub(crate) async fn phases(&mut self, schedule: Schedule, like: Outage) -> Option<Vec<Phase>> {
+        let mut run = Run::recording(schedule, Recording::History);
+        self.advance(&mut run, self.end).await?;
+        let mut outages = Outage::all(&run.ledger_in_slices().await);
+        outages.retain(|outage| (outage.waiter, outage.partition) == (like.waiter, like.partition));
+        Some(
+            Replay::new(&run, outages)
+                .phases()
+                .await
+                .into_iter()
+                .flat_map(|(_, phases)| phases)
+                .collect(),
+        )
     }
 }

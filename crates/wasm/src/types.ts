@@ -640,7 +640,7 @@ export interface GroupPartition {
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
-export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again";
+export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind";
 
 /** A heading in the menu of examples. */
 export type Heading = "start" | "lost" | "stopped" | "leaders" | "slow" | "groups" | "delivery" | "history";
@@ -879,6 +879,30 @@ export interface Parts {
   writes: Part;
   /** What consumers lived through. */
   reads: Part;
+}
+
+/** A part of an outage in which the same obstacles were in the way. */
+export interface Phase {
+  /** The name of the producer, the consumer or the group. */
+  client: string;
+  /** `producer`, `consumer` or `group`. */
+  role: string;
+  /** `orders/0`. */
+  partition: string;
+  /** When it began. */
+  from_us: number;
+  /** When it ended. */
+  to_us: number;
+  /** The wait that names it, such as `broker_session`; or `unknown`. More names can be added. */
+  wait: string;
+  /** The timer that ended it, by its name in Kafka; `null` if none did. */
+  setting: string | null;
+  /** What ended it: `timeout`, an `action` of the script, a node's `progress`, or the `end` of the run. */
+  ended_by: string;
+  /** From the client to the fault, and on to what will clear that. */
+  chain: Wait[];
+  /** All of that in words. */
+  text: string;
 }
 
 /** As much of a harm as has the same causes. */
@@ -1525,6 +1549,20 @@ export interface Unfinished {
   run_until_us: number;
 }
 
+/** What one node waited for, or the state of a node or a link. */
+export interface Wait {
+  /** Its name, such as `followers` or `paused`. */
+  wait: string;
+  /** The node, as a script names it: `broker 1`. */
+  node: string;
+  /** The nodes that it is about besides. */
+  peers: string[];
+  /** The timer that was running, or `null`. */
+  setting: string | null;
+  /** The value of that setting. */
+  value_us: number | null;
+}
+
 /** What `highwater why --json` prints. */
 export interface WhyReport {
   /** Number of the format, 1: within it, fields are never removed or redefined. */
@@ -1537,6 +1575,8 @@ export interface WhyReport {
   language: Lang;
   /** Explanations, in order of time. */
   explanations: Explanation[];
+  /** The phases of every outage of every client, by client, partition and time. They have no gaps. */
+  phases: Phase[];
 }
 
 /** The labels of a figure's controls. */

@@ -8,7 +8,8 @@ const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
 const HIDDEN: &str = "#[doc(hidden)]\n";
 
 /// Tables whose texts can also be looked up by name at run time.
-const BY_NAME: [&str; 4] = ["error", "goal", "guarantee", "word"];
+const BY_NAME: [&str; 8] =
+    ["awaited", "error", "goal", "guarantee", "harm", "life", "wait", "word"];
 
 /// Tables that also get an enum with one variant per text.
 const AS_ENUM: [&str; 3] = ["group", "thing", "wanted"];
@@ -107,7 +108,7 @@ fn by_name(prefix: &str, table: &Table) -> String {
     };
     let mut methods = format!("/// The text with this name.\n{}", deprecation(table));
     methods += &lookup("get", |_| true);
-    if has_variables(table) {
+    if has_variables(table) && table.values().any(|text| text.variables.is_empty()) {
         methods += "/// The text with this name, unless it has variables.\n";
         methods += &lookup("get_plain", |text| text.variables.is_empty());
     }

@@ -24,6 +24,8 @@
 //! `texts/public.txt` lists the texts that other programs may use. The others are internal. A text
 //! that Highwater no longer shows is deprecated, and empty in a program that loads its texts.
 
+#[doc(hidden)]
+pub mod by_kind;
 mod fill;
 mod lang;
 mod text;

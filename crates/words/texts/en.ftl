@@ -752,7 +752,7 @@ diff-less = The worst harm is smaller ({ $harm }).
 diff-stays = The worst harm stays ({ $harm }).
 diff-worse = The change makes it worse ({ $harm }).
 diff-other-clients = A client of the earlier run is missing or idle, so less harm proves nothing ({ $harm }).
-diff-parts = The runs part at { $time }.
+diff-parts = The runs first differ at { $time }.
 diff-apart = The runs differ from the start.
 diff-parting = the runs part
 diff-ghost = before
@@ -1946,7 +1946,7 @@ cause-ended = It ended at { $time }.
 cause-lasts = It lasted until the run ended.
 cause-same = The same faults caused this.
 cause-tried = Each fault that is named was checked by running the script without it.
-cause-bystanders = No part in these harms: { $lines }.
+cause-bystanders = The harm is no smaller without { $lines }.
 cause-see-all = For every event, run: { $command }
 cause-mark-needed = cause
 cause-mark-either = alternative cause
@@ -2225,6 +2225,14 @@ advice-effect-repeated = the number of records processed again was { $after } in
 advice-effect-commits-stuck = the committed offset was stuck for { $after } instead of { $before }
 # $schedules, $faults
 advice-still-skips = Not enough: other failures still make a group skip records, found after { $schedules } schedules with up to { $faults }.
+advice-also = { " " }Also: { $changes }.
+# $change, $changes
+advice-result = With { $change }: { $changes }.
+advice-leave-out = leaving out `{ $line }`
+# $broker, $time
+advice-stop-blocking = stop broker { $broker } at { $time }, so that it leaves the ISR
+# $count, $group
+advice-behind = { $count } records wait for group { $group }.
 
 ## Search for schedules that lose data
 
@@ -2798,6 +2806,8 @@ account-sum-lag = lag { $count }
 account-sum-committed-lag = lag { $count } by its committed offsets
 account-sum-stuck-in-all = committed offset stuck for { $length } in all
 account-sum-no-offset = no committed offset
+# $group, $partition, $offset, $times
+account-in-loop = group { $group } is stuck in a loop: it never commits past offset { $offset } of { $partition }, and has started over there { $times } times
 
 ## Errors of Kafka: what they mean, and what clients do
 
@@ -5175,3 +5185,492 @@ signpost-folder = { $name } is a folder. To check the setups in it, run: { $comm
 signpost-document = { $name } is a document. Check its scripts with `{ $docs }`, or a lesson with `{ $lesson }`.
 signpost-error = To see what this error means, run: { $command }
 signpost-not-checked = Not checked: { $name } isn't a script. `highwater drill` checks a setup, and `highwater incident` reads logs.
+
+## Waits: a sentence for each kind
+
+# $who, $whom, $partition, $detail, $count
+wait-response = { $who } waited for a response from { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-retry = { $who } kept trying to reach { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-backoff = { $who } backed off before the next attempt.
+# $who, $whom, $partition, $detail, $count
+wait-metadata = { $who } could ask only { $whom } for metadata.
+# $who, $whom, $partition, $detail, $count
+wait-metadata-age = { $who } got no error, so it didn't ask for new metadata.
+# $who, $whom, $partition, $detail, $count
+wait-earlier-records = The records of { $who } waited behind those for { $partition }.
+# $who, $whom, $partition, $detail, $count
+wait-client-failed = { $who } had stopped after a fatal error.
+# $who, $whom, $partition, $detail, $count
+wait-read-replica = { $who } was reading from { $whom }, a follower.
+# $who, $whom, $partition, $detail, $count
+wait-log-end = The consumer's position, { $detail }, was beyond the end of the log on { $who }.
+# $who, $whom, $partition, $detail, $count
+wait-followers =
+    { $count ->
+        [one] { $who } could commit nothing in { $partition } without { $whom }, which was in its ISR.
+       *[other] { $who } could commit nothing in { $partition } without { $whom }, which were in its ISR.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-recent-followers = { $who } could commit nothing in { $partition } without { $whom }: a replica outside the ISR counts too if it has caught up recently.
+# $who, $whom, $partition, $detail, $count
+wait-min-isr = The ISR of { $partition } was { $whom }, but acks=all needed { $detail } in-sync replicas (min.insync.replicas).
+# $who, $whom, $partition, $detail, $count
+wait-acks = The ISR of { $partition } was { $whom }, too small for acks={ $detail }.
+# $who, $whom, $partition, $detail, $count
+wait-high-watermark-check = { $who } could have committed the waiting records now, but a leader checks that only after a write, a fetch or a change of the ISR.
+# $who, $whom, $partition, $detail, $count
+wait-earlier-request = { $who } handles a connection's requests in order, and an earlier write to { $partition } was still waiting.
+# $who, $whom, $partition, $detail, $count
+wait-isr-change = { $who } had proposed another ISR, and waited for its confirmation.
+# $who, $whom, $partition, $detail, $count
+wait-metadata-update = { $who } had not heard of the controller's latest change to { $partition }.
+# $who, $whom, $partition, $detail, $count
+wait-catch-up = { $who } had yet to catch up with { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-in-sync = { $whom } had to join the ISR of { $partition } first.
+# $who, $whom, $partition, $detail, $count
+wait-registration = { $who } could not register while the old process still had a session.
+# $who, $whom, $partition, $detail, $count
+wait-log-recovery =
+    { $count ->
+        [one] { $who } was loading logs.
+       *[other] { $who } were loading logs.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-shutdown = { $who } waited for the controller's consent to shut down.
+# $who, $whom, $partition, $detail, $count
+wait-broker-session =
+    { $count ->
+        [one] { $who } waited for the session of { $whom } to expire.
+       *[other] { $who } waited for the sessions of { $whom } to expire.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-new-broker-session = On taking over, { $who } had given { $whom } a whole new session, and now waited for that to expire.
+# $who, $whom, $partition, $detail, $count
+wait-eligible-replica = { $partition } had no leader, and only { $whom } could be elected.
+# $who, $whom, $partition, $detail, $count
+wait-out-of-sync =
+    { $count ->
+        [one] { $whom } ran, but was out of sync (unclean.leader.election.enable=false).
+       *[other] { $whom } ran, but were out of sync (unclean.leader.election.enable=false).
+    }
+# $who, $whom, $partition, $detail, $count
+wait-unclean-election = An unclean election was allowed by now, but { $who } had not tried one yet.
+# $who, $whom, $partition, $detail, $count
+wait-new-leader = { $whom } led { $partition } by now, but { $who } had not turned to it yet.
+# $who, $whom, $partition, $detail, $count
+wait-controller = No leader could be elected, and no broker added or removed, without { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-quorum = No majority of the { $detail } controllers could reach each other, so nobody could change a leader or an ISR.
+# $who, $whom, $partition, $detail, $count
+wait-controller-election = The controllers first had to elect an active one. They give up on the old one after controller.quorum.fetch.timeout.ms ({ $detail }).
+# $who, $whom, $partition, $detail, $count
+wait-group-coordinator = { $who } needed the group's coordinator, the leader of { $partition }.
+# $who, $whom, $partition, $detail, $count
+wait-commit = { $who } did nothing else until its commit was answered by the coordinator, the leader of { $partition }.
+# $who, $whom, $partition, $detail, $count
+wait-internal-topic = { $who } found no coordinator: the cluster has fewer brokers than the replication factor of the coordinator's topic (offsets.topic.replication.factor, transaction.state.log.replication.factor).
+# $who, $whom, $partition, $detail, $count
+wait-member-session = The coordinator waited for the session of { $whom } to expire.
+# $who, $whom, $partition, $detail, $count
+wait-old-member-session = { $whom } had come back as a new member, and the coordinator waited for the old member's session to expire.
+# $who, $whom, $partition, $detail, $count
+wait-rebalance = The group's rebalance waited for { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-initial-rebalance = The group had been empty, so the coordinator waited for further members.
+# $who, $whom, $partition, $detail, $count
+wait-heartbeat = { $who } could learn of the change only with the next heartbeat.
+# $who, $whom, $partition, $detail, $count
+wait-processing = { $who } was still processing the records of its last poll.
+# $who, $whom, $partition, $detail, $count
+wait-output = { $who } waited for its producer.
+# $who, $whom, $partition, $detail, $count
+wait-no-member = No member of the group was running.
+# $who, $whom, $partition, $detail, $count
+wait-transaction-coordinator = { $who } needed the transaction's coordinator, the leader of { $partition }.
+# $who, $whom, $partition, $detail, $count
+wait-open-transaction = An open transaction of { $whom } held the last stable offset of { $partition } back, and read_committed reads no further.
+# $who, $whom, $partition, $detail, $count
+wait-transaction-end = The coordinator waited for the producer to end the transaction, or for its timeout.
+# $who, $whom, $partition, $detail, $count
+wait-marker = The transaction was decided, but { $who } had yet to get its marker into { $partition }.
+# $who, $whom, $partition, $detail, $count
+wait-lost-marker = No coordinator had a marker to send for that transaction.
+# $who, $whom, $partition, $detail, $count
+wait-down =
+    { $count ->
+        [one] { $who } was down.
+       *[other] { $who } were down.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-power-off = { $who } had no power.
+# $who, $whom, $partition, $detail, $count
+wait-paused =
+    { $count ->
+        [one] { $who } was paused.
+       *[other] { $who } were paused.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-starting =
+    { $count ->
+        [one] { $who } was still starting.
+       *[other] { $who } were still starting.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-log-dir-failed = The disk with { $partition } had failed on { $who }.
+# $who, $whom, $partition, $detail, $count
+wait-slow-disk = Each write to disk took { $detail } on { $who }.
+# $who, $whom, $partition, $detail, $count
+wait-slow-broker = Each request took { $detail } on { $who }.
+# $who, $whom, $partition, $detail, $count
+wait-backlog =
+    { $count ->
+        [one] { $who } was finishing slow work.
+       *[other] { $who } were finishing slow work.
+    }
+# $who, $whom, $partition, $detail, $count
+wait-cut = { $who } could not reach { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-requests-cut = The requests of { $who } didn't reach { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-responses-cut = The requests of { $who } reached { $whom }, but the cut held the responses up.
+# $who, $whom, $partition, $detail, $count
+wait-slow-link = The link between { $who } and { $whom } had a delay of { $detail }.
+# $who, $whom, $partition, $detail, $count
+wait-bandwidth = The link between { $who } and { $whom } carried only { $detail } bytes a second.
+# $who, $whom, $partition, $detail, $count
+wait-dead-connection = A machine that loses power closes no connections, so { $who } still trusted the old one to { $whom }.
+# $who, $whom, $partition, $detail, $count
+wait-isr-join = { $who } had every record, and needed one more fetch to rejoin the ISR.
+# $who, $whom, $partition, $detail, $count
+wait-no-controller = No broker was the controller, so nobody could change a leader.
+
+## Waits: the notes in the picture
+
+# $who, $whom, $partition, $detail, $count
+awaited-response = waits for { $whom }
+# $who, $whom, $partition, $detail, $count
+awaited-retry = tries again
+# $who, $whom, $partition, $detail, $count
+awaited-backoff = pauses before a retry
+# $who, $whom, $partition, $detail, $count
+awaited-metadata = needs metadata
+# $who, $whom, $partition, $detail, $count
+awaited-metadata-age = has old metadata
+# $who, $whom, $partition, $detail, $count
+awaited-earlier-records = waits behind { $partition }
+# $who, $whom, $partition, $detail, $count
+awaited-earlier-request = waits behind { $partition }
+# $who, $whom, $partition, $detail, $count
+awaited-read-replica = waits for { $whom }
+# $who, $whom, $partition, $detail, $count
+awaited-followers = waits for { $whom }
+# $who, $whom, $partition, $detail, $count
+awaited-recent-followers = waits for { $whom }
+# $who, $whom, $partition, $detail, $count
+awaited-high-watermark-check = waits for a write or fetch
+# $who, $whom, $partition, $detail, $count
+awaited-isr-change = waits for the new ISR
+# $who, $whom, $partition, $detail, $count
+awaited-metadata-update = has old metadata
+# $who, $whom, $partition, $detail, $count
+awaited-registration = waits for its old session
+# $who, $whom, $partition, $detail, $count
+awaited-log-recovery = loads its logs
+# $who, $whom, $partition, $detail, $count
+awaited-new-leader = hasn't found { $whom }
+# $who, $whom, $partition, $detail, $count
+awaited-group-coordinator = waits for the coordinator|needs coordinator
+# $who, $whom, $partition, $detail, $count
+awaited-commit = waits for a commit
+# $who, $whom, $partition, $detail, $count
+awaited-transaction-coordinator = waits for the coordinator|needs coordinator
+# $who, $whom, $partition, $detail, $count
+awaited-open-transaction = waits for a transaction
+# $who, $whom, $partition, $detail, $count
+awaited-heartbeat = waits for a heartbeat
+# $who, $whom, $partition, $detail, $count
+awaited-output = waits for its producer
+# $who, $whom, $partition, $detail, $count
+awaited-dead-connection = dead connection
+
+## The life of records: a sentence for each stage
+
+# $who, $whom, $partition, $detail, $count
+life-acked-alone =
+    { $count ->
+        [one] { $who }, the leader, acknowledged { $count } record of { $whom } without waiting for its followers ({ $detail }).
+       *[other] { $who }, the leader, acknowledged { $count } records of { $whom } without waiting for its followers ({ $detail }).
+    }
+# $who, $whom, $partition, $detail, $count
+life-acked-by-only-replica =
+    { $count ->
+        [one] { $who } acknowledged { $count } record of { $whom }. It was the only replica, so { $detail } waited for nobody else.
+       *[other] { $who } acknowledged { $count } records of { $whom }. It was the only replica, so { $detail } waited for nobody else.
+    }
+# $who, $whom, $partition, $detail, $count
+life-acked-by-isr =
+    { $count ->
+        [one] { $who }, the leader, acknowledged { $count } record of { $whom } ({ $detail }).
+       *[other] { $who }, the leader, acknowledged { $count } records of { $whom } ({ $detail }).
+    }
+# $who, $whom, $partition, $detail, $count
+life-acked-by-fewer =
+    { $count ->
+        [one] { $who }, the leader, acknowledged { $count } record while the ISR was { $whom }. With { $detail }, that is enough for acks=all.
+       *[other] { $who }, the leader, acknowledged { $count } records while the ISR was { $whom }. With { $detail }, that is enough for acks=all.
+    }
+# $who, $whom, $partition, $detail, $count
+life-acked-unaware =
+    { $count ->
+        [one] { $who } didn't know that it no longer led, and accepted { $count } record of { $whom } ({ $detail }). The producer got no error, so it didn't look for another leader.
+       *[other] { $who } didn't know that it no longer led, and accepted { $count } records of { $whom } ({ $detail }). The producer got no error, so it didn't look for another leader.
+    }
+# $who, $whom, $partition, $detail, $count
+life-unasked =
+    { $count ->
+        [one] { $who }, the leader, wrote { $count } record of { $whom }, which waits for no response ({ $detail }).
+       *[other] { $who }, the leader, wrote { $count } records of { $whom }, which waits for no response ({ $detail }).
+    }
+# $who, $whom, $partition, $detail, $count
+life-never-written =
+    { $count ->
+        [one] { $who } sent { $count } record that no leader wrote. With acks=0, a record counts as acknowledged once it is sent.
+       *[other] { $who } sent { $count } records that no leader wrote. With acks=0, a record counts as acknowledged once it is sent.
+    }
+# $who, $whom, $partition, $detail, $count
+life-written =
+    { $count ->
+        [one] { $who } wrote { $count } record of { $whom }.
+       *[other] { $who } wrote { $count } records of { $whom }.
+    }
+# $who, $whom, $partition, $detail, $count
+life-first-written =
+    { $count ->
+        [one] { $who } wrote { $count } record of { $whom }.
+       *[other] { $who } wrote { $count } records of { $whom }.
+    }
+# $who, $whom, $partition, $detail, $count
+life-written-again =
+    { $count ->
+        [one] { $who } wrote { $count } more copy.
+       *[other] { $who } wrote { $count } more copies.
+    }
+# $who, $whom, $partition, $detail, $count
+life-written-late =
+    { $count ->
+        [one] { $who } wrote { $count } record after later ones.
+       *[other] { $who } wrote { $count } records after later ones.
+    }
+# $who, $whom, $partition, $detail, $count
+life-expired =
+    { $count ->
+        [one] { $who } gave up on { $count } record, because { $detail } had run out.
+       *[other] { $who } gave up on { $count } records, because { $detail } had run out.
+    }
+# $who, $whom, $partition, $detail, $count
+life-blocked =
+    { $count ->
+        [one] In { $who }, `send` could not take { $count } record within { $detail }, and failed.
+       *[other] In { $who }, `send` could not take { $count } records within { $detail }, and failed.
+    }
+# $who, $whom, $partition, $detail, $count
+life-out-of-retries =
+    { $count ->
+        [one] { $who } gave up on { $count } record after { $whom }, because it had no retry left ({ $detail }).
+       *[other] { $who } gave up on { $count } records after { $whom }, because it had no retry left ({ $detail }).
+    }
+# $who, $whom, $partition, $detail, $count
+life-refused =
+    { $count ->
+        [one] { $count } record of { $who } failed with { $whom }, which the producer didn't retry.
+       *[other] { $count } records of { $who } failed with { $whom }, which the producer didn't retry.
+    }
+# $who, $whom, $partition, $detail, $count
+life-died =
+    { $count ->
+        [one] { $who } ended with { $count } record still unanswered.
+       *[other] { $who } ended with { $count } records still unanswered.
+    }
+# $who, $whom, $partition, $detail, $count
+life-sent =
+    { $count ->
+        [one] The application gave { $who } { $count } record.
+       *[other] The application gave { $who } { $count } records.
+    }
+# $who, $whom, $partition, $detail, $count
+life-unanswered =
+    { $count ->
+        [one] { $who } had no response within { $detail }, and tried { $count } record again.
+       *[other] { $who } had no response within { $detail }, and tried { $count } records again.
+    }
+# $who, $whom, $partition, $detail, $count
+life-retried =
+    { $count ->
+        [one] { $who } got { $whom }, and tried { $count } record again.
+       *[other] { $who } got { $whom }, and tried { $count } records again.
+    }
+# $who, $whom, $partition, $detail, $count
+life-read = { $who } read { $count } of them.
+# $who, $whom, $partition, $detail, $count
+life-truncated = { $who } truncated { $count } of them from its log.
+# $who, $whom, $partition, $detail, $count
+life-unflushed = { $who } lost { $count } of them with its power: Kafka doesn't wait for a flush to disk.
+# $who, $whom, $partition, $detail, $count
+life-disk-lost = { $who } lost { $count } of them with its log.
+# $who, $whom, $partition, $detail, $count
+life-stranded = { $who } still had { $count } of them, in a log that no longer counted.
+# $who, $whom, $partition, $detail, $count
+life-in-log =
+    { $count ->
+        [one] { $count } of them is in the log all the same.
+       *[other] { $count } of them are in the log all the same.
+    }
+# $who, $whom, $partition, $detail, $count
+life-not-in-log =
+    { $count ->
+        [one] { $count } of them is not in the log.
+       *[other] { $count } of them are not in the log.
+    }
+# $who, $whom, $partition, $detail, $count
+life-committed = { $who } committed the transaction of { $count } of them.
+# $who, $whom, $partition, $detail, $count
+life-aborted = { $who } aborted the transaction of { $count } of them.
+# $who, $whom, $partition, $detail, $count
+life-session-expired = The session of { $who } expired after { $detail }.
+# $who, $whom, $partition, $detail, $count
+life-lagged = { $who } had lagged for more than { $detail }.
+# $who, $whom, $partition, $detail, $count
+life-elected = { $who } became leader of { $partition }.
+# $who, $whom, $partition, $detail, $count
+life-elected-unclean = { $who } became leader of { $partition } in an unclean election.
+# $who, $whom, $partition, $detail, $count
+life-leaderless = { $partition } was left without a leader.
+# $who, $whom, $partition, $detail, $count
+life-isr = The ISR of { $partition } became { $whom }.
+# $who, $whom, $partition, $detail, $count
+life-lacked = As the new leader, { $who } lacked { $count } of them.
+# $who, $whom, $partition, $detail, $count
+life-controller = { $who } took over as the active controller.
+# $who, $whom, $partition, $detail, $count
+life-member-removed = The coordinator removed { $who } from the group.
+# $who, $whom, $partition, $detail, $count
+life-assigned = { $who } was given the partition.
+# $who, $whom, $partition, $detail, $count
+life-timed-out = The coordinator aborted the transaction.
+# $who, $whom, $partition, $detail, $count
+life-taken-over = A new producer took the transactional id over, which aborted the transaction.
+# $who, $whom, $partition, $detail, $count
+life-elected-last-known = { $who }, the last known leader, became leader of { $partition } again.
+# $who, $whom, $partition, $detail, $count
+life-running = { $who } was up again.
+# $who, $whom, $partition, $detail, $count
+life-marked = The transaction's marker let readers go on.
+# $who, $whom, $partition, $detail, $count
+life-copied = { $who } had copied { $count } of them.
+# $who, $whom, $partition, $detail, $count
+life-acked =
+    { $count ->
+        [one] { $who }, the leader, acknowledged { $count } record of { $whom }.
+       *[other] { $who }, the leader, acknowledged { $count } records of { $whom }.
+    }
+
+## Stories of harms
+
+# $time, $text
+story-at = At { $time }: { $text }
+# $key, $value
+story-setting = { $key } ({ $value })
+story-the-leader = the leader, { $broker }
+story-a-producer = a producer
+story-unknown = Highwater can't tell what the wait was for.
+# $client, $broker
+story-found-leader = { $client } had to find the new leader, { $broker }, and try again.
+story-tried-again = Nothing was in the way any more, and { $client } only had to try again.
+story-retried = Meanwhile the producer retried after { $errors }.
+# $setting, $since, $time
+story-ran-out = Counted from { $since }, { $setting } ran out at { $time }.
+# $setting, $since, $end, $time
+story-checked = Counted from { $since }, { $setting } ran out at { $end }, and the next check was at { $time }.
+story-pause-ended = That pause is set by { $setting }.
+story-open = That was still so when the run ended.
+# $setting, $time
+story-open-before = The run ended before { $setting } was due, at { $time }.
+story-started = Then { $node } was started.
+story-resumed = Then { $node } resumed.
+story-healed = Then the link was healed.
+story-repaired = Then { $node } was back to normal.
+story-roll = a rolling restart began at { $time }
+# $scope, $text
+story-scoped = { $scope }: { $text }
+# $partition, $client
+story-of-client = { $partition } for { $client }
+# $first, $others
+story-likewise = { $first }, and likewise { $others }
+story-more = { $count } more
+# $count, $length
+story-more-outages =
+    { $count ->
+        [one] { $count } more outage of up to { $length } is not told here.
+       *[other] { $count } more outages of up to { $length } are not told here.
+    }
+story-more-records =
+    { $count ->
+        [one] { $count } more record is not told here.
+       *[other] { $count } more records are not told here.
+    }
+# $count, $length
+story-in-all = That happened { $count } times, for { $length } in all.
+story-meanwhile =
+    { $count ->
+        [one] Writes were slow, but went on: { $count } record was acknowledged meanwhile.
+       *[other] Writes were slow, but went on: { $count } records were acknowledged meanwhile.
+    }
+# $count, $each, $length
+story-long-poll =
+    { $count ->
+        [one] One poll returned { $count } record. At { $each } each, that is { $length } of work.
+       *[other] One poll returned { $count } records. At { $each } each, that is { $length } of work.
+    }
+# $count, $tried
+story-timing = It depends on timing: it happens at { $count } of { $tried } instants that were tried for the faults, all within a second.
+story-only-shifts = It happens at nearby instants without { $lines } too.
+story-last-heartbeat = the last heartbeat at { $time }
+story-last-caught-up = when the follower was last caught up, at { $time }
+# $client, $broker
+story-still-waited = { $client } was still waiting for { $broker }.
+story-requested = Then the administrator ran `{ $action }`.
+# $partition, $position, $committed
+story-progress = In { $partition }, the group had processed the records before offset { $position }, and had committed offset { $committed }.
+# $partition, $position
+story-progress-uncommitted = In { $partition }, the group had processed the records before offset { $position }, and had no committed offset.
+story-heading = What happened
+story-replay = The rest is a replay. Its faults and its producer are assumed, and other faults may fit the logs too.
+story-fixed-timeout = a fixed timeout
+
+## Short names of the harms that `diff` has no text for
+
+harm-unwritten = missing from the output
+harm-exposed = wrongly visible
+harm-hanging = in a hanging transaction
+harm-never-read = groups that never read
+harm-diverged = diverged logs
+harm-written-again = in the output again
+harm-missed = missed
+harm-member-failed = errors of members
+harm-looping = rounds without progress
+harm-producer-failed = failed producers
+harm-processed-out-of-order = processed out of order
+harm-read-aborted = read although aborted
+harm-aborted = aborted
+harm-offset-went-back = offsets that went back
+harm-offset-beyond-end = offsets beyond the log
+harm-slow = slowest write
+harm-commits-stuck = no commits
+harm-behind = behind
+harm-leaderless = no leader
+harm-read-and-gone = read and gone
+harm-processed-and-gone = processed and gone
+harm-unfinished = unfinished operations

@@ -620,7 +620,7 @@ diff-less = 最严重的问题减轻了（{ $harm }）。
 diff-stays = 最严重的问题还在（{ $harm }）。
 diff-worse = 这个改动让情况变差了（{ $harm }）。
 diff-other-clients = 之前那次运行中的某个客户端不在了或没有发送消息，所以问题变少并不说明什么（{ $harm }）。
-diff-parts = 两次运行从 { $time } 起不同。
+diff-parts = 两次运行从 { $time } 开始不同。
 diff-apart = 两次运行从一开始就不同。
 diff-parting = 从这里起不同
 diff-ghost = 之前
@@ -1309,7 +1309,7 @@ cause-ended = 这在 { $time } 结束。
 cause-lasts = 这一直持续到运行结束。
 cause-same = 它由同样的故障造成。
 cause-tried = 提到的每个故障，都通过去掉它重新运行脚本验证过。
-cause-bystanders = 与这些损害无关：{ $lines }。
+cause-bystanders = 去掉 { $lines }，损害也不会减少。
 cause-see-all = 要查看所有事件，运行：{ $command }
 cause-mark-needed = 原因
 cause-mark-either = 可互相替代的原因
@@ -1438,6 +1438,11 @@ advice-effect-written-again = 重复写入的输入从 { $before } 条变为 { $
 advice-effect-repeated = 重复处理的消息从 { $before } 条变为 { $after } 条
 advice-effect-commits-stuck = 已提交偏移量停滞的时间从 { $before } 变为 { $after }
 advice-still-skips = 还不够：其他故障仍会让消费者组跳过消息，在 { $schedules } 种故障时序（最多 { $faults }）之后发现。
+advice-also = 此外：{ $changes }。
+advice-result = 采用 { $change } 后：{ $changes }。
+advice-leave-out = 不执行 `{ $line }`
+advice-stop-blocking = 在 { $time } 关闭 broker { $broker }，让它离开 ISR
+advice-behind = 消费者组 { $group } 积压了 { $count } 条消息。
 
 ## Search for schedules that lose data
 
@@ -1704,6 +1709,7 @@ account-sum-lag = 积压 { $count } 条
 account-sum-committed-lag = 按已提交偏移量计积压 { $count } 条
 account-sum-stuck-in-all = 已提交偏移量共停滞 { $length }
 account-sum-no-offset = 没有已提交偏移量
+account-in-loop = 消费者组 { $group } 陷入循环：它在 { $partition } 上始终无法提交 { $offset } 之后的偏移量，已从那里重新开始 { $times } 次
 
 ## Kafka 的错误：含义，以及客户端的处理
 
@@ -3699,3 +3705,209 @@ signpost-folder = { $name } 是文件夹。要检查其中的配置，请运行�
 signpost-document = { $name } 是文档。用 `{ $docs }` 检查其中的脚本；如果是课程，用 `{ $lesson }`。
 signpost-error = 要了解这个错误的含义，请运行：{ $command }
 signpost-not-checked = 未检查：{ $name } 不是脚本。配置请用 `highwater drill` 检查，日志请用 `highwater incident` 读取。
+
+## Waits: a sentence for each kind
+
+wait-response = { $who } 在等待 { $whom } 的响应。
+wait-retry = { $who } 不断尝试连接 { $whom }。
+wait-backoff = { $who } 在等待下一次重试。
+wait-metadata = { $who } 只能向 { $whom } 请求元数据。
+wait-metadata-age = { $who } 没有收到错误，因此没有更新元数据。
+wait-earlier-records = { $who } 的消息排在发往 { $partition } 的消息之后。
+wait-client-failed = { $who } 遇到致命错误后已停止工作。
+wait-read-replica = { $who } 正从 follower（{ $whom }）读取。
+wait-log-end = 消费者的位置 { $detail } 超出了 { $who } 的日志末尾。
+wait-followers = { $whom } 在 ISR 中，{ $who } 必须等其复制后才能提交 { $partition } 的消息。
+wait-recent-followers = { $who } 必须等 { $whom } 复制后才能提交 { $partition } 的消息：ISR 之外的副本，只要最近追上过，也要等。
+wait-min-isr = { $partition } 的 ISR 是 { $whom }，而 acks=all 需要 { $detail } 个同步副本（min.insync.replicas）。
+wait-acks = { $partition } 的 ISR 是 { $whom }，不满足 acks={ $detail }。
+wait-high-watermark-check = { $who } 此时已可提交等待中的消息，但 leader 只在写入、拉取或 ISR 变化之后才检查。
+wait-earlier-request = { $who } 按顺序处理同一连接上的请求，而更早的一次对 { $partition } 的写入还在等待。
+wait-isr-change = { $who } 已提议新的 ISR，正在等待确认。
+wait-metadata-update = { $who } 还不知道控制器对 { $partition } 的最新变更。
+wait-catch-up = { $who } 还没有追上 { $whom }。
+wait-in-sync = { $whom } 必须先加入 { $partition } 的 ISR。
+wait-registration = 旧进程的会话还在，{ $who } 无法注册。
+wait-log-recovery = { $who } 正在加载日志。
+wait-shutdown = { $who } 在等待控制器同意关闭。
+wait-broker-session = { $who } 在等待 { $whom } 的会话过期。
+wait-new-broker-session = { $who } 接管时给了 { $whom } 一个全新的会话，现在要等它过期。
+wait-eligible-replica = { $partition } 没有 leader，只有 { $whom } 可以当选。
+wait-out-of-sync = { $whom } 在运行，但未同步（unclean.leader.election.enable=false）。
+wait-unclean-election = 此时已允许 unclean 选举，但 { $who } 还没有尝试。
+wait-new-leader = 此时 { $whom } 已是 { $partition } 的 leader，但 { $who } 还没有转向它。
+wait-controller = 没有 { $whom }，就无法选举 leader，也无法加入或移除 broker。
+wait-quorum = { $detail } 个控制器中，能互相通信的不到多数，因此无法变更 leader 或 ISR。
+wait-controller-election = 必须先选出新的活跃控制器。控制器经过 controller.quorum.fetch.timeout.ms（{ $detail }）才放弃原来的那个。
+wait-group-coordinator = { $who } 需要组协调器，即 { $partition } 的 leader。
+wait-commit = 在协调器（{ $partition } 的 leader）响应提交之前，{ $who } 不做别的事。
+wait-internal-topic = { $who } 找不到协调器：集群的 broker 数少于协调器所用主题的副本数（offsets.topic.replication.factor、transaction.state.log.replication.factor）。
+wait-member-session = 协调器在等待 { $whom } 的会话过期。
+wait-old-member-session = { $whom } 已作为新成员回来，协调器在等待旧成员的会话过期。
+wait-rebalance = 消费者组的再均衡在等待 { $whom }。
+wait-initial-rebalance = 消费者组此前为空，因此协调器在等待更多成员加入。
+wait-heartbeat = { $who } 要到下一次心跳才能得知变化。
+wait-processing = { $who } 还在处理上一次 poll 的消息。
+wait-output = { $who } 在等待自己的生产者。
+wait-no-member = 消费者组没有正在运行的成员。
+wait-transaction-coordinator = { $who } 需要事务协调器，即 { $partition } 的 leader。
+wait-open-transaction = { $whom } 的事务尚未结束，{ $partition } 的最后稳定偏移量（LSO）无法前进，而 read_committed 只读到这里。
+wait-transaction-end = 协调器在等待生产者结束事务，或等待事务超时。
+wait-marker = 事务结果已定，但 { $who } 还没有把事务标记写入 { $partition }。
+wait-lost-marker = 没有协调器会为这个事务发送事务标记。
+wait-down = { $who } 离线。
+wait-power-off = { $who } 处于断电状态。
+wait-paused = { $who } 处于暂停状态。
+wait-starting = { $who } 还在启动。
+wait-log-dir-failed = { $who } 上存放 { $partition } 的磁盘已故障。
+wait-slow-disk = { $who } 每次写磁盘需要 { $detail }。
+wait-slow-broker = { $who } 处理每个请求需要 { $detail }。
+wait-backlog = { $who } 还在完成变慢时开始的工作。
+wait-cut = { $who } 与 { $whom } 之间无法通信。
+wait-requests-cut = { $who } 的请求到不了 { $whom }。
+wait-responses-cut = { $who } 的请求到达了 { $whom }，但响应被切断的链路挡住了。
+wait-slow-link = { $who } 与 { $whom } 之间的链路延迟为 { $detail }。
+wait-bandwidth = { $who } 与 { $whom } 之间的链路每秒只能传输 { $detail } 字节。
+wait-dead-connection = 断电的机器不会关闭连接，因此 { $who } 还在使用与 { $whom } 的旧连接。
+wait-isr-join = { $who } 已有全部消息，还需再拉取一次才能回到 ISR。
+wait-no-controller = 没有 broker 担任控制器，因此无法更换 leader。
+
+## Waits: the notes in the picture
+
+awaited-response = 等待 { $whom }
+awaited-retry = 正在重试
+awaited-backoff = 等待重试
+awaited-metadata = 需要元数据
+awaited-metadata-age = 元数据已过时
+awaited-earlier-records = 排在 { $partition } 之后
+awaited-earlier-request = 排在 { $partition } 之后
+awaited-read-replica = 等待 { $whom }
+awaited-followers = 等待 { $whom }
+awaited-recent-followers = 等待 { $whom }
+awaited-high-watermark-check = 等待写入或拉取
+awaited-isr-change = 等待新的 ISR
+awaited-metadata-update = 元数据已过时
+awaited-registration = 等待旧会话过期
+awaited-log-recovery = 正在加载日志
+awaited-new-leader = 还没找到 { $whom }
+awaited-group-coordinator = 等待协调器
+awaited-commit = 等待提交
+awaited-transaction-coordinator = 等待协调器
+awaited-open-transaction = 等待事务结束
+awaited-heartbeat = 等待心跳
+awaited-output = 等待生产者
+awaited-dead-connection = 连接已失效
+
+## The life of records: a sentence for each stage
+
+life-acked-alone = leader（{ $who }）没有等待 follower，就确认了 { $whom } 的 { $count } 条消息（{ $detail }）。
+life-acked-by-only-replica = { $who } 确认了 { $whom } 的 { $count } 条消息。它是唯一的副本，因此 { $detail } 不必等待其他副本。
+life-acked-by-isr = leader（{ $who }）确认了 { $whom } 的 { $count } 条消息（{ $detail }）。
+life-acked-by-fewer = leader（{ $who }）在 ISR 为 { $whom } 时确认了 { $count } 条消息。在 { $detail } 下，这已满足 acks=all。
+life-acked-unaware = { $who } 不知道自己已不是 leader，又接受了 { $whom } 的 { $count } 条消息（{ $detail }）。生产者没有收到错误，因此没有寻找新的 leader。
+life-unasked = leader（{ $who }）写入了 { $whom } 的 { $count } 条消息，生产者不等待响应（{ $detail }）。
+life-never-written = { $who } 发出的 { $count } 条消息没有被任何 leader 写入。acks=0 时，消息一发出就算已确认。
+life-written = { $who } 写入了 { $whom } 的 { $count } 条消息。
+life-first-written = { $who } 写入了 { $whom } 的 { $count } 条消息。
+life-written-again = { $who } 又写入了 { $count } 条重复的消息。
+life-written-late = { $who } 把 { $count } 条消息写在了更晚的消息之后。
+life-expired = { $detail } 到期，{ $who } 放弃了 { $count } 条消息。
+life-blocked = { $who } 的 `send` 在 { $detail } 内没能接收 { $count } 条消息，调用失败。
+life-out-of-retries = { $who } 收到 { $whom } 后已没有重试次数（{ $detail }），放弃了 { $count } 条消息。
+life-refused = { $who } 的 { $count } 条消息因 { $whom } 而失败，生产者没有重试。
+life-died = { $who } 结束时，还有 { $count } 条消息没有收到响应。
+life-sent = 应用程序把 { $count } 条消息交给了 { $who }。
+life-unanswered = { $who } 在 { $detail } 内没有收到响应，重试了 { $count } 条消息。
+life-retried = { $who } 收到 { $whom }，重试了 { $count } 条消息。
+life-read = { $who } 读到了其中 { $count } 条。
+life-truncated = { $who } 从日志中截断了其中 { $count } 条。
+life-unflushed = { $who } 因断电丢失了其中 { $count } 条：Kafka 不等待刷盘。
+life-disk-lost = { $who } 的日志没了，其中 { $count } 条随之丢失。
+life-stranded = { $who } 仍有其中 { $count } 条，但这份日志已不算数。
+life-in-log = 其中 { $count } 条仍然写入了日志。
+life-not-in-log = 其中 { $count } 条不在日志中。
+life-committed = { $who } 提交了其中 { $count } 条所在的事务。
+life-aborted = { $who } 中止了其中 { $count } 条所在的事务。
+life-session-expired = 经过 { $detail }，{ $who } 的会话过期。
+life-lagged = { $who } 的落后超过了 { $detail }。
+life-elected = { $who } 成为 { $partition } 的 leader。
+life-elected-unclean = { $who } 通过 unclean 选举成为 { $partition } 的 leader。
+life-leaderless = { $partition } 失去了 leader。
+life-isr = { $partition } 的 ISR 变为 { $whom }。
+life-lacked = 新 leader（{ $who }）缺少其中 { $count } 条。
+life-controller = { $who } 成为活跃控制器。
+life-member-removed = 协调器把 { $who } 移出了消费者组。
+life-assigned = 分区被分配给 { $who }。
+life-timed-out = 协调器中止了事务。
+life-taken-over = 新的生产者接管了事务 ID，事务因此中止。
+life-elected-last-known = { $who } 是最后已知的 leader，再次成为 { $partition } 的 leader。
+life-running = { $who } 启动完成。
+life-marked = 事务标记写入后，消费者得以继续读取。
+life-copied = { $who } 已复制了其中 { $count } 条。
+life-acked = leader（{ $who }）确认了 { $whom } 的 { $count } 条消息。
+
+## Stories of harms
+
+story-at = { $time }：{ $text }
+story-setting = { $key }（{ $value }）
+story-the-leader = leader（{ $broker }）
+story-a-producer = 某个生产者
+story-unknown = Highwater 无法判断这段时间在等什么。
+story-found-leader = { $client } 需要找到新的 leader（{ $broker }）并重试。
+story-tried-again = 障碍已经消除，{ $client } 只需重试。
+story-retried = 其间，生产者因 { $errors } 而重试。
+story-ran-out = 从 { $since } 算起，{ $setting } 在 { $time } 到期。
+story-checked = 从 { $since } 算起，{ $setting } 在 { $end } 到期，下一次检查在 { $time }。
+story-pause-ended = 等待时间由 { $setting } 决定。
+story-open = 运行结束时仍是如此。
+story-open-before = { $setting } 要到 { $time } 才生效，运行在此之前就结束了。
+story-started = 随后 { $node } 启动。
+story-resumed = 随后 { $node } 恢复。
+story-healed = 随后链路恢复。
+story-repaired = 随后 { $node } 恢复正常。
+story-roll = 滚动重启在 { $time } 开始
+story-scoped = { $scope }：{ $text }
+story-of-client = { $client } 的 { $partition }
+story-likewise = { $first }（{ $others } 与此类似）
+story-more = 另外 { $count } 个
+story-more-outages = 另有 { $count } 次中断未在此列出，最长 { $length }。
+story-more-records = 另有 { $count } 条消息未在此列出。
+story-in-all = 这种情况出现了 { $count } 次，共 { $length }。
+story-meanwhile = 写入变慢但没有停止：其间有 { $count } 条消息得到确认。
+story-long-poll = 一次 poll 返回了 { $count } 条消息。每条 { $each }，共需处理 { $length }。
+story-timing = 这取决于时机：在一秒之内为故障尝试了 { $tried } 个时刻，其中 { $count } 个会出现这种结果。
+story-only-shifts = 去掉 { $lines }，在邻近的时刻也会出现这种结果。
+story-last-heartbeat = { $time } 的最后一次心跳
+story-last-caught-up = follower 最后一次追上（{ $time }）
+story-still-waited = { $client } 仍在等待 { $broker }。
+story-requested = 随后管理员执行了 `{ $action }`。
+story-progress = 在 { $partition } 上，消费者组已处理了偏移量 { $position } 之前的消息，已提交的偏移量是 { $committed }。
+story-progress-uncommitted = 在 { $partition } 上，消费者组已处理了偏移量 { $position } 之前的消息，还没有已提交的偏移量。
+story-heading = 经过
+story-replay = 以下是重放。其中的故障和生产者是假设的，其他故障也可能与日志相符。
+story-fixed-timeout = 固定的超时时间
+
+## Short names of the harms that `diff` has no text for
+
+harm-unwritten = 未写入输出
+harm-exposed = 不应可见
+harm-hanging = 事务悬挂
+harm-never-read = 从未读取的消费者组
+harm-diverged = 日志不一致
+harm-written-again = 重复输出
+harm-missed = 漏读
+harm-member-failed = 成员出错
+harm-looping = 原地循环
+harm-producer-failed = 生产者失败
+harm-processed-out-of-order = 乱序处理
+harm-read-aborted = 读到已中止的消息
+harm-aborted = 已中止
+harm-offset-went-back = 偏移量回退
+harm-offset-beyond-end = 偏移量超出日志
+harm-slow = 最慢的写入
+harm-commits-stuck = 无法提交
+harm-behind = 积压
+harm-leaderless = 没有 leader
+harm-read-and-gone = 读到后消失
+harm-processed-and-gone = 处理后消失
+harm-unfinished = 未完成的操作

@@ -620,7 +620,7 @@ diff-less = 最嚴重的問題減輕了（{ $harm }）。
 diff-stays = 最嚴重的問題還在（{ $harm }）。
 diff-worse = 這個變更讓情況變差了（{ $harm }）。
 diff-other-clients = 之前那次執行中的某個用戶端不在了或沒有傳送訊息，所以問題變少並不代表什麼（{ $harm }）。
-diff-parts = 兩次執行從 { $time } 起不同。
+diff-parts = 兩次執行從 { $time } 開始不同。
 diff-apart = 兩次執行從一開始就不同。
 diff-parting = 從這裡起不同
 diff-ghost = 之前
@@ -1309,7 +1309,7 @@ cause-ended = 這在 { $time } 結束。
 cause-lasts = 這一直持續到執行結束。
 cause-same = 它由同樣的故障造成。
 cause-tried = 提到的每個故障，都透過去掉它重新執行腳本驗證過。
-cause-bystanders = 與這些損害無關：{ $lines }。
+cause-bystanders = 去掉 { $lines }，損害也不會減少。
 cause-see-all = 要查看所有事件，執行：{ $command }
 cause-mark-needed = 原因
 cause-mark-either = 可互相替代的原因
@@ -1438,6 +1438,11 @@ advice-effect-written-again = 重複寫入的輸入從 { $before } 筆變為 { $
 advice-effect-repeated = 重複處理的訊息從 { $before } 筆變為 { $after } 筆
 advice-effect-commits-stuck = 已提交 offset 停滯的時間從 { $before } 變為 { $after }
 advice-still-skips = 還不夠：其他故障仍會讓消費者群組跳過訊息，在 { $schedules } 種故障時序（最多 { $faults }）之後發現。
+advice-also = 此外：{ $changes }。
+advice-result = 採用 { $change } 後：{ $changes }。
+advice-leave-out = 不執行 `{ $line }`
+advice-stop-blocking = 在 { $time } 關閉 broker { $broker }，讓它離開 ISR
+advice-behind = 消費者群組 { $group } 積壓了 { $count } 筆訊息。
 
 ## Search for schedules that lose data
 
@@ -1704,6 +1709,7 @@ account-sum-lag = 積壓 { $count } 筆
 account-sum-committed-lag = 按已提交 offset 計積壓 { $count } 筆
 account-sum-stuck-in-all = 已提交 offset 共停滯 { $length }
 account-sum-no-offset = 沒有已提交 offset
+account-in-loop = 消費者群組 { $group } 陷入迴圈：它在 { $partition } 上始終無法提交 { $offset } 之後的 offset，已從那裡重新開始 { $times } 次
 
 ## Kafka 的錯誤：含義，以及用戶端的處理
 
@@ -3699,3 +3705,209 @@ signpost-folder = { $name } 是資料夾。要檢查其中的配置，請執行�
 signpost-document = { $name } 是文件。用 `{ $docs }` 檢查其中的腳本；如果是課程，用 `{ $lesson }`。
 signpost-error = 要了解這個錯誤的意思，請執行：{ $command }
 signpost-not-checked = 未檢查：{ $name } 不是腳本。配置請用 `highwater drill` 檢查，日誌請用 `highwater incident` 讀取。
+
+## Waits: a sentence for each kind
+
+wait-response = { $who } 在等待 { $whom } 的回應。
+wait-retry = { $who } 不斷嘗試連線 { $whom }。
+wait-backoff = { $who } 在等待下一次重試。
+wait-metadata = { $who } 只能向 { $whom } 請求 metadata。
+wait-metadata-age = { $who } 沒有收到錯誤，因此沒有更新 metadata。
+wait-earlier-records = { $who } 的訊息排在發往 { $partition } 的訊息之後。
+wait-client-failed = { $who } 遇到致命錯誤後已停止工作。
+wait-read-replica = { $who } 正從 follower（{ $whom }）讀取。
+wait-log-end = 消費者的位置 { $detail } 超出了 { $who } 的日誌末尾。
+wait-followers = { $whom } 在 ISR 中，{ $who } 必須等其複製後才能提交 { $partition } 的訊息。
+wait-recent-followers = { $who } 必須等 { $whom } 複製後才能提交 { $partition } 的訊息：ISR 之外的副本，只要最近追上過，也要等。
+wait-min-isr = { $partition } 的 ISR 是 { $whom }，而 acks=all 需要 { $detail } 個同步副本（min.insync.replicas）。
+wait-acks = { $partition } 的 ISR 是 { $whom }，不滿足 acks={ $detail }。
+wait-high-watermark-check = { $who } 此時已可提交等待中的訊息，但 leader 只在寫入、拉取或 ISR 變化之後才檢查。
+wait-earlier-request = { $who } 按順序處理同一連線上的請求，而更早的一次對 { $partition } 的寫入還在等待。
+wait-isr-change = { $who } 已提議新的 ISR，正在等待確認。
+wait-metadata-update = { $who } 還不知道控制器對 { $partition } 的最新變更。
+wait-catch-up = { $who } 還沒有追上 { $whom }。
+wait-in-sync = { $whom } 必須先加入 { $partition } 的 ISR。
+wait-registration = 舊 process 的 session 還在，{ $who } 無法註冊。
+wait-log-recovery = { $who } 正在載入日誌。
+wait-shutdown = { $who } 在等待控制器同意關閉。
+wait-broker-session = { $who } 在等待 { $whom } 的 session 過期。
+wait-new-broker-session = { $who } 接管時給了 { $whom } 一個全新的 session，現在要等它過期。
+wait-eligible-replica = { $partition } 沒有 leader，只有 { $whom } 可以當選。
+wait-out-of-sync = { $whom } 在執行，但未同步（unclean.leader.election.enable=false）。
+wait-unclean-election = 此時已允許 unclean 選舉，但 { $who } 還沒有嘗試。
+wait-new-leader = 此時 { $whom } 已是 { $partition } 的 leader，但 { $who } 還沒有轉向它。
+wait-controller = 沒有 { $whom }，就無法選舉 leader，也無法加入或移除 broker。
+wait-quorum = { $detail } 個控制器中，能互相通訊的不到多數，因此無法變更 leader 或 ISR。
+wait-controller-election = 必須先選出新的活躍控制器。控制器經過 controller.quorum.fetch.timeout.ms（{ $detail }）才放棄原來的那個。
+wait-group-coordinator = { $who } 需要組協調器，即 { $partition } 的 leader。
+wait-commit = 在協調器（{ $partition } 的 leader）回應提交之前，{ $who } 不做別的事。
+wait-internal-topic = { $who } 找不到協調器：叢集的 broker 數少於協調器所用 topic 的副本數（offsets.topic.replication.factor、transaction.state.log.replication.factor）。
+wait-member-session = 協調器在等待 { $whom } 的 session 過期。
+wait-old-member-session = { $whom } 已作為新成員回來，協調器在等待舊成員的 session 過期。
+wait-rebalance = 消費者群組的再平衡在等待 { $whom }。
+wait-initial-rebalance = 消費者群組此前為空，因此協調器在等待更多成員加入。
+wait-heartbeat = { $who } 要到下一次心跳才能得知變化。
+wait-processing = { $who } 還在處理上一次 poll 的訊息。
+wait-output = { $who } 在等待自己的生產者。
+wait-no-member = 消費者群組沒有正在執行的成員。
+wait-transaction-coordinator = { $who } 需要交易協調器，即 { $partition } 的 leader。
+wait-open-transaction = { $whom } 的交易尚未結束，{ $partition } 的最後穩定 offset（LSO）無法前進，而 read_committed 只讀到這裡。
+wait-transaction-end = 協調器在等待生產者結束交易，或等待交易逾時。
+wait-marker = 交易結果已定，但 { $who } 還沒有把交易標記寫入 { $partition }。
+wait-lost-marker = 沒有協調器會為這個交易傳送交易標記。
+wait-down = { $who } 離線。
+wait-power-off = { $who } 處於斷電狀態。
+wait-paused = { $who } 處於暫停狀態。
+wait-starting = { $who } 還在啟動。
+wait-log-dir-failed = { $who } 上存放 { $partition } 的磁碟已故障。
+wait-slow-disk = { $who } 每次寫磁碟需要 { $detail }。
+wait-slow-broker = { $who } 處理每個請求需要 { $detail }。
+wait-backlog = { $who } 還在完成變慢時開始的工作。
+wait-cut = { $who } 與 { $whom } 之間無法通訊。
+wait-requests-cut = { $who } 的請求到不了 { $whom }。
+wait-responses-cut = { $who } 的請求到達了 { $whom }，但回應被切斷的鏈路擋住了。
+wait-slow-link = { $who } 與 { $whom } 之間的鏈路延遲為 { $detail }。
+wait-bandwidth = { $who } 與 { $whom } 之間的鏈路每秒只能傳輸 { $detail } 位元組。
+wait-dead-connection = 斷電的機器不會關閉連線，因此 { $who } 還在使用與 { $whom } 的舊連線。
+wait-isr-join = { $who } 已有全部訊息，還需再拉取一次才能回到 ISR。
+wait-no-controller = 沒有 broker 擔任控制器，因此無法更換 leader。
+
+## Waits: the notes in the picture
+
+awaited-response = 等待 { $whom }
+awaited-retry = 正在重試
+awaited-backoff = 等待重試
+awaited-metadata = 需要 metadata
+awaited-metadata-age = metadata 已過時
+awaited-earlier-records = 排在 { $partition } 之後
+awaited-earlier-request = 排在 { $partition } 之後
+awaited-read-replica = 等待 { $whom }
+awaited-followers = 等待 { $whom }
+awaited-recent-followers = 等待 { $whom }
+awaited-high-watermark-check = 等待寫入或拉取
+awaited-isr-change = 等待新的 ISR
+awaited-metadata-update = metadata 已過時
+awaited-registration = 等待舊 session 過期
+awaited-log-recovery = 正在載入日誌
+awaited-new-leader = 還沒找到 { $whom }
+awaited-group-coordinator = 等待協調器
+awaited-commit = 等待提交
+awaited-transaction-coordinator = 等待協調器
+awaited-open-transaction = 等待交易結束
+awaited-heartbeat = 等待心跳
+awaited-output = 等待生產者
+awaited-dead-connection = 連線已失效
+
+## The life of records: a sentence for each stage
+
+life-acked-alone = leader（{ $who }）沒有等待 follower，就確認了 { $whom } 的 { $count } 筆訊息（{ $detail }）。
+life-acked-by-only-replica = { $who } 確認了 { $whom } 的 { $count } 筆訊息。它是唯一的副本，因此 { $detail } 不必等待其他副本。
+life-acked-by-isr = leader（{ $who }）確認了 { $whom } 的 { $count } 筆訊息（{ $detail }）。
+life-acked-by-fewer = leader（{ $who }）在 ISR 為 { $whom } 時確認了 { $count } 筆訊息。在 { $detail } 下，這已滿足 acks=all。
+life-acked-unaware = { $who } 不知道自己已不是 leader，又接受了 { $whom } 的 { $count } 筆訊息（{ $detail }）。生產者沒有收到錯誤，因此沒有尋找新的 leader。
+life-unasked = leader（{ $who }）寫入了 { $whom } 的 { $count } 筆訊息，生產者不等待回應（{ $detail }）。
+life-never-written = { $who } 發出的 { $count } 筆訊息沒有被任何 leader 寫入。acks=0 時，訊息一發出就算已確認。
+life-written = { $who } 寫入了 { $whom } 的 { $count } 筆訊息。
+life-first-written = { $who } 寫入了 { $whom } 的 { $count } 筆訊息。
+life-written-again = { $who } 又寫入了 { $count } 筆重複的訊息。
+life-written-late = { $who } 把 { $count } 筆訊息寫在了更晚的訊息之後。
+life-expired = { $detail } 到期，{ $who } 放棄了 { $count } 筆訊息。
+life-blocked = { $who } 的 `send` 在 { $detail } 內沒能接收 { $count } 筆訊息，呼叫失敗。
+life-out-of-retries = { $who } 收到 { $whom } 後已沒有重試次數（{ $detail }），放棄了 { $count } 筆訊息。
+life-refused = { $who } 的 { $count } 筆訊息因 { $whom } 而失敗，生產者沒有重試。
+life-died = { $who } 結束時，還有 { $count } 筆訊息沒有收到回應。
+life-sent = 應用程式把 { $count } 筆訊息交給了 { $who }。
+life-unanswered = { $who } 在 { $detail } 內沒有收到回應，重試了 { $count } 筆訊息。
+life-retried = { $who } 收到 { $whom }，重試了 { $count } 筆訊息。
+life-read = { $who } 讀到了其中 { $count } 筆。
+life-truncated = { $who } 從日誌中截斷了其中 { $count } 筆。
+life-unflushed = { $who } 因斷電遺失了其中 { $count } 筆：Kafka 不等待 flush 到磁碟。
+life-disk-lost = { $who } 的日誌沒了，其中 { $count } 筆隨之遺失。
+life-stranded = { $who } 仍有其中 { $count } 筆，但這份日誌已不算數。
+life-in-log = 其中 { $count } 筆仍然寫入了日誌。
+life-not-in-log = 其中 { $count } 筆不在日誌中。
+life-committed = { $who } 提交了其中 { $count } 筆所在的交易。
+life-aborted = { $who } 中止了其中 { $count } 筆所在的交易。
+life-session-expired = 經過 { $detail }，{ $who } 的 session 過期。
+life-lagged = { $who } 的落後超過了 { $detail }。
+life-elected = { $who } 成為 { $partition } 的 leader。
+life-elected-unclean = { $who } 通過 unclean 選舉成為 { $partition } 的 leader。
+life-leaderless = { $partition } 失去了 leader。
+life-isr = { $partition } 的 ISR 變為 { $whom }。
+life-lacked = 新 leader（{ $who }）缺少其中 { $count } 筆。
+life-controller = { $who } 成為活躍控制器。
+life-member-removed = 協調器把 { $who } 移出了消費者群組。
+life-assigned = partition 被分配給 { $who }。
+life-timed-out = 協調器中止了交易。
+life-taken-over = 新的生產者接管了交易 ID，交易因此中止。
+life-elected-last-known = { $who } 是最後已知的 leader，再次成為 { $partition } 的 leader。
+life-running = { $who } 啟動完成。
+life-marked = 交易標記寫入後，消費者得以繼續讀取。
+life-copied = { $who } 已複製了其中 { $count } 筆。
+life-acked = leader（{ $who }）確認了 { $whom } 的 { $count } 筆訊息。
+
+## Stories of harms
+
+story-at = { $time }：{ $text }
+story-setting = { $key }（{ $value }）
+story-the-leader = leader（{ $broker }）
+story-a-producer = 某個生產者
+story-unknown = Highwater 無法判斷這段時間在等什麼。
+story-found-leader = { $client } 需要找到新的 leader（{ $broker }）並重試。
+story-tried-again = 障礙已經消除，{ $client } 只需重試。
+story-retried = 其間，生產者因 { $errors } 而重試。
+story-ran-out = 從 { $since } 算起，{ $setting } 在 { $time } 到期。
+story-checked = 從 { $since } 算起，{ $setting } 在 { $end } 到期，下一次檢查在 { $time }。
+story-pause-ended = 等待時間由 { $setting } 決定。
+story-open = 執行結束時仍是如此。
+story-open-before = { $setting } 要到 { $time } 才生效，執行在此之前就結束了。
+story-started = 隨後 { $node } 啟動。
+story-resumed = 隨後 { $node } 恢復。
+story-healed = 隨後鏈路恢復。
+story-repaired = 隨後 { $node } 恢復正常。
+story-roll = 滾動重啟在 { $time } 開始
+story-scoped = { $scope }：{ $text }
+story-of-client = { $client } 的 { $partition }
+story-likewise = { $first }（{ $others } 與此類似）
+story-more = 另外 { $count } 個
+story-more-outages = 另有 { $count } 次中斷未在此列出，最長 { $length }。
+story-more-records = 另有 { $count } 筆訊息未在此列出。
+story-in-all = 這種情況出現了 { $count } 次，共 { $length }。
+story-meanwhile = 寫入變慢但沒有停止：其間有 { $count } 筆訊息得到確認。
+story-long-poll = 一次 poll 回傳了 { $count } 筆訊息。每條 { $each }，共需處理 { $length }。
+story-timing = 這取決於時機：在一秒之內為故障嘗試了 { $tried } 個時刻，其中 { $count } 個會出現這種結果。
+story-only-shifts = 去掉 { $lines }，在鄰近的時刻也會出現這種結果。
+story-last-heartbeat = { $time } 的最後一次心跳
+story-last-caught-up = follower 最後一次追上（{ $time }）
+story-still-waited = { $client } 仍在等待 { $broker }。
+story-requested = 隨後管理員執行了 `{ $action }`。
+story-progress = 在 { $partition } 上，消費者群組已處理了 offset { $position } 之前的訊息，已提交的 offset 是 { $committed }。
+story-progress-uncommitted = 在 { $partition } 上，消費者群組已處理了 offset { $position } 之前的訊息，還沒有已提交的 offset。
+story-heading = 經過
+story-replay = 以下是重放。其中的故障和生產者是假設的，其他故障也可能與日誌相符。
+story-fixed-timeout = 固定的逾時時間
+
+## Short names of the harms that `diff` has no text for
+
+harm-unwritten = 未寫入輸出
+harm-exposed = 不應可見
+harm-hanging = 交易懸掛
+harm-never-read = 從未讀取的消費者群組
+harm-diverged = 日誌不一致
+harm-written-again = 重複輸出
+harm-missed = 漏讀
+harm-member-failed = 成員出錯
+harm-looping = 原地迴圈
+harm-producer-failed = 生產者失敗
+harm-processed-out-of-order = 亂序處理
+harm-read-aborted = 讀到已中止的訊息
+harm-aborted = 已中止
+harm-offset-went-back = offset 回退
+harm-offset-beyond-end = offset 超出日誌
+harm-slow = 最慢的寫入
+harm-commits-stuck = 無法提交
+harm-behind = 積壓
+harm-leaderless = 沒有 leader
+harm-read-and-gone = 讀到後消失
+harm-processed-and-gone = 處理後消失
+harm-unfinished = 未完成的操作

@@ -18,6 +18,7 @@ mod page;
 mod records;
 mod script;
 mod stage;
+mod stories;
 mod verdict;
 
 use crate::engine::{self, Contrasted, Done};
@@ -195,6 +196,12 @@ impl State {
             }
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
+            Query::Phases(width) => memo.view((with_causes, window), || now.phases(*width)),
+            Query::Stories => {
+                let current =
+                    done.stories(lang).iter().flat_map(|story| stories::current(story, time));
+                memo.view((with_causes, current.collect::<Vec<bool>>()), || now.stories())
+            }
             Query::Pins(width) => memo.view((with_causes, window), || now.pins(*width)),
             Query::Present => {
                 let past = self.listing.count_until(done.facts(), time);

@@ -81,6 +81,10 @@ pub enum Query {
     Marks(u32),
     /// The steps to the worst harm, for a slider of this width.
     Pins(u32),
+    /// The phases of the worst outage, for the same.
+    Phases(u32),
+    /// The story of each harm.
+    Stories,
     /// The messages around the instant shown.
     Messages(MessageOptions),
     Metrics,
@@ -152,6 +156,8 @@ pub enum View {
     MessageNote(MessageNote),
     Marks(Vec<Mark>),
     Pins(Vec<Pin>),
+    Phases(Vec<PhaseBand>),
+    Stories(Vec<Steps>),
     Messages(Messages),
     Metrics(Vec<Metric>),
     Network(Network),

@@ -7,8 +7,8 @@ use crate::components::{
     flow::Caption, flow::Flow, groups::GroupTable, header::*, lesson::LessonPanel,
     messages::MessagesPanel, metrics::MetricsPanel, overview_card::OverviewCard, problems::*,
     records::RecordsPanel, reference::Reference, settings::Settings, splitter::Pane,
-    splitter::Splitter, stage::Stage, tabs, transport::Transport, verdict::VerdictPanel,
-    why_card::WhyCard, workspace::WorkspacePanel,
+    splitter::Splitter, stage::Stage, story::Stories, tabs, transport::Transport,
+    verdict::VerdictPanel, why_card::WhyCard, workspace::WorkspacePanel,
 };
 use crate::i18n::{self, Texts};
 use crate::msg::{Desk, Msg, Overlay, Tab};
@@ -129,6 +129,7 @@ impl Layout<'_> {
                 <Settings folded={page.settings_folded} errors={page.errors}
                     refused={page.refused.clone()} />
                 <Editor {port} />
+                if !page.guessing && !self.ui.embed { <Stories /> }
                 <Problems reference={page.reference} />
             </section>
         }

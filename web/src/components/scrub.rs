@@ -12,7 +12,7 @@ use crate::text::instant;
 use crate::view::{Mark, Query, View};
 use highwater_protocol::Time;
 use marks::{at, draw, explain, near};
-use pins::Pins;
+use pins::{Phases, Pins};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -90,6 +90,7 @@ pub fn Scrub(props: &ScrubProps) -> Html {
         <div class="scrub" onpointermove={point} onpointerleave={leave}
             onfocusin={set_focused(true)} onfocusout={set_focused(false)}>
             <div class="marks" ref={field} aria-hidden="true">
+                <Phases {width} time={props.time} />
                 { for marks.iter().map(draw) }
                 <Pins {width} time={props.time} />
                 if let Some(mark) = shown { { explain(mark) } }

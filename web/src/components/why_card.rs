@@ -3,11 +3,11 @@
 
 use super::coloured;
 use super::icon::icon;
+use super::story::steps;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::figures::short_instant;
-use crate::view::{Icon, Query, Steps, View, WhyTarget};
-use highwater_protocol::Time;
+use crate::view::{Icon, Query, View, WhyTarget};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -56,26 +56,12 @@ pub fn WhyCard(props: &WhyProps) -> Html {
             <p class="reason" data-testid="why-reason">{ coloured(&why.gist) }</p>
             <details open={story} data-testid="why-story">
                 <summary onclick={toggle}>{ x.why_story }</summary>
-                { for why.steps.iter().map(|harm| steps(&ui, harm)) }
+                { for why.steps.iter().map(|harm| steps(&ui, harm, "why-steps")) }
                 { for why.error.iter().map(|error| html! { <p class="error">{ error }</p> }) }
                 <ol>{ for why.story.iter().map(line) }</ol>
                 <p class="sources muted">{ for why.sources.iter().map(page) }</p>
             </details>
         </section>
-    }
-}
-
-fn steps(ui: &Ui, harm: &Steps) -> Html {
-    let step = |(time, words): &(Time, String)| {
-        let go = ui.say(Msg::Seek(*time));
-        html! { <li><button class="quiet" onclick={go}>{ coloured(words) }</button></li> }
-    };
-    html! {
-        <div class="harm" data-testid="why-steps">
-            <p>{ &harm.title }</p>
-            <ol class="steps">{ for harm.steps.iter().map(step) }</ol>
-            { for harm.notes.iter().map(|note| html! { <p>{ coloured(note) }</p> }) }
-        </div>
     }
 }
 

@@ -4,14 +4,13 @@ use super::draw::Drawer;
 use super::layout::Layout;
 use super::logs::{Marked, colour, is_down};
 use super::note::{Note, Rank};
-use super::producers::WAIT;
 use super::scene::Node;
 use super::sketch::{Layer, Pen, rounded};
 use crate::readout::ReplicaReadout;
 use crate::scale::length_label;
 use crate::scene::{Anchor, Class, Glyph, Rect};
 use crate::words::{band_name, band_names};
-use highwater_protocol::{Micros, NodeId, Time};
+use highwater_protocol::{Micros, NodeId};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::probe::Countdown;
 use highwater_sim::schedule::USUAL_HANDLING;
@@ -113,6 +112,9 @@ impl Drawer<'_> {
             notes.push(Note::new(Rank::Cause, "f-warn", words.one_copy(&count(alone))));
         }
         notes.extend(self.leader_notes(id));
+        notes.extend(
+            self.wait_note(id, if self.now.leader == Some(id) { Rank::Cause } else { Rank::Cost }),
+        );
         let leader = self.now.leader.filter(|_| replica.band.is_some());
         let link = leader.map(|leader| self.probe.link(id, leader));
         notes.extend(link.and_then(|link| self.link_note(link, words.the_leader)));
@@ -179,22 +181,7 @@ impl Drawer<'_> {
                 words.too_few(&count(size), &count(minimum)),
             ));
         }
-        notes.extend(self.waiting_note(id));
-        notes
-    }
 
-    /// The followers in the ISR that lack records which the leader has had for a while.
-    fn waiting_note(&self, leader: NodeId) -> Option<Note> {
-        let log = &self.flow.history(self.run).replica(leader)?.log_end_offset;
-        let had = log.at(Time(self.now.time.0.checked_sub(WAIT.0)?)).min(log.at(self.now.time));
-        let behind = self
-            .now
-            .replicas
-            .iter()
-            .filter(|it| self.now.isr.contains(&it.broker) && it.log_end_offset < had);
-        let ids: Vec<String> = behind.map(|it| it.broker.to_string()).collect();
-        let brokers = self.names().words.named_brokers(&ids.join(", "), &ids.len().to_string());
-        let waits = !ids.is_empty() && self.serves(leader) && self.now.high_watermark < had;
-        waits.then(|| Note::new(Rank::Cause, "f-warn", self.flow.words().waits_for(&brokers)))
+        notes
     }
 }

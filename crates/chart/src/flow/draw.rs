@@ -50,6 +50,7 @@ pub(super) struct Drawer<'a> {
     pub now: Readout,
     pub sketch: Sketch,
     pub said: Vec<String>,
+    pub waits: Vec<highwater_sim::waits::Wait>,
     targets: Vec<Target>,
 }
 
@@ -135,9 +136,20 @@ impl Flow {
         let now = readout(run.history(), self.partition, time).expect("it was made of this run");
         let trips = self.traffic.around(run, time);
         run.probe(time, |probe| {
-            let (sketch, said, targets) = Default::default();
-            let mut drawer =
-                Drawer { flow: self, run, layout, probe, motion, now, sketch, said, targets };
+            let (sketch, said, targets, waits) = Default::default();
+            let mut drawer = Drawer {
+                flow: self,
+                run,
+                layout,
+                probe,
+                motion,
+                now,
+                sketch,
+                said,
+                targets,
+                waits,
+            };
+            drawer.waits = drawer.chains();
             drawer.caption();
             drawer.producers();
             drawer.zones();
@@ -145,6 +157,7 @@ impl Flow {
             drawer.controllers();
             drawer.readers();
             drawer.links(&trips);
+            drawer.wait_lines();
             drawer.tray();
             let Drawer { sketch, said, targets, .. } = drawer;
             Drawing { sketch, description: said.join(" "), targets }

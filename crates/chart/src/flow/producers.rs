@@ -72,6 +72,7 @@ impl Drawer<'_> {
             notes.push(Note::new(Rank::Detail, "f-muted", words.all_partitions));
         }
         notes.extend(self.outage_note(&writer.outages, |time| words.no_writes(time)));
+        notes.extend(self.wait_note(node, Rank::Cause));
         let link = self.now.leader.filter(|_| writer.elsewhere.is_none());
         let link = link.map(|leader| self.probe.link(node, leader));
         notes.extend(link.and_then(|link| self.link_note(link, words.the_leader)));

@@ -47,7 +47,9 @@ impl Drawer<'_> {
         let link = self.now.leader.map(|leader| self.probe.link(node, leader));
         let link = link.and_then(|link| self.link_note(link, words.the_leader));
         let outage = self.outage_note(&reader.outages, |time| words.stalled(time));
-        link.into_iter().chain(self.stable_note(reader)).chain(outage)
+        link.into_iter()
+            .chain(self.stable_note(reader).or_else(|| self.wait_note(node, Rank::Cause)))
+            .chain(outage)
     }
 
     fn consumer(&mut self, reader: &Reader, rect: Rect) {

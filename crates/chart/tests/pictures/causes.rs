@@ -97,3 +97,13 @@ fn a_large_cluster_folds_to_the_replicas_of_the_partition() {
     assert_eq!(values(&svg, "aria-label")[0].matches("log end").count(), 3, "{svg}");
     assert!(svg.contains("no replica on") && svg.len() < 12_000, "{svg}");
 }
+
+#[test]
+fn a_producer_is_seen_to_wait_for_the_old_leader() {
+    let script =
+        "topic t replicas=[1,2,3]\nproducer p rate=4/s\nat 3s power-loss broker 1\nrun 40s";
+    let svg = drawn(&run(script), 22_000);
+    let label = &values(&svg, "aria-label")[0];
+    assert!(label.contains("waits for broker 1") && label.contains("broker 2: leader"), "{label}");
+    assert!(svg.contains("class=\"f-chain\""));
+}

@@ -3,6 +3,7 @@
 mod advice;
 mod causes;
 mod harms;
+mod stories;
 
 use crate::tool::highwater;
 use serde_json::Value;

@@ -8,7 +8,7 @@ use highwater_import::drill::DrillReport;
 use highwater_report::diff::{DiffReport, SweepReport};
 use highwater_report::reference::{ErrorInfo, SettingInfo};
 use highwater_report::{
-    AdviceReport, ComparisonReport, DiagnosticReport, PresetReport, Report, WhyReport,
+    AdviceReport, ComparisonReport, DiagnosticReport, FullWhyReport, PresetReport, Report,
 };
 use highwater_wasm::options::{
     AdviseOptions, AdvisingProgress, DecidingProgress, DecodedLink, FactsOptions, LinkOptions,
@@ -29,7 +29,7 @@ fn schemas() -> [(PathBuf, Value, PathBuf); 8] {
     let docs = root().join("docs");
     [
         ("report", schema::<Report>(), "reference/json.md"),
-        ("why", schema::<WhyReport>(), "reference/why-json.md"),
+        ("why", schema::<FullWhyReport>(), "reference/why-json.md"),
         ("incident", schema::<highwater_incident::Account>(), "reference/incident-json.md"),
         ("advise", schema::<AdviceReport>(), "reference/why-json.md"),
         ("compare", schema::<ComparisonReport>(), "comparison.md"),
@@ -116,7 +116,7 @@ fn the_manual_describes_every_field() {
 fn typescript_types_are_those_of_the_structs() {
     let mut generator = generator();
     generator.subschema_for::<Report>();
-    generator.subschema_for::<WhyReport>();
+    generator.subschema_for::<FullWhyReport>();
     generator.subschema_for::<AdviceReport>();
     generator.subschema_for::<ComparisonReport>();
     generator.subschema_for::<DrillReport>();

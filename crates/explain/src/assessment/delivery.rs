@@ -5,7 +5,7 @@ use crate::headline::{Delivery, Headline};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{ErrorCode, Event};
 use highwater_sim::TraceEvent;
-use highwater_sim::ledger::harms::{self, Harm, Kind};
+use highwater_sim::ledger::harms::{Harm, Kind};
 
 pub(super) fn part(kind: Kind) -> Part {
     match kind {
@@ -16,19 +16,17 @@ pub(super) fn part(kind: Kind) -> Part {
 }
 
 impl Judge<'_> {
-    pub(super) fn delivery(&self) -> Vec<Headline> {
+    pub(super) fn delivery(&self, harm: &Harm) -> Headline {
         let schedule = self.run.schedule();
-        let statement = |harm: Harm| {
-            let (kind, records) = (harm.kind, harm.amount());
-            let of = harm.parts.iter().rev().max_by_key(|part| part.amount).map_or(0, |it| it.of);
-            let name = match kind.is_of_output() {
-                true => schedule.group_name(GroupId(of)).to_owned(),
-                false => schedule.producers[usize::from(of)].name.clone(),
-            };
-            let error = self.fatal_error(of).filter(|_| kind == Kind::ProducerFailed);
-            Headline::Delivery(Delivery { kind, name, records, error })
+
+        let (kind, records) = (harm.kind, harm.amount());
+        let of = harm.parts.iter().rev().max_by_key(|part| part.amount).map_or(0, |it| it.of);
+        let name = match kind.is_of_output() {
+            true => schedule.group_name(GroupId(of)).to_owned(),
+            false => schedule.producers[usize::from(of)].name.clone(),
         };
-        harms::of_delivery(self.run, self.ledger).into_iter().map(statement).collect()
+        let error = self.fatal_error(of).filter(|_| kind == Kind::ProducerFailed);
+        Headline::Delivery(Delivery { kind, name, records, error })
     }
 
     fn fatal_error(&self, producer: u16) -> Option<ErrorCode> {

@@ -6,6 +6,7 @@ use crate::standing::Standing;
 use highwater_protocol::group::GroupId;
 use highwater_sim::GroupOutcome;
 use highwater_sim::ledger::Outages;
+use highwater_sim::ledger::harms::Harm;
 use std::cmp::Reverse;
 
 impl Judge<'_> {
@@ -96,5 +97,16 @@ impl Judge<'_> {
             let trouble = Trouble::BeyondEnd { partition: self.partition(id), committed, end };
             Some((committed.abs_diff(end), trouble))
         })
+    }
+
+    pub(super) fn in_loop(&self, harm: &Harm) -> Option<Headline> {
+        let worst = harm.parts.iter().rev().max_by_key(|part| part.amount)?;
+        let trouble = Trouble::Loop {
+            partition: self.partition(worst.partition?),
+            offset: worst.offsets?.0,
+            times: worst.amount,
+        };
+        let groups = harm.parts.chunk_by(|one, next| one.of == next.of).count();
+        Some(self.of_group(GroupId(worst.of), groups - 1, trouble))
     }
 }

@@ -1,6 +1,7 @@
 //! What the records that came to harm in one run come to in the other.
 
-use super::{Measure, Side};
+use super::Side;
+use crate::causes::Kind;
 use crate::message::figures::{count, rough_instant};
 use highwater_protocol::Time;
 use highwater_sim::ledger::{Answer, DELAY, RecordRun};
@@ -8,7 +9,7 @@ use highwater_words::Lang;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fate {
-    pub was: Measure,
+    pub was: Kind,
     safe: u64,
     lost: u64,
     failed: u64,
@@ -19,11 +20,11 @@ pub(super) struct Fate {
     written: Time,
 }
 
-fn harm_of(records: &RecordRun) -> Option<Measure> {
+fn harm_of(records: &RecordRun) -> Option<Kind> {
     match records {
-        _ if records.is_lost() => Some(Measure::Lost),
-        _ if records.risk.is_some() => Some(Measure::AtRisk),
-        _ => records.answer.is_failure().then_some(Measure::Failed),
+        _ if records.is_lost() => Some(Kind::Lost),
+        _ if records.risk.is_some() => Some(Kind::AtRisk),
+        _ => records.answer.is_failure().then_some(Kind::Failed),
     }
 }
 
@@ -59,8 +60,8 @@ impl Fate {
 
     fn add(&mut self, records: &RecordRun, count: u64) {
         match harm_of(records) {
-            Some(Measure::Lost) => self.lost += count,
-            Some(Measure::AtRisk) => self.at_risk += count,
+            Some(Kind::Lost) => self.lost += count,
+            Some(Kind::AtRisk) => self.at_risk += count,
             Some(_) => self.failed += count,
             None if records.answer != Answer::Acknowledged => self.pending += count,
             None => {
@@ -79,8 +80,8 @@ impl Fate {
     /// Whether these records are all that still have the harm.
     pub fn accounts_for(&self, left: u64) -> bool {
         left == match self.was {
-            Measure::Lost => self.lost,
-            Measure::AtRisk => self.at_risk,
+            Kind::Lost => self.lost,
+            Kind::AtRisk => self.at_risk,
             _ => self.failed,
         }
     }

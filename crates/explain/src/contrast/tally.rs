@@ -1,134 +1,212 @@
-//! A run's result in the few figures by which runs are set side by side.
+//! A run's harms as the figures by which runs are set side by side: in `diff`, in a sweep, and in
+//! advice.
 
-use crate::Assessment;
-use crate::counterfactual::{Figures, GroupFigures};
-use crate::headline::Totals;
-use crate::message::figures::{count, rough_duration};
-use highwater_protocol::Micros;
-use highwater_sim::{Ledger, Outcome, Run};
-use highwater_words::Lang;
 use std::cmp::Ordering;
 
-highwater_words::words! {
-    /// The worst first, with their names in JSON and CSV.
-    pub enum Measure {
-        Lost = "lost",
-        Skipped = "skipped",
-        AtRisk = "at_risk",
-        Duplicated = "duplicated",
-        Repeated = "repeated",
-        Failed = "failed",
-        Reordered = "reordered",
-        Writes = "writes_stopped_us",
-        Reads = "reads_stopped_us",
-        Latency = "latency_us",
-    }
+use highwater_protocol::{Micros, order};
+use highwater_sim::ledger::harms::{Harm, Kind, Rank};
+use highwater_sim::{Ledger, Outcome, Run};
+use highwater_words::{Lang, count};
+
+use super::Row;
+use crate::Assessment;
+use crate::headline::Totals;
+use crate::message::figures::rough_duration;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Measure {
+    Harm(Kind),
+    Latency,
 }
 
 impl Measure {
-    pub fn all() -> impl Iterator<Item = Measure> {
-        Measure::ALL.iter().map(|(measure, _)| *measure)
+    /// The columns of a sweep's CSV.
+    pub const COLUMNS: [(Measure, &str); 10] = [
+        (Measure::Harm(Kind::Lost), "lost"),
+        (Measure::Harm(Kind::Skipped), "skipped"),
+        (Measure::Harm(Kind::AtRisk), "at_risk"),
+        (Measure::Harm(Kind::Duplicated), "duplicated"),
+        (Measure::Harm(Kind::Repeated), "repeated"),
+        (Measure::Harm(Kind::Failed), "failed"),
+        (Measure::Harm(Kind::Reordered), "reordered"),
+        (Measure::Harm(Kind::Writes), "writes_stopped_us"),
+        (Measure::Harm(Kind::Reads), "reads_stopped_us"),
+        (Measure::Latency, "latency_us"),
+    ];
+
+    /// The outages of consumers and of groups are one measure.
+    pub(crate) fn of(kind: Kind) -> Measure {
+        Measure::Harm(if kind == Kind::Idle { Kind::Reads } else { kind })
     }
 
     pub fn name(self, lang: Lang) -> &'static str {
         let t = highwater_words::diff(lang);
-        match self {
-            Measure::Lost => t.lost,
-            Measure::Skipped => t.skipped,
-            Measure::AtRisk => t.at_risk,
-            Measure::Duplicated => t.duplicated,
-            Measure::Repeated => t.repeated,
-            Measure::Failed => t.failed,
-            Measure::Reordered => t.reordered,
-            Measure::Writes => t.writes,
-            Measure::Reads => t.reads,
-            Measure::Latency => t.latency,
+        let Measure::Harm(kind) = self else { return t.latency };
+        match kind {
+            Kind::Lost => t.lost,
+            Kind::Skipped => t.skipped,
+            Kind::AtRisk => t.at_risk,
+            Kind::Duplicated => t.duplicated,
+            Kind::Repeated => t.repeated,
+            Kind::Failed => t.failed,
+            Kind::Reordered => t.reordered,
+            Kind::Writes => t.writes,
+            Kind::Reads | Kind::Idle => t.reads,
+            _ => highwater_words::harm(lang).get(kind.name()).unwrap_or(kind.name()),
         }
     }
 
     fn is_time(self) -> bool {
-        self >= Measure::Writes
+        !matches!(self, Measure::Harm(kind) if !kind.is_time() && kind != Kind::Slow)
     }
 
-    fn written(self, amount: u64) -> String {
-        match (self.is_time(), amount) {
-            (true, 0) => "0 s".to_owned(),
-            (true, _) => rough_duration(Micros(amount)),
-            (false, _) => count(amount),
+    /// Times that differ by less than a twentieth, or than a millisecond, are equal.
+    pub(crate) fn trend(self, before: u64, after: u64) -> Ordering {
+        let is_near = self.is_time() && before.abs_diff(after) <= (before / 20).max(1_000);
+        // Without an acknowledgement there is no latency.
+        if is_near || self == Measure::Latency && before.min(after) == 0 {
+            Ordering::Equal
+        } else {
+            after.cmp(&before)
         }
     }
-
-    /// Times that differ by less than a twentieth are equal.
-    pub(super) fn trend(self, before: u64, after: u64) -> Ordering {
-        let is_near = self.is_time() && before.abs_diff(after) <= before / 20;
-        if is_near { Ordering::Equal } else { after.cmp(&before) }
-    }
 }
 
-#[derive(Clone, Debug)]
-pub struct Summary {
-    pub assessment: Assessment,
-    /// In the order of [`Measure`]. Records are those of all clients, and times the worst one's.
-    amounts: Vec<u64>,
-    has_groups: bool,
-    /// The outages that the end of the run has cut short.
-    unfinished: Vec<Measure>,
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Tally {
+    /// The worst first, each with its amount and whether the end of the run has cut it short.
+    /// Records are those of all clients, and times the worst one's.
+    pub(crate) harms: Vec<(Rank, u64, bool)>,
+    pub(crate) latency: Micros,
+    /// The times of each client, by its name.
+    pub(crate) clients: Vec<(String, Measure, Micros)>,
 }
 
-impl Summary {
-    pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Summary {
-        let figures = Figures::new(run, outcome, ledger);
-        let (producers, groups) = (figures.producers.iter(), figures.groups.iter());
-        let of_groups = |of: fn(&GroupFigures) -> u64| groups.clone().map(of).sum();
-        let longest = |times: &mut dyn Iterator<Item = Micros>| times.max().map_or(0, |it| it.0);
-        let amount = |measure| match measure {
-            Measure::Lost => figures.sum(|own| own.lost),
-            Measure::Skipped => of_groups(|own| own.skipped),
-            Measure::AtRisk => figures.sum(|own| own.at_risk),
-            Measure::Duplicated => figures.sum(|own| own.duplicated),
-            Measure::Repeated => of_groups(|own| own.repeated),
-            Measure::Failed => figures.sum(|own| own.refused + own.timed_out),
-            Measure::Reordered => {
-                ledger.producers.iter().map(|own| own.count(|it| it.out_of_order)).sum()
-            }
-            Measure::Writes => {
-                longest(&mut producers.clone().filter(|it| it.has_stopped).map(|it| it.waited))
-            }
-            Measure::Reads => {
-                longest(&mut groups.clone().map(|it| it.idle).chain(figures.unread.iter().copied()))
-            }
-            Measure::Latency => longest(&mut producers.clone().map(|it| it.p50)),
+impl Tally {
+    pub(crate) fn new(run: &Run, ledger: &Ledger, assessment: &Assessment) -> Tally {
+        let amount = |harm: &Harm| {
+            let each = harm.parts.chunk_by(|one, next| {
+                one.of == next.of
+                    && (one.partition == next.partition
+                        || matches!(harm.kind, Kind::Writes | Kind::Reads | Kind::Idle))
+            });
+            let each = each.map(|parts| match (harm.kind, usize::from(parts[0].of)) {
+                (Kind::Writes, of) => ledger.producers[of].outages.stops().time().0,
+                (Kind::Reads, of) => ledger.consumers[of].outages.time().0,
+                (Kind::Idle, of) => ledger.groups[of].outages.time().0,
+                _ => parts.iter().map(|part| part.amount).sum(),
+            });
+            if Measure::Harm(harm.kind).is_time() { each.max().unwrap_or(0) } else { each.sum() }
         };
-        let writes = ledger.producers.iter().map(|own| (Measure::Writes, &own.outages));
-        let reads = ledger.consumers.iter().map(|own| &own.outages);
-        let reads = reads.chain(ledger.groups.iter().map(|own| &own.outages));
-        let outages = writes.chain(reads.map(|own| (Measure::Reads, own)));
-        Summary {
-            unfinished: outages.filter(|it| it.1.lasts_until(run.now())).map(|it| it.0).collect(),
-            assessment: Assessment::new(run, &Totals::of(outcome), ledger),
-            amounts: Measure::all().map(amount).collect(),
-            has_groups: !figures.groups.is_empty(),
+        let is_open = |harm: &Harm| {
+            harm.kind.is_time() && harm.parts.iter().any(|part| part.when.1 == run.now())
+        };
+        let (schedule, mut clients) = (run.schedule(), Vec::new());
+        for (spec, own) in schedule.producers.iter().zip(&ledger.producers) {
+            clients.push((
+                spec.name.clone(),
+                Measure::of(Kind::Writes),
+                own.outages.stops().time(),
+            ));
+            clients.push((spec.name.clone(), Measure::Latency, own.latency.p50));
         }
+        for (spec, own) in schedule.consumers.iter().zip(&ledger.consumers) {
+            clients.push((spec.name.clone(), Measure::of(Kind::Reads), own.outages.time()));
+        }
+        Tally {
+            clients,
+            harms: assessment
+                .stated()
+                .map(|(rank, harm)| (*rank, amount(harm), is_open(harm)))
+                .collect(),
+            latency: ledger.producers.iter().map(|own| own.latency.p50).max().unwrap_or_default(),
+        }
+    }
+
+    fn of(&self, measure: Measure) -> (u64, bool) {
+        let own = self.harms.iter().filter(|(rank, ..)| Measure::of(rank.1) == measure);
+        let latency = (measure == Measure::Latency).then_some((self.latency.0, false));
+        own.map(|(_, amount, is_open)| (*amount, *is_open)).chain(latency).max().unwrap_or_default()
     }
 
     /// Records, or microseconds.
     pub fn amount(&self, measure: Measure) -> u64 {
-        self.amounts[measure as usize]
+        self.of(measure).0
     }
 
     pub fn written(&self, measure: Measure) -> String {
-        let at_least = if self.unfinished.contains(&measure) { "≥ " } else { "" };
-        format!("{at_least}{}", measure.written(self.amount(measure)))
-    }
-
-    /// Whether a table has the measure.
-    pub(super) fn shows(&self, measure: Measure) -> bool {
-        self.amount(measure) > 0
-            || matches!(measure, Measure::Lost | Measure::Writes)
-            || measure == Measure::Repeated && self.has_groups
+        match self.of(measure) {
+            (amount, true) => format!("≥ {}", rough_duration(Micros(amount))),
+            (amount, false) if measure.is_time() => rough_duration(Micros(amount)),
+            (amount, false) => count(amount),
+        }
     }
 
     pub fn worst(&self) -> Option<Measure> {
-        Measure::all().filter(|it| *it != Measure::Latency).find(|it| self.amount(*it) > 0)
+        self.harms.first().map(|(rank, ..)| Measure::of(rank.1))
+    }
+
+    /// The harms that any of these runs has, the worst first.
+    pub(crate) fn measures(all: &[&Tally]) -> Vec<Measure> {
+        let mut ranks: Vec<Rank> =
+            all.iter().flat_map(|own| &own.harms).map(|(rank, ..)| *rank).collect();
+        order::sort(&mut ranks);
+        crate::why::each_once(ranks.into_iter().map(|rank| Measure::of(rank.1)))
+    }
+
+    pub(crate) fn row(&self, after: &Tally, measure: Measure, lang: Lang) -> Row {
+        Row {
+            name: measure.name(lang).to_owned(),
+            cells: [self, after].map(|side| side.written(measure)),
+            trend: measure.trend(self.amount(measure), after.amount(measure)),
+        }
+    }
+
+    /// Each measure that has gone this way, but for one: `lost 6 → 0`.
+    pub(crate) fn changes(
+        &self,
+        after: &Tally,
+        trend: Ordering,
+        except: Option<Measure>,
+        lang: Lang,
+    ) -> Vec<String> {
+        let latency = trend.is_gt().then_some(Measure::Latency);
+        let measures = Tally::measures(&[self, after])
+            .into_iter()
+            .chain(latency)
+            .filter(|measure| Some(*measure) != except);
+        let rows = measures
+            .map(|measure| self.row(after, measure, lang))
+            .chain(self.client_rows(after, lang))
+            .filter(|row| row.trend == trend);
+        rows.map(|Row { name, cells: [before, after], .. }| format!("{name} {before} → {after}"))
+            .collect()
+    }
+
+    /// The times that have grown for a client, where the worst client's row doesn't show that.
+    pub(crate) fn client_rows(&self, after: &Tally, lang: Lang) -> Vec<Row> {
+        let row = |(name, measure, before): &(String, Measure, Micros)| {
+            let (.., now) = after.clients.iter().find(|own| own.0 == *name && own.1 == *measure)?;
+            let trend = measure.trend(before.0, now.0);
+            (trend.is_gt() && self.row(after, *measure, lang).trend.is_le()).then(|| Row {
+                name: highwater_words::story(lang).setting(measure.name(lang), name),
+                cells: [*before, *now].map(rough_duration),
+                trend,
+            })
+        };
+        self.clients.iter().filter_map(row).collect()
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Summary {
+    pub assessment: Assessment,
+    pub tally: Tally,
+}
+
+impl Summary {
+    pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Summary {
+        let assessment = Assessment::new(run, &Totals::of(outcome), ledger);
+        Summary { tally: Tally::new(run, ledger, &assessment), assessment }
     }
 }

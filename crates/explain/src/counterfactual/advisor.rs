@@ -1,5 +1,6 @@
 //! Tries one change after the other, in slices.
 
+use super::measures;
 use super::settings::weakens_durability;
 use super::{
     Advice, Burden, Change, Figures, GroupPrice, Harm, Helps, Price, Trial, blame, candidates,
@@ -31,6 +32,8 @@ pub struct Advisor {
     advice: Vec<Advice>,
     /// The single changes to try against each of them.
     candidates: Vec<Vec<Change>>,
+    /// The changes that leave out a request of the administrator.
+    requests: Vec<Change>,
     /// The harm that is looked at, by its place in `advice`.
     current: usize,
     /// What is still to be tried for it, the next one last.
@@ -84,6 +87,7 @@ impl Advisor {
             text: text.to_owned(),
             schedule: plan.schedule.clone(),
             candidates: candidates::all(plan, &harms, blamed),
+            requests: measures::without_requests(text, plan),
             advice: harms.into_iter().map(advice).collect(),
             current: 0,
             waiting: Vec::new(),
@@ -135,7 +139,12 @@ impl Advisor {
     fn begin_singles(&mut self) {
         let Some(all) = self.candidates.get(self.current) else { return };
         self.in_pairs = false;
-        self.waiting = all.iter().rev().map(|change| vec![change.clone()]).collect();
+        self.waiting = all
+            .iter()
+            .chain(&self.requests)
+            .rev()
+            .map(|change| measures::whole_edit(change, &self.text, &self.requests))
+            .collect();
     }
 
     fn next(&mut self) {
@@ -147,7 +156,10 @@ impl Advisor {
         // A timeout that has no effect by itself has none in a pair.
         let is_idle = |trial: &Trial| trial.burden == Burden::Timing && trial.helps == Helps::Not;
         let singles = advice.singles.iter().filter(|trial| !is_idle(trial));
-        let singles: Vec<&Change> = singles.flat_map(|trial| &trial.changes).collect();
+        let singles: Vec<&Change> = singles
+            .filter(|trial| trial.changes.len() == 1)
+            .flat_map(|trial| &trial.changes)
+            .collect();
         let mut pairs = Vec::new();
         for (i, first) in singles.iter().enumerate() {
             for second in singles[i + 1..].iter().filter(|it| !it.is_of_same_setting(first)) {

@@ -1,5 +1,6 @@
 //! The settings that the reasons of a run name, each with another value to try.
 
+use super::Measure;
 use super::groups::WEEK;
 use super::{Change, Owner};
 use crate::why::{Setting, Subject, Value, Why};
@@ -7,6 +8,7 @@ use highwater_protocol::{Acks, Micros, Time};
 use highwater_scenario::keys::{self, Levels};
 use highwater_scenario::literal::Duration;
 use highwater_sim::schedule::BrokerSpec;
+use highwater_sim::waits::{Phase, WaitKind};
 use highwater_sim::{Run, Schedule};
 use std::mem::discriminant;
 
@@ -29,8 +31,14 @@ pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
             continue;
         }
         kinds.push(kind);
-        for setting in why.as_it_went(subject).settings() {
-            let Some(change) = other_value(why.run(), subject, &setting) else { continue };
+        let explanation = why.explain_from_history(subject);
+        let settings = explanation
+            .settings()
+            .into_iter()
+            .filter_map(|setting| other_value(why.run(), subject, &setting));
+        for change in settings.chain(
+            explanation.reasons.iter().filter_map(|reason| stop_blocking(&reason.phase()?.phase)),
+        ) {
             if !changes.iter().any(|known| known.is_of_same_setting(&change)) {
                 changes.push(change);
             }
@@ -101,3 +109,24 @@ fn floor(schedule: &Schedule, key: &str) -> Micros {
 }
 
 const MINUTE: u64 = 60_000_000;
+
+/// How soon an operator can act on a wait.
+const REACTION: Micros = Micros::from_secs(5);
+
+/// Shuts down a follower that runs, and keeps its session, but holds the high watermark back.
+fn stop_blocking(phase: &Phase) -> Option<Change> {
+    let follower = phase
+        .chain
+        .iter()
+        .find(|wait| wait.kind == WaitKind::Followers && wait.peers.len() == 1)?
+        .peer()?;
+    let is_fenced_soon = phase.chain.iter().any(|wait| {
+        matches!(
+            wait.kind,
+            WaitKind::BrokerSession | WaitKind::Down | WaitKind::Paused | WaitKind::PowerOff
+        )
+    });
+    let at = Time((phase.from + REACTION).0 / 1_000_000 * 1_000_000);
+    (!is_fenced_soon && at < phase.to)
+        .then_some(Change::Measure(Measure::StopBlocking { broker: follower.0, at }))
+}

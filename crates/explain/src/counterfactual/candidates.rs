@@ -22,7 +22,10 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
     let has = |all: &[Change], change| all.iter().any(|own| own.is_of_same_setting(change));
     let mut all: Vec<Vec<Change>> = harms.iter().map(|harm| candidates(schedule, *harm)).collect();
     for (harm, own) in harms.iter().zip(&mut all).filter(|(harm, _)| !harm.kind.is_of_data()) {
-        for change in blamed.iter().filter(|change| is_timeout(change.setting().0)) {
+        for change in blamed
+            .iter()
+            .filter(|change| is_timeout(change.setting().0) || matches!(change, Change::Measure(_)))
+        {
             if may_affect(schedule, change, *harm) && !has(own, change) {
                 own.push(change.clone());
             }
@@ -38,6 +41,9 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
         own.extend(delivery::candidates(schedule, *harm));
         own.extend(measures::all(plan, harm.kind, harm.of));
     }
+    // A harm without changes of its own may go with the worst one.
+    let first = all.iter().find(|own| !own.is_empty()).cloned().unwrap_or_default();
+    all.iter_mut().filter(|own| own.is_empty()).for_each(|own| own.clone_from(&first));
     all
 }
 

@@ -154,7 +154,7 @@ impl Change {
                 edit::set_on_producer(&text, producer, key, &value)
             }
             Change::ReplicationFactor { topic, factor, brokers } => {
-                edit::add_replica(text, topic, brokers, *factor)
+                edit::add_replica(&with_placement(text, topic), topic, brokers, *factor)
             }
             Change::Measure(measure) => measure.apply(text),
             Change::ReplicaLag => edit::set_replica_lag(text, "10"),
@@ -184,8 +184,12 @@ impl Change {
             }
             Change::MoreControllers { ids } => edit::set_controllers(text, ids),
             Change::AnotherBroker { topic, factor, broker } => {
-                let added =
-                    edit::add_replica(&edit::add_broker(text, *broker), topic, &[*broker], *factor);
+                let added = edit::add_replica(
+                    &edit::add_broker(&with_placement(text, topic), *broker),
+                    topic,
+                    &[*broker],
+                    *factor,
+                );
                 peers::share_faults(text, added, *broker, false)
             }
             Change::Racks { topic, racks, replicas } => {
@@ -330,4 +334,18 @@ fn with_replicas(text: String, topic: &str, replicas: Option<&[Vec<u16>]>) -> St
         Some(replicas) => edit::set_on_topic(&text, topic, "replicas", &lists(replicas)),
         None => text,
     }
+}
+
+/// The script with a topic's replicas written out. A reassignment leaves them where they are, while
+/// a new topic would be placed anew, and might be spared by luck.
+fn with_placement(text: &str, topic: &str) -> String {
+    let placement = highwater_scenario::compile(text).plan.and_then(|plan| {
+        let spec = topic_named(&plan.schedule, topic).filter(|spec| {
+            matches!(spec.assignment, highwater_protocol::message::Assignment::Automatic { .. })
+        })?;
+        Some(super::shape::assignment(&plan.schedule, spec)).filter(|lists| !lists.is_empty())
+    });
+    let ids = placement
+        .map(|lists| Vec::from_iter(lists.iter().map(|list| list.iter().map(|id| id.0).collect())));
+    with_replicas(text.to_owned(), topic, ids.as_deref())
 }

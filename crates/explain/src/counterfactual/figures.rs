@@ -1,7 +1,7 @@
 //! What a run came to, in the figures that changes are compared by.
 
 use super::{Harm, HarmKind};
-use crate::assessment::slowest;
+use crate::contrast::{Summary, Tally};
 use crate::deprecated::patience;
 use crate::standing::{Standing, owner_at};
 use highwater_protocol::{Micros, PartitionId, order};
@@ -23,6 +23,9 @@ pub struct Figures {
     /// How long writes can be expected to wait under the run's failures.
     #[deprecated(since = "0.2.0", note = "`ProducerFigures::waited` is zero for a harmless wait")]
     pub patience: Micros,
+    /// Internal: the figures of `diff`, from which advice is worded.
+    #[doc(hidden)]
+    pub tally: Tally,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -81,6 +84,8 @@ pub struct GroupFigures {
     /// Inputs that were processed and aren't in its output, and those that are there again.
     pub unwritten: u64,
     pub written_again: u64,
+    #[doc(hidden)]
+    pub behind: u64,
 }
 
 impl Figures {
@@ -91,12 +96,15 @@ impl Figures {
     pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Figures {
         let each = outcome.producers.iter().zip(&ledger.producers);
         let producers = each.enumerate().map(|(index, (outcome, own))| {
-            let has_stopped = !own.outages.is_empty();
-            let slow = slowest(run, ledger, index).filter(|_| !has_stopped);
+            let stops = own.outages.stops();
+            let slow = crate::harms::slow(run, ledger, index as u16)
+                .map(|part| Micros(part.amount))
+                .filter(|slow| *slow > stops.time());
+            let has_stopped = slow.is_none() && !stops.is_empty();
             let is_waiting = own.outages.lasts_until(run.now())
                 || slow.is_some() && own.runs.iter().any(|records| records.unanswered);
             ProducerFigures {
-                waited: slow.unwrap_or(own.outages.time()),
+                waited: slow.unwrap_or(stops.time()),
                 has_stopped,
                 acknowledged: outcome.acknowledged,
                 lost: outcome.lost,
@@ -121,6 +129,7 @@ impl Figures {
             let left_to_repeat =
                 if own.output.is_some() { 0 } else { left_to_repeat(run, history) };
             GroupFigures {
+                behind: standing.behind.iter().map(|(_, records)| records).sum(),
                 skipped,
                 repeated,
                 left_to_repeat,
@@ -140,6 +149,7 @@ impl Figures {
         let gone = ledger.producers.iter().map(|own| own.count(RecordRun::is_read_and_gone));
         #[expect(deprecated)]
         Figures {
+            tally: Summary::new(run, outcome, ledger).tally,
             patience: patience(run.schedule()),
             producers: producers.collect(),
             partitions: partitions.collect(),
@@ -153,6 +163,12 @@ impl Figures {
     pub fn with_latencies_of(mut self, other: &Figures) -> Figures {
         for (own, other) in self.producers.iter_mut().zip(&other.producers) {
             own.p50 = other.p50;
+        }
+        self.tally.latency = other.tally.latency;
+        for (own, other) in self.tally.clients.iter_mut().zip(&other.tally.clients) {
+            if own.1 == crate::contrast::Measure::Latency {
+                own.2 = other.2;
+            }
         }
         self
     }
@@ -178,6 +194,7 @@ impl Figures {
             HarmKind::CommitsStuck => group.commits_stuck.0,
             HarmKind::Reordered => producer.reordered,
             HarmKind::Misdecided => producer.misdecided,
+            HarmKind::Behind => group.behind,
             HarmKind::Unwritten => group.unwritten,
             HarmKind::WrittenAgain => group.written_again,
         }
@@ -220,6 +237,7 @@ impl Figures {
             Misdecided,
             Unwritten,
             WrittenAgain,
+            Behind,
         ];
         let of_clients = kinds.into_iter().flat_map(|kind| {
             let count = match kind {
@@ -232,7 +250,13 @@ impl Figures {
         let all = of_clients.chain(self.partitions.iter().map(|own| (Leaderless, own.partition.0)));
         let all = all.map(|(kind, of)| Harm { kind, of }).filter(|harm| self.amount(*harm) > 0);
         let mut all: Vec<Harm> = all.collect();
-        order::sort_by_key(&mut all, |harm| harm.kind.rank());
+        let place = |harm: &Harm| {
+            self.tally
+                .harms
+                .iter()
+                .position(|(rank, ..)| HarmKind::against(rank.1) == Some(harm.kind))
+        };
+        order::sort_by_key(&mut all, |harm| place(harm).unwrap_or(usize::MAX));
         all
     }
 

@@ -33,6 +33,13 @@ pub enum Measure {
         until: Option<Time>,
     },
     ElectByHand(Time),
+    /// The script without this line, a request of the administrator.
+    LeaveOut(String),
+    /// A follower that holds writes up is shut down.
+    StopBlocking {
+        broker: u16,
+        at: Time,
+    },
     /// Each of these members commits its offsets in the transaction of this producer.
     ExactlyOnce(Vec<(String, String)>),
     KeepUp {
@@ -163,6 +170,14 @@ impl Measure {
                 let length = until.map(|until| format!(" for {}", written(until.since(*at))));
                 insert(text, *at, format!("crash broker {broker}{}", length.unwrap_or_default()))
             }
+            Measure::LeaveOut(line) => text
+                .lines()
+                .filter(|own| statement(own) != *line)
+                .map(|own| format!("{own}\n"))
+                .collect(),
+            Measure::StopBlocking { broker, at } => {
+                insert(text, *at, format!("stop broker {broker}"))
+            }
             Measure::ElectByHand(at) => insert(text, *at, "elect unclean".to_owned()),
             Measure::ExactlyOnce(pairs) => pairs.iter().fold(text.to_owned(), in_transaction),
             Measure::KeepUp { group, process_time } => {
@@ -178,6 +193,8 @@ impl Measure {
             Measure::ThirdSite(_) => ("broker.rack", "third-site".to_owned()),
             Measure::Upgrade => ("kafka", generation::DEFAULT.to_string()),
             Measure::StopIsolated { .. } => ("crash", String::new()),
+            Measure::LeaveOut(line) => ("at", line.clone()),
+            Measure::StopBlocking { .. } => ("stop", String::new()),
             Measure::ElectByHand(_) => ("elect unclean", "true".to_owned()),
             Measure::ExactlyOnce(_) => ("commit", "transaction".to_owned()),
             Measure::KeepUp { process_time, .. } => ("process.time", written(*process_time)),
@@ -192,6 +209,10 @@ impl Measure {
             Measure::StopIsolated { broker, at, .. } => {
                 texts.stop_isolated(&broker.to_string(), &short_instant(*at))
             }
+            Measure::LeaveOut(line) => texts.leave_out(line),
+            Measure::StopBlocking { broker, at } => {
+                texts.stop_blocking(&broker.to_string(), &short_instant(*at))
+            }
             Measure::ElectByHand(at) => texts.elect_by_hand(&short_instant(*at)),
             Measure::ExactlyOnce(_) => texts.exactly_once.to_owned(),
             Measure::KeepUp { group, process_time } => {
@@ -202,11 +223,14 @@ impl Measure {
 
     pub(super) fn burden(&self) -> Burden {
         match self {
-            Measure::OrderlyRestart { .. } | Measure::KeepUp { .. } | Measure::ExactlyOnce(_) => {
-                Burden::Nothing
-            }
+            Measure::OrderlyRestart { .. }
+            | Measure::KeepUp { .. }
+            | Measure::ExactlyOnce(_)
+            | Measure::LeaveOut(_) => Burden::Nothing,
             Measure::ThirdSite(_) | Measure::Upgrade => Burden::Machines,
-            Measure::StopIsolated { .. } | Measure::ElectByHand(_) => Burden::Timing,
+            Measure::StopIsolated { .. }
+            | Measure::StopBlocking { .. }
+            | Measure::ElectByHand(_) => Burden::Timing,
         }
     }
 
@@ -215,7 +239,10 @@ impl Measure {
             Measure::OrderlyRestart { .. } => texts.orderly_restart_cost,
             Measure::ThirdSite(_) => texts.third_site_cost,
             Measure::Upgrade => texts.upgrade_cost,
-            Measure::StopIsolated { .. } | Measure::ElectByHand(_) => texts.operator_cost,
+            Measure::StopIsolated { .. }
+            | Measure::StopBlocking { .. }
+            | Measure::ElectByHand(_) => texts.operator_cost,
+            Measure::LeaveOut(_) => "",
             Measure::KeepUp { .. } => texts.keep_up_cost,
             Measure::ExactlyOnce(_) => texts.exactly_once_cost,
         }
@@ -248,4 +275,46 @@ pub(super) fn with_statement(text: &str, statement: &str) -> String {
     let mut lines: Vec<&str> = text.lines().collect();
     lines.insert(first.map_or(lines.len(), |line| line as usize - 1), statement);
     lines.join("\n") + "\n"
+}
+
+/// A line without its comment and its padding.
+fn statement(line: &str) -> String {
+    line.split_whitespace().take_while(|word| !word.starts_with('#')).collect::<Vec<_>>().join(" ")
+}
+
+/// A change that leaves out each of the administrator's requests. `Change::NoElectUnclean` has the
+/// unclean elections.
+pub(super) fn without_requests(text: &str, plan: &Plan) -> Vec<Change> {
+    let requests = plan.schedule.actions.iter().zip(&plan.action_lines).filter(|(timed, _)| {
+        matches!(
+            timed.action,
+            Action::SetTopicConfig { .. }
+                | Action::SetClusterConfig { .. }
+                | Action::Reassign { .. }
+                | Action::ElectLeaders {
+                    election_type: highwater_protocol::message::ElectionType::Preferred,
+                    ..
+                }
+        )
+    });
+    let lines =
+        requests.filter_map(|(_, line)| text.lines().nth(*line as usize - 1)).map(statement);
+    crate::why::each_once(lines)
+        .into_iter()
+        .take(REQUESTS_MAX)
+        .map(|line| Change::Measure(Measure::LeaveOut(line)))
+        .collect()
+}
+
+const REQUESTS_MAX: usize = 6;
+
+/// A change together with the requests that it takes out of the script.
+pub(super) fn whole_edit(change: &Change, text: &str, requests: &[Change]) -> Vec<Change> {
+    let edited = change.apply(text);
+    let is_gone = |request: &&Change| {
+        *request != change
+            && matches!(request, Change::Measure(Measure::LeaveOut(line))
+                if edited.lines().all(|own| statement(own) != *line))
+    };
+    [change].into_iter().chain(requests.iter().filter(is_gone)).cloned().collect()
 }

@@ -70,9 +70,15 @@ impl Trial {
 
     /// Whether it ends the harm, or all but a rest of one that takes no records for good.
     pub(super) fn cures(&self, advice: &Advice) -> bool {
+        // An outage counts as cured if no write fails in it any more.
+        let failed = (advice.harm.kind == HarmKind::Waited)
+            .then_some(Harm { kind: HarmKind::Failed, ..advice.harm });
         self.helps == Helps::Fully
             || self.helps == Helps::Partly
                 && !advice.harm.kind.is_of_data()
-                && self.nearly_ends(advice.harm, &advice.before)
+                && failed
+                    .into_iter()
+                    .chain([advice.harm])
+                    .any(|harm| self.nearly_ends(harm, &advice.before))
     }
 }

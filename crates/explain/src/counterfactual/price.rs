@@ -14,7 +14,7 @@ pub struct Price {
     pub duplicated: u64,
     /// More time without a working leader, over all partitions; none if under a millisecond.
     pub leaderless: Micros,
-    /// More time without progress for acks=all, likewise.
+    /// How much longer the writes of the worst producer stopped, as `diff` says.
     pub stalled: Micros,
     /// Median latency of acknowledgements, before and with the change. The longest latencies depend
     /// on the failures rather than on the setting. It is that of the producer that the harm is
@@ -74,7 +74,15 @@ impl Price {
             lost: more(|figures| figures.sum(|own| own.lost)),
             duplicated: more(|figures| figures.sum(|own| own.duplicated)),
             leaderless: longer(more(|figures| figures.leaderless().0)),
-            stalled: longer(more(|figures| figures.stalled().0)),
+            stalled: longer(more(|figures| {
+                figures
+                    .producers
+                    .iter()
+                    .filter(|own| own.has_stopped)
+                    .map(|own| own.waited.0)
+                    .max()
+                    .unwrap_or(0)
+            })),
             latency: latency(harm, before, after),
         }
     }

@@ -11,7 +11,7 @@ impl AdviceWriter<'_> {
     #[doc(hidden)]
     pub fn summary(&self, all: &[Advice], mut lines: usize) -> Vec<Vec<String>> {
         let has_clients = all.iter().any(|advice| advice.harm.kind == HarmKind::Waited);
-        let mut sections = Vec::new();
+        let (mut sections, mut listed) = (Vec::new(), Vec::<&Trial>::new());
         for (index, others) in grouped(all) {
             let advice = &all[index];
             // The outage of the producers has said that.
@@ -20,7 +20,18 @@ impl AdviceWriter<'_> {
             }
             let most = CURES_MAX[sections.len().min(1)].min(lines - 1);
             let mut section = vec![self.heading(advice, others)];
-            section.extend(best(advice, most).into_iter().map(|it| self.marked(advice, it)));
+            // An edit is listed once, with its effect on every harm.
+            let (known, new): (Vec<&Trial>, _) = best(advice, most)
+                .into_iter()
+                .partition(|trial| listed.iter().any(|own| own.script == trial.script));
+            let is_cured = listed.iter().any(|trial| {
+                !trial.weakens_durability && trial.nearly_ends(advice.harm, &advice.before)
+            });
+            if new.is_empty() && (is_cured || !known.is_empty()) {
+                continue;
+            }
+            section.extend(new.iter().map(|trial| self.marked(advice, trial)));
+            listed.extend(new);
             if section.len() == 1 {
                 let texts = texts(self.lang).advice;
                 let is_untried = advice.singles.is_empty();
@@ -35,7 +46,7 @@ impl AdviceWriter<'_> {
 }
 
 /// A change that weakens durability is listed only if it saves records, or if no other one cures.
-/// Giving up `acks=all` never is: it only hides an outage.
+/// Giving up `acks=all` only hides an outage, so it is the last resort.
 fn best(advice: &Advice, most: usize) -> Vec<&Trial> {
     let singles = advice.ranked().filter(|trial| trial.helps != Helps::Not);
     let (cures, rest): (Vec<&Trial>, Vec<&Trial>) = singles.partition(|it| it.cures(advice));
@@ -43,7 +54,8 @@ fn best(advice: &Advice, most: usize) -> Vec<&Trial> {
     let (weaker, mut safe): (Vec<&Trial>, Vec<&Trial>) = all.partition(|it| it.weakens_durability);
     let is_needed = advice.harm.kind.is_of_data() || !safe.iter().any(|it| it.cures(advice));
     let waits_less = |it: &&Trial| it.changes.iter().any(|own| matches!(own, Change::Acks { .. }));
-    let mut weaker = weaker.into_iter().filter(|it| !waits_less(it));
+    let is_last_resort = safe.is_empty() && weaker.iter().all(waits_less);
+    let mut weaker = weaker.into_iter().filter(|it| is_last_resort || !waits_less(it));
     let weaker = weaker.find(|it| is_needed && (safe.is_empty() || it.cures(advice)));
     safe.truncate(most - usize::from(weaker.is_some() && most > 1));
     safe.extend(weaker);

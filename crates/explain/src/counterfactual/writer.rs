@@ -1,10 +1,11 @@
 //! Advice in sentences.
 
-use super::{Advice, Burden, Change, GroupPrice, Harm, HarmKind, Helps, Price, Trial, merit};
+use super::{Advice, Burden, Change, Harm, HarmKind, Helps, Trial, merit};
 use crate::message::figures::{count, rough_duration};
 use crate::message::join;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, PartitionId};
+use highwater_scenario::libraries::Library;
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{History, Schedule};
 use highwater_words::{AdviceTexts, Thing, texts};
@@ -72,6 +73,7 @@ impl AdviceWriter<'_> {
             HarmKind::Skipped => AdviceTexts::skipped,
             HarmKind::Repeated => AdviceTexts::repeated,
             HarmKind::Idle => AdviceTexts::idle,
+            HarmKind::Behind => AdviceTexts::behind,
             HarmKind::CommitsStuck => AdviceTexts::commits_stuck,
             HarmKind::Reordered => AdviceTexts::reordered,
             HarmKind::Misdecided => AdviceTexts::misdecided,
@@ -82,7 +84,7 @@ impl AdviceWriter<'_> {
     }
 
     /// So many records, or so long without a leader.
-    fn amount(&self, harm: Harm, amount: u64) -> String {
+    pub(super) fn amount(&self, harm: Harm, amount: u64) -> String {
         match harm.kind.is_time() {
             true => rough_duration(Micros(amount)),
             false => count(amount),
@@ -135,10 +137,8 @@ impl AdviceWriter<'_> {
         if trial.helps == Helps::Not && !is_worse {
             return format!("{verdict}{weaker}");
         }
-        let several = advice.before.partitions.len() > 1;
-        let (price, of_groups) =
-            (trial.price(advice).unwrap_or_default(), trial.group_price(advice));
-        let price = price_of(&price, of_groups, several, texts);
+        let [gains, price] =
+            after.map(|after| self.side_effects(harm, before, after)).unwrap_or_default();
         let mut costs: Vec<&str> = trial.changes.iter().filter_map(|it| it.cost(texts)).collect();
         costs.dedup();
         let is_measure = trial.changes.iter().all(|it| matches!(it, Change::Measure(_)));
@@ -157,7 +157,7 @@ impl AdviceWriter<'_> {
         } else {
             ""
         };
-        format!("{verdict}{price}{free}{unseen}{weaker}")
+        format!("{verdict}{gains}{price}{free}{unseen}{weaker}")
     }
 
     /// Changes by name: `acks=all for producer web`.
@@ -165,7 +165,7 @@ impl AdviceWriter<'_> {
         let texts = texts(self.lang).advice;
         let mut named = changes.iter().map(|change| {
             let (key, value) = change.setting();
-            let setting = format!("{key}={value}");
+            let setting = format!("{}={value}", self.key(change, key));
             match change {
                 Change::Idempotence { acks: true, producer } => {
                     texts.of_idempotence(&setting, producer)
@@ -175,6 +175,25 @@ impl AdviceWriter<'_> {
         });
         let first = named.next().unwrap_or_default();
         named.fold(first, |all, next| texts.both(&all, &next))
+    }
+
+    /// A client's setting by the name that its library has for it.
+    pub(super) fn key(&self, change: &Change, key: &'static str) -> &'static str {
+        let (producers, consumers) = (&self.schedule.producers, &self.schedule.consumers);
+        let library = match change.whose() {
+            Some((Thing::Producer, name)) => {
+                producers.iter().find(|spec| spec.name == name).map(|spec| spec.config.client)
+            }
+            Some((Thing::Consumer, name)) => {
+                consumers.iter().find(|spec| spec.name == name).map(|spec| spec.config.client)
+            }
+            Some((Thing::Group, name)) => consumers
+                .iter()
+                .find(|spec| spec.group().is_some_and(|id| self.schedule.group_name(id) == name))
+                .map(|spec| spec.config.client),
+            _ => None,
+        };
+        library.and_then(Library::find).map_or(key, |library| library.name_of(key))
     }
 }
 
@@ -189,44 +208,5 @@ pub(super) fn named(change: &Change, setting: String, texts: &AdviceTexts) -> St
         Some((Thing::Group, _)) => texts.of_group(&setting, owner),
         Some(_) => texts.of_topic(&setting, owner),
         None => texts.of_cluster(&setting),
-    }
-}
-
-/// What was worse with a change; empty if nothing was. With `several` partitions, times are sums.
-pub(super) fn price_of(
-    price: &Price,
-    of_groups: GroupPrice,
-    several: bool,
-    texts: &AdviceTexts,
-) -> String {
-    let mut parts = Vec::new();
-    type Text = fn(&AdviceTexts, &str) -> String;
-    let records: [(_, Text); 5] = [
-        (price.lost, AdviceTexts::price_lost),
-        (of_groups.skipped, AdviceTexts::price_skipped),
-        (price.failed, AdviceTexts::price_failed),
-        (price.duplicated, AdviceTexts::price_duplicated),
-        (of_groups.repeated, AdviceTexts::price_repeated),
-    ];
-    for (records, text) in records.into_iter().filter(|(records, _)| *records > 0) {
-        parts.push(text(texts, &count(records)));
-    }
-    let times: [(_, Text); 2] = [
-        (price.leaderless, AdviceTexts::price_leaderless),
-        (price.stalled, AdviceTexts::price_stalled),
-    ];
-    for (time, text) in times.into_iter().filter(|(time, _)| *time > Micros::ZERO) {
-        let part = text(texts, &rough_duration(time));
-        parts.push(if several { texts.price_of_all(&part) } else { part });
-    }
-    if of_groups.idle > Micros::ZERO {
-        parts.push(texts.price_idle(&rough_duration(of_groups.idle)));
-    }
-    if let Some((before, after)) = price.latency {
-        parts.push(texts.price_latency(&rough_duration(before), &rough_duration(after)));
-    }
-    match parts.is_empty() {
-        true => String::new(),
-        false => texts.price(&parts.join(texts.separator)),
     }
 }

@@ -2,9 +2,8 @@
 
 use super::names::Say;
 use super::{Sentences, capital, join};
-use crate::why::{Because, Explanation, Point, Reason, What};
-use highwater_protocol::{Acks, Time};
-use highwater_words::GistTexts;
+use crate::why::{Because, Explanation, Point, What};
+use highwater_protocol::Acks;
 
 impl Sentences {
     /// The most important reason; before it, who acknowledged records that are lost.
@@ -25,58 +24,11 @@ impl Sentences {
         if matches!(subject.what, What::Diverged { .. }) {
             return vec![self.subject(subject) + self.full_stop(), self.gist(explanation)];
         }
-        match self.course_of_loss(explanation) {
-            Some(steps) => steps.into_iter().map(|(_, sentence)| sentence).collect(),
-            None => vec![self.gist(explanation)],
-        }
-    }
-
-    /// How an election lost records, each sentence with its time. `None` for anything else.
-    pub(super) fn course_of_loss(&self, explanation: &Explanation) -> Option<Vec<(Time, String)>> {
-        let Explanation { subject, gist, .. } = explanation;
-        let What::Lost { count, .. } = subject.what else { return None };
-        let is_unclean = match gist.point {
-            Point::OnlyHad { unclean, .. } => unclean.is_some(),
-            Point::LedWithout { unclean, .. } => unclean,
-            _ => return None,
-        };
-        let acknowledged = explanation.reasons.iter().find_map(|reason| match reason.because {
-            Because::AcknowledgedBy { time, .. } => Some(time),
+        let acknowledged = match subject.what {
+            What::Lost { count, .. } => self.acknowledged(explanation, count),
             _ => None,
-        });
-        let first = acknowledged.zip(self.acknowledged(explanation, count));
-        let (mut steps, mut is_decided) = (Vec::from_iter(first), false);
-        let mut had_them = false;
-        for reasons in explanation.story() {
-            let sentence = match reasons[0].because {
-                Because::Fault(_) | Because::SlowLink { .. } => self.together(&reasons),
-                // If the next leader once had the records, replication was not at fault.
-                Because::HadOnce { .. } => {
-                    had_them = true;
-                    self.reason(reasons[0])
-                }
-                Because::CutAt { .. } if had_them => self.together(&reasons),
-                _ if is_decided => continue,
-                Because::Preferred { .. }
-                | Because::MoveAsked { .. }
-                | Because::ReplicaDeleted { .. }
-                | Because::RemovedInElr { .. }
-                | Because::MinimumRaised
-                | Because::OldMinimum { .. } => self.reason(reasons[0]),
-                Because::ElectedWithout { leader, time, .. } => {
-                    is_decided = true;
-                    let text =
-                        if is_unclean { GistTexts::led_unclean } else { GistTexts::led_without };
-                    let (leader, time) = (leader.say(self.names()), time.say(self.names()));
-                    capital(
-                        text(self.gists(), &leader, &time, &count.to_string()) + self.full_stop(),
-                    )
-                }
-                _ => continue,
-            };
-            steps.push((reasons[0].time.unwrap_or(Time::ZERO), sentence));
-        }
-        Some(steps)
+        };
+        acknowledged.into_iter().chain([self.gist(explanation)]).collect()
     }
 
     /// The leader that acknowledged the lost records, and the replicas that it waited for.
@@ -84,13 +36,6 @@ impl Sentences {
         let mut reasons = explanation.reasons.iter().map(|reason| &reason.because);
         // An empty leader loses every record, whoever acknowledged it and however.
         if reasons.clone().any(|because| matches!(because, Because::ReplicaDeleted { .. })) {
-            return None;
-        }
-        // A trial has shown that `acks` plays no part.
-        let is_refuted = |it: &Reason| {
-            matches!(it.because, Because::AcknowledgedBy { .. }) && it.settings.is_empty()
-        };
-        if explanation.reasons.iter().any(is_refuted) {
             return None;
         }
         let leader = reasons.clone().find_map(|because| match because {

@@ -61,6 +61,9 @@ pub(super) fn clause(statement: &GroupStatement, lang: Lang) -> String {
     let said = match &statement.trouble {
         Trouble::Skipped(records) => t.skipped(name, &count(*records)),
         Trouble::Repeated(records) => t.repeated(name, &count(*records)),
+        Trouble::Loop { partition, offset, times } => {
+            t.in_loop(name, partition, &count(*offset), &count(*times))
+        }
         Trouble::Gone(records) => t.gone(name, &count(*records)),
         Trouble::NeverRead { for_good: true } => t.never_works(name),
         Trouble::NeverRead { .. } => t.never_read(name),

@@ -192,31 +192,44 @@ impl Names {
         self.between(link.both, &self.endpoint(link.from), &self.endpoint(link.to))
     }
 
-    /// Several links; between one node and several brokers: `between broker 1 and brokers 2 and 3`.
+    /// Several links; with one end in common: `between broker 1 and brokers 2 and 3`.
     pub(super) fn links(&self, links: &[LinkSpec]) -> String {
-        let brokers = |end: fn(&LinkSpec) -> Endpoint| -> Option<String> {
-            let ids = links.iter().map(|link| match end(link) {
-                Endpoint::Node(node) if self.is_broker(node) => Some(node),
-                _ => None,
-            });
-            Some(self.nodes(&ids.collect::<Option<Vec<NodeId>>>()?))
+        let ends = |end: fn(&LinkSpec) -> Endpoint| {
+            let node = |link| if let Endpoint::Node(node) = end(link) { Some(node) } else { None };
+            let rack = |link| {
+                if let Endpoint::Rack(rack) = end(link) {
+                    self.racks.get(usize::from(rack))
+                } else {
+                    None
+                }
+            };
+            let racks = links
+                .iter()
+                .map(rack)
+                .collect::<Option<Vec<&Rack>>>()
+                .map(|all| self.whole_racks(&all));
+            racks.or(links
+                .iter()
+                .map(node)
+                .collect::<Option<Vec<NodeId>>>()
+                .map(|all| self.nodes(&all)))
         };
-        let (from, to) = (|link: &LinkSpec| link.from, |link: &LinkSpec| link.to);
         if let [first, _, ..] = links
             && links.iter().all(|link| link.both == first.both)
         {
-            if links.iter().all(|link| link.from == first.from)
-                && let Some(brokers) = brokers(to)
+            let (from, to) = (self.endpoint(first.from), self.endpoint(first.to));
+            if let Some(others) =
+                ends(|link| link.to).filter(|_| links.iter().all(|link| link.from == first.from))
             {
-                return self.between(first.both, &self.endpoint(first.from), &brokers);
+                return self.between(first.both, &from, &others);
             }
-            if links.iter().all(|link| link.to == first.to)
-                && let Some(brokers) = brokers(from)
+            if let Some(others) =
+                ends(|link| link.from).filter(|_| links.iter().all(|link| link.to == first.to))
             {
-                let to = self.endpoint(first.to);
-                return match first.both {
-                    true => self.between(true, &to, &brokers),
-                    false => self.between(false, &brokers, &to),
+                return if first.both {
+                    self.between(true, &to, &others)
+                } else {
+                    self.between(false, &others, &to)
                 };
             }
         }
@@ -241,6 +254,12 @@ impl Names {
             Endpoint::Producer(index) => client(&self.producers, index),
             Endpoint::Consumer(index) => client(&self.consumers, index),
         }
+    }
+
+    /// A node; a member with an output by the name of that producer.
+    pub(super) fn writer(&self, node: NodeId) -> String {
+        name_in(&self.producers, node)
+            .map_or_else(|| self.node(node), |name| self.texts.producer(name))
     }
 }
 

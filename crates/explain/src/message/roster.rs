@@ -18,7 +18,7 @@ pub struct Roster {
     pub(super) administrator: NodeId,
     pub(super) producers: Vec<(NodeId, String)>,
     pub(super) consumers: Vec<(NodeId, String)>,
-    /// The client library of each consumer.
+    /// The client library of each consumer, and then of each producer.
     libraries: Vec<&'static str>,
     groups: Vec<String>,
     pub(super) racks: Vec<Rack>,
@@ -50,7 +50,12 @@ impl Roster {
             administrator: run.admin_node(),
             producers: producers.map(|(i, p)| (run.producer_node(i), p.name.clone())).collect(),
             consumers: consumers.map(|(i, c)| (run.consumer_node(i), c.name.clone())).collect(),
-            libraries: schedule.consumers.iter().map(|spec| spec.config.client).collect(),
+            libraries: schedule
+                .consumers
+                .iter()
+                .map(|spec| spec.config.client)
+                .chain(schedule.producers.iter().map(|spec| spec.config.client))
+                .collect(),
             groups: schedule.groups().map(|(_, name)| name.to_owned()).collect(),
             log_dirs: schedule.brokers.iter().map(|b| (b.id, b.log_dirs.clone())).collect(),
             racks: schedule.environment.racks.clone(),
@@ -96,9 +101,10 @@ impl Roster {
         all.get(usize::from(index)).map(|(node, _)| *node)
     }
 
-    /// A consumer's client library, unless that is Kafka's own.
-    pub(super) fn library(&self, consumer: NodeId) -> Option<&'static str> {
-        let index = self.consumers.iter().position(|(node, _)| *node == consumer)?;
+    /// A client's library, unless that is Kafka's own.
+    pub(super) fn library(&self, client: NodeId) -> Option<&'static str> {
+        let index =
+            self.consumers.iter().chain(&self.producers).position(|(node, _)| *node == client)?;
         Some(self.libraries[index]).filter(|name| *name != "java")
     }
 

@@ -5,8 +5,6 @@ use super::look::Change;
 use super::{Because, Reason, Setting, Value, Why};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
-use highwater_sim::history::Interval;
-use highwater_sim::ledger::DELAY;
 use highwater_sim::{Action, Fact, Run, TraceEvent};
 
 /// The facts about changed settings and deleted replicas.
@@ -108,44 +106,5 @@ impl Why<'_> {
             fact.time <= at && above(Time(fact.time.0.saturating_sub(1))).is_none()
         })?;
         Some(Reason::new(Because::MinimumRaised).at(entry.time, *fact).by(above(entry.time)?))
-    }
-
-    /// That the leader lowered its minimum to the size of an ISR, well before a stall ended.
-    pub(super) fn minimum_lowered(
-        &self,
-        id: PartitionId,
-        isr: &[NodeId],
-        (from, until): Interval,
-    ) -> Option<Reason> {
-        let minimums = self.partition(id)?.min_insync_replicas.iter();
-        let (time, _) =
-            minimums.filter(|(time, _)| from < *time && *time + DELAY < until).last()?;
-        let minimum = self.min_isr(id, time).filter(|it| it.number() <= isr.len() as u64)?;
-        let then = self.registration(id, time).filter(|then| then.isr == isr)?;
-        // A member that has failed holds the high watermark, whatever the minimum.
-        let (leader, faults, soon) = (then.leader?, &self.faults, (time, time + DELAY));
-        let works = |member: &NodeId| faults.between(leader, *member, soon).is_none();
-        isr.iter().all(works).then(|| Reason::new(Because::MinimumLowered).when(time).by(minimum))
-    }
-
-    /// The request since which an ISR has been too small: for a higher minimum, or for another
-    /// number of replicas.
-    pub(super) fn made_too_small(
-        &self,
-        partition: PartitionId,
-        isr: &[NodeId],
-        time: Time,
-    ) -> Option<Reason> {
-        let sizes = |it: &Change| (it.before.replicas.len(), it.after.replicas.len());
-        let resized = self.last_change(partition, time, |it| sizes(it).0 != sizes(it).1);
-        // Since 3.7 the minimum is at most the number of replicas, so a new one can raise it.
-        let is_capped = self.features().effective_min_isr(isr.len() + 1, isr.len()) == isr.len();
-        let resized = resized.filter(|it| match sizes(it) {
-            (before, after) if before < after => is_capped && before == isr.len(),
-            (_, after) => after == isr.len(),
-        });
-        let moved = resized.and_then(|change| self.move_asked(&change));
-        let raised = self.minimum_raised(partition, isr.len(), time);
-        moved.into_iter().chain(raised).max_by_key(|reason| reason.time)
     }
 }

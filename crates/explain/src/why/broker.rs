@@ -1,6 +1,6 @@
 //! Why brokers are fenced, unfenced, refused, and stopped.
 
-use super::look::{Registered, in_chain};
+use super::look::in_chain;
 use super::setting::Value;
 use super::{Because, Fault, Reason, Setting, Subject, Why};
 use highwater_protocol::{Event, FactId, Micros, NodeId, Time};
@@ -123,26 +123,6 @@ impl Why<'_> {
         Setting::of_controller(self.run, "broker.session.timeout.ms", |config| {
             Value::Duration(config.broker_session_timeout_ms)
         })
-    }
-
-    /// The members of the ISR whose failure is among the reasons for something that lasts, and
-    /// whose sessions outlived the run although they were watched.
-    pub(super) fn sessions_not_over(&self, subject: &Subject, reasons: &[Reason]) -> Vec<Reason> {
-        let now = self.run.now();
-        let lasts = |subject: &Subject| subject.interval().1 == now;
-        let is_open = lasts(subject) && !self.reading.no_controller.iter().any(lasts);
-        let state = subject.partition.filter(|_| is_open).and_then(|id| self.registration(id, now));
-        let is_waited_for = |member: &&NodeId| {
-            let fault = self.out_of_service(**member, now);
-            fault.is_some_and(|fault| reasons.iter().any(|it| it.because == Because::Fault(fault)))
-                && self.process(**member, now) != Some(Process::Stopping)
-                && self.registered(**member, FactId(u32::MAX)) == Registered::Active
-        };
-        let reason = |broker: &NodeId| {
-            let because = Because::SessionNotOver { broker: *broker };
-            Reason::new(because).when(now).by(self.session_timeout_of(*broker))
-        };
-        state.iter().flat_map(|state| &state.isr).filter(is_waited_for).map(reason).collect()
     }
 
     fn session_timeout_of(&self, broker: NodeId) -> Option<Setting> {

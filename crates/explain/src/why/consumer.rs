@@ -1,12 +1,11 @@
 //! Why consumers went to another position, stopped, got nothing, or missed records.
 
-use super::gather::TOGETHER;
 use super::look::Change;
 use super::setting::{Setting, Source, Value};
 use super::{Because, Fault, FaultKind, Reason, Subject, What, Why};
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{ErrorCode, Event, FactId, Micros, NodeId, Offset, PartitionId, Time};
-use highwater_sim::{Fact, Ledger, Series, TraceEvent};
+use highwater_protocol::{ErrorCode, Event, Micros, NodeId, Offset, PartitionId, Time};
+use highwater_sim::{Ledger, Series, TraceEvent};
 
 impl Why<'_> {
     /// Why a consumer's position changed other than by reading.
@@ -181,71 +180,6 @@ impl Why<'_> {
             }
         }
         subjects
-    }
-
-    /// Why a consumer got nothing for a while.
-    pub(super) fn unread(&self, consumer: NodeId, subject: &Subject) -> Vec<Reason> {
-        let (Some(partition), when @ (from, to)) = (subject.partition, subject.interval()) else {
-            return Vec::new();
-        };
-        let position = self.position_before(consumer, partition, to).unwrap_or(0);
-        let committed = self.partition(partition).and_then(|own| own.high_watermark.at(from));
-        let because = Because::Unread { position, high_watermark: committed.unwrap_or(0) };
-        let mut reasons = Reason::new(because).when(from).then(self.absences(partition, when));
-        reasons.extend(self.cut_off_from_leader(consumer, partition, when));
-        let has_failed = |it: &&Subject| {
-            matches!(it.what, What::ConsumerFailed { consumer: of, .. } if of == consumer)
-                && (it.partition == Some(partition) && it.time <= to)
-        };
-        if let Some(failed) = self.subjects().iter().find(has_failed) {
-            reasons.extend(self.position(failed));
-        }
-        reasons.extend(self.fetch_unanswered(consumer, partition, when).unwrap_or_default());
-        reasons.extend(self.faults.at(consumer, (from + Micros(1), to)).map(Reason::from));
-        if reasons.len() == 1 {
-            let leader = self.registration(partition, from).and_then(|then| then.leader);
-            reasons.extend(leader.and_then(|leader| self.fault_between(consumer, leader, when)));
-            reasons.extend(self.deposed_within(partition, when));
-        }
-        reasons
-    }
-
-    /// That the outage lasted until a request to a former leader timed out, and the fault behind
-    /// that. A host without power closes no connection.
-    pub(super) fn fetch_unanswered(
-        &self,
-        consumer: NodeId,
-        partition: PartitionId,
-        (from, to): (Time, Time),
-    ) -> Option<Vec<Reason>> {
-        let facts = &self.run.trace().facts;
-        let until_end = &facts[..facts.partition_point(|(_, fact)| fact.time <= to)];
-        let near =
-            |(_, fact): &&(FactId, Fact)| fact.time > from && to.since(fact.time) <= TOGETHER;
-        let (id, at, broker) =
-            until_end.iter().rev().take_while(near).find_map(|(id, fact)| match fact.event {
-                TraceEvent::Node(Event::RequestTimedOut { peer }) if fact.node == consumer => {
-                    Some((*id, fact.time, peer))
-                }
-                _ => None,
-            })?;
-        let timeout = Setting::consumer_timeout(self.run, consumer)?;
-        let sent = Time(at.0.saturating_sub(timeout.number()));
-        let led = |time| self.registration(partition, time).and_then(|then| then.leader);
-        let fault = self.fault_between(consumer, broker, (sent, at))?;
-        let reason = Reason::new(Because::Unanswered { broker }).by(timeout).at(at, id);
-        (led(sent) == Some(broker) && led(at) != Some(broker)).then(|| vec![reason, fault])
-    }
-
-    /// That the leader changed within an interval, or shortly before it.
-    pub(super) fn deposed_within(
-        &self,
-        partition: PartitionId,
-        (from, to): (Time, Time),
-    ) -> Vec<Reason> {
-        let moved = self.last_change(partition, to, Change::moves_leader);
-        let is_near = moved.is_some_and(|moved| from.since(moved.time) <= TOGETHER);
-        if is_near { self.leader_moved(partition, to) } else { Vec::new() }
     }
 
     /// Why a consumer went past records.

@@ -82,12 +82,4 @@ impl Why<'_> {
         let because = Because::NoController { down: down.clone(), of: *of, since: subject.time };
         Reason::new(because).when(subject.time).then(faults)
     }
-
-    /// The time without a controller that took most of an interval, if that was long enough to
-    /// delay an election or a change of an ISR.
-    pub(super) fn no_controller_within(&self, (from, to): Interval) -> Option<&Subject> {
-        let overlap = |it: &&Subject| it.interval().1.min(to).since(it.time.max(from));
-        let longest = self.reading.no_controller.iter().max_by_key(overlap);
-        longest.filter(|longest| overlap(longest) > DELAY)
-    }
 }

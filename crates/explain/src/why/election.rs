@@ -3,6 +3,7 @@
 use super::look::{Change, Registered};
 use super::setting::Value;
 use super::{Because, Eligibility, Reason, Setting, Unclean, Why};
+use highwater_protocol::PartitionId;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{ChangeCause, FactId, NodeId, Time};
 use highwater_sim::{Action, TraceEvent, WorldEvent};
@@ -171,6 +172,19 @@ impl Why<'_> {
             Some((time, id)) => Some(reason.at(time, id)),
             None => preferred.map(|_| reason.by(interval())),
         }
+    }
+
+    /// Who leads since when, or that nobody does, and what brought that about.
+    pub(super) fn leader_moved(&self, partition: PartitionId, time: Time) -> Vec<Reason> {
+        let Some(moved) = self.last_change(partition, time, Change::moves_leader) else {
+            return Vec::new();
+        };
+        // After a time without a leader, it began with the loss of the one before.
+        let lost = self.last_change(partition, time, |change| {
+            change.moves_leader() && change.before.leader.is_some()
+        });
+        let changes = lost.filter(|lost| lost.fact != moved.fact).into_iter().chain([moved]);
+        self.new_leader(&moved).then(changes.flat_map(|change| self.faults_behind(&change)))
     }
 }
 

@@ -75,7 +75,7 @@ impl Explanation {
 }
 
 /// Each of them once, where it came first.
-pub(super) fn each_once<T: PartialEq>(all: impl Iterator<Item = T>) -> Vec<T> {
+pub(crate) fn each_once<T: PartialEq>(all: impl Iterator<Item = T>) -> Vec<T> {
     let mut each = Vec::new();
     for one in all {
         if !each.contains(&one) {
@@ -132,6 +132,10 @@ impl Reason {
     /// This reason, then what lies behind it.
     pub(crate) fn then<R: Into<Reason>>(self, more: impl IntoIterator<Item = R>) -> Vec<Reason> {
         [self].into_iter().chain(more.into_iter().map(Into::into)).collect()
+    }
+
+    pub(crate) fn phase(&self) -> Option<&super::ToldPhase> {
+        if let Because::Phase(told) = &self.because { Some(told) } else { None }
     }
 }
 
@@ -479,6 +483,9 @@ named! {
         MinimumLowered,
         /// The administrator set `min.insync.replicas`, and that empties the ELR (R6.34).
         ElrCleared,
+        /// A phase of a wait.
+        #[doc(hidden)]
+        Phase(Box<super::ToldPhase>),
     }
 }
 

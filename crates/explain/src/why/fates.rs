@@ -224,6 +224,13 @@ impl Why<'_> {
         Group { explanation: self.explain(&whole), values }
     }
 
+    /// Internal: the same with waits only as phases.
+    #[doc(hidden)]
+    pub fn tell_group(&self, subject: &Subject) -> Group {
+        let (whole, values) = self.whole(subject);
+        Group { explanation: self.tell(&whole), values }
+    }
+
     /// The subject and the numbers of a [`Group`].
     pub(super) fn whole(&self, subject: &Subject) -> (Subject, Vec<(u64, u64)>) {
         let (mut whole, mut values) = (subject.clone(), Vec::<(u64, u64)>::new());

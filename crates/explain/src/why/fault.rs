@@ -280,18 +280,7 @@ impl Faults {
     /// What stood between two nodes at some time in an interval: at one of them or on the way. What
     /// is slow counts only if there is nothing worse. Of the rest it is the one that lasted longest
     /// then, or the earliest of those. Slowdowns are weighted by their latency.
-    pub(crate) fn between(&self, a: NodeId, b: NodeId, when: Interval) -> Option<Fault> {
-        self.between_except(a, b, when, &[])
-    }
-
-    /// The same, without faults of some kinds.
-    pub(crate) fn between_except(
-        &self,
-        a: NodeId,
-        b: NodeId,
-        (from, to): Interval,
-        except: &[FaultKind],
-    ) -> Option<Fault> {
+    pub(crate) fn between(&self, a: NodeId, b: NodeId, (from, to): Interval) -> Option<Fault> {
         let touches = |fault: &&Fault| match fault.kind {
             FaultKind::Cut(link) | FaultKind::Slowed(link, _) => {
                 self.joins(&self.aimed_at(link, fault.time), a, b)
@@ -307,7 +296,6 @@ impl Faults {
         };
         let found = self.all.iter().filter(touches).filter(lasts);
         found
-            .filter(|fault| !except.contains(&fault.kind))
             .min_by_key(|it| {
                 (!self.confirmed.contains(&it.action), it.kind.is_slow(), Reverse(weight(it)))
             })
@@ -372,17 +360,6 @@ impl Faults {
         let (a, b) = (self.named(a), self.named(b));
         let leads = |a, b| self.is_end(link.from, a) && self.is_end(link.to, b);
         (leads(a, b) || leads(b, a)) && !link.is_inside(&self.racks, a, b) && !is_one_host
-    }
-
-    /// Whether a fault is this node's own, or of a link that names it as one of its ends.
-    pub(crate) fn concerns(&self, fault: &Fault, node: NodeId) -> bool {
-        let node = self.named(node);
-        let (FaultKind::Cut(link) | FaultKind::Slowed(link, _)) = fault.kind else {
-            return fault.kind.node() == Some(node);
-        };
-        [link.from, link.to]
-            .into_iter()
-            .any(|end| end != Endpoint::Everyone && self.is_end(end, node))
     }
 
     fn is_end(&self, end: Endpoint, node: NodeId) -> bool {

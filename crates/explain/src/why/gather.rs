@@ -19,10 +19,12 @@ pub(super) fn subjects(why: &Why<'_>, ledger: &Ledger) -> Vec<Subject> {
             None => all.extend(single(why, *id, fact)),
         }
     }
-    all.extend(why.reading.stalls.iter().flatten().cloned());
+    all.extend(why.run.history().partitions.iter().flat_map(|known| why.stalls(known)));
     all.extend(why.reading.fates.subjects(why.run));
-    all.extend(why.reading.late.iter().map(|interval| interval.subject(why.run)));
-    all.extend(why.reading.no_controller.iter().cloned());
+    all.extend(
+        super::late::intervals(why.run, ledger).iter().map(|interval| interval.subject(why.run)),
+    );
+    all.extend(why.times_without_controller());
     all.extend(why.divergences());
     all.extend(why.consumers_troubles(ledger));
     all.extend(why.unnoticed_outages());
@@ -54,7 +56,6 @@ fn single(why: &Why<'_>, id: FactId, fact: &Fact) -> Option<Subject> {
 }
 
 /// What a node did, if it needs an explanation.
-#[expect(clippy::too_many_lines, reason = "a flat match over all events")]
 fn doing(why: &Why<'_>, id: FactId, fact: &Fact, event: Event) -> Option<What> {
     let node = fact.node;
     Some(match event {
@@ -81,84 +82,8 @@ fn doing(why: &Why<'_>, id: FactId, fact: &Fact, event: Event) -> Option<What> {
             What::PositionReset { consumer: node, from, to }
         }
         Event::ConsumerFailed { error, .. } => What::ConsumerFailed { consumer: node, error },
-        // See `repeated`.
-        Event::RegistrationRefused { .. } | Event::Retried { .. } | Event::Refused { .. } => {
-            return None;
-        }
-        Event::Appended { .. }
-        | Event::Replicated { .. }
-        | Event::HighWatermark { .. }
-        | Event::Truncated { .. }
-        | Event::LogLoaded { .. }
-        | Event::ReplicaDeleted { .. }
-        | Event::ReplicaOffline { .. }
-        | Event::BecameLeader { .. }
-        | Event::BecameFollower { .. }
-        | Event::IsrShrinkProposed { .. }
-        | Event::IsrExpandProposed { .. }
-        | Event::IsrExpandForgotten { .. }
-        | Event::Fetched { .. }
-        | Event::FetchFailed { .. }
-        | Event::Diverged { .. }
-        | Event::BrokerRegistered { .. }
-        | Event::LogDirOffline { .. }
-        | Event::SessionExpired { .. }
-        | Event::SessionCreated { .. }
-        | Event::SessionClosed { .. }
-        | Event::ControllerElected { .. }
-        | Event::ControllerNodeDeleted { .. }
-        | Event::SessionLost
-        | Event::ControllerElectionStarted { .. }
-        | Event::ControllerActivated { .. }
-        | Event::ControllerDeactivated { .. }
-        | Event::MetadataTruncated { .. }
-        | Event::ControlRequestRefused { .. }
-        | Event::ConfigChanged { .. }
-        | Event::AdminAnswered { .. }
-        | Event::BrokerRunning
-        | Event::ControlledShutdownStarted
-        | Event::BrokerStopped
-        | Event::LogDirFailed { .. }
-        | Event::Produced { .. }
-        | Event::Sent { .. }
-        | Event::Acknowledged { .. }
-        | Event::ProducerEpochBumped { .. }
-        | Event::ProduceRefused { .. }
-        | Event::AppendUnconfirmed { .. }
-        | Event::DuplicateDropped { .. }
-        | Event::Consumed { .. }
-        | Event::OffsetRefused { .. }
-        | Event::Disconnected { .. }
-        | Event::RequestTimedOut { .. }
-        | Event::LogStartMoved { .. }
-        | Event::CoordinatorLoaded { .. }
-        | Event::OffsetLoaded { .. }
-        | Event::CoordinatorResigned { .. }
-        | Event::OffsetCommitted { .. }
-        | Event::CommitAcknowledged { .. }
-        | Event::MemberJoined { .. }
-        | Event::MemberRemoved { .. }
-        | Event::RebalanceStarted { .. }
-        | Event::RebalanceCompleted { .. }
-        | Event::CoordinatorReached { .. }
-        | Event::CoordinatorLost { .. }
-        | Event::Assigned { .. }
-        | Event::Revoked { .. }
-        | Event::OffsetFetched { .. }
-        | Event::Resumed { .. }
-        | Event::Processed { .. }
-        | Event::CommitFailed { .. }
-        | Event::PollTimedOut
-        | Event::PassedOver { .. }
-        | Event::TransactionsLoaded { .. }
-        | Event::TransactionChanged { .. }
-        | Event::TransactionTimedOut { .. }
-        | Event::TransactionFenced { .. }
-        | Event::TransactionsInitialized { .. }
-        | Event::TransactionBegan { .. }
-        | Event::TransactionEnded { .. }
-        | Event::TransactionFailed { .. }
-        | Event::Worked { .. } => return None,
+        // `repeated` has the events that come in numbers.
+        _ => return None,
     })
 }
 

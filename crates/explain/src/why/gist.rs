@@ -3,7 +3,6 @@
 mod data;
 mod group;
 mod loss;
-mod outage;
 
 pub use data::{Gist, Point, Slow};
 
@@ -73,13 +72,6 @@ impl<'a> Causes<'a> {
         self.gist(self.faults.clone(), point)
     }
 
-    /// The leader had to wait for these replicas, because of their faults.
-    fn waited(&self, faults: Vec<Fault>, mut replicas: Vec<NodeId>) -> Gist {
-        order::sort(&mut replicas);
-        replicas.dedup();
-        self.gist(faults, Point::WaitedFor { replicas })
-    }
-
     /// The first reason of these that there is, else the faults, else the nearest reason.
     fn reason(&self, selected: impl Fn(&Because) -> bool) -> Gist {
         let selected = self.reasons.iter().find(|reason| selected(&reason.because));
@@ -88,12 +80,7 @@ impl<'a> Causes<'a> {
             Some(reason) if selected.is_some() || all.faults.is_empty() && all.slow.is_empty() => {
                 let point = Point::Reason(Box::new(reason.clone()));
                 // These reasons don't name the fault behind them.
-                let omits_fault = matches!(
-                    reason.because,
-                    Because::QueuedBehind { .. }
-                        | Because::StartedAnew { .. }
-                        | Because::DiedWithProducer { .. }
-                );
+                let omits_fault = matches!(reason.because, Because::StartedAnew { .. });
                 let earlier = (omits_fault && !all.faults.is_empty()).then(|| Box::new(all));
                 Gist { earlier, slow: Vec::new(), ..self.gist([], point) }
             }
@@ -102,23 +89,16 @@ impl<'a> Causes<'a> {
     }
 }
 
-impl Gist {
-    /// Adds a reason as the last sentence.
-    pub(super) fn end_with(&mut self, subject: &Subject, reason: &Reason) {
-        let point = Point::Reason(Box::new(reason.clone()));
-        self.later = Some(Box::new(Causes::new(subject, &[]).gist([], point)));
-    }
-}
-
 impl Why<'_> {
     pub(super) fn gist(&self, subject: &Subject, reasons: &[Reason]) -> Gist {
         let causes = Causes::new(subject, reasons);
-        if let Some(gist) = gist_of_transaction(&causes) {
+        let phases = self.outage_of(subject).and_then(|_| gist_of_phases(&causes));
+        if let Some(gist) = phases.or_else(|| gist_of_transaction(&causes)) {
             return gist;
         }
         let is_of_group = subject.what.group().is_some()
             || causes.has(|it| matches!(it, Because::Group(_) | Because::Expired { .. }));
-        match is_of_group.then(|| self.gist_of_group(subject, &causes)).flatten() {
+        match is_of_group.then(|| group::gist(&causes)).flatten() {
             Some(gist) => gist,
             None => self.gist_by_kind(subject, causes),
         }
@@ -172,14 +152,6 @@ impl Why<'_> {
                 let idempotent = !causes.has(|it| matches!(it, Because::NotIdempotent { .. }));
                 Some(causes.all(Point::SentAgain { producer: *producer, idempotent }))
             }
-            What::HighWatermarkHeld { .. }
-            | What::Refused { .. }
-            | What::Retried { .. }
-            | What::Late { .. }
-            | What::Pending { .. }
-            | What::ReadsStopped { .. }
-            | What::GroupStopped { .. }
-            | What::Unavailable => self.gist_of_outage(subject, &causes),
             _ => None,
         };
         let found = found.unwrap_or_else(|| causes.reason(says_it_all));
@@ -197,16 +169,6 @@ impl Why<'_> {
 
     fn replicas(&self, partition: PartitionId, time: Time) -> &[NodeId] {
         self.registration(partition, time).map(|now| &now.replicas[..]).unwrap_or_default()
-    }
-
-    /// Whether the reason is a minimum above the number of replicas. No failure is to blame then.
-    fn lacks_replicas(&self, subject: &Subject, gist: &Gist) -> bool {
-        let Point::TooFewInSync { minimum, .. } = gist.point else { return false };
-        subject.partition.is_some_and(|id| self.is_out_of_reach(id, minimum, subject.time))
-    }
-
-    fn is_out_of_reach(&self, partition: PartitionId, minimum: u64, time: Time) -> bool {
-        (self.replicas(partition, time).len() as u64) < minimum
     }
 
     fn down(&self, partition: PartitionId, time: Time) -> Vec<Fault> {
@@ -337,10 +299,19 @@ fn says_it_all(because: &Because) -> bool {
             | Because::CameBack { .. }
             | Because::Recovered(_)
             | Because::ReassignmentComplete { .. }
-            | Because::DeliveryTimeout { .. }
-            | Because::QueuedBehind { .. }
             | Because::AheadOfLeader { .. }
             | Because::StartedAnew { .. }
             | Because::DiedWithProducer { .. }
     )
+}
+
+/// The faults, and then the longest phase.
+fn gist_of_phases(causes: &Causes<'_>) -> Option<Gist> {
+    let length = |reason: &&Reason| reason.phase().map(|told| told.phase.length());
+    let longest = causes.reasons.iter().rev().max_by_key(length)?;
+    let faults = Some(causes.all(Point::Nothing)).filter(|all| !all.faults.is_empty());
+    Some(Gist {
+        earlier: faults.map(Box::new),
+        ..Gist::of(Vec::new(), Point::Reason(Box::new(longest.clone())))
+    })
 }

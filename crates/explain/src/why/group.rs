@@ -1,13 +1,11 @@
 //! What can be explained about consumer groups. `records` has the reasons for skips and repeats,
-//! `waits` those for standstills; both build on what `members` and `coordinator` find.
+//! and builds on what `members` finds.
 //!
 //! Each list of reasons begins with those that the reason in short is made of.
 
-mod coordinator;
 mod members;
 mod reason;
 mod records;
-mod waits;
 
 pub(crate) use members::commits_unprocessed;
 pub use reason::InGroup;
@@ -16,9 +14,9 @@ use super::{Because, Reason, Subject, What, Why};
 use crate::standing::{Standing, owner_at};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{FactId, Micros, NodeId, PartitionId, Time};
-use highwater_sim::Run;
 use highwater_sim::history::{GroupHistory, GroupPartition, Interval};
 use highwater_sim::ledger::{DELAY, GroupLedger, Ledger, total};
+use highwater_sim::waits::{Outage, Waiter};
 
 /// What is read of a group once.
 #[derive(Debug)]
@@ -27,8 +25,8 @@ pub(super) struct Account {
     standing: Standing,
 }
 
-pub(super) fn accounts(run: &Run, ledger: &Ledger) -> Vec<Account> {
-    let each = ledger.groups.iter().cloned().zip(Standing::of(run, ledger));
+pub(super) fn accounts(ledger: &Ledger, standings: Vec<Standing>) -> Vec<Account> {
+    let each = ledger.groups.iter().cloned().zip(standings);
     each.map(|(ledger, standing)| Account { ledger, standing }).collect()
 }
 
@@ -93,9 +91,7 @@ impl Why<'_> {
             What::ProcessedAndGone { offsets, .. } => scope.gone(offsets.0),
             What::OffsetBeyondEnd { end, .. } => scope.gone(end),
             What::OffsetWentBack { .. } => scope.commits_lost((time, time)),
-            What::GroupStopped { .. } => scope.idle(when),
-            What::GroupBehind { .. } => scope.behind(),
-            _ => scope.no_commits(when),
+            _ => scope.behind(),
         };
         reasons.retain(|it| !matches!(it.because, Because::Fault(fault) if fault.time > when.1));
         reasons
@@ -200,5 +196,27 @@ impl Scope<'_> {
 
     fn last_owner(&self, until: Time) -> Option<(Time, NodeId)> {
         self.owners(until).next()
+    }
+
+    fn waited(&self, waiter: fn(GroupId) -> Waiter, when: Interval) -> Vec<Reason> {
+        self.why.obstacles(Outage {
+            waiter: waiter(self.group),
+            partition: self.own.partition,
+            when,
+        })
+    }
+
+    /// Why the group is behind at the end: its member is slow, or its fetches are.
+    fn behind(&self) -> Vec<Reason> {
+        let now = self.why.run.now();
+        match self.owner(now).map(|member| (member, self.config(member).process_time)) {
+            Some((member, each)) if each > Micros::ZERO => {
+                vec![InGroup::SlowProcessing { member, each }.into()]
+            }
+            _ => self.waited(
+                Waiter::Group,
+                (Time(now.0.saturating_sub(crate::assessment::SLOW.0)), now),
+            ),
+        }
     }
 }

@@ -315,6 +315,46 @@ impl Why<'_> {
         });
         over.into_iter().collect()
     }
+
+    /// Why a broker does not fetch from a new leader: it cannot reach it, or has not heard of it.
+    pub(super) fn not_told(&self, replica: NodeId, leader: NodeId, at: Time) -> Option<Reason> {
+        let controller = self.controller_at(at).unwrap_or(self.run.schedule().controller);
+        let unheard = self.fault_between(replica, controller, (at, at));
+        unheard.or_else(|| self.fault_between(replica, leader, (at, at)))
+    }
+
+    /// The script makes the leader slow to send its answers.
+    pub(super) fn slow_answers(&self, leader: NodeId) -> Option<Reason> {
+        let setting = Setting::of_broker(self.run, leader, "fetch.send.time", |config| {
+            Value::Duration(config.fetch_send_time)
+        });
+        let slow = setting.filter(|setting| setting.number() > 0)?;
+        Some(Reason::new(Because::SlowAnswers { leader }).by(slow))
+    }
+
+    /// Since when the ISR has been so, and what faults are behind that.
+    pub(super) fn shrunk_since(&self, of: PartitionId, isr: &[NodeId], time: Time) -> Vec<Reason> {
+        let Some(change) = self.last_change(of, time, |change| change.makes_isr(isr)) else {
+            return Vec::new();
+        };
+        let because = Because::IsrSince { isr: isr.to_vec(), time: change.time };
+        let left = change.after.replicas.iter().filter(|replica| !isr.contains(replica));
+        let failed = left.filter_map(|replica| self.out_of_service(*replica, change.time));
+        let behind = self.change_faults(&change).into_iter().chain(failed.map(Reason::from));
+        change.reason(because).then(behind)
+    }
+
+    /// The faults behind this change and, while the ISR only shrank, behind those before it.
+    fn change_faults(&self, change: &Change) -> Vec<Reason> {
+        let earlier = self.changes(change.partition).rev().skip_while(|it| it.fact > change.fact);
+        let shrank = earlier.take_while(|it| {
+            let was_whole = it.fact < change.fact && it.after.isr.len() == it.after.replicas.len();
+            it.after.isr.len() <= it.before.isr.len() && !was_whole
+        });
+        let mut shrank: Vec<Change> = shrank.collect();
+        shrank.reverse();
+        shrank.iter().flat_map(|change| self.faults_behind(change)).collect()
+    }
 }
 
 /// A link slower than this from the start on is worth a word.

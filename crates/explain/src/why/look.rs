@@ -1,12 +1,14 @@
 //! Looking things up in a run: facts, registrations, series.
 
 use super::{Because, CHAIN_MAX, FaultKind, Reason, Slow, Why};
+use super::{Setting, Value};
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::config::Features;
 use highwater_protocol::metadata::PartitionRegistration as Registration;
 use highwater_protocol::{
     ChangeCause, Event, FactId, LeaderEpoch, NodeId, Offset, PartitionChange, PartitionId, Time,
 };
+use highwater_sim::Process;
 use highwater_sim::history::Interval;
 use highwater_sim::ledger::Availability;
 use highwater_sim::{Fact, PartitionHistory, ReplicaHistory, Run, Series, TraceEvent};
@@ -248,12 +250,6 @@ impl<'a> Why<'a> {
         own.filter(|(_, fact)| fact.event == fenced).map(|(_, fact)| fact.time)
     }
 
-    pub(super) fn registered_after(&self, broker: NodeId, (from, to): Interval) -> bool {
-        let registered = TraceEvent::Node(Event::BrokerRegistered { broker });
-        let mut within = self.reading.registrations.iter().map(|(_, fact)| fact);
-        within.any(|fact| fact.event == registered && fact.time >= from && fact.time <= to)
-    }
-
     /// When a broker's copy of a record came into its log, until a time: when its log last grew
     /// past the offset.
     pub(super) fn copied(
@@ -294,6 +290,19 @@ impl<'a> Why<'a> {
     pub(super) fn faults_in(&self, chain: &[(FactId, Fact)]) -> Vec<Reason> {
         let faults = chain.iter().filter_map(|(id, _)| self.faults.told_by(*id));
         faults.map(Reason::from).collect()
+    }
+
+    pub(super) fn process(&self, broker: NodeId, time: Time) -> Option<Process> {
+        let mut states = self.run.history().broker(broker)?.states.iter().rev();
+        states.find(|(at, ..)| *at <= time).map(|(_, process, _)| *process)
+    }
+
+    /// `min.insync.replicas` of a partition, as its leader applied it.
+    pub(super) fn min_isr(&self, partition: PartitionId, time: Time) -> Option<Setting> {
+        let setting = self.written_minimum(partition, time)?;
+        let applied = self.partition(partition)?.min_insync_replicas.at(time);
+        let value = applied.map_or(setting.value, |applied| Value::Number(applied.unsigned_abs()));
+        Some(Setting { value, ..setting })
     }
 }
 

@@ -2,12 +2,13 @@
 
 use super::fates::{Held, Records};
 use super::look::Change;
-use super::produce::Attempt;
 use super::setting::{Setting, Value};
 use super::{Because, Eligibility, Fault, FaultKind, Reason, Subject, What, Why};
+use highwater_protocol::Micros;
 use highwater_protocol::{Acks, Event, FactId, NodeId, Offset, PartitionId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::ledger::{Election, LogPosition, Presence, RecordRun, Span};
+use highwater_sim::waits::{Outage, Waiter};
 use highwater_sim::{Divergence, Fact, TraceEvent};
 
 impl Why<'_> {
@@ -307,20 +308,23 @@ impl Why<'_> {
         let sent = of.runs.iter().map(|run| run.produced).reduce(both);
         let partition = of.runs.first().and_then(|run| run.partition);
         let when = sent.into_iter().chain(of.answered()).reduce(both);
-        let behind = partition.zip(when).map(|(id, when)| self.undelivered(producer, id, when));
+        let behind = partition.zip(when).map(|(id, when)| self.undelivered(of.producer, id, when));
         let because = Because::NeverAppended { producer };
         Reason::new(because).by(acks).then(behind.into_iter().flatten())
     }
 
-    /// Why records that were sent in an interval did not reach a leader: there was none, the link
-    /// to it had failed, or the producer still wrote to the one before.
-    fn undelivered(&self, producer: NodeId, partition: PartitionId, when: Interval) -> Vec<Reason> {
-        let mut reasons = self.absences(partition, when);
-        reasons.extend(self.cut_off_from_leader(producer, partition, when));
-        if reasons.is_empty() {
-            reasons = self.leader_moved(partition, when.1);
-        }
-        reasons
+    /// What was in the way of records that were sent in an interval.
+    fn undelivered(
+        &self,
+        producer: usize,
+        partition: PartitionId,
+        (from, to): Interval,
+    ) -> Vec<Reason> {
+        self.obstacles(Outage {
+            waiter: Waiter::Producer(producer as u16),
+            partition,
+            when: (from, (to + Micros(1)).min(self.run.now())),
+        })
     }
 
     fn duplication(&self, records: &Records, producer: NodeId) -> Vec<Reason> {
@@ -330,13 +334,9 @@ impl Why<'_> {
         let mut reasons = vec![Reason::new(Because::AppendedTwice { times })];
         let retry = first.copies.first().and_then(|copy| copy.retry);
         if let (Some(retry), Some(partition)) = (retry, first.partition)
-            && let Some(Fact { time, event, .. }) = self.run.fact(retry)
+            && let Some(Fact { time, .. }) = self.run.fact(retry)
         {
-            let attempt = Attempt { producer, partition, time, chain: self.chain(Some(retry)) };
-            reasons.extend(match event {
-                TraceEvent::Node(Event::Retried { error, .. }) => self.failed_with(error, &attempt),
-                _ => self.no_answer(&attempt),
-            });
+            reasons.extend(self.undelivered(records.producer, partition, (first.produced.0, time)));
         }
         let idempotent = Setting::of_producer(self.run, producer, "enable.idempotence", |config| {
             Value::Flag(config.enable_idempotence)

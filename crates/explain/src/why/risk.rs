@@ -44,7 +44,11 @@ impl Why<'_> {
             };
             behind.extend(risk.lacking.iter().filter_map(took_copy).map(Reason::from));
         }
-        let is_unwatched = self.reading.no_controller.iter().any(|it| it.until == Some(now));
+        let is_unwatched = self
+            .subjects()
+            .iter()
+            .filter(|own| matches!(own.what, What::NoController { .. }))
+            .any(|it| it.until == Some(now));
         let leader_works = leader.is_some_and(|it| self.out_of_service(it, now).is_none());
         if is_unwatched && (risk.holders.is_empty() || leader_works) {
             // Without a controller, nothing says that the leader will stay.

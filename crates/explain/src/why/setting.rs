@@ -107,12 +107,6 @@ impl Setting {
         Some(Setting::new(key, of(config), default, Source::Client(consumer)))
     }
 
-    /// How long a consumer waits for a response.
-    pub(crate) fn consumer_timeout(run: &Run, consumer: NodeId) -> Option<Setting> {
-        let of = |config: &ConsumerConfig| Value::Duration(config.request_timeout_ms);
-        Setting::of_consumer(run, consumer, "request.timeout.ms", of)
-    }
-
     /// What a consumer does without a valid position.
     pub(crate) fn reset_policy(run: &Run, consumer: NodeId) -> Option<Setting> {
         Setting::of_consumer(run, consumer, "auto.offset.reset", |config| {

@@ -1,8 +1,7 @@
 //! Why records were reordered, aborted, hidden or exposed, and why an output has an input twice or
-//! not at all. `waits` has the reasons for which clients waited for a transaction.
+//! not at all.
 
 mod reason;
-mod waits;
 
 pub use reason::InTransaction;
 
@@ -33,10 +32,10 @@ pub(super) fn broken(ledger: &Ledger) -> Vec<(usize, RecordRun)> {
 
 impl Why<'_> {
     pub(super) fn troubles_of_delivery(&self, ledger: &Ledger) -> Vec<Subject> {
-        let hidden = harms::records(ledger, Kind::Lost, &|it| {
+        let hidden = harms::records(self.run, ledger, Kind::Lost, &|it| {
             it.transaction == Some(TransactionFate::Hidden)
         });
-        let reordered = harms::records(ledger, Kind::Reordered, &|it| it.out_of_order);
+        let reordered = harms::records(self.run, ledger, Kind::Reordered, &|_| true);
         let all = harms::of_delivery(self.run, ledger).into_iter().chain(hidden).chain(reordered);
         let subjects = |Harm { kind, parts }| {
             parts.into_iter().map(move |part| self.delivery_subject(kind, part))
@@ -78,10 +77,16 @@ impl Why<'_> {
             (Kind::Reordered, _, Some(producer)) => self.overtaken(producer, subject),
             (Kind::Aborted, _, Some(producer)) => {
                 let until = self.span_at(producer, subject.interval().1).and_then(|it| it.ended);
-                self.end_of_transaction(
+                let reasons = self.end_of_transaction(
                     producer,
                     (subject.time, until.map_or(Time::NEVER, |it| it.0)),
-                )
+                );
+                // A transaction that its producer has left behind is aborted later.
+                if reasons.is_empty() {
+                    self.end_of_transaction(producer, (subject.time, Time::NEVER))
+                } else {
+                    reasons
+                }
             }
             (Kind::ProducerFailed, _, Some(producer)) => {
                 self.end_of_transaction(producer, (Time::ZERO, subject.time))

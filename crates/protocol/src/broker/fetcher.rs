@@ -17,6 +17,7 @@ use crate::one_or_many::OneOrMany;
 use crate::partition::{Partition, TruncationStep};
 use crate::time::Time;
 use crate::types::{LeaderEpoch, NodeId, Offset, PartitionId, UNKNOWN_EPOCH};
+use crate::wait::{Timeout, Wait, WaitKind};
 
 /// One fetcher thread: everything that this broker follows of one leader, with one request under
 /// way for all of it (R3.1).
@@ -369,6 +370,22 @@ impl Broker {
             partition.truncate_to_diverging(leaders, from, asks_own_epochs)
         });
         state.fetch_offset = step.to;
+    }
+
+    /// Internal: a follower's fetch, or the pause before it. `None` if it doesn't follow this
+    /// leader.
+    #[doc(hidden)]
+    pub fn fetch_wait(&self, partition: PartitionId, leader: NodeId, now: Time) -> Option<Wait> {
+        let config = &self.known.config;
+        self.fetchers.iter().filter(|fetcher| fetcher.leader() == leader).find_map(|fetcher| {
+            let due = fetcher.partitions[fetcher.place(partition, 0)?].delayed_until;
+            let pause =
+                Timeout::until("replica.fetch.backoff.ms", config.replica_fetch_backoff_ms, due);
+            Some(match now < due {
+                true => Wait::new(WaitKind::Backoff, self.id()).on(&[leader]).until(pause),
+                false => fetcher.requester.wait(Some(config.request_timeout_ms)),
+            })
+        })
     }
 }
 

@@ -13,6 +13,7 @@ use crate::partition::Partition;
 use crate::time::{Micros, Time};
 use crate::transaction::{Decision, Identity};
 use crate::types::{Acks, NodeId, Offset, PartitionId, ProducerId};
+use crate::wait::Wait;
 use std::collections::VecDeque;
 use std::ops::Range;
 
@@ -365,6 +366,14 @@ impl Broker {
             }
             self.put_back(shard, out);
         }
+    }
+
+    /// Internal: see [`Group::waits`].
+    #[doc(hidden)]
+    pub fn group_waits(&self, id: GroupId, partition: PartitionId) -> Vec<Wait> {
+        let shards = self.coordinator.iter().flat_map(|own| &own.shards);
+        let group = shards.flat_map(|shard| &shard.state.groups).find(|group| group.id == id);
+        group.map_or_else(Vec::new, |group| group.waits(self.id(), partition, &self.known.config))
     }
 }
 

@@ -14,7 +14,8 @@ use crate::message::{
 use crate::metadata::MetadataRecord;
 use crate::partition::Partition;
 use crate::time::{Micros, Time};
-use crate::types::PartitionId;
+use crate::types::{NodeId, PartitionId};
+use crate::wait::{Wait, WaitKind};
 use std::collections::VecDeque;
 
 /// How long a broker's work takes; zero if it is negligible.
@@ -289,6 +290,22 @@ impl Broker {
             unflushed as u64 + u64::from(count) >= partition.settings.flush_messages
         };
         1 + u64::from(self.partition(partition).is_some_and(flushes))
+    }
+
+    /// Internal: the slow work on a request of the peer, or on a response from it.
+    #[doc(hidden)]
+    pub fn work_wait(&self, peer: NodeId) -> Option<Wait> {
+        let handlers = self.handlers.as_ref()?;
+        handlers
+            .jobs()
+            .find(|job| [job.connection.client, job.connection.server].contains(&peer))?;
+        let Pace { write, handling } = handlers.pace;
+        let kind = match write.max(handling) {
+            Micros::ZERO => WaitKind::Backlog,
+            longest if longest == write => WaitKind::SlowDisk,
+            _ => WaitKind::SlowBroker,
+        };
+        Some(Wait::new(kind, self.id()).with(write.max(handling).0))
     }
 }
 

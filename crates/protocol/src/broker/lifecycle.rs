@@ -49,7 +49,7 @@ pub(super) struct Lifecycle {
     next: Time,
     session_timeout: Micros,
     /// Requests in a row that timed out or were refused.
-    failed_attempts: u32,
+    pub failed_attempts: u32,
     /// A request has timed out: the next connection begins with ApiVersions (R6.70).
     needs_handshake: bool,
     /// The first metadata image is published: logs are loaded, roles taken (R6.8).

@@ -13,7 +13,7 @@ use crate::types::{Acks, BatchKind, LeaderEpoch, NodeId, PartitionId};
 /// A partition that lacks its marker.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Unmarked {
-    partition: PartitionId,
+    pub partition: PartitionId,
     /// [`Time::NEVER`] while the marker is on its way, or if a leader has refused it for good.
     pub not_before: Time,
 }
@@ -28,7 +28,7 @@ impl Unmarked {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Marker {
     id: TransactionalId,
-    partition: PartitionId,
+    pub partition: PartitionId,
     coordinator_epoch: LeaderEpoch,
 }
 

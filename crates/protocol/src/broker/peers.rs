@@ -6,6 +6,7 @@ use crate::io::Outbox;
 use crate::message::{Channel, Connection, Envelope, Message};
 use crate::time::{Micros, Time};
 use crate::types::NodeId;
+use crate::wait::Wait;
 
 /// `J` is what a request is about.
 #[derive(Clone, Debug)]
@@ -65,5 +66,17 @@ impl<J> Peers<J> {
 
     pub fn times(&self) -> impl Iterator<Item = Time> {
         self.all.iter().map(|(requester, _)| requester.next_timeout())
+    }
+
+    pub fn wait(&self, to: NodeId, timeout: Micros) -> Option<Wait> {
+        let (requester, _) =
+            self.all.iter().find(|(requester, _)| requester.connection.server == to)?;
+        Some(requester.wait(Some(timeout)))
+    }
+
+    /// The broker that has such a job.
+    pub fn busy_with(&self, is_it: impl Fn(&J) -> bool) -> Option<NodeId> {
+        let (requester, _) = self.all.iter().find(|(_, job)| job.as_ref().is_some_and(&is_it))?;
+        Some(requester.connection.server)
     }
 }

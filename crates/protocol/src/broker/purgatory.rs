@@ -4,10 +4,13 @@ use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
-use crate::message::{Channel, FetchRequest, ProducePartitionResponse, ProduceResponse, RequestId};
+use crate::message::{
+    Channel, Connection, FetchRequest, ProducePartitionResponse, ProduceResponse, RequestId,
+};
 use crate::one_or_many::OneOrMany;
 use crate::time::Time;
 use crate::types::{Acks, Offset, PartitionId, UNKNOWN_OFFSET};
+use crate::wait::{Wait, WaitKind};
 use std::mem::take;
 
 /// Parked requests, in order of arrival.
@@ -177,5 +180,18 @@ impl Broker {
         let produces = self.purgatory.produces.iter().map(|p| p.expires);
         let next = fetches.chain(produces).min().unwrap_or(Time::NEVER);
         self.set(Timer::Purgatory, next);
+    }
+
+    /// Internal: the write to another partition by which a connection is muted.
+    #[doc(hidden)]
+    pub fn connection_wait(&self, connection: Connection, partition: PartitionId) -> Option<Wait> {
+        let parked =
+            self.purgatory.produces.iter().find(|produce| produce.to.connection == connection)?;
+        let other = parked
+            .partitions
+            .iter()
+            .find(|own| own.waiting)
+            .filter(|_| !parked.concerns(partition))?;
+        Some(Wait::new(WaitKind::EarlierRequest, self.id()).about(other.response.partition))
     }
 }

@@ -4,6 +4,7 @@ use crate::io::Outbox;
 use crate::message::{Connection, Envelope, Message, RequestId};
 use crate::time::{Micros, Time};
 use crate::types::NodeId;
+use crate::wait::{Timeout, Wait, WaitKind};
 
 /// A connection that this node opens, with at most one request in flight.
 #[derive(Clone, Debug)]
@@ -106,5 +107,17 @@ impl Requester {
             self.disconnected(out.now(), backoff);
         }
         overdue
+    }
+
+    /// The request in flight, or else the pause. `timeout` is the node's `request.timeout.ms`.
+    pub fn wait(&self, timeout: Option<Micros>) -> Wait {
+        let timeout =
+            timeout.map(|length| Timeout::until("request.timeout.ms", length, self.deadline));
+        match self.in_flight {
+            true => Wait::response(self.connection, timeout),
+            false => {
+                Wait::new(WaitKind::Retry, self.connection.client).on(&[self.connection.server])
+            }
+        }
     }
 }

@@ -16,6 +16,7 @@ use crate::message::{
 use crate::time::{Micros, Time};
 use crate::transaction::{self, Transaction, TransactionState, TransactionalId, Transition};
 use crate::types::{Acks, LeaderEpoch, Offset, PartitionId};
+use crate::wait::{Timeout, Wait, WaitKind};
 use std::ops::Range;
 
 /// All that a broker does for transactions.
@@ -345,5 +346,44 @@ impl Broker {
             self.markers_lost(&markers, out);
         }
         self.verification_disconnected(connection, out);
+    }
+
+    /// Internal: what the selected transaction waits for, if this broker coordinates it. A wait for
+    /// the coordinator is one for its own log.
+    #[doc(hidden)]
+    pub fn transaction_wait(&self, is_selected: &dyn Fn(&Transaction) -> bool) -> Option<Wait> {
+        let own = self.transactions.as_ref()?;
+        let mut entries = own.coordinator.shards.iter().flat_map(|shard| &shard.state.entries);
+        let entry = entries.find(|entry| is_selected(&entry.stored))?;
+        Some(match entry.unmarked.first() {
+            Some(unmarked) => Wait::new(WaitKind::Marker, self.id()).about(unmarked.partition),
+            None if entry.is_busy() || entry.stored.state != TransactionState::Ongoing => {
+                Wait::new(WaitKind::TransactionCoordinator, self.id())
+            }
+            None => {
+                let checks = (
+                    own.next_check?,
+                    self.known.config.transaction_abort_timed_out_transaction_cleanup_interval_ms,
+                );
+                let Transaction { timeout, started, .. } = entry.stored;
+                Wait::new(WaitKind::TransactionEnd, self.id()).until(Timeout::checked(
+                    "transaction.timeout.ms",
+                    timeout,
+                    started,
+                    checks,
+                ))
+            }
+        })
+    }
+
+    /// Internal: the request for a partition's marker that is in flight, or else the next one.
+    #[doc(hidden)]
+    pub fn marker_wait(&self, partition: PartitionId) -> Option<Wait> {
+        let (markers, timeout) =
+            (&self.transactions.as_ref()?.markers, self.known.config.request_timeout_ms);
+        let leader = self.live_leader(Some(partition));
+        let sent =
+            markers.busy_with(|sent| sent.iter().any(|marker| marker.partition == partition));
+        markers.wait(sent.or(leader)?, timeout)
     }
 }

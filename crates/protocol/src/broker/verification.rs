@@ -11,7 +11,8 @@ use crate::message::{
 };
 use crate::time::{Micros, Time};
 use crate::transaction::{Identity, TransactionKey};
-use crate::types::{PartitionId, ProducerId};
+use crate::types::{NodeId, PartitionId, ProducerId};
+use crate::wait::Wait;
 
 /// `add.partitions.to.txn.retry.backoff.ms`: the pause while the last transaction is still ending.
 const BACKOFF: Micros = Micros::from_millis(20);
@@ -218,5 +219,17 @@ impl Broker {
             (Message::GroupRequest(request), _) => self.handle_group(id, request, out),
             _ => unreachable!("no other request writes in a transaction"),
         }
+    }
+
+    /// Internal: the question to a coordinator that a producer's write waits for (R11.4).
+    #[doc(hidden)]
+    pub fn verification_wait(&self, producer: NodeId) -> Option<Wait> {
+        let Verifier { peers, parked, .. } = &self.transactions.as_ref()?.verifier;
+        let own = parked.iter().rfind(|own| own.envelope.connection.client == producer)?;
+        let asked = peers.busy_with(|request| *request == own.envelope.id());
+        peers.wait(
+            asked.or(self.live_leader(own.key.partition))?,
+            self.known.config.request_timeout_ms,
+        )
     }
 }

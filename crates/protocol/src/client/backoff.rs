@@ -1,7 +1,8 @@
 //! Waiting longer after each failure, with jitter.
 
 use crate::random::SplitMix64;
-use crate::time::Micros;
+use crate::time::{Micros, Time};
+use crate::wait::Timeout;
 
 /// How long to wait after the n-th failure (class `ExponentialBackoff`; KIP-580, R2.31).
 ///
@@ -23,11 +24,28 @@ impl ExponentialBackoff {
         if self.initial == self.max {
             return self.initial;
         }
-        let doubled = self.initial.0.saturating_mul(1 << failures.min(40));
-        let grown = doubled.min(self.max.0);
+        let grown = self.grown(failures).0;
         // 80.000 % to 120.000 %.
         let permille = 80_000 + u64::from(rng.below(40_001));
         Micros((grown.saturating_mul(permille) / 100_000).min(self.max.0))
+    }
+
+    fn grown(&self, failures: u32) -> Micros {
+        Micros(self.initial.0.saturating_mul(1 << failures.min(40))).min(self.max)
+    }
+
+    /// The timer of a pause after so many `failures`, if the pause is longer than any default one.
+    pub(crate) fn timeout(
+        &self,
+        [initial, max]: [&'static str; 2],
+        failures: u32,
+        due: Time,
+    ) -> Option<Timeout> {
+        let grown = self.grown(failures.saturating_sub(1));
+        let (setting, length) =
+            if grown == self.max { (max, self.max) } else { (initial, self.initial) };
+        (grown > Micros::from_secs(1))
+            .then(|| Timeout { length, ..Timeout::until(setting, grown, due) })
     }
 }
 

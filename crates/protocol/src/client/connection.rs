@@ -43,7 +43,7 @@ pub(super) struct BrokerConnection {
     generation: u32,
     pub next_correlation: u32,
     /// Connections lost in a row without one that became ready.
-    failures: u32,
+    pub failures: u32,
     /// When it was last given up or lost; decides between brokers to try.
     pub last_attempt: Time,
 }

@@ -11,6 +11,7 @@ use crate::message::{
 };
 use crate::time::Time;
 use crate::types::{Offset, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
+use crate::wait::{Wait, WaitKind};
 
 /// The fetch in flight to one broker: at most one, for all partitions read there.
 #[derive(Clone, Debug, Default)]
@@ -231,5 +232,22 @@ impl Consumer {
         if matches!(outcome.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) {
             self.network.take_hint(place, outcome.current_leader);
         }
+    }
+
+    /// The request that a partition's next records wait for.
+    pub(super) fn fetch_wait(&self, place: usize, now: Time) -> Wait {
+        let own = &self.partitions[place];
+        let broker = match own.state {
+            FetchState::Fetching => {
+                own.preferred.map(|(replica, _)| replica).or(own.position.leader)
+            }
+            _ => own.request.map(|(broker, ..)| broker).or(self.network.metadata.leader(place)),
+        };
+        let wait = self
+            .network
+            .wait_for(broker, now)
+            .about(own.id)
+            .with(own.position.offset.unsigned_abs());
+        if own.preferred.is_some() { Wait { kind: WaitKind::ReadReplica, ..wait } } else { wait }
     }
 }

@@ -10,6 +10,7 @@ mod commits;
 mod link;
 mod membership;
 mod output;
+mod waits;
 
 pub(super) use link::is_coordinators;
 

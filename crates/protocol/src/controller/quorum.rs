@@ -19,6 +19,7 @@ use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::timer::TimerTable;
 use crate::types::{NO_BROKER_EPOCH, NodeId};
+use crate::wait::Timeout;
 use std::rc::Rc;
 
 /// How long a controller that stops waits for another to lead.
@@ -256,6 +257,12 @@ impl Controller {
                 }
             }
         }
+    }
+
+    /// Internal: when this voter gives the active controller up.
+    #[doc(hidden)]
+    pub fn follower_timeout(&self) -> Option<Timeout> {
+        self.voter.as_ref()?.raft.follower_timeout()
     }
 }
 

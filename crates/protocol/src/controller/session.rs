@@ -4,6 +4,7 @@ use crate::config::Features;
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::types::{BrokerEpoch, NodeId};
+use crate::wait::Timeout;
 
 /// Places of Kafka's hash table of sessions, for up to eleven brokers.
 const TABLE: usize = 16;
@@ -15,6 +16,8 @@ const TABLE: usize = 16;
 pub(super) struct Sessions {
     timeout: Micros,
     order: SessionOrder,
+    /// When the controller took over, and gave each broker a session.
+    pub(super) began: Time,
     /// In the order in which the sessions began.
     contacts: Vec<Contact>,
 }
@@ -50,7 +53,7 @@ impl SessionOrder {
 
 impl Sessions {
     pub(super) fn new(timeout: Micros, order: SessionOrder) -> Sessions {
-        Sessions { timeout, order, contacts: Vec::new() }
+        Sessions { timeout, order, began: Time::ZERO, contacts: Vec::new() }
     }
 
     pub(super) fn emptied(&self) -> Sessions {
@@ -93,7 +96,7 @@ impl Sessions {
     /// can have ended (R6.5).
     pub(super) fn next_check(&self, now: Time, features: &Features) -> Time {
         if features.sessions_checked_periodically {
-            return now + (self.timeout / 8).max(Micros::from_millis(1));
+            return now + self.check_period();
         }
         let oldest = self.contacts.iter().map(|contact| contact.at).min().unwrap_or(now);
         now.max(oldest + self.timeout) + Micros(1)
@@ -101,6 +104,26 @@ impl Sessions {
 
     fn has_expired(&self, now: Time, contact: &Contact) -> bool {
         now.since(contact.at) > self.timeout
+    }
+
+    fn check_period(&self) -> Micros {
+        (self.timeout / 8).max(Micros::from_millis(1))
+    }
+
+    pub(super) fn timeout(
+        &self,
+        last_contact: Time,
+        next_check: Time,
+        features: &Features,
+    ) -> Timeout {
+        let period =
+            if features.sessions_checked_periodically { self.check_period() } else { Micros(1) };
+        Timeout::checked(
+            "broker.session.timeout.ms",
+            self.timeout,
+            last_contact,
+            (next_check, period),
+        )
     }
 }
 

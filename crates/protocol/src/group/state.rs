@@ -12,6 +12,7 @@ use crate::order;
 use crate::time::{Micros, Time};
 use crate::transaction::Decision;
 use crate::types::{NodeId, PartitionId, ProducerId};
+use crate::wait::{Timeout, Wait, WaitKind};
 
 /// What a change of a group leaves for its broker to do.
 pub(crate) struct Effects<'a> {
@@ -311,5 +312,56 @@ impl Group {
         if protocol == GroupProtocol::Consumer {
             self.compute_targets();
         }
+    }
+
+    /// The members that have to act before a partition is read, each with its session and its part
+    /// in a rebalance.
+    pub fn waits(
+        &self,
+        coordinator: NodeId,
+        partition: PartitionId,
+        config: &BrokerConfig,
+    ) -> Vec<Wait> {
+        let is_classic = self.protocol == GroupProtocol::Classic;
+        let members = self.members.iter().filter(|member| !member.is_waiting);
+        let (awaited, deadline): (Vec<&Member>, _) = match self.state {
+            State::PreparingRebalance { delay: Some(delay), .. } => {
+                let timeout = Timeout::until(
+                    "group.initial.rebalance.delay.ms",
+                    config.group_initial_rebalance_delay_ms,
+                    delay.until,
+                );
+                return vec![Wait::new(WaitKind::InitialRebalance, coordinator).until(timeout)];
+            }
+            State::PreparingRebalance { deadline, .. } => (members.collect(), deadline),
+            State::CompletingRebalance if is_classic => (members.take(1).collect(), Time::NEVER),
+            _ => {
+                let holder = members.clone().find(|member| member.holds(&partition));
+                let next = members.clone().find(|member| member.target.contains(&partition));
+                (Vec::from_iter(holder.or(next)), Time::NEVER)
+            }
+        };
+        let setting =
+            if is_classic { "session.timeout.ms" } else { "group.consumer.session.timeout.ms" };
+        let mut waits = Vec::new();
+        for member in awaited {
+            let wait = |kind| {
+                Wait::new(kind, coordinator)
+                    .on(&[member.id.consumer])
+                    .with(member.id.incarnation.into())
+            };
+            if self.state != State::Stable {
+                let due = Some(deadline.min(member.revokes_by)).filter(|due| *due != Time::NEVER);
+                waits.push(wait(WaitKind::Rebalance).until(due.map(|due| {
+                    Timeout::until("max.poll.interval.ms", member.rebalance_timeout, due)
+                })));
+            }
+            waits.push(wait(WaitKind::MemberSession).until(Timeout::until(
+                setting,
+                member.session_timeout,
+                member.expires,
+            )));
+        }
+        waits
     }
 }

@@ -2,7 +2,10 @@
 
 use super::{Context, Partition, RemoteReplica};
 use crate::config::Features;
+use crate::time::{Micros, Time};
+use crate::types::Acks;
 use crate::types::NodeId;
+use crate::wait::{Timeout, Wait, WaitKind};
 
 impl Partition {
     /// Raises the high watermark to what every replica that counts has (R4.1-R4.7). Returns
@@ -11,9 +14,7 @@ impl Partition {
         let Some(leading) = &self.leading else { return false };
         let features = context.features;
         // R4.2: below min.insync.replicas it stands still (3.7 and later).
-        if leading.isr.committed.len() < self.effective_min_isr(features)
-            && features.high_watermark_frozen_below_min_isr
-        {
+        if self.is_below_min_isr(features) && features.high_watermark_frozen_below_min_isr {
             return false;
         }
         let members = leading.isr.committed.len();
@@ -59,5 +60,62 @@ impl Partition {
     pub fn replication_quorum(&self, features: &Features) -> Vec<NodeId> {
         let remotes = self.leading.iter().flat_map(|leading| &leading.remotes);
         remotes.filter(|remote| self.counts(remote, features)).map(|remote| remote.broker).collect()
+    }
+
+    pub(super) fn is_below_min_isr(&self, features: &Features) -> bool {
+        self.leading
+            .as_ref()
+            .is_some_and(|leading| leading.isr.committed.len() < self.effective_min_isr(features))
+    }
+
+    /// What keeps the leader from acknowledging a write. `checks` are the time of its next check
+    /// for slow followers, and their period.
+    pub(crate) fn wait(
+        &self,
+        acks: Acks,
+        context: &Context<'_>,
+        checks: (Time, Micros),
+    ) -> Option<Wait> {
+        let (leading, features) = (self.leading.as_ref()?, context.features);
+        let (wait, isr) =
+            (|kind| Wait::new(kind, context.broker).about(self.id), &leading.isr.committed);
+        match acks.count() {
+            Some(0 | 1) => return None,
+            Some(count) if isr.len() < count => {
+                return Some(wait(WaitKind::Acks).on(isr).with(count as u64));
+            }
+            None if self.is_below_min_isr(features) => {
+                return Some(
+                    wait(WaitKind::MinIsr).on(isr).with(self.effective_min_isr(features) as u64),
+                );
+            }
+            _ => {}
+        }
+        let committed =
+            Some(self.log.high_watermark()).filter(|offset| *offset < self.log.log_end_offset())?;
+        let behind = leading.remotes.iter().filter(|remote| remote.log_end_offset <= committed);
+        let (members, mut others): (Vec<_>, Vec<_>) =
+            behind.partition(|remote| self.counts(remote, features));
+        others.retain(|remote| self.waits_for(remote, context));
+        let ids =
+            |remotes: &[&RemoteReplica]| Vec::from_iter(remotes.iter().map(|remote| remote.broker));
+        let lag = |remotes: &[&RemoteReplica], checks| {
+            let since = remotes.iter().filter_map(|remote| remote.lags_since(features)).min()?;
+            Some(Timeout::checked(
+                "replica.lag.time.max.ms",
+                context.replica_lag_time_max,
+                since,
+                checks,
+            ))
+        };
+        Some(match (&members[..], &others[..]) {
+            ([], []) => wait(WaitKind::HighWatermarkCheck),
+            ([], _) => wait(WaitKind::RecentFollowers)
+                .on(&ids(&others))
+                .until(lag(&others, (context.now, Micros(1)))),
+            _ => wait(WaitKind::Followers)
+                .on(&ids(&members))
+                .until(lag(&members, checks).filter(|_| leading.isr.pending.is_none())),
+        })
     }
 }

@@ -89,9 +89,9 @@ impl Partition {
     /// # Errors
     /// This broker doesn't lead, or the ISR is too small.
     pub fn check_append(&self, acks: Acks, features: &Features) -> Result<(), ErrorCode> {
-        let leading = self.leading.as_ref().ok_or(ErrorCode::NotLeaderOrFollower)?;
+        self.leading.as_ref().ok_or(ErrorCode::NotLeaderOrFollower)?;
         // R2.4: the committed ISR counts here, never the maximal one.
-        if leading.isr.committed.len() < self.effective_min_isr(features) && acks == Acks::All {
+        if self.is_below_min_isr(features) && acks == Acks::All {
             return Err(ErrorCode::NotEnoughReplicas);
         }
         Ok(())

@@ -116,4 +116,9 @@ impl RemoteReplica {
         let may_join = |epoch| image.may_join_isr(self.broker, epoch, features);
         !features.leader_checks_isr_members || self.broker_epoch.is_some_and(may_join)
     }
+
+    /// The instant from which `replica.lag.time.max.ms` counts.
+    pub(super) fn lags_since(&self, features: &Features) -> Option<Time> {
+        self.last_caught_up_time.max(self.last_fetch_time.filter(|_| !features.lag_by_time_only))
+    }
 }

@@ -13,6 +13,7 @@ use crate::message::{
 use crate::time::{Micros, Time};
 use crate::transaction::Identity;
 use crate::types::NodeId;
+use crate::wait::{Wait, WaitKind};
 
 /// The pause before a transaction's first partitions are added again, while the last one ends.
 const FIRST_BACKOFF: Micros = Micros::from_millis(20);
@@ -55,8 +56,20 @@ impl Coordinators {
 }
 
 impl Producer {
-    fn next_call(&mut self) -> Option<Call> {
-        let own = self.transactions.as_mut()?;
+    /// Notes the partitions that the coordinator has to hear of before they get records.
+    fn note_new_partitions(&mut self) {
+        let Some(own) = self.transactions.as_mut().filter(|own| own.state == State::Open) else {
+            return;
+        };
+        for id in self.active.iter().map(|place| self.partitions[usize::from(*place)].id) {
+            if !own.may_send_to(id) && !own.current.adding.contains(&id) {
+                own.current.adding.push(id);
+            }
+        }
+    }
+
+    fn next_call(&self) -> Option<Call> {
+        let own = self.transactions.as_ref()?;
         let call = match own.state {
             State::Initializing => {
                 TransactionCall::InitProducerId(self.config.transaction_timeout_ms)
@@ -64,11 +77,6 @@ impl Producer {
             State::Ending(decision) => TransactionCall::End(decision),
             State::Ready | State::Fatal(_) => return None,
             State::Open => {
-                for id in self.active.iter().map(|place| self.partitions[usize::from(*place)].id) {
-                    if !own.may_send_to(id) && !own.current.adding.contains(&id) {
-                        own.current.adding.push(id);
-                    }
-                }
                 if !own.current.adding.is_empty() {
                     return Some(Call::Transaction(TransactionCall::AddPartitions(
                         own.current.adding.clone(),
@@ -94,6 +102,7 @@ impl Producer {
         if coordinators.is_asking() || now < coordinators.not_before {
             return;
         }
+        self.note_new_partitions();
         let Some(call) = self.next_call() else { return };
         let (broker, call) = match self.own().coordinators.known[call.is_for_group()] {
             None => (self.network.any_ready_broker(out), call.search()),
@@ -184,5 +193,28 @@ impl Producer {
             }
             _ => current.added.append(&mut current.adding),
         }
+    }
+
+    /// The coordinator that has to answer before the transaction goes on.
+    pub(super) fn call_wait(&self) -> Option<Wait> {
+        let (kind, partition) = match self.next_call()? {
+            Call::Transaction(_) => {
+                (WaitKind::TransactionCoordinator, self.transaction_key()?.partition)
+            }
+            Call::Group(request) => (WaitKind::GroupCoordinator, request.group.partition),
+        };
+        Some(Wait::new(kind, self.id()).about(partition))
+    }
+
+    /// Internal: the attempt to reach that coordinator.
+    #[doc(hidden)]
+    pub fn coordinator_wait(&self, now: Time) -> Option<Wait> {
+        let Coordinators { known, in_flight, .. } = &self.transactions.as_ref()?.coordinators;
+        Some(match (known[self.next_call()?.is_for_group()], in_flight) {
+            (None, Some((asked, ..))) => {
+                Wait { kind: WaitKind::Metadata, ..self.network.wait_for(Some(*asked), now) }
+            }
+            (known, _) => self.network.wait_for(known.and_then(|id| self.network.find(id)), now),
+        })
     }
 }

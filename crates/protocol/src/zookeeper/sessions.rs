@@ -132,7 +132,7 @@ impl Sessions {
     }
 
     /// Sessions expire at ticks only: at the first one past the whole timeout (`ExpiryQueue`).
-    fn expiry(&self, session: &Session) -> Time {
+    pub(super) fn expiry(&self, session: &Session) -> Time {
         let end = session.last_contact + session.timeout;
         Time((end.0 / self.tick.0 + 1) * self.tick.0)
     }

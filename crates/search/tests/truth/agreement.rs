@@ -11,15 +11,17 @@ use highwater_sim::ledger::total;
 
 /// The figure that the verdict states for a kind of harm.
 fn stated(verdict: &Verdict, kind: HarmKind) -> Option<u64> {
-    let mut all = Part::ALL.into_iter().flat_map(|part| verdict.assessment.about(part));
-    all.find_map(|statement| match (statement, kind) {
+    let all = Part::ALL.into_iter().flat_map(|part| verdict.assessment.about(part));
+    all.filter_map(|statement| match (statement, kind) {
         (Headline::Lost(records), HarmKind::Lost)
         | (Headline::AtRisk(records), HarmKind::AtRisk)
         | (Headline::Duplicated(records), HarmKind::Duplicated) => Some(*records),
         (Headline::WriteOutage(outage), HarmKind::Waited)
         | (Headline::ReadOutage(outage), HarmKind::Unread) => Some(total(&outage.intervals).0),
+        (Headline::Waited(longest), HarmKind::Waited) => Some(longest.0),
         _ => None,
     })
+    .max()
 }
 
 pub fn figures(case: &Case, claims: &mut Claims) {

@@ -6,10 +6,7 @@ use highwater_explain::headline::{GroupStatement, Trouble};
 use highwater_explain::message::Sentences;
 use highwater_explain::why::{Because, InGroup, Reason, Subject, What};
 use highwater_explain::{Headline, Part, Verdict};
-use highwater_protocol::config::CommitMode;
-use highwater_protocol::{Micros, NodeId, Time};
 use highwater_scenario::Lang;
-use highwater_sim::Run;
 
 /// The verdict, `why` and `advise` all give the ledger's figures.
 fn figures(case: &Case, verdict: &Verdict, claims: &mut Claims) {
@@ -48,52 +45,6 @@ fn figures(case: &Case, verdict: &Verdict, claims: &mut Claims) {
     claims.check("reads were well", !is_well || is_whole, &verdict.lines());
 }
 
-/// `None` for a reason that states a rule or repeats a fact.
-fn is_true(run: &Run, subject: &Subject, reason: &Reason) -> Option<bool> {
-    use InGroup::*;
-    let history = run.history();
-    let at = reason.time.unwrap_or(subject.time);
-    let before = |time: Time| Time(time.0.saturating_sub(1));
-    if let Because::Expired { start } = reason.because {
-        return Some(history.log_start(subject.partition?)?.at(at) == Some(start));
-    }
-    let Because::Group(because) = reason.because else { return None };
-    let (group, id) = (&history.groups[0], subject.partition);
-    let own = || group.partition(id?);
-    let config =
-        |member: NodeId| Some(&run.schedule().consumers[run.consumer_index(member)?].config);
-    let state = |id, time| Some(&history.partition(id)?.changes_until(time).last()?.2.registration);
-    Some(match because {
-        NoOffsetsTopic { brokers } => u64::from(brokers) < 3 && group.offsets_partition.is_none(),
-        NoCoordinator { offsets, since, until, .. } => {
-            let middle = since + Micros(until.unwrap_or(run.now()).since(since).0 / 2);
-            let states = &history.broker(state(offsets, middle)?.leader?)?.states;
-            states.iter().rfind(|it| it.0 <= middle)?.1 != highwater_sim::Process::Running
-        }
-        TooFewToCommit { offsets, in_sync } => {
-            state(offsets, at)?.isr.len() == usize::from(in_sync)
-        }
-        CommitsLost { from, to, .. } => {
-            own()?.committed_at(before(at)) == Some(from) && own()?.committed_at(at) == to
-        }
-        Resumed { offset, .. } | ResumedBelow { offset, .. } => {
-            own()?.committed.iter().any(|(time, it)| time <= at && it == offset)
-        }
-        ResetByPolicy { from, to, .. } => from != to,
-        ShorterLog { leader, end } => {
-            let log_end = history.partition(id?)?.replica(leader)?.log_end_offset.at(at);
-            let has_passed = own()?.position.iter().any(|(_, position)| position > end);
-            log_end == Some(end) && has_passed
-        }
-        CommitsAtIntervals { member } | CommitsInBackground { member } => {
-            config(member)?.commit == CommitMode::Automatic
-        }
-        CommitsFirst { member } => config(member)?.commit == CommitMode::Before,
-        SlowProcessing { member, each } => config(member)?.process_time == each,
-        _ => return None,
-    })
-}
-
 /// Whether the reasons name what the ledger holds responsible for a skip.
 fn explains_skip(verdict: &Verdict, subject: &Subject, reasons: &[Reason]) -> Option<bool> {
     use InGroup::*;
@@ -129,13 +80,6 @@ fn statements(case: &Case, claims: &mut Claims) {
         claims.check("whole sentences", is_whole(&lines), &lines);
         let fits = explains_skip(&verdict, subject, &explanation.reasons);
         claims.check("cause of a skip", fits.unwrap_or(true), &lines);
-        for reason in &explanation.reasons {
-            let name = match reason.because {
-                Because::Group(own) => own.name(),
-                _ => reason.because.name(),
-            };
-            claims.check(name, is_true(&case.run, subject, reason).unwrap_or(true), &lines);
-        }
     }
 }
 

@@ -1,6 +1,8 @@
 //! Every statement of a reason, held against the history at its instant.
 
-use super::{Case, Claims, for_scripts};
+mod evidence;
+
+use super::{Case, Claims, for_generated, for_scripts};
 use highwater_explain::message::Sentences;
 use highwater_explain::why::{
     Because, Eligibility, Fault, FaultKind, Gist, Point, Reason, Subject, Unclean, Value, What, Why,
@@ -146,7 +148,7 @@ impl Witness<'_> {
         Some(fenced || is_taken_for_gone || self.process(broker, at) != Process::Running)
     }
 
-    /// `None` for a reason that states a rule, and nothing about this run.
+    /// `None` if the reason can't be checked, which fails the test.
     #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
     fn reason(&self, reason: &Reason) -> Option<bool> {
         use Because::*;
@@ -190,7 +192,9 @@ impl Witness<'_> {
             IsrSince { isr, time } | MovedOnWithIsr { isr, time } => {
                 self.was(*time, |then| then.isr == *isr)
             }
-            AcknowledgedBy { acks: Acks::None, .. } => return None,
+            AcknowledgedBy { acks: Acks::None, .. } => {
+                self.producers().any(|own| own.acks == Acks::None)
+            }
             AcknowledgedBy { isr, time, until, .. } => {
                 self.states(*time, *until).iter().any(|then| then.isr == *isr)
             }
@@ -263,7 +267,7 @@ impl Witness<'_> {
                 self.was(at, |then| applied <= then.isr.len() as i64)
             }
             Unread { position, high_watermark } => position < high_watermark,
-            _ => return None,
+            _ => self.has_evidence(&reason.because, at)?,
         })
     }
 
@@ -282,7 +286,7 @@ impl Witness<'_> {
         })
     }
 
-    fn point(&self, gist: &Gist) -> Option<bool> {
+    fn point(&self, gist: &Gist, reasons: &[Reason]) -> Option<bool> {
         use Point::*;
         let first = gist.faults.first().map(|fault| fault.time);
         let is_out = |from, to| self.during(from, to).all(|time| !self.has_working_leader(time));
@@ -322,7 +326,8 @@ impl Witness<'_> {
             NoController { down, of } if !down.is_empty() => {
                 self.lacks_controller(down, *of, gist.faults.last().map(|it| it.time).or(first)?)
             }
-            _ => return None,
+            Reason(reason) => self.reason(reason)?,
+            point => self.follows_from(point, reasons)?,
         })
     }
 }
@@ -333,12 +338,21 @@ pub fn statements(case: &Case, claims: &mut Claims) {
         let (witness, explanation) = (Witness { run: &case.run, subject }, why.explain(subject));
         claims.check("has a reason", !explanation.reasons.is_empty(), subject);
         for reason in &explanation.reasons {
-            let is_true = witness.reason(reason).unwrap_or(true);
-            claims.check(reason.because.name(), is_true, &(subject, reason));
+            let is_true = witness.reason(reason) == Some(true);
+            let name = match reason.because {
+                Because::Group(own) => own.name(),
+                Because::Transaction(own) => own.name(),
+                _ => reason.because.name(),
+            };
+            claims.check(name, is_true, &(subject, reason));
         }
         let gist = &explanation.gist;
         for gist in gist.earlier.as_deref().into_iter().chain([gist]).chain(gist.later.as_deref()) {
-            claims.check("gist", witness.point(gist).unwrap_or(true), &(subject, gist));
+            claims.check(
+                "gist",
+                witness.point(gist, &explanation.reasons) == Some(true),
+                &(subject, gist),
+            );
             let faults =
                 gist.faults.iter().chain(&gist.besides).all(|fault| witness.fault(fault, false));
             claims.check("fault of a gist", faults, &(subject, gist));
@@ -383,4 +397,9 @@ fn each_release_is_explained_by_its_own_mechanism() {
             claims.check(found.unwrap_or(&"mechanism"), found.is_none(), &text);
         }
     });
+}
+
+#[test]
+fn reasons_about_transactions_are_true() {
+    for_generated(|seed| crate::transactions::script(seed, ""), 6, statements);
 }

@@ -11,6 +11,7 @@ use highwater_explain::standing::Standing;
 use highwater_explain::{Assessment, Headline, Part, Verdict};
 use highwater_protocol::Time;
 use highwater_sim::Run;
+use highwater_sim::ledger::harms;
 use highwater_sim::ledger::{DELAY, Outages, RecordRun, total};
 use std::collections::BTreeSet;
 
@@ -36,7 +37,7 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
         Kind::ReadAndGone => {
             records(&|it| it.is_read_and_gone() && it.read.iter().any(|by| is_alone(by.0)))
         }
-        Kind::Writes => ledger.producers.iter().map(|it| time(&it.outages)).sum(),
+        Kind::Writes => ledger.producers.iter().map(|it| time(&it.outages.stops())).sum(),
         Kind::Reads => consumers.clone().map(|it| time(&it.outages)).sum(),
         Kind::Missed => consumers.clone().flat_map(|it| &it.missed).map(|it| it.1).sum(),
         Kind::Idle => groups.clone().map(|it| time(&it.outages)).sum(),
@@ -53,6 +54,7 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
         Kind::OffsetWentBack => of_groups(|it| it.rewinds.len() as u64),
         Kind::OffsetBeyondEnd => of_groups(|it| it.beyond.len() as u64),
         Kind::CommitsStuck => of_groups(|it| it.stuck.iter().map(|it| total(&[it.1]).0).sum()),
+        Kind::Loop => harms::of(run, &ledger).iter().any(|it| it.kind == Kind::Loop).into(),
         Kind::Behind => of_groups(|it| it.behind.iter().map(|it| it.1).sum()),
         Kind::Slow => {
             let verdict = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
@@ -137,7 +139,7 @@ const FAILED: [&str; 6] =
 
 /// The sentences on a harm tell each of its faults, and no other.
 fn words(verdict: &Verdict, cause: &Cause, faults: &[Fault], claims: &mut Claims) {
-    let text = verdict.writer().lines(cause, true).join(" ");
+    let text = verdict.writer().lines(cause).join(" ");
     let lines = verdict.causes().lines(&cause.faults());
     for fault in faults {
         let (at, shown) = (short_instant(fault.at), (cause.kind, fault.line, &text));

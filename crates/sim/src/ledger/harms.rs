@@ -1,6 +1,10 @@
 //! Internal, and no part of the released interface: what went wrong in a run, for whom, and in
 //! which records or stretches of time.
 
+mod ranking;
+
+pub use ranking::{Rank, ranked};
+
 use super::{
     Answer, DELAY, Interval, Ledger, Offsets, Outages, OutputLedger, RecordRun, TransactionFate,
 };
@@ -8,7 +12,7 @@ use crate::recording::trace::TraceEvent;
 use crate::run::Run;
 use highwater_protocol::{Event, Offset, PartitionId, Time, order};
 
-/// The kinds of harm, the worst first. Verdict, reasons and advice rank by this order.
+/// The kinds of harm. This order breaks the ties of [`ranked`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
     Lost,
@@ -31,6 +35,8 @@ pub enum Kind {
     /// A consumer without a group went past records.
     Missed,
     MemberFailed,
+    /// A group starts over at the same offset again and again.
+    Loop,
     /// A transactional producer got an error after which it can't go on.
     ProducerFailed,
     Repeated,
@@ -86,6 +92,7 @@ impl Kind {
             Kind::Duplicated => "duplicated",
             Kind::Missed => "missed",
             Kind::MemberFailed => "member_failed",
+            Kind::Loop => "looping",
             Kind::Repeated => "repeated",
             Kind::Failed => "failed",
             Kind::Writes => "writes",
@@ -109,6 +116,32 @@ impl Kind {
             Kind::ProcessedOutOfOrder => "processed_out_of_order",
             Kind::ReadAborted => "read_aborted",
             Kind::Aborted => "aborted",
+        }
+    }
+
+    /// Whether these records of a producer have such a harm.
+    pub fn selects(self, run: &Run, producer: usize, records: &RecordRun) -> bool {
+        let schedule = run.schedule();
+        let is_alone = |(index, _): &(u16, Interval)| {
+            schedule.consumers[usize::from(*index)].group().is_none()
+        };
+        match self {
+            Kind::Lost => records.is_lost(),
+            Kind::AtRisk => records.risk.is_some(),
+            Kind::Duplicated => !records.copies.is_empty(),
+            Kind::Failed => records.answer.is_failure(),
+            Kind::Reordered => records.out_of_order,
+            Kind::ReadAndGone => records.is_read_and_gone() && records.read.iter().any(is_alone),
+            Kind::Exposed => records.transaction == Some(TransactionFate::Exposed),
+            Kind::Hanging => records.transaction == Some(TransactionFate::Hanging),
+            Kind::ReadAborted => records.is_aborted() && !records.read.is_empty(),
+            // A member's aborted output counts only by what is missing in the end.
+            Kind::Aborted => {
+                records.answer == Answer::Acknowledged
+                    && records.transaction == Some(TransactionFate::Failed)
+                    && schedule.producers[producer].config.input.is_none()
+            }
+            _ => false,
         }
     }
 }
@@ -180,28 +213,27 @@ impl Harm {
     }
 }
 
-/// The harms that the ledger shows, the worst first.
+/// The harms that the ledger shows.
 pub fn of(run: &Run, ledger: &Ledger) -> Vec<Harm> {
-    let records = |kind, selected: &dyn Fn(&RecordRun) -> bool| records(ledger, kind, selected);
-    let is_alone = |index: u16| run.schedule().consumers[usize::from(index)].group().is_none();
-    let was_read = |it: &RecordRun| it.read.iter().any(|(index, _)| is_alone(*index));
+    let records = |kind| records(run, ledger, kind, &|_| true);
     let missed = (0..).zip(&ledger.consumers).flat_map(|(of, own)| {
         own.missed.iter().map(move |(id, records)| Part::state(of, Some(*id), *records))
     });
     let diverged = run.divergences().into_iter().filter(|found| found.is_lasting);
     let all = [
-        records(Kind::Lost, &RecordRun::is_lost),
-        records(Kind::AtRisk, &|it| it.risk.is_some()),
-        records(Kind::Duplicated, &|it| !it.copies.is_empty()),
-        records(Kind::Failed, &|it| it.answer.is_failure()),
-        records(Kind::Reordered, &|it| it.out_of_order),
-        records(Kind::ReadAndGone, &|it| it.is_read_and_gone() && was_read(it)),
-        outages(Kind::Writes, ledger.producers.iter().map(|own| &own.outages).collect()),
-        outages(Kind::Reads, ledger.consumers.iter().map(|own| &own.outages).collect()),
-        outages(Kind::Idle, ledger.groups.iter().map(|own| &own.outages).collect()),
+        records(Kind::Lost),
+        records(Kind::AtRisk),
+        records(Kind::Duplicated),
+        records(Kind::Failed),
+        records(Kind::Reordered),
+        records(Kind::ReadAndGone),
+        outages(Kind::Writes, ledger.producers.iter().map(|own| own.outages.stops()).collect()),
+        outages(Kind::Reads, ledger.consumers.iter().map(|own| own.outages.clone()).collect()),
+        outages(Kind::Idle, ledger.groups.iter().map(|own| own.outages.clone()).collect()),
         Harm::new(Kind::Missed, missed),
         Harm::new(Kind::Diverged, diverged.map(|it| Part::state(0, Some(it.partition), 1))),
         leaderless(run, ledger),
+        loops(run, ledger),
     ];
     let all = all.into_iter().chain(of_groups(ledger)).flatten();
     let mut all: Vec<Harm> = all.chain(of_delivery(run, ledger)).collect();
@@ -210,12 +242,21 @@ pub fn of(run: &Run, ledger: &Ledger) -> Vec<Harm> {
 }
 
 /// Some records of all producers, as a harm.
-pub fn records(ledger: &Ledger, kind: Kind, selected: &dyn Fn(&RecordRun) -> bool) -> Option<Harm> {
-    let parts = (0..).zip(&ledger.producers).flat_map(|(of, own)| {
-        own.runs.iter().filter(|it| selected(it)).map(move |it| {
-            let (partition, when) = (it.partition, it.produced);
-            Part { of, partition, when, offsets: None, amount: it.count }
-        })
+pub fn records(
+    run: &Run,
+    ledger: &Ledger,
+    kind: Kind,
+    selected: &dyn Fn(&RecordRun) -> bool,
+) -> Option<Harm> {
+    let parts = (0_u16..).zip(&ledger.producers).flat_map(|(of, own)| {
+        own.runs
+            .iter()
+            .filter(move |it| kind.selects(run, usize::from(of), it) && selected(it))
+            .map(move |it| {
+                let (partition, when) = (it.partition, it.produced);
+                let copies = if kind == Kind::Duplicated { it.copies.len() as u64 } else { 1 };
+                Part { of, partition, when, offsets: None, amount: it.count * copies }
+            })
     });
     Harm::new(kind, parts)
 }
@@ -249,7 +290,7 @@ pub fn of_delivery(run: &Run, ledger: &Ledger) -> Vec<Harm> {
 }
 
 fn of_transactions(run: &Run, ledger: &Ledger) -> [Option<Harm>; 5] {
-    let with = |kind, fate| records(ledger, kind, &|it| it.transaction == Some(fate));
+    let records = |kind| records(run, ledger, kind, &|_| true);
     let fatal = run.trace().facts.iter().filter_map(|(_, fact)| {
         let TraceEvent::Node(Event::TransactionFailed { is_fatal: true, .. }) = fact.event else {
             return None;
@@ -257,23 +298,16 @@ fn of_transactions(run: &Run, ledger: &Ledger) -> [Option<Harm>; 5] {
         let of = run.producer_index(fact.node)? as u16;
         Some(Part { of, partition: None, when: (fact.time, fact.time), offsets: None, amount: 1 })
     });
-    let was_aborted = |it: &RecordRun| {
-        it.answer == Answer::Acknowledged && it.transaction == Some(TransactionFate::Failed)
-    };
-    // A member's aborted output counts only by what is missing in the end.
-    let is_alone =
-        |part: &Part| run.schedule().producers[usize::from(part.of)].config.input.is_none();
-    let aborted = records(ledger, Kind::Aborted, &was_aborted).into_iter().flat_map(|it| it.parts);
     [
-        with(Kind::Exposed, TransactionFate::Exposed),
-        with(Kind::Hanging, TransactionFate::Hanging),
+        records(Kind::Exposed),
+        records(Kind::Hanging),
         Harm::new(Kind::ProducerFailed, fatal),
-        records(ledger, Kind::ReadAborted, &|it| it.is_aborted() && !it.read.is_empty()),
-        Harm::new(Kind::Aborted, aborted.filter(is_alone)),
+        records(Kind::ReadAborted),
+        records(Kind::Aborted),
     ]
 }
 
-fn outages(kind: Kind, clients: Vec<&Outages>) -> Option<Harm> {
+fn outages(kind: Kind, clients: Vec<Outages>) -> Option<Harm> {
     let mut parts = Vec::new();
     for (of, own) in (0..).zip(clients) {
         for (id, times) in &own.partitions {
@@ -304,4 +338,29 @@ fn of_groups(ledger: &Ledger) -> [Option<Harm>; 3] {
     }
     [(Kind::Skipped, skipped), (Kind::Repeated, repeated), (Kind::ProcessedAndGone, gone)]
         .map(|(kind, parts)| Harm::new(kind, parts))
+}
+
+/// A part has the offset that the group doesn't get past, and how often it has started over there.
+fn loops(run: &Run, ledger: &Ledger) -> Option<Harm> {
+    let groups = (0..).zip(ledger.groups.iter().zip(&run.history().groups));
+    let parts = groups.flat_map(|(of, (own, history))| {
+        history.partitions.iter().filter_map(move |partition| {
+            let repeats = own
+                .repeated
+                .iter()
+                .filter(|repeat| repeat.offsets.partition == partition.partition);
+            let offset = repeats.clone().next_back()?.start.to;
+            let mut starts: Vec<Time> = repeats
+                .filter(|repeat| repeat.start.to == offset)
+                .map(|repeat| repeat.start.time)
+                .collect();
+            starts.dedup();
+            let part = Part {
+                offsets: Some((offset, offset + 1)),
+                ..Part::state(of, Some(partition.partition), starts.len() as u64)
+            };
+            (starts.len() > 1 && partition.committed_at(run.now()) <= Some(offset)).then_some(part)
+        })
+    });
+    Harm::new(Kind::Loop, parts)
 }

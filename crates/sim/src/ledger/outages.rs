@@ -70,7 +70,28 @@ impl Outages {
         };
         Outages { whole: whole.into_iter().filter(is_outage).collect(), partitions }
     }
+
+    /// Internal: without the series of short outages, in which a client is slow but never stops.
+    #[doc(hidden)]
+    pub fn stops(&self) -> Outages {
+        let stops = |all: &[Interval]| -> Vec<Interval> {
+            let is_short = |(from, to): &Interval| to.since(*from) <= SHORT;
+            let series = all.chunk_by(|one, next| {
+                is_short(one) && is_short(next) && next.0.since(one.1) <= DELAY
+            });
+            series.filter(|series| series.len() < SERIES).flatten().copied().collect()
+        };
+        let partitions = self.partitions.iter().map(|(id, own)| (*id, stops(own)));
+        let partitions: Vec<_> = partitions.filter(|(_, own)| !own.is_empty()).collect();
+        let any = merged(partitions.iter().flat_map(|(_, own)| own).copied().collect());
+        let whole = self.whole.iter().filter(|outage| clipped(&any, **outage).next().is_some());
+        Outages { whole: whole.copied().collect(), partitions }
+    }
 }
+
+/// So many outages in a row, none longer than `SHORT`, are slowness.
+const SERIES: usize = 4;
+const SHORT: Micros = Micros::from_secs(7);
 
 /// The requests in flight that excuse a wait. Some libraries allow a million, but responses arrive
 /// all the while that a broker works through those.

@@ -3,6 +3,7 @@
 
 use crate::recording::history::Process;
 use crate::run::Run;
+use crate::waits::{self, Wait, Waiter};
 use crate::world::World;
 use crate::world::connections::Direction;
 use crate::world::layout::Layout;
@@ -14,6 +15,7 @@ use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 pub struct Probe<'a> {
     layout: &'a Layout,
     world: &'a World,
+    now: Time,
 }
 
 /// A timer that runs out unless something renews it.
@@ -42,7 +44,8 @@ impl Run {
     /// Looks at the world after everything that happened until `time`, or at the end of the run.
     #[doc(hidden)]
     pub fn probe<T>(&self, time: Time, look: impl FnOnce(&Probe<'_>) -> T) -> T {
-        self.at(time.min(self.now()), |world| look(&Probe { layout: &self.layout, world }))
+        let now = time.min(self.now());
+        self.at(now, |world| look(&Probe { layout: &self.layout, world, now }))
     }
 }
 
@@ -83,15 +86,14 @@ impl Probe<'_> {
     /// The session that keeps a broker from being fenced, or registered in ZooKeeper.
     pub fn session(&self, broker: NodeId) -> Option<Countdown> {
         self.session_keeper()?;
-        if let Some(zookeeper) = self.world.zookeeper() {
-            let own =
-                zookeeper.sessions().iter().find(|it| it.broker == broker && it.owns_broker)?;
-            return Some(Countdown { since: own.last_contact, length: own.timeout });
-        }
-        let (_, controller) = self.world.active_controller()?;
-        controller.image().broker(broker).filter(|registered| !registered.fenced)?;
-        let length = self.layout.schedule.controller_config.broker_session_timeout_ms;
-        Some(Countdown { since: controller.last_contact(broker)?, length })
+        let session = match self.world.zookeeper() {
+            Some(zookeeper) => zookeeper.session_wait(broker),
+            None => {
+                self.world.metadata().broker(broker).filter(|registered| !registered.fenced)?;
+                self.world.active_controller()?.1.session_wait(broker)
+            }
+        };
+        session?.timeout.map(|timeout| Countdown { since: timeout.since, length: timeout.length })
     }
 
     /// Whether a broker takes itself for the leader, whatever the controller has decided since.
@@ -118,5 +120,9 @@ impl Probe<'_> {
 
     fn partition(&self, broker: NodeId, id: PartitionId) -> Option<&Partition> {
         self.world.processes[self.layout.process(broker)?].partition(id)
+    }
+
+    pub fn chain(&self, waiter: Waiter, partition: PartitionId) -> Vec<Wait> {
+        waits::chain(self.layout, self.world, self.now, (waiter, partition))
     }
 }

@@ -285,6 +285,14 @@ impl Connections {
         self.records[index as usize].next = self.free;
         self.free = index;
     }
+
+    /// Whether the server's half of a connection went with its power.
+    pub(crate) fn is_lost(&self, (client, server): (usize, usize), name: &Connection) -> bool {
+        let mut records = self.pair(client, server).map(|index| self.get(index));
+        records.any(|record| {
+            record.name == *name && record.halves[Direction::Server as usize] == Half::Lost
+        })
+    }
 }
 
 impl Record {

@@ -13,7 +13,7 @@ use highwater_chart::first_partition;
 use highwater_compare::Comparison;
 use highwater_explain::why::{Subject, concerns};
 use highwater_protocol::{FactId, Time};
-use highwater_report::{ComparisonReport, FactReport, StateReport, WhyReport, trace_hash};
+use highwater_report::{ComparisonReport, FactReport, FullWhyReport, StateReport, trace_hash};
 use highwater_scenario::Lang;
 use highwater_sim::Run;
 use js_sys::{JsString, Number};
@@ -187,7 +187,7 @@ impl Simulation {
             (None, Some(at)) => why.around(at, partition).into_iter().collect(),
             (None, None) => all.filter(|subject| concerns(subject, partition)).collect(),
         };
-        Ok(to_js(&WhyReport::new(&self.run, why, &subjects, lang)))
+        Ok(to_js(&FullWhyReport::new(why, &subjects, lang)))
     }
 
     pub(crate) fn searching(&self, options: &SearchOptions) -> Result<Searching, Refusal> {

@@ -28,7 +28,7 @@ impl Script {
 impl Done {
     pub fn inquire(&self, in_frame: bool) -> Inquiring {
         let is_brief = in_frame || self.cut_short == Some(CutShort::Reader);
-        let inquiry = Inquiry::new(Some(&self.plan), &self.run, &self.ledger, &self.assessment);
+        let inquiry = Inquiry::new(Some(&self.plan), &self.run, &self.assessment);
         let inquiry = inquiry.limited(if is_brief { FEW_EVENTS_MAX } else { EVENTS_MAX });
         Task::new((), |_| inquiry.causes())
     }
@@ -46,15 +46,15 @@ impl Done {
         !self.has_causes() && !subject.harms().is_empty()
     }
 
-    /// The steps to the worst harm. With a subject, only if that is a part of this harm.
-    pub fn steps(&self, subject: Option<&Subject>, lang: Lang) -> Option<Story> {
-        let (why, sentences) = (self.analysis(), self.sentences(lang));
-        let causes = why.causes()?;
-        let worst = causes.found.causes.first()?.kind;
-        let writer =
-            CauseWriter { why: &why, sentences: &sentences, assessment: &self.assessment, causes };
-        let is_wanted = subject.is_none_or(|subject| subject.harms().contains(&worst));
-        is_wanted.then(|| writer.stories().next())?
+    /// The story of each harm, the worst first; none until the trials are done.
+    pub fn stories(&self, lang: Lang) -> &[Story] {
+        let why = self.analysis();
+        let Some(causes) = why.causes() else { return &[] };
+        self.reasons.stories[lang as usize].get_or_init(|| {
+            let (sentences, ledger, assessment) =
+                (&self.sentences(lang), &self.ledger, &self.assessment);
+            CauseWriter { why: &why, ledger, sentences, assessment, causes }.stories()
+        })
     }
 
     pub fn roles(&self, lang: Lang) -> Vec<LineRole> {

@@ -11,7 +11,6 @@ use highwater_protocol::{FactId, NodeId, PartitionId, Time};
 use highwater_sim::Run;
 use highwater_sim::ledger::Ledger;
 use std::cell::OnceCell;
-use std::mem::discriminant;
 use std::rc::Rc;
 
 /// The explanations of a run, by time: each is made when it is first shown, since of a long run
@@ -19,6 +18,8 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub struct Reasons {
     reading: Rc<Reading>,
+    /// By language.
+    pub(super) stories: [OnceCell<Vec<highwater_explain::message::causes::Story>>; 3],
     /// By the places of the subjects: before the causes are known, and after.
     explained: Vec<[OnceCell<Explanation>; 2]>,
 }
@@ -49,7 +50,7 @@ impl Reasons {
         let reading = Why::with(run, ledger).reading();
         reading.wait_for_causes();
         let explained = reading.subjects().iter().map(|_| Default::default()).collect();
-        Reasons { reading, explained }
+        Reasons { reading, explained, stories: Default::default() }
     }
 }
 
@@ -63,7 +64,7 @@ impl Done {
     }
 
     fn explanation(&self, place: usize) -> &Explanation {
-        let explain = || self.analysis().explain(&self.subjects()[place]);
+        let explain = || self.analysis().tell(&self.subjects()[place]);
         self.explained(place).get_or_init(explain)
     }
 
@@ -147,7 +148,7 @@ impl Done {
         let why = self.analysis();
         let worst = why.about(self.assessment.headline()).or_else(|| why.worst());
         let Some(worst) = worst else { return partition };
-        let kind = |subject: &Subject| why.harm(subject).map(|harm| discriminant(&harm));
+        let kind = |subject: &Subject| why.harm(subject).map(|harm| harm.kind());
         let as_bad = |it: &Subject| it.partition == Some(partition) && kind(it) == kind(worst);
         let is_harmed = self.subjects().iter().any(as_bad);
         worst.partition.filter(|_| !is_harmed).unwrap_or(partition)

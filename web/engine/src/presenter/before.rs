@@ -35,15 +35,20 @@ impl State {
             label: axis.label(lang),
             values: axis.values.clone(),
         };
-        let cell = |cell: &Cell| Swept {
+        let cell = |cell: &Cell, all: &[Cell]| Swept {
             tone: cell.tone().word().to_owned(),
-            words: cell.words(lang),
+            words: cell.words(all, lang),
             sentence: cell.sentence(lang),
             can_run: matches!(cell, Cell::Ran(_)),
         };
         let grid = sweep.swept.as_ref().map(|swept| Grid {
             variables: swept.variations.axes.iter().map(variable).collect(),
-            cells: swept.cells.borrow().iter().map(cell).collect(),
+            cells: swept
+                .cells
+                .borrow()
+                .iter()
+                .map(|own| cell(own, &swept.cells.borrow()))
+                .collect(),
             runs: swept.variations.runs(),
             is_running: sweep.is_running(),
             opened: sweep.opened(&self.text),

@@ -2,7 +2,7 @@
 
 use super::Snapshot;
 use crate::filter::{Listing, filter_of};
-use crate::view::{Asked, EventRow, Events, Present, Steps, View, Why};
+use crate::view::{Asked, EventRow, Events, Present, View, Why};
 use highwater_chart::is_recovery;
 use highwater_explain::message::errors::meaning;
 use highwater_explain::why::{Reason, Subject};
@@ -81,7 +81,11 @@ impl Snapshot<'_> {
         };
         let sources = explanation.references().into_iter();
         let is_pending = self.done.awaits_causes(subject);
-        let steps = self.done.steps(Some(subject), self.lang);
+        let story = self
+            .done
+            .stories(self.lang)
+            .iter()
+            .find(|story| story.kind.is_some_and(|kind| subject.harms().contains(&kind)));
         View::Why(Why {
             time: subject.time,
             later: subject.time > self.time,
@@ -93,7 +97,7 @@ impl Snapshot<'_> {
                 true => highwater_words::texts(self.lang).cause.pending.to_owned(),
                 false => sentences.reason_in_full(explanation),
             },
-            steps: steps.map(|it| Steps { title: it.title, steps: it.steps, notes: it.notes }),
+            steps: story.map(|story| self.steps(story)),
             error: subject.what.error().map(|error| meaning(error, self.lang).into()),
             story: explanation.story().iter().map(line).collect(),
             sources: sources.map(|page| (page.url(), page.title())).collect(),

@@ -6,17 +6,14 @@ use crate::engine::Done;
 use crate::i18n::Lang;
 use crate::stage::Status;
 use crate::text::instant;
-use crate::view::{LEGEND, Legend, Mark, Pin, Sample, Sign, View};
+use crate::view::{LEGEND, Legend, Mark, Sample, Sign, View};
 use highwater_chart::{
     ActionSign, Class, Glyph, SAMPLE_HEIGHT, SAMPLE_WIDTH, TimeAxis, action_signs, legend, svg,
 };
-use highwater_protocol::{FactId, PartitionId, Time, order};
+use highwater_protocol::{FactId, PartitionId, Time};
 
 /// Marks closer than this are joined, in CSS pixels.
 const APART: f64 = 11.0;
-
-/// The same for the pins of steps.
-const PINS_APART: f64 = 26.0;
 
 /// A sign of the charts, in the colour of its class.
 pub fn sign(class: Class, glyph: Glyph) -> Sign {
@@ -65,31 +62,6 @@ impl Snapshot<'_> {
             }
         }
         View::Marks(marks)
-    }
-
-    /// The steps to the worst harm on a slider of this width. Those that are close share a pin.
-    pub fn pins(&self, width: u32) -> View {
-        let (from, to) = (self.window.0, self.window.1.max(Time(1)));
-        let axis = TimeAxis { from, to, x0: 0.0, x1: f64::from(width) };
-        let steps = self.done.steps(None, self.lang).filter(|_| width > 0).map(|it| it.steps);
-        let steps = steps.unwrap_or_default();
-        let mut places: Vec<usize> = (0..steps.len()).collect();
-        places.retain(|place| (from..=to).contains(&steps[*place].0));
-        order::sort_by_key(&mut places, |place| steps[*place].0);
-        let x = |place: &usize| axis.x_of(steps[*place].0);
-        let pin = |close: &[usize]| {
-            let mut own = close.to_vec();
-            order::sort(&mut own);
-            let numbers = own.iter().map(|place| (place + 1).to_string());
-            let said = own.iter().map(|place| format!("{}. {}", place + 1, steps[*place].1));
-            Pin {
-                time: steps[close[0]].0,
-                x: x(&close[0]),
-                numbers: numbers.collect::<Vec<_>>().join(" "),
-                said: said.collect::<Vec<_>>().join("\n"),
-            }
-        };
-        View::Pins(places.chunk_by(|a, b| x(b) - x(a) < PINS_APART).map(pin).collect())
     }
 
     /// A fact as text.

@@ -90,7 +90,7 @@ pub struct Why {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Steps {
     pub title: String,
-    pub steps: Vec<(Time, String)>,
+    pub steps: Vec<StoryStep>,
     /// Other ways to the harm, its settings, and how much is chance.
     pub notes: Vec<String>,
 }
@@ -103,4 +103,21 @@ pub struct LineRole {
     /// `needed`, `either` or `bystander`.
     pub name: String,
     pub label: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct StoryStep {
+    pub time: Time,
+    /// `10–18 s`
+    pub label: String,
+    pub text: String,
+    /// Whether the clock is at this step.
+    pub is_now: bool,
+}
+
+/// A phase on the time axis, in CSS pixels from the left end of the slider.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct PhaseBand {
+    pub x: f64,
+    pub width: f64,
 }

@@ -4,7 +4,7 @@
 use crate::msg::Msg;
 use crate::store::{use_ui, use_view};
 use crate::text::Num;
-use crate::view::{Pin, Query, View};
+use crate::view::{PhaseBand, Pin, Query, View};
 use highwater_protocol::Time;
 use yew::prelude::*;
 
@@ -31,4 +31,16 @@ pub fn Pins(props: &PinsProps) -> Html {
         }
     };
     pins.iter().map(draw).collect()
+}
+
+/// The phases of outages, as bands along the axis.
+#[component]
+pub fn Phases(props: &PinsProps) -> Html {
+    let view = use_view(Query::Phases(props.width));
+    let View::Phases(bands) = &*view else { return Html::default() };
+    let draw = |band: &PhaseBand| {
+        let style = format!("left:{}px;width:{}px", Num(band.x), Num(band.width));
+        html! { <span class="phase" {style} data-testid="phase" /> }
+    };
+    bands.iter().map(draw).collect()
 }

@@ -66,12 +66,12 @@ fn two_sites_need_a_third() {
         producer p rate=2/s
         at 5s power-loss rack east for 150s
         run 190s";
-    first(script).says(&["Prevents it: move controller", "to a third site"]);
+    first(script).says(&["move controller", "to a third site", "failed 168 → 0"]);
 }
 
 #[test]
 fn a_newer_release_is_tried() {
-    first(LAST_ONE_MISSING).says(&["Prevents it: Kafka 4.3"]);
+    first(LAST_ONE_MISSING).says(&["Kafka 4.3", "failed 329 → 0"]);
 }
 
 #[test]

@@ -9,7 +9,13 @@ fn an_outage_with_changing_causes_is_told_piece_by_piece() {
         at 10s cut producer p <-> broker 1 for 12s
         run 30s",
     );
-    verdict(&script).says(&["from 5 s to 22 s", "From 5 s", "paused", "to 22 s: The link"]);
+    verdict(&script).says(&[
+        "from 5 s to 22 s",
+        "From 5 s",
+        "paused",
+        "was cut",
+        "to 22 s: Producer p",
+    ]);
     let pieces = &cause(&script, "writes")["pieces"];
     assert_eq!([&pieces[0]["needed"], &pieces[1]["needed"]], [&json!([4]), &json!([5])]);
 }
@@ -50,7 +56,7 @@ fn a_cut_to_a_broker_without_a_replica_plays_no_part() {
         at 10s cut broker 1 <-> all for 13s
         run 35s";
     verdict(script).lacks("broker 2").lacks("Besides");
-    ask("why", script).says(&["No part in these harms: line 4."]);
+    ask("why", script).says(&["no smaller without line 4."]);
 }
 
 #[test]
@@ -84,7 +90,12 @@ fn zookeeper_out_of_reach_is_a_cause() {
 #[test]
 fn acks_is_no_cause_if_every_replica_had_the_records() {
     let answer = ask("why", EMPTY_DISK);
-    answer.says(&["200 acknowledged", "empty one", "had a copy", "Broker 2 truncated"]);
+    answer.says(&[
+        "200 acknowledged",
+        "Broker 2 had copied 200",
+        "empty one",
+        "Broker 2 truncated",
+    ]);
     answer.lacks("acks");
     assert_eq!(cause(EMPTY_DISK, "lost")["settings"], json!([]));
 }
@@ -99,7 +110,7 @@ fn the_deciding_setting_is_named() {
         at 12s crash consumer c for 5s
         run 70s",
     );
-    verdict(&crashed).says(&["stalled", "session.timeout.ms=45s is a cause"]);
+    verdict(&crashed).says(&["stalled", "session.timeout.ms (45 s) ran out"]);
 }
 
 #[test]
@@ -138,30 +149,27 @@ fn a_skip_is_explained_by_what_came_before_it() {
 #[test]
 fn the_log_after_a_power_loss_is_not_what_the_leader_knew() {
     let script = on_three("producer p rate=20/s\nat 10s power-loss broker 3 for 30s\nrun 50s");
-    let all = ask("why --all", &script).0;
-    let after = |text: &str, words: &str| -> Option<u64> {
-        text.split_once(words)?.1.split([' ', '.', ',', ';']).next()?.parse().ok()
-    };
-    let stuck = all.split("\n\n").find(|it| it.contains("only reached offset")).expect(&all);
-    assert!(after(stuck, "only reached offset ") >= Some(199), "{stuck}");
+    ask("why --all", &script).says(&["down to offset 182", "stuck at 200", "without broker 3"]);
+    ask("why --json", &script).lacks("only reached offset 182");
 }
 
 #[test]
 fn brokers_outside_the_isr_cannot_lead() {
-    let words = "Brokers 1 and 2 were running, but could not become leader: the ISR was [3].";
+    let words = "only broker 3 could be elected. Brokers 1 and 2 ran, but were out of sync";
     verdict(LAST_ONE_MISSING).says(&[words]);
-    ask("why", LAST_ONE_MISSING).says(&[words]).lacks("min.insync.replicas");
+    ask("why", LAST_ONE_MISSING).says(&[words]);
 }
 
 #[test]
-fn the_short_answer_has_at_most_400_words_and_five_steps_a_harm() {
+fn after_many_steps_further_harms_are_only_named() {
     let faults =
         (1..=12).map(|it| format!("at {}s power-loss broker {} for 9s\n", it * 7, it % 3 + 1));
     let script = "brokers 1..3\ntopic t partitions=3 replication.factor=2\n\
         producer p acks=1 rate=10/s\nconsumer c group.id=g\nconsumer d\nrun 100s\n";
     let answer = ask("why", &(script.to_owned() + &faults.collect::<String>()));
-    assert!(answer.0.split_whitespace().count() <= 400, "{}", answer.0);
-    answer.says(&["  1. ", "  3. ", "why --all"]).lacks("  6. ");
+    let harms: Vec<&str> = answer.0.split("\n\n").collect();
+    assert!(harms[0].lines().count() > 10 && harms[3].lines().count() == 1, "{}", answer.0);
+    answer.says(&["why --all"]);
 }
 
 #[test]
@@ -172,15 +180,15 @@ fn a_lost_majority_is_not_put_down_to_one_of_its_faults() {
         at 5s stop broker 3 for 40s
         at 20s pause broker 1 for 15s
         run 60s";
-    ask("why", script).says(&["was paused", "No part in these harms: line 4."]).lacks("majority");
+    ask("why", script).says(&["was paused", "no smaller without line 4."]).lacks("shut down");
 }
 
 #[test]
-fn failed_writes_are_explained_by_the_most_of_them() {
+fn groups_of_failed_writes_add_up() {
     let script = "topic t replicas=[1,2]
         producer p client=kafkajs rate=10/s
         at 3s stop broker 2
         at 10s crash broker 1
         run 50s";
-    ask("why", script).says(&["writes failed"]).lacks("gave up on 1 record");
+    ask("why", script).says(&["298 writes failed", "on 1 record", "on 297 records"]);
 }

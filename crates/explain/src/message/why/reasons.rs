@@ -305,6 +305,7 @@ impl Sentences {
             }
             StartedAnew { consumer, to } => t.started_anew(&say(consumer), &say(to)),
             DiedWithProducer { producer } => t.died_with_producer(&say(producer)),
+            Phase(told) => self.dated((told.phase.from, told.phase.to), &self.phase(told)),
             Group(because) => self.in_group(*because, reason),
             Transaction(because) => self.in_transaction(*because, reason),
         }

@@ -4,32 +4,13 @@ use super::{InGroup, Scope};
 use crate::why::{FaultKind, Reason, Setting, Value};
 use highwater_protocol::config::{CommitMode, ConsumerConfig};
 use highwater_protocol::group::{Departure, GroupProtocol};
-use highwater_protocol::{Event, FactId, Micros, NodeId, Time};
-use highwater_sim::TraceEvent;
+use highwater_protocol::{Event, Micros, NodeId, Time};
 use highwater_sim::history::Interval;
 
 impl<'a> Scope<'a> {
     pub(super) fn config(&self, member: NodeId) -> &'a ConsumerConfig {
         let run = self.why.run;
         &run.schedule().consumers[run.consumer_index(member).expect("it is a member")].config
-    }
-
-    pub(super) fn members(&self) -> impl Iterator<Item = NodeId> {
-        self.why.run.schedule().members(self.group).map(|(index, _)| self.node(index))
-    }
-
-    /// What nodes reported within an interval, both ends included.
-    pub(super) fn events(
-        &self,
-        (from, to): Interval,
-    ) -> impl DoubleEndedIterator<Item = (FactId, Time, NodeId, Event)> + use<'a> {
-        let facts = self.why.facts();
-        let later = &facts[facts.partition_point(|(_, fact)| fact.time < from)..];
-        let within = &later[..later.partition_point(|(_, fact)| fact.time <= to)];
-        within.iter().filter_map(|(id, fact)| match fact.event {
-            TraceEvent::Node(event) => Some((*id, fact.time, fact.node, event)),
-            TraceEvent::World(_) => None,
-        })
     }
 
     pub(super) fn setting(
@@ -92,7 +73,7 @@ impl<'a> Scope<'a> {
     }
 
     pub(super) fn failed_commit(&self, member: NodeId, when: Interval) -> Option<Reason> {
-        self.events(when).rev().find_map(|(id, time, node, event)| match event {
+        self.why.events(when).rev().find_map(|(id, time, node, event)| match event {
             Event::CommitFailed { error } if node == member => {
                 Some(Reason::from(InGroup::CommitFailed { member, error }).at(time, id))
             }
@@ -103,7 +84,7 @@ impl<'a> Scope<'a> {
     /// The last time within an interval that a member was removed or left for being slow, and the
     /// fault behind that.
     pub(super) fn removal(&self, member: NodeId, when: Interval) -> Vec<Reason> {
-        let found = self.events(when).rev().find_map(|(id, time, node, event)| {
+        let found = self.why.events(when).rev().find_map(|(id, time, node, event)| {
             let (because, limit) = match event {
                 Event::PollTimedOut if node == member => {
                     (InGroup::PollTimedOut { member }, self.poll_interval(member))

@@ -4,7 +4,9 @@ use super::{InGroup, Scope, only_faults};
 use crate::why::look::Change;
 use crate::why::{Because, Reason, Setting, Value};
 use highwater_protocol::{NodeId, Offset, Time};
+use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::{DELAY, Move, SkipCause, Start};
+use highwater_sim::waits::Waiter;
 
 impl<'a> Scope<'a> {
     pub(super) fn skip(&self, time: Time, offsets: (Offset, Offset)) -> Vec<Reason> {
@@ -52,7 +54,8 @@ impl<'a> Scope<'a> {
     /// The faults behind an outage that lasted until a time. Retention went on meanwhile.
     fn held_up(&self, time: Time) -> Vec<Reason> {
         let outage = self.outages().iter().rfind(|(from, to)| *from < time && time <= *to + DELAY);
-        only_faults(outage.map(|when| self.idle(*when)).unwrap_or_default()).collect()
+        only_faults(outage.map(|when| self.waited(Waiter::Group, *when)).unwrap_or_default())
+            .collect()
     }
 
     /// Why a member's position was set where it was.
@@ -168,7 +171,8 @@ impl<'a> Scope<'a> {
         }
         let uncommitted = (self.last_commit(start.time).max(since), last_at_work.min(start.time));
         let handover = self.handover(earlier, (since, start.time));
-        let troubles = self.coordinator_troubles((uncommitted.0.min(uncommitted.1), uncommitted.1));
+        let troubles =
+            self.waited(Waiter::Commits, (uncommitted.0.min(uncommitted.1), uncommitted.1));
         // After a crash or a mere rebalance, the question is why so much was uncommitted; else why
         // the member left.
         let has_crashed = handover.iter().any(|it| it.is_crash_of(earlier));
@@ -221,5 +225,23 @@ impl<'a> Scope<'a> {
         })
         .or_else(|| why.last_change(id, until, |change| lacks(change) && had_passed(change)))
         .or_else(|| why.last_change(id, until, lacks))
+    }
+
+    /// The last time within an interval that a new coordinator lacked commits, and why it did.
+    pub(super) fn commits_lost(&self, (after, until): Interval) -> Vec<Reason> {
+        let mut rewinds = self.account.standing.rewinds.iter();
+        let rewind = rewinds
+            .rfind(|it| it.partition == self.own.partition && (after..=until).contains(&it.time));
+        let Some((rewind, offsets)) = rewind.zip(self.history.offsets_partition) else {
+            return Vec::new();
+        };
+        let Some(loaded) = self.why.run.fact(rewind.fact) else { return Vec::new() };
+        let (coordinator, from, to) = (loaded.node, rewind.from, rewind.to);
+        let reason = Reason::from(InGroup::CommitsLost { offsets, coordinator, from, to });
+        let elected = self.why.last_change(offsets, rewind.time, |change: &Change| {
+            change.moves_leader() && change.after.leader == Some(coordinator)
+        });
+        let behind = elected.map(|change| self.why.behind_shorter_log(&change));
+        reason.at(rewind.time, rewind.fact).then(behind.unwrap_or_default())
     }
 }

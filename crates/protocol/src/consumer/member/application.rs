@@ -13,6 +13,7 @@ use crate::io::Outbox;
 use crate::message::GroupCall;
 use crate::time::{Micros, Time};
 use crate::types::RecordBatch;
+use crate::wait::{Timeout, Wait, WaitKind};
 use std::collections::VecDeque;
 
 /// How long `close` tries to commit and to leave.
@@ -200,9 +201,7 @@ impl Member {
             return true;
         }
         // An application gets its producer's id before its first poll.
-        let initializes =
-            consumer.output.as_ref().is_some_and(|it| it.is_transactional() && !it.is_idle());
-        if self.phase == Phase::Leaving || initializes {
+        if self.phase == Phase::Leaving || consumer.is_initializing() {
             return false;
         }
         if self.gives_up_partitions(consumer) {
@@ -316,6 +315,32 @@ impl Member {
         }
         self.commit_then(Next::Poll, commits, consumer, out);
     }
+
+    pub(super) fn application_wait(&self, consumer: &Consumer) -> Option<Wait> {
+        let wait = |kind| Wait::new(kind, consumer.id());
+        Some(match self.application.activity {
+            Activity::Processing { .. } => {
+                let left =
+                    self.application.records.iter().filter(|(_, batch)| batch.kind.is_data());
+                wait(WaitKind::Processing).with(left.map(|(_, batch)| u64::from(batch.count)).sum())
+            }
+            Activity::Committing { deadline, then } => {
+                let timeout = Timeout::until(
+                    "default.api.timeout.ms",
+                    consumer.config.default_api_timeout_ms,
+                    deadline,
+                );
+                wait(WaitKind::Commit)
+                    .about(self.group.partition)
+                    .until(matches!(then, Next::Process | Next::Poll).then_some(timeout))
+            }
+            Activity::Searching { .. } if !self.link.is_known => {
+                wait(WaitKind::GroupCoordinator).about(self.group.partition)
+            }
+            Activity::Writing => wait(WaitKind::Output),
+            _ => return consumer.is_initializing().then(|| wait(WaitKind::Output)),
+        })
+    }
 }
 
 impl Consumer {
@@ -327,6 +352,10 @@ impl Consumer {
         };
         while self.fetched.pop_front_if(is_spent).is_some() {}
         !self.fetched.is_empty()
+    }
+
+    fn is_initializing(&self) -> bool {
+        self.output.as_ref().is_some_and(|output| output.is_transactional() && !output.is_idle())
     }
 }
 

@@ -13,6 +13,7 @@ use crate::message::{
     Channel, Connection, Envelope, GroupAnswer, GroupCall, GroupRequest, GroupResponse, Message,
 };
 use crate::time::{Micros, Time};
+use crate::wait::{Timeout, Wait, WaitKind};
 
 /// The coordinator has a connection of its own, so that no fetch holds up a heartbeat.
 const THREAD: u16 = 1;
@@ -214,6 +215,32 @@ impl Member {
                 self.handle_response(consumer, response, out);
             }
         }
+    }
+
+    pub(super) fn link_wait(&self, consumer: &Consumer, now: Time) -> Wait {
+        let (link, config) = (&self.link, &consumer.config);
+        if !link.is_known {
+            let wait = consumer.network.wait_for(link.search.map(|(broker, _)| broker), now);
+            return if link.search.is_some() {
+                Wait { kind: WaitKind::Metadata, ..wait }
+            } else {
+                wait
+            };
+        }
+        let (due, session) = (link.requester.next_timeout(), self.session_deadline(consumer));
+        let timeout = if session < due {
+            Timeout::until("session.timeout.ms", config.session_timeout_ms, session)
+        } else if due.since(link.sent) > config.request_timeout_ms {
+            Timeout {
+                setting: "max.poll.interval.ms",
+                length: config.max_poll_interval_ms,
+                since: link.sent,
+                due,
+            }
+        } else {
+            Timeout::until("request.timeout.ms", config.request_timeout_ms, due)
+        };
+        link.requester.wait(None).until(link.requester.in_flight.then_some(timeout))
     }
 }
 

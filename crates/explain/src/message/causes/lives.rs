@@ -1,0 +1,246 @@
+//! The story of a harm to records: their life, with the decisions and rules that ended it so.
+
+use std::cmp::Reverse;
+
+use highwater_protocol::{Micros, Time, order};
+use highwater_sim::ledger::harms::{Harm, Kind};
+use highwater_sim::waits::{WaitKind, Waiter};
+use highwater_words::count;
+
+use super::{CauseWriter, Step, StepKind, Story};
+use crate::causes::Suspect;
+use crate::message::figures::rough_duration;
+use crate::message::join;
+use crate::why::{Because, InGroup, Reason, Stage, Subject, What};
+
+/// Subjects within this time of each other are one episode.
+const TOGETHER: Micros = Micros::from_secs(5);
+/// The records of further episodes, stages and subjects are only counted.
+const EPISODES_MAX: usize = 3;
+const STAGES_MAX: usize = 24;
+const SUBJECTS_MAX: usize = 4;
+
+/// Whether a reason adds a rule of Kafka to the stages of a life.
+fn is_rule(because: &Because) -> bool {
+    use Because::*;
+    matches!(
+        because,
+        SlowLink { .. }
+            | SlowAnswers { .. }
+            | JoinedIsr { .. }
+            | BelowEpochStart { .. }
+            | FencedJoins { .. }
+            | StaleProposal { .. }
+            | NotCounted { .. }
+            | ProposalForgotten { .. }
+            | OldMinimum { .. }
+            | RemovedInElr { .. }
+            | ReplicaDeleted { .. }
+            | CutAtHighWatermark { .. }
+            | AskedEpochEnd { .. }
+            | HeardLate { .. }
+            | UncleanAllowed { .. }
+            | NoElr
+            | Preferred { .. }
+            | DependsOn(_)
+            | NotIdempotent { .. }
+            | Transaction(_)
+            | Phase(_)
+    )
+}
+
+impl CauseWriter<'_> {
+    pub(super) fn tell_life(&self, harm: &Harm, story: &mut Story) {
+        let mut life = self.why.life(self.ledger, harm.kind);
+        let has_life = !life.is_empty();
+        let rest = life.split_off(life.len().min(STAGES_MAX));
+        let mut untold: u64 = rest
+            .iter()
+            .filter(|stage| stage.kind.counts_records())
+            .map(|stage| stage.records)
+            .sum();
+        let step = |stage: &Stage, kind| Step {
+            when: stage.when,
+            text: self.sentences.stage(stage),
+            kind,
+        };
+        let mut steps: Vec<Step> =
+            life.iter().map(|stage| step(stage, StepKind::Records)).collect();
+        for (place, subjects) in self.episodes(harm).iter().enumerate() {
+            let latest = subjects.iter().map(|subject| subject.time).max().unwrap_or_default();
+            let told = if place < EPISODES_MAX { subjects.len().min(SUBJECTS_MAX) } else { 0 };
+            if told > 0 {
+                let explanation = self.why.tell_group(subjects[0]).explanation;
+                let decisions = self
+                    .why
+                    .decisions(&explanation.subject)
+                    .into_iter()
+                    .filter(|_| harm.kind.is_grave());
+                steps.extend(decisions.map(|stage| step(&stage, StepKind::Decision)));
+                let reasons = explanation
+                    .story()
+                    .into_iter()
+                    .filter(|same| !has_life || is_rule(&same[0].because));
+                let last = explanation
+                    .reasons
+                    .iter()
+                    .filter(|own| matches!(own.because, Because::Transaction(_)))
+                    .filter_map(|own| own.time);
+                let time = last.fold(subjects[0].time, Time::max);
+                steps.extend(reasons.filter_map(|same| self.reason(harm.kind, &same, time)));
+                steps.extend(
+                    explanation
+                        .reasons
+                        .iter()
+                        .filter_map(|reason| self.long_poll(reason, subjects[0])),
+                );
+            }
+            if !has_life {
+                steps.extend(subjects[..told].first().and_then(|subject| self.progress(subject)));
+                untold += subjects[told..].iter().map(|subject| subject.share().1).sum::<u64>();
+                steps.extend(subjects[..told].iter().map(|subject| {
+                    let text = self.sentences.subject(subject) + self.sentences.full_stop();
+                    Step { when: (latest, latest), text, kind: StepKind::Records }
+                }));
+            }
+        }
+        story.steps = in_order(steps);
+        let error = match self.statement(harm.kind) {
+            Some(crate::Headline::Delivery(own)) => own.error,
+            _ => None,
+        };
+        story.notes.extend(
+            error.map(|error| {
+                crate::message::errors::meaning(error, self.sentences.lang()).to_owned()
+            }),
+        );
+        story
+            .notes
+            .extend((untold > 0).then(|| self.sentences.story().more_records(&count(untold))));
+    }
+
+    /// The subjects of a harm, the largest first. Of a loop, only the first round.
+    fn episodes(&self, harm: &Harm) -> Vec<Vec<&Subject>> {
+        let all = self.why.subjects().iter().filter(|subject| {
+            subject.harms().contains(&harm.kind) && !self.why.is_grouped_with_earlier(subject)
+        });
+        let all: Vec<&Subject> = all.collect();
+        let mut episodes: Vec<Vec<&Subject>> = all
+            .chunk_by(|one, next| next.time.since(one.time) <= TOGETHER)
+            .map(<[_]>::to_vec)
+            .collect();
+        episodes.truncate(if harm.kind == Kind::Loop { 1 } else { usize::MAX });
+        episodes.iter_mut().for_each(|subjects| {
+            order::sort_by_key(subjects, |subject| Reverse(subject.share().1))
+        });
+        order::sort_by_key(&mut episodes, |subjects| Reverse(subjects[0].share().1));
+        episodes
+    }
+
+    /// `None` if the faults, or the story of an outage, say as much.
+    fn reason(&self, kind: Kind, same: &[&Reason], otherwise: Time) -> Option<Step> {
+        let time = match &same[0].because {
+            Because::Fault(_) => return None,
+            Because::SlowLink { .. }
+                if self.causes.refutes(kind, |suspect| *suspect == Suspect::Links) =>
+            {
+                return None;
+            }
+            Because::SlowLink { .. } => Time::ZERO,
+            Because::Phase(told) => {
+                let mut phases = self
+                    .causes
+                    .outages
+                    .iter()
+                    .filter(|(outage, _)| outage.waiter != Waiter::Partition)
+                    .flat_map(|(_, own)| own);
+                let is_told = phases.any(|own| {
+                    (own.from..=own.to).contains(&told.phase.seen)
+                        && own.has_same_obstacles(&told.phase)
+                });
+                return (!is_told && told.phase.obstacles().next().is_some())
+                    .then(|| self.step(told));
+            }
+            _ => same[0].time.unwrap_or(otherwise),
+        };
+        Some(Step {
+            when: (time, time),
+            text: self.sentences.together(same),
+            kind: StepKind::Reason,
+        })
+    }
+
+    /// The poll after which a member stayed away for too long.
+    fn long_poll(&self, reason: &Reason, subject: &Subject) -> Option<Step> {
+        let Because::Group(InGroup::PollTimedOut { member }) = reason.because else { return None };
+        let (run, time) = (self.why.run(), Time(reason.time?.0.checked_sub(reason.duration()?.0)?));
+        let (index, partition) = (run.consumer_index(member)?, subject.partition?);
+        let chain = run.probe(time, |probe| probe.chain(Waiter::Consumer(index as u16), partition));
+        let records = chain.first().filter(|wait| wait.kind == WaitKind::Processing)?.number;
+        let each = run.schedule().consumers[index].config.process_time;
+        let text = self.sentences.story().long_poll(
+            &count(records),
+            &rough_duration(each),
+            &rough_duration(each * records),
+        );
+        Some(Step { when: (time, time), text, kind: StepKind::Records })
+    }
+
+    /// How far a group had processed and committed, before a member started elsewhere.
+    fn progress(&self, subject: &Subject) -> Option<Step> {
+        let (group, id) = (usize::from(subject.what.group()?.0), subject.partition?);
+        let ledger = &self.ledger.groups[group];
+        let start = match subject.what {
+            What::Repeated { .. } => {
+                ledger
+                    .repeated
+                    .iter()
+                    .find(|own| (own.offsets.partition, own.times.0) == (id, subject.time))?
+                    .start
+            }
+            What::Skipped { .. } => {
+                ledger
+                    .skipped
+                    .iter()
+                    .find(|own| (own.offsets.partition, own.time) == (id, subject.time))?
+                    .start
+            }
+            _ => return None,
+        };
+        let own = self.why.run().history().groups[group].partition(id)?;
+        let (time, position) = own
+            .position
+            .get(own.position.count_until(Time(start.time.0.checked_sub(1)?)).checked_sub(1)?);
+        let time = own
+            .committed
+            .iter()
+            .map(|(time, _)| time)
+            .filter(|at| *at < start.time && matches!(subject.what, What::Skipped { .. }))
+            .fold(time, Time::max);
+        let (t, partition) = (self.sentences.story(), self.sentences.names().partition(id));
+        let text = match own.committed_at(time) {
+            Some(committed) => t.progress(partition, &count(position), &count(committed)),
+            None => t.progress_uncommitted(partition, &count(position)),
+        };
+        Some(Step { when: (time, time), text, kind: StepKind::Decision })
+    }
+}
+
+/// Without repetitions, and with the steps of one instant as one.
+fn in_order(mut steps: Vec<Step>) -> Vec<Step> {
+    let mut joined: Vec<Step> = Vec::new();
+    order::sort_by_key(&mut steps, |step| (step.when.0, step.when.1 > step.when.0, step.kind));
+    let mut said = Vec::new();
+    for step in steps {
+        let key = (step.text.clone(), (step.kind != StepKind::Reason).then_some(step.when));
+        match joined.last_mut() {
+            _ if said.contains(&key) => {}
+            Some(last) if last.time() == step.time() && last.kind != StepKind::Phase => {
+                last.text = join(&last.text, &step.text)
+            }
+            _ => joined.push(step),
+        }
+        said.push(key);
+    }
+    joined
+}

@@ -1,0 +1,246 @@
+//! Phases and stages as sentences.
+
+use highwater_protocol::{ErrorCode, Micros, NodeId};
+use highwater_scenario::libraries::Library;
+use highwater_sim::ledger::Interval;
+use highwater_sim::schedule::ClientVerb;
+use highwater_sim::waits::{Ending, Timeout, Wait, WaitKind};
+use highwater_sim::{Action, ActionTarget};
+use highwater_words::{StoryTexts, by_kind, count};
+
+use super::figures::{duration, list, rough_duration, rough_instant};
+use super::why::value;
+use super::{Sentences, capital, join};
+use crate::why::{Stage, StageKind, ToldPhase};
+
+pub(super) fn paragraph(sentences: impl IntoIterator<Item = String>) -> String {
+    sentences.into_iter().map(capital).reduce(|all, next| join(&all, &next)).unwrap_or_default()
+}
+
+impl Sentences {
+    pub(super) fn story(&self) -> &'static StoryTexts {
+        highwater_words::story(self.lang())
+    }
+
+    /// `From 10 s to 18 s: …`
+    pub(super) fn dated(&self, (from, to): Interval, text: &str) -> String {
+        match [from, to].map(rough_instant) {
+            [from, to] if from == to => self.story().at(&from, text),
+            [from, to] => highwater_words::cause(self.lang()).from_to(&from, &to, text),
+        }
+    }
+
+    /// Internal: who waited for what in a phase, and how that ended.
+    #[doc(hidden)]
+    pub fn phase(&self, told: &ToldPhase) -> String {
+        let t = self.story();
+        let error = |error: &ErrorCode| match told
+            .phase
+            .chain
+            .first()
+            .filter(|_| *error == ErrorCode::RequestTimedOut)
+        {
+            Some(wait @ Wait { timeout: Some(timeout), .. }) => self.timer(wait, timeout),
+            _ => error.name().to_owned(),
+        };
+        let has_timed_out = told.errors.contains(&ErrorCode::RequestTimedOut);
+        let errors = told
+            .errors
+            .iter()
+            .filter(|error| !has_timed_out || **error != ErrorCode::NetworkException);
+        let retries = (!told.errors.is_empty())
+            .then(|| t.retried(&self.names().list(errors.map(error).collect())));
+        let results = told.results.iter().map(|stage| self.stage(stage));
+        paragraph(
+            [self.chain(told)].into_iter().chain(retries).chain(self.ending(told)).chain(results),
+        )
+    }
+
+    /// Faults and timers that the phase before has named are not named again.
+    pub(super) fn chain(&self, told: &ToldPhase) -> String {
+        use WaitKind::*;
+        let (t, phase) = (self.story(), &told.phase);
+        let Some(first) = phase.chain.first().filter(|_| !phase.is_retry()) else {
+            let leader = phase.chain.iter().find(|wait| wait.kind == NewLeader);
+            return capital(match (leader, phase.chain.first()) {
+                (Some(wait), _) => {
+                    t.found_leader(&self.node(wait.node), &self.names().nodes(&wait.peers))
+                }
+                (None, Some(wait)) => t.tried_again(&self.node(wait.node)),
+                (None, None) => t.unknown.to_owned(),
+            });
+        };
+        let is_known = |wait: &Wait| told.earlier.iter().any(|known| known.is_same(wait));
+        let is_misled =
+            phase.chain.iter().any(|wait| matches!(wait.kind, NewLeader | EligibleReplica));
+        paragraph(news(told).into_iter().map(|(wait, nodes, peers)| {
+            let whom = match wait.kind {
+                Response if is_known(wait) => {
+                    return t.still_waited(&self.node(wait.node), &self.names().nodes(&peers));
+                }
+                Response | Retry if wait == first && !is_misled && told.earlier.is_empty() => {
+                    t.the_leader(&self.names().nodes(&peers))
+                }
+                MinIsr | Acks => list(&peers),
+                EligibleReplica => self.names().any_of(&peers),
+                OpenTransaction if peers.is_empty() => t.a_producer.to_owned(),
+                _ => self.names().nodes(&peers),
+            };
+            let detail = match wait.kind {
+                SlowDisk | SlowBroker | SlowLink | ControllerElection => {
+                    rough_duration(Micros(wait.number))
+                }
+                _ => count(wait.number),
+            };
+            let partition = self.names().partition(wait.partition.unwrap_or(told.partition));
+            let values = [
+                &self.names().nodes(&nodes),
+                &whom,
+                partition,
+                &detail,
+                &count(nodes.len().max(peers.len())),
+            ];
+            by_kind::wait(self.lang(), wait.kind.name(), values)
+        }))
+    }
+
+    /// A setting by the name that a client's library has for it.
+    fn key(&self, owner: NodeId, key: &'static str) -> &'static str {
+        self.names()
+            .library(owner)
+            .and_then(Library::find)
+            .map_or(key, |library| library.name_of(key))
+    }
+
+    fn timer(&self, wait: &Wait, timeout: &Timeout) -> String {
+        let owner = wait.peer().filter(|_| self.names().is_broker(wait.node)).unwrap_or(wait.node);
+        let name = wait.setting().map_or(self.story().fixed_timeout, |key| self.key(owner, key));
+        self.story().setting(name, &duration(timeout.length))
+    }
+
+    fn ending(&self, told: &ToldPhase) -> Option<String> {
+        let (t, phase) = (self.story(), &told.phase);
+        match (&phase.ending, &told.repair) {
+            (Ending::Timeout(wait), _) if wait.kind != WaitKind::ControllerElection => {
+                let timeout = wait.timeout?;
+                let [since, end, due] =
+                    [timeout.since, timeout.since + timeout.length, timeout.due].map(rough_instant);
+                let since = match wait.kind {
+                    WaitKind::BrokerSession => t.last_heartbeat(&since),
+                    WaitKind::Followers | WaitKind::RecentFollowers => t.last_caught_up(&since),
+                    _ => since,
+                };
+                let is_checked = matches!(
+                    wait.kind,
+                    WaitKind::BrokerSession
+                        | WaitKind::NewBrokerSession
+                        | WaitKind::Followers
+                        | WaitKind::TransactionEnd
+                );
+                Some(match self.timer(wait, &timeout) {
+                    timer if wait.kind == WaitKind::Backoff => t.pause_ended(&timer),
+                    timer if is_checked && end != due => t.checked(&timer, &since, &end, &due),
+                    timer => t.ran_out(&timer, &since, &due),
+                })
+            }
+            (Ending::Open, _) => {
+                let timers = phase
+                    .obstacles()
+                    .chain(phase.chain.first())
+                    .filter_map(|wait| Some((wait, wait.timeout?)));
+                let next = timers
+                    .filter(|(_, timeout)| timeout.due >= phase.to)
+                    .min_by_key(|(wait, timeout)| (wait.kind.is_attempt(), timeout.due));
+                Some(next.map_or(t.open.to_owned(), |(wait, timeout)| {
+                    t.open_before(&self.timer(wait, &timeout), &rough_instant(timeout.due))
+                }))
+            }
+            (_, Some(repair)) => Some(match (repair, repair.target()) {
+                (Action::Start(node), _) => t.started(&self.node(*node)),
+                (Action::Resume(node), _) => t.resumed(&self.node(*node)),
+                (Action::Client(client, ClientVerb::Start), _) => {
+                    t.started(&self.node(self.names().client(*client)?))
+                }
+                (Action::Client(client, _), _) => {
+                    t.resumed(&self.node(self.names().client(*client)?))
+                }
+                (Action::HealAll, _) | (_, ActionTarget::Link(_)) => t.healed.to_owned(),
+                _ => t.repaired(&self.node(repair.node()?)),
+            }),
+            _ => told.request.as_ref().map(|action| t.requested(action)),
+        }
+    }
+
+    pub(super) fn stage(&self, stage: &Stage) -> String {
+        let names = self.names();
+        let whom = match (stage.kind, stage.error) {
+            (_, Some(error)) => error.name().to_owned(),
+            (StageKind::Isr | StageKind::AckedByFewer, _) => list(&stage.others),
+            _ => names.nodes(&stage.others),
+        };
+        let setting = stage.setting.map_or_else(String::new, |setting| {
+            match self.key(stage.node, setting.key) {
+                key if matches!(setting.value, crate::why::Value::Duration(_)) => {
+                    self.story().setting(key, &value(&setting))
+                }
+                key => format!("{key}={}", value(&setting)),
+            }
+        });
+        let partition = stage.partition.map_or("", |id| names.partition(id));
+        let who = match stage.kind {
+            StageKind::Read | StageKind::Assigned | StageKind::MemberRemoved => {
+                names.node(stage.node)
+            }
+            _ => names.writer(stage.node),
+        };
+        capital(by_kind::stage(
+            self.lang(),
+            stage.kind.word(),
+            [&who, &whom, partition, &setting, &count(stage.records)],
+        ))
+    }
+}
+
+/// The waits of a phase that are worth a sentence, each with the nodes and peers of all alike ones.
+fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
+    use WaitKind::*;
+    let phase = &told.phase;
+    let is_known = |wait: &Wait| told.earlier.iter().any(|known| known.is_same(wait));
+    let is_main = |wait: &Wait| phase.main().is_some_and(|main| main.is_same(wait));
+    let is_all_known = phase.obstacles().all(is_known);
+    let mut alike: Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> = Vec::new();
+    for (place, wait) in phase.chain.iter().enumerate() {
+        let is_unreachable = phase
+            .chain
+            .get(place + 1)
+            .is_some_and(|next| next.kind.is_fault() && Some(next.node) == wait.peer());
+        let is_told = match wait.kind {
+            _ if is_main(wait) => true,
+            Retry => is_unreachable && !is_known(wait),
+            Response if place > 0 || is_known(wait) => is_unreachable,
+            Response
+                if phase.obstacles().next().is_some_and(|next| next.kind == OpenTransaction) =>
+            {
+                false
+            }
+            _ => {
+                !is_known(wait)
+                    || is_all_known
+                    || phase.obstacles().next() == Some(wait) && !wait.kind.is_fault()
+            }
+        };
+        let goes_with = |(own, nodes, peers): &&mut (&Wait, Vec<NodeId>, Vec<NodeId>)| {
+            (own.kind, own.partition, own.number) == (wait.kind, wait.partition, wait.number)
+                && (*peers == wait.peers || *nodes == [wait.node])
+        };
+        match alike.iter_mut().find(goes_with) {
+            _ if !is_told => {}
+            Some((_, nodes, peers)) if *peers == wait.peers => {
+                nodes.extend(Some(wait.node).filter(|node| !nodes.contains(node)))
+            }
+            Some((_, _, peers)) => peers.extend(&wait.peers),
+            None => alike.push((wait, vec![wait.node], wait.peers.clone())),
+        }
+    }
+    alike
+}

@@ -1,0 +1,490 @@
+//! The life of the records that came to harm, from the ledger: sent, written, acknowledged, read,
+//! sent again, truncated.
+
+use highwater_protocol::transaction::Ending;
+use highwater_protocol::{Acks, ErrorCode, Event, Micros, NodeId, PartitionId, Time, order};
+use highwater_sim::ledger::harms::Kind;
+use highwater_sim::ledger::{Answer, RecordRun, Span, TransactionFate};
+use highwater_sim::{Ledger, TraceEvent, WorldEvent};
+
+use super::look::Change;
+use super::loss::both;
+use super::{Because, Reason, Setting, Subject, Value, Why};
+
+/// Records that have the same stage within this time are told together.
+const TOGETHER: Micros = Micros::from_secs(5);
+
+highwater_words::words! {
+    /// With the name of its text. A stage's `node` is the subject of the sentence.
+    pub enum StageKind {
+        // Each record that came to harm has exactly one of these. See `counts_records`.
+        AckedAlone = "acked_alone",
+        Acked = "acked",
+        AckedByOnlyReplica = "acked_by_only_replica",
+        AckedByIsr = "acked_by_isr",
+        AckedByFewer = "acked_by_fewer",
+        AckedUnaware = "acked_unaware",
+        Unasked = "unasked",
+        NeverWritten = "never_written",
+        Written = "written",
+        WrittenAgain = "written_again",
+        WrittenLate = "written_late",
+        Expired = "expired",
+        Blocked = "blocked",
+        OutOfRetries = "out_of_retries",
+        Refused = "refused",
+        Died = "died",
+        // What else happened to records.
+        Sent = "sent",
+        FirstWritten = "first_written",
+        Unanswered = "unanswered",
+        Retried = "retried",
+        Copied = "copied",
+        Read = "read",
+        Truncated = "truncated",
+        Unflushed = "unflushed",
+        DiskLost = "disk_lost",
+        Stranded = "stranded",
+        InLog = "in_log",
+        NotInLog = "not_in_log",
+        Committed = "committed",
+        Aborted = "aborted",
+        // What the cluster decided.
+        SessionExpired = "session_expired",
+        Lagged = "lagged",
+        Elected = "elected",
+        ElectedUnclean = "elected_unclean",
+        ElectedLastKnown = "elected_last_known",
+        Running = "running",
+        Marked = "marked",
+        Leaderless = "leaderless",
+        Isr = "isr",
+        Lacked = "lacked",
+        Controller = "controller",
+        MemberRemoved = "member_removed",
+        Assigned = "assigned",
+        TimedOut = "timed_out",
+        TakenOver = "taken_over",
+    }
+}
+
+impl StageKind {
+    /// The records of these stages add up to the harm.
+    pub fn counts_records(self) -> bool {
+        self < StageKind::Sent
+    }
+}
+
+/// Something that happened to a number of records, or a decision of the cluster.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Stage {
+    pub kind: StageKind,
+    pub node: NodeId,
+    pub others: Vec<NodeId>,
+    pub partition: Option<PartitionId>,
+    pub setting: Option<Setting>,
+    pub error: Option<ErrorCode>,
+    pub when: Span,
+    pub records: u64,
+}
+
+impl Stage {
+    pub(super) fn new(kind: StageKind, node: NodeId, when: Span) -> Stage {
+        Stage {
+            kind,
+            node,
+            others: Vec::new(),
+            partition: None,
+            setting: None,
+            error: None,
+            when,
+            records: 0,
+        }
+    }
+
+    fn of(self, records: u64) -> Stage {
+        Stage { records, ..self }
+    }
+
+    pub(super) fn of_change(change: &Change) -> Option<Stage> {
+        let kind = match change.after.leader {
+            None if change.moves_leader() => StageKind::Leaderless,
+            Some(leader) if change.is_unclean() && change.before.last_known_elr == [leader] => {
+                StageKind::ElectedLastKnown
+            }
+            Some(_) if change.moves_leader() && change.is_unclean() => StageKind::ElectedUnclean,
+            Some(_) if change.moves_leader() => StageKind::Elected,
+            Some(_) if change.before.isr != change.after.isr => StageKind::Isr,
+            _ => return None,
+        };
+        let stage = Stage::new(
+            kind,
+            change.after.leader.or(change.before.leader)?,
+            (change.time, change.time),
+        );
+        Some(Stage { others: change.after.isr.clone(), partition: Some(change.partition), ..stage })
+    }
+
+    /// Whether a change of a partition makes the one just before it not worth telling.
+    pub(super) fn supersedes(&self, earlier: &Stage) -> bool {
+        self.partition.is_some()
+            && self.partition == earlier.partition
+            && (self.kind != StageKind::Isr || earlier.kind == StageKind::Isr)
+    }
+
+    fn goes_with(&self, other: &Stage) -> bool {
+        let what = |own: &Stage| (own.kind, own.node, own.setting, own.error);
+        what(self) == what(other)
+            && self.others == other.others
+            && self.when.0.since(other.when.1).max(other.when.0.since(self.when.1)) <= TOGETHER
+    }
+}
+
+impl Why<'_> {
+    /// The stages of the producers' records that have a harm, in order of time.
+    #[doc(hidden)]
+    pub fn life(&self, ledger: &Ledger, kind: Kind) -> Vec<Stage> {
+        let mut all = Vec::new();
+        for (producer, own) in ledger.producers.iter().enumerate() {
+            for records in
+                own.runs.iter().filter(|records| kind.selects(self.run, producer, records))
+            {
+                all.extend(match kind {
+                    Kind::Failed => self.failure(producer, records),
+                    Kind::Duplicated => self.copies_written(producer, records),
+                    Kind::Reordered => self.reordering(producer, records),
+                    _ => [self.entry(kind, producer, records), self.afterlife(producer, records)]
+                        .concat(),
+                });
+            }
+        }
+        order::sort_by_key(&mut all, |stage| stage.when.0);
+        let mut stages: Vec<Stage> = Vec::new();
+        for stage in all.into_iter().filter(|stage| stage.records > 0) {
+            match stages.iter_mut().rfind(|known| known.goes_with(&stage)) {
+                Some(known) => {
+                    (known.when, known.records) =
+                        (both(known.when, stage.when), known.records + stage.records)
+                }
+                None => stages.push(stage),
+            }
+        }
+        stages
+    }
+
+    /// How records came into a log, and were acknowledged.
+    fn entry(&self, harm: Kind, producer: usize, records: &RecordRun) -> Vec<Stage> {
+        use StageKind::*;
+        let (node, acks) =
+            (self.run.producer_node(producer), self.run.schedule().producers[producer].config.acks);
+        let Some((place, leader)) = records.place.and_then(|place| Some((place, place.leader?)))
+        else {
+            return vec![Stage::new(NeverWritten, node, records.produced).of(records.count)];
+        };
+        let (id, written) = (place.partition, place.appended.unwrap_or(records.produced));
+        let stage = |kind| Stage {
+            others: vec![node],
+            setting: self.acks(node),
+            ..Stage::new(kind, leader, written).of(records.count)
+        };
+        let (held, answered) = (self.held_by(records), records.answered.unwrap_or(written));
+        let replicas = held.had.len() + held.missing.len();
+        let first = match acks {
+            _ if !matches!(harm, Kind::Lost | Kind::AtRisk)
+                || records.transaction == Some(TransactionFate::Hidden) =>
+            {
+                return vec![stage(Written)];
+            }
+            Acks::None => stage(Unasked),
+            _ if replicas == 1 => stage(AckedByOnlyReplica),
+            Acks::Leader if self.copiers(records).count() + 1 == replicas => stage(Acked),
+            Acks::Leader => stage(AckedAlone),
+            Acks::All
+                if held.isr.len() < replicas
+                    && self
+                        .registration(id, answered.0)
+                        .is_some_and(|state| state.leader == Some(leader))
+                    && let Some(minimum) = self
+                        .min_isr(id, answered.0)
+                        .filter(|own| own.number() <= held.isr.len() as u64) =>
+            {
+                Stage {
+                    others: held.isr,
+                    setting: Some(minimum),
+                    when: answered,
+                    ..stage(AckedByFewer)
+                }
+            }
+            _ => Stage { when: answered, ..stage(AckedByIsr) },
+        };
+        let is_deposed =
+            self.registration(id, written.1).is_some_and(|state| state.leader != Some(leader));
+        let deposed = self.last_change(id, written.1, |change| {
+            change.moves_leader() && change.before.leader == Some(leader)
+        });
+        let Some(since) = deposed.filter(|_| is_deposed).map(|change| change.time) else {
+            return vec![first];
+        };
+        let before = u64::try_from(self.log_end(id, leader, since) - place.offset)
+            .unwrap_or(0)
+            .min(records.count);
+        let later = Stage {
+            when: (since.max(written.0), written.1),
+            ..stage(AckedUnaware).of(records.count - before)
+        };
+        vec![Stage { when: (written.0, since), ..first.of(before) }, later]
+    }
+
+    /// Who read records, how their transaction ended, and where they were removed.
+    fn afterlife(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
+        let at = |kind, node, time| Stage::new(kind, node, (time, time));
+        let read = |(consumer, when): &(u16, Span)| {
+            Stage::new(StageKind::Read, self.run.consumer_node((*consumer).into()), *when)
+        };
+        let mut stages: Vec<Stage> = records.read.iter().map(read).collect();
+        stages.extend(self.copiers(records).map(|(node, time)| at(StageKind::Copied, node, time)));
+        let spans = &self.run.history().producers[producer].transactions;
+        stages.extend(
+            match spans[..spans.partition_point(|span| span.first <= records.first)]
+                .last()
+                .and_then(|span| span.ended)
+            {
+                Some((time, Ending::Committed)) => {
+                    Some(at(StageKind::Committed, self.run.producer_node(producer), time))
+                }
+                Some((time, Ending::Aborted)) => {
+                    Some(at(StageKind::Aborted, self.run.producer_node(producer), time))
+                }
+                _ => None,
+            },
+        );
+        if let Some(loss) = &records.loss {
+            stages.extend(
+                loss.election
+                    .filter(|won| won.time >= records.produced.1)
+                    .map(|won| at(StageKind::Lacked, won.leader, won.time)),
+            );
+            stages.extend(loss.cuts.iter().filter_map(|cut| self.run.fact(*cut)).map(|fact| {
+                let kind = match fact.event {
+                    TraceEvent::Node(Event::Truncated { .. }) => StageKind::Truncated,
+                    TraceEvent::World(WorldEvent::PowerLost { .. }) => StageKind::Unflushed,
+                    _ => StageKind::DiskLost,
+                };
+                at(kind, fact.node, fact.time)
+            }));
+            stages.extend(
+                loss.stranded.iter().map(|broker| at(StageKind::Stranded, *broker, self.run.now())),
+            );
+        }
+        stages.into_iter().map(|stage| stage.of(records.count)).collect()
+    }
+
+    fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
+        let timeout = Setting::of_producer(self.run, node, "request.timeout.ms", |config| {
+            Value::Duration(config.request_timeout_ms)
+        });
+        // A timeout closes the connection, and so fails the later requests too.
+        let mut then = self.events((time, time));
+        match then
+            .any(|(_, _, who, event)| who == node && matches!(event, Event::RequestTimedOut { .. }))
+        {
+            true => {
+                Stage { setting: timeout, ..Stage::new(StageKind::Unanswered, node, (time, time)) }
+            }
+            false => {
+                Stage { error: Some(error), ..Stage::new(StageKind::Retried, node, (time, time)) }
+            }
+        }
+    }
+
+    fn copies_written(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
+        let node = self.run.producer_node(producer);
+        let places = records.place.iter().map(|place| (StageKind::FirstWritten, place));
+        let places =
+            places.chain(records.copies.iter().map(|copy| (StageKind::WrittenAgain, &copy.place)));
+        let written = places.map(|(kind, place)| Stage {
+            others: vec![node],
+            ..Stage::new(
+                kind,
+                place.leader.unwrap_or(node),
+                place.appended.unwrap_or(records.produced),
+            )
+        });
+        let retries =
+            records.copies.iter().filter_map(|copy| self.run.fact(copy.retry?)).filter_map(
+                |fact| match fact.event {
+                    TraceEvent::Node(Event::Retried { error, .. }) => {
+                        Some(self.retry(node, fact.time, error))
+                    }
+                    _ => None,
+                },
+            );
+        written.chain(retries).map(|stage| stage.of(records.count)).collect()
+    }
+
+    fn reordering(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
+        let node = self.run.producer_node(producer);
+        let written = records
+            .place
+            .and_then(|place| place.leader.zip(place.appended))
+            .unwrap_or((node, records.produced));
+        let retry =
+            self.events((records.produced.0, written.1.1)).find_map(|(_, time, who, event)| {
+                match event {
+                    Event::Retried { first, error, .. }
+                        if who == node && (records.first..records.end()).contains(&first) =>
+                    {
+                        Some(self.retry(node, time, error))
+                    }
+                    _ => None,
+                }
+            });
+        let stages = [
+            Stage::new(StageKind::Sent, node, records.produced),
+            Stage::new(StageKind::WrittenLate, written.0, written.1),
+        ];
+        stages.into_iter().chain(retry).map(|stage| stage.of(records.count)).collect()
+    }
+
+    fn failure(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
+        let (node, now) = (self.run.producer_node(producer), self.run.now());
+        let fate = if records.presence.is_kept() { StageKind::InLog } else { StageKind::NotInLog };
+        let stages = [
+            Stage::new(StageKind::Sent, node, records.produced),
+            self.given_up(producer, records),
+            Stage::new(fate, node, (now, now)),
+        ];
+        stages.into_iter().map(|stage| stage.of(records.count)).collect()
+    }
+
+    /// The limit at which a producer gave records up.
+    fn given_up(&self, producer: usize, records: &RecordRun) -> Stage {
+        let (node, config) =
+            (self.run.producer_node(producer), &self.run.schedule().producers[producer].config);
+        let when = records.answered.unwrap_or(records.produced);
+        let error = if let Answer::Refused(error) = records.answer {
+            error
+        } else {
+            ErrorCode::RequestTimedOut
+        };
+        let (age, is_timeout) =
+            (when.0.since(records.produced.0), error == ErrorCode::RequestTimedOut);
+        let limited = |kind, key, of| Stage {
+            setting: Setting::of_producer(self.run, node, key, of),
+            ..Stage::new(kind, node, when)
+        };
+        let has_reached = |limit: Micros| age.0.abs_diff(limit.0) <= limit.0 / 1_000;
+        match error {
+            ErrorCode::ProducerCrashed => Stage::new(StageKind::Died, node, when),
+            _ if !error.is_retriable() => {
+                Stage { error: Some(error), ..Stage::new(StageKind::Refused, node, when) }
+            }
+            _ if is_timeout
+                && has_reached(config.max_block_ms)
+                && !has_reached(config.delivery_timeout_ms)
+                && records.place.is_none() =>
+            {
+                limited(StageKind::Blocked, "max.block.ms", |own| Value::Duration(own.max_block_ms))
+            }
+            _ if is_timeout && config.expires_in_queue => {
+                limited(StageKind::Expired, "request.timeout.ms", |own| {
+                    Value::Duration(own.request_timeout_ms)
+                })
+            }
+            _ if age >= config.delivery_timeout_ms
+                || is_timeout && config.retries >= i32::MAX as u32 =>
+            {
+                limited(StageKind::Expired, "delivery.timeout.ms", |own| {
+                    Value::Duration(own.delivery_timeout_ms)
+                })
+            }
+            _ if config.retries >= i32::MAX as u32 => {
+                Stage { error: Some(error), ..Stage::new(StageKind::Refused, node, when) }
+            }
+            _ => Stage {
+                error: Some(error),
+                ..limited(StageKind::OutOfRetries, "retries", |own| {
+                    Value::Number(own.retries.into())
+                })
+            },
+        }
+    }
+
+    /// The same as a reason for a refusal.
+    pub(super) fn refusal(&self, subject: &Subject) -> Option<Reason> {
+        let (producer, error) = subject.what.client().zip(subject.what.error())?;
+        let records = self.reading.failed.iter().find(|records| records.refusal == subject.fact)?;
+        let stage = self.given_up(self.run.producer_index(producer)?, records);
+        let because = match stage.kind {
+            StageKind::Blocked => Because::SendBlocked { producer },
+            StageKind::Expired => Because::DeliveryTimeout { producer },
+            _ => Because::NoRetry { producer, error },
+        };
+        Some(Reason::new(because).by(stage.setting))
+    }
+
+    /// The decisions by which a partition came to a leader without some records: the removals from
+    /// the ISR that still held when they were written, and every change since.
+    #[doc(hidden)]
+    pub fn decisions(&self, subject: &Subject) -> Vec<Stage> {
+        let (Some(id), Some(records)) = (subject.partition, self.records(subject)) else {
+            return Vec::new();
+        };
+        let written = records
+            .appended_by()
+            .map_or(subject.time, |(_, time)| time)
+            .min(records.election().map_or(Time::NEVER, |won| won.time));
+        let whole = self.last_change(id, written, |change| {
+            change.before.isr.len() == change.before.replicas.len()
+        });
+        let is_whole = self
+            .registration(id, written)
+            .is_none_or(|state| state.isr.len() == state.replicas.len());
+        let from = whole.filter(|_| !is_whole).map_or(written, |change| change.time);
+        let mut stages = Vec::new();
+        for change in self.changes(id).filter(|change| (from..=subject.time).contains(&change.time))
+        {
+            let own = self.subjects().iter().find(|other| other.fact == Some(change.fact));
+            stages.extend(own.into_iter().flat_map(|own| self.change_reasons(own)).filter_map(
+                |reason| {
+                    let (kind, node) = match reason.because {
+                        Because::SessionEnded { broker, .. }
+                        | Because::SessionExpired { broker, .. } => {
+                            (StageKind::SessionExpired, broker)
+                        }
+                        Because::NotCaughtUp { replica, .. }
+                        | Because::Silent { replica, .. }
+                        | Because::TooFarBehind { replica, .. } => (StageKind::Lagged, replica),
+                        _ => return None,
+                    };
+                    let time = reason
+                        .time
+                        .filter(|time| change.time.since(*time) > super::phases::AT_ONCE)
+                        .unwrap_or(change.time);
+                    Some(Stage {
+                        setting: reason.settings.first().copied(),
+                        ..Stage::new(kind, node, (time, time))
+                    })
+                },
+            ));
+            stages.extend(Stage::of_change(&change).filter(|_| !self.is_first_step(&change)));
+        }
+        stages
+    }
+
+    /// The followers that had lost records, and since when.
+    fn copiers(&self, records: &RecordRun) -> impl Iterator<Item = (NodeId, Time)> {
+        let cuts = records.loss.iter().flat_map(|loss| &loss.cuts);
+        let holders = cuts
+            .filter_map(|cut| Some(self.run.fact(*cut)?.node))
+            .chain(records.loss.iter().flat_map(|loss| loss.stranded.iter().copied()));
+        super::each_once(holders).into_iter().filter_map(|node| {
+            let place = records.place.filter(|place| place.leader != Some(node))?;
+            let ends = &self.partition(place.partition)?.replica(node)?.log_end_offset;
+            Some((
+                node,
+                super::reached(ends, place.offset + records.count as i64, place.appended?.0)?,
+            ))
+        })
+    }
+}

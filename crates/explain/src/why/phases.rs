@@ -1,0 +1,293 @@
+//! The reasons for a wait: its phases, as the nodes have told them in a replay.
+
+use highwater_protocol::{ErrorCode, Event, Micros, NodeId, PartitionId, Time};
+use highwater_sim::ledger::Interval;
+use highwater_sim::pause::at_once;
+use highwater_sim::waits::{Ending, Outage, Phase, Replay, Wait, WaitKind, Waiter};
+use highwater_sim::{Action, ActionKind, TraceEvent};
+
+use super::explanation::each_once;
+use super::{Because, Fault, Reason, Setting, Source, Stage, StageKind, Subject, Value, What, Why};
+
+/// A decision is committed within this time of the event that has set it off.
+pub(super) const AT_ONCE: Micros = Micros::from_millis(150);
+
+/// A phase, with what the history shows of its course and its end.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ToldPhase {
+    pub phase: Phase,
+    pub partition: PartitionId,
+    /// The chain of the phase before.
+    pub earlier: Vec<Wait>,
+    /// The errors after which the producer tried again.
+    pub errors: Vec<ErrorCode>,
+    /// The repair that ended it.
+    pub repair: Option<Action>,
+    /// The administrator's request that did, as in a script.
+    pub request: Option<String>,
+    /// What its end brought about.
+    pub results: Vec<Stage>,
+}
+
+impl Why<'_> {
+    /// The time of waiting that a subject is about.
+    pub(crate) fn outage_of(&self, subject: &Subject) -> Option<Outage> {
+        let (from, to) = subject.interval();
+        let producer = |node| Some(Waiter::Producer(self.run.producer_index(node)? as u16));
+        let (waiter, when) = match subject.what {
+            What::Late { producer: node, ref values, .. } => {
+                let produced =
+                    &self.run.history().producers[self.run.producer_index(node)?].produced;
+                (
+                    producer(node)?,
+                    (super::reached(produced, values.first()?.0 as i64 + 1, Time::ZERO)?, to),
+                )
+            }
+            What::Pending { producer: node, .. } => (producer(node)?, (from, to)),
+            What::Refused { error: ErrorCode::ProducerCrashed, .. } => return None,
+            What::Refused { producer: node, .. } | What::Retried { producer: node, .. } => {
+                (producer(node)?, (Time(from.0.saturating_sub(1)), to))
+            }
+            What::HighWatermarkHeld { .. } | What::Unavailable => (Waiter::Partition, (from, to)),
+            What::ReadsStopped { consumer } => {
+                (Waiter::Consumer(self.run.consumer_index(consumer)? as u16), (from, to))
+            }
+            What::GroupStopped { group, .. } | What::GroupNeverRead { group } => {
+                (Waiter::Group(group), (from, to))
+            }
+            What::CommitsStuck { group, .. } => (Waiter::Commits(group), (from, to)),
+            _ => return None,
+        };
+        let first = || {
+            Some(
+                self.run.history().groups[usize::from(subject.what.group()?.0)]
+                    .partitions
+                    .first()?
+                    .partition,
+            )
+        };
+        Some(Outage { waiter, partition: subject.partition.or_else(first)?, when })
+    }
+
+    /// One replay serves all subjects of the same time.
+    pub(crate) fn phases(&self, outage: Outage) -> Vec<Phase> {
+        let of_harms = self.known_causes().map_or(&[][..], |causes| &causes.outages);
+        if let Ok(index) = of_harms.binary_search_by_key(&outage, |(own, _)| *own) {
+            return of_harms[index].1.clone();
+        }
+        let mut known = self.reading.phases.lock().expect("no replay has panicked");
+        if !known.contains_key(&outage) {
+            let others = self.subjects().iter().filter_map(|subject| self.outage_of(subject));
+            let is_then = |other: &Outage| {
+                other.when.0 < outage.when.1
+                    && outage.when.0 < other.when.1
+                    && !known.contains_key(other)
+            };
+            let replay = Replay::new(self.run, others.filter(is_then).chain([outage]).collect());
+            known.extend(at_once(replay.phases()));
+        }
+        known.get(&outage).cloned().unwrap_or_default()
+    }
+
+    #[doc(hidden)]
+    pub fn told(&self, outage: Outage, phases: Vec<Phase>) -> Vec<ToldPhase> {
+        let mut earlier = Vec::new();
+        let tell = |phase: Phase| {
+            let client = phase.chain.first().map(|wait| wait.node);
+            let errors = self
+                .events((phase.from + AT_ONCE, Time(phase.to.0.saturating_sub(AT_ONCE.0))))
+                .filter_map(|(_, _, node, event)| match event {
+                    Event::Retried { partition, error, .. }
+                        if Some(node) == client && partition == outage.partition =>
+                    {
+                        Some(error)
+                    }
+                    _ => None,
+                });
+            let repair = match phase.ending {
+                Ending::Action(index) => {
+                    Some(self.run.schedule().actions[index as usize].action.clone())
+                }
+                _ => None,
+            };
+            ToldPhase {
+                partition: outage.partition,
+                earlier: std::mem::replace(&mut earlier, phase.chain.clone()),
+                errors: each_once(errors),
+                request: repair.as_ref().filter(|action| action.kind() == ActionKind::Admin).map(
+                    |action| highwater_scenario::Names::new(self.run.schedule()).action(action),
+                ),
+                repair: repair.filter(|action| action.kind() == ActionKind::Recovery),
+                results: self.results(&phase, outage),
+                phase,
+            }
+        };
+        phases.into_iter().map(tell).collect()
+    }
+
+    /// What the nodes of a phase's chain decided when it ended.
+    fn results(&self, phase: &Phase, outage: Outage) -> Vec<Stage> {
+        use WaitKind::*;
+        let has = |kinds: &[WaitKind]| phase.chain.iter().any(|wait| kinds.contains(&wait.kind));
+        let is_about = |id| {
+            phase.chain.iter().any(|wait| wait.partition == Some(id))
+                || id == outage.partition && outage.waiter == Waiter::Partition
+        };
+        let is_awaited = |node: NodeId| phase.chain.iter().any(|wait| wait.peers.contains(&node));
+        let around = (
+            Time(phase.to.0.saturating_sub(AT_ONCE.0)).max(phase.from + AT_ONCE),
+            phase.to + AT_ONCE,
+        );
+        let mut results: Vec<Stage> = Vec::new();
+        for (fact, time, node, event) in self.events(around) {
+            let stage = |kind, node| Some(Stage::new(kind, node, (time, time)));
+            let result = match event {
+                Event::PartitionChanged { partition, .. } if is_about(partition) => {
+                    self.change(partition, fact).and_then(|change| Stage::of_change(&change))
+                }
+                Event::ControllerActivated { .. } if has(&[ControllerElection, Quorum]) => {
+                    stage(StageKind::Controller, node)
+                }
+                Event::ControllerElected { broker, .. }
+                    if has(&[Controller, NoController, BrokerSession]) =>
+                {
+                    stage(StageKind::Controller, broker)
+                }
+                Event::BrokerRunning
+                    if results.is_empty() && phase.chain.contains(&Wait::new(Starting, node)) =>
+                {
+                    stage(StageKind::Running, node)
+                }
+                Event::MemberRemoved { member, .. } if is_awaited(member) => {
+                    stage(StageKind::MemberRemoved, member)
+                }
+                Event::Assigned { partition }
+                    if partition == outage.partition
+                        && self.group_of(node).map(Waiter::Group) == Some(outage.waiter) =>
+                {
+                    stage(StageKind::Assigned, node)
+                }
+                Event::TransactionTimedOut { .. } if has(&[TransactionEnd]) => {
+                    stage(StageKind::TimedOut, node)
+                }
+                Event::TransactionFenced { .. } if has(&[TransactionEnd]) => {
+                    stage(StageKind::TakenOver, node)
+                }
+                _ => None,
+            };
+            if let Some(result) = result {
+                results.retain(|known| !result.supersedes(known));
+                results.push(result);
+            }
+        }
+        let stable = |time| self.run.history().last_stable(outage.partition)?.at(time);
+        let is_marked =
+            results.is_empty() && has(&[OpenTransaction]) && stable(phase.to) > stable(phase.from);
+        results.extend(
+            is_marked
+                .then(|| Stage::new(StageKind::Marked, phase.chain[0].node, (phase.to, phase.to))),
+        );
+        results
+    }
+
+    /// What nodes reported within an interval, both ends included.
+    pub(super) fn events(
+        &self,
+        (from, to): Interval,
+    ) -> impl DoubleEndedIterator<Item = (highwater_protocol::FactId, Time, NodeId, Event)> {
+        let later = &self.facts()[self.facts().partition_point(|(_, fact)| fact.time < from)..];
+        later[..later.partition_point(|(_, fact)| fact.time <= to)].iter().filter_map(
+            |(id, fact)| match fact.event {
+                TraceEvent::Node(event) => Some((*id, fact.time, fact.node, event)),
+                TraceEvent::World(_) => None,
+            },
+        )
+    }
+
+    pub(super) fn waits_of(&self, subject: &Subject) -> Vec<Reason> {
+        self.outage_of(subject)
+            .map(|outage| self.as_reasons(outage, self.phases(outage)))
+            .unwrap_or_default()
+    }
+
+    /// Only the phases in which something was in the way.
+    pub(super) fn obstacles(&self, outage: Outage) -> Vec<Reason> {
+        let mut phases = self.run.phases(outage);
+        phases.retain(|phase| {
+            phase.obstacles().any(|wait| {
+                wait.kind.is_fault() || matches!(wait.kind, WaitKind::NewLeader | WaitKind::MinIsr)
+            })
+        });
+        self.as_reasons(outage, phases)
+    }
+
+    fn as_reasons(&self, outage: Outage, phases: Vec<Phase>) -> Vec<Reason> {
+        let mut reasons = Vec::new();
+        for told in self.told(outage, phases) {
+            let Phase { from, seen, ref chain, ref ending, .. } = told.phase;
+            let mut behind: Vec<Reason> = chain
+                .iter()
+                .filter_map(|wait| self.fault_of(wait, seen))
+                .map(Reason::from)
+                .collect();
+            let moved = chain
+                .iter()
+                .find(|wait| wait.kind == WaitKind::NewLeader)
+                .and_then(|wait| wait.partition);
+            let moved = moved.map(|id| self.leader_moved(id, seen)).unwrap_or_default().into_iter();
+            behind.extend(moved.filter(|reason| {
+                matches!(reason.because, Because::Fault(_)) || reason.because.is_handover()
+            }));
+            let timer = match ending {
+                Ending::Timeout(wait) => self.timer_setting(wait),
+                _ => None,
+            };
+            let minimum = chain
+                .iter()
+                .find(|wait| wait.kind == WaitKind::MinIsr)
+                .and_then(|wait| self.min_isr(wait.partition?, seen));
+            reasons.extend(
+                Reason::new(Because::Phase(Box::new(told)))
+                    .when(from)
+                    .by(timer)
+                    .by(minimum)
+                    .then(behind),
+            );
+        }
+        reasons
+    }
+
+    /// The action of the script that has put a node or a link into a state.
+    fn fault_of(&self, wait: &Wait, time: Time) -> Option<Fault> {
+        use WaitKind::*;
+        let peer = wait.peer().unwrap_or(wait.node);
+        match wait.kind {
+            Down | PowerOff | Paused | Starting | DeadConnection | OldMemberSession => {
+                self.faults.last_at(peer, time)
+            }
+            LogDirFailed => self.faults.disk_of(peer, (Time::ZERO, time)),
+            kind => self.faults.between(wait.node, peer, (time, time)).filter(|_| kind.is_fault()),
+        }
+    }
+
+    pub(super) fn timer_setting(&self, wait: &Wait) -> Option<Setting> {
+        let (key, length) = (wait.setting()?, wait.timeout?.length);
+        let is_peers = matches!(
+            key,
+            "session.timeout.ms" | "max.poll.interval.ms" | "zookeeper.session.timeout.ms"
+        ) && wait.kind != WaitKind::Response;
+        let owner = wait.peer().filter(|_| is_peers).unwrap_or(wait.node);
+        let default = highwater_scenario::keys::find(key)
+            .and_then(|own| own.default.parse().ok())
+            .map(Micros::from_millis);
+        let source = match self.run.schedule().broker(owner) {
+            _ if default == Some(length) => Source::Default,
+            Some(_) => Source::Broker(owner),
+            None if self.run.producer_index(owner).or(self.run.consumer_index(owner)).is_some() => {
+                Source::Client(owner)
+            }
+            None => Source::Controller,
+        };
+        Some(Setting { key, value: Value::Duration(length), source })
+    }
+}

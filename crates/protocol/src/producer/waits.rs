@@ -1,0 +1,55 @@
+//! What a producer's oldest unanswered record waits for.
+
+use super::Producer;
+use super::transactions::State;
+use crate::time::Time;
+use crate::types::PartitionId;
+use crate::wait::{Wait, WaitKind};
+
+#[doc(hidden)]
+impl Producer {
+    /// In one partition, or else in that of the oldest record. If no record waits, the answer is
+    /// that for the next one.
+    pub fn wait(&self, partition: Option<PartitionId>, now: Time) -> Wait {
+        let place = partition.and_then(|id| self.network.metadata.place_of(id));
+        let place = place.or_else(|| self.place_of_oldest_batch()).unwrap_or(0);
+        let own = &self.partitions[place];
+        if let Some(sent) = own.in_flight.front() {
+            return self.network.wait_for(Some(sent.broker), now).about(own.id);
+        }
+        if self.transactions.as_ref().is_some_and(|own| matches!(own.state, State::Fatal(_))) {
+            return Wait::new(WaitKind::ClientFailed, self.id());
+        }
+        if let Some(wait) = self.call_wait() {
+            return wait;
+        }
+        let is_blocked = own.queue.is_empty() && !self.blocked.is_empty();
+        if let Some(other) = self.place_of_oldest_batch().filter(|_| is_blocked) {
+            return Wait::new(WaitKind::EarlierRecords, self.id()).about(self.partitions[other].id);
+        }
+        let mut wait = self.network.wait_for(self.network.metadata.leader(place), now);
+        if let Some(first) = own.queue.front().filter(|batch| batch.is_backing_off(now)) {
+            let settings = ["retry.backoff.ms", "retry.backoff.max.ms"];
+            let pause =
+                self.network.config.retry_backoff.timeout(settings, first.attempts, first.retry_at);
+            wait.timeout = wait.timeout.or(pause);
+        }
+        wait.about(own.id)
+    }
+
+    pub fn metadata_wait(&self, now: Time) -> Wait {
+        self.network.metadata_wait(now)
+    }
+
+    pub fn transaction_key(&self) -> Option<crate::transaction::TransactionKey> {
+        self.transactions.as_ref().map(|own| own.key)
+    }
+
+    fn place_of_oldest_batch(&self) -> Option<usize> {
+        let oldest = self.partitions.iter().enumerate().filter_map(|(place, own)| {
+            let sent = own.in_flight.front().map(|sent| &sent.batch);
+            Some((sent.or(own.queue.front())?.first_value, place))
+        });
+        oldest.min().map(|(_, place)| place)
+    }
+}

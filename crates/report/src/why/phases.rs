@@ -1,0 +1,106 @@
+//! The phases of every outage, as programs read them.
+
+use highwater_explain::message::Sentences;
+use highwater_explain::why::{Subject, Why};
+use highwater_scenario::Lang;
+use highwater_sim::pause::at_once;
+use highwater_sim::waits::{Ending, Outage, Replay, Wait, Waiter};
+use serde::Serialize;
+
+use super::WhyReport;
+
+// Programs build the released `WhyReport` as a literal, so it can gain no field.
+/// What `highwater why --json` prints.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", schemars(rename = "WhyReport"))]
+pub struct FullWhyReport {
+    #[serde(flatten)]
+    report: WhyReport,
+    /// The phases of every outage of every client, by client, partition and time. They have no
+    /// gaps.
+    phases: Vec<PhaseReport>,
+}
+
+/// A part of an outage in which the same obstacles were in the way.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+struct PhaseReport {
+    /// The name of the producer, the consumer or the group.
+    client: String,
+    /// `producer`, `consumer` or `group`.
+    role: &'static str,
+    /// `orders/0`.
+    partition: String,
+    /// When it began.
+    from_us: u64,
+    /// When it ended.
+    to_us: u64,
+    /// The wait that names it, such as `broker_session`; or `unknown`. More names can be added.
+    wait: &'static str,
+    /// The timer that ended it, by its name in Kafka; `null` if none did.
+    setting: Option<&'static str>,
+    /// What ended it: `timeout`, an `action` of the script, a node's `progress`, or the `end` of
+    /// the run.
+    ended_by: &'static str,
+    /// From the client to the fault, and on to what will clear that.
+    chain: Vec<WaitReport>,
+    /// All of that in words.
+    text: String,
+}
+
+/// What one node waited for, or the state of a node or a link.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+struct WaitReport {
+    /// Its name, such as `followers` or `paused`.
+    wait: &'static str,
+    /// The node, as a script names it: `broker 1`.
+    node: String,
+    /// The nodes that it is about besides.
+    peers: Vec<String>,
+    /// The timer that was running, or `null`.
+    setting: Option<&'static str>,
+    /// The value of that setting.
+    value_us: Option<u64>,
+}
+
+impl FullWhyReport {
+    /// Explains these of a run's subjects, and all of its outages.
+    pub fn new(why: &Why<'_>, subjects: &[&Subject], lang: Lang) -> FullWhyReport {
+        let (run, sentences) = (why.run(), Sentences::new(why.run(), lang));
+        let names = highwater_explain::message::Names::new(run, Lang::En);
+        let wait = |wait: &Wait| WaitReport {
+            wait: wait.kind.name(),
+            node: names.label(wait.node),
+            peers: wait.peers.iter().map(|peer| names.label(*peer)).collect(),
+            setting: wait.setting(),
+            value_us: wait.timeout.map(|timeout| timeout.length.0),
+        };
+        let mut phases = Vec::new();
+        for (outage, own) in at_once(Replay::new(run, Outage::all(&run.ledger())).phases()) {
+            phases.extend(why.told(outage, own).iter().map(|told| PhaseReport {
+                client: run.schedule().waiter_name(outage.waiter).unwrap_or_default().to_owned(),
+                role: match outage.waiter {
+                    Waiter::Producer(_) => "producer",
+                    Waiter::Consumer(_) => "consumer",
+                    _ => "group",
+                },
+                partition: names.partition(outage.partition).to_owned(),
+                from_us: told.phase.from.0,
+                to_us: told.phase.to.0,
+                wait: told.phase.name(),
+                setting: told.phase.setting(),
+                ended_by: match told.phase.ending {
+                    Ending::Timeout(_) => "timeout",
+                    Ending::Action(_) => "action",
+                    Ending::Progress => "progress",
+                    Ending::Open => "end",
+                },
+                chain: told.phase.chain.iter().map(wait).collect(),
+                text: sentences.phase(told),
+            }));
+        }
+        FullWhyReport { report: WhyReport::new(run, why, subjects, lang), phases }
+    }
+}

@@ -1,0 +1,158 @@
+//! The stages of a life add up to its harm, and agree with the history.
+
+use highwater_explain::Why;
+use highwater_explain::why::{Stage, StageKind};
+use highwater_protocol::{Event, Time};
+use highwater_sim::ledger::harms;
+use highwater_sim::waits::Outage;
+use highwater_sim::{Action, Run};
+
+use super::for_generated;
+use super::phases::{any_script, reported};
+
+#[expect(clippy::too_many_lines, reason = "a flat match over all stages")]
+fn agrees(run: &Run, stage: &Stage) -> bool {
+    use StageKind::*;
+    let (history, node, (from, to)) = (run.history(), stage.node, stage.when);
+    let said = |is_it: &dyn Fn(Event) -> bool| {
+        reported(run, stage.when, |who, event| who == node && is_it(event))
+    };
+    // A session's end is dated by the change that follows from it at once.
+    let anyone_said = |is_it: &dyn Fn(Event) -> bool| {
+        reported(run, (Time(from.0.saturating_sub(150_000)), to), |_, event| is_it(event))
+    };
+    let states = |time| {
+        history
+            .partitions
+            .iter()
+            .filter(|own| stage.partition.is_none_or(|id| id == own.partition))
+            .flat_map(move |own| {
+                // One instant can have several changes.
+                let changes = own.changes_until(time);
+                changes.iter().filter(|change| change.0 == changes[changes.len() - 1].0)
+            })
+            .map(|own| &own.2.registration)
+    };
+    let past = || {
+        history
+            .partitions
+            .iter()
+            .flat_map(|own| own.changes_until(to))
+            .map(|own| &own.2.registration)
+    };
+    let led = || past().filter(|state| state.leader == Some(node));
+    let producer = || &history.producers[run.producer_index(node).unwrap()];
+    let grew = |series: &highwater_sim::Series| {
+        series.at(to).unwrap_or(0)
+            - from.0.checked_sub(1).and_then(|before| series.at(Time(before))).unwrap_or(0)
+            >= stage.records as i64
+    };
+    let did = |is_it: &dyn Fn(&Action) -> bool| {
+        run.schedule().actions.iter().any(|timed| timed.at <= to && is_it(&timed.action))
+    };
+    match stage.kind {
+        Acked | AckedAlone | AckedByIsr | Unasked | Written | FirstWritten | WrittenAgain
+        | WrittenLate | Lacked => led().next().is_some(),
+        AckedByOnlyReplica => led().any(|state| state.replicas == [node]),
+        AckedByFewer => {
+            led().any(|state| state.isr == stage.others && state.isr.len() < state.replicas.len())
+        }
+        AckedUnaware => {
+            led().next().is_some() && states(to).any(|state| state.leader != Some(node))
+        }
+        NeverWritten => {
+            run.schedule().producers[run.producer_index(node).unwrap()].config.acks
+                == highwater_protocol::Acks::None
+        }
+        Sent => grew(&producer().produced),
+        Expired | Blocked | OutOfRetries | Refused | Died => {
+            grew(&producer().refused)
+                && said(&|event| {
+                    matches!(event, Event::Refused { error, .. }
+                    if stage.error.is_none_or(|own| own == error))
+                })
+        }
+        InLog | NotInLog => producer().refused.last() >= Some(stage.records as i64),
+        Unanswered => said(&|event| matches!(event, Event::RequestTimedOut { .. })),
+        Retried => said(
+            &|event| matches!(event, Event::Retried { error, .. } if Some(error) == stage.error),
+        ),
+        Read => grew(&history.consumers[run.consumer_index(node).unwrap()].read),
+        Truncated => said(&|event| matches!(event, Event::Truncated { .. })),
+        Unflushed => did(&|action| matches!(action, Action::PowerLoss(_))),
+        DiskLost => did(&|action| {
+            action.loses_log_dir()
+                || matches!(
+                    action,
+                    Action::Reassign { .. } | Action::LoseTail { .. } | Action::FailLogDir { .. }
+                )
+        }),
+        Copied => history
+            .partitions
+            .iter()
+            .filter_map(|own| own.replica(node)?.log_end_offset.at(to))
+            .any(|end| end > 0),
+        Stranded => {
+            history
+                .partitions
+                .iter()
+                .filter_map(|own| own.replica(node)?.log_end_offset.last())
+                .map(|end| end.max(0))
+                .sum::<i64>()
+                >= stage.records as i64
+        }
+        Committed | Aborted => producer().transactions.iter().any(|span| {
+            span.ended.is_some_and(|(time, ending)| {
+                time == to
+                    && (ending == highwater_protocol::transaction::Ending::Committed)
+                        == (stage.kind == Committed)
+            })
+        }),
+        SessionExpired => anyone_said(
+            &|event| matches!(event, Event::SessionExpired { broker, .. } if broker == node),
+        ),
+        Lagged => anyone_said(
+            &|event| matches!(event, Event::IsrShrinkProposed { replica, .. } if replica == node),
+        ),
+        Elected | ElectedUnclean | ElectedLastKnown => {
+            states(to).any(|state| state.leader == Some(node))
+        }
+        Leaderless => states(to).any(|state| state.leader.is_none()),
+        Isr => states(to).any(|state| state.isr == stage.others),
+        Running => said(&|event| event == Event::BrokerRunning),
+        Marked => history.last_stable.iter().any(|(_, series)| series.at(to) > Some(0)),
+        Controller => history.controllers.iter().any(|own| (own.0, own.1) == (to, Some(node))),
+        MemberRemoved => anyone_said(
+            &|event| matches!(event, Event::MemberRemoved { member, .. } if member == node),
+        ),
+        Assigned => said(&|event| matches!(event, Event::Assigned { .. })),
+        TimedOut => said(&|event| matches!(event, Event::TransactionTimedOut { .. })),
+        TakenOver => said(&|event| matches!(event, Event::TransactionFenced { .. })),
+    }
+}
+
+#[test]
+fn stages_add_up_and_are_true() {
+    for_generated(any_script, 2, |case, claims| {
+        let (run, ledger) = (&case.run, case.run.ledger());
+        let why = Why::with(run, &ledger);
+        let mut stages: Vec<Stage> =
+            why.subjects().iter().take(200).flat_map(|subject| why.decisions(subject)).collect();
+        for harm in harms::of(run, &ledger) {
+            let life = why.life(&ledger, harm.kind);
+            let records: u64 = life
+                .iter()
+                .filter(|stage| stage.kind.counts_records())
+                .map(|stage| stage.records)
+                .sum();
+            claims.check("sum", life.is_empty() || records == harm.amount(), &(harm.kind, &life));
+            stages.extend(life);
+        }
+        for outage in Outage::all(&ledger) {
+            stages.extend(
+                why.told(outage, run.phases(outage)).into_iter().flat_map(|told| told.results),
+            );
+        }
+        stages.iter().for_each(|stage| claims.check(stage.kind.word(), agrees(run, stage), stage));
+    });
+}

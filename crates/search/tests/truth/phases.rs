@@ -1,0 +1,319 @@
+//! Phases cover every outage, and what the nodes say in them agrees with the history.
+
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+
+use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time};
+use highwater_sim::pause::at_once;
+use highwater_sim::schedule::{Client, ClientVerb};
+use highwater_sim::waits::{Ending, Outage, Phase, Replay, Wait, WaitKind};
+use highwater_sim::{Action, ActionKind, Process, Run, Schedule, TraceEvent};
+
+use super::{Case, Claims, finished, for_generated, scripts};
+
+/// KRaft and ZooKeeper; with groups, transactions, an administrator or racks.
+pub fn any_script(seed: u64) -> String {
+    match seed % 6 {
+        0 => scripts::with_group(seed),
+        1 => crate::transactions::script(seed, ""),
+        2 => scripts::with_administrator(seed),
+        3 => scripts::with_racks(seed),
+        _ => scripts::script(seed),
+    }
+}
+
+fn phases(run: &Run) -> Vec<(Outage, Vec<Phase>)> {
+    at_once(Replay::new(run, Outage::all(&run.ledger())).phases())
+}
+
+/// Whether a node has reported such an event by a time.
+pub fn reported(
+    run: &Run,
+    (from, to): (Time, Time),
+    is_it: impl Fn(NodeId, Event) -> bool,
+) -> bool {
+    let mut then = run.trace().facts.iter().filter(|(_, fact)| (from..=to).contains(&fact.time));
+    then.any(|(_, fact)| matches!(fact.event, TraceEvent::Node(event) if is_it(fact.node, event)))
+}
+
+/// What the history and the script show of a wait. They don't have a node's private state, so some
+/// checks are only necessary conditions.
+#[expect(clippy::too_many_lines, reason = "a flat match over all waits")]
+pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> bool {
+    use WaitKind::*;
+    let (history, schedule, node, peers) = (run.history(), run.schedule(), wait.node, &wait.peers);
+    let id = wait.partition.unwrap_or(partition);
+    let changes = history.partition(id).unwrap().changes_until(time);
+    let Some(state) = changes.last().map(|own| &own.2.registration) else {
+        return wait.kind.is_attempt();
+    };
+    let did = |is_it: &dyn Fn(&Action) -> bool| {
+        schedule.actions.iter().any(|timed| timed.at <= time && is_it(&timed.action))
+    };
+    let process = |node| match history.broker(node) {
+        Some(own) => own.states.iter().rfind(|own| own.0 <= time).unwrap().1,
+        None => run.probe(time, |probe| probe.process(node)),
+    };
+    let end = |broker| {
+        history.partition(id).unwrap().replica(broker).and_then(|own| own.log_end_offset.at(time))
+    };
+    let has_led = changes.iter().any(|own| own.2.registration.leader == Some(node));
+    let was_replica =
+        |peer: &NodeId| changes.iter().any(|own| own.2.registration.replicas.contains(peer));
+    let said = |is_it: &dyn Fn(NodeId, Event) -> bool| reported(run, (Time::ZERO, time), is_it);
+    let config = run.consumer_index(node).map(|index| &schedule.consumers[index].config);
+    let has_joined = || {
+        said(&|_, event| matches!(event, Event::MemberJoined { member, .. } if member == peers[0]))
+    };
+    let is_cut = || run.probe(time, |probe| probe.link(node, peers[0]).is_cut);
+    let runs = !matches!(process(node), Process::Down | Process::Paused);
+    match wait.kind {
+        Response | Retry | Backoff | Metadata | MetadataAge => {
+            runs && peers.iter().all(|peer| schedule.broker(*peer).is_some())
+        }
+        EarlierRecords | EarlierRequest => runs && (id != partition || schedule.has_transactions()),
+        ClientFailed => said(&|who, event| {
+            who == node
+                && matches!(
+                    event,
+                    Event::ConsumerFailed { .. } | Event::TransactionFailed { is_fatal: true, .. }
+                )
+        }),
+        ReadReplica => config.unwrap().client_rack.is_some() && was_replica(&peers[0]),
+        LogEnd => end(node) < Some(wait.number as i64),
+        Followers | RecentFollowers | HighWatermarkCheck => {
+            let committed =
+                history.partition(id).unwrap().replica(node).unwrap().high_watermark.at(time);
+            runs && has_led && committed < end(node) && peers.iter().all(was_replica)
+        }
+        MinIsr | Acks => {
+            has_led
+                && (peers.len() as u64) < wait.number
+                && changes.iter().any(|own| own.2.registration.isr == *peers)
+        }
+        IsrChange => said(&|who, event| {
+            who == node
+                && matches!(
+                    event,
+                    Event::IsrShrinkProposed { .. } | Event::IsrExpandProposed { .. }
+                )
+        }),
+        MetadataUpdate => {
+            runs && (changes.len() > 1
+                || changes[0].0 > Time::ZERO
+                || history.broker(node).unwrap().states.len() > 1)
+        }
+        CatchUp => end(node) < end(peers[0]) || end(node) <= Some(0),
+        IsrJoin => end(node) >= end(peers[0]) && !state.isr.contains(&node),
+        InSync => {
+            peers.iter().all(|peer| state.replicas.contains(peer) && !state.isr.contains(peer))
+        }
+        Registration | LogRecovery | Starting => process(node) == Process::Starting,
+        Shutdown => process(node) == Process::Stopping,
+        BrokerSession | NewBrokerSession => {
+            let since = wait.timeout.unwrap().since;
+            runs && !said(&|_, event| {
+                event == Event::SessionExpired { broker: peers[0], last_contact: since }
+            })
+        }
+        EligibleReplica => state.leader.is_none() && peers.iter().all(was_replica),
+        UncleanElection => history.partitions.iter().any(|own| {
+            own.changes_until(time).last().is_some_and(|own| own.2.registration.leader.is_none())
+        }),
+        OutOfSync => peers.iter().all(|peer| {
+            !state.isr.contains(peer)
+                && !state.elr.contains(peer)
+                && process(*peer) != Process::Down
+        }),
+        NewLeader => state.leader == wait.peer(),
+        Controller => {
+            process(node) != Process::Running
+                || did(&|action| matches!(action.kind(), ActionKind::Cut | ActionKind::Slowdown))
+        }
+        NoController => {
+            !schedule.features.kraft
+                && history
+                    .controllers
+                    .iter()
+                    .rfind(|own| own.0 <= time)
+                    .is_none_or(|own| own.1.is_none())
+        }
+        Quorum => {
+            2 * schedule.voters.iter().filter(|voter| process(**voter) == Process::Running).count()
+                <= schedule.voters.len()
+                || did(&|action| action.kind() == ActionKind::Cut)
+        }
+        ControllerElection => peers
+            .iter()
+            .all(|voter| schedule.voters.contains(voter) && process(*voter) != Process::Down),
+        GroupCoordinator | Commit => {
+            history.groups.iter().any(|group| group.offsets_partition == Some(id))
+        }
+        TransactionCoordinator => history.transactions.iter().any(|own| own.partition == Some(id)),
+        InternalTopic => {
+            history.groups.iter().any(|own| own.offsets_partition.is_none())
+                || history.transactions.iter().any(|own| own.partition.is_none())
+        }
+        MemberSession => has_joined() && (process(peers[0]) != Process::Running || is_cut()),
+        OldMemberSession => {
+            has_joined()
+                && did(&|action| {
+                    *action
+                        == Action::Client(
+                            Client::Consumer(run.consumer_index(peers[0]).unwrap() as u16),
+                            ClientVerb::Start,
+                        )
+                })
+        }
+        Rebalance | InitialRebalance => {
+            said(&|who, event| who == node && matches!(event, Event::RebalanceStarted { .. }))
+        }
+        Heartbeat => runs && config.is_some(),
+        Processing => {
+            config.unwrap().process_time > Micros::ZERO
+                && wait.number <= config.unwrap().max_poll_records.into()
+        }
+        Output => run.producer_index(node).is_some(),
+        NoMember => process(node) != Process::Running,
+        OpenTransaction | LostMarker => {
+            history.is_internal(id) || history.last_stable(id).unwrap().at(time) < end(node)
+        }
+        TransactionEnd | Marker => {
+            runs && said(&|who, event| {
+                who == node && matches!(event, Event::TransactionsLoaded { .. })
+            })
+        }
+        Down => process(node) == Process::Down,
+        PowerOff => {
+            process(node) == Process::Down && did(&|action| matches!(action, Action::PowerLoss(_)))
+        }
+        DeadConnection => did(&|action| matches!(action, Action::PowerLoss(_))),
+        Paused => process(node) == Process::Paused,
+        LogDirFailed => {
+            did(&|action| matches!(action, Action::FailLogDir { node: own, .. } if *own == node))
+        }
+        SlowDisk => did(&|action| *action == Action::SlowDisk(node, Micros(wait.number))),
+        SlowBroker | Backlog => {
+            did(&|action| action.kind() == ActionKind::Slowdown && action.node() == Some(node))
+        }
+        Cut | RequestsCut | ResponsesCut => is_cut(),
+        SlowLink => {
+            did(&|action| matches!(action, Action::Slow(..)))
+                || run.probe(time, |probe| probe.link(node, peers[0]).latency.0) >= wait.number
+        }
+        Bandwidth => run
+            .probe(time, |probe| probe.link(node, peers[0]).bandwidth)
+            .is_some_and(|least| least <= wait.number),
+    }
+}
+
+#[test]
+fn phases_cover_every_outage_and_are_true() {
+    static TIME: [AtomicU64; 2] = [AtomicU64::new(0), AtomicU64::new(0)];
+    for_generated(any_script, 1, |case, claims| {
+        let (run, all) = (&case.run, phases(&case.run));
+        claims.check("every outage", all.len() == Outage::all(&run.ledger()).len(), &all.len());
+        for (outage, phases) in all {
+            let end = phases.iter().try_fold(outage.when.0, |from, phase| {
+                (phase.from == from && from < phase.to).then_some(phase.to)
+            });
+            claims.check("no gap", end == Some(outage.when.1), &(outage, &phases));
+            for phase in &phases {
+                TIME[usize::from(phase.chain.is_empty())].fetch_add(phase.length().0, Relaxed);
+                for wait in &phase.chain {
+                    let detail = &(outage, phase.seen, wait);
+                    claims.check(
+                        wait.kind.name(),
+                        agrees(run, outage.partition, phase.seen, wait),
+                        detail,
+                    );
+                    claims.check(
+                        "deadline",
+                        wait.timeout.is_none_or(|timeout| timeout.due >= phase.seen),
+                        detail,
+                    );
+                }
+            }
+        }
+    });
+    let [known, unknown] = TIME.each_ref().map(|time| time.load(Relaxed) / 1_000_000);
+    assert!(unknown * 50 <= known + unknown, "{unknown} s unknown beside {known} s");
+    #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
+    {
+        eprintln!("{unknown} s unknown beside {known} s");
+    }
+}
+
+/// Makes a timer longer, wherever it is set.
+fn lengthen(schedule: &mut Schedule, setting: &str) {
+    let mut all: Vec<&mut Micros> = Vec::new();
+    macro_rules! of {
+        ($configs:expr, $($field:ident)*) => {
+            for config in $configs {
+                $(if setting.replace('.', "_") == stringify!($field) {
+                    all.push(&mut config.$field);
+                })*
+            }
+        };
+    }
+    of!([&mut schedule.controller_config], broker_session_timeout_ms
+        controller_quorum_fetch_timeout_ms unclean_leader_election_interval_ms);
+    of!(schedule.brokers.iter_mut().map(|spec| &mut spec.config),
+        replica_lag_time_max_ms zookeeper_session_timeout_ms request_timeout_ms log_load_time
+        replica_fetch_backoff_ms group_initial_rebalance_delay_ms group_consumer_session_timeout_ms
+        group_consumer_heartbeat_interval_ms);
+    of!(schedule.producers.iter_mut().map(|spec| &mut spec.config),
+        request_timeout_ms transaction_timeout_ms metadata_max_age_ms retry_backoff_ms
+        retry_backoff_max_ms reconnect_backoff_ms reconnect_backoff_max_ms);
+    of!(schedule.consumers.iter_mut().map(|spec| &mut spec.config),
+        request_timeout_ms session_timeout_ms max_poll_interval_ms heartbeat_interval_ms
+        default_api_timeout_ms metadata_max_age_ms reconnect_backoff_ms reconnect_backoff_max_ms);
+    assert!(!all.is_empty(), "{setting}");
+    // Transactions are checked only every 10 s, and ZooKeeper's sessions every 2 s.
+    let more = match setting {
+        "transaction.timeout.ms" => 10,
+        "zookeeper.session.timeout.ms" => 4,
+        _ => 0,
+    };
+    all.into_iter().for_each(|length| *length = *length * 137 / 100 + Micros::from_secs(more));
+}
+
+fn timers_move_ends(case: &Case, claims: &mut Claims) {
+    let endings = |run: &Run| -> Vec<_> {
+        let each = phases(run)
+            .into_iter()
+            .flat_map(|(outage, own)| own.into_iter().map(move |phase| (outage, phase)));
+        each.filter(|(_, phase)| phase.ending != Ending::Open).collect()
+    };
+    let all = endings(&case.run);
+    for setting in all
+        .iter()
+        .filter_map(|(_, phase)| phase.setting())
+        .collect::<std::collections::BTreeSet<_>>()
+    {
+        let mut schedule = case.run.schedule().clone();
+        lengthen(&mut schedule, setting);
+        let others = endings(&finished(schedule));
+        for (outage, phase) in all.iter().filter(|(_, phase)| phase.setting() == Some(setting)) {
+            let stays = others.iter().any(|(own, other)| {
+                (own.waiter, own.partition, other.to) == (outage.waiter, outage.partition, phase.to)
+                    && other.has_same_obstacles(phase)
+            });
+            claims.check(setting, !stays, &(outage, phase));
+        }
+    }
+}
+
+#[test]
+fn a_named_timer_moves_the_end_of_its_phase() {
+    for_generated(any_script, 2, timers_move_ends);
+}
+
+#[test]
+fn every_wait_and_stage_has_a_sentence() {
+    use highwater_words::{Lang, by_kind};
+    let waits = WaitKind::ALL.iter().map(|kind| by_kind::wait(Lang::En, kind.name(), ["1"; 5]));
+    let stages = highwater_explain::why::StageKind::ALL
+        .iter()
+        .map(|(_, name)| by_kind::stage(Lang::En, name, ["1"; 5]));
+    waits.chain(stages).for_each(|text| assert!(text.ends_with('.'), "{text}"));
+}

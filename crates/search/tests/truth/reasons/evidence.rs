@@ -1,0 +1,423 @@
+//! The reasons that cite an event, a setting or a rule: the trace has the event, and the schedule
+//! has the setting or the rule.
+
+use super::super::phases::{agrees, reported};
+use super::{Witness, before};
+use highwater_explain::why::{Because, InGroup, InTransaction, Point, Reason, Unclean};
+use highwater_protocol::config::{CommitMode, ProducerConfig};
+use highwater_protocol::group::Departure;
+use highwater_protocol::message::IsolationLevel;
+use highwater_protocol::transaction::Ending;
+use highwater_protocol::{Acks, ChangeCause, Event, Micros, NodeId, PartitionId, Time};
+use highwater_sim::{Action, ActionKind, Process};
+
+/// Whether a node, or else any, has reported such an event by a time.
+macro_rules! said {
+    ($witness:expr, $time:expr, $node:expr, $event:pat $(if $guard:expr)?) => {
+        reported($witness.run, (Time::ZERO, $time), |who, event| {
+            Option::<NodeId>::from($node).is_none_or(|own| own == who)
+                && matches!(event, $event $(if $guard)?)
+        })
+    };
+}
+
+impl Witness<'_> {
+    pub(super) fn producers(&self) -> impl Iterator<Item = &ProducerConfig> {
+        self.run.schedule().producers.iter().map(|spec| &spec.config)
+    }
+
+    fn did(&self, time: Time, is_it: impl Fn(&Action) -> bool) -> bool {
+        self.run.schedule().actions.iter().any(|timed| timed.at <= time && is_it(&timed.action))
+    }
+
+    fn has_led(&self, node: NodeId, time: Time) -> bool {
+        self.states(Time::ZERO, time).iter().any(|then| then.leader == Some(node))
+    }
+
+    fn lacks_leader(&self, id: PartitionId, time: Time) -> Option<bool> {
+        let leader =
+            self.run.history().partition(id)?.changes_until(time).last()?.2.registration.leader;
+        Some(leader.is_none_or(|leader| !self.serves(leader, time)))
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
+    pub(super) fn has_evidence(&self, because: &Because, at: Time) -> Option<bool> {
+        use Because::*;
+        let (run, features, client) =
+            (self.run, self.run.schedule().features, self.subject.what.client());
+        let producer = |node| self.producers().nth(run.producer_index(node)?);
+        let cut = |node: NodeId, time, end| {
+            said!(self, time, node, Event::Truncated { to, .. }
+            if to <= end)
+        };
+        let changed_by = |cause| {
+            run.history()
+                .partitions
+                .iter()
+                .flat_map(|own| &own.changes)
+                .any(|own| own.2.cause == cause)
+        };
+        let is_replica = |node: &NodeId| {
+            self.states(Time::ZERO, at).iter().any(|then| then.replicas.contains(node))
+        };
+        let had = |node, end| {
+            Some(
+                run.history()
+                    .partition(self.subject.partition?)?
+                    .replica(node)?
+                    .log_end_offset
+                    .iter()
+                    .any(|(_, own)| own >= end),
+            )
+        };
+        Some(match *because {
+            Phase(ref told) => told
+                .phase
+                .chain
+                .iter()
+                .all(|wait| agrees(run, told.partition, told.phase.seen, wait)),
+            Group(own) => self.in_group(own, at)?,
+            Transaction(own) => self.in_transaction(own, at)?,
+            OnlyTheEndCounts { .. } => !features.caught_up_by_previous_fetch,
+            NoElr => !features.eligible_leader_replicas,
+            DifferenceUnnoticed { by_epochs } => {
+                by_epochs == features.leader_epoch_cache && !run.divergences().is_empty()
+            }
+            SlowLink { latency, .. } => {
+                run.schedule().environment.links.iter().any(|own| own.latency == Some(latency))
+                    || run.schedule().environment.latency == latency
+            }
+            SessionClosed { broker: own } => {
+                said!(self, at, None, Event::SessionClosed { broker } if broker == own)
+            }
+            FencedLeavesIsr { broker } => {
+                features.kraft && changed_by(ChangeCause::BrokerFenced(broker))
+            }
+            NodeGone { broker: own } => {
+                said!(self, at, None, Event::BrokerNodeDeleted { broker } if broker == own)
+            }
+            ShutdownAsked { broker, time } => {
+                said!(self, time, broker, Event::ControlledShutdownStarted)
+            }
+            UncleanRestart { broker } => changed_by(ChangeCause::BrokerRegistered(broker)),
+            LogDirLost { broker } | NeedsLogDir { broker } => {
+                said!(self, at, broker, Event::LogDirFailed { .. })
+            }
+            SessionLives { broker: own, .. } => {
+                said!(self, run.now(), None, Event::RegistrationRefused { broker, .. }
+                    if broker == own)
+            }
+            CameBack { broker: own, unfenced, .. } => {
+                said!(self, unfenced?, None, Event::BrokerUnfenced { broker }
+                    | Event::BrokerNodeCreated { broker } if broker == own)
+            }
+            UncleanAllowed { by: Unclean::LastKnownLeader, leader } => {
+                self.states(Time::ZERO, at).iter().any(|then| then.last_known_elr.contains(&leader))
+            }
+            UncleanAllowed { .. } | Asked => {
+                self.did(at, |action| action.kind() == ActionKind::Admin)
+            }
+            WaitsFor { ref replicas, .. } => {
+                self.was(at, |then| then.leader.is_none()) && replicas.iter().all(is_replica)
+            }
+            Preferred { leader, .. } => {
+                run.history().partitions.iter().flat_map(|own| own.changes_until(at)).any(
+                    |(.., own)| {
+                        own.cause == ChangeCause::LeaderElection
+                            && own.registration.leader == Some(leader)
+                    },
+                )
+            }
+            CaughtUp { replica: own, leader, offset: end, .. } => {
+                said!(self, at, leader, Event::IsrExpandProposed { replica, offset, .. }
+                    if (replica, offset) == (own, end))
+            }
+            BelowEpochStart { start, offset, .. } => {
+                !features.isr_join_needs_epoch_start && offset < start
+            }
+            FencedJoins { replica, since } => {
+                !features.isr_members_must_be_active && self.is_fenced_or_down(replica, since)?
+            }
+            StaleProposal { proposed, restarted, .. } => {
+                !features.isr_members_checked_by_epoch && proposed <= restarted
+            }
+            NotCounted { replica, since, .. } => {
+                self.was(since, |then| then.isr.contains(&replica))
+            }
+            ProposalForgotten { leader, .. } => {
+                said!(self, at, leader, Event::IsrExpandForgotten { .. })
+            }
+            OldMinimum { leader } => {
+                self.has_led(leader, at) && said!(self, at, None, Event::ConfigChanged { .. })
+            }
+            HeldBy { ref replicas } => {
+                replicas.iter().all(|(node, end)| self.log_end(*node, at).unwrap_or(0) == *end)
+            }
+            UnheardOf { ref replicas } => replicas.iter().all(is_replica),
+            OutsiderHolds { replica, leader, caught_up, .. } => {
+                features.high_watermark_waits_for_caught_up
+                    && is_replica(&replica)
+                    && self.has_led(leader, at)
+                    && caught_up <= at
+            }
+            QueuedBehind { partition, leader } => run
+                .history()
+                .partition(partition)?
+                .changes_until(at)
+                .iter()
+                .any(|own| own.2.registration.leader == Some(leader)),
+            Diverged { replica, end, own_end, .. } => {
+                features.truncates_on_fetch && cut(replica, run.now(), end.min(own_end))
+            }
+            CutAtHighWatermark { replica, high_watermark: end, .. }
+            | AskedEpochEnd { replica, to: end, .. }
+            | BeyondLeadersEnd { replica, end, .. } => cut(replica, at, end),
+            HeardLate { replica, since, .. } => !features.kraft && self.has_led(replica, since),
+            WroteAlone { replica, epoch, from, .. } => {
+                had(replica, from + 1)?
+                    && self
+                        .states(Time::ZERO, at)
+                        .iter()
+                        .any(|then| then.leader == Some(replica) && then.leader_epoch <= epoch)
+            }
+            HadOnce { leader: replica, time, to } | CutAt { replica, time, to } => {
+                self.log_end(replica, before(time))? > to
+                    && (cut(replica, time, to) || self.log_end(replica, time)? <= to)
+            }
+            Unflushed { replica } => {
+                is_replica(&replica)
+                    && self.did(run.now(), |action| matches!(action, Action::PowerLoss(_)))
+            }
+            Unanswered { broker } => {
+                said!(self, at, None, Event::RequestTimedOut { peer } if peer == broker)
+            }
+            NoRetry { producer, error: own } => {
+                said!(self, at, producer, Event::Refused { error, .. } if error == own)
+            }
+            DiedWithProducer { producer } => {
+                run.probe(at, |probe| probe.process(producer)) == Process::Down
+            }
+            CutBelowPosition { position, end } => end < position,
+            OutOfRange { .. } => said!(
+                self,
+                at,
+                client,
+                Event::OffsetRefused { .. }
+                    | Event::PositionReset { .. }
+                    | Event::ConsumerFailed { .. }
+            ),
+            GoesOnAt { to: own, .. } | StartedAnew { to: own, .. } => {
+                said!(self, run.now(), client, Event::PositionReset { to, .. } if to == own)
+            }
+            NoResetPolicy => said!(self, at, client, Event::ConsumerFailed { .. }),
+            PositionKept { position } => {
+                position > 0
+                    && said!(self, run.now(), None, Event::BecameLeader { start, .. }
+                        if start < position)
+            }
+            AppendedBy { leader, offsets, time, .. } => {
+                self.has_led(leader, time) && had(leader, offsets.1)?
+            }
+            NeverAppended { producer: node } => producer(node)?.acks == Acks::None,
+            NotIdempotent { producer: node } => !producer(node)?.enable_idempotence,
+            AppendedTwice { ref times } => {
+                times.len() > 1 && said!(self, run.now(), client, Event::Retried { .. })
+            }
+            RefusedBecause { error: own } => {
+                said!(self, at, None, Event::IsrProposalRefused { error, .. } if error == own)
+            }
+            NewerInZooKeeper { leader } => {
+                !features.alter_partition
+                    && said!(self, at, leader, Event::IsrProposalRefused { .. })
+            }
+            DependsOn(ref risk) => risk.holders.iter().all(|node| {
+                self.log_end(*node, run.now()) > Some(0) && !risk.lacking.contains(node)
+            }),
+            AheadOfLeader { replica, .. } => said!(self, at, replica, Event::BrokerHalted),
+            Expired { start } => {
+                run.history().log_start(self.subject.partition?)?.at(at) == Some(start)
+            }
+            BehindLogStart { replica, own_end, start, .. } => {
+                own_end < start && had(replica, start)?
+            }
+            _ => return None,
+        })
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
+    fn in_group(&self, because: InGroup, at: Time) -> Option<bool> {
+        use InGroup::*;
+        let (run, history, id) = (self.run, self.run.history(), self.subject.partition);
+        let group = history.groups.first()?;
+        let own = || group.partition(id?);
+        let config = |member| Some(&run.schedule().consumers[run.consumer_index(member)?].config);
+        let has_owned = |node: NodeId| {
+            said!(self, run.now(), node, Event::Assigned { partition }
+            if Some(partition) == id)
+        };
+        let removed = |node, how| {
+            said!(self, at, None, Event::MemberRemoved { member, why, .. }
+            if (member, why) == (node, how))
+        };
+        Some(match because {
+            NoOffsetsTopic { brokers } => brokers < 3 && group.offsets_partition.is_none(),
+            NoCoordinator { offsets, since, until, .. } => self.lacks_leader(
+                offsets,
+                since + Micros(until.unwrap_or(run.now()).since(since).0 / 2),
+            )?,
+            TooFewToCommit { offsets, in_sync } => {
+                history.partition(offsets)?.changes_until(at).last()?.2.registration.isr.len()
+                    == usize::from(in_sync)
+            }
+            CommitsWaited { offsets, .. } => history
+                .partition(offsets)?
+                .replicas
+                .iter()
+                .any(|own| own.high_watermark.at(at) < own.log_end_offset.at(at)),
+            CommitsLost { from, to, .. } => {
+                own()?.committed_at(before(at)) == Some(from) && own()?.committed_at(at) == to
+            }
+            CommitFailed { member, error: own } => {
+                said!(self, at, member, Event::CommitFailed { error } if error == own)
+            }
+            SessionTimedOut { member } => removed(member, Departure::SessionTimeout),
+            MissedRebalance { member } => removed(member, Departure::RebalanceTimeout),
+            MemberSessionLives { member: own } => {
+                said!(self, at, None, Event::MemberJoined { member, .. } if member == own)
+            }
+            PollTimedOut { member } => said!(self, at, member, Event::PollTimedOut),
+            Rebalanced { since, .. } => said!(self, since, None, Event::RebalanceStarted { .. }),
+            NoMemberRan => run.schedule().members(self.subject.what.group()?).all(|(index, _)| {
+                run.probe(at, |probe| probe.process(run.consumer_node(index.into())))
+                    != Process::Running
+            }),
+            Resumed { offset, .. } | ResumedBelow { offset, .. } => {
+                own()?.committed.iter().any(|(time, own)| time <= at && own == offset)
+            }
+            WorkedOn { member, successor } => has_owned(member) && has_owned(successor),
+            NoCommittedOffset { member, .. } => {
+                said!(self, at, member, Event::OffsetFetched { offset, .. } if offset < 0)
+            }
+            ResetByPolicy { from, to, .. } => from != to,
+            ShorterLog { leader, end } => {
+                self.log_end(leader, at) == Some(end)
+                    && own()?.position.iter().any(|(_, position)| position > end)
+            }
+            NotInAnyLog => run.outcome().groups[0].gone > 0,
+            CommitWithoutEpoch { member } => {
+                said!(self, run.now(), member, Event::OffsetFetched { has_epoch: false, .. })
+            }
+            PositionUnchecked { member } => {
+                !run.schedule().features.consumers_check_positions
+                    || !config(member)?.checks_positions
+            }
+            CommitsAtIntervals { member } | CommitsInBackground { member } => {
+                config(member)?.commit == CommitMode::Automatic
+            }
+            CommitsAfterPoll { member } => {
+                matches!(config(member)?.commit, CommitMode::After | CommitMode::Transaction)
+            }
+            CommitsOnRequest { member } => config(member)?.commit == CommitMode::Never,
+            CommitsFirst { member } => config(member)?.commit == CommitMode::Before,
+            SlowProcessing { member, each } => config(member)?.process_time == each,
+            CoordinatorLost { .. } | NoPosition | WaitsForCommit { .. } | PollSearches { .. } => {
+                return None;
+            }
+        })
+    }
+
+    fn in_transaction(&self, because: InTransaction, at: Time) -> Option<bool> {
+        use InTransaction::*;
+        let (run, history) = (self.run, self.run.history());
+        let mut consumers = run.schedule().consumers.iter().map(|spec| &spec.config);
+        let stable = || history.last_stable(self.subject.partition?)?.at(at);
+        Some(match because {
+            NoTransactionsTopic => history.transactions.iter().any(|own| own.partition.is_none()),
+            NoTransactionCoordinator { state, .. } => self.lacks_leader(state, at)?,
+            StateLost { state, coordinator } => {
+                said!(self, run.now(), coordinator, Event::TransactionsLoaded { partition }
+                    if partition == state)
+            }
+            AwaitsMarkers { .. } => history.transactions.iter().any(|own| {
+                own.states
+                    .iter()
+                    .any(|(time, state)| *time <= at && format!("{state:?}").starts_with("Prepare"))
+            }),
+            MarkerLost { leader } => self.has_led(leader, at),
+            NoMarkerComes => stable().is_some(),
+            DecidedByNext { .. } => history.producers.iter().any(|own| own.transactions.len() > 1),
+            LateRequest { .. } | LateWrite => {
+                self.did(run.now(), |action| action.kind() != ActionKind::Workload)
+            }
+            TransactionTimedOut => said!(self, at, None, Event::TransactionTimedOut { .. }),
+            TakenOver => said!(self, at, None, Event::TransactionFenced { .. }),
+            TransactionFailed { client, error: own } => {
+                said!(self, at, client, Event::TransactionFailed { error, .. } if error == own)
+            }
+            OpenTransaction { offset, high_watermark } => {
+                stable()? == offset && offset <= high_watermark
+            }
+            ReadsUncommitted => {
+                consumers.any(|own| own.isolation_level == IsolationLevel::ReadUncommitted)
+            }
+            NoRewind => {
+                self.producers().any(|own| !own.rewind)
+                    && said!(
+                        self,
+                        at,
+                        None,
+                        Event::TransactionEnded { ending: Ending::Aborted, .. }
+                    )
+            }
+            OffsetsApart => consumers.any(|own| own.commit != CommitMode::Transaction),
+            Overtaken { producer } => said!(self, run.now(), producer, Event::Retried { .. }),
+        })
+    }
+
+    /// The points that only repeat one of the reasons, which are checked themselves.
+    pub(super) fn follows_from(&self, point: &Point, reasons: &[Reason]) -> Option<bool> {
+        macro_rules! has {
+            ($because:pat $(if $guard:expr)?) => {
+                reasons.iter().any(|reason| matches!(&reason.because, $because $(if $guard)?))
+            };
+        }
+        use Because::*;
+        Some(match point {
+            Point::Nothing => has!(Fault(_) | Recovered(_) | SlowLink { .. } | SlowAnswers { .. }),
+            Point::NotWaitedFor { replica, .. } => {
+                has!(HadBy { missing, .. } if missing.contains(replica))
+            }
+            Point::JoinedWithout { time: own, .. } => has!(JoinedIsr { time, .. } if time == own),
+            Point::TruncatedFirst { time: own, .. } => {
+                has!(CutAt { time, .. } | HadOnce { time, .. } if time == own)
+            }
+            Point::NeverWritten => has!(NeverAppended { .. }),
+            Point::Unflushed => has!(Unflushed { .. }),
+            Point::Unanswered { broker: own, .. } | Point::FetchUnanswered { broker: own, .. } => {
+                has!(Unanswered { broker } if broker == own)
+            }
+            Point::WaitedFor { .. } => has!(HeldBy { .. } | UnheardOf { .. }),
+            Point::FirstEligible { leader } | Point::LastKnownLeader { leader } => {
+                self.was(self.subject.time, |then| then.leader == Some(*leader))
+            }
+            Point::FellBehind { .. } => has!(NotCaughtUp { .. } | Silent { .. }),
+            Point::CaughtUp { replica, .. } => {
+                self.was(self.subject.time, |then| then.isr.contains(replica))
+            }
+            Point::TooFarBehind { behind, allowed, .. } => behind.unsigned_abs() > *allowed,
+            Point::Silent { last_contact, timeout, .. } => {
+                *last_contact + *timeout <= self.subject.time
+            }
+            Point::OldSession { broker: own } => has!(SessionLives { broker, .. } if broker == own),
+            Point::TruncatesToHighWatermark => has!(CutAtHighWatermark { .. }),
+            Point::BelowPosition { position, end } => end < position,
+            Point::SentAgain { producer, idempotent } => {
+                self.producers().nth(self.run.producer_index(*producer)?)?.enable_idempotence
+                    == *idempotent
+            }
+            Point::DependsOn(own) => has!(DependsOn(risk) if risk == own),
+            Point::NoController { .. } => has!(NoController { .. }),
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,81 @@
+//! The one order of a run's harms.
+
+use std::cmp::Reverse;
+
+use highwater_protocol::order;
+
+use super::{Harm, Kind, Part};
+use crate::ledger::RecordRun;
+use crate::{Ledger, Run};
+
+/// The worst is the least: first the harms to the data themselves, and then the others by how many
+/// records suffer.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Rank(Reverse<u64>, pub Kind);
+
+impl Kind {
+    /// Whether records are lost, skipped or wrongly visible, or may turn out to be.
+    pub fn is_grave(self) -> bool {
+        use Kind::*;
+        matches!(self, Lost | Skipped | Unwritten | Exposed | AtRisk | Hanging | Diverged | Missed)
+    }
+
+    /// The harms that are a part of this one.
+    pub fn includes(self) -> &'static [Kind] {
+        match self {
+            Kind::Loop => &[Kind::Repeated, Kind::Idle, Kind::Behind, Kind::CommitsStuck],
+            Kind::NeverRead | Kind::MemberFailed => &[Kind::Idle],
+            Kind::ProducerFailed => &[Kind::Failed, Kind::Aborted],
+            _ => &[],
+        }
+    }
+}
+
+/// The harms with their ranks, the worst first.
+pub fn ranked(run: &Run, ledger: &Ledger, harms: Vec<Harm>) -> Vec<(Rank, Harm)> {
+    let records = |harm: &Harm| (harm.kind, suffering(run, ledger, harm));
+    let records: Vec<(Kind, u64)> = harms.iter().map(records).collect();
+    let rank = |harm: Harm| {
+        let own = records
+            .iter()
+            .filter(|(kind, _)| *kind == harm.kind || harm.kind.includes().contains(kind));
+        let most = own.map(|(_, records)| *records).max().unwrap_or(0);
+        (Rank(Reverse(if harm.kind.is_grave() { u64::MAX } else { most }), harm.kind), harm)
+    };
+    let mut all: Vec<(Rank, Harm)> = harms.into_iter().map(rank).collect();
+    order::sort_by_key(&mut all, |(rank, _)| *rank);
+    all
+}
+
+fn suffering(run: &Run, ledger: &Ledger, harm: &Harm) -> u64 {
+    use Kind::*;
+    let history = run.history();
+    let unread = |part: &Part| {
+        let committed = &history.partition(part.partition?)?.high_watermark;
+        Some(committed.at(part.when.1)?.abs_diff(committed.at(part.when.0)?) + 1)
+    };
+    let delayed = |parts: &[Part]| {
+        let when = crate::ledger::merged(parts.iter().map(|part| part.when).collect());
+        let is_then = |records: &RecordRun| {
+            when.get(when.partition_point(|(_, to)| *to < records.produced.0))
+                .is_some_and(|(from, _)| *from <= records.produced.1)
+        };
+        let waited = |records: &RecordRun| {
+            records.late.is_some() || records.answer != crate::ledger::Answer::Acknowledged
+        };
+        // An outage that never ends would also have stopped the next record.
+        let next = u64::from(when.last().is_some_and(|(_, to)| *to == run.now()));
+        ledger.producers[usize::from(parts[0].of)]
+            .count(|records| waited(records) && is_then(records))
+            + next
+    };
+    match harm.kind {
+        Writes | Slow => harm.parts.chunk_by(|one, next| one.of == next.of).map(delayed).sum(),
+        Reads | Idle => harm.parts.iter().filter_map(unread).sum(),
+        Lost | Skipped | Unwritten | Exposed | AtRisk | Hanging | Missed | Duplicated
+        | WrittenAgain | Reordered | Repeated | ProcessedOutOfOrder | Failed | ReadAborted
+        | Aborted | Behind | ReadAndGone | ProcessedAndGone => harm.amount(),
+        NeverRead | Diverged | MemberFailed | Loop | ProducerFailed | OffsetWentBack
+        | OffsetBeyondEnd | CommitsStuck | Leaderless | Unfinished => 0,
+    }
+}

@@ -1,0 +1,90 @@
+//! The stories of a run's harms: as lists of steps, and on the time axis.
+
+use highwater_chart::TimeAxis;
+use highwater_explain::message::causes::{Step, StepKind, Story};
+use highwater_protocol::{Time, order};
+
+use super::Snapshot;
+use crate::view::{PhaseBand, Pin, Steps, StoryStep, View};
+
+/// The same for the pins of steps.
+const PINS_APART: f64 = 26.0;
+
+/// For each step, whether it goes on at a time, or else is the last that has happened.
+pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
+    let latest = story.steps.iter().map(|step| step.when.0).filter(|start| *start <= time).max();
+    story.steps.iter().map(move |Step { when: (from, to), .. }| {
+        (*from..*to).contains(&time) || from == to && Some(*from) == latest
+    })
+}
+
+impl Snapshot<'_> {
+    pub(super) fn steps(&self, story: &Story) -> Steps {
+        let step = |(step, is_now): (&Step, bool)| StoryStep {
+            time: step.when.0,
+            label: step.time(),
+            text: step.text.clone(),
+            is_now,
+        };
+        let steps = story.steps.iter().zip(current(story, self.time)).map(step).collect();
+        Steps { title: story.title.clone(), steps, notes: story.notes.clone() }
+    }
+
+    pub fn stories(&self) -> View {
+        View::Stories(self.done.stories(self.lang).iter().map(|story| self.steps(story)).collect())
+    }
+
+    /// Of outages at the same time, only the one that is told first.
+    pub fn phases(&self, width: u32) -> View {
+        let (start, end) = (self.window.0, self.window.1.max(Time(1)));
+        let axis = TimeAxis { from: start, to: end, x0: 0.0, x1: f64::from(width) };
+        let mut shown: Vec<(Time, Time)> = Vec::new();
+        for step in self.done.stories(self.lang).iter().flat_map(|story| &story.steps) {
+            let (from, to) = (step.when.0.max(start), step.when.1.min(end));
+            if step.kind == StepKind::Phase
+                && from < to
+                && shown.iter().all(|other| other.1 <= from || to <= other.0)
+            {
+                shown.push((from, to));
+            }
+        }
+        View::Phases(
+            shown
+                .into_iter()
+                .map(|(from, to)| PhaseBand {
+                    x: axis.x_of(from),
+                    width: axis.x_of(to) - axis.x_of(from),
+                })
+                .collect(),
+        )
+    }
+
+    /// The steps to the worst harm on a slider of this width. Those that are close share a pin.
+    pub fn pins(&self, width: u32) -> View {
+        let (from, to) = (self.window.0, self.window.1.max(Time(1)));
+        let axis = TimeAxis { from, to, x0: 0.0, x1: f64::from(width) };
+        let steps = self
+            .done
+            .stories(self.lang)
+            .first()
+            .filter(|_| width > 0)
+            .map_or(&[][..], |story| &story.steps);
+        let mut places: Vec<usize> = (0..steps.len()).collect();
+        places.retain(|place| (from..=to).contains(&steps[*place].when.0));
+        order::sort_by_key(&mut places, |place| steps[*place].when.0);
+        let x = |place: &usize| axis.x_of(steps[*place].when.0);
+        let pin = |close: &[usize]| {
+            let mut own = close.to_vec();
+            order::sort(&mut own);
+            let numbers = own.iter().map(|place| (place + 1).to_string());
+            let said = own.iter().map(|place| format!("{}. {}", place + 1, steps[*place].text));
+            Pin {
+                time: steps[close[0]].when.0,
+                x: x(&close[0]),
+                numbers: numbers.collect::<Vec<_>>().join(" "),
+                said: said.collect::<Vec<_>>().join("\n"),
+            }
+        };
+        View::Pins(places.chunk_by(|a, b| x(b) - x(a) < PINS_APART).map(pin).collect())
+    }
+}
