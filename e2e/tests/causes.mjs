@@ -30,9 +30,22 @@ test("the editor marks each fault, and the steps to a loss are on the time axis"
   await more(page, "why-worst");
   await page.click(`${by("why-story")} summary`);
   await page.waitForSelector(by("why-steps"));
-  const listed = await page.locator(`${by("why-steps")} li`).allTextContents();
+  const listed = await page.locator(`${by("why-steps")} li button > span`).allTextContents();
   assert.deepEqual(pinned.toSorted(), listed.map((step, place) => `${place + 1}. ${step}`));
   await write(page, SCRIPT.replace(/^at 1.*\n/gm, ""));
   await page.waitForSelector(by("pin"), { state: "detached" });
   assert.deepEqual(await labels(page), [], "without a harm there are no causes");
+});
+
+test("an outage's story stands beside the picture, and follows the clock", async ({ page, url }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page, url);
+  await write(page, "topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n");
+  const steps = page.locator(`${by("story")} li`);
+  await steps.filter({ hasText: "broker.session.timeout.ms" }).waitFor();
+  await page.locator(by("phase")).nth(1).waitFor();
+  await steps.filter({ hasText: "request.timeout.ms" }).getByRole("button").click();
+  await page.locator(`${by("story")} [aria-current]`, { hasText: "request.timeout.ms" }).waitFor();
+  await page.waitForSelector(".f-chain", { state: "attached" });
+  assert.equal(await page.locator(by("phase")).count(), 2);
 });

@@ -76,7 +76,7 @@ test("what would have helped is found by trying, and tried with a click", async 
   const changed = before.replace("acks-1 acks=1", "acks-1 acks=all");
   assert.equal(await script(page), changed);
   const note = page.locator(by("note"));
-  assert.match(await note.textContent(), /With acks=all for producer acks-1, 20 records were lost instead of 40\./);
+  assert.match(await note.textContent(), /With acks=all for producer acks-1: lost 40 → 20\./);
   await page.click(by("undo"));
   await page.waitForSelector('[data-number="lost"][data-value="40"]');
   assert.equal(await script(page), before);

@@ -82,6 +82,9 @@ pub enum HarmKind {
     /// A group doesn't keep up.
     #[doc(hidden)]
     Behind,
+    /// Acknowledged records were aborted against their application's will.
+    #[doc(hidden)]
+    Aborted,
 }
 
 impl HarmKind {
@@ -101,7 +104,8 @@ impl HarmKind {
         Some(match kind {
             Kind::Lost => HarmKind::Lost,
             Kind::Duplicated => HarmKind::Duplicated,
-            Kind::Failed | Kind::ProducerFailed | Kind::Aborted => HarmKind::Failed,
+            Kind::Failed | Kind::ProducerFailed => HarmKind::Failed,
+            Kind::Aborted => HarmKind::Aborted,
             Kind::Writes | Kind::Slow => HarmKind::Waited,
             Kind::Leaderless => HarmKind::Leaderless,
             Kind::AtRisk => HarmKind::AtRisk,
@@ -128,7 +132,7 @@ impl HarmKind {
 
     /// Whether it is about what became of records, not about getting them in or out.
     fn is_of_data(self) -> bool {
-        !self.is_time() && self != HarmKind::Failed
+        !self.is_time() && !matches!(self, HarmKind::Failed | HarmKind::Aborted)
     }
 }
 

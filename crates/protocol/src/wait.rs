@@ -35,6 +35,8 @@ kinds! {
     Response = "response",
     /// The node is between two attempts. It has no peer if it doesn't know whom to ask.
     Retry = "retry",
+    /// A producer with `acks=0` writes to an open connection.
+    Sending = "sending",
     /// A pause between attempts that a setting has made long.
     Backoff = "backoff",
     /// The node asks the peers for metadata.
@@ -65,6 +67,8 @@ kinds! {
     EarlierRequest = "earlier_request",
     /// The leader's new ISR has not been confirmed.
     IsrChange = "isr_change",
+    /// The same before KIP-497, when the leader writes to ZooKeeper itself.
+    IsrWrite = "isr_write",
     /// The broker has not learned the partition's latest state.
     MetadataUpdate = "metadata_update",
     /// The node, a follower, is copying from the peer.
@@ -166,7 +170,7 @@ impl WaitKind {
 
     /// Whether it comes and goes with each attempt, whatever is in the way.
     pub fn is_attempt(self) -> bool {
-        matches!(self, WaitKind::Response | WaitKind::Retry)
+        matches!(self, WaitKind::Response | WaitKind::Retry | WaitKind::Sending)
     }
 }
 

@@ -313,6 +313,11 @@ impl ZooKeeper {
             .find(|own| own.broker == broker && (own.owns_broker || own.owns_controller))?;
         let (length, since, due) = (own.timeout, own.last_contact, self.sessions.expiry(own));
         let timeout = Timeout { setting: "zookeeper.session.timeout.ms", length, since, due };
-        Some(Wait::new(WaitKind::BrokerSession, self.id).on(&[broker]).until(timeout))
+        let kind = if Some(since) == self.sessions.renewed {
+            WaitKind::NewBrokerSession
+        } else {
+            WaitKind::BrokerSession
+        };
+        Some(Wait::new(kind, self.id).on(&[broker]).until(timeout))
     }
 }

@@ -95,6 +95,7 @@ pub enum HarmWord {
     Unwritten,
     WrittenAgain,
     Behind,
+    Aborted,
 }
 
 /// Why a group skipped records.

@@ -640,7 +640,7 @@ export interface GroupPartition {
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
-export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind";
+export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind" | "aborted";
 
 /** A heading in the menu of examples. */
 export type Heading = "start" | "lost" | "stopped" | "leaders" | "slow" | "groups" | "delivery" | "history";

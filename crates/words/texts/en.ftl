@@ -1982,8 +1982,8 @@ advice-at-risk =
 # $count, $subject
 advice-duplicated =
     { $count ->
-        [one] { $count } record of { $subject } is in the log more than once.
-       *[other] { $count } records of { $subject } are in the log more than once.
+        [one] The log has { $count } duplicate record of { $subject }.
+       *[other] The log has { $count } duplicate records of { $subject }.
     }
 # $count, $subject
 advice-failed =
@@ -2233,6 +2233,15 @@ advice-leave-out = leaving out `{ $line }`
 advice-stop-blocking = stop broker { $broker } at { $time }, so that it leaves the ISR
 # $count, $group
 advice-behind = { $count } records wait for group { $group }.
+# $count, $subject
+advice-aborted =
+    { $count ->
+        [one] { $count } acknowledged record of { $subject } was aborted.
+       *[other] { $count } acknowledged records of { $subject } were aborted.
+    }
+advice-commit-cost = { " " }In the application, that is enable.auto.commit=false and a synchronous commit after each poll's records.
+advice-batch-cost = { " " }Larger batches take more memory.
+advice-open-cost = { " " }A producer that fails then holds read_committed up for that long.
 
 ## Search for schedules that lose data
 
@@ -2320,8 +2329,8 @@ search-only-losses = The search went on after this loss. No group skipped a reco
 # Deprecated: only programs written against 0.2.0 read it.
 verdict-head-duplicated =
     { $count ->
-        [one] No acknowledged record was lost, but { $count } was written more than once.
-       *[other] No acknowledged record was lost, but { $count } were written more than once.
+        [one] No acknowledged record was lost, but { $count } duplicate was written.
+       *[other] No acknowledged record was lost, but { $count } duplicates were written.
     }
 # $acks
 verdict-head-not-guaranteed = No acknowledged record was lost this time, but acks={ $acks } doesn't guarantee it.
@@ -2366,8 +2375,8 @@ verdict-empty = no records were sent
 verdict-not-guaranteed = with acks={ $acks }, such a failure can lose acknowledged records
 verdict-duplicated =
     { $count ->
-        [one] { $count } record was written more than once
-       *[other] { $count } records were written more than once
+        [one] { $count } duplicate record was written
+       *[other] { $count } duplicate records were written
     }
 verdict-reordered =
     { $count ->
@@ -2832,7 +2841,7 @@ error-not-controller = The broker is no longer the controller. The sender looks 
 error-invalid-request = The request contradicts itself or the state of the cluster.
 error-out-of-order-sequence-number = The leader lacks records that this idempotent producer sent earlier, usually because they were lost. The producer can't continue without a gap.
 error-duplicate-sequence-number = The leader already has these records of the idempotent producer. The producer counts them as written.
-error-invalid-producer-epoch = A newer instance of this producer has taken over.
+error-invalid-producer-epoch = The producer's epoch is out of date: a newer instance has taken over, or its transaction has timed out.
 error-operation-not-attempted = Another part of the same request failed, so this part was not tried.
 error-kafka-storage-error = The disk with this replica has failed. Clients refresh their metadata and go to the new leader.
 error-unknown-producer-id = The leader no longer has any records of this idempotent producer.
@@ -3020,10 +3029,10 @@ txn-late-commit = At { $time } a late commit of an earlier transaction reached t
 txn-late-abort = At { $time } a late abort of an earlier transaction reached the coordinator. Both had the same producer epoch, so it aborted this one.
 txn-late-write = The leader appended the records at { $time }, after their transaction had ended.
 # $time, $timeout
-txn-timed-out = The coordinator aborted the transaction at { $time }, when it had been open for longer than transaction.timeout.ms ({ $timeout }).
+txn-timed-out = The coordinator aborted the transaction at { $time }, when it had been open for longer than transaction.timeout.ms ({ $timeout }). That raises the producer's epoch, so the transaction's later writes and its commit are refused.
 txn-taken-over = At { $time } another process took over the transactional.id. That aborts the open transaction, and fences the old producer.
 # $node, $time, $error
-txn-failed = { $node } got { $error } at { $time }, and had to abort.
+txn-failed = { $node } got { $error } at { $time }, and could not go on with its transaction.
 txn-open = A transaction was open at offset { $offset }, and read_committed stops there. The consumer's own lag showed 0.
 txn-reads-uncommitted = With isolation.level=read_uncommitted, a consumer gets every record, whatever becomes of its transaction.
 txn-no-rewind = A transaction was aborted at { $time }. An abort doesn't move the consumer back, and the application didn't either, so its next commit went past those inputs.
@@ -5223,7 +5232,7 @@ wait-high-watermark-check = { $who } could have committed the waiting records no
 # $who, $whom, $partition, $detail, $count
 wait-earlier-request = { $who } handles a connection's requests in order, and an earlier write to { $partition } was still waiting.
 # $who, $whom, $partition, $detail, $count
-wait-isr-change = { $who } had proposed another ISR, and waited for its confirmation.
+wait-isr-change = { $who } had proposed another ISR, and waited for the controller to confirm it.
 # $who, $whom, $partition, $detail, $count
 wait-metadata-update = { $who } had not heard of the controller's latest change to { $partition }.
 # $who, $whom, $partition, $detail, $count
@@ -5247,7 +5256,7 @@ wait-broker-session =
        *[other] { $who } waited for the sessions of { $whom } to expire.
     }
 # $who, $whom, $partition, $detail, $count
-wait-new-broker-session = On taking over, { $who } had given { $whom } a whole new session, and now waited for that to expire.
+wait-new-broker-session = On becoming active, { $who } had given { $whom } a whole new session, and now waited for that to expire.
 # $who, $whom, $partition, $detail, $count
 wait-eligible-replica = { $partition } had no leader, and only { $whom } could be elected.
 # $who, $whom, $partition, $detail, $count
@@ -5259,7 +5268,7 @@ wait-out-of-sync =
 # $who, $whom, $partition, $detail, $count
 wait-unclean-election = An unclean election was allowed by now, but { $who } had not tried one yet.
 # $who, $whom, $partition, $detail, $count
-wait-new-leader = { $whom } led { $partition } by now, but { $who } had not turned to it yet.
+wait-new-leader = { $whom } led { $partition }, but { $who } had not turned to it yet.
 # $who, $whom, $partition, $detail, $count
 wait-controller = No leader could be elected, and no broker added or removed, without { $whom }.
 # $who, $whom, $partition, $detail, $count
@@ -5293,7 +5302,7 @@ wait-transaction-coordinator = { $who } needed the transaction's coordinator, th
 # $who, $whom, $partition, $detail, $count
 wait-open-transaction = An open transaction of { $whom } held the last stable offset of { $partition } back, and read_committed reads no further.
 # $who, $whom, $partition, $detail, $count
-wait-transaction-end = The coordinator waited for the producer to end the transaction, or for its timeout.
+wait-transaction-end = Only the producer's commit or abort, or a timeout, could end the transaction.
 # $who, $whom, $partition, $detail, $count
 wait-marker = The transaction was decided, but { $who } had yet to get its marker into { $partition }.
 # $who, $whom, $partition, $detail, $count
@@ -5346,6 +5355,12 @@ wait-dead-connection = A machine that loses power closes no connections, so { $w
 wait-isr-join = { $who } had every record, and needed one more fetch to rejoin the ISR.
 # $who, $whom, $partition, $detail, $count
 wait-no-controller = No broker was the controller, so nobody could change a leader.
+# $who, $whom, $partition, $detail, $count
+wait-sending = { $who } went on sending to { $whom }: with acks=0 it expects no response, and notices only a closed connection.
+# $who, $whom, $partition, $detail, $count
+wait-isr-write = { $who } was writing another ISR to ZooKeeper. Meanwhile a leader holds the partition's lock, and appends nothing.
+# $who, $whom, $partition, $detail, $count
+wait-state-min-isr = The ISR of { $partition } was { $whom }, but the coordinator needed { $detail } in-sync replicas for its log (transaction.state.log.min.isr).
 
 ## Waits: the notes in the picture
 
@@ -5395,6 +5410,8 @@ awaited-heartbeat = waits for a heartbeat
 awaited-output = waits for its producer
 # $who, $whom, $partition, $detail, $count
 awaited-dead-connection = dead connection
+# $who, $whom, $partition, $detail, $count
+awaited-isr-write = waits for ZooKeeper
 
 ## The life of records: a sentence for each stage
 
@@ -5473,8 +5490,8 @@ life-expired =
 # $who, $whom, $partition, $detail, $count
 life-blocked =
     { $count ->
-        [one] In { $who }, `send` could not take { $count } record within { $detail }, and failed.
-       *[other] In { $who }, `send` could not take { $count } records within { $detail }, and failed.
+        [one] In { $who }, `send` failed for { $count } record after { $detail }. It blocks while the buffer is full (buffer.memory), or the topic unknown.
+       *[other] In { $who }, `send` failed for { $count } records after { $detail }. It blocks while the buffer is full (buffer.memory), or the topic unknown.
     }
 # $who, $whom, $partition, $detail, $count
 life-out-of-retries =
@@ -5501,17 +5518,9 @@ life-sent =
        *[other] The application gave { $who } { $count } records.
     }
 # $who, $whom, $partition, $detail, $count
-life-unanswered =
-    { $count ->
-        [one] { $who } had no response within { $detail }, and tried { $count } record again.
-       *[other] { $who } had no response within { $detail }, and tried { $count } records again.
-    }
+life-unanswered = { $who } had no response within { $detail }, and tried again.
 # $who, $whom, $partition, $detail, $count
-life-retried =
-    { $count ->
-        [one] { $who } got { $whom }, and tried { $count } record again.
-       *[other] { $who } got { $whom }, and tried { $count } records again.
-    }
+life-retried = { $who } got { $whom }, and tried again.
 # $who, $whom, $partition, $detail, $count
 life-read = { $who } read { $count } of them.
 # $who, $whom, $partition, $detail, $count
@@ -5565,17 +5574,33 @@ life-taken-over = A new producer took the transactional id over, which aborted t
 # $who, $whom, $partition, $detail, $count
 life-elected-last-known = { $who }, the last known leader, became leader of { $partition } again.
 # $who, $whom, $partition, $detail, $count
-life-running = { $who } was up again.
+life-running = Then { $who } was up again.
 # $who, $whom, $partition, $detail, $count
 life-marked = The transaction's marker let readers go on.
 # $who, $whom, $partition, $detail, $count
-life-copied = { $who } had copied { $count } of them.
+life-copied = { $who } copied { $count } of them.
 # $who, $whom, $partition, $detail, $count
 life-acked =
     { $count ->
         [one] { $who }, the leader, acknowledged { $count } record of { $whom }.
        *[other] { $who }, the leader, acknowledged { $count } records of { $whom }.
     }
+# $who, $whom, $partition, $detail, $count
+life-joined = { $who } had joined the group, which began a rebalance.
+# $who, $whom, $partition, $detail, $count
+life-left = { $who } had left the group, which began a rebalance.
+# $who, $whom, $partition, $detail, $count
+life-revoked = { $who } had given the partition up.
+# $who, $whom, $partition, $detail, $count
+life-only-replica = { $partition } has only one replica.
+# $who, $whom, $partition, $detail, $count
+life-ineligible = { $who } had not shut down cleanly, and so was no longer eligible.
+# $who, $whom, $partition, $detail, $count
+life-elected-last = { $who } had stayed in the ISR as its last member, and so became leader of { $partition }.
+# $who, $whom, $partition, $detail, $count
+life-expelled = The coordinator had removed { $who } after { $detail } without a heartbeat.
+# $who, $whom, $partition, $detail, $count
+life-stayed-leader = { $who } stayed leader, since a client's trouble starts no election.
 
 ## Stories of harms
 
@@ -5598,7 +5623,12 @@ story-pause-ended = That pause is set by { $setting }.
 story-open = That was still so when the run ended.
 # $setting, $time
 story-open-before = The run ended before { $setting } was due, at { $time }.
-story-started = Then { $node } was started.
+# $node, $count
+story-started =
+    { $count ->
+        [one] Then { $node } was started.
+       *[other] Then { $node } were started.
+    }
 story-resumed = Then { $node } resumed.
 story-healed = Then the link was healed.
 story-repaired = Then { $node } was back to normal.
@@ -5649,6 +5679,16 @@ story-progress-uncommitted = In { $partition }, the group had processed the reco
 story-heading = What happened
 story-replay = The rest is a replay. Its faults and its producer are assumed, and other faults may fit the logs too.
 story-fixed-timeout = a fixed timeout
+story-before-timer = That was before { $setting } could take effect.
+story-hurried-roll = a rolling restart began at { $time }, and didn't wait for each broker to be back in sync
+# $time, $text
+story-since = From { $time }: { $text }
+story-backlog = The application sent { $count } records in that time, so a queue built up.
+# $brokers, $setting
+story-stayed-in-isr = { $brokers } stayed in the ISR: a slow follower is removed only if it hasn't caught up for { $setting }.
+# $start, $deleted, $kept
+story-deleted = By then the log started at offset { $start }: retention had deleted { $deleted } of them, and { $kept } were still there.
+story-one-at-a-time = A broker handles one request of a connection at a time, and a request has one batch for each partition (batch.size).
 
 ## Short names of the harms that `diff` has no text for
 

@@ -1326,7 +1326,7 @@ cause-without-threads = 在缓慢的 broker 上，这可能决定哪些请求要
 
 advice-lost = { $subject } 有 { $count } 条已确认的消息丢失。
 advice-at-risk = { $subject } 有 { $count } 条已确认的消息有丢失风险。
-advice-duplicated = { $subject } 有 { $count } 条消息在日志中出现不止一次。
+advice-duplicated = 日志中有 { $subject } 的 { $count } 条重复消息。
 advice-failed = { $subject } 有 { $count } 条消息被拒绝、超时或没有响应。
 advice-waited = { $producer } 的写入最长等待了 { $length }。
 advice-stopped = { $producer } 的写入中断了 { $length }。
@@ -1443,6 +1443,10 @@ advice-result = 采用 { $change } 后：{ $changes }。
 advice-leave-out = 不执行 `{ $line }`
 advice-stop-blocking = 在 { $time } 关闭 broker { $broker }，让它离开 ISR
 advice-behind = 消费者组 { $group } 积压了 { $count } 条消息。
+advice-aborted = { $subject } 有 { $count } 条已确认的消息被中止。
+advice-commit-cost = 在应用中，这相当于 enable.auto.commit=false，并在每次 poll 的消息处理完后同步提交。
+advice-batch-cost = 更大的批次占用更多内存。
+advice-open-cost = 生产者出故障时，read_committed 会被挡住这么久。
 
 ## Search for schedules that lose data
 
@@ -1481,7 +1485,7 @@ search-only-losses = 发现丢失后搜索继续进行。在 { $schedules } 种�
 
 ## Verdict of a run
 
-verdict-head-duplicated = 已确认的消息没有丢失，但有 { $count } 条消息重复写入。
+verdict-head-duplicated = 已确认的消息没有丢失，但写入了 { $count } 条重复消息。
 verdict-head-not-guaranteed = 这次没有丢失已确认的消息，但 acks={ $acks } 并不保证这一点。
 verdict-head-but = { $problem }。已确认的消息没有丢失。
 verdict-head-lost = 丢失了 { $count } 条已确认的消息。
@@ -1497,7 +1501,7 @@ verdict-at-risk = { $count } 条已确认的消息有丢失风险
 verdict-good = 没有丢失任何已确认的消息
 verdict-empty = 没有发送任何消息
 verdict-not-guaranteed = acks={ $acks } 时，这类故障可能丢失已确认的消息
-verdict-duplicated = 有 { $count } 条消息重复写入
+verdict-duplicated = 写入了 { $count } 条重复消息
 verdict-reordered = 有 { $count } 条消息乱序
 verdict-diverged = { $partitions } 的副本不一致
 verdict-more-partitions = { $partition } 和另外 { $count } 个分区
@@ -1734,7 +1738,7 @@ error-not-controller = 这个 broker 已不是控制器。发送方会寻找新�
 error-invalid-request = 请求自相矛盾，或与集群的状态不符。
 error-out-of-order-sequence-number = leader 缺少这个幂等生产者先前发送的消息，通常是因为它们已丢失。再往后写，序号就会断档，因此 leader 拒绝写入。
 error-duplicate-sequence-number = leader 已有这个幂等生产者的这些消息。生产者视为写入成功。
-error-invalid-producer-epoch = 这个生产者已由更新的实例接管。
+error-invalid-producer-epoch = 生产者的 epoch 已过时：有更新的实例接替了它，或者它的事务已超时。
 error-operation-not-attempted = 同一请求的另一部分失败，因此这一部分没有执行。
 error-kafka-storage-error = 存放这个副本的磁盘已损坏。客户端会刷新元数据，转到新的 leader。
 error-unknown-producer-id = leader 已没有这个幂等生产者的任何消息。
@@ -1863,9 +1867,9 @@ txn-next-aborted = 该生产者在这个分区的下一个标记是中止，它�
 txn-late-commit = { $time }，较早事务的一个迟到的提交到达协调器。两个事务的生产者 epoch 相同，于是它提交了这一个。
 txn-late-abort = { $time }，较早事务的一个迟到的中止到达协调器。两个事务的生产者 epoch 相同，于是它中止了这一个。
 txn-late-write = leader 在 { $time } 追加了这些消息，此时它们的事务已经结束。
-txn-timed-out = 事务打开的时间超过了 transaction.timeout.ms（{ $timeout }），协调器在 { $time } 将它中止。
+txn-timed-out = 事务打开的时间超过了 transaction.timeout.ms（{ $timeout }），协调器在 { $time } 将它中止。这会提升生产者的 epoch，该事务之后的写入和提交都会被拒绝。
 txn-taken-over = { $time }，另一个进程接管了这个 transactional.id。这会中止未结束的事务，并隔离旧的生产者。
-txn-failed = { $node } 在 { $time } 收到 { $error }，只能中止事务。
+txn-failed = { $node } 在 { $time } 收到 { $error }，事务无法继续。
 txn-open = 偏移量 { $offset } 处有一个未结束的事务，read_committed 读到那里就停下。消费者自己报告的积压为 0。
 txn-reads-uncommitted = 使用 isolation.level=read_uncommitted 时，无论事务结果如何，消费者都会读到每条消息。
 txn-no-rewind = 一个事务在 { $time } 中止。中止不会让消费者回退，应用也没有回退，于是下一次提交越过了那些输入。
@@ -3723,7 +3727,7 @@ wait-min-isr = { $partition } 的 ISR 是 { $whom }，而 acks=all 需要 { $det
 wait-acks = { $partition } 的 ISR 是 { $whom }，不满足 acks={ $detail }。
 wait-high-watermark-check = { $who } 此时已可提交等待中的消息，但 leader 只在写入、拉取或 ISR 变化之后才检查。
 wait-earlier-request = { $who } 按顺序处理同一连接上的请求，而更早的一次对 { $partition } 的写入还在等待。
-wait-isr-change = { $who } 已提议新的 ISR，正在等待确认。
+wait-isr-change = { $who } 已提议新的 ISR，正在等待控制器确认。
 wait-metadata-update = { $who } 还不知道控制器对 { $partition } 的最新变更。
 wait-catch-up = { $who } 还没有追上 { $whom }。
 wait-in-sync = { $whom } 必须先加入 { $partition } 的 ISR。
@@ -3731,11 +3735,11 @@ wait-registration = 旧进程的会话还在，{ $who } 无法注册。
 wait-log-recovery = { $who } 正在加载日志。
 wait-shutdown = { $who } 在等待控制器同意关闭。
 wait-broker-session = { $who } 在等待 { $whom } 的会话过期。
-wait-new-broker-session = { $who } 接管时给了 { $whom } 一个全新的会话，现在要等它过期。
+wait-new-broker-session = { $who } 开始工作时给了 { $whom } 一个完整的新会话，现在要等它过期。
 wait-eligible-replica = { $partition } 没有 leader，只有 { $whom } 可以当选。
 wait-out-of-sync = { $whom } 在运行，但未同步（unclean.leader.election.enable=false）。
 wait-unclean-election = 此时已允许 unclean 选举，但 { $who } 还没有尝试。
-wait-new-leader = 此时 { $whom } 已是 { $partition } 的 leader，但 { $who } 还没有转向它。
+wait-new-leader = { $partition } 的 leader 是 { $whom }，但 { $who } 还没有转向它。
 wait-controller = 没有 { $whom }，就无法选举 leader，也无法加入或移除 broker。
 wait-quorum = { $detail } 个控制器中，能互相通信的不到多数，因此无法变更 leader 或 ISR。
 wait-controller-election = 必须先选出新的活跃控制器。控制器经过 controller.quorum.fetch.timeout.ms（{ $detail }）才放弃原来的那个。
@@ -3752,7 +3756,7 @@ wait-output = { $who } 在等待自己的生产者。
 wait-no-member = 消费者组没有正在运行的成员。
 wait-transaction-coordinator = { $who } 需要事务协调器，即 { $partition } 的 leader。
 wait-open-transaction = { $whom } 的事务尚未结束，{ $partition } 的最后稳定偏移量（LSO）无法前进，而 read_committed 只读到这里。
-wait-transaction-end = 协调器在等待生产者结束事务，或等待事务超时。
+wait-transaction-end = 只有生产者提交或中止，或者超时，事务才会结束。
 wait-marker = 事务结果已定，但 { $who } 还没有把事务标记写入 { $partition }。
 wait-lost-marker = 没有协调器会为这个事务发送事务标记。
 wait-down = { $who } 离线。
@@ -3771,6 +3775,9 @@ wait-bandwidth = { $who } 与 { $whom } 之间的链路每秒只能传输 { $det
 wait-dead-connection = 断电的机器不会关闭连接，因此 { $who } 还在使用与 { $whom } 的旧连接。
 wait-isr-join = { $who } 已有全部消息，还需再拉取一次才能回到 ISR。
 wait-no-controller = 没有 broker 担任控制器，因此无法更换 leader。
+wait-sending = { $who } 继续向 { $whom } 发送：acks=0 时它不等响应，只有连接关闭才会察觉。
+wait-isr-write = { $who } 正在把新的 ISR 写入 ZooKeeper。在此期间 leader 持有分区的锁，不追加任何消息。
+wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而协调器写日志需要 { $detail } 个同步副本（transaction.state.log.min.isr）。
 
 ## Waits: the notes in the picture
 
@@ -3797,6 +3804,7 @@ awaited-open-transaction = 等待事务结束
 awaited-heartbeat = 等待心跳
 awaited-output = 等待生产者
 awaited-dead-connection = 连接已失效
+awaited-isr-write = 等待 ZooKeeper
 
 ## The life of records: a sentence for each stage
 
@@ -3812,13 +3820,13 @@ life-first-written = { $who } 写入了 { $whom } 的 { $count } 条消息。
 life-written-again = { $who } 又写入了 { $count } 条重复的消息。
 life-written-late = { $who } 把 { $count } 条消息写在了更晚的消息之后。
 life-expired = { $detail } 到期，{ $who } 放弃了 { $count } 条消息。
-life-blocked = { $who } 的 `send` 在 { $detail } 内没能接收 { $count } 条消息，调用失败。
+life-blocked = { $who } 的 `send` 在 { $detail } 之后失败，涉及 { $count } 条消息。缓冲区已满（buffer.memory）或主题未知时，它会阻塞。
 life-out-of-retries = { $who } 收到 { $whom } 后已没有重试次数（{ $detail }），放弃了 { $count } 条消息。
 life-refused = { $who } 的 { $count } 条消息因 { $whom } 而失败，生产者没有重试。
 life-died = { $who } 结束时，还有 { $count } 条消息没有收到响应。
 life-sent = 应用程序把 { $count } 条消息交给了 { $who }。
-life-unanswered = { $who } 在 { $detail } 内没有收到响应，重试了 { $count } 条消息。
-life-retried = { $who } 收到 { $whom }，重试了 { $count } 条消息。
+life-unanswered = { $who } 在 { $detail } 内没有收到响应，于是重试。
+life-retried = { $who } 收到 { $whom }，于是重试。
 life-read = { $who } 读到了其中 { $count } 条。
 life-truncated = { $who } 从日志中截断了其中 { $count } 条。
 life-unflushed = { $who } 因断电丢失了其中 { $count } 条：Kafka 不等待刷盘。
@@ -3841,10 +3849,18 @@ life-assigned = 分区被分配给 { $who }。
 life-timed-out = 协调器中止了事务。
 life-taken-over = 新的生产者接管了事务 ID，事务因此中止。
 life-elected-last-known = { $who } 是最后已知的 leader，再次成为 { $partition } 的 leader。
-life-running = { $who } 启动完成。
+life-running = 随后 { $who } 恢复运行。
 life-marked = 事务标记写入后，消费者得以继续读取。
-life-copied = { $who } 已复制了其中 { $count } 条。
+life-copied = { $who } 复制了其中 { $count } 条。
 life-acked = leader（{ $who }）确认了 { $whom } 的 { $count } 条消息。
+life-joined = { $who } 加入消费者组，引发了再均衡。
+life-left = { $who } 离开消费者组，引发了再均衡。
+life-revoked = { $who } 已交出该分区。
+life-only-replica = { $partition } 只有一个副本。
+life-ineligible = { $who } 没有正常关闭，因此不再有资格当选。
+life-elected-last = { $who } 作为最后一个成员留在 ISR 中，因此成为 { $partition } 的 leader。
+life-expelled = { $who } 超过 { $detail } 没有心跳，已被协调器移出。
+life-stayed-leader = { $who } 仍是 leader，因为客户端的问题不会触发选举。
 
 ## Stories of harms
 
@@ -3886,6 +3902,13 @@ story-progress-uncommitted = 在 { $partition } 上，消费者组已处理了�
 story-heading = 经过
 story-replay = 以下是重放。其中的故障和生产者是假设的，其他故障也可能与日志相符。
 story-fixed-timeout = 固定的超时时间
+story-before-timer = 此时 { $setting } 还没有起作用。
+story-hurried-roll = { $time } 开始滚动重启，且不等每个 broker 恢复同步
+story-since = { $time } 起：{ $text }
+story-backlog = 这段时间应用发送了 { $count } 条消息，于是排起了队。
+story-stayed-in-isr = { $brokers } 一直在 ISR 中：慢的 follower 只有超过 { $setting } 没有追上才会被移出。
+story-deleted = 此时日志从偏移量 { $start } 开始：其中 { $deleted } 条已按保留策略删除，{ $kept } 条仍在。
+story-one-at-a-time = broker 一次只处理一个连接上的一个请求，而一个请求对每个分区只带一个批次（batch.size）。
 
 ## Short names of the harms that `diff` has no text for
 

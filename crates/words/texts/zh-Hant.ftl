@@ -1326,7 +1326,7 @@ cause-without-threads = 在緩慢的 broker 上，這可能決定哪些請求要
 
 advice-lost = { $subject } 有 { $count } 筆已確認的訊息遺失。
 advice-at-risk = { $subject } 有 { $count } 筆已確認的訊息有遺失風險。
-advice-duplicated = { $subject } 有 { $count } 筆訊息在日誌中出現不只一次。
+advice-duplicated = 日誌中有 { $subject } 的 { $count } 筆重複訊息。
 advice-failed = { $subject } 有 { $count } 筆訊息被拒絕、逾時或沒有回應。
 advice-waited = { $producer } 的寫入最長等待了 { $length }。
 advice-stopped = { $producer } 的寫入中斷了 { $length }。
@@ -1443,6 +1443,10 @@ advice-result = 採用 { $change } 後：{ $changes }。
 advice-leave-out = 不執行 `{ $line }`
 advice-stop-blocking = 在 { $time } 關閉 broker { $broker }，讓它離開 ISR
 advice-behind = 消費者群組 { $group } 積壓了 { $count } 筆訊息。
+advice-aborted = { $subject } 有 { $count } 筆已確認的訊息被中止。
+advice-commit-cost = 在應用中，這相當於 enable.auto.commit=false，並在每次 poll 的訊息處理完後同步提交。
+advice-batch-cost = 更大的批次占用更多記憶體。
+advice-open-cost = 生產者出故障時，read_committed 會被擋住這麼久。
 
 ## Search for schedules that lose data
 
@@ -1481,7 +1485,7 @@ search-only-losses = 發現遺失後搜尋繼續進行。在 { $schedules } 種�
 
 ## Verdict of a run
 
-verdict-head-duplicated = 已確認的訊息沒有遺失，但有 { $count } 筆訊息重複寫入。
+verdict-head-duplicated = 已確認的訊息沒有遺失，但寫入了 { $count } 筆重複訊息。
 verdict-head-not-guaranteed = 這次沒有遺失已確認的訊息，但 acks={ $acks } 並不保證這一點。
 verdict-head-but = { $problem }。已確認的訊息沒有遺失。
 verdict-head-lost = 遺失了 { $count } 筆已確認的訊息。
@@ -1497,7 +1501,7 @@ verdict-at-risk = { $count } 筆已確認的訊息有遺失風險
 verdict-good = 沒有遺失任何已確認的訊息
 verdict-empty = 沒有傳送任何訊息
 verdict-not-guaranteed = acks={ $acks } 時，這類故障可能遺失已確認的訊息
-verdict-duplicated = 有 { $count } 筆訊息重複寫入
+verdict-duplicated = 寫入了 { $count } 筆重複訊息
 verdict-reordered = 有 { $count } 筆訊息亂序
 verdict-diverged = { $partitions } 的副本不一致
 verdict-more-partitions = { $partition } 和另外 { $count } 個 partition
@@ -1734,7 +1738,7 @@ error-not-controller = 這個 broker 已不是控制器。傳送方會尋找新�
 error-invalid-request = 請求自相矛盾，或與叢集的狀態不符。
 error-out-of-order-sequence-number = leader 缺少這個冪等生產者先前送出的訊息，通常是因為它們已遺失。再往後寫，序號就會中斷，因此 leader 拒絕寫入。
 error-duplicate-sequence-number = leader 已有這個冪等生產者的這些訊息。生產者視為寫入成功。
-error-invalid-producer-epoch = 這個生產者已由更新的執行個體接管。
+error-invalid-producer-epoch = 生產者的 epoch 已過時：有更新的例項接替了它，或者它的交易已逾時。
 error-operation-not-attempted = 同一請求的另一部分失敗，因此這一部分沒有執行。
 error-kafka-storage-error = 存放這個副本的磁碟已損壞。用戶端會更新 metadata，轉到新的 leader。
 error-unknown-producer-id = leader 已沒有這個冪等生產者的任何訊息。
@@ -1863,9 +1867,9 @@ txn-next-aborted = 該生產者在這個 partition 的下一個標記是中止�
 txn-late-commit = { $time }，較早交易的一個遲到的提交抵達協調器。兩個交易的生產者 epoch 相同，於是它提交了這一個。
 txn-late-abort = { $time }，較早交易的一個遲到的中止抵達協調器。兩個交易的生產者 epoch 相同，於是它中止了這一個。
 txn-late-write = leader 在 { $time } 附加了這些訊息，此時它們的交易已經結束。
-txn-timed-out = 交易開啟的時間超過了 transaction.timeout.ms（{ $timeout }），協調器在 { $time } 將它中止。
+txn-timed-out = 交易開啟的時間超過了 transaction.timeout.ms（{ $timeout }），協調器在 { $time } 將它中止。這會提升生產者的 epoch，該交易之後的寫入和提交都會被拒絕。
 txn-taken-over = { $time }，另一個 process 接管了這個 transactional.id。這會中止未結束的交易，並隔離舊的生產者。
-txn-failed = { $node } 在 { $time } 收到 { $error }，只能中止交易。
+txn-failed = { $node } 在 { $time } 收到 { $error }，交易無法繼續。
 txn-open = offset { $offset } 處有一個未結束的交易，read_committed 讀到那裡就停下。消費者自己回報的 lag 為 0。
 txn-reads-uncommitted = 使用 isolation.level=read_uncommitted 時，無論交易結果如何，消費者都會讀到每筆訊息。
 txn-no-rewind = 一個交易在 { $time } 中止。中止不會讓消費者退回，應用程式也沒有退回，於是下一次提交越過了那些輸入。
@@ -3723,7 +3727,7 @@ wait-min-isr = { $partition } 的 ISR 是 { $whom }，而 acks=all 需要 { $det
 wait-acks = { $partition } 的 ISR 是 { $whom }，不滿足 acks={ $detail }。
 wait-high-watermark-check = { $who } 此時已可提交等待中的訊息，但 leader 只在寫入、拉取或 ISR 變化之後才檢查。
 wait-earlier-request = { $who } 按順序處理同一連線上的請求，而更早的一次對 { $partition } 的寫入還在等待。
-wait-isr-change = { $who } 已提議新的 ISR，正在等待確認。
+wait-isr-change = { $who } 已提議新的 ISR，正在等待控制器確認。
 wait-metadata-update = { $who } 還不知道控制器對 { $partition } 的最新變更。
 wait-catch-up = { $who } 還沒有追上 { $whom }。
 wait-in-sync = { $whom } 必須先加入 { $partition } 的 ISR。
@@ -3731,11 +3735,11 @@ wait-registration = 舊 process 的 session 還在，{ $who } 無法註冊。
 wait-log-recovery = { $who } 正在載入日誌。
 wait-shutdown = { $who } 在等待控制器同意關閉。
 wait-broker-session = { $who } 在等待 { $whom } 的 session 過期。
-wait-new-broker-session = { $who } 接管時給了 { $whom } 一個全新的 session，現在要等它過期。
+wait-new-broker-session = { $who } 開始工作時給了 { $whom } 一個完整的新 session，現在要等它過期。
 wait-eligible-replica = { $partition } 沒有 leader，只有 { $whom } 可以當選。
 wait-out-of-sync = { $whom } 在執行，但未同步（unclean.leader.election.enable=false）。
 wait-unclean-election = 此時已允許 unclean 選舉，但 { $who } 還沒有嘗試。
-wait-new-leader = 此時 { $whom } 已是 { $partition } 的 leader，但 { $who } 還沒有轉向它。
+wait-new-leader = { $partition } 的 leader 是 { $whom }，但 { $who } 還沒有轉向它。
 wait-controller = 沒有 { $whom }，就無法選舉 leader，也無法加入或移除 broker。
 wait-quorum = { $detail } 個控制器中，能互相通訊的不到多數，因此無法變更 leader 或 ISR。
 wait-controller-election = 必須先選出新的活躍控制器。控制器經過 controller.quorum.fetch.timeout.ms（{ $detail }）才放棄原來的那個。
@@ -3752,7 +3756,7 @@ wait-output = { $who } 在等待自己的生產者。
 wait-no-member = 消費者群組沒有正在執行的成員。
 wait-transaction-coordinator = { $who } 需要交易協調器，即 { $partition } 的 leader。
 wait-open-transaction = { $whom } 的交易尚未結束，{ $partition } 的最後穩定 offset（LSO）無法前進，而 read_committed 只讀到這裡。
-wait-transaction-end = 協調器在等待生產者結束交易，或等待交易逾時。
+wait-transaction-end = 只有生產者提交或中止，或者逾時，交易才會結束。
 wait-marker = 交易結果已定，但 { $who } 還沒有把交易標記寫入 { $partition }。
 wait-lost-marker = 沒有協調器會為這個交易傳送交易標記。
 wait-down = { $who } 離線。
@@ -3771,6 +3775,9 @@ wait-bandwidth = { $who } 與 { $whom } 之間的鏈路每秒只能傳輸 { $det
 wait-dead-connection = 斷電的機器不會關閉連線，因此 { $who } 還在使用與 { $whom } 的舊連線。
 wait-isr-join = { $who } 已有全部訊息，還需再拉取一次才能回到 ISR。
 wait-no-controller = 沒有 broker 擔任控制器，因此無法更換 leader。
+wait-sending = { $who } 繼續向 { $whom } 傳送：acks=0 時它不等回應，只有連線關閉才會察覺。
+wait-isr-write = { $who } 正在把新的 ISR 寫入 ZooKeeper。在此期間 leader 持有 partition 的鎖，不追加任何訊息。
+wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而協調器寫日誌需要 { $detail } 個同步副本（transaction.state.log.min.isr）。
 
 ## Waits: the notes in the picture
 
@@ -3797,6 +3804,7 @@ awaited-open-transaction = 等待交易結束
 awaited-heartbeat = 等待心跳
 awaited-output = 等待生產者
 awaited-dead-connection = 連線已失效
+awaited-isr-write = 等待 ZooKeeper
 
 ## The life of records: a sentence for each stage
 
@@ -3812,13 +3820,13 @@ life-first-written = { $who } 寫入了 { $whom } 的 { $count } 筆訊息。
 life-written-again = { $who } 又寫入了 { $count } 筆重複的訊息。
 life-written-late = { $who } 把 { $count } 筆訊息寫在了更晚的訊息之後。
 life-expired = { $detail } 到期，{ $who } 放棄了 { $count } 筆訊息。
-life-blocked = { $who } 的 `send` 在 { $detail } 內沒能接收 { $count } 筆訊息，呼叫失敗。
+life-blocked = { $who } 的 `send` 在 { $detail } 之後失敗，涉及 { $count } 筆訊息。緩衝區已滿（buffer.memory）或 topic 未知時，它會阻塞。
 life-out-of-retries = { $who } 收到 { $whom } 後已沒有重試次數（{ $detail }），放棄了 { $count } 筆訊息。
 life-refused = { $who } 的 { $count } 筆訊息因 { $whom } 而失敗，生產者沒有重試。
 life-died = { $who } 結束時，還有 { $count } 筆訊息沒有收到回應。
 life-sent = 應用程式把 { $count } 筆訊息交給了 { $who }。
-life-unanswered = { $who } 在 { $detail } 內沒有收到回應，重試了 { $count } 筆訊息。
-life-retried = { $who } 收到 { $whom }，重試了 { $count } 筆訊息。
+life-unanswered = { $who } 在 { $detail } 內沒有收到回應，於是重試。
+life-retried = { $who } 收到 { $whom }，於是重試。
 life-read = { $who } 讀到了其中 { $count } 筆。
 life-truncated = { $who } 從日誌中截斷了其中 { $count } 筆。
 life-unflushed = { $who } 因斷電遺失了其中 { $count } 筆：Kafka 不等待 flush 到磁碟。
@@ -3841,10 +3849,18 @@ life-assigned = partition 被分配給 { $who }。
 life-timed-out = 協調器中止了交易。
 life-taken-over = 新的生產者接管了交易 ID，交易因此中止。
 life-elected-last-known = { $who } 是最後已知的 leader，再次成為 { $partition } 的 leader。
-life-running = { $who } 啟動完成。
+life-running = 隨後 { $who } 恢復執行。
 life-marked = 交易標記寫入後，消費者得以繼續讀取。
-life-copied = { $who } 已複製了其中 { $count } 筆。
+life-copied = { $who } 複製了其中 { $count } 筆。
 life-acked = leader（{ $who }）確認了 { $whom } 的 { $count } 筆訊息。
+life-joined = { $who } 加入消費者群組，引發了再平衡。
+life-left = { $who } 離開消費者群組，引發了再平衡。
+life-revoked = { $who } 已交出該 partition。
+life-only-replica = { $partition } 只有一個副本。
+life-ineligible = { $who } 沒有正常關閉，因此不再有資格當選。
+life-elected-last = { $who } 作為最後一個成員留在 ISR 中，因此成為 { $partition } 的 leader。
+life-expelled = { $who } 超過 { $detail } 沒有心跳，已被協調器移出。
+life-stayed-leader = { $who } 仍是 leader，因為用戶端的問題不會觸發選舉。
 
 ## Stories of harms
 
@@ -3886,6 +3902,13 @@ story-progress-uncommitted = 在 { $partition } 上，消費者群組已處理�
 story-heading = 經過
 story-replay = 以下是重放。其中的故障和生產者是假設的，其他故障也可能與日誌相符。
 story-fixed-timeout = 固定的逾時時間
+story-before-timer = 此時 { $setting } 還沒有起作用。
+story-hurried-roll = { $time } 開始滾動重啟，且不等每個 broker 恢復同步
+story-since = { $time } 起：{ $text }
+story-backlog = 這段時間應用傳送了 { $count } 筆訊息，於是排起了隊。
+story-stayed-in-isr = { $brokers } 一直在 ISR 中：慢的 follower 只有超過 { $setting } 沒有追上才會被移出。
+story-deleted = 此時日誌從 offset { $start } 開始：其中 { $deleted } 筆已按保留策略刪除，{ $kept } 筆仍在。
+story-one-at-a-time = broker 一次只處理一個連線上的一個請求，而一個請求對每個 partition 只帶一個批次（batch.size）。
 
 ## Short names of the harms that `diff` has no text for
 

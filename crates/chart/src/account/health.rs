@@ -4,7 +4,7 @@
 use super::{PartitionAccount, Records};
 use crate::observed::Observed;
 use highwater_protocol::{Micros, PartitionId, Time, order};
-use highwater_sim::ledger::harms::{self, Kind};
+use highwater_sim::ledger::harms::{self, Rank};
 use highwater_sim::ledger::health::Course;
 pub(crate) use highwater_sim::ledger::health::Health;
 use highwater_sim::ledger::{Availability, Interval, merged, total};
@@ -28,7 +28,7 @@ pub(crate) struct Group {
     /// How many records consumer groups skipped, and how many they repeated.
     pub misread: [u64; 2],
     /// The amount of each kind of harm to the first member, the worst kind first.
-    harms: Vec<(Reverse<Kind>, u64)>,
+    harms: Vec<(Reverse<Rank>, u64)>,
 }
 
 /// The partitions of a run as rows, for any number of rows.
@@ -107,7 +107,7 @@ impl Group {
     }
 
     /// Greater is worse; the default if nothing was wrong.
-    fn harm(&self) -> (&[(Reverse<Kind>, u64)], [u64; 3]) {
+    fn harm(&self) -> (&[(Reverse<Rank>, u64)], [u64; 3]) {
         let time = |health| total(self.course.or_worse(health)).0;
         (&self.harms, [Health::ProducerWaits, Health::NoLeader, Health::IsrReduced].map(time))
     }
@@ -124,13 +124,13 @@ impl Groups {
     pub fn new(run: &Run, ledger: &Ledger, accounts: &[PartitionAccount]) -> Groups {
         let history = run.history();
         let mut amounts = vec![Vec::new(); history.partitions.len()];
-        for harm in harms::of(run, ledger) {
+        for (rank, harm) in harms::ranked(run, ledger, harms::of(run, ledger)) {
             for (id, amount) in harm.parts.iter().filter_map(|it| Some((it.partition?, it.amount)))
             {
-                let own: &mut Vec<(Reverse<Kind>, u64)> = &mut amounts[usize::from(id.0)];
+                let own: &mut Vec<(Reverse<Rank>, u64)> = &mut amounts[usize::from(id.0)];
                 match own.last_mut() {
-                    Some((kind, sum)) if kind.0 == harm.kind => *sum += amount,
-                    _ => own.push((Reverse(harm.kind), amount)),
+                    Some((last, sum)) if last.0 == rank => *sum += amount,
+                    _ => own.push((Reverse(rank), amount)),
                 }
             }
         }

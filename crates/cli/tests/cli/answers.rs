@@ -3,6 +3,7 @@
 mod advice;
 mod causes;
 mod harms;
+mod mechanisms;
 mod stories;
 
 use crate::tool::highwater;

@@ -78,6 +78,8 @@ pub struct Tally {
     /// Records are those of all clients, and times the worst one's.
     pub(crate) harms: Vec<(Rank, u64, bool)>,
     pub(crate) latency: Micros,
+    /// Amounts that the verdict doesn't state, but which aren't zero beside another run's.
+    unstated: Vec<(Kind, u64)>,
     /// The times of each client, by its name.
     pub(crate) clients: Vec<(String, Measure, Micros)>,
 }
@@ -113,8 +115,20 @@ impl Tally {
         for (spec, own) in schedule.consumers.iter().zip(&ledger.consumers) {
             clients.push((spec.name.clone(), Measure::of(Kind::Reads), own.outages.time()));
         }
+        let slowest = ledger
+            .producers
+            .iter()
+            .map(|own| (Kind::Slow, own.latency.max.0))
+            .filter(|_| assessment.stated().all(|(_, harm)| harm.kind != Kind::Slow));
+        let unstated = assessment
+            .harms
+            .iter()
+            .map(|(_, harm)| (harm.kind, amount(harm)))
+            .chain(slowest)
+            .collect();
         Tally {
             clients,
+            unstated,
             harms: assessment
                 .stated()
                 .map(|(rank, harm)| (*rank, amount(harm), is_open(harm)))
@@ -125,8 +139,13 @@ impl Tally {
 
     fn of(&self, measure: Measure) -> (u64, bool) {
         let own = self.harms.iter().filter(|(rank, ..)| Measure::of(rank.1) == measure);
+        let unstated = self.unstated.iter().filter(|(kind, _)| Measure::of(*kind) == measure);
         let latency = (measure == Measure::Latency).then_some((self.latency.0, false));
-        own.map(|(_, amount, is_open)| (*amount, *is_open)).chain(latency).max().unwrap_or_default()
+        own.map(|(_, amount, is_open)| (*amount, *is_open))
+            .chain(latency)
+            .chain(unstated.map(|(_, amount)| (*amount, false)))
+            .max()
+            .unwrap_or_default()
     }
 
     /// Records, or microseconds.

@@ -25,7 +25,9 @@ pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
         subject.what.group().or_else(|| why.group_of(subject.what.client()?)).is_some()
             || subject.partition.is_some_and(|id| why.run().history().is_internal(id))
     };
-    for subject in why.subjects().iter().filter(|subject| !is_of_group(subject)) {
+    for subject in why.subjects().iter().filter(|subject| {
+        !is_of_group(subject) || subject.what.group().is_some() && why.outage_of(subject).is_some()
+    }) {
         let kind = (discriminant(&subject.what), subject.what.client(), subject.what.error());
         if kinds.iter().filter(|known| **known == kind).count() == ALIKE_MAX {
             continue;
@@ -35,7 +37,26 @@ pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
         let settings = explanation
             .settings()
             .into_iter()
+            .filter(|setting| !is_of_group(subject) || GROUP_TIMERS.contains(&setting.key))
             .filter_map(|setting| other_value(why.run(), subject, &setting));
+        let mut waits = explanation
+            .reasons
+            .iter()
+            .filter_map(|reason| reason.phase())
+            .flat_map(|told| &told.phase.chain);
+        let is_slow = waits.any(|wait| {
+            matches!(wait.kind, WaitKind::SlowDisk | WaitKind::SlowBroker | WaitKind::SlowLink)
+        });
+        let producer = subject
+            .what
+            .client()
+            .and_then(|node| why.run().producer_index(node))
+            .filter(|_| is_slow);
+        let settings = settings.chain(producer.map(|index| Change::Setting {
+            key: "batch.size",
+            value: "1000000".to_owned(),
+            of: Owner::Producer(why.run().schedule().producers[index].name.clone()),
+        }));
         for change in settings.chain(
             explanation.reasons.iter().filter_map(|reason| stop_blocking(&reason.phase()?.phase)),
         ) {
@@ -87,6 +108,11 @@ fn other_value(run: &Run, subject: &Subject, setting: &Setting) -> Option<Change
     let topic = topic.and_then(|known| schedule.topic_specs().nth(usize::from(known.topic.0)));
     let levels = keys::find(key)?.levels;
     let of = match (producer, consumer, topic) {
+        _ if levels.meets(Levels::CONSUMER)
+            && let Some(group) = subject.what.group() =>
+        {
+            Owner::Group(schedule.group_name(group).to_owned())
+        }
         (Some(index), ..) if levels.meets(Levels::PRODUCER) => {
             Owner::Producer(schedule.producers[index].name.clone())
         }
@@ -130,3 +156,13 @@ fn stop_blocking(phase: &Phase) -> Option<Change> {
     (!is_fenced_soon && at < phase.to)
         .then_some(Change::Measure(Measure::StopBlocking { broker: follower.0, at }))
 }
+
+/// The timers of a group's waits that `groups` doesn't try.
+const GROUP_TIMERS: [&str; 6] = [
+    "broker.session.timeout.ms",
+    "zookeeper.session.timeout.ms",
+    "replica.lag.time.max.ms",
+    "request.timeout.ms",
+    "heartbeat.interval.ms",
+    "group.initial.rebalance.delay.ms",
+];

@@ -22,10 +22,11 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
     let has = |all: &[Change], change| all.iter().any(|own| own.is_of_same_setting(change));
     let mut all: Vec<Vec<Change>> = harms.iter().map(|harm| candidates(schedule, *harm)).collect();
     for (harm, own) in harms.iter().zip(&mut all).filter(|(harm, _)| !harm.kind.is_of_data()) {
-        for change in blamed
-            .iter()
-            .filter(|change| is_timeout(change.setting().0) || matches!(change, Change::Measure(_)))
-        {
+        for change in blamed.iter().filter(|change| {
+            is_timeout(change.setting().0)
+                || change.setting().0 == "batch.size"
+                || matches!(change, Change::Measure(_))
+        }) {
             if may_affect(schedule, change, *harm) && !has(own, change) {
                 own.push(change.clone());
             }
@@ -51,6 +52,7 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
 fn may_affect(schedule: &Schedule, change: &Change, harm: Harm) -> bool {
     let index = usize::from(harm.of);
     match (change.whose(), harm.kind) {
+        (Some((Thing::Group, _)), kind) => kind.is_of_group(),
         (Some((Thing::Producer | Thing::Consumer, _)), HarmKind::Leaderless) => false,
         (Some((Thing::Producer | Thing::Consumer, _)), kind) if kind.is_of_group() => false,
         (Some((Thing::Consumer, name)), HarmKind::Unread) => schedule.consumers[index].name == name,

@@ -6,6 +6,7 @@ use highwater_protocol::group::OFFSETS_TOPIC;
 use highwater_protocol::{Acks, Time};
 use highwater_scenario::ast::Ids;
 use highwater_scenario::edit;
+use highwater_scenario::libraries::Library;
 use highwater_sim::Schedule;
 use highwater_words::{AdviceTexts, Thing};
 
@@ -122,10 +123,15 @@ impl Change {
         let (key, value) = self.setting();
         Some(match key {
             "broker.session.timeout.ms" | "zookeeper.session.timeout.ms" => texts.session_cost,
-            "session.timeout.ms" if value == groups::SHORT_SESSION => texts.member_session_cost,
+            "session.timeout.ms" if [groups::SHORT_SESSION, "6s"].contains(&&*value) => {
+                texts.member_session_cost
+            }
             "replica.lag.time.max.ms" => texts.lag_cost,
             "request.timeout.ms" => texts.request_cost,
-            "transaction.timeout.ms" => texts.transaction_timeout_cost,
+            "transaction.timeout.ms" if value == "10s" => texts.transaction_timeout_cost,
+            "transaction.timeout.ms" => texts.open_cost,
+            "commit" => texts.commit_cost,
+            "batch.size" => texts.batch_cost,
             "max.in.flight.requests.per.connection" => texts.in_flight_cost,
             "retention.ms" | "retention.bytes" => texts.retention_cost,
             "retries" | "delivery.timeout.ms" | "max.block.ms" => texts.patience_cost,
@@ -140,7 +146,13 @@ impl Change {
 
     /// The text of a script with the change; all else in it stays as it was written.
     pub fn apply(&self, text: &str) -> String {
-        let (key, value) = self.setting();
+        let (mut key, value) = self.setting();
+        // Libraries take Kafka's names too, but librdkafka has another meaning for this one.
+        if key == "request.timeout.ms"
+            && let Some(plan) = highwater_scenario::compile(text).plan
+        {
+            key = self.key(&plan.schedule, key);
+        }
         match self {
             Change::Acks { producer, .. }
             | Change::Idempotence { producer, acks: false }
@@ -321,6 +333,25 @@ impl Change {
             | Change::OffsetsReplicas { .. }
             | Change::Setting { of: Owner::Cluster, .. } => None,
         }
+    }
+
+    /// A client's setting by the name that its library has for it.
+    pub(super) fn key(&self, schedule: &Schedule, key: &'static str) -> &'static str {
+        let (producers, consumers) = (&schedule.producers, &schedule.consumers);
+        let library = match self.whose() {
+            Some((Thing::Producer, name)) => {
+                producers.iter().find(|spec| spec.name == name).map(|spec| spec.config.client)
+            }
+            Some((Thing::Consumer, name)) => {
+                consumers.iter().find(|spec| spec.name == name).map(|spec| spec.config.client)
+            }
+            Some((Thing::Group, name)) => consumers
+                .iter()
+                .find(|spec| spec.group().is_some_and(|id| schedule.group_name(id) == name))
+                .map(|spec| spec.config.client),
+            _ => None,
+        };
+        library.and_then(Library::find).map_or(key, |library| library.name_of(key))
     }
 }
 

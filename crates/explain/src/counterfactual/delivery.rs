@@ -29,7 +29,11 @@ pub(super) fn candidates(schedule: &Schedule, Harm { kind, of }: Harm) -> Vec<Ch
         HarmKind::Unwritten | HarmKind::WrittenAgain | HarmKind::Repeated => {
             for_output(schedule, GroupId(of))
         }
-        HarmKind::Lost | HarmKind::Misdecided | HarmKind::Waited | HarmKind::Failed => {
+        HarmKind::Lost
+        | HarmKind::Misdecided
+        | HarmKind::Waited
+        | HarmKind::Failed
+        | HarmKind::Aborted => {
             let producer = &schedule.producers[usize::from(of)];
             let Some(id) = producer.config.transactional_id else { return Vec::new() };
             let sharing =
@@ -42,7 +46,11 @@ pub(super) fn candidates(schedule: &Schedule, Harm { kind, of }: Harm) -> Vec<Ch
             let apart = (kind == HarmKind::Failed
                 && sharing.filter(|it| it.config.input.is_some()).count() > 1)
                 .then(|| set(producer, "transactional.id", &own_id));
-            apart.into_iter().chain(for_producer(schedule, kind)).collect()
+            apart
+                .into_iter()
+                .chain(longer_timeout(schedule, producer).filter(|_| !kind.is_of_data()))
+                .chain(for_producer(schedule, kind))
+                .collect()
         }
         _ => Vec::new(),
     }
@@ -54,9 +62,17 @@ fn for_producer(schedule: &Schedule, kind: HarmKind) -> Vec<Change> {
     let brokers = schedule.brokers.len().min(3);
     let replicas =
         schedule.brokers.first().map_or(0, |it| it.config.transaction_state_log_replication_factor);
+    let minimum = schedule.brokers.first().map_or(0, |it| it.config.transaction_state_log_min_isr);
+    let fewer = (!kind.is_of_data() && minimum >= replicas.max(2))
+        .then(|| on_cluster("transaction.state.log.min.isr", (replicas.max(2) - 1).to_string()));
     let is_old = kind.is_of_data() && !schedule.features.transactions_bump_epochs && has(version);
     let other = (usize::from(replicas) != brokers).then(|| on_cluster(factor, brokers.to_string()));
-    is_old.then(|| on_cluster(version, "2".to_owned())).into_iter().chain(other).collect()
+    is_old
+        .then(|| on_cluster(version, "2".to_owned()))
+        .into_iter()
+        .chain(other)
+        .chain(fewer)
+        .collect()
 }
 
 fn against_waits(schedule: &Schedule, reader: Option<&ConsumerSpec>) -> Vec<Change> {
@@ -68,6 +84,11 @@ fn against_waits(schedule: &Schedule, reader: Option<&ConsumerSpec>) -> Vec<Chan
     let slow = writers.clone().filter(|it| it.config.transaction_timeout_ms > SHORT_TIMEOUT);
     let mut found: Vec<Change> = slow.map(|it| set(it, "transaction.timeout.ms", "10s")).collect();
     if let Some(topic) = writers.next().and_then(|it| topic_of(schedule, it)) {
+        found.extend(for_producer(schedule, HarmKind::Unread));
+        found.push(on_cluster(
+            "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+            "1s".to_owned(),
+        ));
         found.extend(
             unclean(schedule, topic, false).into_iter().chain(more_in_sync(schedule, topic)),
         );
@@ -86,6 +107,19 @@ fn for_output(schedule: &Schedule, group: GroupId) -> Vec<Change> {
     let exists = !schedule.environment.omitted.not_in_release.contains(&"transactional.id");
     let together =
         (exists && !pairs.is_empty()).then_some(Change::Measure(Measure::ExactlyOnce(pairs)));
+    let longer = outputs.clone().filter_map(|(_, output)| longer_timeout(schedule, output));
     let forgetful = outputs.filter(|(_, output)| !output.config.rewind);
-    forgetful.map(|(_, output)| set(output, "rewind", "true")).chain(together).collect()
+    forgetful
+        .map(|(_, output)| set(output, "rewind", "true"))
+        .chain(together)
+        .chain(longer)
+        .collect()
+}
+
+/// Outlasts the run, as far as brokers allow that by default.
+fn longer_timeout(schedule: &Schedule, producer: &ProducerSpec) -> Option<Change> {
+    let seconds = (schedule.end.0.div_ceil(60_000_000) * 60).min(900);
+    let is_short = producer.config.transaction_timeout_ms < Micros::from_secs(seconds);
+    (is_short && producer.config.transactional_id.is_some())
+        .then(|| set(producer, "transaction.timeout.ms", &format!("{seconds}s")))
 }

@@ -17,8 +17,9 @@ impl AdviceWriter<'_> {
         let texts = texts(self.lang).advice;
         let written = changes.iter().map(|change| {
             let settings = change.settings().into_iter();
-            let settings: Vec<_> =
-                settings.map(|(key, new)| format!("{}={new}", self.key(change, key))).collect();
+            let settings: Vec<_> = settings
+                .map(|(key, new)| format!("{}={new}", change.key(self.schedule, key)))
+                .collect();
             let settings = settings.join(separator);
             match self.is_only_one(change) && change.conduct(texts).is_none() {
                 true => settings,

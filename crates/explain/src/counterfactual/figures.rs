@@ -1,11 +1,12 @@
 //! What a run came to, in the figures that changes are compared by.
 
 use super::{Harm, HarmKind};
-use crate::contrast::{Summary, Tally};
+use crate::contrast::{Measure, Summary, Tally};
 use crate::deprecated::patience;
 use crate::standing::{Standing, owner_at};
 use highwater_protocol::{Micros, PartitionId, order};
 use highwater_sim::history::{GroupHistory, GroupPartition};
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
 use highwater_sim::{ActionTarget, GroupOutcome, Outcome, Run};
 
@@ -166,7 +167,7 @@ impl Figures {
         }
         self.tally.latency = other.tally.latency;
         for (own, other) in self.tally.clients.iter_mut().zip(&other.tally.clients) {
-            if own.1 == crate::contrast::Measure::Latency {
+            if own.1 == Measure::Latency {
                 own.2 = other.2;
             }
         }
@@ -194,6 +195,9 @@ impl Figures {
             HarmKind::CommitsStuck => group.commits_stuck.0,
             HarmKind::Reordered => producer.reordered,
             HarmKind::Misdecided => producer.misdecided,
+            HarmKind::Aborted => {
+                producer.aborted.min(self.tally.amount(Measure::Harm(Kind::Aborted)))
+            }
             HarmKind::Behind => group.behind,
             HarmKind::Unwritten => group.unwritten,
             HarmKind::WrittenAgain => group.written_again,
@@ -238,6 +242,7 @@ impl Figures {
             Unwritten,
             WrittenAgain,
             Behind,
+            Aborted,
         ];
         let of_clients = kinds.into_iter().flat_map(|kind| {
             let count = match kind {

@@ -146,10 +146,6 @@ impl Members<'_> {
         let is_seldom = |it: &ConsumerConfig| {
             is_automatic(it) && it.auto_commit_interval_ms > SHORT_COMMIT_INTERVAL
         };
-        let is_slow =
-            |it: &&ConsumerConfig| it.process_time > Micros::ZERO && it.max_poll_records > 1;
-        let fewer =
-            self.configs().find(is_slow).map(|it| (it.max_poll_records.min(500) / 10).max(1));
         let run = Micros(self.schedule.end.since(Time::ZERO).0.next_multiple_of(60_000_000));
         let is_silent = self.suffers(ClientVerb::Pause) || self.is_cut_off();
         let own = [
@@ -157,7 +153,7 @@ impl Members<'_> {
                 is_automatic(it) || it.commit == CommitMode::Never
             }),
             self.set_if(("auto.commit.interval.ms", &written(SHORT_COMMIT_INTERVAL)), is_seldom),
-            fewer.map(|records| self.set("max.poll.records", records.to_string())),
+            self.fewer_records(),
             self.set_if(("max.poll.interval.ms", &written(run)), |it| {
                 it.max_poll_interval_ms < run && it.leaves_when_slow
             }),
@@ -173,11 +169,24 @@ impl Members<'_> {
         let fails = |it: &ConsumerConfig| it.auto_offset_reset == AutoOffsetReset::None;
         let own = [
             self.session(|now| {
-                (is_silent && now > SHORT_SESSION_LENGTH).then_some(SHORT_SESSION_LENGTH)
+                is_silent.then_some(if now > SHORT_SESSION_LENGTH {
+                    SHORT_SESSION_LENGTH
+                } else {
+                    Micros::ZERO
+                })
             }),
             self.set_if(("auto.offset.reset", "earliest"), fails),
+            self.fewer_records(),
         ];
         own.into_iter().flatten().collect()
+    }
+
+    fn fewer_records(&self) -> Option<Change> {
+        let is_slow =
+            |it: &&ConsumerConfig| it.process_time > Micros::ZERO && it.max_poll_records > 1;
+        let fewer =
+            self.configs().find(is_slow).map(|it| (it.max_poll_records.min(500) / 10).max(1));
+        fewer.map(|records| self.set("max.poll.records", records.to_string()))
     }
 }
 

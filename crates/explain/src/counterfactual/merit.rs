@@ -81,4 +81,10 @@ impl Trial {
                     .chain([advice.harm])
                     .any(|harm| self.nearly_ends(harm, &advice.before))
     }
+
+    /// Whether it removes a tenth of the harm with the script's own seed, at any price.
+    pub(super) fn has_effect(&self, advice: &Advice) -> bool {
+        let left = self.figures.as_ref().map(|after| after.left(advice.harm, &advice.before));
+        left.is_some_and(|left| left <= advice.amount - advice.amount.div_ceil(10))
+    }
 }

@@ -32,6 +32,11 @@ impl AdviceWriter<'_> {
             }
             section.extend(new.iter().map(|trial| self.marked(advice, trial)));
             listed.extend(new);
+            // Failing that, the reader should know why the obvious change is not advised.
+            let is_tempting =
+                |trial: &&Trial| !trial.weakens_durability && trial.has_effect(advice);
+            let tempting = advice.ranked().find(is_tempting).filter(|_| section.len() == 1);
+            section.extend(tempting.map(|trial| self.marked(advice, trial)));
             if section.len() == 1 {
                 let texts = texts(self.lang).advice;
                 let is_untried = advice.singles.is_empty();

@@ -5,7 +5,6 @@ use crate::message::figures::{count, rough_duration};
 use crate::message::join;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, PartitionId};
-use highwater_scenario::libraries::Library;
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{History, Schedule};
 use highwater_words::{AdviceTexts, Thing, texts};
@@ -73,6 +72,7 @@ impl AdviceWriter<'_> {
             HarmKind::Skipped => AdviceTexts::skipped,
             HarmKind::Repeated => AdviceTexts::repeated,
             HarmKind::Idle => AdviceTexts::idle,
+            HarmKind::Aborted => AdviceTexts::aborted,
             HarmKind::Behind => AdviceTexts::behind,
             HarmKind::CommitsStuck => AdviceTexts::commits_stuck,
             HarmKind::Reordered => AdviceTexts::reordered,
@@ -120,8 +120,7 @@ impl AdviceWriter<'_> {
         let amount = left.map(|left| self.amount(advice.harm, left)).unwrap_or_default();
         let (harm, before) = (advice.harm, &advice.before);
         let after = trial.figures.as_ref();
-        let has_effect =
-            left.is_some_and(|left| left <= advice.amount - advice.amount.div_ceil(10));
+        let has_effect = trial.has_effect(advice);
         let is_worse = has_effect && after.is_some_and(|it| merit::makes_worse(harm, before, it));
         let verdict = match (left, trial.helps) {
             (None, _) => texts.cut_short(&what),
@@ -165,7 +164,7 @@ impl AdviceWriter<'_> {
         let texts = texts(self.lang).advice;
         let mut named = changes.iter().map(|change| {
             let (key, value) = change.setting();
-            let setting = format!("{}={value}", self.key(change, key));
+            let setting = format!("{}={value}", change.key(self.schedule, key));
             match change {
                 Change::Idempotence { acks: true, producer } => {
                     texts.of_idempotence(&setting, producer)
@@ -175,25 +174,6 @@ impl AdviceWriter<'_> {
         });
         let first = named.next().unwrap_or_default();
         named.fold(first, |all, next| texts.both(&all, &next))
-    }
-
-    /// A client's setting by the name that its library has for it.
-    pub(super) fn key(&self, change: &Change, key: &'static str) -> &'static str {
-        let (producers, consumers) = (&self.schedule.producers, &self.schedule.consumers);
-        let library = match change.whose() {
-            Some((Thing::Producer, name)) => {
-                producers.iter().find(|spec| spec.name == name).map(|spec| spec.config.client)
-            }
-            Some((Thing::Consumer, name)) => {
-                consumers.iter().find(|spec| spec.name == name).map(|spec| spec.config.client)
-            }
-            Some((Thing::Group, name)) => consumers
-                .iter()
-                .find(|spec| spec.group().is_some_and(|id| self.schedule.group_name(id) == name))
-                .map(|spec| spec.config.client),
-            _ => None,
-        };
-        library.and_then(Library::find).map_or(key, |library| library.name_of(key))
     }
 }
 

@@ -5,7 +5,7 @@ mod lives;
 mod notes;
 mod outages;
 
-use highwater_protocol::{Time, order};
+use highwater_protocol::{Micros, Time, order};
 use highwater_scenario::Names;
 use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::Harm;
@@ -19,9 +19,14 @@ use super::{Sentences, capital, headline};
 use crate::causes::{Cause, Causes, Faults, Kind};
 use crate::why::{Fault, Why};
 use crate::{Assessment, Headline};
+use highwater_sim::Action;
+use highwater_sim::schedule::RollWait;
+use highwater_words::StoryTexts;
 
 /// Further faults of a harm are only counted.
 const FAULTS_MAX: usize = 8;
+/// The steps of a longer roll are not listed.
+const IN_TURN_MAX: usize = 6;
 
 #[derive(Clone, Copy)]
 pub struct CauseWriter<'a> {
@@ -87,7 +92,7 @@ impl<'a> CauseWriter<'a> {
         self.assessment.harms.iter().map(|(_, harm)| harm).find(|harm| harm.kind == kind)
     }
 
-    /// The worst harm first. A step that an earlier story has is left out.
+    /// The worst harm first. A phase that an earlier story has is left out.
     pub fn stories(&self) -> Vec<Story> {
         let mut stories: Vec<Story> = Vec::new();
         let is_looping = self.causes.cause(Kind::Loop).is_some() && self.ledger.groups.len() == 1;
@@ -100,7 +105,7 @@ impl<'a> CauseWriter<'a> {
         {
             let mut story = self.story(cause);
             story.steps.retain(|step| {
-                step.kind == StepKind::Fault
+                step.kind != StepKind::Phase
                     || stories.iter().all(|told| !told.steps.contains(step))
             });
             story.notes.retain(|note| stories.iter().all(|told| !told.notes.contains(note)));
@@ -138,13 +143,15 @@ impl<'a> CauseWriter<'a> {
             Some(harm) if Outage::of(harm.kind, &harm.parts[0]).is_some() => {
                 self.tell_outages(harm, &mut story)
             }
-            Some(harm) => self.tell_life(harm, &mut story),
+            Some(harm) => self.tell_life(harm, cause, &mut story),
             None => {}
         }
         let named: Faults = cause.faults().into_iter().take(FAULTS_MAX).collect();
         for (time, clause) in self.faults(&named) {
             let is_later = |step: &Step| {
-                step.when.0 > time || step.when.0 == time && step.kind != StepKind::Fault
+                // An outage counts from the last record that got through.
+                let lead = Micros::from_millis(if step.kind == StepKind::Phase { 150 } else { 0 });
+                step.when.0 > time || step.when.0 + lead >= time && step.kind != StepKind::Fault
             };
             let place = story.steps.iter().position(is_later).unwrap_or(story.steps.len());
             let text = capital(clause + self.sentences.full_stop());
@@ -158,20 +165,28 @@ impl<'a> CauseWriter<'a> {
     fn faults(&self, lines: &Faults) -> Vec<(Time, String)> {
         let mut all = Vec::new();
         for line in lines {
-            let faults = self.why.faults_of(self.causes, &Faults::from([*line]), Time::NEVER);
+            let faults =
+                self.why.faults_of(self.causes, &Faults::from([*line]), (IN_TURN_MAX, Time::NEVER));
             let first = self.causes.faults[*line].actions[0];
-            match self.why.run().schedule().actions[first as usize].action.kind() {
-                ActionKind::Restart => all.push((
-                    self.causes.faults[*line].at,
-                    self.sentences.story().roll(&short_instant(self.causes.faults[*line].at)),
-                )),
-                _ if faults.is_empty() => all.push(self.action(first)),
-                _ => all.extend(
-                    faults
-                        .chunk_by(Fault::is_similar)
-                        .map(|similar| (similar[0].time, self.sentences.faults(similar, None))),
-                ),
+            let timed = &self.why.run().schedule().actions[first as usize];
+            if let Action::Restart { wait, .. } = timed.action {
+                let text = if matches!(wait, RollWait::Fixed(_)) {
+                    StoryTexts::hurried_roll
+                } else {
+                    StoryTexts::roll
+                };
+                all.push((timed.at, text(self.sentences.story(), &short_instant(timed.at))));
+                if self.causes.faults[*line].actions.len() > IN_TURN_MAX {
+                    continue;
+                }
+            } else if faults.is_empty() {
+                all.push(self.action(first));
             }
+            all.extend(
+                faults
+                    .chunk_by(Fault::is_similar)
+                    .map(|similar| (similar[0].time, self.sentences.faults(similar, None))),
+            );
         }
         order::sort_by_key(&mut all, |(time, _)| *time);
         all
@@ -207,7 +222,11 @@ impl<'a> CauseWriter<'a> {
         }
         let steps = self.story(cause).steps;
         let others = steps.iter().rev().filter(|step| step.kind != StepKind::Fault);
-        let longest = others.max_by_key(|step| (step.kind, step.when.1.since(step.when.0)));
+        let longest = others.max_by_key(|step| match step.kind {
+            StepKind::Phase => (step.kind, step.when.1.since(step.when.0).0),
+            // Of a life, the last event before the end of the run.
+            _ => (step.kind, if step.when.0 < self.why.run().now() { step.when.0.0 } else { 0 }),
+        });
         let faults = steps.iter().filter(|step| step.kind == StepKind::Fault);
         Some(paragraph(faults.chain(longest).map(|step| self.line(step))))
             .filter(|line| !line.is_empty())

@@ -3,8 +3,7 @@
 use highwater_protocol::{ErrorCode, Micros, NodeId};
 use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::Interval;
-use highwater_sim::schedule::ClientVerb;
-use highwater_sim::waits::{Ending, Timeout, Wait, WaitKind};
+use highwater_sim::waits::{Ending, Phase, Timeout, Wait, WaitKind};
 use highwater_sim::{Action, ActionTarget};
 use highwater_words::{StoryTexts, by_kind, count};
 
@@ -50,9 +49,25 @@ impl Sentences {
             .filter(|error| !has_timed_out || **error != ErrorCode::NetworkException);
         let retries = (!told.errors.is_empty())
             .then(|| t.retried(&self.names().list(errors.map(error).collect())));
+        let origins = told.origins.iter().map(|stage| self.stage(stage));
+        let halts = told.halts.iter().map(|reason| self.together(&[reason]));
+        let is_stale = told.phase.obstacles().any(|wait| wait.kind == WaitKind::NewLeader);
+        // A session runs on after a crashed process has been started again.
+        let spared = next_timer(&told.phase).filter(|(wait, _)| {
+            (is_stale || !wait.kind.is_attempt())
+                && told.repair.is_some()
+                && told.started.is_empty()
+        });
+        let spared = spared.map(|(wait, timeout)| t.before_timer(&self.timer(wait, &timeout)));
         let results = told.results.iter().map(|stage| self.stage(stage));
         paragraph(
-            [self.chain(told)].into_iter().chain(retries).chain(self.ending(told)).chain(results),
+            origins
+                .chain(halts)
+                .chain([self.chain(told)])
+                .chain(retries)
+                .chain(self.ending(told))
+                .chain(spared)
+                .chain(results),
         )
     }
 
@@ -100,7 +115,12 @@ impl Sentences {
                 &detail,
                 &count(nodes.len().max(peers.len())),
             ];
-            by_kind::wait(self.lang(), wait.kind.name(), values)
+            let is_of_state = wait.kind == MinIsr && partition.starts_with("__transaction_state/");
+            by_kind::wait(
+                self.lang(),
+                if is_of_state { "state_min_isr" } else { wait.kind.name() },
+                values,
+            )
         }))
     }
 
@@ -112,7 +132,7 @@ impl Sentences {
             .map_or(key, |library| library.name_of(key))
     }
 
-    fn timer(&self, wait: &Wait, timeout: &Timeout) -> String {
+    pub(super) fn timer(&self, wait: &Wait, timeout: &Timeout) -> String {
         let owner = wait.peer().filter(|_| self.names().is_broker(wait.node)).unwrap_or(wait.node);
         let name = wait.setting().map_or(self.story().fixed_timeout, |key| self.key(owner, key));
         self.story().setting(name, &duration(timeout.length))
@@ -144,23 +164,14 @@ impl Sentences {
                 })
             }
             (Ending::Open, _) => {
-                let timers = phase
-                    .obstacles()
-                    .chain(phase.chain.first())
-                    .filter_map(|wait| Some((wait, wait.timeout?)));
-                let next = timers
-                    .filter(|(_, timeout)| timeout.due >= phase.to)
-                    .min_by_key(|(wait, timeout)| (wait.kind.is_attempt(), timeout.due));
-                Some(next.map_or(t.open.to_owned(), |(wait, timeout)| {
+                Some(next_timer(phase).map_or(t.open.to_owned(), |(wait, timeout)| {
                     t.open_before(&self.timer(wait, &timeout), &rough_instant(timeout.due))
                 }))
             }
             (_, Some(repair)) => Some(match (repair, repair.target()) {
-                (Action::Start(node), _) => t.started(&self.node(*node)),
+                _ if !told.started.is_empty() => self.started(&told.started),
                 (Action::Resume(node), _) => t.resumed(&self.node(*node)),
-                (Action::Client(client, ClientVerb::Start), _) => {
-                    t.started(&self.node(self.names().client(*client)?))
-                }
+
                 (Action::Client(client, _), _) => {
                     t.resumed(&self.node(self.names().client(*client)?))
                 }
@@ -188,9 +199,13 @@ impl Sentences {
         });
         let partition = stage.partition.map_or("", |id| names.partition(id));
         let who = match stage.kind {
-            StageKind::Read | StageKind::Assigned | StageKind::MemberRemoved => {
-                names.node(stage.node)
-            }
+            StageKind::Read
+            | StageKind::Joined
+            | StageKind::Left
+            | StageKind::Expelled
+            | StageKind::Revoked
+            | StageKind::Assigned
+            | StageKind::MemberRemoved => names.node(stage.node),
             _ => names.writer(stage.node),
         };
         capital(by_kind::stage(
@@ -198,6 +213,10 @@ impl Sentences {
             stage.kind.word(),
             [&who, &whom, partition, &setting, &count(stage.records)],
         ))
+    }
+
+    pub(super) fn started(&self, nodes: &[NodeId]) -> String {
+        self.story().started(&self.names().nodes(nodes), &count(nodes.len()))
     }
 }
 
@@ -215,6 +234,7 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
             .get(place + 1)
             .is_some_and(|next| next.kind.is_fault() && Some(next.node) == wait.peer());
         let is_told = match wait.kind {
+            _ if told.goes_on && !is_all_known && is_known(wait) && wait.timeout.is_none() => false,
             _ if is_main(wait) => true,
             Retry => is_unreachable && !is_known(wait),
             Response if place > 0 || is_known(wait) => is_unreachable,
@@ -243,4 +263,13 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
         }
     }
     alike
+}
+
+/// The timer that would have ended a phase first. Those of attempts come last.
+fn next_timer(phase: &Phase) -> Option<(&Wait, Timeout)> {
+    let timers =
+        phase.obstacles().chain(phase.chain.first()).filter_map(|wait| Some((wait, wait.timeout?)));
+    timers
+        .filter(|(_, timeout)| timeout.due >= phase.to)
+        .min_by_key(|(wait, timeout)| (wait.kind.is_attempt(), timeout.due))
 }

@@ -64,7 +64,7 @@ impl Why<'_> {
             .collect();
         let until = subject.interval().1;
         let unnamed = |lines: &Faults| {
-            let mut faults = self.faults_of(causes, lines, until);
+            let mut faults = self.faults_of(causes, lines, (IN_TURN_MAX, until));
             faults.retain(|fault| {
                 fault.time <= until && gist.blamed().all(|named| named.action != fault.action)
             });
@@ -85,15 +85,20 @@ impl Why<'_> {
         Some(explanation)
     }
 
-    /// What these lines did to nodes and links, in order of time.
-    pub(crate) fn faults_of(&self, causes: &Causes, lines: &Faults, until: Time) -> Vec<Fault> {
+    /// What these lines did to nodes and links, in order of time: the `most` last steps of each.
+    pub(crate) fn faults_of(
+        &self,
+        causes: &Causes,
+        lines: &Faults,
+        (most, until): (usize, Time),
+    ) -> Vec<Fault> {
         let of_line = |line: &usize| {
             let actions = causes.faults[*line].actions.iter();
             let own: Vec<Fault> = actions.filter_map(|it| self.faults.of_action(*it)).collect();
             let mut instants: Vec<&[Fault]> = own.chunk_by(|a, b| a.time == b.time).collect();
             let begun = instants.iter().filter(|same| same[0].time <= until).count();
             instants.truncate(begun.max(1));
-            instants[instants.len().saturating_sub(IN_TURN_MAX)..].concat()
+            instants[instants.len().saturating_sub(most)..].concat()
         };
         let mut all: Vec<Fault> = lines.iter().flat_map(of_line).collect();
         order::sort_by_key(&mut all, |fault| (fault.time, fault.action));

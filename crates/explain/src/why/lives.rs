@@ -2,7 +2,9 @@
 //! sent again, truncated.
 
 use highwater_protocol::transaction::Ending;
-use highwater_protocol::{Acks, ErrorCode, Event, Micros, NodeId, PartitionId, Time, order};
+use highwater_protocol::{
+    Acks, ChangeCause, ErrorCode, Event, Micros, NodeId, PartitionId, Time, order,
+};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Answer, RecordRun, Span, TransactionFate};
 use highwater_sim::{Ledger, TraceEvent, WorldEvent};
@@ -55,6 +57,8 @@ highwater_words::words! {
         Elected = "elected",
         ElectedUnclean = "elected_unclean",
         ElectedLastKnown = "elected_last_known",
+        ElectedLast = "elected_last",
+        Ineligible = "ineligible",
         Running = "running",
         Marked = "marked",
         Leaderless = "leaderless",
@@ -63,6 +67,12 @@ highwater_words::words! {
         Controller = "controller",
         MemberRemoved = "member_removed",
         Assigned = "assigned",
+        Joined = "joined",
+        Left = "left",
+        Expelled = "expelled",
+        StayedLeader = "stayed_leader",
+        Revoked = "revoked",
+        OnlyReplica = "only_replica",
         TimedOut = "timed_out",
         TakenOver = "taken_over",
     }
@@ -113,9 +123,22 @@ impl Stage {
                 StageKind::ElectedLastKnown
             }
             Some(_) if change.moves_leader() && change.is_unclean() => StageKind::ElectedUnclean,
+            Some(leader)
+                if change.before.leader.is_none()
+                    && change.before.isr == [leader]
+                    && change.before.replicas.len() > 1 =>
+            {
+                StageKind::ElectedLast
+            }
             Some(_) if change.moves_leader() => StageKind::Elected,
             Some(_) if change.before.isr != change.after.isr => StageKind::Isr,
-            _ => return None,
+            _ => {
+                let ChangeCause::BrokerRegistered(node) = change.cause else { return None };
+                let has_left =
+                    change.before.elr.contains(&node) && !change.after.elr.contains(&node);
+                return has_left
+                    .then(|| Stage::new(StageKind::Ineligible, node, (change.time, change.time)));
+            }
         };
         let stage = Stage::new(
             kind,
@@ -157,6 +180,15 @@ impl Why<'_> {
                         .concat(),
                 });
             }
+        }
+        if kind == Kind::Failed {
+            all.extend(
+                ledger
+                    .producers
+                    .iter()
+                    .enumerate()
+                    .flat_map(|(producer, own)| self.vain_attempts(producer, &own.runs)),
+            );
         }
         order::sort_by_key(&mut all, |stage| stage.when.0);
         let mut stages: Vec<Stage> = Vec::new();
@@ -242,7 +274,9 @@ impl Why<'_> {
             Stage::new(StageKind::Read, self.run.consumer_node((*consumer).into()), *when)
         };
         let mut stages: Vec<Stage> = records.read.iter().map(read).collect();
-        stages.extend(self.copiers(records).map(|(node, time)| at(StageKind::Copied, node, time)));
+        stages.extend(
+            self.copiers(records).map(|(node, when)| Stage::new(StageKind::Copied, node, when)),
+        );
         let spans = &self.run.history().producers[producer].transactions;
         stages.extend(
             match spans[..spans.partition_point(|span| span.first <= records.first)]
@@ -472,8 +506,8 @@ impl Why<'_> {
         stages
     }
 
-    /// The followers that had lost records, and since when.
-    fn copiers(&self, records: &RecordRun) -> impl Iterator<Item = (NodeId, Time)> {
+    /// The followers that copied lost records, and when.
+    fn copiers(&self, records: &RecordRun) -> impl Iterator<Item = (NodeId, Span)> {
         let cuts = records.loss.iter().flat_map(|loss| &loss.cuts);
         let holders = cuts
             .filter_map(|cut| Some(self.run.fact(*cut)?.node))
@@ -481,10 +515,26 @@ impl Why<'_> {
         super::each_once(holders).into_iter().filter_map(|node| {
             let place = records.place.filter(|place| place.leader != Some(node))?;
             let ends = &self.partition(place.partition)?.replica(node)?.log_end_offset;
-            Some((
-                node,
-                super::reached(ends, place.offset + records.count as i64, place.appended?.0)?,
-            ))
+            let had =
+                |count: u64| super::reached(ends, place.offset + count as i64, place.appended?.0);
+            Some((node, (had(1)?, had(records.count)?)))
         })
+    }
+
+    /// How the attempts ended of the batches that failed in the end: one stage for each error.
+    fn vain_attempts(&self, producer: usize, runs: &[RecordRun]) -> Vec<Stage> {
+        let (node, mut stages) = (self.run.producer_node(producer), Vec::<Stage>::new());
+        for (_, time, who, event) in self.events((Time::ZERO, Time::NEVER)) {
+            let Event::Retried { first, error, .. } = event else { continue };
+            let records = runs.get(runs.partition_point(|records| records.end() <= first));
+            if who == node && records.is_some_and(|records| records.answer.is_failure()) {
+                let stage = self.retry(node, time, error).of(1);
+                match stages.iter_mut().find(|known| known.error == stage.error) {
+                    Some(known) => known.when.1 = time,
+                    None => stages.push(stage),
+                }
+            }
+        }
+        stages
     }
 }

@@ -8,6 +8,8 @@ use highwater_sim::{Action, ActionKind, TraceEvent};
 
 use super::explanation::each_once;
 use super::{Because, Fault, Reason, Setting, Source, Stage, StageKind, Subject, Value, What, Why};
+use highwater_protocol::group::Departure;
+use highwater_sim::schedule::{Client, ClientVerb};
 
 /// A decision is committed within this time of the event that has set it off.
 pub(super) const AT_ONCE: Micros = Micros::from_millis(150);
@@ -19,10 +21,17 @@ pub struct ToldPhase {
     pub partition: PartitionId,
     /// The chain of the phase before.
     pub earlier: Vec<Wait>,
+    /// What had brought its new waits about, and why brokers had stopped themselves.
+    pub origins: Vec<Stage>,
+    pub halts: Vec<Reason>,
+    /// Whether it is told in one step with the phase before.
+    pub goes_on: bool,
     /// The errors after which the producer tried again.
     pub errors: Vec<ErrorCode>,
     /// The repair that ended it.
     pub repair: Option<Action>,
+    /// The nodes that were started then.
+    pub started: Vec<NodeId>,
     /// The administrator's request that did, as in a script.
     pub request: Option<String>,
     /// What its end brought about.
@@ -104,14 +113,32 @@ impl Why<'_> {
                     }
                     _ => None,
                 });
-            let repair = match phase.ending {
-                Ending::Action(index) => {
-                    Some(self.run.schedule().actions[index as usize].action.clone())
-                }
+            let timed = match phase.ending {
+                Ending::Action(index) => Some(&self.run.schedule().actions[index as usize]),
                 _ => None,
             };
+            let repair = timed.map(|timed| timed.action.clone());
+            let is_new = |wait: &&Wait| !earlier.iter().any(|known: &Wait| known.is_same(wait));
+            let new = Vec::from_iter(phase.chain.iter().filter(is_new));
+            let down = new.iter().filter(|wait| {
+                wait.kind == WaitKind::Down
+                    && self
+                        .faults
+                        .at(wait.node, (phase.seen, phase.to))
+                        .is_none_or(|fault| matches!(fault.kind, super::FaultKind::LogDirFailed(_)))
+            });
             ToldPhase {
                 partition: outage.partition,
+                origins: each_once(
+                    new.iter().flat_map(|wait| self.origins(wait, &phase, outage.partition)),
+                ),
+                halts: down
+                    .filter_map(|wait| {
+                        self.stopped_itself(wait.node, phase.seen).into_iter().next()
+                    })
+                    .collect(),
+                goes_on: false,
+                started: timed.map(|timed| self.started_at(timed.at)).unwrap_or_default(),
                 earlier: std::mem::replace(&mut earlier, phase.chain.clone()),
                 errors: each_once(errors),
                 request: repair.as_ref().filter(|action| action.kind() == ActionKind::Admin).map(
@@ -149,7 +176,7 @@ impl Why<'_> {
                     stage(StageKind::Controller, node)
                 }
                 Event::ControllerElected { broker, .. }
-                    if has(&[Controller, NoController, BrokerSession]) =>
+                    if has(&[Controller, NoController, BrokerSession, NewBrokerSession]) =>
                 {
                     stage(StageKind::Controller, broker)
                 }
@@ -289,5 +316,111 @@ impl Why<'_> {
             None => Source::Controller,
         };
         Some(Setting { key, value: Value::Duration(length), source })
+    }
+
+    /// The events behind a wait that are no faults of the script.
+    fn origins(&self, wait: &Wait, phase: &Phase, id: PartitionId) -> Vec<Stage> {
+        use WaitKind::*;
+        let stage = |kind, node, time| Stage::new(kind, node, (time, time));
+        let mut past = self.events((Time::ZERO, phase.seen)).rev();
+        let found = match wait.kind {
+            EligibleReplica => wait
+                .partition
+                .and_then(|own| self.registration(own, phase.seen))
+                .filter(|state| state.replicas.len() == 1)
+                .map(|_| Stage {
+                    partition: wait.partition,
+                    ..stage(StageKind::OnlyReplica, wait.node, phase.seen)
+                }),
+            IsrChange | IsrWrite => past
+                .filter(|(_, _, node, event)| {
+                    *node == wait.node && event.partition() == wait.partition
+                })
+                .find_map(|(_, time, node, event)| match event {
+                    Event::IsrShrinkProposed { replica, .. }
+                        if self.features().lag_by_time_only =>
+                    {
+                        let setting =
+                            Setting::of_broker(self.run, node, "replica.lag.time.max.ms", |own| {
+                                Value::Duration(own.replica_lag_time_max_ms)
+                            });
+                        Some(Some(Stage { setting, ..stage(StageKind::Lagged, replica, time) }))
+                    }
+                    Event::IsrExpandProposed { .. } => Some(None),
+                    _ => None,
+                })
+                .flatten(),
+            Rebalance => return self.rebalance_origins(wait, phase, id),
+            InitialRebalance => past
+                .find(|fact| matches!(fact.3, Event::MemberRemoved { .. }))
+                .and_then(|(_, time, _, event)| {
+                    let Event::MemberRemoved { member, why: Departure::SessionTimeout, .. } = event
+                    else {
+                        return None;
+                    };
+                    let setting =
+                        Setting::of_consumer(self.run, member, "session.timeout.ms", |own| {
+                            Value::Duration(own.session_timeout_ms)
+                        });
+                    (self.run.history().groups.len() == 1)
+                        .then(|| Stage { setting, ..stage(StageKind::Expelled, member, time) })
+                }),
+            Cut | RequestsCut | ResponsesCut if phase.obstacles().count() == 1 => {
+                let is_steady = self.changes(id).all(|own| {
+                    !own.moves_leader() || !(phase.from..=phase.to + AT_ONCE).contains(&own.time)
+                });
+                let leader = self
+                    .registration(id, phase.seen)
+                    .and_then(|state| state.leader)
+                    .filter(|leader| is_steady && wait.peers == [*leader]);
+                leader.map(|leader| stage(StageKind::StayedLeader, leader, phase.seen))
+            }
+            _ => None,
+        };
+        Vec::from_iter(found)
+    }
+
+    /// The nodes that the script starts at an instant.
+    pub(crate) fn started_at(&self, time: Time) -> Vec<NodeId> {
+        let then = self.run.schedule().actions.iter().filter(|timed| timed.at == time);
+        let nodes = then.filter_map(|timed| match timed.action {
+            Action::Start(node) => Some(node),
+            Action::Client(Client::Producer(index), ClientVerb::Start) => {
+                Some(self.run.producer_node(index.into()))
+            }
+            Action::Client(Client::Consumer(index), ClientVerb::Start) => {
+                Some(self.run.consumer_node(index.into()))
+            }
+            _ => None,
+        });
+        nodes.collect()
+    }
+
+    /// The member that began a rebalance, and the one that gave the partition up for it.
+    fn rebalance_origins(&self, wait: &Wait, phase: &Phase, id: PartitionId) -> Vec<Stage> {
+        let stage = |kind, node, time| Stage::new(kind, node, (time, time));
+        let mut past = self.events((Time::ZERO, phase.seen)).rev();
+        let own = wait.peer().and_then(|member| self.group_of(member));
+        let start =
+            past.find(|fact| own.is_some_and(|group| fact.3 == Event::RebalanceStarted { group }));
+        let Some((_, start, ..)) = start else { return Vec::new() };
+        let stages =
+            self.events((start, phase.seen)).filter_map(|(_, time, node, event)| match event {
+                Event::MemberJoined { group, member } if (time, Some(group)) == (start, own) => {
+                    Some(stage(StageKind::Joined, member, time))
+                }
+                Event::MemberRemoved { group, member, why: Departure::Left }
+                    if (time, Some(group)) == (start, own) =>
+                {
+                    Some(stage(StageKind::Left, member, time))
+                }
+                Event::Revoked { partition, lost: false }
+                    if (partition, self.group_of(node)) == (id, own) =>
+                {
+                    Some(stage(StageKind::Revoked, node, time))
+                }
+                _ => None,
+            });
+        stages.collect()
     }
 }

@@ -11,8 +11,11 @@ type During = (Time, Option<Time>);
 
 impl Why<'_> {
     pub(super) fn with_released_reasons(&self, mut explanation: Explanation) -> Explanation {
+        let own = explanation.subject.partition;
         let of = |told: &ToldPhase| {
-            Vec::from_iter(told.phase.chain.iter().filter_map(|wait| self.released(wait, told)))
+            Vec::from_iter(
+                told.phase.chain.iter().filter_map(|wait| self.released(wait, told, own)),
+            )
         };
         let is_read = explanation
             .subject
@@ -25,8 +28,11 @@ impl Why<'_> {
             && let Some((point, during)) =
                 of(told).iter().find_map(|reason| self.point(reason, told, is_read))
         {
+            let is_first = told.earlier.is_empty();
             (gist.point, gist.during) = (point, during);
-            if let Some(earlier) = gist.earlier.take_if(|earlier| earlier.earlier.is_none()) {
+            if let Some(earlier) =
+                gist.earlier.take_if(|earlier| earlier.earlier.is_none() && is_first)
+            {
                 gist.faults = earlier.faults;
             }
         }
@@ -50,7 +56,7 @@ impl Why<'_> {
     }
 
     #[expect(clippy::too_many_lines, reason = "a flat match over the waits")]
-    fn released(&self, wait: &Wait, told: &ToldPhase) -> Option<Reason> {
+    fn released(&self, wait: &Wait, told: &ToldPhase, own: Option<PartitionId>) -> Option<Reason> {
         use WaitKind::*;
         let (phase, node, peers) = (&told.phase, wait.node, wait.peers.clone());
         let (id, time) = (wait.partition.unwrap_or(told.partition), phase.seen);
@@ -71,8 +77,8 @@ impl Why<'_> {
             }
             Marker => Because::Transaction(InTransaction::AwaitsMarkers { since: phase.from }),
             EarlierRequest => Because::QueuedBehind { partition: id, leader: node },
-            _ if id != told.partition => return None,
-            Response if has_expired && wait.setting().is_some() => {
+            _ if Some(id) != own && wait.kind != InternalTopic => return None,
+            Response if has_expired && wait.setting() == Some("request.timeout.ms") => {
                 Because::Unanswered { broker: wait.peer()? }
             }
             Down | PowerOff | Paused if leader == Some(node) => {
@@ -151,7 +157,11 @@ impl Why<'_> {
             _ => return None,
         };
         let timer = self.timer_setting(wait).filter(|_| has_expired);
-        Some(Reason::new(because).when(if has_expired { phase.to } else { time }).by(timer))
+        Some(
+            Reason::new(because)
+                .when(if has_expired && wait.kind != Followers { phase.to } else { time })
+                .by(timer),
+        )
     }
 
     fn is_down(&self, broker: NodeId, told: &ToldPhase) -> bool {

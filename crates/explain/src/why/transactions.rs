@@ -83,7 +83,10 @@ impl Why<'_> {
                 );
                 // A transaction that its producer has left behind is aborted later.
                 if reasons.is_empty() {
-                    self.end_of_transaction(producer, (subject.time, Time::NEVER))
+                    let ended =
+                        self.faults.at(client, (subject.time, self.run.now())).map(Reason::from);
+                    let later = self.end_of_transaction(producer, (subject.time, Time::NEVER));
+                    later.into_iter().chain(ended).collect()
                 } else {
                     reasons
                 }
@@ -181,10 +184,8 @@ impl Why<'_> {
             Some(reason.at(fact.time, *id))
         });
         let error = || {
-            within().find_map(|(id, fact)| match fact.event {
-                TraceEvent::Node(Event::TransactionFailed { error, is_fatal: false })
-                    if fact.node == node =>
-                {
+            within().rev().find_map(|(id, fact)| match fact.event {
+                TraceEvent::Node(Event::TransactionFailed { error, .. }) if fact.node == node => {
                     Some(
                         Reason::from(InTransaction::TransactionFailed { client: node, error })
                             .at(fact.time, *id),
@@ -193,7 +194,9 @@ impl Why<'_> {
                 _ => None,
             })
         };
-        Vec::from_iter(abort.or_else(|| self.state_lost(producer, (from, to))).or_else(error))
+        Vec::from_iter(
+            abort.or_else(|| self.state_lost(producer, (from, to))).into_iter().chain(error()),
+        )
     }
 
     fn has_id(&self, node: NodeId, id: Option<u16>) -> bool {

@@ -45,4 +45,11 @@ impl NetworkClient {
     pub(crate) fn find(&self, broker: crate::types::NodeId) -> Option<BrokerIndex> {
         self.brokers().find(|index| self.connections[index.position()].broker == broker)
     }
+
+    /// Requests without a response go out for as long as the connection seems open.
+    pub(crate) fn sending_to(&self, broker: BrokerIndex) -> Option<Wait> {
+        let name = self.connections[broker.position()].name(self.id, self.thread);
+        self.can_send(broker)
+            .then(|| Wait { kind: WaitKind::Sending, ..Wait::response(name, None) })
+    }
 }

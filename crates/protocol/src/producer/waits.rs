@@ -27,7 +27,11 @@ impl Producer {
         if let Some(other) = self.place_of_oldest_batch().filter(|_| is_blocked) {
             return Wait::new(WaitKind::EarlierRecords, self.id()).about(self.partitions[other].id);
         }
-        let mut wait = self.network.wait_for(self.network.metadata.leader(place), now);
+        let leader = self.network.metadata.leader(place);
+        let sending = leader
+            .filter(|_| self.config.acks == crate::Acks::None)
+            .and_then(|broker| self.network.sending_to(broker));
+        let mut wait = sending.unwrap_or_else(|| self.network.wait_for(leader, now));
         if let Some(first) = own.queue.front().filter(|batch| batch.is_backing_off(now)) {
             let settings = ["retry.backoff.ms", "retry.backoff.max.ms"];
             let pause =

@@ -23,6 +23,8 @@ pub struct Session {
 
 #[derive(Clone, Debug)]
 pub(super) struct Sessions {
+    /// When a restart gave every session its whole time anew.
+    pub(super) renewed: Option<Time>,
     /// `tickTime`.
     tick: Micros,
     next: SessionId,
@@ -32,7 +34,7 @@ pub(super) struct Sessions {
 
 impl Sessions {
     pub(super) fn new(tick: Micros) -> Sessions {
-        Sessions { tick: tick.max(Micros(1)), next: 1, sessions: Vec::new() }
+        Sessions { renewed: None, tick: tick.max(Micros(1)), next: 1, sessions: Vec::new() }
     }
 
     /// The session of a broker that runs since before the run began, and is the controller if it
@@ -67,6 +69,7 @@ impl Sessions {
 
     /// Everyone counts as heard of just now; connections are gone.
     pub(super) fn restart(&mut self, now: Time) {
+        self.renewed = Some(now);
         for session in &mut self.sessions {
             session.connection = None;
             session.last_contact = now;

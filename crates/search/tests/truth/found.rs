@@ -20,19 +20,19 @@ const FOUND: &[(u64, &str, &str)] = &[
         "the controller hears of an old session's end after the new one began",
         "writes failed",
     ),
-    (19513, "a pause ends when the high watermark gets stuck", "it acknowledged them"),
+    (19513, "a pause ends when the high watermark gets stuck", "acknowledged 53 records"),
     (52668, "a leader refuses a batch when there is none", "No write has succeeded"),
-    (65630, "with acks=0, a record is lost after the cluster has settled", "never written"),
+    (65630, "with acks=0, a record is lost after the cluster has settled", "no leader wrote"),
     (54060, "a crash ends a pause", "was paused from 4.042 s"),
     (6986, "two failures of one broker, each of them enough", ", or broker 3 was paused"),
     (1895, "the outage began before its largest obstacle", "Broker 1 crashed at 6.982 s"),
-    (2153, "with acks=1, a stuck high watermark delays nothing", "producer p could not reach"),
+    (2153, "with acks=1, a stuck high watermark delays nothing", "p didn't reach broker 2"),
     (808, "a leader is down behind a cut link", "Broker 1 crashed at 1.273 s"),
-    (730, "records are on their way to a paused broker", "Broker 1 was paused from 5.113 s, and"),
+    (730, "records are on their way to a paused broker", "Broker 1 was paused from 5.113 s."),
     (9926, "a failure after the loss is not its cause", "17 acknowledged records were lost"),
     (463, "a leader refuses writes while it starts", "Broker 1 crashed at 7.397 s"),
     (227, "a new controller finds that a session has expired", "was cut from 13.185 s"),
-    (95, "records expire while the ISR is too small", "only broker 2 was in sync"),
+    (95, "records expire while the ISR is too small", "The ISR of t/0 was [2]"),
     (3122, "the run ends while a deposed leader keeps requests", "ZooKeeper was cut from 21.381 s"),
     (9156, "a broker fails again before the first failure has been dealt with", "Either was"),
     (231, "the preferred leader takes over without a failure", "is the preferred leader"),
@@ -49,7 +49,9 @@ fn what_was_false_once_is_true() {
     for (seed, what, words) in FOUND {
         let (case, mut claims) = (Case::new(scripts::script(seed - 1) + TIMING), Claims::default());
         main_properties(&case, &mut claims);
-        let verdict = case.verdict().lines().join(" ");
+        let verdict = case.verdict();
+        let notes = verdict.writer().stories().into_iter().flat_map(|story| story.notes).collect();
+        let verdict = [verdict.lines(), notes].concat().join(" ");
         claims.check("words", verdict.contains(words), &(&verdict, &case.script));
         wrong.extend(claims.wrong.iter().map(|claim| format!("{seed}, {what}: {claim:?}\n")));
     }

@@ -114,17 +114,26 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
         Lagged => anyone_said(
             &|event| matches!(event, Event::IsrShrinkProposed { replica, .. } if replica == node),
         ),
-        Elected | ElectedUnclean | ElectedLastKnown => {
+        Elected | StayedLeader | ElectedLast | ElectedUnclean | ElectedLastKnown => {
             states(to).any(|state| state.leader == Some(node))
+        }
+        Ineligible => {
+            past().any(|state| state.last_known_elr.contains(&node) || state.elr.contains(&node))
+                && anyone_said(&|event| event == Event::BrokerRegistered { broker: node })
         }
         Leaderless => states(to).any(|state| state.leader.is_none()),
         Isr => states(to).any(|state| state.isr == stage.others),
         Running => said(&|event| event == Event::BrokerRunning),
         Marked => history.last_stable.iter().any(|(_, series)| series.at(to) > Some(0)),
         Controller => history.controllers.iter().any(|own| (own.0, own.1) == (to, Some(node))),
-        MemberRemoved => anyone_said(
+        MemberRemoved | Left | Expelled => anyone_said(
             &|event| matches!(event, Event::MemberRemoved { member, .. } if member == node),
         ),
+        Joined => anyone_said(
+            &|event| matches!(event, Event::MemberJoined { member, .. } if member == node),
+        ),
+        Revoked => said(&|event| matches!(event, Event::Revoked { .. })),
+        OnlyReplica => states(to).any(|state| state.replicas.len() == 1),
         Assigned => said(&|event| matches!(event, Event::Assigned { .. })),
         TimedOut => said(&|event| matches!(event, Event::TransactionTimedOut { .. })),
         TakenOver => said(&|event| matches!(event, Event::TransactionFenced { .. })),
@@ -150,7 +159,9 @@ fn stages_add_up_and_are_true() {
         }
         for outage in Outage::all(&ledger) {
             stages.extend(
-                why.told(outage, run.phases(outage)).into_iter().flat_map(|told| told.results),
+                why.told(outage, run.phases(outage))
+                    .into_iter()
+                    .flat_map(|told| [told.origins, told.results].concat()),
             );
         }
         stages.iter().for_each(|stage| claims.check(stage.kind.word(), agrees(run, stage), stage));

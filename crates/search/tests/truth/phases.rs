@@ -67,7 +67,7 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
     let is_cut = || run.probe(time, |probe| probe.link(node, peers[0]).is_cut);
     let runs = !matches!(process(node), Process::Down | Process::Paused);
     match wait.kind {
-        Response | Retry | Backoff | Metadata | MetadataAge => {
+        Response | Retry | Sending | Backoff | Metadata | MetadataAge => {
             runs && peers.iter().all(|peer| schedule.broker(*peer).is_some())
         }
         EarlierRecords | EarlierRequest => runs && (id != partition || schedule.has_transactions()),
@@ -90,7 +90,7 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
                 && (peers.len() as u64) < wait.number
                 && changes.iter().any(|own| own.2.registration.isr == *peers)
         }
-        IsrChange => said(&|who, event| {
+        IsrChange | IsrWrite => said(&|who, event| {
             who == node
                 && matches!(
                     event,

@@ -83,7 +83,8 @@ impl Witness<'_> {
         let all = |node, is_so: Process| {
             self.during(fault.time, until).all(|at| self.process(node, at) == is_so)
         };
-        timed.at == fault.time
+        (timed.at == fault.time
+            || timed.at < fault.time && matches!(timed.action, Action::Restart { .. }))
             && match (fault.kind, &timed.action) {
                 (FaultKind::Crashed(node), Action::Crash(_)) => {
                     all(node, Process::Down)
@@ -97,7 +98,14 @@ impl Witness<'_> {
                 | (FaultKind::Stopped(_), Action::Stop(_))
                 | (FaultKind::Cut(_), Action::Cut(_))
                 | (FaultKind::Slowed(..), Action::Slow(..))
-                | (FaultKind::SlowDisk(..), Action::SlowDisk(..)) => true,
+                | (FaultKind::SlowDisk(..), Action::SlowDisk(..))
+                | (FaultKind::SlowBroker(..), Action::SlowBroker(..))
+                | (FaultKind::LogDirFailed(_), Action::FailLogDir { .. })
+                | (FaultKind::LostTail(_), Action::LoseTail { .. })
+                | (FaultKind::Restarted(_), Action::Restart { .. }) => true,
+                (FaultKind::Wiped(node), action) => {
+                    action.loses_log_dir() && action.node() == Some(node)
+                }
                 _ => false,
             }
     }

@@ -65,7 +65,7 @@ impl<'a> Chain<'a> {
             (kind, _) if kind.is_attempt() => {
                 self.request(wait, Some(consumer.metadata_wait(self.now)), id, &read)
             }
-            _ => self.application(wait),
+            _ => self.application(wait) || self.add(Wait::new(WaitKind::Retry, node)),
         }
     }
 
@@ -108,7 +108,7 @@ impl<'a> Chain<'a> {
         {
             attempt = Wait { kind: WaitKind::Retry, timeout: None, ..attempt };
         }
-        let is_sent = attempt.kind == WaitKind::Response;
+        let is_sent = attempt.kind != WaitKind::Retry && attempt.kind.is_attempt();
         let pause = attempt
             .timeout
             .take_if(|_| !is_sent)
@@ -142,6 +142,9 @@ impl<'a> Chain<'a> {
         let reached = server
             .filter(|server| self.state(*server).is_none() && self.cut(client, *server).is_none());
         let is_misled = reached.is_some_and(|server| self.outdated(server, id));
+        if attempt.kind == WaitKind::Sending {
+            self.add(metadata.clone().filter(|wait| wait.kind == WaitKind::MetadataAge));
+        }
         // Any other server gives the client an error at its next attempt.
         let metadata = metadata.filter(|wait| is_misled || wait.kind != WaitKind::MetadataAge);
         let _ = is_held || metadata.is_some_and(|wait| self.metadata(wait, id)) || self.add(pause);

@@ -62,10 +62,11 @@ impl<'a> Chain<'a> {
         let Some(request) = self.broker(leader).and_then(|broker| broker.isr_wait(id)) else {
             return false;
         };
-        self.add(request.clone().on(&[]));
         if !self.layout.schedule.features.alter_partition {
+            self.add(Wait::new(WaitKind::IsrWrite, leader).about(id));
             self.reach_keeper(leader);
-        } else if !self.reach_controller(leader)
+        } else if self.add(request.clone().on(&[]))
+            && !self.reach_controller(leader)
             && let Some(sent) = request.connection
         {
             self.reach(&request, sent.server);

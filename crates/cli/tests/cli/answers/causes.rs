@@ -90,12 +90,7 @@ fn zookeeper_out_of_reach_is_a_cause() {
 #[test]
 fn acks_is_no_cause_if_every_replica_had_the_records() {
     let answer = ask("why", EMPTY_DISK);
-    answer.says(&[
-        "200 acknowledged",
-        "Broker 2 had copied 200",
-        "empty one",
-        "Broker 2 truncated",
-    ]);
+    answer.says(&["200 acknowledged", "Broker 2 copied 200", "empty one", "Broker 2 truncated"]);
     answer.lacks("acks");
     assert_eq!(cause(EMPTY_DISK, "lost")["settings"], json!([]));
 }
@@ -155,9 +150,9 @@ fn the_log_after_a_power_loss_is_not_what_the_leader_knew() {
 
 #[test]
 fn brokers_outside_the_isr_cannot_lead() {
-    let words = "only broker 3 could be elected. Brokers 1 and 2 ran, but were out of sync";
-    verdict(LAST_ONE_MISSING).says(&[words]);
-    ask("why", LAST_ONE_MISSING).says(&[words]);
+    let words = ["only broker 3 could be elected", "Brokers 1 and 2 ran, but were out of sync"];
+    verdict(LAST_ONE_MISSING).says(&words);
+    ask("why", LAST_ONE_MISSING).says(&words);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::{Answer, ask, cause, verdict};
 use crate::tool::highwater;
 use serde_json::{Value, json};
 
-fn with_minimum(rest: &str) -> String {
+pub fn with_minimum(rest: &str) -> String {
     format!("brokers 1..3\ntopic t replicas=[1,2,3] min.insync.replicas=2\n{rest}")
 }
 
@@ -166,7 +166,7 @@ fn an_isolated_leader_cannot_commit_and_is_replaced() {
     ask("why", script).says(&[
         "could commit nothing",
         "broker.session.timeout.ms (9 s) ran out",
-        "Broker 2 led t/0 by now",
+        "Broker 2 led t/0, but",
     ]);
 }
 
@@ -250,7 +250,7 @@ fn a_burst_sends_a_slow_member_round_in_circles() {
         at 10s produce p 160
         run 170s",
     );
-    ask("why", script).says(&["without progress", "produce p 160", "max.poll.interval.ms (20 s)"]);
+    ask("why", script).says(&["stuck in a loop", "produce p 160", "max.poll.interval.ms (20 s)"]);
     ask("advise", script)
         .says(&["Prevents it: max.poll.records=", "no reads"])
         .lacks("knows no change");
@@ -327,7 +327,8 @@ fn advice_uses_the_names_of_the_library() {
 #[test]
 fn the_assumed_fault_of_a_replay_is_not_called_checked() {
     let log = "\
-[2025-02-03 11:00:02,000] INFO [Partition t-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.
+[2025-02-03 11:00:02,000] INFO [Partition t-0 broker=1] Shrinking ISR from 1,2,3 to 1,2. \
+Leader: (highWatermark: 70, endOffset: 95).
 [2025-02-03 11:00:02,030] INFO [Partition t-0 broker=1] ISR updated to 1,2 and version updated to 4
 ";
     let answer = with_file("why FILE", ("server.log", log), "");

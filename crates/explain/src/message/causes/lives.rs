@@ -7,11 +7,11 @@ use highwater_sim::ledger::harms::{Harm, Kind};
 use highwater_sim::waits::{WaitKind, Waiter};
 use highwater_words::count;
 
-use super::{CauseWriter, Step, StepKind, Story};
+use super::{Cause, CauseWriter, Step, StepKind, Story};
 use crate::causes::Suspect;
 use crate::message::figures::rough_duration;
 use crate::message::join;
-use crate::why::{Because, InGroup, Reason, Stage, Subject, What};
+use crate::why::{Because, InGroup, Reason, Stage, StageKind, Subject, What};
 
 /// Subjects within this time of each other are one episode.
 const TOGETHER: Micros = Micros::from_secs(5);
@@ -50,7 +50,7 @@ fn is_rule(because: &Because) -> bool {
 }
 
 impl CauseWriter<'_> {
-    pub(super) fn tell_life(&self, harm: &Harm, story: &mut Story) {
+    pub(super) fn tell_life(&self, harm: &Harm, cause: &Cause, story: &mut Story) {
         let mut life = self.why.life(self.ledger, harm.kind);
         let has_life = !life.is_empty();
         let rest = life.split_off(life.len().min(STAGES_MAX));
@@ -96,18 +96,25 @@ impl CauseWriter<'_> {
                 );
             }
             if !has_life {
-                steps.extend(subjects[..told].first().and_then(|subject| self.progress(subject)));
+                steps.extend(subjects[..told].iter().filter_map(|subject| self.progress(subject)));
                 untold += subjects[told..].iter().map(|subject| subject.share().1).sum::<u64>();
-                steps.extend(subjects[..told].iter().map(|subject| {
-                    let text = self.sentences.subject(subject) + self.sentences.full_stop();
-                    Step { when: (latest, latest), text, kind: StepKind::Records }
-                }));
+                steps.extend(
+                    subjects[..told].iter().flat_map(|subject| self.records(subject, latest)),
+                );
             }
+        }
+        let last =
+            steps.iter().map(|step| step.when.1).filter(|time| *time < self.why.run().now()).max();
+        if harm.kind != Kind::Failed && steps.iter().all(|step| step.kind != StepKind::Phase) {
+            steps.extend(self.returns(cause).filter(|step| Some(step.when.0) <= last));
         }
         story.steps = in_order(steps);
         let error = match self.statement(harm.kind) {
             Some(crate::Headline::Delivery(own)) => own.error,
-            _ => None,
+            _ => life
+                .iter()
+                .find(|stage| stage.kind == StageKind::Refused)
+                .and_then(|stage| stage.error),
         };
         story.notes.extend(
             error.map(|error| {
@@ -223,6 +230,93 @@ impl CauseWriter<'_> {
             None => t.progress_uncommitted(partition, &count(position)),
         };
         Some(Step { when: (time, time), text, kind: StepKind::Decision })
+    }
+
+    /// When the processes were started again that a harm's faults had ended.
+    fn returns(&self, cause: &Cause) -> impl Iterator<Item = Step> {
+        let actions =
+            cause.faults().into_iter().flat_map(|line| &self.causes.faults[line].actions[1..]);
+        actions.filter_map(|index| {
+            let time = self.why.run().schedule().actions[*index as usize].at;
+            let nodes = Some(self.why.started_at(time)).filter(|nodes| !nodes.is_empty())?;
+            Some(Step {
+                when: (time, time),
+                text: self.sentences.started(&nodes),
+                kind: StepKind::Decision,
+            })
+        })
+    }
+
+    /// A subject's records, in the groups that had different fates.
+    fn records(&self, subject: &Subject, time: Time) -> Vec<Step> {
+        let run = self.why.run();
+        let step = |time, text| Step { when: (time, time), text, kind: StepKind::Records };
+        let said = |what| {
+            self.sentences.subject(&Subject { what, ..subject.clone() })
+                + self.sentences.full_stop()
+        };
+        let whole = step(time, said(subject.what.clone()));
+        let parts = || match subject.what {
+            What::Skipped { offsets: (first, end), records, .. } => {
+                let start = run
+                    .history()
+                    .log_start(subject.partition?)?
+                    .at(subject.time)
+                    .filter(|start| *start > first && records == end.abs_diff(first))?;
+                let deleted = start.min(end).abs_diff(first);
+                Some(vec![
+                    whole.clone(),
+                    step(
+                        time,
+                        self.sentences.story().deleted(
+                            &count(start),
+                            &count(deleted),
+                            &count(records - deleted),
+                        ),
+                    ),
+                ])
+            }
+            // A removed member can work on beside its successor.
+            What::Repeated { group, consumer, offsets: (first, end), records } => {
+                let (index, id) = (usize::from(group.0), subject.partition?);
+                let repeat = self.ledger.groups[index]
+                    .repeated
+                    .iter()
+                    .find(|own| (own.offsets.partition, own.times.0) == (id, subject.time))?;
+                let member = run.consumer_node(repeat.earlier.0.into());
+                let reached = run.history().groups[index]
+                    .partition(id)?
+                    .position
+                    .at(Time(repeat.start.time.0 - 1))?
+                    .max(first);
+                (member != consumer && repeat.earlier.1 > repeat.start.time && reached < end)
+                    .then_some(())?;
+                let early: u64 = repeat
+                    .offsets
+                    .ranges
+                    .iter()
+                    .map(|(from, to)| reached.min(*to).abs_diff(reached.min(*from)))
+                    .sum();
+                let part =
+                    |offsets, records| said(What::Repeated { group, consumer, offsets, records });
+                let both =
+                    self.sentences
+                        .together(&[&InGroup::WorkedOn { member, successor: consumer }.into()]);
+                let later = step(
+                    repeat.earlier.1.max(repeat.times.1),
+                    join(&both, &part((reached, end), records - early)),
+                );
+                Some(
+                    (early > 0)
+                        .then(|| step(time, part((first, reached), early)))
+                        .into_iter()
+                        .chain([later])
+                        .collect(),
+                )
+            }
+            _ => None,
+        };
+        parts().unwrap_or_else(|| vec![whole])
     }
 }
 

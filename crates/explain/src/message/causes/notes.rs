@@ -5,6 +5,8 @@ use highwater_words::{CauseTexts, count};
 use super::CauseWriter;
 use crate::causes::{Cause, Faults, Kind, Piece, Suspect, TestedSetting};
 use crate::message::join;
+use highwater_sim::ActionKind;
+use highwater_sim::waits::Ending;
 
 /// So many lines of the script are listed by number.
 const LINES_MAX: usize = 8;
@@ -97,9 +99,20 @@ impl<'a> CauseWriter<'a> {
     pub fn footnotes(&self) -> Vec<String> {
         let (t, found) = (self.texts(), &self.causes.found);
         let names_faults = found.causes.iter().any(|cause| !cause.faults().is_empty());
-        let bystanders = self
-            .line_numbers(&found.bystanders)
-            .map(|lines| crate::message::capital(t.bystanders(&lines)));
+        // A request that has ended a wait is a remedy.
+        let is_remedy = |line: usize| {
+            let first = self.causes.faults[line].actions[0];
+            self.why.run().schedule().actions[first as usize].action.kind() == ActionKind::Admin
+                && self
+                    .causes
+                    .outages
+                    .iter()
+                    .flat_map(|(_, phases)| phases)
+                    .any(|phase| phase.ending == Ending::Action(first))
+        };
+        let idle = found.bystanders.iter().copied().filter(|line| !is_remedy(*line)).collect();
+        let bystanders =
+            self.line_numbers(&idle).map(|lines| crate::message::capital(t.bystanders(&lines)));
         [names_faults.then(|| t.tried.to_owned()), bystanders, self.untried()]
             .into_iter()
             .flatten()

@@ -5,12 +5,13 @@ use std::cmp::Reverse;
 use highwater_protocol::{Micros, Time, order};
 use highwater_sim::ledger::harms::{Harm, Kind};
 use highwater_sim::ledger::{DELAY, clipped, total};
-use highwater_sim::waits::{Outage, Phase, Waiter};
+use highwater_sim::waits::{Outage, Phase, Wait, WaitKind, Waiter};
 use highwater_words::count;
 
-use super::{CauseWriter, Step, StepKind, Story};
+use super::{CauseWriter, Step, StepKind, Story, rough_instant};
 use crate::causes::longest_outages;
 use crate::message::figures::rough_duration;
+use crate::message::join;
 use crate::message::waits::paragraph;
 use crate::why::ToldPhase;
 
@@ -79,29 +80,17 @@ impl CauseWriter<'_> {
         let (by_client, by_partition) =
             (differs(|part| Some(part.of)), differs(|part| Some(part.partition?.0)));
         for (outages, phases) in groups {
+            if harm.kind == Kind::Slow {
+                story.notes.extend(self.slowness(outages[0], &phases));
+            }
             let mut steps = match harm.kind == Kind::Slow || phases.len() > PHASES_MAX {
                 true => self.time_spent(outages[0], phases),
-                false => {
-                    self.why.told(outages[0], phases).iter().map(|told| self.step(told)).collect()
-                }
+                false => self.steps(self.why.told(outages[0], phases)),
             };
             if let Some(first) = steps.first_mut().filter(|_| by_client || by_partition) {
                 first.text = t.scoped(&self.scope(&outages, by_client), &first.text);
             }
             story.steps.extend(steps);
-            if let (Kind::Slow, Outage { waiter: Waiter::Producer(index), when: (from, to), .. }) =
-                (harm.kind, outages[0])
-            {
-                let acknowledged = |time| {
-                    self.why.run().history().producers[usize::from(index)]
-                        .acknowledged
-                        .at(time)
-                        .unwrap_or(0)
-                };
-                story
-                    .notes
-                    .push(t.meanwhile(&count(acknowledged(Time(to.0 - 1)) - acknowledged(from))));
-            }
         }
     }
 
@@ -168,5 +157,75 @@ impl CauseWriter<'_> {
         }
         order::sort_by_key(&mut steps, |step| step.when);
         steps
+    }
+
+    /// While too few replicas are back, a phase without an ending goes with the next one.
+    fn steps(&self, all: Vec<ToldPhase>) -> Vec<Step> {
+        let (mut steps, mut open): (Vec<Step>, Option<ToldPhase>) = (Vec::new(), None);
+        let lack = |told: &ToldPhase| {
+            told.phase
+                .obstacles()
+                .find(|wait| matches!(wait.kind, WaitKind::MinIsr | WaitKind::EligibleReplica))
+                .cloned()
+        };
+        for told in all {
+            match open
+                .filter(|last| lack(last).is_some() && lack(last) == lack(&told))
+                .zip(steps.last_mut())
+            {
+                Some((last, step)) => {
+                    let errors =
+                        if last.errors == told.errors { Vec::new() } else { told.errors.clone() };
+                    let text =
+                        self.sentences.phase(&ToldPhase { goes_on: true, errors, ..told.clone() });
+                    step.text = join(
+                        &step.text,
+                        &self.sentences.story().since(&rough_instant(told.phase.from), &text),
+                    );
+                    step.when.1 = told.phase.to;
+                }
+                None => steps.push(self.step(&told)),
+            }
+            open = Some(told).filter(|own| {
+                own.results.is_empty() && own.repair.is_none() && own.request.is_none()
+            });
+        }
+        steps
+    }
+
+    /// Why a small delay made a long wait, and why nothing removed it.
+    fn slowness(
+        &self,
+        Outage { waiter, partition, when: (from, to) }: Outage,
+        phases: &[Phase],
+    ) -> Vec<String> {
+        let (t, history) = (self.sentences.story(), self.why.run().history());
+        let Waiter::Producer(index) = waiter else { return Vec::new() };
+        let own = &history.producers[usize::from(index)];
+        let [sent, acknowledged] = [&own.produced, &own.acknowledged]
+            .map(|series| series.at(Time(to.0 - 1)).unwrap_or(0) - series.at(from).unwrap_or(0));
+        let mut waits = phases.iter().flat_map(Phase::obstacles);
+        let is_slow = |wait: &Wait| {
+            matches!(wait.kind, WaitKind::SlowDisk | WaitKind::SlowBroker | WaitKind::SlowLink)
+        };
+        let is_queued = sent * 9 > acknowledged * 10;
+        let is_serial = is_queued && phases.iter().flat_map(Phase::obstacles).any(is_slow);
+        let is_steady = history
+            .partition(partition)
+            .is_some_and(|own| own.changes_until(from).len() == own.changes_until(to).len());
+        let stayed =
+            waits.rfind(|wait| is_steady && wait.kind == WaitKind::Followers).and_then(|wait| {
+                Some(t.stayed_in_isr(
+                    &self.sentences.names().nodes(&wait.peers),
+                    &self.sentences.timer(wait, &wait.timeout?),
+                ))
+            });
+        let notes = [
+            Some(t.meanwhile(&count(acknowledged))),
+            is_queued.then(|| t.backlog(&count(sent))),
+            is_serial.then(|| t.one_at_a_time.to_owned()),
+            stayed,
+        ];
+        vec![paragraph(notes.into_iter().flatten())]
     }
 }

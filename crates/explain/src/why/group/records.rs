@@ -68,7 +68,9 @@ impl<'a> Scope<'a> {
                 let is_oldest = why.log_start(self.own.partition, start.time) == Some(to);
                 let expired =
                     is_oldest.then(|| why.expired_below(self.own.partition, 0, start.time));
+                let earlier = self.owners(start.time).nth(1).filter(|_| reasons.len() == 1);
                 reasons.extend(expired.flatten());
+                reasons.extend(earlier.and_then(|(_, member)| self.commits_late(member)));
                 reasons.extend(self.before(start));
                 reasons
             }

@@ -121,12 +121,10 @@ impl Witness<'_> {
                 self.was(at, |then| then.leader.is_none()) && replicas.iter().all(is_replica)
             }
             Preferred { leader, .. } => {
-                run.history().partitions.iter().flat_map(|own| own.changes_until(at)).any(
-                    |(.., own)| {
-                        own.cause == ChangeCause::LeaderElection
-                            && own.registration.leader == Some(leader)
-                    },
-                )
+                run.history().partitions.iter().flat_map(|own| &own.changes).any(|(.., own)| {
+                    own.cause == ChangeCause::LeaderElection
+                        && own.registration.leader == Some(leader)
+                })
             }
             CaughtUp { replica: own, leader, offset: end, .. } => {
                 said!(self, at, leader, Event::IsrExpandProposed { replica, offset, .. }
@@ -171,7 +169,7 @@ impl Witness<'_> {
             }
             CutAtHighWatermark { replica, high_watermark: end, .. }
             | AskedEpochEnd { replica, to: end, .. }
-            | BeyondLeadersEnd { replica, end, .. } => cut(replica, at, end),
+            | BeyondLeadersEnd { replica, end, .. } => cut(replica, run.now(), end),
             HeardLate { replica, since, .. } => !features.kraft && self.has_led(replica, since),
             WroteAlone { replica, epoch, from, .. } => {
                 had(replica, from + 1)?
@@ -233,7 +231,10 @@ impl Witness<'_> {
             DependsOn(ref risk) => risk.holders.iter().all(|node| {
                 self.log_end(*node, run.now()) > Some(0) && !risk.lacking.contains(node)
             }),
-            AheadOfLeader { replica, .. } => said!(self, at, replica, Event::BrokerHalted),
+            AheadOfLeader { replica, .. } => {
+                !features.survives_out_of_range
+                    && said!(self, at, replica, Event::FetchFailed { .. })
+            }
             Expired { start } => {
                 run.history().log_start(self.subject.partition?)?.at(at) == Some(start)
             }
@@ -392,7 +393,9 @@ impl Witness<'_> {
                 has!(CutAt { time, .. } | HadOnce { time, .. } if time == own)
             }
             Point::NeverWritten => has!(NeverAppended { .. }),
-            Point::Unflushed => has!(Unflushed { .. }),
+            Point::Unflushed => {
+                self.did(self.run.now(), |action| matches!(action, Action::PowerLoss(_)))
+            }
             Point::Unanswered { broker: own, .. } | Point::FetchUnanswered { broker: own, .. } => {
                 has!(Unanswered { broker } if broker == own)
             }

@@ -1,0 +1,133 @@
+//! The links of a story that are easy to leave out: what began a wait, and which records had which
+//! fate.
+
+use super::ask;
+use super::stories::with_minimum;
+
+#[test]
+fn a_hurried_roll_has_its_steps() {
+    let script = &with_minimum(
+        "producer p rate=8/s
+        at 5s roll brokers 1..3 wait=1s
+        run 40s",
+    );
+    ask("why", script).says(&["didn't wait", "Broker 2 was restarted", "Broker 3 was restarted"]);
+}
+
+#[test]
+fn a_small_delay_builds_a_queue() {
+    let script = &with_minimum(
+        "producer p rate=100/s record.size=1kB
+        at 5s slow broker 1 <-> broker 2 latency=700ms for 20s
+        run 40s",
+    );
+    ask("why", script).says(&["a queue built up", "stayed in the ISR"]);
+    ask("advise --all", script).says(&["batch.size"]);
+}
+
+#[test]
+fn a_producer_without_acks_sends_into_a_dead_connection() {
+    let script = &with_minimum(
+        "producer p acks=0 rate=8/s
+        at 5s power-loss broker 1 for 25s
+        run 45s",
+    );
+    ask("why", script)
+        .says(&["went on sending", "Broker 2 led", "was started"])
+        .lacks("kept trying");
+    ask("advise", script).says(&["acks=all"]).lacks("Also: no leader");
+}
+
+#[test]
+fn a_write_to_zookeeper_holds_the_partition() {
+    let script = "kafka 2.3
+        topic t replicas=[2,1,3]
+        producer p acks=1 rate=8/s
+        at 5s cut broker 2 <-> zookeeper for 35s
+        run 50s";
+    ask("why", script).says(&["replica.lag.time.max.ms", "partition's lock"]);
+}
+
+#[test]
+fn a_removed_member_repeats_records_when_it_wakes() {
+    let script = &with_minimum(
+        "producer p rate=8/s
+        consumer a group.id=g session.timeout.ms=10s
+        consumer b group.id=g session.timeout.ms=10s
+        at 12s pause consumer a for 30s
+        run 60s",
+    );
+    ask("why", script).says(&["again: offsets", "42.1 s", "Consumer a went on", "again: offsets"]);
+    ask("advise --all", script).says(&["session.timeout.ms=6s"]);
+}
+
+#[test]
+fn a_new_member_begins_a_rebalance() {
+    let script = &with_minimum(
+        "producer p rate=8/s
+        consumer a group.id=g
+        consumer b group.id=g
+        consumer c group.id=g from 20s
+        at 12s crash consumer b
+        run 70s",
+    );
+    ask("why", script).says(&["Consumer c had joined", "Consumer a had given the partition up"]);
+}
+
+#[test]
+fn a_reset_skips_more_than_retention_deleted() {
+    let script = "brokers 1..3 log.retention.check.interval.ms=2s
+        topic t replicas=[1] retention.ms=10s segment.ms=3s
+        producer p rate=8/s
+        consumer a group.id=g
+        at 10s stop consumer a for 35s
+        run 60s";
+    ask("why", script).says(&["was started", "retention had deleted", "were still there"]);
+}
+
+#[test]
+fn a_transaction_can_be_given_more_time() {
+    let script = &with_minimum(
+        "producer p transactional.id=x transaction.timeout.ms=5s
+        at 2s begin transaction p
+        at 2s produce p 9
+        at 25s commit transaction p
+        run 40s",
+    );
+    ask("why", script).says(&["raises the producer's epoch"]);
+    ask("advise", script).says(&["were aborted", "Prevents it: transaction.timeout.ms=60s"]);
+}
+
+#[test]
+fn the_coordinators_log_has_its_own_minimum() {
+    let script = &with_minimum(
+        "cluster transaction.state.log.min.isr=3
+        producer p transactional.id=x rate=8/s
+        at 6s stop broker 3 for 20s
+        run 40s",
+    );
+    ask("why", script).says(&["(transaction.state.log.min.isr)"]);
+    ask("advise", script).says(&["transaction.state.log.min.isr=2"]);
+}
+
+#[test]
+fn zookeeper_gives_new_sessions_after_a_restart() {
+    let script = "kafka 2.7
+        topic t replicas=[1,2,3]
+        producer p rate=8/s
+        at 4s crash zookeeper for 15s
+        at 8s crash broker 1
+        run 60s";
+    ask("why", script).says(&["a whole new session"]).lacks("last heartbeat");
+}
+
+#[test]
+fn a_cut_off_member_changes_no_leader_and_is_removed() {
+    let script = &with_minimum(
+        "producer p rate=8/s
+        consumer a group.id=g
+        at 8s cut consumer a <-> all for 55s
+        run 80s",
+    );
+    ask("why", script).says(&["stayed leader", "had removed consumer a after session.timeout.ms"]);
+}
