@@ -114,6 +114,11 @@ impl Contrast {
     pub fn fate(&self, lang: Lang) -> Option<String> {
         let (t, [before, after]) = (highwater_words::diff(lang), self.tallies());
         let worst = *Tally::measures(&[before, after]).first()?;
+        // Writes that wait instead of failing are no worse off.
+        let failed = before
+            .worst()
+            .filter(|own| *own == Measure::Harm(Kind::Failed) && after.amount(*own) == 0);
+        let worst = failed.filter(|_| worst.is_time()).unwrap_or(worst);
         let amounts = [before, after].map(|side| side.amount(worst));
         let trend = worst.trend(amounts[0], amounts[1]);
         let [from, to] = [before, after].map(|side| side.written(worst));

@@ -190,8 +190,14 @@ impl Advice {
             let ends = Reverse(if cures { trial.ends(self) } else { 0 });
             let left = trial.figures.as_ref().filter(|_| !cures && trial.helps == Helps::Partly);
             let tenths = left.map(|it| it.left(self.harm, &self.before) * 10 / self.amount.max(1));
-            let worth =
-                (!cures, cures && trial.burden == Burden::Timing, ends, trial.helps, tenths);
+            let is_upgrade = trial.changes == [Change::Measure(Measure::Upgrade)];
+            let worth = (
+                !cures,
+                cures && (is_upgrade || trial.burden == Burden::Timing),
+                ends,
+                trial.helps,
+                tenths,
+            );
             (
                 trial.weakens_durability,
                 worth,

@@ -85,7 +85,10 @@ fn weaker_durability_is_never_free() {
                     let lost = |it: &Figures| it.producers.iter().map(|own| own.lost).sum::<u64>();
                     let loses_more =
                         trial.figures.as_ref().is_some_and(|it| lost(it) > lost(&advice.before));
-                    let is_weaker = loses_more || trial.changes.iter().any(is_weaker);
+                    let keeps_low_minimum = matches!(&trial.changes[..],
+                        [Change::Measure(Measure::LeaveOut(line))] if line.ends_with("replicas=2"));
+                    let is_weaker =
+                        loses_more || trial.changes.iter().any(is_weaker) || keeps_low_minimum;
                     assert_eq!(words.contains(texts.weaker.trim()), is_weaker, "{words}");
                     assert!(!(is_weaker && words.contains(texts.at_no_price.trim())), "{words}");
                     assert_eq!(trial.weakens_durability, is_weaker, "{words}");
@@ -109,7 +112,7 @@ fn is_weaker(change: &Change) -> bool {
         Change::Acks { acks, .. } => *acks != Acks::All,
         Change::UncleanLeaderElection { enable, .. } => *enable,
         Change::EligibleLeaderReplicas { on } => !on,
-        Change::Measure(Measure::LeaveOut(line)) => line.ends_with("min.insync.replicas=2"),
+
         Change::Measure(measure) => matches!(measure, Measure::ElectByHand(_)),
         // Two copies survive any one failure.
         Change::MinInsyncReplicas { value, .. } => *value == 1,

@@ -110,6 +110,8 @@ kinds! {
     GroupCoordinator = "group_coordinator",
     /// The same for a commit that the application waits for.
     Commit = "commit",
+    /// Nothing is in the way of a member's next automatic commit.
+    NextCommit = "next_commit",
     /// The cluster couldn't create a coordinator's topic.
     InternalTopic = "internal_topic",
     /// The session of the peer, a silent member in its incarnation `number`.
@@ -136,6 +138,8 @@ kinds! {
     TransactionEnd = "transaction_end",
     /// The partition lacks the marker of a decided transaction.
     Marker = "marker",
+    /// A producer asks for a transactional id that the peer still uses.
+    Takeover = "takeover",
     /// No coordinator has a marker to send.
     LostMarker = "lost_marker",
 

@@ -2194,7 +2194,7 @@ advice-repeated =
 # $length, $group
 advice-idle = Group { $group } stalled for { $length }.
 # $length, $group
-advice-commits-stuck = The committed offset of group { $group } was stuck for { $length } in all.
+advice-commits-stuck = Group { $group } read on, unable to commit, for { $length } in all.
 # $setting, $group
 advice-of-group = { $setting } for the members of group { $group }
 advice-offsets-replicas = { $factor } replicas of __consumer_offsets (offsets.topic.replication.factor, or a reassignment if the topic exists)
@@ -2242,6 +2242,8 @@ advice-aborted =
 advice-commit-cost = { " " }In the application, that is enable.auto.commit=false and a synchronous commit after each poll's records.
 advice-batch-cost = { " " }Larger batches take more memory.
 advice-open-cost = { " " }A producer that fails then holds read_committed up for that long.
+advice-lower-bound-cost = { " " }The edit lowers group.consumer.min.session.timeout.ms too. Shorter pauses of a member then start a rebalance.
+advice-own-id-cost = { " " }That is only for producers that do different work: neither fences the other any more.
 
 ## Search for schedules that lose data
 
@@ -2669,7 +2671,7 @@ account-went-back = the committed offset of group { $group } in { $partition } w
 # $group, $partition, $from
 account-vanished = group { $group } lost its committed offset in { $partition }, which was { $from }
 # $group, $length
-account-stuck = the committed offset of group { $group } was stuck { $length }
+account-stuck = group { $group } read on, unable to commit, { $length }
 # $group, $count
 account-behind =
     { $count ->
@@ -5361,6 +5363,10 @@ wait-sending = { $who } went on sending to { $whom }: with acks=0 it expects no 
 wait-isr-write = { $who } was writing another ISR to ZooKeeper. Meanwhile a leader holds the partition's lock, and appends nothing.
 # $who, $whom, $partition, $detail, $count
 wait-state-min-isr = The ISR of { $partition } was { $whom }, but the coordinator needed { $detail } in-sync replicas for its log (transaction.state.log.min.isr).
+# $who, $whom, $partition, $detail, $count
+wait-takeover = { $who } asked for the transactional id that { $whom } still used. The coordinator grants that only when no transaction is open, and aborts each open one first.
+# $who, $whom, $partition, $detail, $count
+wait-next-commit = The coordinator was available, but { $who } commits only at intervals (auto.commit.interval.ms).
 
 ## Waits: the notes in the picture
 
@@ -5566,7 +5572,7 @@ life-controller = { $who } took over as the active controller.
 # $who, $whom, $partition, $detail, $count
 life-member-removed = The coordinator removed { $who } from the group.
 # $who, $whom, $partition, $detail, $count
-life-assigned = { $who } was given the partition.
+life-assigned = { $who } was given { $partition }.
 # $who, $whom, $partition, $detail, $count
 life-timed-out = The coordinator aborted the transaction.
 # $who, $whom, $partition, $detail, $count
@@ -5590,7 +5596,7 @@ life-joined = { $who } had joined the group, which began a rebalance.
 # $who, $whom, $partition, $detail, $count
 life-left = { $who } had left the group, which began a rebalance.
 # $who, $whom, $partition, $detail, $count
-life-revoked = { $who } had given the partition up.
+life-revoked = { $who } had given { $partition } up.
 # $who, $whom, $partition, $detail, $count
 life-only-replica = { $partition } has only one replica.
 # $who, $whom, $partition, $detail, $count
@@ -5601,6 +5607,16 @@ life-elected-last = { $who } had stayed in the ISR as its last member, and so be
 life-expelled = The coordinator had removed { $who } after { $detail } without a heartbeat.
 # $who, $whom, $partition, $detail, $count
 life-stayed-leader = { $who } stayed leader, since a client's trouble starts no election.
+# $who, $whom, $partition, $detail, $count
+life-confirmed = The controller confirmed the leader's proposal.
+# $who, $whom, $partition, $detail, $count
+life-cancelled = The coordinator aborted { $count } of them.
+# $who, $whom, $partition, $detail, $count
+life-fetched = Then { $whom } had fetched the records, and the high watermark moved.
+# $who, $whom, $partition, $detail, $count
+life-heard = Then the change reached { $who }.
+# $who, $whom, $partition, $detail, $count
+life-registered = The new process of { $who } could register.
 
 ## Stories of harms
 
@@ -5689,6 +5705,7 @@ story-stayed-in-isr = { $brokers } stayed in the ISR: a slow follower is removed
 # $start, $deleted, $kept
 story-deleted = By then the log started at offset { $start }: retention had deleted { $deleted } of them, and { $kept } were still there.
 story-one-at-a-time = A broker handles one request of a connection at a time, and a request has one batch for each partition (batch.size).
+story-same-id = { $producer } started with the same transactional.id.
 
 ## Short names of the harms that `diff` has no text for
 

@@ -1424,7 +1424,7 @@ advice-unwritten = 消费者组 { $group } 的输出缺少 { $count } 条已处�
 advice-written-again = 消费者组 { $group } 有 { $count } 条输入在输出中出现不止一次。
 advice-repeated = 消费者组 { $group } 重复处理了 { $count } 条消息。
 advice-idle = 消费者组 { $group } 消费停滞 { $length }，消息积压。
-advice-commits-stuck = 消费者组 { $group } 的已提交偏移量共停滞了 { $length }。
+advice-commits-stuck = 消费者组 { $group } 继续读取却无法提交，共 { $length }。
 advice-of-group = 消费者组 { $group } 的成员使用 { $setting }
 advice-offsets-replicas = 让 __consumer_offsets 有 { $factor } 个副本（offsets.topic.replication.factor；主题已存在时要重分配）
 advice-price-skipped = 多跳过 { $count } 条消息
@@ -1447,6 +1447,8 @@ advice-aborted = { $subject } 有 { $count } 条已确认的消息被中止。
 advice-commit-cost = 在应用中，这相当于 enable.auto.commit=false，并在每次 poll 的消息处理完后同步提交。
 advice-batch-cost = 更大的批次占用更多内存。
 advice-open-cost = 生产者出故障时，read_committed 会被挡住这么久。
+advice-lower-bound-cost = 这项修改同时调低 group.consumer.min.session.timeout.ms。成员较短的暂停也会引发再均衡。
+advice-own-id-cost = 这只适用于做不同工作的生产者：它们不再互相隔离。
 
 ## Search for schedules that lose data
 
@@ -1641,7 +1643,7 @@ account-idle = 消费者组 { $group } 消费停滞 { $length }
 account-idle-in = 消费者组 { $group } 在 { $partitions } 消费停滞 { $length }
 account-went-back = 消费者组 { $group } 在 { $partition } 的已提交偏移量从 { $from } 退回到 { $to }
 account-vanished = 消费者组 { $group } 失去了在 { $partition } 的已提交偏移量（原为 { $from }）
-account-stuck = 消费者组 { $group } 的已提交偏移量停滞，持续 { $length }
+account-stuck = 消费者组 { $group } 继续读取却无法提交，持续 { $length }
 account-behind = 结束时消费者组 { $group } 落后 { $count } 条消息
 account-beyond-end = 消费者组 { $group } 在 { $partition } 的已提交偏移量为 { $committed }，超过了 LEO（{ $end }）
 account-more-groups = { $statement }；另有 { $count } 个消费者组也有同类问题
@@ -3778,6 +3780,8 @@ wait-no-controller = 没有 broker 担任控制器，因此无法更换 leader�
 wait-sending = { $who } 继续向 { $whom } 发送：acks=0 时它不等响应，只有连接关闭才会察觉。
 wait-isr-write = { $who } 正在把新的 ISR 写入 ZooKeeper。在此期间 leader 持有分区的锁，不追加任何消息。
 wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而协调器写日志需要 { $detail } 个同步副本（transaction.state.log.min.isr）。
+wait-takeover = { $who } 申请的事务 id 仍被 { $whom } 使用。协调器只在没有未结束的事务时才批准，并会先中止每个未结束的事务。
+wait-next-commit = 协调器已可用，但 { $who } 只按固定间隔提交（auto.commit.interval.ms）。
 
 ## Waits: the notes in the picture
 
@@ -3845,7 +3849,7 @@ life-isr = { $partition } 的 ISR 变为 { $whom }。
 life-lacked = 新 leader（{ $who }）缺少其中 { $count } 条。
 life-controller = { $who } 成为活跃控制器。
 life-member-removed = 协调器把 { $who } 移出了消费者组。
-life-assigned = 分区被分配给 { $who }。
+life-assigned = { $partition } 被分配给 { $who }。
 life-timed-out = 协调器中止了事务。
 life-taken-over = 新的生产者接管了事务 ID，事务因此中止。
 life-elected-last-known = { $who } 是最后已知的 leader，再次成为 { $partition } 的 leader。
@@ -3855,12 +3859,17 @@ life-copied = { $who } 复制了其中 { $count } 条。
 life-acked = leader（{ $who }）确认了 { $whom } 的 { $count } 条消息。
 life-joined = { $who } 加入消费者组，引发了再均衡。
 life-left = { $who } 离开消费者组，引发了再均衡。
-life-revoked = { $who } 已交出该分区。
+life-revoked = { $who } 已交出 { $partition }。
 life-only-replica = { $partition } 只有一个副本。
 life-ineligible = { $who } 没有正常关闭，因此不再有资格当选。
 life-elected-last = { $who } 作为最后一个成员留在 ISR 中，因此成为 { $partition } 的 leader。
 life-expelled = { $who } 超过 { $detail } 没有心跳，已被协调器移出。
 life-stayed-leader = { $who } 仍是 leader，因为客户端的问题不会触发选举。
+life-confirmed = 控制器确认了 leader 的提议。
+life-cancelled = 协调器中止了其中 { $count } 条。
+life-fetched = 随后 { $whom } 拉取到了消息，高水位前进。
+life-heard = 随后这一变更传到了 { $who }。
+life-registered = { $who } 的新进程得以注册。
 
 ## Stories of harms
 
@@ -3909,6 +3918,7 @@ story-backlog = 这段时间应用发送了 { $count } 条消息，于是排起�
 story-stayed-in-isr = { $brokers } 一直在 ISR 中：慢的 follower 只有超过 { $setting } 没有追上才会被移出。
 story-deleted = 此时日志从偏移量 { $start } 开始：其中 { $deleted } 条已按保留策略删除，{ $kept } 条仍在。
 story-one-at-a-time = broker 一次只处理一个连接上的一个请求，而一个请求对每个分区只带一个批次（batch.size）。
+story-same-id = { $producer } 以相同的 transactional.id 启动。
 
 ## Short names of the harms that `diff` has no text for
 

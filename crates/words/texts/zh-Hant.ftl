@@ -1424,7 +1424,7 @@ advice-unwritten = 消費者群組 { $group } 的輸出缺少 { $count } 筆已�
 advice-written-again = 消費者群組 { $group } 有 { $count } 筆輸入在輸出中出現不只一次。
 advice-repeated = 消費者群組 { $group } 重複處理了 { $count } 筆訊息。
 advice-idle = 消費者群組 { $group } 消費停滯 { $length }，訊息堆積。
-advice-commits-stuck = 消費者群組 { $group } 的已提交 offset 共停滯了 { $length }。
+advice-commits-stuck = 消費者群組 { $group } 繼續讀取卻無法提交，共 { $length }。
 advice-of-group = 消費者群組 { $group } 的成員使用 { $setting }
 advice-offsets-replicas = 讓 __consumer_offsets 有 { $factor } 個副本（offsets.topic.replication.factor；topic 已存在時要重新分配）
 advice-price-skipped = 多跳過 { $count } 筆訊息
@@ -1447,6 +1447,8 @@ advice-aborted = { $subject } 有 { $count } 筆已確認的訊息被中止。
 advice-commit-cost = 在應用中，這相當於 enable.auto.commit=false，並在每次 poll 的訊息處理完後同步提交。
 advice-batch-cost = 更大的批次占用更多記憶體。
 advice-open-cost = 生產者出故障時，read_committed 會被擋住這麼久。
+advice-lower-bound-cost = 這項修改同時調低 group.consumer.min.session.timeout.ms。成員較短的暫停也會引發再平衡。
+advice-own-id-cost = 這隻適用於做不同工作的生產者：它們不再互相隔離。
 
 ## Search for schedules that lose data
 
@@ -1641,7 +1643,7 @@ account-idle = 消費者群組 { $group } 消費停滯 { $length }
 account-idle-in = 消費者群組 { $group } 在 { $partitions } 消費停滯 { $length }
 account-went-back = 消費者群組 { $group } 在 { $partition } 的已提交 offset 從 { $from } 退回到 { $to }
 account-vanished = 消費者群組 { $group } 失去了在 { $partition } 的已提交 offset（原為 { $from }）
-account-stuck = 消費者群組 { $group } 的已提交 offset 停滯，持續 { $length }
+account-stuck = 消費者群組 { $group } 繼續讀取卻無法提交，持續 { $length }
 account-behind = 結束時消費者群組 { $group } 落後 { $count } 筆訊息
 account-beyond-end = 消費者群組 { $group } 在 { $partition } 的已提交 offset 為 { $committed }，超過了 LEO（{ $end }）
 account-more-groups = { $statement }；另有 { $count } 個消費者群組也有同類問題
@@ -3778,6 +3780,8 @@ wait-no-controller = 沒有 broker 擔任控制器，因此無法更換 leader�
 wait-sending = { $who } 繼續向 { $whom } 傳送：acks=0 時它不等回應，只有連線關閉才會察覺。
 wait-isr-write = { $who } 正在把新的 ISR 寫入 ZooKeeper。在此期間 leader 持有 partition 的鎖，不追加任何訊息。
 wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而協調器寫日誌需要 { $detail } 個同步副本（transaction.state.log.min.isr）。
+wait-takeover = { $who } 申請的交易 id 仍被 { $whom } 使用。協調器只在沒有未結束的交易時才批准，並會先中止每個未結束的交易。
+wait-next-commit = 協調器已可用，但 { $who } 只按固定間隔提交（auto.commit.interval.ms）。
 
 ## Waits: the notes in the picture
 
@@ -3845,7 +3849,7 @@ life-isr = { $partition } 的 ISR 變為 { $whom }。
 life-lacked = 新 leader（{ $who }）缺少其中 { $count } 筆。
 life-controller = { $who } 成為活躍控制器。
 life-member-removed = 協調器把 { $who } 移出了消費者群組。
-life-assigned = partition 被分配給 { $who }。
+life-assigned = { $partition } 被分配給 { $who }。
 life-timed-out = 協調器中止了交易。
 life-taken-over = 新的生產者接管了交易 ID，交易因此中止。
 life-elected-last-known = { $who } 是最後已知的 leader，再次成為 { $partition } 的 leader。
@@ -3855,12 +3859,17 @@ life-copied = { $who } 複製了其中 { $count } 筆。
 life-acked = leader（{ $who }）確認了 { $whom } 的 { $count } 筆訊息。
 life-joined = { $who } 加入消費者群組，引發了再平衡。
 life-left = { $who } 離開消費者群組，引發了再平衡。
-life-revoked = { $who } 已交出該 partition。
+life-revoked = { $who } 已交出 { $partition }。
 life-only-replica = { $partition } 只有一個副本。
 life-ineligible = { $who } 沒有正常關閉，因此不再有資格當選。
 life-elected-last = { $who } 作為最後一個成員留在 ISR 中，因此成為 { $partition } 的 leader。
 life-expelled = { $who } 超過 { $detail } 沒有心跳，已被協調器移出。
 life-stayed-leader = { $who } 仍是 leader，因為用戶端的問題不會觸發選舉。
+life-confirmed = 控制器確認了 leader 的提議。
+life-cancelled = 協調器中止了其中 { $count } 筆。
+life-fetched = 隨後 { $whom } 拉取到了訊息，高水位前進。
+life-heard = 隨後這一變更傳到了 { $who }。
+life-registered = { $who } 的新 process 得以註冊。
 
 ## Stories of harms
 
@@ -3909,6 +3918,7 @@ story-backlog = 這段時間應用傳送了 { $count } 筆訊息，於是排起�
 story-stayed-in-isr = { $brokers } 一直在 ISR 中：慢的 follower 只有超過 { $setting } 沒有追上才會被移出。
 story-deleted = 此時日誌從 offset { $start } 開始：其中 { $deleted } 筆已按保留策略刪除，{ $kept } 筆仍在。
 story-one-at-a-time = broker 一次只處理一個連線上的一個請求，而一個請求對每個 partition 只帶一個批次（batch.size）。
+story-same-id = { $producer } 以相同的 transactional.id 啟動。
 
 ## Short names of the harms that `diff` has no text for
 

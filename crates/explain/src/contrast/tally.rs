@@ -56,7 +56,7 @@ impl Measure {
         }
     }
 
-    fn is_time(self) -> bool {
+    pub(crate) fn is_time(self) -> bool {
         !matches!(self, Measure::Harm(kind) if !kind.is_time() && kind != Kind::Slow)
     }
 

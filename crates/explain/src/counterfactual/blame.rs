@@ -139,22 +139,29 @@ const MINUTE: u64 = 60_000_000;
 /// How soon an operator can act on a wait.
 const REACTION: Micros = Micros::from_secs(5);
 
-/// Shuts down a follower that runs, and keeps its session, but holds the high watermark back.
+/// Shuts down a broker that runs, and keeps its session, but holds a client up: the one follower
+/// that is behind, or else the leader.
 fn stop_blocking(phase: &Phase) -> Option<Change> {
-    let follower = phase
-        .chain
-        .iter()
-        .find(|wait| wait.kind == WaitKind::Followers && wait.peers.len() == 1)?
+    let follower =
+        phase.chain.iter().find(|wait| wait.kind == WaitKind::Followers && wait.peers.len() == 1);
+    let has_fault = phase.obstacles().any(|wait| wait.kind.is_fault());
+    let broker = follower
+        .or(phase.chain.first().filter(|wait| has_fault && wait.kind == WaitKind::Response))?
         .peer()?;
     let is_fenced_soon = phase.chain.iter().any(|wait| {
         matches!(
             wait.kind,
-            WaitKind::BrokerSession | WaitKind::Down | WaitKind::Paused | WaitKind::PowerOff
+            WaitKind::BrokerSession
+                | WaitKind::NewLeader
+                | WaitKind::Starting
+                | WaitKind::Down
+                | WaitKind::Paused
+                | WaitKind::PowerOff
         )
     });
     let at = Time((phase.from + REACTION).0 / 1_000_000 * 1_000_000);
     (!is_fenced_soon && at < phase.to)
-        .then_some(Change::Measure(Measure::StopBlocking { broker: follower.0, at }))
+        .then_some(Change::Measure(Measure::StopBlocking { broker: broker.0, at }))
 }
 
 /// The timers of a group's waits that `groups` doesn't try.

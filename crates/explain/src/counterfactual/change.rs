@@ -130,6 +130,10 @@ impl Change {
             "request.timeout.ms" => texts.request_cost,
             "transaction.timeout.ms" if value == "10s" => texts.transaction_timeout_cost,
             "transaction.timeout.ms" => texts.open_cost,
+            "group.consumer.session.timeout.ms" if value == groups::SHORT_SESSION => {
+                texts.lower_bound_cost
+            }
+            "transactional.id" => texts.own_id_cost,
             "commit" => texts.commit_cost,
             "batch.size" => texts.batch_cost,
             "max.in.flight.requests.per.connection" => texts.in_flight_cost,
@@ -145,6 +149,7 @@ impl Change {
     }
 
     /// The text of a script with the change; all else in it stays as it was written.
+    #[expect(clippy::too_many_lines, reason = "a flat match over all changes")]
     pub fn apply(&self, text: &str) -> String {
         let (mut key, value) = self.setting();
         // Libraries take Kafka's names too, but librdkafka has another meaning for this one.
@@ -169,6 +174,13 @@ impl Change {
                 edit::add_replica(&with_placement(text, topic), topic, brokers, *factor)
             }
             Change::Measure(measure) => measure.apply(text),
+            Change::Setting { key: "group.consumer.session.timeout.ms", .. }
+                if value == groups::SHORT_SESSION =>
+            {
+                let text =
+                    edit::set_on_cluster(text, "group.consumer.min.session.timeout.ms", &value);
+                edit::set_on_cluster(&text, key, &value)
+            }
             Change::ReplicaLag => edit::set_replica_lag(text, "10"),
             Change::EligibleLeaderReplicas { .. }
             | Change::Setting { key: "transaction.version", .. } => {

@@ -7,6 +7,7 @@ use highwater_protocol::Micros;
 use highwater_protocol::config::CommitMode;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::message::IsolationLevel;
+use highwater_sim::ActionKind;
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{ConsumerSpec, ProducerSpec};
 
@@ -43,8 +44,10 @@ pub(super) fn candidates(schedule: &Schedule, Harm { kind, of }: Harm) -> Vec<Ch
                 schedule.environment.transactions.names[usize::from(id)],
                 producer.name
             );
-            let apart = (kind == HarmKind::Failed
-                && sharing.filter(|it| it.config.input.is_some()).count() > 1)
+            let is_no_zombie =
+                schedule.actions.iter().all(|timed| timed.action.kind() == ActionKind::Workload);
+            let apart = (!kind.is_of_data()
+                && sharing.filter(|it| it.config.input.is_some() || is_no_zombie).count() > 1)
                 .then(|| set(producer, "transactional.id", &own_id));
             apart
                 .into_iter()
@@ -65,6 +68,12 @@ fn for_producer(schedule: &Schedule, kind: HarmKind) -> Vec<Change> {
     let minimum = schedule.brokers.first().map_or(0, |it| it.config.transaction_state_log_min_isr);
     let fewer = (!kind.is_of_data() && minimum >= replicas.max(2))
         .then(|| on_cluster("transaction.state.log.min.isr", (replicas.max(2) - 1).to_string()));
+    // A script that declares the topic has its replicas there.
+    let state = schedule
+        .topic_specs()
+        .find(|spec| spec.name == "__transaction_state")
+        .filter(|spec| spec.replication_factor() < replicas);
+    let more = state.and_then(|spec| super::shape::one_more_replica(schedule, spec));
     let is_old = kind.is_of_data() && !schedule.features.transactions_bump_epochs && has(version);
     let other = (usize::from(replicas) != brokers).then(|| on_cluster(factor, brokers.to_string()));
     is_old
@@ -72,6 +81,7 @@ fn for_producer(schedule: &Schedule, kind: HarmKind) -> Vec<Change> {
         .into_iter()
         .chain(other)
         .chain(fewer)
+        .chain(more)
         .collect()
 }
 

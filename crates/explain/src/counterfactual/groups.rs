@@ -20,9 +20,10 @@ pub(super) const WEEK: &str = "604800000";
 /// The session that members had before 3.0.
 pub(super) const SHORT_SESSION: &str = "10s";
 const SHORT_SESSION_LENGTH: Micros = Micros::from_secs(10);
-/// The sessions that brokers allow by default, with the classic protocol and with the new one.
+/// The sessions that brokers allow by default, with the classic protocol and with the new one. For
+/// the new one, the edit lowers the brokers' minimum.
 const CLASSIC_SESSIONS: RangeInclusive<Micros> = Micros::from_secs(6)..=Micros::from_secs(1_800);
-const CONSUMER_SESSIONS: RangeInclusive<Micros> = Micros::from_secs(45)..=Micros::from_secs(60);
+const CONSUMER_SESSIONS: RangeInclusive<Micros> = SHORT_SESSION_LENGTH..=Micros::from_secs(60);
 const SHORT_COMMIT_INTERVAL: Micros = Micros::from_secs(1);
 
 /// The changes to try against a harm of a group.

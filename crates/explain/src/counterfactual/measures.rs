@@ -35,7 +35,7 @@ pub enum Measure {
     ElectByHand(Time),
     /// The script without this line, a request of the administrator.
     LeaveOut(String),
-    /// A follower that holds writes up is shut down.
+    /// A broker that holds a client up is shut down.
     StopBlocking {
         broker: u16,
         at: Time,

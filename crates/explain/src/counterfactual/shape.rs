@@ -114,7 +114,7 @@ pub(super) fn assignment(schedule: &Schedule, topic: &TopicSpec) -> Vec<Vec<Node
 }
 
 /// On a broker that stays, or on a new one if every broker has a replica already.
-fn one_more_replica(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
+pub(super) fn one_more_replica(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
     let brokers: Vec<u16> = staying(schedule).iter().map(|broker| broker.0).collect();
     let (factor, topic) = (topic.replication_factor() + 1, topic.name.clone());
     if usize::from(factor) <= brokers.len() {

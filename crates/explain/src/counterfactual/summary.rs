@@ -53,7 +53,13 @@ impl AdviceWriter<'_> {
 /// A change that weakens durability is listed only if it saves records, or if no other one cures.
 /// Giving up `acks=all` only hides an outage, so it is the last resort.
 fn best(advice: &Advice, most: usize) -> Vec<&Trial> {
-    let singles = advice.ranked().filter(|trial| trial.helps != Helps::Not);
+    let has_needless_part = |trial: &Trial| {
+        advice.singles.iter().any(|part| {
+            part.changes == trial.changes[1..] && part.cures(advice) && !part.weakens_durability
+        })
+    };
+    let singles =
+        advice.ranked().filter(|trial| trial.helps != Helps::Not && !has_needless_part(trial));
     let (cures, rest): (Vec<&Trial>, Vec<&Trial>) = singles.partition(|it| it.cures(advice));
     let all = cures.into_iter().chain(advice.pairs.iter().take(1)).chain(rest);
     let (weaker, mut safe): (Vec<&Trial>, Vec<&Trial>) = all.partition(|it| it.weakens_durability);

@@ -121,7 +121,8 @@ impl AdviceWriter<'_> {
         let (harm, before) = (advice.harm, &advice.before);
         let after = trial.figures.as_ref();
         let has_effect = trial.has_effect(advice);
-        let is_worse = has_effect && after.is_some_and(|it| merit::makes_worse(harm, before, it));
+        let is_worse = has_effect && after.is_some_and(|it| merit::makes_worse(harm, before, it))
+            || left > Some(advice.amount + advice.amount.div_ceil(4));
         let verdict = match (left, trial.helps) {
             (None, _) => texts.cut_short(&what),
             (_, Helps::Not) if is_worse => texts.worse(&what),

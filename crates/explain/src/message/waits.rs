@@ -3,7 +3,7 @@
 use highwater_protocol::{ErrorCode, Micros, NodeId};
 use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::Interval;
-use highwater_sim::waits::{Ending, Phase, Timeout, Wait, WaitKind};
+use highwater_sim::waits::{Ending, Phase, Timeout, Wait, WaitKind, Waiter};
 use highwater_sim::{Action, ActionTarget};
 use highwater_words::{StoryTexts, by_kind, count};
 
@@ -79,9 +79,9 @@ impl Sentences {
             let leader = phase.chain.iter().find(|wait| wait.kind == NewLeader);
             return capital(match (leader, phase.chain.first()) {
                 (Some(wait), _) => {
-                    t.found_leader(&self.node(wait.node), &self.names().nodes(&wait.peers))
+                    t.found_leader(&self.waiter(told, wait), &self.names().nodes(&wait.peers))
                 }
-                (None, Some(wait)) => t.tried_again(&self.node(wait.node)),
+                (None, Some(wait)) => t.tried_again(&self.waiter(told, wait)),
                 (None, None) => t.unknown.to_owned(),
             });
         };
@@ -91,7 +91,7 @@ impl Sentences {
         paragraph(news(told).into_iter().map(|(wait, nodes, peers)| {
             let whom = match wait.kind {
                 Response if is_known(wait) => {
-                    return t.still_waited(&self.node(wait.node), &self.names().nodes(&peers));
+                    return t.still_waited(&self.waiter(told, wait), &self.names().nodes(&peers));
                 }
                 Response | Retry if wait == first && !is_misled && told.earlier.is_empty() => {
                     t.the_leader(&self.names().nodes(&peers))
@@ -99,6 +99,7 @@ impl Sentences {
                 MinIsr | Acks => list(&peers),
                 EligibleReplica => self.names().any_of(&peers),
                 OpenTransaction if peers.is_empty() => t.a_producer.to_owned(),
+                OpenTransaction | Takeover => self.names().writer(peers[0]),
                 _ => self.names().nodes(&peers),
             };
             let detail = match wait.kind {
@@ -109,7 +110,11 @@ impl Sentences {
             };
             let partition = self.names().partition(wait.partition.unwrap_or(told.partition));
             let values = [
-                &self.names().nodes(&nodes),
+                &if nodes.len() == 1 {
+                    self.waiter(told, wait)
+                } else {
+                    self.names().nodes(&nodes)
+                },
                 &whom,
                 partition,
                 &detail,
@@ -218,6 +223,18 @@ impl Sentences {
     pub(super) fn started(&self, nodes: &[NodeId]) -> String {
         self.story().started(&self.names().nodes(nodes), &count(nodes.len()))
     }
+
+    /// A member and its output are one node, with two names.
+    fn waiter(&self, told: &ToldPhase, wait: &Wait) -> String {
+        let mut before = told.phase.chain.iter().take_while(|own| *own != wait);
+        let writes = matches!(told.waiter, Waiter::Producer(_))
+            || before.any(|own| matches!(own.kind, WaitKind::Output | WaitKind::OpenTransaction));
+        if writes && !wait.kind.is_fault() {
+            self.names().writer(wait.node)
+        } else {
+            self.node(wait.node)
+        }
+    }
 }
 
 /// The waits of a phase that are worth a sentence, each with the nodes and peers of all alike ones.
@@ -226,6 +243,8 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
     let phase = &told.phase;
     let is_known = |wait: &Wait| told.earlier.iter().any(|known| known.is_same(wait));
     let is_main = |wait: &Wait| phase.main().is_some_and(|main| main.is_same(wait));
+    let is_newly_leaderless =
+        phase.obstacles().any(|wait| wait.kind == EligibleReplica && !is_known(wait));
     let is_all_known = phase.obstacles().all(is_known);
     let mut alike: Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> = Vec::new();
     for (place, wait) in phase.chain.iter().enumerate() {
@@ -236,6 +255,12 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
         let is_told = match wait.kind {
             _ if told.goes_on && !is_all_known && is_known(wait) && wait.timeout.is_none() => false,
             _ if is_main(wait) => true,
+            BrokerSession | NewBrokerSession
+                if told.results.iter().any(|stage| stage.kind == StageKind::Confirmed) =>
+            {
+                false
+            }
+            Down | PowerOff | Paused | Starting if is_newly_leaderless => true,
             Retry => is_unreachable && !is_known(wait),
             Response if place > 0 || is_known(wait) => is_unreachable,
             Response

@@ -51,6 +51,7 @@ highwater_words::words! {
         NotInLog = "not_in_log",
         Committed = "committed",
         Aborted = "aborted",
+        Cancelled = "cancelled",
         // What the cluster decided.
         SessionExpired = "session_expired",
         Lagged = "lagged",
@@ -69,6 +70,10 @@ highwater_words::words! {
         Assigned = "assigned",
         Joined = "joined",
         Left = "left",
+        Fetched = "fetched",
+        Heard = "heard",
+        Registered = "registered",
+        Confirmed = "confirmed",
         Expelled = "expelled",
         StayedLeader = "stayed_leader",
         Revoked = "revoked",
@@ -151,6 +156,7 @@ impl Stage {
     /// Whether a change of a partition makes the one just before it not worth telling.
     pub(super) fn supersedes(&self, earlier: &Stage) -> bool {
         self.partition.is_some()
+            && (self.kind == StageKind::Assigned) == (earlier.kind == StageKind::Assigned)
             && self.partition == earlier.partition
             && (self.kind != StageKind::Isr || earlier.kind == StageKind::Isr)
     }
@@ -292,6 +298,20 @@ impl Why<'_> {
                 _ => None,
             },
         );
+        if records.transaction == Some(TransactionFate::Failed) {
+            let own = self.run.schedule().producers[producer].config.transactional_id;
+            let ended = spans[..spans.partition_point(|span| span.first <= records.first)]
+                .last()
+                .and_then(|span| span.ended);
+            let mut later =
+                self.events((records.produced.1, ended.map_or(Time::NEVER, |own| own.0)));
+            stages.extend(later.find_map(|(_, time, node, event)| match event {
+                Event::TransactionFenced { id } if Some(id.0) == own => {
+                    Some(at(StageKind::Cancelled, node, time))
+                }
+                _ => None,
+            }));
+        }
         if let Some(loss) = &records.loss {
             stages.extend(
                 loss.election

@@ -1,5 +1,7 @@
 //! The reasons for a wait: its phases, as the nodes have told them in a replay.
 
+mod events;
+
 use highwater_protocol::{ErrorCode, Event, Micros, NodeId, PartitionId, Time};
 use highwater_sim::ledger::Interval;
 use highwater_sim::pause::at_once;
@@ -7,8 +9,7 @@ use highwater_sim::waits::{Ending, Outage, Phase, Replay, Wait, WaitKind, Waiter
 use highwater_sim::{Action, ActionKind, TraceEvent};
 
 use super::explanation::each_once;
-use super::{Because, Fault, Reason, Setting, Source, Stage, StageKind, Subject, Value, What, Why};
-use highwater_protocol::group::Departure;
+use super::{Because, Fault, Reason, Setting, Source, Stage, Subject, Value, What, Why};
 use highwater_sim::schedule::{Client, ClientVerb};
 
 /// A decision is committed within this time of the event that has set it off.
@@ -19,6 +20,7 @@ pub(super) const AT_ONCE: Micros = Micros::from_millis(150);
 pub struct ToldPhase {
     pub phase: Phase,
     pub partition: PartitionId,
+    pub waiter: Waiter,
     /// The chain of the phase before.
     pub earlier: Vec<Wait>,
     /// What had brought its new waits about, and why brokers had stopped themselves.
@@ -138,6 +140,7 @@ impl Why<'_> {
                     })
                     .collect(),
                 goes_on: false,
+                waiter: outage.waiter,
                 started: timed.map(|timed| self.started_at(timed.at)).unwrap_or_default(),
                 earlier: std::mem::replace(&mut earlier, phase.chain.clone()),
                 errors: each_once(errors),
@@ -150,71 +153,6 @@ impl Why<'_> {
             }
         };
         phases.into_iter().map(tell).collect()
-    }
-
-    /// What the nodes of a phase's chain decided when it ended.
-    fn results(&self, phase: &Phase, outage: Outage) -> Vec<Stage> {
-        use WaitKind::*;
-        let has = |kinds: &[WaitKind]| phase.chain.iter().any(|wait| kinds.contains(&wait.kind));
-        let is_about = |id| {
-            phase.chain.iter().any(|wait| wait.partition == Some(id))
-                || id == outage.partition && outage.waiter == Waiter::Partition
-        };
-        let is_awaited = |node: NodeId| phase.chain.iter().any(|wait| wait.peers.contains(&node));
-        let around = (
-            Time(phase.to.0.saturating_sub(AT_ONCE.0)).max(phase.from + AT_ONCE),
-            phase.to + AT_ONCE,
-        );
-        let mut results: Vec<Stage> = Vec::new();
-        for (fact, time, node, event) in self.events(around) {
-            let stage = |kind, node| Some(Stage::new(kind, node, (time, time)));
-            let result = match event {
-                Event::PartitionChanged { partition, .. } if is_about(partition) => {
-                    self.change(partition, fact).and_then(|change| Stage::of_change(&change))
-                }
-                Event::ControllerActivated { .. } if has(&[ControllerElection, Quorum]) => {
-                    stage(StageKind::Controller, node)
-                }
-                Event::ControllerElected { broker, .. }
-                    if has(&[Controller, NoController, BrokerSession, NewBrokerSession]) =>
-                {
-                    stage(StageKind::Controller, broker)
-                }
-                Event::BrokerRunning
-                    if results.is_empty() && phase.chain.contains(&Wait::new(Starting, node)) =>
-                {
-                    stage(StageKind::Running, node)
-                }
-                Event::MemberRemoved { member, .. } if is_awaited(member) => {
-                    stage(StageKind::MemberRemoved, member)
-                }
-                Event::Assigned { partition }
-                    if partition == outage.partition
-                        && self.group_of(node).map(Waiter::Group) == Some(outage.waiter) =>
-                {
-                    stage(StageKind::Assigned, node)
-                }
-                Event::TransactionTimedOut { .. } if has(&[TransactionEnd]) => {
-                    stage(StageKind::TimedOut, node)
-                }
-                Event::TransactionFenced { .. } if has(&[TransactionEnd]) => {
-                    stage(StageKind::TakenOver, node)
-                }
-                _ => None,
-            };
-            if let Some(result) = result {
-                results.retain(|known| !result.supersedes(known));
-                results.push(result);
-            }
-        }
-        let stable = |time| self.run.history().last_stable(outage.partition)?.at(time);
-        let is_marked =
-            results.is_empty() && has(&[OpenTransaction]) && stable(phase.to) > stable(phase.from);
-        results.extend(
-            is_marked
-                .then(|| Stage::new(StageKind::Marked, phase.chain[0].node, (phase.to, phase.to))),
-        );
-        results
     }
 
     /// What nodes reported within an interval, both ends included.
@@ -318,68 +256,6 @@ impl Why<'_> {
         Some(Setting { key, value: Value::Duration(length), source })
     }
 
-    /// The events behind a wait that are no faults of the script.
-    fn origins(&self, wait: &Wait, phase: &Phase, id: PartitionId) -> Vec<Stage> {
-        use WaitKind::*;
-        let stage = |kind, node, time| Stage::new(kind, node, (time, time));
-        let mut past = self.events((Time::ZERO, phase.seen)).rev();
-        let found = match wait.kind {
-            EligibleReplica => wait
-                .partition
-                .and_then(|own| self.registration(own, phase.seen))
-                .filter(|state| state.replicas.len() == 1)
-                .map(|_| Stage {
-                    partition: wait.partition,
-                    ..stage(StageKind::OnlyReplica, wait.node, phase.seen)
-                }),
-            IsrChange | IsrWrite => past
-                .filter(|(_, _, node, event)| {
-                    *node == wait.node && event.partition() == wait.partition
-                })
-                .find_map(|(_, time, node, event)| match event {
-                    Event::IsrShrinkProposed { replica, .. }
-                        if self.features().lag_by_time_only =>
-                    {
-                        let setting =
-                            Setting::of_broker(self.run, node, "replica.lag.time.max.ms", |own| {
-                                Value::Duration(own.replica_lag_time_max_ms)
-                            });
-                        Some(Some(Stage { setting, ..stage(StageKind::Lagged, replica, time) }))
-                    }
-                    Event::IsrExpandProposed { .. } => Some(None),
-                    _ => None,
-                })
-                .flatten(),
-            Rebalance => return self.rebalance_origins(wait, phase, id),
-            InitialRebalance => past
-                .find(|fact| matches!(fact.3, Event::MemberRemoved { .. }))
-                .and_then(|(_, time, _, event)| {
-                    let Event::MemberRemoved { member, why: Departure::SessionTimeout, .. } = event
-                    else {
-                        return None;
-                    };
-                    let setting =
-                        Setting::of_consumer(self.run, member, "session.timeout.ms", |own| {
-                            Value::Duration(own.session_timeout_ms)
-                        });
-                    (self.run.history().groups.len() == 1)
-                        .then(|| Stage { setting, ..stage(StageKind::Expelled, member, time) })
-                }),
-            Cut | RequestsCut | ResponsesCut if phase.obstacles().count() == 1 => {
-                let is_steady = self.changes(id).all(|own| {
-                    !own.moves_leader() || !(phase.from..=phase.to + AT_ONCE).contains(&own.time)
-                });
-                let leader = self
-                    .registration(id, phase.seen)
-                    .and_then(|state| state.leader)
-                    .filter(|leader| is_steady && wait.peers == [*leader]);
-                leader.map(|leader| stage(StageKind::StayedLeader, leader, phase.seen))
-            }
-            _ => None,
-        };
-        Vec::from_iter(found)
-    }
-
     /// The nodes that the script starts at an instant.
     pub(crate) fn started_at(&self, time: Time) -> Vec<NodeId> {
         let then = self.run.schedule().actions.iter().filter(|timed| timed.at == time);
@@ -394,33 +270,5 @@ impl Why<'_> {
             _ => None,
         });
         nodes.collect()
-    }
-
-    /// The member that began a rebalance, and the one that gave the partition up for it.
-    fn rebalance_origins(&self, wait: &Wait, phase: &Phase, id: PartitionId) -> Vec<Stage> {
-        let stage = |kind, node, time| Stage::new(kind, node, (time, time));
-        let mut past = self.events((Time::ZERO, phase.seen)).rev();
-        let own = wait.peer().and_then(|member| self.group_of(member));
-        let start =
-            past.find(|fact| own.is_some_and(|group| fact.3 == Event::RebalanceStarted { group }));
-        let Some((_, start, ..)) = start else { return Vec::new() };
-        let stages =
-            self.events((start, phase.seen)).filter_map(|(_, time, node, event)| match event {
-                Event::MemberJoined { group, member } if (time, Some(group)) == (start, own) => {
-                    Some(stage(StageKind::Joined, member, time))
-                }
-                Event::MemberRemoved { group, member, why: Departure::Left }
-                    if (time, Some(group)) == (start, own) =>
-                {
-                    Some(stage(StageKind::Left, member, time))
-                }
-                Event::Revoked { partition, lost: false }
-                    if (partition, self.group_of(node)) == (id, own) =>
-                {
-                    Some(stage(StageKind::Revoked, node, time))
-                }
-                _ => None,
-            });
-        stages.collect()
     }
 }

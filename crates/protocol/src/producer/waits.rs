@@ -56,4 +56,12 @@ impl Producer {
         });
         oldest.min().map(|(_, place)| place)
     }
+
+    pub fn has_unanswered_batch(&self) -> bool {
+        self.place_of_oldest_batch().is_some()
+    }
+
+    pub fn waits_for_its_id(&self) -> bool {
+        self.transactions.as_ref().is_some_and(|own| matches!(own.state, State::Initializing))
+    }
 }

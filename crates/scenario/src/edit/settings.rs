@@ -115,7 +115,13 @@ pub fn set_on_topic(text: &str, name: &str, key: &str, value: &str) -> String {
     };
     edit(text, |script| {
         let places = places(script.statements(), Place::of_topic, name);
-        let mut changes: Vec<Replacement> = places.map(|place| place.put(key, value)).collect();
+        // A list of replicas contradicts a factor, and takes its place.
+        let put = |place: Place| match place.get("replication.factor").filter(|_| key == "replicas")
+        {
+            Some(factor) => Replacement::new(factor.span().range(), format!("{key}={value}")),
+            None => place.put(key, value),
+        };
+        let mut changes: Vec<Replacement> = places.map(put).collect();
         for (line, action) in actions(script) {
             let keys: Vec<(&str, Span)> = match action {
                 Action::Set { target, settings } if concerns(target) => {

@@ -123,7 +123,13 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
         }
         Leaderless => states(to).any(|state| state.leader.is_none()),
         Isr => states(to).any(|state| state.isr == stage.others),
-        Running => said(&|event| event == Event::BrokerRunning),
+        Running if history.broker(node).is_none() => {
+            run.probe(to, |probe| probe.process(node)) == highwater_sim::Process::Running
+        }
+        Running => {
+            said(&|event| event == Event::BrokerRunning)
+                || anyone_said(&|event| event == Event::BrokerUnfenced { broker: node })
+        }
         Marked => history.last_stable.iter().any(|(_, series)| series.at(to) > Some(0)),
         Controller => history.controllers.iter().any(|own| (own.0, own.1) == (to, Some(node))),
         MemberRemoved | Left | Expelled => anyone_said(
@@ -132,11 +138,19 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
         Joined => anyone_said(
             &|event| matches!(event, Event::MemberJoined { member, .. } if member == node),
         ),
+        Confirmed => history
+            .partitions
+            .iter()
+            .flat_map(|own| &own.changes)
+            .any(|own| (own.0, own.2.cause) == (to, highwater_protocol::ChangeCause::IsrShrink)),
+        Fetched => led().any(|state| stage.others.iter().all(|peer| state.replicas.contains(peer))),
+        Heard => past().any(|state| state.replicas.contains(&node)),
+        Registered => anyone_said(&|event| event == Event::BrokerRegistered { broker: node }),
         Revoked => said(&|event| matches!(event, Event::Revoked { .. })),
         OnlyReplica => states(to).any(|state| state.replicas.len() == 1),
         Assigned => said(&|event| matches!(event, Event::Assigned { .. })),
         TimedOut => said(&|event| matches!(event, Event::TransactionTimedOut { .. })),
-        TakenOver => said(&|event| matches!(event, Event::TransactionFenced { .. })),
+        TakenOver | Cancelled => said(&|event| matches!(event, Event::TransactionFenced { .. })),
     }
 }
 

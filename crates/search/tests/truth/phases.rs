@@ -167,10 +167,16 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
         Rebalance | InitialRebalance => {
             said(&|who, event| who == node && matches!(event, Event::RebalanceStarted { .. }))
         }
-        Heartbeat => runs && config.is_some(),
+        Heartbeat | NextCommit => runs && config.is_some(),
         Processing => {
             config.unwrap().process_time > Micros::ZERO
                 && wait.number <= config.unwrap().max_poll_records.into()
+        }
+        Takeover => {
+            let id = |node| {
+                schedule.producers[run.producer_index(node).unwrap()].config.transactional_id
+            };
+            node != peers[0] && id(node) == id(peers[0])
         }
         Output => run.producer_index(node).is_some(),
         NoMember => process(node) != Process::Running,

@@ -21,6 +21,8 @@ impl<'a> Chain<'a> {
             }
             (WaitKind::TransactionCoordinator | WaitKind::GroupCoordinator, _) => {
                 self.coordinator(wait, (producer.coordinator_wait(self.now), metadata), key)
+                    | (producer.waits_for_its_id() && self.takeover(node, key))
+                    || self.add(Wait::new(WaitKind::Retry, node))
             }
             (_, None) => self.add(wait),
             (_, Some(id)) => self.request(wait.clone(), metadata, id, &|chain, server| {
@@ -32,11 +34,7 @@ impl<'a> Chain<'a> {
                     || earlier.zip(other).is_some_and(|(earlier, other)| {
                         chain.through(earlier, |chain| chain.write(server, other, acks))
                     })
-                    || key.is_some_and(|key| {
-                        let wait = Wait::new(WaitKind::TransactionCoordinator, server)
-                            .about(key.partition);
-                        chain.coordinator(wait, (broker.verification_wait(node), None), Some(key))
-                    })
+                    || producer.has_unanswered_batch() && chain.verification(server, node, key)
             }),
         }
     }

@@ -7,6 +7,7 @@ use highwater_protocol::transaction::{Transaction, TransactionKey};
 use highwater_protocol::{Acks, NodeId, Offset, PartitionId, ProducerId};
 
 use super::{Chain, Wait, WaitKind};
+use highwater_protocol::config::CommitMode;
 
 impl<'a> Chain<'a> {
     fn members(&self, group: GroupId) -> Vec<NodeId> {
@@ -110,9 +111,12 @@ impl<'a> Chain<'a> {
         let Some(member) = self.readers(group, id).first().copied() else {
             return self.group(group, id);
         };
+        let mut specs = self.layout.schedule.members(group);
+        let is_automatic = specs.all(|(_, spec)| spec.config.commit == CommitMode::Automatic);
+        let next = if is_automatic { WaitKind::NextCommit } else { WaitKind::Retry };
         self.application(
             Wait::new(WaitKind::GroupCoordinator, member.id()).about(member.offsets_partition()),
-        )
+        ) || self.add(Wait::new(next, member.id()))
     }
 
     /// Follows a consumer's wait for anything but a fetch.
@@ -151,8 +155,10 @@ impl<'a> Chain<'a> {
         };
         let next = Wait::new(WaitKind::Retry, wait.node).on(self.leader(id).as_slice());
         let metadata = metadata.filter(|wait| wait.kind == WaitKind::Metadata);
+        let (client, is_of_group) = (wait.node, wait.kind == WaitKind::GroupCoordinator);
         let serve = |chain: &mut Self, broker| {
             chain.write(broker, id, Acks::All)
+                || is_of_group && chain.verification(broker, client, key)
                 || key.is_some_and(|key| {
                     let coordinator =
                         key.partition.and_then(|state| chain.broker(chain.leader(state)?));
@@ -227,5 +233,33 @@ impl<'a> Chain<'a> {
             }
         };
         true
+    }
+
+    /// A broker asks the coordinator before a transaction's first write to a partition (KIP-890).
+    pub(super) fn verification(
+        &mut self,
+        broker: NodeId,
+        client: NodeId,
+        key: Option<TransactionKey>,
+    ) -> bool {
+        let Some((own, state)) = self.broker(broker).zip(key.map(|key| key.partition)) else {
+            return false;
+        };
+        let wait = Wait::new(WaitKind::TransactionCoordinator, broker).about(state);
+        self.coordinator(wait, (own.verification_wait(client), None), key)
+    }
+
+    pub(super) fn takeover(&mut self, node: NodeId, key: Option<TransactionKey>) -> bool {
+        let mut all =
+            (0..self.layout.schedule.producers.len()).map(|index| self.layout.producer_node(index));
+        let holder = all.find(|other| {
+            let producer = self.running(*other).and_then(|process| process.producer());
+            producer.is_some_and(|own| {
+                own.transaction_key() == key
+                    && !own.waits_for_its_id()
+                    && own.wait(None, self.now).kind != WaitKind::ClientFailed
+            })
+        });
+        self.add(holder.map(|holder| Wait::new(WaitKind::Takeover, node).on(&[holder])))
     }
 }

@@ -5,7 +5,7 @@ use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, PartitionId, Time, order};
 
 use super::phases::merged;
-use super::{Ending, Phase, Wait, Waiter, chain};
+use super::{Ending, Phase, Timeout, Wait, WaitKind, Waiter, chain};
 use crate::history::Interval;
 use crate::ledger::Ledger;
 use crate::ledger::harms::{Kind, Part};
@@ -159,11 +159,12 @@ impl Watch {
                 .chain
                 .iter()
                 .rfind(|wait| wait.timeout.is_some_and(|own| own.due == now) && !runs_on(wait));
+            let expired = expired.cloned().or_else(|| lapsed_session(&last.chain, &chain, now));
             last.to = now;
             last.ending = match (action, expired) {
                 _ if now == end => Ending::Open,
                 (Some(action), _) => Ending::Action(action),
-                (None, Some(wait)) => Ending::Timeout(Box::new(wait.clone())),
+                (None, Some(wait)) => Ending::Timeout(Box::new(wait)),
                 (None, None) => Ending::Progress,
             };
             let is_same = last.chain.len() == chain.len()
@@ -177,6 +178,18 @@ impl Watch {
             self.states.push(Phase { from: now, to, chain, seen: now, ending: Ending::Open });
         }
     }
+}
+
+/// A new process can register once the old session is over, before the controller's next check.
+fn lapsed_session(before: &[Wait], after: &[Wait], now: Time) -> Option<Wait> {
+    let broker = before.iter().find(|wait| wait.kind == WaitKind::Registration)?.node;
+    let session = before.iter().find(|wait| {
+        matches!(wait.kind, WaitKind::BrokerSession | WaitKind::NewBrokerSession)
+            && wait.peers == [broker]
+    })?;
+    let timeout = session.timeout.map(|own| Timeout { due: own.since + own.length, ..own })?;
+    let runs_on = after.iter().any(|next| next.is_same(session) && next.timeout == session.timeout);
+    (timeout.due <= now && !runs_on).then(|| session.clone().until(timeout))
 }
 
 impl Outage {

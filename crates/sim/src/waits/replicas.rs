@@ -31,10 +31,11 @@ impl<'a> Chain<'a> {
 
     pub(super) fn write(&mut self, leader: NodeId, id: PartitionId, acks: Acks) -> bool {
         let Some(broker) = self.broker(leader) else { return false };
-        let Some(wait) = broker.write_wait(id, acks, self.now) else {
-            // A leader appends nothing while it writes an ISR to ZooKeeper.
-            return !self.layout.schedule.features.alter_partition && self.isr_change(leader, id);
-        };
+        // A leader appends nothing while it writes an ISR to ZooKeeper.
+        if !self.layout.schedule.features.alter_partition && self.isr_change(leader, id) {
+            return true;
+        }
+        let Some(wait) = broker.write_wait(id, acks, self.now) else { return false };
         let (kind, peers) = (wait.kind, wait.peers.clone());
         self.add(wait);
         if self.leader(id) != Some(leader) {

@@ -53,7 +53,9 @@ fn no_value_is_one_that_kafka_refuses() {
         at 12s crash consumer c for 5s
         run 70s",
     );
-    ask("advise --all", &script).says(&["stalled"]).lacks("session.timeout.ms=10s");
+    ask("advise --json", &script)
+        .says(&["group.consumer.min.session.timeout.ms=10s"])
+        .lacks(" session.timeout.ms=");
 }
 
 #[test]

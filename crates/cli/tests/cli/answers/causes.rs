@@ -14,7 +14,8 @@ fn an_outage_with_changing_causes_is_told_piece_by_piece() {
         "From 5 s",
         "paused",
         "was cut",
-        "to 22 s: Producer p",
+        "to 22 s: ",
+        "could not reach",
     ]);
     let pieces = &cause(&script, "writes")["pieces"];
     assert_eq!([&pieces[0]["needed"], &pieces[1]["needed"]], [&json!([4]), &json!([5])]);

@@ -71,7 +71,7 @@ fn a_new_member_begins_a_rebalance() {
         at 12s crash consumer b
         run 70s",
     );
-    ask("why", script).says(&["Consumer c had joined", "Consumer a had given the partition up"]);
+    ask("why", script).says(&["Consumer c had joined", "Consumer a had given t/0 up"]);
 }
 
 #[test]
@@ -130,4 +130,81 @@ fn a_cut_off_member_changes_no_leader_and_is_removed() {
         run 80s",
     );
     ask("why", script).says(&["stayed leader", "had removed consumer a after session.timeout.ms"]);
+}
+
+#[test]
+fn a_leader_that_writes_to_zookeeper_cannot_commit() {
+    let script = "kafka 2.3
+        topic t replicas=[2,1,3]
+        producer p acks=all rate=8/s
+        at 4s cut zookeeper <-> all for 35s
+        at 9s crash broker 3
+        run 60s";
+    ask("why", script).says(&["partition's lock"]).lacks("could have committed");
+}
+
+#[test]
+fn a_leader_without_its_followers_can_be_stopped() {
+    let script = &with_minimum(
+        "producer p rate=8/s
+        at 5s cut broker 1 <-> brokers 2..3 for 50s
+        run 70s",
+    );
+    ask("advise", script).says(&["stop broker 1 at 10 s"]);
+}
+
+#[test]
+fn a_second_producer_waits_for_the_id() {
+    let script = &with_minimum(
+        "producer p transactional.id=x rate=20/s
+        producer q transactional.id=x rate=20/s from 15.2s
+        run 30s",
+    );
+    ask("why", script).says(&["Producer q started with the same"]).lacks("can't tell");
+    ask("advise", script).says(&["transactional.id=x-"]);
+}
+
+#[test]
+fn offsets_in_a_transaction_wait_for_both_coordinators() {
+    let script = &with_minimum(
+        "topic u replicas=[2,3,1]
+        producer p rate=30/s topic=t
+        consumer a topic=t group.id=g auto.offset.reset=earliest process.time=20ms
+        producer o topic=u input=a transactional.id=o
+        at 15s crash broker 2
+        run 35s",
+    );
+    ask("why", script).says(&["broker.session.timeout.ms"]).lacks("can't tell");
+}
+
+#[test]
+fn one_more_replica_keeps_the_placement() {
+    let script = "brokers 1..3
+        topic t partitions=3 replication.factor=1
+        producer p rate=8/s
+        at 5s crash broker 2 for 40s
+        run 60s";
+    ask("advise --json", script).says(&["replication.factor=2", "replicas=[["]);
+}
+
+#[test]
+fn a_new_process_registers_before_the_next_check() {
+    let script = "brokers 1..3
+        topic t replicas=[3,1,2]
+        producer p rate=8/s
+        at 15s crash broker 3 for 5s
+        run 35s";
+    ask("why", script).says(&["broker.session.timeout.ms (9 s) ran out", "could register"]);
+}
+
+#[test]
+fn a_member_that_had_committed_everything_reads_on_after_a_cut() {
+    let script = &with_minimum(
+        "producer p rate=10/s
+        consumer a group.id=g enable.auto.commit=false
+        consumer b group.id=g enable.auto.commit=false
+        at 20.05s cut consumer a <-> all for 50s
+        run 90s",
+    );
+    ask("why", script).says(&["Consumer a went on"]).lacks("had got further");
 }

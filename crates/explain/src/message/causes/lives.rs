@@ -11,7 +11,9 @@ use super::{Cause, CauseWriter, Step, StepKind, Story};
 use crate::causes::Suspect;
 use crate::message::figures::rough_duration;
 use crate::message::join;
-use crate::why::{Because, InGroup, Reason, Stage, StageKind, Subject, What};
+use crate::why::{
+    Because, Explanation, InGroup, InTransaction, Reason, Stage, StageKind, Subject, What,
+};
 
 /// Subjects within this time of each other are one episode.
 const TOGETHER: Micros = Micros::from_secs(5);
@@ -59,41 +61,17 @@ impl CauseWriter<'_> {
             .filter(|stage| stage.kind.counts_records())
             .map(|stage| stage.records)
             .sum();
-        let step = |stage: &Stage, kind| Step {
+        let step = |stage: &Stage| Step {
             when: stage.when,
             text: self.sentences.stage(stage),
-            kind,
+            kind: StepKind::Records,
         };
-        let mut steps: Vec<Step> =
-            life.iter().map(|stage| step(stage, StepKind::Records)).collect();
+        let mut steps: Vec<Step> = life.iter().map(step).collect();
         for (place, subjects) in self.episodes(harm).iter().enumerate() {
             let latest = subjects.iter().map(|subject| subject.time).max().unwrap_or_default();
             let told = if place < EPISODES_MAX { subjects.len().min(SUBJECTS_MAX) } else { 0 };
             if told > 0 {
-                let explanation = self.why.tell_group(subjects[0]).explanation;
-                let decisions = self
-                    .why
-                    .decisions(&explanation.subject)
-                    .into_iter()
-                    .filter(|_| harm.kind.is_grave());
-                steps.extend(decisions.map(|stage| step(&stage, StepKind::Decision)));
-                let reasons = explanation
-                    .story()
-                    .into_iter()
-                    .filter(|same| !has_life || is_rule(&same[0].because));
-                let last = explanation
-                    .reasons
-                    .iter()
-                    .filter(|own| matches!(own.because, Because::Transaction(_)))
-                    .filter_map(|own| own.time);
-                let time = last.fold(subjects[0].time, Time::max);
-                steps.extend(reasons.filter_map(|same| self.reason(harm.kind, &same, time)));
-                steps.extend(
-                    explanation
-                        .reasons
-                        .iter()
-                        .filter_map(|reason| self.long_poll(reason, subjects[0])),
-                );
+                steps.extend(self.background(harm, subjects[0], has_life));
             }
             if !has_life {
                 steps.extend(subjects[..told].iter().filter_map(|subject| self.progress(subject)));
@@ -302,9 +280,10 @@ impl CauseWriter<'_> {
                 let both =
                     self.sentences
                         .together(&[&InGroup::WorkedOn { member, successor: consumer }.into()]);
+                let rest = part((reached, end), records - early);
                 let later = step(
                     repeat.earlier.1.max(repeat.times.1),
-                    join(&both, &part((reached, end), records - early)),
+                    if early > 0 { join(&both, &rest) } else { rest },
                 );
                 Some(
                     (early > 0)
@@ -317,6 +296,60 @@ impl CauseWriter<'_> {
             _ => None,
         };
         parts().unwrap_or_else(|| vec![whole])
+    }
+
+    /// The other producers that had started with a transactional id that was taken over.
+    fn rivals(&self, explanation: &Explanation) -> Vec<Step> {
+        let (run, producers) = (self.why.run(), &self.why.run().schedule().producers);
+        let taken = explanation
+            .reasons
+            .iter()
+            .find(|own| own.because == Because::Transaction(InTransaction::TakenOver));
+        let own = explanation.subject.what.client().and_then(|node| run.producer_index(node));
+        let Some((time, own)) = taken.and_then(|reason| reason.time).zip(own) else {
+            return Vec::new();
+        };
+        let rivals = producers.iter().enumerate().filter(|(index, spec)| {
+            *index != own
+                && spec.start <= time
+                && spec.config.transactional_id == producers[own].config.transactional_id
+        });
+        let steps = rivals.map(|(index, spec)| {
+            let name = self.sentences.names().writer(run.producer_node(index));
+            Step {
+                when: (spec.start, spec.start),
+                text: crate::message::capital(self.sentences.story().same_id(&name)),
+                kind: StepKind::Decision,
+            }
+        });
+        steps.collect()
+    }
+
+    /// The decisions and rules behind a subject.
+    fn background(&self, harm: &Harm, subject: &Subject, has_life: bool) -> Vec<Step> {
+        let mut steps = Vec::new();
+        let explanation = self.why.tell_group(subject).explanation;
+        let decisions =
+            self.why.decisions(&explanation.subject).into_iter().filter(|_| harm.kind.is_grave());
+        steps.extend(decisions.map(|stage| Step {
+            when: stage.when,
+            text: self.sentences.stage(&stage),
+            kind: StepKind::Decision,
+        }));
+        steps.extend(self.rivals(&explanation));
+        let reasons =
+            explanation.story().into_iter().filter(|same| !has_life || is_rule(&same[0].because));
+        let last = explanation
+            .reasons
+            .iter()
+            .filter(|own| matches!(own.because, Because::Transaction(_)))
+            .filter_map(|own| own.time);
+        let time = last.fold(subject.time, Time::max);
+        steps.extend(reasons.filter_map(|same| self.reason(harm.kind, &same, time)));
+        steps.extend(
+            explanation.reasons.iter().filter_map(|reason| self.long_poll(reason, subject)),
+        );
+        steps
     }
 }
 

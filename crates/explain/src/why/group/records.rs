@@ -158,6 +158,13 @@ impl<'a> Scope<'a> {
             return reason.then(self.handover(member, (since, time)));
         }
         let since = given(earlier, last_at_work.min(start.time)).unwrap_or(Time::ZERO);
+        let reached = self.own.position.at(Time(start.time.0.saturating_sub(1)));
+        if start.how == Start::Committed && earlier != member && reached <= Some(start.to) {
+            let both = Reason::from(InGroup::WorkedOn { member: earlier, successor: member })
+                .when(last_at_work);
+            return [vec![both, self.resumed(start)], self.handover(earlier, (since, start.time))]
+                .concat();
+        }
         let lost = self.commits_lost((self.last_commit(start.time), start.time));
         let mut reasons = match start.how {
             Start::Committed => {
