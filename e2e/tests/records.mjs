@@ -97,7 +97,7 @@ test("late records alone get a figure and a reason", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent(text)}`);
   assert.match(await page.textContent(by("verdict")), /890 records acknowledged late, after up to 2\.5 s/);
   await page.getByRole("button", { name: "Why were records late?" }).click();
-  await page.locator(by("why"), { hasText: "have a latency of 200 ms" }).waitFor();
+  await page.locator(by("why"), { hasText: "had a delay of 200 ms" }).waitFor();
 });
 
 test("on a phone the records have a tab, in Chinese too", async ({ page, url }) => {

@@ -205,9 +205,12 @@ impl Lines<'_> {
     fn add_causes(&mut self, kind: Option<Kind>) {
         let Some(cause) = kind.and_then(|kind| self.writer.causes.cause(kind)) else { return };
         let (is_first, faults) = (self.all.len() == 1, cause.faults());
+        let explains_failures = cause.kind == Kind::Writes
+            && self.writer.assessment.headline().kind() == Some(Kind::Failed);
         if is_first {
             self.all.extend(self.writer.lines(cause));
         } else if matches!(cause.kind, Kind::Skipped | Kind::Duplicated)
+            || explains_failures
             || !faults.is_subset(&self.named)
         {
             self.all.extend(self.writer.in_short(cause));

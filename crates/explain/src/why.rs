@@ -57,7 +57,7 @@ pub use {
 
 use crate::causes::Causes;
 use crate::standing::Standing;
-use highwater_protocol::{FactId, Micros, PartitionId, Time};
+use highwater_protocol::{ErrorCode, FactId, Micros, PartitionId, Time};
 use highwater_sim::ledger::harms::Rank;
 use highwater_sim::ledger::{Availability, Ledger, RecordRun};
 use highwater_sim::waits::{Outage, Phase};
@@ -224,12 +224,21 @@ impl<'a> Why<'a> {
             What::ShuttingDown { broker } => self.stopping(broker, fact),
             What::RegistrationRefused { broker, .. } => self.refused_registration(broker, subject),
             What::Truncated { .. } | What::PowerLost { .. } => self.cut(subject),
+            What::Refused { producer, error: ErrorCode::ProducerCrashed, .. } => {
+                Reason::new(Because::DiedWithProducer { producer })
+                    .then(self.faults.last_at(producer, time))
+            }
             What::Refused {
                 producer,
-                error: highwater_protocol::ErrorCode::ProducerCrashed,
+                error: ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced,
                 ..
-            } => Reason::new(Because::DiedWithProducer { producer })
-                .then(self.faults.last_at(producer, time)),
+            } => {
+                let ended = self
+                    .run
+                    .producer_index(producer)
+                    .map(|index| self.end_of_transaction(index, (Time::ZERO, time)));
+                ended.into_iter().flatten().take(1).chain(self.refusal(subject)).collect()
+            }
             What::Refused { .. } => {
                 self.refusal(subject).into_iter().chain(self.waits_of(subject)).collect()
             }

@@ -138,6 +138,8 @@ kinds! {
     TransactionEnd = "transaction_end",
     /// The partition lacks the marker of a decided transaction.
     Marker = "marker",
+    /// A transaction has failed, and the application has not aborted it yet.
+    Abort = "abort",
     /// A producer asks for a transactional id that the peer still uses.
     Takeover = "takeover",
     /// No coordinator has a marker to send.

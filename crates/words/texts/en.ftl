@@ -2194,7 +2194,7 @@ advice-repeated =
 # $length, $group
 advice-idle = Group { $group } stalled for { $length }.
 # $length, $group
-advice-commits-stuck = Group { $group } read on, unable to commit, for { $length } in all.
+advice-commits-stuck = No commit of group { $group } got through for { $length } in all.
 # $setting, $group
 advice-of-group = { $setting } for the members of group { $group }
 advice-offsets-replicas = { $factor } replicas of __consumer_offsets (offsets.topic.replication.factor, or a reassignment if the topic exists)
@@ -2239,11 +2239,13 @@ advice-aborted =
         [one] { $count } acknowledged record of { $subject } was aborted.
        *[other] { $count } acknowledged records of { $subject } were aborted.
     }
-advice-commit-cost = { " " }In the application, that is enable.auto.commit=false and a synchronous commit after each poll's records.
+advice-commit-cost = { " " }That is enable.auto.commit=false and a synchronous commit after each poll's records. A crash just before a commit still repeats records.
 advice-batch-cost = { " " }Larger batches take more memory.
 advice-open-cost = { " " }A producer that fails then holds read_committed up for that long.
 advice-lower-bound-cost = { " " }The edit lowers group.consumer.min.session.timeout.ms too. Shorter pauses of a member then start a rebalance.
 advice-own-id-cost = { " " }That is only for producers that do different work: neither fences the other any more.
+advice-leave-out-cost = { " " }Whatever that request was for stays undone.
+advice-interval-cost = { " " }A crash just before a commit still repeats records.
 
 ## Search for schedules that lose data
 
@@ -2671,7 +2673,7 @@ account-went-back = the committed offset of group { $group } in { $partition } w
 # $group, $partition, $from
 account-vanished = group { $group } lost its committed offset in { $partition }, which was { $from }
 # $group, $length
-account-stuck = group { $group } read on, unable to commit, { $length }
+account-stuck = no commit of group { $group } got through { $length }
 # $group, $count
 account-behind =
     { $count ->
@@ -3032,7 +3034,7 @@ txn-late-abort = At { $time } a late abort of an earlier transaction reached the
 txn-late-write = The leader appended the records at { $time }, after their transaction had ended.
 # $time, $timeout
 txn-timed-out = The coordinator aborted the transaction at { $time }, when it had been open for longer than transaction.timeout.ms ({ $timeout }). That raises the producer's epoch, so the transaction's later writes and its commit are refused.
-txn-taken-over = At { $time } another process took over the transactional.id. That aborts the open transaction, and fences the old producer.
+txn-taken-over = At { $time } another process claimed the transactional.id. That aborts the open transaction, and fences the old producer.
 # $node, $time, $error
 txn-failed = { $node } got { $error } at { $time }, and could not go on with its transaction.
 txn-open = A transaction was open at offset { $offset }, and read_committed stops there. The consumer's own lag showed 0.
@@ -5367,6 +5369,12 @@ wait-state-min-isr = The ISR of { $partition } was { $whom }, but the coordinato
 wait-takeover = { $who } asked for the transactional id that { $whom } still used. The coordinator grants that only when no transaction is open, and aborts each open one first.
 # $who, $whom, $partition, $detail, $count
 wait-next-commit = The coordinator was available, but { $who } commits only at intervals (auto.commit.interval.ms).
+# $who, $whom, $partition, $detail, $count
+wait-first-election = The controllers first had to elect an active one.
+# $who, $whom, $partition, $detail, $count
+wait-abort = The transaction of { $who } had failed, so every write failed until the application aborted it.
+# $who, $whom, $partition, $detail, $count
+wait-only-coordinator = The transaction could not end without its coordinator, the leader of { $partition }.
 
 ## Waits: the notes in the picture
 
@@ -5536,7 +5544,7 @@ life-unflushed = { $who } lost { $count } of them with its power: Kafka doesn't 
 # $who, $whom, $partition, $detail, $count
 life-disk-lost = { $who } lost { $count } of them with its log.
 # $who, $whom, $partition, $detail, $count
-life-stranded = { $who } still had { $count } of them, in a log that no longer counted.
+life-stranded = { $who } still had { $count } of them, but the leader's log is the one that counts.
 # $who, $whom, $partition, $detail, $count
 life-in-log =
     { $count ->
@@ -5617,6 +5625,12 @@ life-fetched = Then { $whom } had fetched the records, and the high watermark mo
 life-heard = Then the change reached { $who }.
 # $who, $whom, $partition, $detail, $count
 life-registered = The new process of { $who } could register.
+# $who, $whom, $partition, $detail, $count
+life-uncontrolled = { $who } had stopped without handing anything over (controlled.shutdown.enable=false).
+# $who, $whom, $partition, $detail, $count
+life-ended = Then the process of { $who } ended.
+# $who, $whom, $partition, $detail, $count
+life-loaded = On loading the group, { $who } had given each member a whole new session.
 
 ## Stories of harms
 
@@ -5635,7 +5649,7 @@ story-retried = Meanwhile the producer retried after { $errors }.
 story-ran-out = Counted from { $since }, { $setting } ran out at { $time }.
 # $setting, $since, $end, $time
 story-checked = Counted from { $since }, { $setting } ran out at { $end }, and the next check was at { $time }.
-story-pause-ended = That pause is set by { $setting }.
+story-pause-ended = Such pauses are based on { $setting }.
 story-open = That was still so when the run ended.
 # $setting, $time
 story-open-before = The run ended before { $setting } was due, at { $time }.
@@ -5706,6 +5720,10 @@ story-stayed-in-isr = { $brokers } stayed in the ISR: a slow follower is removed
 story-deleted = By then the log started at offset { $start }: retention had deleted { $deleted } of them, and { $kept } were still there.
 story-one-at-a-time = A broker handles one request of a connection at a time, and a request has one batch for each partition (batch.size).
 story-same-id = { $producer } started with the same transactional.id.
+story-drained = Nothing was in the way any more, and the producer worked off its queue.
+# $count, $each
+story-whole-poll = A transaction covers a whole poll: up to max.poll.records ({ $count }), at { $each } each. After each abort, the member goes back to the committed offset.
+story-long-transactions = The application commits only every { $length } (transaction.interval).
 
 ## Short names of the harms that `diff` has no text for
 

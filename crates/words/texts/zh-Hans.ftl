@@ -1424,7 +1424,7 @@ advice-unwritten = 消费者组 { $group } 的输出缺少 { $count } 条已处�
 advice-written-again = 消费者组 { $group } 有 { $count } 条输入在输出中出现不止一次。
 advice-repeated = 消费者组 { $group } 重复处理了 { $count } 条消息。
 advice-idle = 消费者组 { $group } 消费停滞 { $length }，消息积压。
-advice-commits-stuck = 消费者组 { $group } 继续读取却无法提交，共 { $length }。
+advice-commits-stuck = 消费者组 { $group } 的提交都没有成功，共 { $length }。
 advice-of-group = 消费者组 { $group } 的成员使用 { $setting }
 advice-offsets-replicas = 让 __consumer_offsets 有 { $factor } 个副本（offsets.topic.replication.factor；主题已存在时要重分配）
 advice-price-skipped = 多跳过 { $count } 条消息
@@ -1444,11 +1444,13 @@ advice-leave-out = 不执行 `{ $line }`
 advice-stop-blocking = 在 { $time } 关闭 broker { $broker }，让它离开 ISR
 advice-behind = 消费者组 { $group } 积压了 { $count } 条消息。
 advice-aborted = { $subject } 有 { $count } 条已确认的消息被中止。
-advice-commit-cost = 在应用中，这相当于 enable.auto.commit=false，并在每次 poll 的消息处理完后同步提交。
+advice-commit-cost = 这相当于 enable.auto.commit=false，并在每次 poll 的消息处理完后同步提交。恰好在提交前崩溃，仍会重复处理消息。
 advice-batch-cost = 更大的批次占用更多内存。
 advice-open-cost = 生产者出故障时，read_committed 会被挡住这么久。
 advice-lower-bound-cost = 这项修改同时调低 group.consumer.min.session.timeout.ms。成员较短的暂停也会引发再均衡。
 advice-own-id-cost = 这只适用于做不同工作的生产者：它们不再互相隔离。
+advice-leave-out-cost = 这项操作原本的目的也就没有达成。
+advice-interval-cost = 恰好在提交前崩溃，仍会重复处理消息。
 
 ## Search for schedules that lose data
 
@@ -1643,7 +1645,7 @@ account-idle = 消费者组 { $group } 消费停滞 { $length }
 account-idle-in = 消费者组 { $group } 在 { $partitions } 消费停滞 { $length }
 account-went-back = 消费者组 { $group } 在 { $partition } 的已提交偏移量从 { $from } 退回到 { $to }
 account-vanished = 消费者组 { $group } 失去了在 { $partition } 的已提交偏移量（原为 { $from }）
-account-stuck = 消费者组 { $group } 继续读取却无法提交，持续 { $length }
+account-stuck = 消费者组 { $group } 的提交都没有成功，持续 { $length }
 account-behind = 结束时消费者组 { $group } 落后 { $count } 条消息
 account-beyond-end = 消费者组 { $group } 在 { $partition } 的已提交偏移量为 { $committed }，超过了 LEO（{ $end }）
 account-more-groups = { $statement }；另有 { $count } 个消费者组也有同类问题
@@ -1870,7 +1872,7 @@ txn-late-commit = { $time }，较早事务的一个迟到的提交到达协调�
 txn-late-abort = { $time }，较早事务的一个迟到的中止到达协调器。两个事务的生产者 epoch 相同，于是它中止了这一个。
 txn-late-write = leader 在 { $time } 追加了这些消息，此时它们的事务已经结束。
 txn-timed-out = 事务打开的时间超过了 transaction.timeout.ms（{ $timeout }），协调器在 { $time } 将它中止。这会提升生产者的 epoch，该事务之后的写入和提交都会被拒绝。
-txn-taken-over = { $time }，另一个进程接管了这个 transactional.id。这会中止未结束的事务，并隔离旧的生产者。
+txn-taken-over = { $time }，另一个进程申请了同一个 transactional.id。这会中止未结束的事务，并隔离旧的生产者。
 txn-failed = { $node } 在 { $time } 收到 { $error }，事务无法继续。
 txn-open = 偏移量 { $offset } 处有一个未结束的事务，read_committed 读到那里就停下。消费者自己报告的积压为 0。
 txn-reads-uncommitted = 使用 isolation.level=read_uncommitted 时，无论事务结果如何，消费者都会读到每条消息。
@@ -3782,6 +3784,9 @@ wait-isr-write = { $who } 正在把新的 ISR 写入 ZooKeeper。在此期间 le
 wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而协调器写日志需要 { $detail } 个同步副本（transaction.state.log.min.isr）。
 wait-takeover = { $who } 申请的事务 id 仍被 { $whom } 使用。协调器只在没有未结束的事务时才批准，并会先中止每个未结束的事务。
 wait-next-commit = 协调器已可用，但 { $who } 只按固定间隔提交（auto.commit.interval.ms）。
+wait-first-election = 控制器必须先选出活跃的控制器。
+wait-abort = { $who } 的事务已失败，在应用中止它之前，每次写入都会失败。
+wait-only-coordinator = 没有协调器（{ $partition } 的 leader），事务无法结束。
 
 ## Waits: the notes in the picture
 
@@ -3835,7 +3840,7 @@ life-read = { $who } 读到了其中 { $count } 条。
 life-truncated = { $who } 从日志中截断了其中 { $count } 条。
 life-unflushed = { $who } 因断电丢失了其中 { $count } 条：Kafka 不等待刷盘。
 life-disk-lost = { $who } 的日志没了，其中 { $count } 条随之丢失。
-life-stranded = { $who } 仍有其中 { $count } 条，但这份日志已不算数。
+life-stranded = { $who } 仍有其中 { $count } 条，但算数的是 leader 的日志。
 life-in-log = 其中 { $count } 条仍然写入了日志。
 life-not-in-log = 其中 { $count } 条不在日志中。
 life-committed = { $who } 提交了其中 { $count } 条所在的事务。
@@ -3870,6 +3875,9 @@ life-cancelled = 协调器中止了其中 { $count } 条。
 life-fetched = 随后 { $whom } 拉取到了消息，高水位前进。
 life-heard = 随后这一变更传到了 { $who }。
 life-registered = { $who } 的新进程得以注册。
+life-uncontrolled = { $who } 停止前没有做任何交接（controlled.shutdown.enable=false）。
+life-ended = 随后 { $who } 的进程结束。
+life-loaded = { $who } 加载消费者组时，给了每个成员一个完整的新会话。
 
 ## Stories of harms
 
@@ -3883,7 +3891,7 @@ story-tried-again = 障碍已经消除，{ $client } 只需重试。
 story-retried = 其间，生产者因 { $errors } 而重试。
 story-ran-out = 从 { $since } 算起，{ $setting } 在 { $time } 到期。
 story-checked = 从 { $since } 算起，{ $setting } 在 { $end } 到期，下一次检查在 { $time }。
-story-pause-ended = 等待时间由 { $setting } 决定。
+story-pause-ended = 这类等待以 { $setting } 为基数。
 story-open = 运行结束时仍是如此。
 story-open-before = { $setting } 要到 { $time } 才生效，运行在此之前就结束了。
 story-started = 随后 { $node } 启动。
@@ -3919,6 +3927,9 @@ story-stayed-in-isr = { $brokers } 一直在 ISR 中：慢的 follower 只有超
 story-deleted = 此时日志从偏移量 { $start } 开始：其中 { $deleted } 条已按保留策略删除，{ $kept } 条仍在。
 story-one-at-a-time = broker 一次只处理一个连接上的一个请求，而一个请求对每个分区只带一个批次（batch.size）。
 story-same-id = { $producer } 以相同的 transactional.id 启动。
+story-drained = 障碍已经消除，生产者在处理积压的队列。
+story-whole-poll = 一个事务包含一次 poll 的全部内容：最多 max.poll.records（{ $count }）条，每条 { $each }。每次中止后，成员都回到已提交的偏移量。
+story-long-transactions = 应用每 { $length } 才提交一次（transaction.interval）。
 
 ## Short names of the harms that `diff` has no text for
 

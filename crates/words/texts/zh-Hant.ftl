@@ -1424,7 +1424,7 @@ advice-unwritten = 消費者群組 { $group } 的輸出缺少 { $count } 筆已�
 advice-written-again = 消費者群組 { $group } 有 { $count } 筆輸入在輸出中出現不只一次。
 advice-repeated = 消費者群組 { $group } 重複處理了 { $count } 筆訊息。
 advice-idle = 消費者群組 { $group } 消費停滯 { $length }，訊息堆積。
-advice-commits-stuck = 消費者群組 { $group } 繼續讀取卻無法提交，共 { $length }。
+advice-commits-stuck = 消費者群組 { $group } 的提交都沒有成功，共 { $length }。
 advice-of-group = 消費者群組 { $group } 的成員使用 { $setting }
 advice-offsets-replicas = 讓 __consumer_offsets 有 { $factor } 個副本（offsets.topic.replication.factor；topic 已存在時要重新分配）
 advice-price-skipped = 多跳過 { $count } 筆訊息
@@ -1444,11 +1444,13 @@ advice-leave-out = 不執行 `{ $line }`
 advice-stop-blocking = 在 { $time } 關閉 broker { $broker }，讓它離開 ISR
 advice-behind = 消費者群組 { $group } 積壓了 { $count } 筆訊息。
 advice-aborted = { $subject } 有 { $count } 筆已確認的訊息被中止。
-advice-commit-cost = 在應用中，這相當於 enable.auto.commit=false，並在每次 poll 的訊息處理完後同步提交。
+advice-commit-cost = 這相當於 enable.auto.commit=false，並在每次 poll 的訊息處理完後同步提交。恰好在提交前崩潰，仍會重複處理訊息。
 advice-batch-cost = 更大的批次占用更多記憶體。
 advice-open-cost = 生產者出故障時，read_committed 會被擋住這麼久。
 advice-lower-bound-cost = 這項修改同時調低 group.consumer.min.session.timeout.ms。成員較短的暫停也會引發再平衡。
 advice-own-id-cost = 這隻適用於做不同工作的生產者：它們不再互相隔離。
+advice-leave-out-cost = 這項操作原本的目的也就沒有達成。
+advice-interval-cost = 恰好在提交前崩潰，仍會重複處理訊息。
 
 ## Search for schedules that lose data
 
@@ -1643,7 +1645,7 @@ account-idle = 消費者群組 { $group } 消費停滯 { $length }
 account-idle-in = 消費者群組 { $group } 在 { $partitions } 消費停滯 { $length }
 account-went-back = 消費者群組 { $group } 在 { $partition } 的已提交 offset 從 { $from } 退回到 { $to }
 account-vanished = 消費者群組 { $group } 失去了在 { $partition } 的已提交 offset（原為 { $from }）
-account-stuck = 消費者群組 { $group } 繼續讀取卻無法提交，持續 { $length }
+account-stuck = 消費者群組 { $group } 的提交都沒有成功，持續 { $length }
 account-behind = 結束時消費者群組 { $group } 落後 { $count } 筆訊息
 account-beyond-end = 消費者群組 { $group } 在 { $partition } 的已提交 offset 為 { $committed }，超過了 LEO（{ $end }）
 account-more-groups = { $statement }；另有 { $count } 個消費者群組也有同類問題
@@ -1870,7 +1872,7 @@ txn-late-commit = { $time }，較早交易的一個遲到的提交抵達協調�
 txn-late-abort = { $time }，較早交易的一個遲到的中止抵達協調器。兩個交易的生產者 epoch 相同，於是它中止了這一個。
 txn-late-write = leader 在 { $time } 附加了這些訊息，此時它們的交易已經結束。
 txn-timed-out = 交易開啟的時間超過了 transaction.timeout.ms（{ $timeout }），協調器在 { $time } 將它中止。這會提升生產者的 epoch，該交易之後的寫入和提交都會被拒絕。
-txn-taken-over = { $time }，另一個 process 接管了這個 transactional.id。這會中止未結束的交易，並隔離舊的生產者。
+txn-taken-over = { $time }，另一個 process 申請了同一個 transactional.id。這會中止未結束的交易，並隔離舊的生產者。
 txn-failed = { $node } 在 { $time } 收到 { $error }，交易無法繼續。
 txn-open = offset { $offset } 處有一個未結束的交易，read_committed 讀到那裡就停下。消費者自己回報的 lag 為 0。
 txn-reads-uncommitted = 使用 isolation.level=read_uncommitted 時，無論交易結果如何，消費者都會讀到每筆訊息。
@@ -3782,6 +3784,9 @@ wait-isr-write = { $who } 正在把新的 ISR 寫入 ZooKeeper。在此期間 le
 wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而協調器寫日誌需要 { $detail } 個同步副本（transaction.state.log.min.isr）。
 wait-takeover = { $who } 申請的交易 id 仍被 { $whom } 使用。協調器只在沒有未結束的交易時才批准，並會先中止每個未結束的交易。
 wait-next-commit = 協調器已可用，但 { $who } 只按固定間隔提交（auto.commit.interval.ms）。
+wait-first-election = 控制器必須先選出活躍的控制器。
+wait-abort = { $who } 的交易已失敗，在應用中止它之前，每次寫入都會失敗。
+wait-only-coordinator = 沒有協調器（{ $partition } 的 leader），交易無法結束。
 
 ## Waits: the notes in the picture
 
@@ -3835,7 +3840,7 @@ life-read = { $who } 讀到了其中 { $count } 筆。
 life-truncated = { $who } 從日誌中截斷了其中 { $count } 筆。
 life-unflushed = { $who } 因斷電遺失了其中 { $count } 筆：Kafka 不等待 flush 到磁碟。
 life-disk-lost = { $who } 的日誌沒了，其中 { $count } 筆隨之遺失。
-life-stranded = { $who } 仍有其中 { $count } 筆，但這份日誌已不算數。
+life-stranded = { $who } 仍有其中 { $count } 筆，但算數的是 leader 的日誌。
 life-in-log = 其中 { $count } 筆仍然寫入了日誌。
 life-not-in-log = 其中 { $count } 筆不在日誌中。
 life-committed = { $who } 提交了其中 { $count } 筆所在的交易。
@@ -3870,6 +3875,9 @@ life-cancelled = 協調器中止了其中 { $count } 筆。
 life-fetched = 隨後 { $whom } 拉取到了訊息，高水位前進。
 life-heard = 隨後這一變更傳到了 { $who }。
 life-registered = { $who } 的新 process 得以註冊。
+life-uncontrolled = { $who } 停止前沒有做任何交接（controlled.shutdown.enable=false）。
+life-ended = 隨後 { $who } 的 process 結束。
+life-loaded = { $who } 載入消費者群組時，給了每個成員一個完整的新 session。
 
 ## Stories of harms
 
@@ -3883,7 +3891,7 @@ story-tried-again = 障礙已經消除，{ $client } 只需重試。
 story-retried = 其間，生產者因 { $errors } 而重試。
 story-ran-out = 從 { $since } 算起，{ $setting } 在 { $time } 到期。
 story-checked = 從 { $since } 算起，{ $setting } 在 { $end } 到期，下一次檢查在 { $time }。
-story-pause-ended = 等待時間由 { $setting } 決定。
+story-pause-ended = 這類等待以 { $setting } 為基數。
 story-open = 執行結束時仍是如此。
 story-open-before = { $setting } 要到 { $time } 才生效，執行在此之前就結束了。
 story-started = 隨後 { $node } 啟動。
@@ -3919,6 +3927,9 @@ story-stayed-in-isr = { $brokers } 一直在 ISR 中：慢的 follower 只有超
 story-deleted = 此時日誌從 offset { $start } 開始：其中 { $deleted } 筆已按保留策略刪除，{ $kept } 筆仍在。
 story-one-at-a-time = broker 一次只處理一個連線上的一個請求，而一個請求對每個 partition 只帶一個批次（batch.size）。
 story-same-id = { $producer } 以相同的 transactional.id 啟動。
+story-drained = 障礙已經消除，生產者在處理積壓的佇列。
+story-whole-poll = 一個交易包含一次 poll 的全部內容：最多 max.poll.records（{ $count }）條，每條 { $each }。每次中止後，成員都回到已提交的 offset。
+story-long-transactions = 應用每 { $length } 才提交一次（transaction.interval）。
 
 ## Short names of the harms that `diff` has no text for
 

@@ -58,7 +58,7 @@ pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
             of: Owner::Producer(why.run().schedule().producers[index].name.clone()),
         }));
         for change in settings.chain(
-            explanation.reasons.iter().filter_map(|reason| stop_blocking(&reason.phase()?.phase)),
+            explanation.reasons.iter().filter_map(|reason| intervention(&reason.phase()?.phase)),
         ) {
             if !changes.iter().any(|known| known.is_of_same_setting(&change)) {
                 changes.push(change);
@@ -140,13 +140,19 @@ const MINUTE: u64 = 60_000_000;
 const REACTION: Micros = Micros::from_secs(5);
 
 /// Shuts down a broker that runs, and keeps its session, but holds a client up: the one follower
-/// that is behind, or else the leader.
-fn stop_blocking(phase: &Phase) -> Option<Change> {
-    let follower =
-        phase.chain.iter().find(|wait| wait.kind == WaitKind::Followers && wait.peers.len() == 1);
+/// that is behind, or else the leader. Starts an election that is only waiting for its turn.
+fn intervention(phase: &Phase) -> Option<Change> {
+    let at = Time((phase.from + REACTION).0 / 1_000_000 * 1_000_000);
+    if phase.chain.iter().any(|wait| wait.kind == WaitKind::UncleanElection) {
+        return (at < phase.to).then_some(Change::Measure(Measure::ElectByHand(at)));
+    }
+    let follower = phase.chain.iter().find(|wait| {
+        matches!(wait.kind, WaitKind::Followers | WaitKind::RecentFollowers)
+            && wait.peers.len() == 1
+    });
     let has_fault = phase.obstacles().any(|wait| wait.kind.is_fault());
     let broker = follower
-        .or(phase.chain.first().filter(|wait| has_fault && wait.kind == WaitKind::Response))?
+        .or(phase.chain.iter().rfind(|wait| has_fault && wait.kind == WaitKind::Response))?
         .peer()?;
     let is_fenced_soon = phase.chain.iter().any(|wait| {
         matches!(
@@ -159,7 +165,6 @@ fn stop_blocking(phase: &Phase) -> Option<Change> {
                 | WaitKind::PowerOff
         )
     });
-    let at = Time((phase.from + REACTION).0 / 1_000_000 * 1_000_000);
     (!is_fenced_soon && at < phase.to)
         .then_some(Change::Measure(Measure::StopBlocking { broker: broker.0, at }))
 }

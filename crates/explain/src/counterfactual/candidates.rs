@@ -1,5 +1,6 @@
 //! What might have helped: the settings that bear on a harm, as far as they are otherwise.
 
+use super::Owner;
 use super::settings::{is_timeout, min_insync_replicas, topic_of, topic_with, value};
 use super::{Change, Harm, HarmKind, delivery, groups, measures, shape};
 use highwater_protocol::group::GroupId;
@@ -7,6 +8,7 @@ use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, Micros, PartitionId};
 use highwater_scenario::Plan;
 use highwater_sim::Schedule;
+use highwater_sim::schedule::ProducerSpec;
 use highwater_sim::schedule::{Action, RollWait, TopicSpec};
 use highwater_words::Thing;
 
@@ -111,6 +113,7 @@ fn candidates(schedule: &Schedule, harm: Harm) -> Vec<Change> {
             if own.config.retries < i32::MAX as u32 && harm.kind == HarmKind::Failed {
                 found.push(Change::Retries { producer: producer() });
             }
+            found.extend(back_to_defaults(schedule, own, harm.kind));
             if leaves_unanswered(schedule) {
                 if own.config.request_timeout_ms > REQUEST_TIMEOUT {
                     found.push(Change::RequestTimeout { producer: producer() });
@@ -144,7 +147,7 @@ fn stays_healthy(schedule: &Schedule, topic: &TopicSpec) -> bool {
 }
 
 /// Whether a request may get no response though its connection stays.
-fn leaves_unanswered(schedule: &Schedule) -> bool {
+pub(super) fn leaves_unanswered(schedule: &Schedule) -> bool {
     use highwater_sim::ActionKind::{Crash, Cut, Pause, Slowdown};
     use highwater_sim::ActionTarget::{Host, Link};
     let silences = |it: &Action| {
@@ -219,4 +222,20 @@ fn flush(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
     let loses = actions.any(|timed| matches!(timed.action, Action::PowerLoss(_)));
     let flushed = value(schedule, topic, ConfigKey::FlushMessages) == 1;
     (loses && !flushed).then(|| Change::FlushEveryRecord { topic: topic.name.clone() })
+}
+
+/// Settings that prolong an outage, or let writes fail in one, and whose defaults don't.
+fn back_to_defaults(schedule: &Schedule, producer: &ProducerSpec, kind: HarmKind) -> Vec<Change> {
+    const BUFFER: u64 = 32 << 20;
+    let is_abrupt = schedule.brokers.iter().any(|spec| !spec.config.controlled_shutdown_enable);
+    let is_small = kind == HarmKind::Failed && producer.config.buffer_memory < BUFFER;
+    let all = [
+        (is_abrupt, "controlled.shutdown.enable", "true".to_owned(), Owner::Cluster),
+        (is_small, "buffer.memory", BUFFER.to_string(), Owner::Producer(producer.name.clone())),
+    ];
+    all.into_iter()
+        .filter_map(|(applies, key, value, of)| {
+            applies.then_some(Change::Setting { key, value, of })
+        })
+        .collect()
 }

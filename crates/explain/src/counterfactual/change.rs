@@ -128,12 +128,15 @@ impl Change {
             }
             "replica.lag.time.max.ms" => texts.lag_cost,
             "request.timeout.ms" => texts.request_cost,
-            "transaction.timeout.ms" if value == "10s" => texts.transaction_timeout_cost,
+            "transaction.timeout.ms" if ["10s", "5s"].contains(&&*value) => {
+                texts.transaction_timeout_cost
+            }
             "transaction.timeout.ms" => texts.open_cost,
             "group.consumer.session.timeout.ms" if value == groups::SHORT_SESSION => {
                 texts.lower_bound_cost
             }
             "transactional.id" => texts.own_id_cost,
+            "auto.commit.interval.ms" => texts.interval_cost,
             "commit" => texts.commit_cost,
             "batch.size" => texts.batch_cost,
             "max.in.flight.requests.per.connection" => texts.in_flight_cost,

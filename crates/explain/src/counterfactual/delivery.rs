@@ -52,6 +52,7 @@ pub(super) fn candidates(schedule: &Schedule, Harm { kind, of }: Harm) -> Vec<Ch
             apart
                 .into_iter()
                 .chain(longer_timeout(schedule, producer).filter(|_| !kind.is_of_data()))
+                .chain(shorter_transactions(schedule, producer))
                 .chain(for_producer(schedule, kind))
                 .collect()
         }
@@ -91,8 +92,12 @@ fn against_waits(schedule: &Schedule, reader: Option<&ConsumerSpec>) -> Vec<Chan
         it.config.transactional_id.is_some() && reader.is_some_and(|own| own.topic == it.topic)
     };
     let mut writers = schedule.producers.iter().filter(is_writer);
-    let slow = writers.clone().filter(|it| it.config.transaction_timeout_ms > SHORT_TIMEOUT);
-    let mut found: Vec<Change> = slow.map(|it| set(it, "transaction.timeout.ms", "10s")).collect();
+    let slow = writers.clone().filter(|it| it.config.transaction_timeout_ms * 2 > SHORT_TIMEOUT);
+    let shorter = |own: &ProducerSpec| {
+        if own.config.transaction_timeout_ms > SHORT_TIMEOUT * 2 { "10s" } else { "5s" }
+    };
+    let mut found: Vec<Change> =
+        slow.map(|it| set(it, "transaction.timeout.ms", shorter(it))).collect();
     if let Some(topic) = writers.next().and_then(|it| topic_of(schedule, it)) {
         found.extend(for_producer(schedule, HarmKind::Unread));
         found.push(on_cluster(
@@ -132,4 +137,14 @@ fn longer_timeout(schedule: &Schedule, producer: &ProducerSpec) -> Option<Change
     let is_short = producer.config.transaction_timeout_ms < Micros::from_secs(seconds);
     (is_short && producer.config.transactional_id.is_some())
         .then(|| set(producer, "transaction.timeout.ms", &format!("{seconds}s")))
+}
+
+fn shorter_transactions(schedule: &Schedule, producer: &ProducerSpec) -> Option<Change> {
+    match producer.config.input {
+        Some(member) => {
+            super::groups::fewer_records(schedule, schedule.consumers[usize::from(member)].group()?)
+        }
+        None => (producer.config.transaction_interval? > Micros::from_secs(1))
+            .then(|| set(producer, "transaction.interval", "1s")),
+    }
 }

@@ -1,6 +1,8 @@
 //! What might have helped a consumer group, and how such changes are written into a script.
 
-use super::candidates::{for_availability, more_in_sync, no_elect_unclean, unclean};
+use super::candidates::{
+    for_availability, leaves_unanswered, more_in_sync, no_elect_unclean, unclean,
+};
 use super::settings::min_insync_replicas;
 use super::{Change, HarmKind, Owner};
 use crate::why::commits_unprocessed;
@@ -55,6 +57,9 @@ pub(super) fn candidates(schedule: &Schedule, kind: HarmKind, group: GroupId) ->
     }
     if cluster_fails && kind == HarmKind::Idle {
         found.extend(for_availability(schedule, topic));
+        found.extend(own.set_if(("request.timeout.ms", "5s"), |config| {
+            leaves_unanswered(schedule) && config.request_timeout_ms > Micros::from_secs(5)
+        }));
     }
     if cluster_fails && !kind.is_time() {
         found.extend([topic, offsets].into_iter().filter_map(|it| unclean(schedule, it, false)));
@@ -134,7 +139,9 @@ impl Members<'_> {
         let is_early = |it: &ConsumerConfig| it.commit == CommitMode::Before;
         let is_latest = |it: &ConsumerConfig| it.auto_offset_reset == AutoOffsetReset::Latest;
         let own = [
-            self.set_if(("commit", "after"), |it| is_early(it) || commits_unprocessed(it)),
+            self.set_if(("commit", "after"), |it| {
+                is_early(it) || it.commit == CommitMode::Automatic
+            }),
             self.set_if(("enable.auto.offset.store", "false"), commits_unprocessed),
             self.with_epoch(),
             self.set_if(("auto.offset.reset", "earliest"), is_latest),
@@ -154,7 +161,7 @@ impl Members<'_> {
                 is_automatic(it) || it.commit == CommitMode::Never
             }),
             self.set_if(("auto.commit.interval.ms", &written(SHORT_COMMIT_INTERVAL)), is_seldom),
-            self.fewer_records(),
+            fewer_records(self.schedule, self.group),
             self.set_if(("max.poll.interval.ms", &written(run)), |it| {
                 it.max_poll_interval_ms < run && it.leaves_when_slow
             }),
@@ -177,17 +184,9 @@ impl Members<'_> {
                 })
             }),
             self.set_if(("auto.offset.reset", "earliest"), fails),
-            self.fewer_records(),
+            fewer_records(self.schedule, self.group),
         ];
         own.into_iter().flatten().collect()
-    }
-
-    fn fewer_records(&self) -> Option<Change> {
-        let is_slow =
-            |it: &&ConsumerConfig| it.process_time > Micros::ZERO && it.max_poll_records > 1;
-        let fewer =
-            self.configs().find(is_slow).map(|it| (it.max_poll_records.min(500) / 10).max(1));
-        fewer.map(|records| self.set("max.poll.records", records.to_string()))
     }
 }
 
@@ -265,4 +264,11 @@ pub(super) fn add_replicas(text: &str, (before, factor): (u16, u16), brokers: &[
     }
     let add = |text: String, next| edit::add_replica(&text, OFFSETS_TOPIC, brokers, next);
     (before + 1..=factor).fold(text.to_owned(), add)
+}
+
+pub(super) fn fewer_records(schedule: &Schedule, group: GroupId) -> Option<Change> {
+    let own = Members { schedule, group };
+    let is_slow = |it: &&ConsumerConfig| it.process_time > Micros::ZERO && it.max_poll_records > 1;
+    let fewer = own.configs().find(is_slow).map(|it| (it.max_poll_records.min(500) / 10).max(1));
+    fewer.map(|records| own.set("max.poll.records", records.to_string()))
 }

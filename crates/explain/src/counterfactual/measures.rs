@@ -52,9 +52,11 @@ pub enum Measure {
 pub(super) fn all(plan: &Plan, kind: HarmKind, of: u16) -> Vec<Change> {
     let schedule = &plan.schedule;
     let keep_up = kind.is_of_group().then(|| Pace::if_too_slow(schedule, GroupId(of))).flatten();
-    let keep_up = keep_up.map(|pace| Measure::KeepUp {
+    let slowest = schedule.members(GroupId(of)).map(|(_, spec)| spec.config.process_time).max();
+    let half = slowest.filter(|time| kind == HarmKind::Behind && time.0 > 0).map(|time| time / 2);
+    let keep_up = keep_up.map(|pace| pace.enough()).or(half).map(|process_time| Measure::KeepUp {
         group: schedule.group_name(GroupId(of)).to_owned(),
-        process_time: pace.enough(),
+        process_time,
     });
     let is_old = plan.generation.version() < generation::DEFAULT.version();
     let cluster_fails = schedule.actions.iter().any(|timed| {
@@ -242,7 +244,7 @@ impl Measure {
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }
             | Measure::ElectByHand(_) => texts.operator_cost,
-            Measure::LeaveOut(_) => "",
+            Measure::LeaveOut(_) => texts.leave_out_cost,
             Measure::KeepUp { .. } => texts.keep_up_cost,
             Measure::ExactlyOnce(_) => texts.exactly_once_cost,
         }

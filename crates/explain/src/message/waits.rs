@@ -51,10 +51,10 @@ impl Sentences {
             .then(|| t.retried(&self.names().list(errors.map(error).collect())));
         let origins = told.origins.iter().map(|stage| self.stage(stage));
         let halts = told.halts.iter().map(|reason| self.together(&[reason]));
-        let is_stale = told.phase.obstacles().any(|wait| wait.kind == WaitKind::NewLeader);
+
         // A session runs on after a crashed process has been started again.
         let spared = next_timer(&told.phase).filter(|(wait, _)| {
-            (is_stale || !wait.kind.is_attempt())
+            (is_stale(&told.phase) || !wait.kind.is_attempt())
                 && told.repair.is_some()
                 && told.started.is_empty()
         });
@@ -120,12 +120,8 @@ impl Sentences {
                 &detail,
                 &count(nodes.len().max(peers.len())),
             ];
-            let is_of_state = wait.kind == MinIsr && partition.starts_with("__transaction_state/");
-            by_kind::wait(
-                self.lang(),
-                if is_of_state { "state_min_isr" } else { wait.kind.name() },
-                values,
-            )
+            let name = text_name(told, wait, partition);
+            by_kind::wait(self.lang(), name, values)
         }))
     }
 
@@ -192,6 +188,7 @@ impl Sentences {
         let whom = match (stage.kind, stage.error) {
             (_, Some(error)) => error.name().to_owned(),
             (StageKind::Isr | StageKind::AckedByFewer, _) => list(&stage.others),
+            _ if stage.others.len() == 1 => names.writer(stage.others[0]),
             _ => names.nodes(&stage.others),
         };
         let setting = stage.setting.map_or_else(String::new, |setting| {
@@ -243,8 +240,9 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
     let phase = &told.phase;
     let is_known = |wait: &Wait| told.earlier.iter().any(|known| known.is_same(wait));
     let is_main = |wait: &Wait| phase.main().is_some_and(|main| main.is_same(wait));
-    let is_newly_leaderless =
-        phase.obstacles().any(|wait| wait.kind == EligibleReplica && !is_known(wait));
+    let is_newly_short = phase
+        .obstacles()
+        .any(|wait| matches!(wait.kind, EligibleReplica | MinIsr) && !is_known(wait));
     let is_all_known = phase.obstacles().all(is_known);
     let mut alike: Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> = Vec::new();
     for (place, wait) in phase.chain.iter().enumerate() {
@@ -260,7 +258,7 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
             {
                 false
             }
-            Down | PowerOff | Paused | Starting if is_newly_leaderless => true,
+            Down | PowerOff | Paused | Starting if is_newly_short => true,
             Retry => is_unreachable && !is_known(wait),
             Response if place > 0 || is_known(wait) => is_unreachable,
             Response
@@ -292,9 +290,32 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
 
 /// The timer that would have ended a phase first. Those of attempts come last.
 fn next_timer(phase: &Phase) -> Option<(&Wait, Timeout)> {
-    let timers =
-        phase.obstacles().chain(phase.chain.first()).filter_map(|wait| Some((wait, wait.timeout?)));
+    let timers = phase.chain.iter().filter_map(|wait| Some((wait, wait.timeout?)));
     timers
         .filter(|(_, timeout)| timeout.due >= phase.to)
-        .min_by_key(|(wait, timeout)| (wait.kind.is_attempt(), timeout.due))
+        .min_by_key(|(wait, timeout)| (wait.kind.is_attempt() && !is_stale(phase), timeout.due))
+}
+
+/// Whether another attempt would go to another broker.
+fn is_stale(phase: &Phase) -> bool {
+    phase.obstacles().any(|wait| wait.kind == WaitKind::NewLeader)
+}
+
+/// Some waits read differently by their place in a story.
+fn text_name(told: &ToldPhase, wait: &Wait, partition: &str) -> &'static str {
+    use WaitKind::*;
+    match wait.kind {
+        MinIsr if partition.starts_with("__transaction_state/") => "state_min_isr",
+        ControllerElection if told.earlier.iter().any(|known| known.kind == Quorum) => {
+            "first_election"
+        }
+        TransactionCoordinator
+            if told.phase.chain.windows(2).any(|pair| {
+                pair[0].kind == OpenTransaction && pair[0].node == wait.node && pair[1] == *wait
+            }) =>
+        {
+            "only_coordinator"
+        }
+        kind => kind.name(),
+    }
 }

@@ -70,6 +70,9 @@ highwater_words::words! {
         Assigned = "assigned",
         Joined = "joined",
         Left = "left",
+        Loaded = "loaded",
+        Uncontrolled = "uncontrolled",
+        Ended = "ended",
         Fetched = "fetched",
         Heard = "heard",
         Registered = "registered",
@@ -306,7 +309,9 @@ impl Why<'_> {
             let mut later =
                 self.events((records.produced.1, ended.map_or(Time::NEVER, |own| own.0)));
             stages.extend(later.find_map(|(_, time, node, event)| match event {
-                Event::TransactionFenced { id } if Some(id.0) == own => {
+                Event::TransactionFenced { id } | Event::TransactionTimedOut { id }
+                    if Some(id.0) == own =>
+                {
                     Some(at(StageKind::Cancelled, node, time))
                 }
                 _ => None,
@@ -333,7 +338,7 @@ impl Why<'_> {
         stages.into_iter().map(|stage| stage.of(records.count)).collect()
     }
 
-    fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
+    pub(super) fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
         let timeout = Setting::of_producer(self.run, node, "request.timeout.ms", |config| {
             Value::Duration(config.request_timeout_ms)
         });
@@ -498,31 +503,18 @@ impl Why<'_> {
         let mut stages = Vec::new();
         for change in self.changes(id).filter(|change| (from..=subject.time).contains(&change.time))
         {
-            let own = self.subjects().iter().find(|other| other.fact == Some(change.fact));
-            stages.extend(own.into_iter().flat_map(|own| self.change_reasons(own)).filter_map(
-                |reason| {
-                    let (kind, node) = match reason.because {
-                        Because::SessionEnded { broker, .. }
-                        | Because::SessionExpired { broker, .. } => {
-                            (StageKind::SessionExpired, broker)
-                        }
-                        Because::NotCaughtUp { replica, .. }
-                        | Because::Silent { replica, .. }
-                        | Because::TooFarBehind { replica, .. } => (StageKind::Lagged, replica),
-                        _ => return None,
-                    };
-                    let time = reason
-                        .time
-                        .filter(|time| change.time.since(*time) > super::phases::AT_ONCE)
-                        .unwrap_or(change.time);
-                    Some(Stage {
-                        setting: reason.settings.first().copied(),
-                        ..Stage::new(kind, node, (time, time))
-                    })
-                },
-            ));
-            stages.extend(Stage::of_change(&change).filter(|_| !self.is_first_step(&change)));
+            stages.extend(self.decision(&change));
         }
+        // A leader that was elected while it was down is elected again when it returns.
+        let is_down = records.election().is_some_and(|won| {
+            self.process(won.leader, won.time) == Some(highwater_sim::Process::Down)
+        });
+        let again = self
+            .changes(id)
+            .find(|change| is_down && change.time > subject.time && change.is_unclean());
+        stages.extend(again.as_ref().and_then(Stage::of_change));
+        stages
+            .dedup_by(|next, last| next.kind == StageKind::SessionExpired && next.goes_with(last));
         stages
     }
 
@@ -555,6 +547,34 @@ impl Why<'_> {
                 }
             }
         }
+        stages
+    }
+
+    /// A change of a partition, after the timers that led to it.
+    pub(super) fn decision(&self, change: &Change) -> Vec<Stage> {
+        let mut stages = Vec::new();
+        let own = self.subjects().iter().find(|other| other.fact == Some(change.fact));
+        stages.extend(own.into_iter().flat_map(|own| self.change_reasons(own)).filter_map(
+            |reason| {
+                let (kind, node) = match reason.because {
+                    Because::SessionEnded { broker, .. }
+                    | Because::SessionExpired { broker, .. } => (StageKind::SessionExpired, broker),
+                    Because::NotCaughtUp { replica, .. }
+                    | Because::Silent { replica, .. }
+                    | Because::TooFarBehind { replica, .. } => (StageKind::Lagged, replica),
+                    _ => return None,
+                };
+                let time = reason
+                    .time
+                    .filter(|time| change.time.since(*time) > super::phases::AT_ONCE)
+                    .unwrap_or(change.time);
+                Some(Stage {
+                    setting: reason.settings.first().copied(),
+                    ..Stage::new(kind, node, (time, time))
+                })
+            },
+        ));
+        stages.extend(Stage::of_change(change).filter(|_| !self.is_first_step(change)));
         stages
     }
 }

@@ -55,7 +55,13 @@ impl Why<'_> {
                 )
             }
             What::Pending { producer: node, .. } => (producer(node)?, (from, to)),
-            What::Refused { error: ErrorCode::ProducerCrashed, .. } => return None,
+            What::Refused {
+                error:
+                    ErrorCode::ProducerCrashed
+                    | ErrorCode::InvalidProducerEpoch
+                    | ErrorCode::ProducerFenced,
+                ..
+            } => return None,
             What::Refused { producer: node, .. } | What::Retried { producer: node, .. } => {
                 (producer(node)?, (Time(from.0.saturating_sub(1)), to))
             }
@@ -131,9 +137,7 @@ impl Why<'_> {
             });
             ToldPhase {
                 partition: outage.partition,
-                origins: each_once(
-                    new.iter().flat_map(|wait| self.origins(wait, &phase, outage.partition)),
-                ),
+                origins: each_once(new.iter().flat_map(|wait| self.origins(wait, &phase, outage))),
                 halts: down
                     .filter_map(|wait| {
                         self.stopped_itself(wait.node, phase.seen).into_iter().next()

@@ -76,7 +76,7 @@ impl Why<'_> {
             }
             (Kind::Reordered, _, Some(producer)) => self.overtaken(producer, subject),
             (Kind::Aborted, _, Some(producer)) => {
-                let until = self.span_at(producer, subject.interval().1).and_then(|it| it.ended);
+                let until = self.span_at(producer, subject.time).and_then(|it| it.ended);
                 let reasons = self.end_of_transaction(
                     producer,
                     (subject.time, until.map_or(Time::NEVER, |it| it.0)),
@@ -159,7 +159,11 @@ impl Why<'_> {
 
     /// What ended a producer's transaction against its will: the coordinator's last abort within a
     /// time, the loss of its state, or else the producer's first error.
-    fn end_of_transaction(&self, producer: usize, (from, to): (Time, Time)) -> Vec<Reason> {
+    pub(crate) fn end_of_transaction(
+        &self,
+        producer: usize,
+        (from, to): (Time, Time),
+    ) -> Vec<Reason> {
         let (node, own) =
             (self.run.producer_node(producer), self.producer_config(producer).transactional_id);
         let timeout = self.of_producer(producer, "transaction.timeout.ms", |it| {
@@ -288,6 +292,18 @@ impl Why<'_> {
             }
         }
         reasons.truncate(1);
+        if reasons.is_empty() {
+            // A transaction doesn't help if the cluster loses the output, or the offsets.
+            let cuts = self
+                .subjects()
+                .iter()
+                .filter(|own| matches!(own.what, What::Lost { .. } | What::Truncated { .. }));
+            reasons.extend(
+                cuts.take(LOSSES_MAX)
+                    .flat_map(|own| self.reasons(own))
+                    .filter(|own| matches!(own.because, Because::Fault(_))),
+            );
+        }
         reasons
     }
 }
@@ -295,3 +311,6 @@ impl Why<'_> {
 fn just_before(time: Time) -> Time {
     Time(time.0.saturating_sub(1))
 }
+
+/// So many losses are searched for the faults behind a harm to an output.
+const LOSSES_MAX: usize = 20;

@@ -50,7 +50,7 @@ pub(super) struct Transactions {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Current {
     /// Why it can't be committed.
-    error: Option<ErrorCode>,
+    pub error: Option<ErrorCode>,
     /// When the application commits it by itself.
     due: Option<Time>,
     /// With version 1, the partitions that the coordinator knows of, and those being added.

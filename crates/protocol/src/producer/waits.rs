@@ -23,6 +23,9 @@ impl Producer {
         if let Some(wait) = self.call_wait() {
             return wait;
         }
+        if self.transactions.as_ref().is_some_and(|own| own.current.error.is_some()) {
+            return Wait::new(WaitKind::Abort, self.id());
+        }
         let is_blocked = own.queue.is_empty() && !self.blocked.is_empty();
         if let Some(other) = self.place_of_oldest_batch().filter(|_| is_blocked) {
             return Wait::new(WaitKind::EarlierRecords, self.id()).about(self.partitions[other].id);

@@ -146,11 +146,17 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
         Fetched => led().any(|state| stage.others.iter().all(|peer| state.replicas.contains(peer))),
         Heard => past().any(|state| state.replicas.contains(&node)),
         Registered => anyone_said(&|event| event == Event::BrokerRegistered { broker: node }),
+        Uncontrolled => !run.schedule().broker(node).unwrap().config.controlled_shutdown_enable,
+        Ended => run.probe(to, |probe| probe.process(node)) == highwater_sim::Process::Down,
         Revoked => said(&|event| matches!(event, Event::Revoked { .. })),
         OnlyReplica => states(to).any(|state| state.replicas.len() == 1),
         Assigned => said(&|event| matches!(event, Event::Assigned { .. })),
         TimedOut => said(&|event| matches!(event, Event::TransactionTimedOut { .. })),
-        TakenOver | Cancelled => said(&|event| matches!(event, Event::TransactionFenced { .. })),
+        Cancelled => said(&|event| {
+            matches!(event, Event::TransactionFenced { .. } | Event::TransactionTimedOut { .. })
+        }),
+        Loaded => said(&|event| matches!(event, Event::CoordinatorLoaded { .. })),
+        TakenOver => said(&|event| matches!(event, Event::TransactionFenced { .. })),
     }
 }
 

@@ -137,7 +137,16 @@ impl Chain<'_> {
         let takes_any = periodic.is_some() || self.allows_unclean_election(state.topic);
         let lists = [&state.isr, &state.elr, &state.last_known_elr];
         let clean = lists.into_iter().find(|list| !list.is_empty()).map_or(&[][..], Vec::as_slice);
-        let eligible = if takes_any { &state.replicas } else { clean };
+        // The ELR keeps replicas that a reassignment has removed.
+        let own =
+            Vec::from_iter(clean.iter().copied().filter(|node| state.replicas.contains(node)));
+        let eligible = if takes_any {
+            &state.replicas
+        } else if own.is_empty() {
+            clean
+        } else {
+            &own
+        };
         self.add(
             Wait::new(WaitKind::EligibleReplica, self.layout.schedule.controller)
                 .on(eligible)

@@ -6,6 +6,8 @@ use super::{Wait, WaitKind};
 
 /// A state that lasts less is a step on the way to the next one, such as a commit of metadata.
 const BRIEF: Micros = Micros::from_millis(150);
+/// The event that ends a phase takes effect within this time.
+const SEQUEL: Micros = Micros::from_millis(350);
 /// With Kafka's default pauses, a client that has nothing in its way gets through within this time.
 const RETRIES: Micros = Micros::from_millis(2_500);
 
@@ -94,26 +96,44 @@ impl Phase {
     }
 }
 
-/// A phase that is being put together, with the length of the state whose chain it has.
-struct Merged(Phase, Micros);
+/// A phase that is being put together, with the length of the state whose chain it has, and the
+/// time of its ending's event.
+struct Merged(Phase, Micros, Time);
 
 impl Merged {
-    fn append(&mut self, Merged(next, longest): Merged) {
+    fn append(&mut self, Merged(next, longest, ended): Merged) {
         let own = &mut self.0;
-        // A brief state only carries out the event that has cleared an obstacle before it.
-        let is_cleared = own.is_retry() || !own.is_part_of(&next);
-        let is_sequel = next.length() < BRIEF
-            && match (&own.ending, &next.ending) {
-                (Ending::Timeout(wait), Ending::Progress) => is_cleared || !wait.kind.is_attempt(),
-                (Ending::Timeout(_), Ending::Timeout(_)) => is_cleared && own.length() >= BRIEF,
-                (_, ending) => *ending == Ending::Progress,
-            };
-        if !is_sequel {
-            own.ending = next.ending;
+        // Another attempt helps only if it goes elsewhere, or if an obstacle has gone.
+        let is_vain = matches!(&own.ending, Ending::Timeout(wait) if wait.kind.is_attempt())
+            && !own.is_retry()
+            && own.is_part_of(&next)
+            && own.obstacles().all(|wait| wait.kind != WaitKind::NewLeader);
+        if is_vain || next.to.since(self.2) >= SEQUEL || next.ending.weight() > own.ending.weight()
+        {
+            (own.ending, self.2) = (next.ending, ended);
         }
         own.to = next.to;
         if longest > self.1 {
             (own.chain, own.seen, self.1) = (next.chain, next.seen, longest);
+        }
+    }
+}
+
+impl Ending {
+    /// Of several events at a phase's end, the first with the greatest weight has ended it.
+    pub(super) fn weight(&self) -> u8 {
+        use WaitKind::{Backoff, ControllerElection, Heartbeat};
+        match self {
+            Ending::Progress => 0,
+            Ending::Timeout(wait)
+                if wait.kind.is_attempt()
+                    || matches!(wait.kind, Backoff | ControllerElection | Heartbeat) =>
+            {
+                1
+            }
+            Ending::Action(_) => 2,
+            Ending::Timeout(_) => 3,
+            Ending::Open => 4,
         }
     }
 }
@@ -123,8 +143,8 @@ pub(super) fn merged(states: Vec<Phase>) -> Vec<Phase> {
     let mut all: Vec<Merged> = states
         .into_iter()
         .map(|state| {
-            let length = state.length();
-            Merged(state, length)
+            let (length, end) = (state.length(), state.to);
+            Merged(state, length, end)
         })
         .collect();
     all = joined(all, |last, next| last.has_same_obstacles(next));
@@ -136,7 +156,7 @@ pub(super) fn merged(states: Vec<Phase>) -> Vec<Phase> {
     });
     let mut phases: Vec<Merged> = Vec::new();
     for next in all {
-        let is_interlude = matches!(&phases[..], [.., Merged(before, _), Merged(between, _)]
+        let is_interlude = matches!(&phases[..], [.., Merged(before, ..), Merged(between, ..)]
             if before.has_same_obstacles(&next.0)
                 && between.length() < RETRIES.min(before.length() + next.0.length())
                 && !matches!(between.ending, Ending::Action(_)));
@@ -146,7 +166,7 @@ pub(super) fn merged(states: Vec<Phase>) -> Vec<Phase> {
             None => phases.push(next),
         }
     }
-    let finish = |Merged(mut phase, _)| {
+    let finish = |Merged(mut phase, ..)| {
         if phase.is_retry()
             && phase.length() > RETRIES
             && !matches!(phase.ending, Ending::Timeout(_))

@@ -161,12 +161,13 @@ impl Watch {
                 .rfind(|wait| wait.timeout.is_some_and(|own| own.due == now) && !runs_on(wait));
             let expired = expired.cloned().or_else(|| lapsed_session(&last.chain, &chain, now));
             last.to = now;
-            last.ending = match (action, expired) {
-                _ if now == end => Ending::Open,
-                (Some(action), _) => Ending::Action(action),
-                (None, Some(wait)) => Ending::Timeout(Box::new(wait)),
-                (None, None) => Ending::Progress,
-            };
+            let events = [
+                (now == end).then_some(Ending::Open),
+                action.map(Ending::Action),
+                expired.map(|wait| Ending::Timeout(Box::new(wait))),
+            ];
+            last.ending =
+                events.into_iter().flatten().max_by_key(Ending::weight).unwrap_or(Ending::Progress);
             let is_same = last.chain.len() == chain.len()
                 && last.chain.iter().zip(&chain).all(|(old, new)| old.is_same(new));
             if is_same && last.ending == Ending::Progress && now < to {

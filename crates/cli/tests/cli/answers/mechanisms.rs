@@ -208,3 +208,56 @@ fn a_member_that_had_committed_everything_reads_on_after_a_cut() {
     );
     ask("why", script).says(&["Consumer a went on"]).lacks("had got further");
 }
+
+#[test]
+fn a_deposed_leader_holds_the_producer_until_its_timeout() {
+    let script = &with_minimum(
+        "producer p rate=8/s
+        at 6s cut broker 1 <-> controller
+        run 60s",
+    );
+    ask("why", script).says(&["session of broker 1 expired", "request.timeout.ms (30 s) ran out"]);
+}
+
+#[test]
+fn a_reassignment_that_ends_an_outage_is_its_remedy() {
+    let script = "brokers 1..3
+        topic t replicas=[1,2] min.insync.replicas=2
+        producer p rate=8/s
+        at 5s crash broker 2
+        at 35s reassign t/0 [1,3]
+        run 50s";
+    ask("why", script).says(&["Then the administrator ran"]).lacks("no smaller without");
+}
+
+#[test]
+fn a_stop_without_a_handover_names_its_setting() {
+    let script = "brokers 1..3 controlled.shutdown.enable=false
+        topic t replicas=[1,2,3]
+        producer p rate=8/s
+        at 5s stop broker 1
+        run 30s";
+    ask("why", script).says(&["controlled.shutdown.enable=false"]);
+    ask("advise", script).says(&["Prevents it: controlled.shutdown.enable=true"]);
+}
+
+#[test]
+fn a_poll_that_outlasts_its_transaction_is_a_loop() {
+    let script = &with_minimum(
+        "topic u replicas=[2,3,1]
+        producer p topic=t rate=5/s
+        consumer a topic=t group.id=g process.time=80ms
+        producer o topic=u input=a transactional.id=o transaction.timeout.ms=5s
+        at 10s produce p 280
+        run 120s",
+    );
+    ask("why", script)
+        .says(&[
+            "in a loop",
+            "transaction.timeout.ms (5 s)",
+            "max.poll.records (500)",
+            "writes failed",
+        ])
+        .lacks("can't tell");
+    ask("advise", script).says(&["max.poll.records=50"]);
+}

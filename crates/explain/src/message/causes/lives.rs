@@ -14,6 +14,8 @@ use crate::message::join;
 use crate::why::{
     Because, Explanation, InGroup, InTransaction, Reason, Stage, StageKind, Subject, What,
 };
+use highwater_protocol::group::GroupId;
+use highwater_protocol::transaction::Ending;
 
 /// Subjects within this time of each other are one episode.
 const TOGETHER: Micros = Micros::from_secs(5);
@@ -81,6 +83,7 @@ impl CauseWriter<'_> {
                 );
             }
         }
+        steps.extend(self.long_transactions(harm).unwrap_or_default());
         let last =
             steps.iter().map(|step| step.when.1).filter(|time| *time < self.why.run().now()).max();
         if harm.kind != Kind::Failed && steps.iter().all(|step| step.kind != StepKind::Phase) {
@@ -92,7 +95,8 @@ impl CauseWriter<'_> {
             _ => life
                 .iter()
                 .find(|stage| stage.kind == StageKind::Refused)
-                .and_then(|stage| stage.error),
+                .and_then(|stage| stage.error)
+                .filter(|_| !self.why.run().schedule().has_transactions()),
         };
         story.notes.extend(
             error.map(|error| {
@@ -350,6 +354,37 @@ impl CauseWriter<'_> {
             explanation.reasons.iter().filter_map(|reason| self.long_poll(reason, subject)),
         );
         steps
+    }
+
+    /// Why an application's transactions time out again and again.
+    fn long_transactions(&self, harm: &Harm) -> Option<Vec<Step>> {
+        let (run, t, of) = (self.why.run(), self.sentences.story(), harm.parts[0].of);
+        let schedule = run.schedule();
+        let step = |time, text| Step { when: (time, time), text, kind: StepKind::Reason };
+        if harm.kind == Kind::Aborted {
+            let spec = &schedule.producers[usize::from(of)];
+            let length = spec.config.transaction_interval.filter(|length| {
+                spec.interval.is_some() && *length >= spec.config.transaction_timeout_ms
+            })?;
+            return Some(vec![step(
+                harm.parts[0].when.0,
+                t.long_transactions(&rough_duration(length)),
+            )]);
+        }
+        let mut members = schedule.members(GroupId(of)).filter(|_| harm.kind == Kind::Loop);
+        members.find_map(|(index, member)| {
+            let producer = schedule.output_of(index)?;
+            let mut ends =
+                run.history().producers[producer].transactions.iter().filter_map(|span| span.ended);
+            let (ended, _) = ends.find(|(_, how)| *how != Ending::Committed)?;
+            let reason =
+                self.why.end_of_transaction(producer, (Time::ZERO, ended)).into_iter().next()?;
+            let poll = t.whole_poll(
+                &count(member.config.max_poll_records),
+                &rough_duration(member.config.process_time),
+            );
+            Some(vec![step(reason.time?, self.sentences.together(&[&reason])), step(ended, poll)])
+        })
     }
 }
 

@@ -79,7 +79,8 @@ impl CauseWriter<'_> {
         };
         let (by_client, by_partition) =
             (differs(|part| Some(part.of)), differs(|part| Some(part.partition?.0)));
-        for (outages, phases) in groups {
+        for (outages, mut phases) in groups {
+            let drained = (harm.kind == Kind::Slow).then(|| self.drained(&mut phases)).flatten();
             if harm.kind == Kind::Slow {
                 story.notes.extend(self.slowness(outages[0], &phases));
             }
@@ -90,7 +91,7 @@ impl CauseWriter<'_> {
             if let Some(first) = steps.first_mut().filter(|_| by_client || by_partition) {
                 first.text = t.scoped(&self.scope(&outages, by_client), &first.text);
             }
-            story.steps.extend(steps);
+            story.steps.extend(steps.into_iter().chain(drained));
         }
     }
 
@@ -201,6 +202,7 @@ impl CauseWriter<'_> {
     ) -> Vec<String> {
         let (t, history) = (self.sentences.story(), self.why.run().history());
         let Waiter::Producer(index) = waiter else { return Vec::new() };
+        let to = phases.last().map_or(to, |last| last.to);
         let own = &history.producers[usize::from(index)];
         let [sent, acknowledged] = [&own.produced, &own.acknowledged]
             .map(|series| series.at(Time(to.0 - 1)).unwrap_or(0) - series.at(from).unwrap_or(0));
@@ -227,5 +229,20 @@ impl CauseWriter<'_> {
             stayed,
         ];
         vec![paragraph(notes.into_iter().flatten())]
+    }
+
+    /// Takes the phases off the end in which writes only waited for ordinary replication.
+    fn drained(&self, phases: &mut Vec<Phase>) -> Option<Step> {
+        let last = phases.iter().rposition(|phase| {
+            phase.obstacles().any(|wait| {
+                !matches!(
+                    wait.kind,
+                    WaitKind::Followers | WaitKind::EarlierRequest | WaitKind::EarlierRecords
+                )
+            })
+        })?;
+        let rest = phases.split_off(last + 1);
+        let text = self.sentences.story().drained.to_owned();
+        Some(Step { when: (rest.first()?.from, rest.last()?.to), text, kind: StepKind::Phase })
     }
 }

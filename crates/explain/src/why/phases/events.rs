@@ -7,7 +7,7 @@ use highwater_sim::ledger::Interval;
 use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
 
 use super::AT_ONCE;
-use crate::why::{Setting, Stage, StageKind, Value, Why};
+use crate::why::{FaultKind, Setting, Stage, StageKind, Value, Why};
 
 impl Why<'_> {
     /// What the nodes of a phase's chain decided when it ended.
@@ -37,8 +37,13 @@ impl Why<'_> {
                             || phase.chain.iter().any(|wait| depends_on_isr(wait, own))
                     })
                 }
-                Event::ControllerActivated { .. } if has(&[ControllerElection, Quorum]) => {
-                    stage(StageKind::Controller, node)
+                Event::RequestTimedOut { .. }
+                    if has(&[RecentFollowers])
+                        && phase.chain[0].node == node
+                        && phase.setting() != Some("request.timeout.ms")
+                        && self.run.producer_index(node).is_some() =>
+                {
+                    Some(self.retry(node, time, ErrorCode::RequestTimedOut))
                 }
                 Event::ControllerElected { broker, .. }
                     if has(&[Controller, NoController, BrokerSession, NewBrokerSession]) =>
@@ -86,6 +91,13 @@ impl Why<'_> {
                 results.push(result);
             }
         }
+        let elected = self
+            .events((phase.from, phase.to))
+            .rfind(|fact| matches!(fact.3, Event::ControllerActivated { .. }))
+            .filter(|_| has(&[ControllerElection, Quorum]));
+        results.extend(
+            elected.map(|(_, time, node, _)| Stage::new(StageKind::Controller, node, (time, time))),
+        );
         if results.is_empty() {
             results.extend(
                 self.marked(phase, outage.partition).or_else(|| self.progress(phase, outage)),
@@ -125,12 +137,19 @@ impl Why<'_> {
             .then(|| Stage::new(StageKind::Marked, open.node, (phase.to, phase.to)))
     }
 
-    /// The message that ended a phase without a timer or a decision.
+    /// The message or the crash that ended a phase without a timer or a decision.
     fn progress(&self, phase: &Phase, Outage { waiter, partition, .. }: Outage) -> Option<Stage> {
         let find = |kind| {
             phase.chain.iter().find(|wait| wait.kind == kind && phase.ending == Ending::Progress)
         };
         let when = (phase.to, phase.to);
+        if let (Ending::Action(index), Some(first)) = (&phase.ending, phase.chain.first()) {
+            let crash = self
+                .faults
+                .of_action(*index)
+                .filter(|fault| fault.kind == FaultKind::Crashed(first.node))?;
+            return Some(Stage::new(StageKind::Ended, first.node, (crash.time, crash.time)));
+        }
         if let Some(wait) = find(WaitKind::MetadataUpdate) {
             let next = self.run.probe(phase.to, |probe| probe.chain(waiter, partition));
             let is_free = phase.obstacles().all(|own| !own.kind.is_fault());
@@ -147,8 +166,10 @@ impl Why<'_> {
     }
 
     /// The events behind a wait that are no faults of the script.
-    pub(super) fn origins(&self, wait: &Wait, phase: &Phase, id: PartitionId) -> Vec<Stage> {
+    #[expect(clippy::too_many_lines, reason = "a flat match over the waits")]
+    pub(super) fn origins(&self, wait: &Wait, phase: &Phase, outage: Outage) -> Vec<Stage> {
         use WaitKind::*;
+        let id = outage.partition;
         let stage = |kind, node, time| Stage::new(kind, node, (time, time));
         let mut past = self.events((Time::ZERO, phase.seen)).rev();
         let found = match wait.kind {
@@ -178,6 +199,23 @@ impl Why<'_> {
                     _ => None,
                 })
                 .flatten(),
+            NewLeader if phase.from == outage.when.0 && !phase.is_retry() => {
+                let change = wait.partition.and_then(|own| {
+                    self.last_change(own, phase.seen, |change| change.moves_leader())
+                });
+                return change.map(|change| self.decision(&change)).unwrap_or_default();
+            }
+            BrokerSession => wait
+                .peer()
+                .filter(|broker| self.stopped_uncontrolled(*broker, phase.seen))
+                .map(|broker| stage(StageKind::Uncontrolled, broker, phase.seen)),
+            MemberSession | OldMemberSession => wait.timeout.and_then(|own| {
+                let mut then = self.events((own.since, own.since));
+                then.any(|fact| {
+                    fact.2 == wait.node && matches!(fact.3, Event::CoordinatorLoaded { .. })
+                })
+                .then(|| stage(StageKind::Loaded, wait.node, own.since))
+            }),
             Rebalance => return self.rebalance_origins(wait, phase, id),
             InitialRebalance => past
                 .find(|fact| matches!(fact.3, Event::MemberRemoved { .. }))
@@ -234,6 +272,16 @@ impl Why<'_> {
                 _ => None,
             });
         stages.collect()
+    }
+
+    fn stopped_uncontrolled(&self, broker: NodeId, time: Time) -> bool {
+        let last = self.faults.last_at(broker, time).map(|fault| fault.kind);
+        matches!(last, Some(FaultKind::Stopped(_) | FaultKind::Restarted(_)))
+            && self
+                .run
+                .schedule()
+                .broker(broker)
+                .is_some_and(|spec| !spec.config.controlled_shutdown_enable)
     }
 }
 

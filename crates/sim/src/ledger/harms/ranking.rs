@@ -60,11 +60,13 @@ fn suffering(run: &Run, ledger: &Ledger, harm: &Harm) -> u64 {
             when.get(when.partition_point(|(_, to)| *to < records.produced.0))
                 .is_some_and(|(from, _)| *from <= records.produced.1)
         };
-        let waited = |records: &RecordRun| {
-            records.late.is_some() || records.answer != crate::ledger::Answer::Acknowledged
-        };
         // An outage that never ends would also have stopped the next record.
         let next = u64::from(when.last().is_some_and(|(_, to)| *to == run.now()));
+        // Otherwise a record that has failed, or has copies, counts for that harm instead.
+        let waited = |records: &RecordRun| {
+            (records.late.is_some() || records.answer != crate::ledger::Answer::Acknowledged)
+                && (next > 0 || !records.answer.is_failure() && records.copies.is_empty())
+        };
         ledger.producers[usize::from(parts[0].of)]
             .count(|records| waited(records) && is_then(records))
             + next
