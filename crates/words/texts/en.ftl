@@ -2058,7 +2058,7 @@ advice-timing = { " " }Whether it helps depends on how long a failure lasts.
 advice-session-cost = { " " }Shorter pauses then count as failures, and get a broker fenced.
 advice-member-session-cost = { " " }Shorter pauses of a member then start a rebalance.
 advice-lag-cost = { " " }Shorter delays then take a follower out of the ISR.
-advice-request-cost = { " " }Requests that are only slow are then sent again.
+advice-request-cost = { " " }Requests that are only slow then time out too.
 advice-retention-cost = { " " }Logs then need more disk space, and a lag can grow unnoticed.
 advice-patience-cost = { " " }The application then hears of a failure later.
 advice-upgrade = Kafka { $release }
@@ -2786,7 +2786,7 @@ account-resumed-below = At { $time } { $node } continued at the group's committe
 # $node, $time, $offset
 account-resumed-below-itself = At { $time } { $node } continued at the group's committed offset, { $offset }, although it had got further before.
 # $node, $successor
-account-worked-on = { $node } went on with its records, although the group had given the partition to { $successor }.
+account-worked-on = { $node } went on processing the partition, although the group had given it to { $successor }.
 # $node, $time, $offset, $policy
 account-no-offset = The group had no committed offset, and auto.offset.reset is { $policy }. So at { $time } { $node } started at offset { $offset }.
 account-no-offset-fails = The group had no committed offset, and auto.offset.reset is none. So { $node } had nowhere to start.
@@ -5282,7 +5282,7 @@ wait-controller-election = The controllers first had to elect an active one. The
 # $who, $whom, $partition, $detail, $count
 wait-group-coordinator = { $who } needed the group's coordinator, the leader of { $partition }.
 # $who, $whom, $partition, $detail, $count
-wait-commit = { $who } did nothing else until its commit was answered by the coordinator, the leader of { $partition }.
+wait-commit = { $who } did nothing but wait for a response to its commit from the coordinator, the leader of { $partition }.
 # $who, $whom, $partition, $detail, $count
 wait-internal-topic = { $who } found no coordinator: the cluster has fewer brokers than the replication factor of the coordinator's topic (offsets.topic.replication.factor, transaction.state.log.replication.factor).
 # $who, $whom, $partition, $detail, $count

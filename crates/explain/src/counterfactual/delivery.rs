@@ -26,7 +26,12 @@ pub(super) fn candidates(schedule: &Schedule, Harm { kind, of }: Harm) -> Vec<Ch
     let mut members = schedule.members(GroupId(of));
     match kind {
         HarmKind::Unread => against_waits(schedule, schedule.consumers.get(usize::from(of))),
-        HarmKind::Idle => against_waits(schedule, members.next().map(|(_, spec)| spec)),
+        HarmKind::Idle => {
+            let member = members.next().map(|(_, spec)| spec);
+            let found = against_waits(schedule, member);
+            let has_own = member.is_some_and(|spec| spec.config.commit == CommitMode::Transaction);
+            if found.is_empty() && has_own { for_producer(schedule, kind) } else { found }
+        }
         HarmKind::Unwritten | HarmKind::WrittenAgain | HarmKind::Repeated => {
             for_output(schedule, GroupId(of))
         }

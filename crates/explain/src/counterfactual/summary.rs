@@ -32,6 +32,17 @@ impl AdviceWriter<'_> {
             }
             section.extend(new.iter().map(|trial| self.marked(advice, trial)));
             listed.extend(new);
+            // A change that was tried against another harm can end this one too.
+            let mut others =
+                all.iter().flat_map(|other| best(other, 1)).filter(|_| section.len() == 1);
+            if let Some(trial) = others
+                .find(|own| !own.weakens_durability && own.nearly_ends(advice.harm, &advice.before))
+                && let Some(after) = &trial.figures
+            {
+                let helps = super::merit::helps(advice.harm, &advice.before, after);
+                section.push(self.marked(advice, &Trial { helps, ..trial.clone() }));
+                listed.push(trial);
+            }
             // Failing that, the reader should know why the obvious change is not advised.
             let is_tempting =
                 |trial: &&Trial| !trial.weakens_durability && trial.has_effect(advice);

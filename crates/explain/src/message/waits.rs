@@ -37,12 +37,12 @@ impl Sentences {
             .phase
             .chain
             .first()
-            .filter(|_| *error == ErrorCode::RequestTimedOut)
+            .filter(|_| told.has_timed_out && *error == ErrorCode::RequestTimedOut)
         {
             Some(wait @ Wait { timeout: Some(timeout), .. }) => self.timer(wait, timeout),
             _ => error.name().to_owned(),
         };
-        let has_timed_out = told.errors.contains(&ErrorCode::RequestTimedOut);
+        let has_timed_out = told.has_timed_out && told.errors.contains(&ErrorCode::RequestTimedOut);
         let errors = told
             .errors
             .iter()

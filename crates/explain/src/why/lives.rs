@@ -242,6 +242,7 @@ impl Why<'_> {
             Acks::Leader => stage(AckedAlone),
             Acks::All
                 if held.isr.len() < replicas
+                    && held.isr.contains(&leader)
                     && self
                         .registration(id, answered.0)
                         .is_some_and(|state| state.leader == Some(leader))
@@ -529,7 +530,14 @@ impl Why<'_> {
             let ends = &self.partition(place.partition)?.replica(node)?.log_end_offset;
             let had =
                 |count: u64| super::reached(ends, place.offset + count as i64, place.appended?.0);
-            Some((node, (had(1)?, had(records.count)?)))
+            // With acks=all, the copy is told after the acknowledgement that follows it at once.
+            let (first, last) = (had(1)?, had(records.count)?);
+            let answered = records
+                .answered
+                .map(|when| when.0)
+                .filter(|time| time.since(first) < super::phases::AT_ONCE);
+            let first = first.max(answered.unwrap_or(first));
+            Some((node, (first, last.max(first))))
         })
     }
 

@@ -30,6 +30,8 @@ pub struct ToldPhase {
     pub goes_on: bool,
     /// The errors after which the producer tried again.
     pub errors: Vec<ErrorCode>,
+    /// Whether the client itself gave up on a request. A leader can report a timeout too.
+    pub has_timed_out: bool,
     /// The repair that ended it.
     pub repair: Option<Action>,
     /// The nodes that were started then.
@@ -144,6 +146,9 @@ impl Why<'_> {
                     })
                     .collect(),
                 goes_on: false,
+                has_timed_out: self.events((phase.from, phase.to)).any(|fact| {
+                    Some(fact.2) == client && matches!(fact.3, Event::RequestTimedOut { .. })
+                }),
                 waiter: outage.waiter,
                 started: timed.map(|timed| self.started_at(timed.at)).unwrap_or_default(),
                 earlier: std::mem::replace(&mut earlier, phase.chain.clone()),

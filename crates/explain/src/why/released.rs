@@ -188,11 +188,13 @@ impl Why<'_> {
         let wait = told.phase.obstacles().filter(|wait| wait.partition == Some(offsets)).nth(1)?;
         Some(
             match wait.kind {
-                WaitKind::MinIsr => Reason::from(InGroup::TooFewToCommit {
-                    offsets,
-                    in_sync: wait.peers.len() as u16,
-                })
-                .by(self.min_isr(offsets, time)),
+                WaitKind::MinIsr if self.registration(offsets, time)?.isr == wait.peers => {
+                    Reason::from(InGroup::TooFewToCommit {
+                        offsets,
+                        in_sync: wait.peers.len() as u16,
+                    })
+                    .by(self.min_isr(offsets, time))
+                }
                 WaitKind::Followers => {
                     InGroup::CommitsWaited { offsets, since: told.phase.from, until: told.phase.to }
                         .into()

@@ -108,7 +108,12 @@ impl Merged {
             && !own.is_retry()
             && own.is_part_of(&next)
             && own.obstacles().all(|wait| wait.kind != WaitKind::NewLeader);
-        if is_vain || next.to.since(self.2) >= SEQUEL || next.ending.weight() > own.ending.weight()
+        let is_voting = matches!(&own.ending, Ending::Timeout(wait)
+            if wait.kind == WaitKind::ControllerElection);
+        if is_vain
+            || is_voting
+            || next.to.since(self.2) >= SEQUEL
+            || next.ending.weight() > own.ending.weight()
         {
             (own.ending, self.2) = (next.ending, ended);
         }

@@ -252,12 +252,31 @@ fn a_poll_that_outlasts_its_transaction_is_a_loop() {
         run 120s",
     );
     ask("why", script)
-        .says(&[
-            "in a loop",
-            "transaction.timeout.ms (5 s)",
-            "max.poll.records (500)",
-            "writes failed",
-        ])
+        .says(&["in a loop", "transaction.timeout.ms (5 s)", "max.poll.records (500)"])
         .lacks("can't tell");
     ask("advise", script).says(&["max.poll.records=50"]);
+}
+
+#[test]
+fn a_timeout_of_the_leader_is_not_the_clients() {
+    let script = &with_minimum(
+        "producer p client=librdkafka request.timeout.ms=2s rate=8/s
+        at 5s pause broker 3 for 7s
+        run 20s",
+    );
+    ask("why", script).says(&["REQUEST_TIMED_OUT"]).lacks("after socket.timeout.ms");
+}
+
+#[test]
+fn a_cure_of_one_harm_is_offered_for_another() {
+    let script = &with_minimum(
+        "topic u replicas=[2,1]
+        topic __transaction_state replicas=[2,3] min.insync.replicas=2
+        producer p topic=t rate=8/s
+        consumer a topic=t group.id=g
+        producer o topic=u input=a transactional.id=o
+        at 10s stop broker 3 for 25s
+        run 50s",
+    );
+    ask("advise", script).says(&["__transaction_state"]).lacks("Nothing that was tried");
 }
