@@ -159,7 +159,9 @@ impl Watch {
                 .chain
                 .iter()
                 .rfind(|wait| wait.timeout.is_some_and(|own| own.due == now) && !runs_on(wait));
-            let expired = expired.cloned().or_else(|| lapsed_session(&last.chain, &chain, now));
+            let expired = expired
+                .cloned()
+                .or_else(|| lapsed_session(&last.chain, &chain, now).filter(|_| action.is_none()));
             last.to = now;
             let events = [
                 (now == end).then_some(Ending::Open),
