@@ -44,8 +44,10 @@ test("an outage's story stands beside the picture, and follows the clock", async
   const steps = page.locator(`${by("story")} li`);
   await steps.filter({ hasText: "broker.session.timeout.ms" }).waitFor();
   await page.locator(by("phase")).nth(1).waitFor();
-  await steps.filter({ hasText: "request.timeout.ms" }).getByRole("button").click();
-  await page.locator(`${by("story")} [aria-current]`, { hasText: "request.timeout.ms" }).waitFor();
-  await page.waitForSelector(".f-chain", { state: "attached" });
+  for (const hasText of ["broker.session.timeout.ms", "request.timeout.ms"]) {
+    await steps.filter({ hasText }).getByRole("button").click();
+    await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
+    await page.waitForSelector(".f-chain", { state: "attached" });
+  }
   assert.equal(await page.locator(by("phase")).count(), 2);
 });

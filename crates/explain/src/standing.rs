@@ -19,7 +19,7 @@ pub struct Standing {
     /// In order of time, like `rewinds`.
     pub failures: Vec<Failure>,
     pub rewinds: Vec<Rewind>,
-    /// When a committed offset stood still because commits failed. Outages aren't listed again.
+    /// When a committed offset stood still because commits failed or hung, outside of outages.
     pub stuck: Vec<(PartitionId, Interval)>,
     /// How many committed records wait at the end, where a member reads but doesn't keep up.
     pub behind: Vec<(PartitionId, u64)>,
@@ -171,11 +171,13 @@ impl Look<'_> {
         let within = |(since, committed): (Time, Offset), until: Time| {
             let committed = if committed < 0 { start } else { committed };
             let ahead = reached(&own.position, committed + 1, since)?;
-            let (member, from) = hindrances.iter().find_map(|(member, (lost, back))| {
+            let failed = hindrances.iter().find_map(|(member, (lost, back))| {
                 let from = ahead.max(*lost);
                 let counts = from <= *back && from < until && owner_at(own, from) == Some(*member);
                 counts.then_some((*member, from))
-            })?;
+            });
+            let first_failure = failed.map_or(until, |(_, from)| from);
+            let (member, from) = self.overdue(own, since, (ahead, first_failure)).or(failed)?;
             let handover = own.owners.iter().map(|(time, _)| *time).find(|time| *time > from);
             let when = (from, handover.map_or(until, |time| time.min(until)));
             let config = &self.run.schedule().consumers[usize::from(member)].config;
@@ -192,6 +194,27 @@ impl Look<'_> {
         let ends = own.committed.iter().map(|(time, _)| time).chain([self.run.now()]);
         let long = starts.zip(ends).filter(|((since, _), until)| until.since(*since) > DELAY);
         long.filter_map(|(start, until)| within(start, until)).collect()
+    }
+
+    /// A commit that hangs reports nothing. So this is the member that read on past the time of its
+    /// next automatic commit, and that time. The member had offsets to commit from `ahead` on.
+    fn overdue(
+        &self,
+        own: &GroupPartition,
+        last_commit: Time,
+        (ahead, until): Interval,
+    ) -> Option<(u16, Time)> {
+        let member = owner_at(own, ahead)?;
+        let config = &self.run.schedule().consumers[usize::from(member)].config;
+        let interval = config.auto_commit_interval_ms;
+        let poll = config.process_time * u64::from(config.max_poll_records);
+        let latest = ahead + interval + poll + DELAY;
+        // A member that was paused commits soon after its next record.
+        let next = |time: Time| reached(&own.position, own.position.at(time)? + 1, time);
+        let reads_on = next(next(latest)? + poll + DELAY)?;
+        let has_kept = own.owners.iter().all(|(time, _)| *time <= ahead || reads_on < *time);
+        (config.commit == CommitMode::Automatic && has_kept && reads_on < until)
+            .then_some((member, ahead.max(last_commit + interval)))
     }
 
     fn behind(&self, own: &GroupPartition) -> Option<(PartitionId, u64)> {

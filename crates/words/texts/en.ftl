@@ -5631,6 +5631,8 @@ life-uncontrolled = { $who } had stopped without handing anything over (controll
 life-ended = Then the process of { $who } ended.
 # $who, $whom, $partition, $detail, $count
 life-loaded = On loading the group, { $who } had given each member a whole new session.
+# $who, $whom, $partition, $detail, $count
+life-unreplicated = The leader could not commit the records within { $detail }. So { $who } got REQUEST_TIMED_OUT, and tried again.
 
 ## Stories of harms
 

@@ -3878,6 +3878,7 @@ life-registered = { $who } 的新进程得以注册。
 life-uncontrolled = { $who } 停止前没有做任何交接（controlled.shutdown.enable=false）。
 life-ended = 随后 { $who } 的进程结束。
 life-loaded = { $who } 加载消费者组时，给了每个成员一个完整的新会话。
+life-unreplicated = leader 没能在 { $detail } 内提交这些消息，因此 { $who } 收到 REQUEST_TIMED_OUT，于是重试。
 
 ## Stories of harms
 

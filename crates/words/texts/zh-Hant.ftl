@@ -3878,6 +3878,7 @@ life-registered = { $who } 的新 process 得以註冊。
 life-uncontrolled = { $who } 停止前沒有做任何交接（controlled.shutdown.enable=false）。
 life-ended = 隨後 { $who } 的 process 結束。
 life-loaded = { $who } 載入消費者群組時，給了每個成員一個完整的新 session。
+life-unreplicated = leader 沒能在 { $detail } 內提交這些訊息，因此 { $who } 收到 REQUEST_TIMED_OUT，於是重試。
 
 ## Stories of harms
 

@@ -4,6 +4,7 @@ mod advice;
 mod causes;
 mod harms;
 mod mechanisms;
+mod stalls;
 mod stories;
 
 use crate::tool::highwater;

@@ -40,6 +40,7 @@ highwater_words::words! {
         Sent = "sent",
         FirstWritten = "first_written",
         Unanswered = "unanswered",
+        Unreplicated = "unreplicated",
         Retried = "retried",
         Copied = "copied",
         Read = "read",
@@ -337,24 +338,6 @@ impl Why<'_> {
             );
         }
         stages.into_iter().map(|stage| stage.of(records.count)).collect()
-    }
-
-    pub(super) fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
-        let timeout = Setting::of_producer(self.run, node, "request.timeout.ms", |config| {
-            Value::Duration(config.request_timeout_ms)
-        });
-        // A timeout closes the connection, and so fails the later requests too.
-        let mut then = self.events((time, time));
-        match then
-            .any(|(_, _, who, event)| who == node && matches!(event, Event::RequestTimedOut { .. }))
-        {
-            true => {
-                Stage { setting: timeout, ..Stage::new(StageKind::Unanswered, node, (time, time)) }
-            }
-            false => {
-                Stage { error: Some(error), ..Stage::new(StageKind::Retried, node, (time, time)) }
-            }
-        }
     }
 
     fn copies_written(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {

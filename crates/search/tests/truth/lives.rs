@@ -74,6 +74,12 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
         }
         InLog | NotInLog => producer().refused.last() >= Some(stage.records as i64),
         Unanswered => said(&|event| matches!(event, Event::RequestTimedOut { .. })),
+        Unreplicated => {
+            said(&|event| {
+                matches!(event, Event::Retried { error, .. }
+                    if error.name() == "REQUEST_TIMED_OUT")
+            }) && !said(&|event| matches!(event, Event::RequestTimedOut { .. }))
+        }
         Retried => said(
             &|event| matches!(event, Event::Retried { error, .. } if Some(error) == stage.error),
         ),

@@ -54,7 +54,11 @@ pub(super) async fn outages<'a>(
     let (history, schedule) = (sources.history, &sources.layout.schedule);
     let specs = consumers.iter().map(|index| &schedule.consumers[*index]);
     let Some(spec) = specs.clone().min_by_key(|spec| spec.start) else { return Outages::default() };
-    let polling = merged(consumers.iter().flat_map(|index| polling(sources, *index)).collect());
+    let joining = joining(schedule, spec);
+    let [running, joined] = [Micros::ZERO, joining].map(|rejoining| {
+        let each = consumers.iter().flat_map(|index| polling(sources, *index, joining, rejoining));
+        merged(each.collect())
+    });
     let starts_at_latest = match spec.group() {
         Some(_) => spec.config.auto_offset_reset == AutoOffsetReset::Latest,
         None => spec.config.starts_at_latest,
@@ -67,8 +71,12 @@ pub(super) async fn outages<'a>(
         let mut waits = Vec::new();
         for (stretch, position) in stretches(positions, (spec.start, history.now)).await {
             let above = above(committed, position.or(first).unwrap_or(0), stretch);
-            waits.extend(above.into_iter().flat_map(|wait| clipped(&polling, wait)));
+            waits.extend(above.into_iter().flat_map(|wait| clipped(&running, wait)));
         }
+        // A wait that outlasts the join counts from the member's restart.
+        waits.retain(|wait| {
+            clipped(&joined, *wait).any(|own| own == *wait || own.1.since(own.0) > DELAY)
+        });
         partitions.push((id, waits));
     }
     let any = merged(partitions.iter().flat_map(|(_, waits)| waits).copied().collect());
@@ -92,14 +100,19 @@ fn chosen_wait(config: &ConsumerConfig) -> Micros {
 }
 
 /// How long the transactions that a consumer waits for stay open by their producers' own settings.
+/// A transaction that times out is not a usual one.
 fn usual_transaction(schedule: &Schedule, reader: &ConsumerSpec) -> Micros {
     let waits = reader.config.isolation_level == IsolationLevel::ReadCommitted;
     let writers = schedule.producers.iter().filter(|it| waits && it.topic == reader.topic);
-    let lengths =
-        writers.filter(|it| it.config.transactional_id.is_some()).map(|it| match it.config.input {
-            Some(input) => other_work(&schedule.consumers[usize::from(input)].config, 2),
-            None => it.config.transaction_interval.unwrap_or_default(),
-        });
+    let lengths = writers.filter(|it| it.config.transactional_id.is_some()).filter_map(|writer| {
+        let timeout = writer.config.transaction_timeout_ms;
+        match writer.config.input {
+            Some(input) => {
+                Some(other_work(&schedule.consumers[usize::from(input)].config, 2).min(timeout))
+            }
+            None => writer.config.transaction_interval.filter(|interval| *interval <= timeout),
+        }
+    });
     lengths.max().unwrap_or_default()
 }
 
@@ -138,21 +151,30 @@ fn pauses(sources: &Sources, consumer: u16) -> Vec<Interval> {
     pauses
 }
 
-/// When the script lets the consumer read. A member first needs time to join.
-fn polling(sources: &Sources, consumer: usize) -> Vec<Interval> {
-    let schedule = &sources.layout.schedule;
-    let (spec, brokers) = (&schedule.consumers[consumer], schedule.brokers.iter());
-    let delays = brokers.map(|broker| broker.config.group_initial_rebalance_delay_ms);
+/// How long a member can need to join a healthy group.
+fn joining(schedule: &Schedule, spec: &ConsumerSpec) -> Micros {
+    let delays =
+        schedule.brokers.iter().map(|broker| broker.config.group_initial_rebalance_delay_ms);
     // A new group waits once more if a second member has come.
-    let joining = delays.max().filter(|_| spec.group().is_some()).unwrap_or_default() * 2;
-    let mut since = Some(spec.start + joining);
+    delays.max().filter(|_| spec.group().is_some()).unwrap_or_default() * 2
+}
+
+/// When the script lets the consumer read, less `joining` at its first start and `rejoining` later.
+fn polling(
+    sources: &Sources,
+    consumer: usize,
+    joining: Micros,
+    rejoining: Micros,
+) -> Vec<Interval> {
+    let schedule = &sources.layout.schedule;
+    let mut since = Some(schedule.consumers[consumer].start + joining);
     let mut polling = Vec::new();
     for (time, index, _) in &sources.history.actions {
         let action = &schedule.actions[*index as usize].action;
         match action {
             _ if action.target() != ActionTarget::Consumer(consumer as u16) => {}
             Action::SetConsuming { on: true, .. } | Action::Client(_, ClientVerb::Start) => {
-                since = since.or(Some(*time + joining));
+                since = since.or(Some(*time + rejoining));
             }
             Action::SetConsuming { .. } | Action::Client(_, ClientVerb::Stop) => {
                 polling.extend(since.take().map(|since| (since, *time)));

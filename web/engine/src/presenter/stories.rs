@@ -7,7 +7,7 @@ use highwater_protocol::{Time, order};
 use super::Snapshot;
 use crate::view::{PhaseBand, Pin, Steps, StoryStep, View};
 
-/// The same for the pins of steps.
+/// Steps within this many CSS pixels share a pin.
 const PINS_APART: f64 = 26.0;
 
 /// For each step, whether it goes on at a time, or else is the last that has happened.
@@ -21,7 +21,11 @@ pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
 impl Snapshot<'_> {
     pub(super) fn steps(&self, story: &Story) -> Steps {
         let step = |(step, is_now): (&Step, bool)| StoryStep {
-            time: step.when.0,
+            time: match step.kind {
+                // At a phase's first instant, the picture has no wait to show yet.
+                StepKind::Phase => Time(step.when.0.0.midpoint(step.when.1.0)),
+                _ => step.when.0,
+            },
             label: step.time(),
             text: step.text.clone(),
             is_now,

@@ -283,6 +283,30 @@ impl Why<'_> {
                 .broker(broker)
                 .is_some_and(|spec| !spec.config.controlled_shutdown_enable)
     }
+
+    /// A producer's retry, with the client's or the leader's timeout if one ran out.
+    pub(in crate::why) fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
+        let stage = |kind| Stage::new(kind, node, (time, time));
+        let of_client = Setting::of_producer(self.run, node, "request.timeout.ms", |config| {
+            Value::Duration(config.request_timeout_ms)
+        });
+        // A timeout closes the connection, and so fails the later requests too.
+        let mut own = self.events((time, time)).filter(|(_, _, who, _)| *who == node);
+        if own.any(|(.., event)| matches!(event, Event::RequestTimedOut { .. })) {
+            return Stage { setting: of_client, ..stage(StageKind::Unanswered) };
+        }
+        if error != ErrorCode::RequestTimedOut {
+            return Stage { error: Some(error), ..stage(StageKind::Retried) };
+        }
+        let spec = self.run.producer_index(node).map(|index| &self.run.schedule().producers[index]);
+        let setting = match spec.and_then(|spec| spec.config.ack_timeout_ms) {
+            Some(_) => Setting::of_producer(self.run, node, "ack.timeout.ms", |config| {
+                Value::Duration(config.ack_timeout_ms.unwrap_or(config.request_timeout_ms))
+            }),
+            None => of_client,
+        };
+        Stage { setting, ..stage(StageKind::Unreplicated) }
+    }
 }
 
 /// Whether a new ISR bears on a wait.

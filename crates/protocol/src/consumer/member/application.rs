@@ -69,6 +69,19 @@ enum Next {
     Close,
 }
 
+impl Next {
+    /// The setting that limits a commit before this step, and its value. `close` has no setting.
+    fn commit_timeout(self, consumer: &Consumer) -> (&'static str, Micros) {
+        match self {
+            Next::Process | Next::Poll => {
+                ("default.api.timeout.ms", consumer.config.default_api_timeout_ms)
+            }
+            Next::Rebalance => ("max.poll.interval.ms", consumer.config.max_poll_interval_ms),
+            Next::Close => ("", CLOSE_TIMEOUT),
+        }
+    }
+}
+
 impl Application {
     pub fn next_timeout(&self) -> Time {
         match self.activity {
@@ -164,12 +177,7 @@ impl Member {
 
     /// Commits and waits for the answer if `is_wanted`, and then goes on.
     fn commit_then(&mut self, then: Next, is_wanted: bool, consumer: &Consumer, out: &mut Outbox) {
-        let deadline = out.now()
-            + match then {
-                Next::Process | Next::Poll => consumer.config.default_api_timeout_ms,
-                Next::Rebalance => consumer.config.max_poll_interval_ms,
-                Next::Close => CLOSE_TIMEOUT,
-            };
+        let deadline = out.now() + then.commit_timeout(consumer).1;
         self.application.activity = Activity::Committing { deadline, then };
         let started = if is_wanted { self.commit_and_wait(consumer) } else { Err(None) };
         if let Err(failure) = started {
@@ -325,14 +333,10 @@ impl Member {
                 wait(WaitKind::Processing).with(left.map(|(_, batch)| u64::from(batch.count)).sum())
             }
             Activity::Committing { deadline, then } => {
-                let timeout = Timeout::until(
-                    "default.api.timeout.ms",
-                    consumer.config.default_api_timeout_ms,
-                    deadline,
-                );
+                let (setting, length) = then.commit_timeout(consumer);
                 wait(WaitKind::Commit)
                     .about(self.group.partition)
-                    .until(matches!(then, Next::Process | Next::Poll).then_some(timeout))
+                    .until(Timeout::until(setting, length, deadline))
             }
             Activity::Searching { .. } if !self.link.is_known => {
                 wait(WaitKind::GroupCoordinator).about(self.group.partition)

@@ -1,0 +1,74 @@
+//! Waits that no error announces, or that a setting seems to excuse.
+
+use super::ask;
+use super::stories::with_minimum;
+
+#[test]
+fn a_transaction_that_times_out_excuses_no_wait() {
+    let script = &with_minimum(
+        "producer p rate=8/s transactional.id=t transaction.timeout.ms=10s transaction.interval=30s
+        consumer c isolation.level=read_committed
+        run 70s",
+    );
+    ask("why", script).says(&["got nothing for"]);
+    ask("why", &script.replace("=10s", "=60s")).lacks("got nothing for");
+}
+
+#[test]
+fn a_commit_is_stuck_before_it_times_out() {
+    let script = &with_minimum(
+        "topic __consumer_offsets replicas=[3,2,1]
+        producer p rate=8/s
+        consumer c group.id=g auto.offset.reset=earliest
+        at 22s power-loss broker 3
+        run 70s",
+    );
+    ask("why", script).says(&["No commit of group g got through", "request.timeout.ms (30 s)"]);
+}
+
+#[test]
+fn a_commit_is_stuck_even_if_it_never_fails() {
+    let script = &with_minimum(
+        "topic __consumer_offsets replicas=[3,2,1]
+        producer p rate=8/s
+        consumer c group.id=g auto.offset.reset=earliest
+        at 22s cut consumer c <-> broker 3 for 20s
+        run 70s",
+    );
+    ask("why", script).says(&["No commit of group g got through"]);
+}
+
+#[test]
+fn a_long_poll_is_no_stuck_commit() {
+    let script = &with_minimum(
+        "topic __consumer_offsets replicas=[3,2,1]
+        producer p rate=8/s
+        consumer c group.id=g auto.offset.reset=earliest process.time=100ms from 30s
+        run 90s",
+    );
+    ask("why", script).lacks("No commit");
+}
+
+#[test]
+fn a_stall_that_outlasts_a_join_counts_from_the_start() {
+    let script = &with_minimum(
+        "topic __consumer_offsets replicas=[3]
+        producer p rate=8/s
+        consumer c group.id=g auto.offset.reset=earliest
+        at 15s stop broker 3 for 50s
+        at 25s stop consumer c for 5s
+        run 100s",
+    );
+    ask("why", script).says(&["stalled for 70 s, from 30 s", "ran out at 55 s"]);
+    ask("why", &script.replace("at 15s stop broker 3 for 50s", "")).lacks("stalled");
+}
+
+#[test]
+fn a_leader_that_times_out_names_the_setting() {
+    let script = &with_minimum(
+        "producer p client=librdkafka rate=20/s request.timeout.ms=2s
+        at 10s slow broker 1 <-> brokers 2..3 latency=1500ms for 20s
+        run 60s",
+    );
+    ask("why", script).says(&["request.timeout.ms (2 s)"]);
+}
