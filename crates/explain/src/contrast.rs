@@ -12,13 +12,12 @@ use crate::causes::Kind;
 use crate::message::figures::{count, short_instant};
 use crate::message::join;
 use fate::Fate;
-use highwater_protocol::Micros;
 use highwater_protocol::Time;
+use highwater_protocol::{Micros, order};
 use highwater_scenario::secrets::mask;
 use highwater_sim::{Ledger, Outcome, Run};
 use highwater_words::Lang;
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
 
 /// In one cell, further changes of the script are only counted.
 const CHANGES_MAX: usize = 3;
@@ -84,8 +83,7 @@ impl Contrast {
             .map(Measure::Harm)
             .into_iter()
             .chain((before.latency + after.latency > Micros::ZERO).then_some(Measure::Latency));
-        let shown: BTreeSet<Measure> = usual.chain(Tally::measures(&[before, after])).collect();
-        shown
+        order::distinct(usual.chain(Tally::measures(&[before, after])))
             .into_iter()
             .map(|measure| before.row(after, measure, lang))
             .chain(before.client_rows(after, lang))

@@ -115,7 +115,7 @@ fn replicas(expectation: &Expectation, plan: &Plan) -> Vec<u16> {
 /// All replicas, and all but one.
 fn sets(expectation: &Expectation, plan: &Plan, none: String) -> Vec<String> {
     let mut all = replicas(expectation, plan);
-    all.sort_unstable();
+    order::sort(&mut all);
     let text = |ids: &[u16]| {
         let runs = ids.iter().map(|id| (u64::from(*id), u64::from(*id))).collect();
         Expected::Set(runs).to_string()

@@ -1,7 +1,7 @@
 //! From Markdown to a lesson.
 
 use crate::{Block, Code, Fault, Inline, Lesson, Line, Problem, Step, Style};
-use highwater_protocol::Time;
+use highwater_protocol::{Time, order};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::text;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
@@ -235,7 +235,7 @@ impl Reader {
             self.faults.extend(problem.map(|problem| Fault { line: *line, problem }));
             before = if parts[2] { &step.script } else { &step.solution }.clone();
         }
-        self.faults.sort_by_key(|fault| fault.line);
+        order::sort_by_key(&mut self.faults, |fault| fault.line);
         if self.faults.is_empty() { Ok(self.lesson) } else { Err(self.faults) }
     }
 }

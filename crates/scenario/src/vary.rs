@@ -7,6 +7,7 @@ mod values;
 pub use values::usual;
 
 use crate::{Lang, compile};
+use highwater_protocol::order;
 use highwater_words::count;
 use target::Target;
 
@@ -118,7 +119,7 @@ impl Variations {
     pub fn script(&self, number: usize, lang: Lang) -> Result<String, String> {
         let mut changes: Vec<_> = self.axes.iter().zip(self.values(number)).collect();
         // A setting can add a line, and a fault is known by its line.
-        changes.sort_by_key(|(axis, _)| !matches!(axis.target, Target::Length(_)));
+        order::sort_by_key(&mut changes, |(axis, _)| !matches!(axis.target, Target::Length(_)));
         changes.into_iter().try_fold(self.text.clone(), |text, (axis, value)| {
             let bad = || Problem::BadValue(value.to_owned()).message(lang);
             axis.target.with_value(&text, value).ok_or_else(bad)

@@ -36,6 +36,7 @@ pub use trying::trying;
 
 use explorer::Explorer;
 use highwater_protocol::config::Features;
+use highwater_protocol::order;
 use highwater_scenario::compile;
 use highwater_sim::Run;
 use highwater_sim::pause::{at_once, pause};
@@ -167,7 +168,7 @@ impl Search {
                     if finding.is_some_and(|it| self.keep(it, goes_on, &mut report)) {
                         let mut found = found.lock().expect("no thread panics with it");
                         found.push(number);
-                        found.sort_unstable();
+                        order::sort(&mut found);
                         if let Some(last) = found.get(self.findings_max.saturating_sub(1)) {
                             limit.store(last + 1, Ordering::Relaxed);
                         }
@@ -348,7 +349,7 @@ impl Report {
         self.schedules += other.schedules;
         self.covered.add(other.covered);
         self.findings.extend(other.findings);
-        self.findings.sort_by_key(|finding| finding.number);
+        order::sort_by_key(&mut self.findings, |finding| finding.number);
     }
 }
 

@@ -6,7 +6,7 @@ use crate::faults::{Budget, Deed, Fault, Kind, with_end};
 use crate::judge::{self, Harm, Looks};
 use crate::random::Choices;
 use crate::slices::advance_to;
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::{Micros, Time, order};
 use highwater_scenario::ast::{Content, Statement};
 use highwater_scenario::{edit, parse};
 use highwater_sim::Run;
@@ -73,7 +73,7 @@ pub async fn odds_in_slices(script: &str, futures: u32, progress: impl Fn(&Odds)
     let mut times: Vec<Time> = faults.iter().map(|(_, fault)| fault.at).chain(ends).collect();
     times.push(Time::ZERO);
     times.retain(|time| *time < plan.schedule.end);
-    times.sort_unstable();
+    order::sort(&mut times);
     times.dedup();
 
     let mut odds = Odds { harm, futures, moments: Vec::new(), moments_max: times.len() };

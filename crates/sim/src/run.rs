@@ -359,9 +359,14 @@ impl Run {
 
     /// The same with pauses; see [`crate::pause`].
     pub async fn ledger_in_slices(&self) -> Ledger {
+        self.boxed_ledger().await
+    }
+
+    /// Without the box, each crate that awaits a ledger would compile its own copy of the work.
+    fn boxed_ledger(&self) -> std::pin::Pin<Box<dyn Future<Output = Ledger> + '_>> {
         let Recorder { notes, readings, trace, answers, .. } = &self.recorder;
-        Ledger::new(&self.layout, &self.world, self.history(), trace, (notes, readings, answers))
-            .await
+        let notes = (notes, readings, &answers[..]);
+        Box::pin(Ledger::new(&self.layout, &self.world, self.history(), trace, notes))
     }
 
     /// The batches that a truncation, a power loss or an empty disk took from a log, each with the

@@ -57,22 +57,23 @@ fn structure(prefix: &str, table: &Table) -> String {
 }
 
 /// The function that returns a table in a language. `start` is the index of the table's first text
-/// in a language file. The lines are an array, so that no field needs a bounds check.
+/// in a language file. Filling an empty table takes far less code than a literal with its texts.
 fn constructor(prefix: &str, table: &Table, start: usize) -> String {
-    let (name, count, doc) = (type_name(prefix), in_files(table).count(), table_doc(prefix, table));
+    let (name, doc) = (type_name(prefix), table_doc(prefix, table));
+    let empty: String = table.iter().map(|(field, _)| format!("{field}: \"\",")).collect();
     let mut fields = String::new();
-    for (index, (field, _)) in in_files(table).enumerate() {
-        let _ = writeln!(fields, "{field}: lines[{index}],");
+    for (field, _) in in_files(table) {
+        let _ = writeln!(fields, "_lines.read(&mut texts.{field});");
     }
     for (field, text) in table.iter().filter(|(_, text)| text.status == Status::Retired) {
         let own = format!("{:?}[lang as usize]", text.templates);
-        let _ = writeln!(fields, "{field}: if IS_EMBEDDED {{ {own} }} else {{ \"\" }},");
+        let _ = writeln!(fields, "if IS_EMBEDDED {{ texts.{field} = {own}; }}");
     }
     format!(
         "{doc}pub fn {prefix}(lang: Lang) -> &'static {name} {{\n\
          static CACHE: ByLang<Box<{name}>> = [const {{ OnceLock::new() }}; 3];\n\
-         table(&CACHE, lang, {start}, |lines: &[&'static str; {count}]| {name} {{\n\
-         {fields}}})\n}}\n\n"
+         table(&CACHE, lang, {start}, |_lines| {{\n\
+         let mut texts = Box::new(const {{ {name} {{ {empty} }} }});\n{fields}texts\n}})\n}}\n\n"
     )
 }
 

@@ -97,19 +97,26 @@ fn available(lang: Lang) -> (Lang, &'static str) {
     choice.find_map(|lang| Some((lang, file(lang)?))).expect("a language is loaded")
 }
 
-/// Returns a table from `cache`, building it on first use from the `N` texts at index `start` of
+/// Returns a table from `cache`, building it on first use from the texts at index `start` of
 /// the language file. Tables are boxed to keep the empty caches out of the program's data.
-fn table<T, const N: usize>(
+fn table<T>(
     cache: &'static ByLang<Box<T>>,
     lang: Lang,
     start: usize,
-    build: impl FnOnce(&[&'static str; N]) -> T,
+    build: impl FnOnce(&mut Lines) -> Box<T>,
 ) -> &'static T {
     let (lang, file) = available(lang);
-    cache[lang as usize].get_or_init(|| {
-        let lines = lines(lang, file)[start..].first_chunk();
-        Box::new(build(lines.expect("a language file has a line for every text")))
-    })
+    cache[lang as usize].get_or_init(|| build(&mut Lines(lines(lang, file)[start..].iter())))
+}
+
+/// The templates that a table has yet to read.
+struct Lines(std::slice::Iter<'static, &'static str>);
+
+impl Lines {
+    #[inline(never)]
+    fn read(&mut self, field: &mut &'static str) {
+        *field = self.0.next().expect("a language file has a line for every text");
+    }
 }
 
 /// The templates in a language's file, without the edition on its first line.

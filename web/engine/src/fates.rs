@@ -5,7 +5,6 @@ use highwater_explain::groups::alike;
 use highwater_protocol::{Micros, Offset, order};
 use highwater_sim::ledger::{Answer, LateRecord, Ledger, RecordRun, Span, TransactionFate};
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 /// Whether records had this fate.
 pub fn occurred(fate: Fate, records: &RecordRun) -> bool {
@@ -131,5 +130,5 @@ pub fn grouped(rows: &[Listed]) -> Vec<Vec<&Listed>> {
 
 /// In how many partitions the records of these rows are.
 pub fn partitions_of(rows: &[&Listed]) -> usize {
-    rows.iter().map(|row| row.records.partition).collect::<BTreeSet<_>>().len()
+    order::distinct(rows.iter().map(|row| row.records.partition)).len()
 }

@@ -4,7 +4,7 @@
 use crate::msg::DragHandle;
 use crate::text::Num;
 use crate::view::Look;
-use highwater_protocol::Time;
+use highwater_protocol::{Time, order};
 
 pub const ROWS: usize = 2;
 /// Width of the handle at the end of a fault, in CSS pixels.
@@ -93,7 +93,7 @@ impl Axis {
     /// Places faults, given in any order.
     pub fn place(self, items: &[Item]) -> Vec<Spot> {
         let mut items = items.to_vec();
-        items.sort_by_key(|item| item.time);
+        order::sort_by_key(&mut items, |item| item.time);
         let mut spots: Vec<Spot> = Vec::new();
         for item in &items {
             let wanted = (0..ROWS).map(|row| self.alone(item, row));
@@ -142,7 +142,7 @@ pub fn stops(spots: &[Spot]) -> Vec<DragHandle> {
         [(spot.x, grip(false))].into_iter().chain(end).collect::<Vec<_>>()
     };
     let mut all: Vec<(f64, DragHandle)> = spots.iter().flat_map(grips).collect();
-    all.sort_by(|a, b| a.0.total_cmp(&b.0));
+    order::sort_by(&mut all, |a, b| a.0.total_cmp(&b.0));
     all.into_iter().map(|(_, grip)| grip).collect()
 }
 
@@ -173,7 +173,7 @@ mod tests {
         let spots = AXIS.place(&items);
         assert!(spots.len() < 40, "{} handles", spots.len());
         let mut lines: Vec<u32> = spots.iter().flat_map(|spot| spot.lines.clone()).collect();
-        lines.sort_unstable();
+        order::sort(&mut lines);
         assert_eq!(lines, (1..=200).collect::<Vec<_>>(), "none is left out");
         for (i, spot) in spots.iter().enumerate() {
             assert!(!spots[..i].iter().any(|other| other.touches(spot)), "{spot:?}");

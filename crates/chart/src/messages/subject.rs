@@ -2,7 +2,7 @@
 
 use crate::names::Names;
 use crate::words::says;
-use highwater_protocol::PartitionId;
+use highwater_protocol::{PartitionId, order};
 use highwater_words::ChartTexts;
 
 /// The partitions of a picture. Where there are several, what is said of one begins with its name.
@@ -20,7 +20,7 @@ const NAMED_MAX: usize = 3;
 impl Subject {
     pub fn new(names: Names<'_>, partitions: &[PartitionId]) -> Subject {
         let mut partitions = partitions.to_vec();
-        partitions.sort_unstable();
+        order::sort(&mut partitions);
         partitions.dedup();
         let name = |partition: &PartitionId| names.partition(*partition);
         let full: Vec<String> = partitions.iter().map(name).collect();

@@ -123,7 +123,8 @@ fn counts(partitions: &[&PartitionHistory], brokers: &[NodeId]) -> BTreeMap<Node
     let mut leaders: Vec<Option<NodeId>> = vec![None; partitions.len()];
     let Some((start, ..)) = changes.first() else { return BTreeMap::new() };
     let none: Series = [(*start, 0)].into_iter().collect();
-    let mut counts: BTreeMap<NodeId, Series> = brokers.iter().map(|b| (*b, none.clone())).collect();
+    let mut counts: BTreeMap<NodeId, Series> = BTreeMap::new();
+    counts.extend(brokers.iter().map(|broker| (*broker, none.clone())));
     for (time, index, leader) in changes {
         let before = std::mem::replace(&mut leaders[index], leader);
         for (broker, change) in [(before, -1), (leader, 1)] {

@@ -2,7 +2,7 @@
 //! difference that a reader would notice counts.
 
 use super::Side;
-use highwater_protocol::Time;
+use highwater_protocol::{Time, order};
 use highwater_scenario::Names;
 use highwater_sim::ledger::harms::{self, Kind};
 use highwater_sim::ledger::{DELAY, Interval};
@@ -42,7 +42,7 @@ fn changes(side: Side) -> Vec<(String, Vec<(Time, impl PartialEq + use<>)>)> {
     let each = side.run.history().partitions.iter().map(|partition| {
         let states = partition.changes.iter().map(|(time, _, change)| {
             let mut isr = change.registration.isr.clone();
-            isr.sort_unstable();
+            order::sort(&mut isr);
             (*time, (change.registration.leader, isr))
         });
         (names.partition(partition), states.collect())
@@ -60,7 +60,7 @@ fn harms(side: Side) -> Vec<(Kind, Interval)> {
     let lost =
         lost.map(|it| it.lost_at().unwrap_or(it.produced.0)).map(|at| (Kind::Lost, (at, at)));
     let mut parts: Vec<_> = parts.chain(lost).filter(|(_, when)| when.1 != Time::NEVER).collect();
-    parts.sort_unstable();
+    order::sort(&mut parts);
     parts.dedup();
     parts
 }

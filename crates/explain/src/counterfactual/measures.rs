@@ -5,7 +5,7 @@ use super::{Burden, Change, HarmKind, groups};
 use crate::headline::failover;
 use crate::message::figures::short_instant;
 use highwater_protocol::group::GroupId;
-use highwater_protocol::{Micros, NodeId, Time};
+use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_scenario::ast::Ids;
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Plan, compile, edit, generation};
@@ -265,8 +265,7 @@ fn without_restarts(text: &str, brokers: &[u16]) -> String {
         _ => false,
     };
     let each = plan.schedule.actions.iter().zip(&plan.action_lines);
-    let lines: std::collections::BTreeSet<u32> =
-        each.filter(|(timed, _)| restarts(timed)).map(|(_, line)| *line).collect();
+    let lines = order::distinct(each.filter(|(timed, _)| restarts(timed)).map(|(_, line)| *line));
     let text = lines.iter().rev().fold(text.to_owned(), |text, it| edit::remove_line(&text, *it));
     edit::set_end(&text, plan.schedule.end)
 }

@@ -2,11 +2,10 @@
 
 use super::Change;
 use super::shape::{assignment, free_ids};
-use highwater_protocol::NodeId;
 use highwater_protocol::message::Assignment;
+use highwater_protocol::{NodeId, order};
 use highwater_sim::schedule::{Endpoint, LinkSpec, TimedAction, TopicSpec};
 use highwater_sim::{ActionKind, ActionTarget, Schedule};
-use std::collections::BTreeSet;
 
 /// Each broker with its rack.
 type Racks = Vec<(NodeId, Option<u16>)>;
@@ -54,7 +53,7 @@ pub(super) fn more(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
     if !assignment(schedule, topic).iter().any(is_hit) {
         return None;
     }
-    let known: BTreeSet<u16> = racks.iter().filter_map(|(_, rack)| *rack).collect();
+    let known = order::distinct(racks.iter().filter_map(|(_, rack)| *rack));
     if let Some(last) = known.last() {
         let is_one_rack = zone.iter().all(|it| rack_of(&racks, *it) == rack_of(&racks, zone[0]));
         let broker = free_ids(schedule, schedule.brokers.last()?.id.0).next()?;

@@ -10,7 +10,7 @@ use crate::lower::RACK;
 use crate::parse::{ACTION_WORDS, NODE_WORDS, STATEMENT_WORDS, parse};
 use crate::print::rack_name;
 use crate::span::floor_char_boundary;
-use std::collections::BTreeSet;
+use highwater_protocol::order;
 use std::ops::Range;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -163,7 +163,7 @@ fn racks(said: &[&str], script: &Script) -> Vec<Candidate> {
     });
     let names = settings.filter_map(|setting| setting.value.value.word()).map(rack_name);
     let listed = said.rsplit(|word| is_rack(word)).next().unwrap_or_default();
-    let names: BTreeSet<String> = names.filter(|name| !listed.contains(&&**name)).collect();
+    let names = order::distinct(names.filter(|name| !listed.contains(&&**name)));
     plain(CompletionKind::Name, names)
 }
 
@@ -248,7 +248,7 @@ fn log_dirs(script: &Script) -> Vec<Candidate> {
             names.extend(word.split(',').map(str::to_owned));
         }
     }
-    names.sort_unstable();
+    order::sort(&mut names);
     names.dedup();
     plain(CompletionKind::Name, names)
 }

@@ -4,7 +4,7 @@ use super::Lowering;
 use super::limits::CONTROLLERS_MAX;
 use crate::ast::{Ids, Setting, Statement};
 use crate::span::Span;
-use highwater_protocol::NodeId;
+use highwater_protocol::{NodeId, order};
 use highwater_sim::schedule::CombinedNode;
 
 pub(super) const ROLES: &str = "process.roles";
@@ -45,7 +45,7 @@ impl Lowering<'_> {
         let is_listed = |id: &u16| listed.iter().any(|ids| ids.contains(*id));
         // A line of brokers overrides the cluster's, wherever it stands.
         let mut said: Vec<_> = self.statements.iter().filter_map(|(_, it)| roles_in(it)).collect();
-        said.sort_by_key(|roles| roles.ids.is_some());
+        order::sort_by_key(&mut said, |roles| roles.ids.is_some());
         let is_combined = |id: &u16| {
             let own = said.iter().rfind(|roles| roles.ids.is_none_or(|ids| ids.contains(*id)));
             own.is_some_and(|roles| roles.is_both)

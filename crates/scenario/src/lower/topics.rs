@@ -13,7 +13,6 @@ use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::schedule::{Schedule, TopicSpec};
-use std::collections::{BTreeMap, BTreeSet};
 
 impl Lowering<'_> {
     /// Every topic; those created later come after the others, by the time of their creation, so
@@ -158,11 +157,11 @@ impl Lowering<'_> {
     /// The first partition with two replicas in one rack, though another rack has none.
     fn sharing_rack(&self, lists: &[Vec<NodeId>]) -> Option<usize> {
         let racks = self.brokers.iter().filter_map(|own| Some((own.id, own.config.broker_rack?)));
-        let racks: BTreeMap<NodeId, u16> = racks.collect();
-        let all = racks.values().collect::<BTreeSet<_>>().len();
+        let racks: Vec<(NodeId, u16)> = racks.collect();
+        let all = order::distinct(racks.iter().map(|(_, rack)| *rack)).len();
         lists.iter().position(|list| {
-            let own: Vec<&u16> = list.iter().filter_map(|id| racks.get(id)).collect();
-            own.iter().collect::<BTreeSet<_>>().len() < own.len().min(all)
+            let own = racks.iter().filter(|(id, _)| list.contains(id)).map(|(_, rack)| *rack);
+            order::distinct(own.clone()).len() < own.count().min(all)
         })
     }
 

@@ -7,13 +7,12 @@ use highwater_explain::message::verdict::{counted, guarantee_texts};
 use highwater_protocol::{Time, order};
 use highwater_report::GuaranteeReport;
 use highwater_report::guarantee::{GuaranteeState, guarantees};
-use std::collections::BTreeSet;
 
 impl Done {
     /// How many guarantees were violated, according to the checks.
     pub fn violated(&self) -> usize {
         let found = self.run.violations().iter();
-        found.map(|violation| violation.check).collect::<BTreeSet<_>>().len()
+        order::distinct(found.map(|violation| violation.check)).len()
     }
 
     /// Whether the run did harm, as a search sees it. Nothing is known of one that was cut short.

@@ -6,7 +6,7 @@ use crate::msg::{Asked, Msg};
 use crate::text::figures::rough_duration;
 use crate::view::{MessageNote, MessageOptions, Messages, View};
 use highwater_chart::{Theme, svg};
-use highwater_protocol::PartitionId;
+use highwater_protocol::{PartitionId, order};
 
 const NAMED_MAX: usize = 12;
 
@@ -15,7 +15,7 @@ impl Snapshot<'_> {
         let known = self.done.run.history().partitions.len();
         let mut partitions = options.others.clone();
         partitions.retain(|id| *id != self.partition && usize::from(id.0) < known);
-        partitions.sort();
+        order::sort(&mut partitions);
         partitions.insert(0, self.partition);
         let window = window(self.time, WINDOWS[options.length], self.done.end());
         (partitions, window, options.routine, options.width, self.lang)

@@ -9,7 +9,7 @@ use crate::msg::{DragHandle, FaultChange, Msg, Overlay};
 use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Fault, Query, View};
-use highwater_protocol::Time;
+use highwater_protocol::{Time, order};
 use highwater_web_messages::track::{Axis, Item, Spot, stops, width};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
@@ -251,7 +251,7 @@ impl Track {
             spots.retain(|spot| !spot.lines.is_empty());
             spots.push(axis.alone(&item, row));
         }
-        spots.sort_by_key(|spot| spot.lines[0]);
+        order::sort_by_key(&mut spots, |spot| spot.lines[0]);
         (axis, spots)
     }
 

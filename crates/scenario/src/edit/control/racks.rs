@@ -3,7 +3,7 @@
 use super::{Change, Control, Replacement, Source, add_line, without_line, without_words};
 use crate::ast::{Ids, Line, NodeRef, Setting, Statement, Value};
 use crate::lower::{RACK, is_only_rack};
-use std::collections::BTreeSet;
+use highwater_protocol::order;
 
 /// One for each letter.
 pub(super) const RACKS_MAX: usize = 26;
@@ -76,7 +76,7 @@ impl<'a> Source<'a> {
                 && now.iter().all(|id| ids.value.contains(*id))
                 && !is_only_rack(settings)
             {
-                let all: BTreeSet<u16> = racks.concat().into_iter().collect();
+                let all = order::distinct(racks.concat());
                 self.name_brokers(line, ids, Ids::of(all), change);
             }
         }
