@@ -60,7 +60,7 @@ fn structure(prefix: &str, table: &Table) -> String {
 /// in a language file. Filling an empty table takes far less code than a literal with its texts.
 fn constructor(prefix: &str, table: &Table, start: usize) -> String {
     let (name, doc) = (type_name(prefix), table_doc(prefix, table));
-    let empty: String = table.iter().map(|(field, _)| format!("{field}: \"\",")).collect();
+    let empty: String = table.keys().map(|field| format!("{field}: \"\",")).collect();
     let mut fields = String::new();
     for (field, _) in in_files(table) {
         let _ = writeln!(fields, "_lines.read(&mut texts.{field});");
