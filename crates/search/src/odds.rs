@@ -73,8 +73,7 @@ pub async fn odds_in_slices(script: &str, futures: u32, progress: impl Fn(&Odds)
     let mut times: Vec<Time> = faults.iter().map(|(_, fault)| fault.at).chain(ends).collect();
     times.push(Time::ZERO);
     times.retain(|time| *time < plan.schedule.end);
-    order::sort(&mut times);
-    times.dedup();
+    let times = order::distinct(times);
 
     let mut odds = Odds { harm, futures, moments: Vec::new(), moments_max: times.len() };
     let mut past = explorer.start();

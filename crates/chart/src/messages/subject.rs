@@ -19,9 +19,7 @@ const NAMED_MAX: usize = 3;
 
 impl Subject {
     pub fn new(names: Names<'_>, partitions: &[PartitionId]) -> Subject {
-        let mut partitions = partitions.to_vec();
-        order::sort(&mut partitions);
-        partitions.dedup();
+        let partitions = order::distinct(partitions.iter().copied());
         let name = |partition: &PartitionId| names.partition(*partition);
         let full: Vec<String> = partitions.iter().map(name).collect();
         let topic = |name: &str| name.rsplit_once('/').map(|(topic, _)| topic.to_owned());

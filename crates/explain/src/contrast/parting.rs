@@ -59,10 +59,7 @@ fn harms(side: Side) -> Vec<(Kind, Interval)> {
     let lost = side.ledger.producers.iter().flat_map(|own| &own.runs).filter(|it| it.is_lost());
     let lost =
         lost.map(|it| it.lost_at().unwrap_or(it.produced.0)).map(|at| (Kind::Lost, (at, at)));
-    let mut parts: Vec<_> = parts.chain(lost).filter(|(_, when)| when.1 != Time::NEVER).collect();
-    order::sort(&mut parts);
-    parts.dedup();
-    parts
+    order::distinct(parts.chain(lost).filter(|(_, when)| when.1 != Time::NEVER))
 }
 
 /// When each harm begins that the other run lacks, or ends although it goes on there.

@@ -70,10 +70,7 @@ fn alternate_racks(brokers: &[(NodeId, Option<u16>)]) -> Vec<(NodeId, Option<u16
 }
 
 fn distinct_racks(brokers: &[(NodeId, Option<u16>)]) -> usize {
-    let mut racks: Vec<_> = brokers.iter().filter_map(|broker| broker.1).collect();
-    order::sort(&mut racks);
-    racks.dedup();
-    racks.len()
+    order::distinct(brokers.iter().filter_map(|broker| broker.1)).len()
 }
 
 #[cfg(test)]

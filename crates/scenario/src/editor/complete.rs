@@ -248,9 +248,7 @@ fn log_dirs(script: &Script) -> Vec<Candidate> {
             names.extend(word.split(',').map(str::to_owned));
         }
     }
-    order::sort(&mut names);
-    names.dedup();
-    plain(CompletionKind::Name, names)
+    plain(CompletionKind::Name, order::distinct(names))
 }
 
 /// Each topic's first partition: the number is easily changed.
