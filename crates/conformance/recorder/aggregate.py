@@ -3,6 +3,7 @@ import copy, json, re, sys
 from pathlib import Path
 
 import groups
+import starts
 from groups import Json
 
 
@@ -82,6 +83,8 @@ def normal(run, sc, raw):
     for name in ("transaction_results", "stable_offsets"):
         if name in run:
             d[name] = sorted(run[name], key=lambda it: it["step"])
+    if "recovery_events" in run:
+        d["starts"] = starts.section(run, sc)
     # long continuous streams: what holds of them, not where each record fell
     streams = [i for i, s in enumerate(sc["steps"]) if s["action"] == "stream"]
     if streams:
@@ -238,7 +241,8 @@ def write_case(sc: Json, release: str, good: list[Json], raw: Path, folder: Path
     (folder / "scenario.json").write_text(compact(sc) + "\n")
     (folder / "expected.json").write_text(compact(exp) + "\n")
     fold_trace(raw / f"run-{good[best]['run']}.trace.jsonl", folder / "trace.jsonl",
-               "placement_samples" in exp or (streams and (sc["recorder"].get("metrics") or "members" in sc)), groups.trace(good[best]))
+               "placement_samples" in exp or (streams and (sc["recorder"].get("metrics") or "members" in sc)),
+               groups.trace(good[best]) + good[best].get("recovery_events", []))
     return exp
 
 

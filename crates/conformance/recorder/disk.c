@@ -1,10 +1,11 @@
-/* A slow or failing disk for one process, for the files below DISK_ROOT.
+/* A slow, full or failing disk for one process, for the files below DISK_ROOT.
  * DISK_FAULTS is a file that holds a `struct faults`, which the recorder changes while the process runs. */
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,8 +19,10 @@ enum call { WRITE, FLUSH };
 
 static struct faults {
     volatile long delay_us[2];
-    /* The paths of the failed directories, one string after another, then an empty one. */
-    char failed[4080];
+    /* Bytes per second, or 0 for no limit. */
+    long read_rate;
+    /* Paths of directories, one string after another, then an empty one. */
+    char failed[2000], full[2000];
 } *faults;
 static const char *root;
 
@@ -38,29 +41,39 @@ static int within(const char *path, const char *dir) {
     return !strncmp(path, dir, n) && (path[n] == '/' || !path[n]);
 }
 
-/* Whether the path is in a failed directory; if so, sets errno. */
-static int fails(const char *path) {
-    for (const char *dir = faults ? faults->failed : ""; *dir; dir += strlen(dir) + 1) {
+/* Whether the path is in one of the directories; if so, sets errno. */
+static int refuses(const char *path, const char *dirs, int error) {
+    for (const char *dir = dirs; *dir; dir += strlen(dir) + 1) {
         if (!within(path, dir)) continue;
-        errno = EIO;
+        errno = error;
         return 1;
     }
     return 0;
 }
 
-/* The same for an open file, after the time that the disk takes. */
-static int waits_and_fails(int fd, enum call call) {
-    if (!faults || (faults->delay_us[call] <= 0 && !faults->failed[0])) return 0;
-    char link[64], name[4096];
+static int fails(const char *path) { return faults && refuses(path, faults->failed, EIO); }
+
+/* Whether an open file is below the root; its path goes into `name`. */
+static int is_on_disk(int fd, char name[PATH_MAX]) {
+    char link[64];
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    ssize_t n = readlink(link, name, sizeof name - 1);
+    ssize_t n = readlink(link, name, PATH_MAX - 1);
     if (n <= 0) return 0;
     name[n] = 0;
-    if (!within(name, root)) return 0;
-    long us = faults->delay_us[call];
+    return within(name, root);
+}
+
+static void sleep_us(long us) {
     struct timespec t = {us / 1000000, us % 1000000 * 1000};
     while (us > 0 && nanosleep(&t, &t)) { }
-    return fails(name);
+}
+
+/* Whether a call on an open file fails, after the time that the disk takes. */
+static int waits_and_fails(int fd, enum call call) {
+    char name[PATH_MAX];
+    if (!faults || (faults->delay_us[call] <= 0 && !faults->failed[0] && !faults->full[0]) || !is_on_disk(fd, name)) return 0;
+    sleep_us(faults->delay_us[call]);
+    return fails(name) || (call == WRITE && refuses(name, faults->full, ENOSPC));
 }
 
 #define REAL(name) static __typeof__(&name) real; if (!real) real = dlsym(RTLD_NEXT, #name)
@@ -72,6 +85,16 @@ int fsync(int fd) { REAL(fsync); return waits_and_fails(fd, FLUSH) ? -1 : real(f
 int fdatasync(int fd) { REAL(fdatasync); return waits_and_fails(fd, FLUSH) ? -1 : real(fd); }
 int rename(const char *from, const char *to) { REAL(rename); return fails(from) || fails(to) ? -1 : real(from, to); }
 DIR *opendir(const char *path) { REAL(opendir); return fails(path) ? NULL : real(path); }
+
+/* Recovery reads whole batches with this call. A fetch reads only their headers, and sends the rest with sendfile. */
+ssize_t pread64(int fd, void *b, size_t n, off64_t o) {
+    REAL(pread64);
+    char name[PATH_MAX];
+    ssize_t got = real(fd, b, n, o);
+    if (got > 0 && faults && faults->read_rate > 0 && is_on_disk(fd, name) && !strstr(name, "/__cluster_metadata-"))
+        sleep_us(got * 1000000 / faults->read_rate);
+    return got;
+}
 
 int open64(const char *path, int flags, ...) {
     REAL(open64);

@@ -11,8 +11,9 @@ JOIN_MS_MAX = 6000
 
 
 def follows(value: str, before: str) -> bool:
+    """Whether a value is the next one of the same producer. Nothing follows a marker."""
     producer, _, seq = before.rpartition("-")
-    return value == f"{producer}-{int(seq) + 1}"
+    return seq.isdigit() and value == f"{producer}-{int(seq) + 1}"
 
 
 def value_ranges(values: Iterable[str]) -> list[str]:
@@ -88,8 +89,10 @@ def member_result(name: str, events: list[Json]) -> Json:
     def only(*kinds: str) -> list[Json]:
         return [it for it in events if it["event"] in kinds]
 
+    transactions = [it["outcome"] for it in only("transaction")]
     return {
         "member": name,
+        **({"transactions": transactions} if transactions else {}),
         "rebalances": [
             [it["event"], it["partitions"]] for it in only("assigned", "revoked", "lost")
         ],

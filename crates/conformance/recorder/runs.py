@@ -57,7 +57,8 @@ def damage(run: Json, scenario: Json) -> str:
         start = leader["leo"] - len(leader["values"])
         for result in run["produce_results"]:
             step, value = scenario["steps"][result["step"]], f"{result['producer']}-{result['seq']}"
-            is_own = f"{step['topic']}-{step['partition']}" == name and result["result"] == "ok"
+            partition = result.get("partition", step.get("partition"))
+            is_own = f"{step['topic']}-{partition}" == name and result["result"] == "ok"
             # Below the log's start are what retention has deleted, and the -1 of acks=0.
             if is_own and result["offset"] >= start and value not in counts:
                 lost.append(value)

@@ -32,9 +32,29 @@ final class AdminOperator implements Operator {
     }
 
     public void configure(String topic, Map<String, String> config) throws Exception {
+        set(direct, new ConfigResource(ConfigResource.Type.TOPIC, topic), config);
+    }
+
+    public void throttle(String topic, int partition, List<Integer> target, long rate) throws Exception {
+        Set<Integer> sources = new TreeSet<>(), destinations = new TreeSet<>(target);
+        admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().get(partition).replicas().forEach(node -> sources.add(node.id()));
+        PartitionReassignment underWay = admin.listPartitionReassignments().reassignments().get().get(new TopicPartition(topic, partition));
+        if (underWay != null) sources.removeAll(underWay.addingReplicas());
+        destinations.removeAll(sources);
+        configure(topic, Map.of("leader.replication.throttled.replicas", replicaList(partition, sources)));
+        configure(topic, Map.of("follower.replication.throttled.replicas", replicaList(partition, destinations)));
+        Set<Integer> brokers = new TreeSet<>(sources);
+        brokers.addAll(destinations);
+        for (int broker : brokers)
+            set(admin, new ConfigResource(ConfigResource.Type.BROKER, "" + broker), Map.of("leader.replication.throttled.rate", "" + rate, "follower.replication.throttled.rate", "" + rate));
+    }
+
+    private static String replicaList(int partition, Set<Integer> brokers) { return String.join(",", brokers.stream().map(broker -> partition + ":" + broker).toList()); }
+
+    private static void set(Admin client, ConfigResource resource, Map<String, String> config) throws Exception {
         List<AlterConfigOp> changes = new ArrayList<>();
         config.forEach((key, value) -> changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
-        direct.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes)).all().get();
+        client.incrementalAlterConfigs(Map.of(resource, changes)).all().get();
     }
 
     public void elect(String topic, int partition, boolean unclean) throws Exception {

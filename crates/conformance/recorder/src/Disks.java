@@ -9,16 +9,17 @@ import java.util.concurrent.*;
 /** The nodes' log directories: where they are, their formatting, and their faults, which ../disk.c carries out. */
 final class Disks {
     private static final String CLUSTER_ID = "AAAAAAAAAAAAAAAAAAAAAA";
-    /** The size of `struct faults` in disk.c, and where its list of failed directories begins. */
-    private static final int FAULTS_BYTES = 4096, FAILED_AT = 16;
+    /** In `struct faults` of disk.c: where the two lists of directories begin, and the size of each. */
+    private static final int LISTS_AT = 24, LIST_BYTES = 2000;
     private final Cluster cluster;
-    /** The nodes whose disks a step slows or fails. */
+    /** The nodes whose disks are slow, full or failed at some time. */
     private final Set<Integer> faulty = new TreeSet<>();
-    private final Set<Path> failed = ConcurrentHashMap.newKeySet(), replaced = new HashSet<>();
+    private final Set<Path> failed = ConcurrentHashMap.newKeySet(), full = new HashSet<>(), replaced = new HashSet<>();
 
     Disks(Cluster cluster, JsonNode steps) {
         this.cluster = cluster;
-        for (JsonNode s : steps) if (Set.of("slow_disk", "fail_log_dir").contains(s.get("action").asText())) faulty.add(s.get("node").asInt());
+        for (JsonNode s : steps) if (Set.of("slow_disk", "fail_log_dir", "fill_disk").contains(s.get("action").asText())) faulty.add(s.get("node").asInt());
+        if (cluster.spec.has("disk_read_rate")) faulty.addAll(Recorder.ints(cluster.spec.get("brokers")));
     }
 
     private Path root(int n) { return cluster.dir.resolve("data-" + n); }
@@ -51,12 +52,20 @@ final class Disks {
     void wipe(int n) throws IOException {
         deleteTree(root(n));
         failed.removeIf(dir -> dir.startsWith(root(n)));
+        full.remove(root(n));
         format(n);
     }
 
     void fail(int n, String dir) throws IOException {
         failed.add(named(n, dir));
-        tellFailed(n);
+        tellDirectories(n);
+    }
+
+    /** While a node's disk is full, every write fails. Its files stay, and can be read. */
+    void setFull(int n, boolean isFull) throws IOException {
+        if (isFull) full.add(root(n));
+        else full.remove(root(n));
+        tellDirectories(n);
     }
 
     /** Takes effect at the node's next start. */
@@ -70,7 +79,8 @@ final class Disks {
 
     /** From now on every write and every flush of the node's files takes so much longer. */
     void slow(int n, long writeMs, long flushMs) throws IOException {
-        tell(n, 0, ByteBuffer.allocate(FAILED_AT).order(ByteOrder.nativeOrder()).putLong(writeMs * 1000).putLong(flushMs * 1000));
+        long readRate = cluster.spec.path("disk_read_rate").asLong(0);
+        tell(n, 0, ByteBuffer.allocate(LISTS_AT).order(ByteOrder.nativeOrder()).putLong(writeMs * 1000).putLong(flushMs * 1000).putLong(readRate));
     }
 
     /** Puts in the directories that were replaced, and returns what the node's process needs in its environment. */
@@ -81,16 +91,21 @@ final class Disks {
         if (replaced.removeAll(fresh)) format(n);
         if (!faulty.contains(n)) return Map.of();
         slow(n, 0, 0);
-        tellFailed(n);
+        tellDirectories(n);
         return Map.of("LD_PRELOAD", System.getenv("LAB") + "/disk.so", "DISK_FAULTS", faults(n).toString(), "DISK_ROOT", root(n).toString());
     }
 
     private Path faults(int n) { return cluster.dir.resolve("faults-" + n); }
 
-    private void tellFailed(int n) throws IOException {
-        ByteBuffer names = ByteBuffer.allocate(FAULTS_BYTES - FAILED_AT);
-        for (Path dir : failed) if (dir.startsWith(root(n))) names.put(dir.toString().getBytes()).put((byte) 0);
-        tell(n, FAILED_AT, names);
+    private void tellDirectories(int n) throws IOException {
+        tell(n, LISTS_AT, names(n, failed));
+        tell(n, LISTS_AT + LIST_BYTES, names(n, full));
+    }
+
+    private ByteBuffer names(int n, Set<Path> dirs) {
+        ByteBuffer names = ByteBuffer.allocate(LIST_BYTES);
+        for (Path dir : dirs) if (dir.startsWith(root(n))) names.put(dir.toString().getBytes()).put((byte) 0);
+        return names;
     }
 
     private void tell(int n, int position, ByteBuffer bytes) throws IOException {

@@ -1,4 +1,5 @@
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.*;
 
 /** The members of consumer groups: carries out their steps, and keeps what they report. */
@@ -19,9 +20,22 @@ final class Members {
             if (settings == null) throw new IllegalArgumentException("a step names the member " + name + ", which `members` lacks");
             if (action.equals("crash")) alive.remove(name);
             if (action.equals("start") && alive.add(name))
-                processes.computeIfAbsent(name, k -> new ArrayDeque<>()).add(new DriverProcess(recorder, "consumer", name, settings, words -> heard(name, words)));
+                processes.computeIfAbsent(name, k -> new ArrayDeque<>()).add(new DriverProcess(recorder, "consumer", name, withOutput(name, settings), words -> heard(name, words)));
         }
         for (Deque<DriverProcess> own : processes.values()) for (DriverProcess process : own) process.awaitReady();
+    }
+
+    /** A member's settings, and behind `output.` those of the producer that has the member as its `input`. */
+    private JsonNode withOutput(String name, JsonNode settings) {
+        ObjectNode all = settings.deepCopy();
+        for (var producer : recorder.sc.get("producers").properties()) {
+            if (!producer.getValue().path("input").asText().equals(name)) continue;
+            if (!settings.path("client").asText("java").equals("java") || !producer.getValue().has("transactional.id") || !producer.getValue().has("topic"))
+                throw new IllegalArgumentException("producer " + producer.getKey() + ": `input` needs a Java member, a `topic` and a `transactional.id`");
+            all.put("enable.auto.commit", "false").put("output.client.id", producer.getKey());
+            producer.getValue().properties().forEach(e -> all.set("output." + e.getKey(), e.getValue()));
+        }
+        return all;
     }
 
     void act(String action, String name) throws Exception {
@@ -51,6 +65,7 @@ final class Members {
             case "began", "processed" -> Recorder.map("partition", Integer.valueOf(words[1]), "offset", Long.valueOf(words[2]), "value", words[3]);
             case "committed" -> Recorder.map("partition", Integer.valueOf(words[1]), "offset", Long.valueOf(words[2]), "leader_epoch", Integer.valueOf(words[3]));
             case "commit_failed", "error" -> Recorder.map("error", words[1], "message", DriverProcess.rest(words, 2));
+            case "transaction" -> Recorder.map("outcome", words[1]);
             case "stopped" -> Map.of();
             default -> throw new IllegalArgumentException("unknown report: " + DriverProcess.rest(words, 0));
         });

@@ -39,6 +39,12 @@ abstract class Metadata {
 
     boolean unfenced(int broker) { return brokers.containsKey(broker) && !(boolean) brokers.get(broker).get("fenced"); }
 
+    /** Whether a broker has registered since then, and has had time to begin loading its logs. */
+    boolean hasRegistered(int broker, long since) {
+        return new ArrayList<>(events).stream().filter(e -> e.get("type").equals("broker_registered") && e.get("broker").equals(broker))
+            .mapToLong(e -> (long) e.get("_ms")).anyMatch(ms -> ms >= since && ms <= System.currentTimeMillis() - CATCH_UP_MS);
+    }
+
     /** Whether a node that was started at `started` has been unfenced since, and has had time to catch up. */
     boolean isBack(int node, long started) {
         if (!unfenced(node)) return false;

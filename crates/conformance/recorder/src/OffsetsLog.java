@@ -13,6 +13,7 @@ final class OffsetsLog {
         List<Map<String, Object>> out = new ArrayList<>();
         GroupCoordinatorRecordSerde serde = new GroupCoordinatorRecordSerde();
         for (RecordBatch batch : Disk.batches(partitionDir)) {
+            if (batch.isControlBatch()) continue;
             for (var record : batch) {
                 Map<String, Object> content = content(serde.deserialize(record.key(), record.value()));
                 if (content.isEmpty()) continue;

@@ -9,6 +9,8 @@ interface Operator {
     void elect(String topic, int partition, boolean unclean) throws Exception;
     /** Null cancels. */
     void reassign(String topic, int partition, List<Integer> replicas) throws Exception;
+    /** Sets what `kafka-reassign-partitions --throttle` sets for a move of one partition. The rate is in bytes per second. */
+    void throttle(String topic, int partition, List<Integer> target, long rate) throws Exception;
     Admin admin();
     void close();
 

@@ -21,6 +21,7 @@ final class Producers {
     void open() throws Exception {
         driven.open();
         recorder.sc.get("producers").fieldNames().forEachRemaining(name -> {
+            if (recorder.sc.get("producers").get(name).has("input")) return; // it runs in its member's process
             threads.put(name, Executors.newSingleThreadExecutor());
             if (!recorder.named("open_late", name) && !driven.has(name)) openProducer(name);
         });
@@ -62,19 +63,21 @@ final class Producers {
         if (!producers.containsKey(name)) openProducer(name);
         Tools.Writer k = producers.get(name);
         int count = s.get("count").asInt();
+        int keys = recorder.sc.get("producers").get(name).path("keys").asInt(0);
+        Integer partition = keys > 0 && !s.has("partition") ? null : Integer.valueOf(s.get("partition").asInt());
         boolean sync = s.path("mode").asText("batch").equals("sync");
         for (int i = 0; i < count && !recorder.stopping; i++) {
             int seq = seqs.merge(name, 1, Integer::sum) - 1;
             String value = String.format("%-" + s.path("size").asInt(1) + "s", name + "-" + seq);
             long sent = recorder.now();
             CompletableFuture<Void> done = new CompletableFuture<>();
-            BiConsumer<Long, Exception> answered = (offset, ex) -> {
-                if (ex == null) produced(step, name, seq, sent, "ok", offset, null);
+            BiConsumer<Tools.Place, Exception> answered = (place, ex) -> {
+                if (ex == null) produced(step, name, seq, sent, "ok", place, null);
                 else produced(step, name, seq, sent, ex.getClass().getSimpleName(), null, ex.getMessage());
                 done.complete(null);
             };
             try {
-                k.send(s.get("topic").asText(), s.get("partition").asInt(), value, answered);
+                k.send(s.get("topic").asText(), partition, keys > 0 ? "key-" + seq % keys : null, value, answered);
             } catch (RuntimeException e) {
                 if (!done.isDone()) answered.accept(null, reason(e));
             }
@@ -88,8 +91,10 @@ final class Producers {
         if (!sync) k.flush();
     }
 
-    void produced(int step, String name, int seq, long sent, String result, Long offset, String message) {
-        results.add(Recorder.map("step", step, "producer", name, "seq", seq, "result", result, "offset", offset, "_sent_ms", sent, "_done_ms", recorder.now()));
+    void produced(int step, String name, int seq, long sent, String result, Tools.Place place, String message) {
+        Long offset = place == null ? null : place.offset();
+        results.add(Recorder.map("step", step, "producer", name, "seq", seq, "result", result, "offset", offset,
+            "partition", place == null ? null : place.partition(), "_sent_ms", sent, "_done_ms", recorder.now()));
         recorder.trace("kind", "produce_result", "step", step, "value", name + "-" + seq, "result", result, "offset", offset, "sent_ms", sent, "message", message);
     }
 

@@ -16,8 +16,8 @@ public final class ReleaseTools implements Tools {
         topics.forEach(producer::partitionsFor);
         if (settings.containsKey("transactional.id")) call(producer, "initTransactions", List.of()).orElseThrow();
         return new Writer() {
-            public void send(String topic, int partition, String value, BiConsumer<Long, Exception> done) {
-                producer.send(new ProducerRecord<>(topic, partition, null, value), (place, error) -> done.accept(error == null ? place.offset() : null, error));
+            public void send(String topic, Integer partition, String key, String value, BiConsumer<Place, Exception> done) {
+                producer.send(new ProducerRecord<>(topic, partition, key, value), (place, error) -> done.accept(error == null ? new Place(place.partition(), place.offset()) : null, error));
             }
             public void flush() { producer.flush(); }
             public void transact(String method) { call(producer, method, List.of()).orElseThrow(); }
@@ -41,7 +41,7 @@ public final class ReleaseTools implements Tools {
                 List<Read> read = new ArrayList<>();
                 for (ConsumerRecord<?, ?> record : (ConsumerRecords<?, ?>) records) {
                     Object epoch = call(record, "leaderEpoch", List.of()).flatMap(it -> (Optional<?>) it).orElse(null);
-                    read.add(new Read(record.offset(), (Integer) epoch, (String) record.value()));
+                    read.add(new Read(record.offset(), (Integer) epoch, ((String) record.value()).trim()));
                 }
                 return read;
             }

@@ -30,7 +30,7 @@ final class Results {
             clean.put("_t_ms", t);
             events.add(clean);
         }
-        FinalLogs logs = new FinalLogs(recorder.cluster, recorder.meta.partitionNames(), recorder.t0);
+        FinalLogs logs = new FinalLogs(recorder.cluster, recorder.meta.partitionNames(), recorder.t0, recorder.sc.path("recorder").path("batches").asBoolean(false));
         List<Map<String, Object>> pr = new ArrayList<>(recorder.producers.results);
         pr.sort(Comparator.comparing((Map<String, Object> m) -> (String) m.get("producer")).thenComparing(m -> (Integer) m.get("seq")));
         List<Map<String, Object>> ar = new ArrayList<>(recorder.steps.adminResults);
@@ -45,12 +45,22 @@ final class Results {
         if (recorder.sc.has("members")) res.putAll(Recorder.map("member_events", recorder.members.events, "group_results", recorder.groups.results, "offsets_logs", logs.offsets));
         if (!recorder.sc.get("producers").findValues("transactional.id").isEmpty())
             res.putAll(Recorder.map("transaction_results", recorder.producers.transactionResults, "stable_offsets", recorder.steps.stableOffsets));
+        if (recorder.cluster.spec.has("disk_read_rate")) res.put("recovery_events", recoveryEvents());
         if (recorder.cluster.controllers.size() != 1) res.put("quorum", quorum);
         if (!recorder.sc.path("recorder").path("watch").isEmpty()) res.put("client_connections", recorder.connections.clientConnections());
         Recorder.JSON.writerWithDefaultPrettyPrinter().writeValue(out.resolve("run-" + run + ".json").toFile(), res);
         try (BufferedWriter w = Files.newBufferedWriter(out.resolve("run-" + run + ".trace.jsonl"))) {
             for (Map<String, Object> m : new ArrayList<>(recorder.trace)) { w.write(Recorder.JSON.writeValueAsString(m)); w.write("\n"); }
         }
+    }
+
+    /** When the brokers' logs say that a recovery began and ended. */
+    private List<Object> recoveryEvents() {
+        List<Object> events = new ArrayList<>();
+        for (int n : recorder.cluster.brokers)
+            for (String[] w : recorder.cluster.said(n, "Recovering \\d+ logs from|Loaded \\d+ logs in .*unclean log dirs"))
+                events.add(Recorder.map("t_ms", timeOf(w[0]), "kind", "recovery", "broker", n, "stage", w[1].startsWith("Loaded") ? "recovered" : "recovering"));
+        return events;
     }
 
     /** Who took over when, by the committed log and by the voters' own words. */

@@ -1,6 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.*;
 import java.util.concurrent.*;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.IsolationLevel;
 
 /** Carries out the scenario's steps, each at its time. */
@@ -8,7 +9,8 @@ final class Steps {
     private final Recorder recorder;
     private final ExecutorService side = Executors.newCachedThreadPool();
     private final List<Future<?>> pending = new ArrayList<>();
-    private final Map<Integer, Long> lastStart = new TreeMap<>();
+    /** The nodes that the last step has started, each with what the next step waits for. */
+    private final Map<Integer, BooleanSupplier> starting = new TreeMap<>();
     /** How far the schedule has moved, in ms. */
     private long slip;
     final List<Map<String, Object>> snapshots = new ArrayList<>();
@@ -41,16 +43,27 @@ final class Steps {
     /** A restarted node takes as long as the machine makes it: the schedule waits until it is back. */
     private void hold(int step) throws InterruptedException {
         long until = System.currentTimeMillis() + 40000;
-        for (int n : lastStart.keySet()) {
-            while (!recorder.meta.isBack(n, lastStart.get(n))) {
-                if (System.currentTimeMillis() > until || !recorder.cluster.alive(n)) {
+        for (int n : starting.keySet()) {
+            while (!starting.get(n).getAsBoolean()) {
+                if (System.currentTimeMillis() > until || !recorder.cluster.alive(n) && !starting.get(n).getAsBoolean()) {
                     recorder.warnings.add("step " + step + ": node " + n + " did not come back");
                     break;
                 }
                 Thread.sleep(20);
             }
         }
-        lastStart.clear();
+        starting.clear();
+    }
+
+    /** Whether a node that starts now has got as far as a step's `wait_for` says. */
+    private BooleanSupplier hasReached(int n, String stage) {
+        long started = System.currentTimeMillis();
+        return switch (stage) {
+            case "unfenced" -> () -> recorder.meta.isBack(n, started);
+            case "registered" -> () -> recorder.meta.hasRegistered(n, started);
+            case "exit" -> () -> !recorder.cluster.alive(n);
+            default -> throw new IllegalArgumentException("wait_for is unfenced, registered or exit, not " + stage);
+        };
     }
 
     private void act(int i, JsonNode s) throws Exception {
@@ -71,7 +84,7 @@ final class Steps {
             case "restart" -> {
                 cluster.awaitEnd(n);
                 cluster.start(n);
-                if (cluster.brokers.contains(n) || cluster.controllers.size() > 1) lastStart.put(n, System.currentTimeMillis());
+                if (cluster.brokers.contains(n) || cluster.controllers.size() > 1) starting.put(n, hasReached(n, s.path("wait_for").asText("unfenced")));
             }
             case "wipe" -> {
                 cluster.awaitEnd(n);
@@ -83,6 +96,7 @@ final class Steps {
             }
             case "fail_log_dir" -> cluster.disks.fail(n, s.get("dir").asText());
             case "replace_log_dir" -> cluster.disks.replace(n, s.get("dir").asText());
+            case "fill_disk", "free_disk" -> cluster.disks.setFull(n, action.equals("fill_disk"));
             case "slow_disk" -> cluster.disks.slow(n, s.get("write_ms").asLong(), s.path("flush_ms").asLong(0));
             case "slow_broker" -> cluster.slowProcess(n, s.get("by").asInt());
             default -> throw new IllegalArgumentException("action " + action + " on a node");
@@ -107,7 +121,7 @@ final class Steps {
         String topic = s.path("topic").asText();
         int partition = s.path("partition").asInt();
         switch (action) {
-            case "end" -> { }
+            case "look", "end" -> { }
             case "describe_groups" -> pending.add(side.submit(() -> recorder.groups.describe(operator.admin(), recorder.sc.get("members"), i)));
             case "produce", "stream" -> pending.add(recorder.producers.submit(i, s, action.equals("stream")));
             case "begin_transaction", "commit_transaction", "abort_transaction" -> pending.add(recorder.producers.transact(i, s.get("producer").asText(), action.split("_")[0]));
@@ -116,7 +130,11 @@ final class Steps {
             case "create_topic" -> adminCall(i, s, () -> operator.createTopic(s.get("topic_spec")));
             case "alter_topic_config" -> adminCall(i, s, () -> operator.configure(topic, Recorder.texts(s.get("config"))));
             case "elect_leader" -> adminCall(i, s, () -> operator.elect(topic, partition, s.get("election").asText().equals("unclean")));
-            case "reassign" -> adminCall(i, s, () -> operator.reassign(topic, partition, s.get("replicas").isNull() ? null : Recorder.ints(s.get("replicas"))));
+            case "reassign" -> adminCall(i, s, () -> {
+                List<Integer> replicas = s.get("replicas").isNull() ? null : Recorder.ints(s.get("replicas"));
+                if (s.has("throttle")) operator.throttle(topic, partition, replicas, s.get("throttle").asLong());
+                operator.reassign(topic, partition, replicas);
+            });
             default -> throw new IllegalArgumentException("action " + action);
         }
     }

@@ -3,9 +3,11 @@ import java.util.function.BiConsumer;
 
 /** A release's own clients and storage tool, in types that don't depend on the release. */
 public interface Tools {
+    record Place(int partition, long offset) { }
+
     interface Writer extends AutoCloseable {
-        /** `done` gets the offset or the error. */
-        void send(String topic, int partition, String value, BiConsumer<Long, Exception> done);
+        /** Partition and key may be null. `done` gets the record's place or the error. */
+        void send(String topic, Integer partition, String key, String value, BiConsumer<Place, Exception> done);
         void flush();
         /** Calls a method without arguments, such as `commitTransaction`. */
         void transact(String method);

@@ -35,6 +35,8 @@ final class ZnodeOperator implements Operator {
         create("/admin/reassign_partitions", "partitions", List.of(Map.of("topic", topic, "partition", partition, "replicas", replicas)));
     }
 
+    public void throttle(String topic, int partition, List<Integer> target, long rate) { throw lacks("a throttle"); }
+
     public Admin admin() { throw lacks("describing groups"); }
 
     public void close() {

@@ -63,6 +63,9 @@ func franzConsume(ctx context.Context, s settings) {
 	case "latest":
 		options = append(options, kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()))
 	}
+	if s.readsCommitted() {
+		options = append(options, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	}
 	consumer := franzClient(s, options)
 	defer consumer.Close()
 	for {

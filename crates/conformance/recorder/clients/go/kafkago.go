@@ -64,6 +64,9 @@ func kafkaGoConsume(ctx context.Context, s settings) {
 	if s["auto.offset.reset"] == "latest" {
 		config.StartOffset = kafka.LastOffset
 	}
+	if s.readsCommitted() {
+		config.IsolationLevel = kafka.ReadCommitted
+	}
 	reader := kafka.NewReader(config)
 	for ctx.Err() == nil {
 		record, err := reader.ReadMessage(ctx)

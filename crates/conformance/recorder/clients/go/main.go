@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 )
 
 // settings have Java's names. Each client turns them into its own.
@@ -88,8 +89,14 @@ func (s settings) acks() (int, bool) {
 	return must(strconv.Atoi(strings.Replace(value, "all", "-1", 1))), true
 }
 
+func (s settings) readsCommitted() bool { return s["isolation.level"] == "read_committed" }
+
 func (s settings) process(partition int32, offset int64, value []byte) {
 	text := strings.TrimSpace(string(value))
+	// kafka-go hands a transaction's marker to the application.
+	if text == "" || strings.ContainsFunc(text, unicode.IsControl) {
+		text = "<binary>"
+	}
 	say("began", partition, offset, text)
 	time.Sleep(s.duration("process.time", 0))
 	say("processed", partition, offset, text)

@@ -54,6 +54,9 @@ func saramaConsume(ctx context.Context, s settings) {
 	if s["auto.offset.reset"] == "earliest" {
 		consumer.Offsets.Initial = sarama.OffsetOldest
 	}
+	if s.readsCommitted() {
+		consumer.IsolationLevel = sarama.ReadCommitted
+	}
 	group := must(sarama.NewConsumerGroup(s.brokers(), s["group.id"], config))
 	go func() {
 		for err := range group.Errors() {

@@ -50,6 +50,7 @@ public final class Driver {
         settings.put("interceptor.classes", Commits.class.getName());
         // Loads the classes now, so that a start takes no longer than it must.
         new KafkaConsumer<String, String>(settings).close();
+        if (Output.isWanted(settings)) new Output(settings).close();
         say("ready");
         CountDownLatch stop = null;
         Thread member = null;

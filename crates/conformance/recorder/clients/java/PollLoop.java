@@ -13,13 +13,15 @@ final class PollLoop {
         Duration timeout = Duration.ofMillis(Long.parseLong((String) settings.getOrDefault("poll.timeout", "100")));
         Object commit = settings.getOrDefault("commit", "never");
         boolean withEpoch = settings.getOrDefault("commit.epoch", "true").equals("true");
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings)) {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings); Output output = Output.isWanted(settings) ? new Output(settings) : null) {
+            if (output != null) output.initialize();
             consumer.subscribe(List.of((String) settings.get("topic")), new Driver.Rebalances());
             while (stop.getCount() > 0) {
                 ConsumerRecords<String, String> records = consumer.poll(timeout);
                 if (records.isEmpty()) continue;
                 if (commit.equals("before")) commit(consumer, records, withEpoch);
-                for (ConsumerRecord<String, String> record : records) Driver.process(record, settings);
+                if (output != null) output.process(consumer, records);
+                else for (ConsumerRecord<String, String> record : records) Driver.process(record, settings);
                 if (commit.equals("after")) commit(consumer, records, withEpoch);
             }
         } catch (KafkaException e) {

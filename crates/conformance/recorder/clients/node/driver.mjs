@@ -43,6 +43,7 @@ async function produce() {
 async function join() {
   const consumer = kafka.consumer({
     groupId: settings["group.id"],
+    readUncommitted: settings["isolation.level"] === "read_uncommitted",
     ...given("sessionTimeout", "session.timeout.ms"),
     ...given("heartbeatInterval", "heartbeat.interval.ms"),
   });

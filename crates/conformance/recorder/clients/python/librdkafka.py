@@ -1,9 +1,10 @@
 """librdkafka, through confluent-kafka. Settings pass as they are."""
 
+import sys
 import threading
 from collections.abc import Callable
 
-from confluent_kafka import Consumer, KafkaError, Message, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
 from reports import Send, Settings, process, say
 
 
@@ -12,7 +13,11 @@ def sender(settings: Settings) -> Send:
 
     def deliver_reports() -> None:
         while True:
-            producer.poll(0.1)
+            try:
+                producer.poll(0.1)
+            except (KafkaException, SystemError) as error:
+                # A fatal error is raised here once. The reports of its records are still to come.
+                print(repr(error), file=sys.stderr)
 
     def send(topic: str, partition: int, value: str) -> None:
         def done(error: KafkaError | None, message: Message) -> None:
@@ -21,7 +26,10 @@ def sender(settings: Settings) -> Send:
             else:
                 say("failed", value, error.name(), error.str())
 
-        producer.produce(topic, value.encode(), partition=partition, on_delivery=done)
+        try:
+            producer.produce(topic, value.encode(), partition=partition, on_delivery=done)
+        except KafkaException as refusal:
+            say("failed", value, refusal.args[0].name(), refusal.args[0].str())
 
     threading.Thread(target=deliver_reports, daemon=True).start()
     return send
