@@ -19,6 +19,7 @@ pub(crate) mod pace;
 mod peers;
 mod price;
 mod racks;
+mod records;
 mod settings;
 mod shape;
 mod summary;

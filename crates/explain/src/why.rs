@@ -29,6 +29,7 @@ mod released;
 mod risk;
 mod rules;
 mod setting;
+mod sizes;
 mod subject;
 mod transactions;
 mod truncation;

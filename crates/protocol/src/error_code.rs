@@ -44,6 +44,7 @@ error_codes! {
     LeaderNotAvailable = 5 "LEADER_NOT_AVAILABLE",
     NotLeaderOrFollower = 6 "NOT_LEADER_OR_FOLLOWER",
     RequestTimedOut = 7 "REQUEST_TIMED_OUT",
+    MessageTooLarge = 10 "MESSAGE_TOO_LARGE",
     StaleControllerEpoch = 11 "STALE_CONTROLLER_EPOCH",
     NetworkException = 13 "NETWORK_EXCEPTION",
     CoordinatorLoadInProgress = 14 "COORDINATOR_LOAD_IN_PROGRESS",

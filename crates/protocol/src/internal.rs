@@ -56,5 +56,6 @@ pub(crate) fn batch(kind: BatchKind, count: u32, value: u64, of: Option<Identity
         producer_epoch: of.map_or(-1, |it| it.epoch),
         producer_id: of.map(|it| it.id).unwrap_or_default(),
         kind,
+        continues_batch: false,
     }
 }

@@ -61,6 +61,9 @@ pub enum Command {
     BeginTransaction,
     /// A transactional producer: end the transaction of the records so far.
     EndTransaction(Decision),
+    /// A producer: send so many records now, each to the partition of its key.
+    #[doc(hidden)]
+    ProduceByKey(u32),
 }
 
 /// What is to be done, and the fact that caused it.

@@ -1,5 +1,6 @@
 //! One replica's log and what Kafka keeps beside it.
 
+mod batch_starts;
 mod batch_store;
 mod contents;
 mod leader_epoch_cache;

@@ -36,6 +36,9 @@ pub enum ConfigKey {
     SegmentMs,
     /// `segment.bytes` (topic), `log.segment.bytes` (broker).
     SegmentBytes,
+    /// `max.message.bytes` (topic), `message.max.bytes` (broker).
+    #[doc(hidden)]
+    MaxMessageBytes,
 }
 
 impl ConfigKey {
@@ -45,6 +48,7 @@ impl ConfigKey {
             ConfigKey::UncleanLeaderElectionEnable => "unclean.leader.election.enable",
             ConfigKey::FlushMessages => "flush.messages",
             ConfigKey::FlushMs => "flush.ms",
+            ConfigKey::MaxMessageBytes => "max.message.bytes",
             ConfigKey::RetentionMs => "retention.ms",
             ConfigKey::RetentionBytes => "retention.bytes",
             ConfigKey::SegmentMs => "segment.ms",
@@ -61,7 +65,10 @@ impl ConfigKey {
         match self {
             ConfigKey::MinInsyncReplicas | ConfigKey::FlushMessages => value >= 1,
             ConfigKey::UncleanLeaderElectionEnable => value == 0 || value == 1,
-            ConfigKey::FlushMs | ConfigKey::RetentionMs | ConfigKey::RetentionBytes => value >= 0,
+            ConfigKey::FlushMs
+            | ConfigKey::RetentionMs
+            | ConfigKey::RetentionBytes
+            | ConfigKey::MaxMessageBytes => value >= 0,
             ConfigKey::SegmentMs | ConfigKey::SegmentBytes => value >= 1,
         }
     }

@@ -66,6 +66,8 @@ pub struct TopicSettings {
     pub flush_interval: Micros,
     /// `None` if the broker deletes nothing.
     pub retention: Option<Retention>,
+    #[doc(hidden)]
+    pub max_message_bytes: u64,
 }
 
 impl Default for TopicSettings {
@@ -75,6 +77,7 @@ impl Default for TopicSettings {
             flush_messages: u64::MAX,
             flush_interval: Micros::FOREVER,
             retention: None,
+            max_message_bytes: u64::MAX,
         }
     }
 }

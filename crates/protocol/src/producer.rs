@@ -10,10 +10,12 @@ mod batch;
 mod completion;
 mod coordinators;
 mod idempotence;
+mod keys;
 mod output;
 mod pace;
 mod partition;
 mod sender;
+mod splitting;
 mod transactions;
 mod unreachable;
 mod waits;
@@ -28,6 +30,7 @@ use crate::time::Time;
 use crate::timer::TimerTable;
 use crate::types::{Acks, NodeId, PartitionId};
 use accumulator::BlockedSend;
+use keys::Keys;
 use pace::Pace;
 use partition::Partition;
 use std::collections::VecDeque;
@@ -51,6 +54,9 @@ pub struct Producer {
     config: ProducerConfig,
     /// Kept, because it takes a division.
     batch_capacity: u32,
+    /// Its records are above its own limits (R2.46).
+    refuses_records: bool,
+    keys: Keys,
     pub(crate) network: NetworkClient,
     partitions: Vec<Partition>,
     /// Indices of the partitions with waiting batches. Invariant: exactly those whose queue is not
@@ -68,6 +74,8 @@ pub struct Producer {
     blocked: VecDeque<BlockedSend>,
     /// What is left of `buffer.memory`, bytes.
     free_memory: u64,
+    /// Parts of split batches. They take nothing of `buffer.memory`.
+    split_batches: usize,
     /// The producer's epoch, -1 without idempotence.
     producer_epoch: i16,
     /// A fault asks for a new epoch before anything else is sent (R2.40).
@@ -100,6 +108,9 @@ impl Producer {
         let network = config.network(in_flight, &features);
         Producer {
             partitions: partitions.iter().map(|id| Partition::new(*id)).collect(),
+            keys: Keys::new(config.keys, partitions.len()),
+            refuses_records: config.exceeded_limit().is_some(),
+            split_batches: 0,
             network: NetworkClient::new(id, network, partitions, &bootstrap, seed),
             active: Vec::new(),
             next_value: 0,
@@ -148,10 +159,11 @@ impl Producer {
 
     /// The records without a response so far, in no order: partition, first value and count.
     pub fn unanswered(&self) -> impl Iterator<Item = (PartitionId, u64, u32)> {
-        let batches = self.partitions.iter().flat_map(|partition| {
+        let batches = self.partitions.iter().enumerate().flat_map(move |(place, partition)| {
             let sent = partition.in_flight.iter().filter(|sent| !sent.done);
             let all = sent.map(|sent| &sent.batch).chain(&partition.queue);
-            all.map(|batch| (partition.id, batch.first_value, batch.count))
+            let runs = all.flat_map(move |batch| self.keys.runs(place, *batch));
+            runs.map(|(first, count)| (partition.id, first, count))
         });
         let blocked = self.blocked.iter().map(|call| {
             (self.partitions[usize::from(call.place)].id, call.first_value, call.count)
@@ -196,6 +208,7 @@ impl Producer {
                 let place = place.expect("commands name partitions of the producer's own topic");
                 self.send(place, count, out);
             }
+            &Input::Command(Command::ProduceByKey(count)) => self.send_by_key(count, out),
             &Input::Command(Command::SetRate { interval, fraction, count }) => {
                 self.set_pace(Pace::new(out.now(), interval, fraction, count));
             }

@@ -145,6 +145,10 @@ pub struct RecordBatch {
     pub producer_epoch: i16,
     pub producer_id: ProducerId,
     pub kind: BatchKind,
+    /// Internal: these records belong to the same batch as those before them. With keys, the values
+    /// of a batch have gaps, so it consists of several runs.
+    #[doc(hidden)]
+    pub continues_batch: bool,
 }
 
 impl RecordBatch {
@@ -186,7 +190,8 @@ impl RecordBatch {
 
     /// Size in bytes: the records and the batch's header of 61 bytes.
     pub fn bytes(&self) -> u64 {
-        u64::from(self.count) * u64::from(self.record_size) + u64::from(BATCH_OVERHEAD)
+        let header = if self.continues_batch { 0 } else { BATCH_OVERHEAD };
+        u64::from(self.count) * u64::from(self.record_size) + u64::from(header)
     }
 }
 

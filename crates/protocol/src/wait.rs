@@ -45,6 +45,10 @@ kinds! {
     MetadataAge = "metadata_age",
     /// A producer's records wait behind those for the partition.
     EarlierRecords = "earlier_records",
+    /// The partition has no leader, and `number` keys can't go to another one.
+    Keys = "keys",
+    /// The producer refuses its own records, which are above its limit of `number` bytes.
+    RecordSize = "record_size",
     /// The application got an error that it can't go on after.
     ClientFailed = "client_failed",
     /// The consumer reads from the peer, a follower.
@@ -61,6 +65,8 @@ kinds! {
     MinIsr = "min_isr",
     /// The same for a producer's number of `acks` (R7.10).
     Acks = "acks",
+    /// The leader refuses the batches, which are above `number` bytes.
+    BatchSize = "batch_size",
     /// The high watermark could rise, but nothing has made the leader check (R4.1).
     HighWatermarkCheck = "high_watermark_check",
     /// The connection is muted by a write to the partition (R2.1).

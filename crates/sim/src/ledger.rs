@@ -108,7 +108,7 @@ pub struct RecordRun {
     /// How they were removed, if they were once in a log that counted and no longer are.
     pub loss: Option<Loss>,
     pub copies: Vec<Copy>,
-    /// Whether they are in the log after a record that was produced later.
+    /// Whether they are in the log after a later record; with keys, after one of the same key.
     pub out_of_order: bool,
     /// `None` without a transaction, and for records that failed before any log had them.
     pub transaction: Option<TransactionFate>,

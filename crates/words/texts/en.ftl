@@ -2297,6 +2297,8 @@ advice-aborted =
     }
 advice-commit-cost = { " " }That is enable.auto.commit=false and a synchronous commit after each poll's records. A crash just before a commit still repeats records.
 advice-batch-cost = { " " }Larger batches take more memory.
+advice-keys-cost = { " " }Without keys, related records go to different partitions and lose their order.
+advice-small-batch-cost = { " " }Smaller batches need more requests.
 advice-open-cost = { " " }A producer that fails then holds read_committed up for that long.
 advice-lower-bound-cost = { " " }The edit lowers group.consumer.min.session.timeout.ms too. Shorter pauses of a member then start a rebalance.
 advice-own-id-cost = { " " }That is only for producers that do different work: neither fences the other any more.
@@ -2932,6 +2934,7 @@ error-fenced-member-epoch = The member claims partitions that the coordinator ha
 error-stale-member-epoch = The member commits an offset for a partition that is no longer its own. The commit fails.
 error-group-id-not-found = The coordinator has no such group any more. A member with the consumer protocol fails, and doesn't join again.
 error-no-transaction = The application sent a record outside of a transaction. Java's producer throws IllegalStateException.
+error-message-too-large = A record or batch is above a size limit. The producer has `max.request.size`, and the topic has `max.message.bytes`.
 error-transaction-aborted = The record's transaction was aborted before the record was sent.
 error-invalid-txn-state = The request doesn't fit the state of the transaction, for example a commit after a timeout. After such a commit the producer can't go on.
 error-invalid-producer-id-mapping = The coordinator doesn't know this producer id for the transactional id. The producer can't go on.
@@ -3514,6 +3517,8 @@ flow-acknowledged = { $count } acknowledged
 flow-waiting = { $count } waiting
 flow-refused = { $count } refused
 flow-all-partitions = (in all partitions)
+# $here, $all, $partition
+flow-keys = { $here } of { $all } keys in { $partition }|{ $here } of { $all } keys
 flow-position = at offset { $offset }
 flow-behind = { $count } behind
 flow-lost = { $count } lost
@@ -3843,6 +3848,12 @@ preset-acks-all-waits-for-isr-comments = Brokers 1 and 2 have every record. Is t
 preset-leader-crashed-title = The leader crashed: how long until I can write again?
 preset-leader-crashed-summary = About 9 s by default: the controller elects a new leader after broker.session.timeout.ms without a heartbeat. After a controlled shutdown, it doesn't wait.
 preset-leader-crashed-comments = The controller doesn't see the crash. It waits for heartbeats until broker.session.timeout.ms has passed. | the default | a controlled shutdown: the next leader is elected first | it is down, and every write waits
+preset-keys-title = Why do only some of my records fail when a broker is down?
+preset-keys-summary = A record's key decides its partition, even if that has no leader. So the same keys fail every time, while the others go on. Without keys, the producer would avoid the partition.
+preset-keys-comments = Each partition has only one replica. | Try keys=0. | only the keys of orders/0 fail
+preset-record-too-large-title = I raised max.request.size. Why is my record still too large?
+preset-record-too-large-summary = There are two limits, each about 1 MB. The producer checks `max.request.size`, and the leader checks the topic's `max.message.bytes`. Raise both. The producer doesn't retry such a record.
+preset-record-too-large-comments = The producer allows its records of 2 MB. | Now the topic does too.
 preset-controller-crashed-title = The active controller crashed: what stops?
 preset-controller-crashed-summary = Elections and ISR changes, until another controller takes over: about 3 s. Writes go on. But a broker that crashes meanwhile is replaced later than usual.
 preset-controller-crashed-comments = Three controllers elect the active one. Producers and consumers don't need it, but a crashed leader isn't replaced without it. | another controller takes over after about 3 s | the new active controller gave every broker a new session
@@ -4088,7 +4099,11 @@ setting-partition = the partition to use; by default all of them
 setting-rate = records per unit of time, such as 100/s or 30/m; without it, the producer sends only on `produce`
 setting-count = how many records to send at that rate in total
 setting-start = where the consumer starts: at offset 0, or at the latest offset
-setting-record-size = bytes per record
+setting-record-size = bytes per record: key, value and about 10 bytes of overhead
+setting-message-max-bytes = the largest batch, for topics without a limit of their own
+setting-max-message-bytes = the largest batch that the leader accepts
+setting-max-request-size = the largest request; `send` refuses a larger record
+setting-keys = how many keys the records have in turn, or 0 for none; a key decides the partition
 setting-log-load-time = how long a starting broker needs to load its logs
 setting-power-loss-takes = which unflushed records are lost with the power: some, chosen at random, or all
 setting-fetch-send-time = how long a broker takes to send a fetch response; it reads the records as it sends them
@@ -4176,6 +4191,7 @@ setting-producers-have-delivery-timeout = a batch fails after delivery.timeout.m
 setting-many-in-flight-are-refused = a producer that is idempotent by default may not have more than 5 requests in flight; if off, it is then not idempotent
 setting-producers-retry-after-gap = an idempotent producer retries a batch when the leader lacks the earlier ones; if off, the batch fails (KIP-360)
 setting-producers-report-timeouts = a batch whose last request gets no response fails with REQUEST_TIMED_OUT; if off, with NETWORK_EXCEPTION
+setting-producers-halve-batches = a batch that is too large is halved until it fits; if off, it is sent again until it times out
 setting-accepted-isr-advances-high-watermark = the high watermark advances as soon as the controller accepts a smaller ISR; if off, with the next write or fetch
 setting-elects-most-up-to-date = the controller elects the ISR member with the longest log, according to heartbeats; no version of Kafka does this
 setting-known-metadata-keep-proposal = a possible fix: metadata that the leader already knows leave its proposed ISR in place
@@ -5424,6 +5440,12 @@ wait-metadata-age = { $who } got no error, so it didn't ask for new metadata.
 # $who, $whom, $partition, $detail, $count
 wait-earlier-records = The records of { $who } waited behind those for { $partition }.
 # $who, $whom, $partition, $detail, $count
+wait-batch-size = { $who } refused the batches, which are above max.message.bytes ({ $detail }).
+# $who, $whom, $partition, $detail, $count
+wait-record-size = { $who } didn't send its records, which are above its limit of { $detail } bytes.
+# $who, $whom, $partition, $detail, $count
+wait-keys = { $partition } has { $detail } of the keys of { $who }, and a key never goes to another partition.
+# $who, $whom, $partition, $detail, $count
 wait-client-failed = { $who } had stopped after a fatal error.
 # $who, $whom, $partition, $detail, $count
 wait-read-replica = { $who } was reading from { $whom }, a follower.
@@ -5601,6 +5623,12 @@ awaited-metadata-age = has old metadata
 # $who, $whom, $partition, $detail, $count
 awaited-earlier-records = waits behind { $partition }
 # $who, $whom, $partition, $detail, $count
+awaited-batch-size = batches too large
+# $who, $whom, $partition, $detail, $count
+awaited-record-size = records too large
+# $who, $whom, $partition, $detail, $count
+awaited-keys = keys tied to { $partition }|tied by keys
+# $who, $whom, $partition, $detail, $count
 awaited-earlier-request = waits behind { $partition }
 # $who, $whom, $partition, $detail, $count
 awaited-read-replica = waits for { $whom }
@@ -5745,6 +5773,8 @@ life-sent =
 life-unanswered = { $who } had no response within { $detail }, and tried again.
 # $who, $whom, $partition, $detail, $count
 life-retried = { $who } got { $whom }, and tried again.
+# $who, $whom, $partition, $detail, $count
+life-too-large = They were too large for { $who }, with { $detail }.
 # $who, $whom, $partition, $detail, $count
 life-read = { $who } read { $count } of them.
 # $who, $whom, $partition, $detail, $count

@@ -70,6 +70,17 @@ impl Drawer<'_> {
         let acks = || Note::new(Rank::Figure, "f-muted", format!("acks={}", spec.config.acks));
         notes.push(self.transaction_note(index).unwrap_or_else(acks));
         notes.push(Note::new(Rank::Figure, "f-good", words.acknowledged(&count(now.acknowledged))));
+        if let Some(here) = self.probe.keys_in(node, writer.partition) {
+            notes.push(Note::new(
+                Rank::Figure,
+                "f-muted",
+                words.keys(
+                    &count(here),
+                    &count(spec.config.keys),
+                    &self.names().partition(writer.partition),
+                ),
+            ));
+        }
         if let Some(member) = spec.config.input {
             notes.push(Note::new(
                 Rank::Cost,

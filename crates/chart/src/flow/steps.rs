@@ -250,13 +250,12 @@ impl Flow {
             Event::Commit(leader) => words.commits(&count(end), &logged(*leader)),
             Event::Message(trip) => {
                 let (from, to) = (&name(trip.from), &name(trip.to));
-                let own = |batch: RecordBatch| RecordBatch {
-                    first_value: batch.first_value + offset.abs_diff(start),
-                    ..batch
-                };
+                let mut sent = trip.batch.iter().flat_map(|run| {
+                    (run.base_offset..run.next_offset()).map(|at| run.slice(at, at + 1))
+                });
                 let records = &match trip.from {
                     Party::Broker(broker) => logged(broker),
-                    _ => with_rest(trip.batch.map(own), trip.count()),
+                    _ => with_rest(sent.nth(offset.abs_diff(start) as usize), trip.count()),
                 };
                 let text = match trip.kind {
                     Kind::Send => words.sends(from, records, to),

@@ -40,7 +40,7 @@ pub(crate) struct Trip {
     pub offsets: Range<Offset>,
     pub request: Option<RequestId>,
     /// The records that a producer sends.
-    pub batch: Option<RecordBatch>,
+    pub batch: Vec<RecordBatch>,
     /// When it is at which share of its way: when it is sent, and when it arrives or is stopped.
     pub stops: [(Time, f64); 2],
     /// When it is taken or dropped; [`Time::NEVER`] if it still waits where the replay ends.
@@ -171,7 +171,10 @@ fn party(run: &Run, node: NodeId) -> Party {
 /// What a message has for a partition, if it is drawn.
 fn load(message: &Message, id: PartitionId, receiver: Party) -> Option<(Kind, Range<Offset>)> {
     match message {
-        Message::ProduceRequest(_) => Some((Kind::Send, 0..produced(message, id)?.count.into())),
+        Message::ProduceRequest(_) => {
+            let count = produced(message, id).iter().map(|run| Offset::from(run.count)).sum();
+            (count > 0).then_some((Kind::Send, 0..count))
+        }
         Message::ProduceResponse(response) => {
             let own = response.partitions.iter().find(|it| it.partition == id)?;
             let kind = if own.error == ErrorCode::None { Kind::Acknowledge } else { Kind::Refuse };
@@ -191,7 +194,7 @@ fn load(message: &Message, id: PartitionId, receiver: Party) -> Option<(Kind, Ra
     }
 }
 
-fn produced(message: &Message, id: PartitionId) -> Option<RecordBatch> {
-    let Message::ProduceRequest(request) = message else { return None };
-    Some(request.partitions.iter().find(|own| own.partition == id)?.batch)
+fn produced(message: &Message, id: PartitionId) -> Vec<RecordBatch> {
+    let Message::ProduceRequest(request) = message else { return Vec::new() };
+    request.partitions.iter().filter(|own| own.partition == id).map(|own| own.batch).collect()
 }

@@ -47,12 +47,17 @@ impl Drawer<'_> {
     }
 
     pub(super) fn wait_note(&self, node: NodeId, rank: Rank) -> Option<Note> {
-        let text = self.shown_waits().filter(|wait| wait.node == node).find_map(|wait| {
-            let ids: Vec<String> = wait.peers.iter().map(NodeId::to_string).collect();
-            let whom = self.names().words.named_brokers(&ids.join(", "), &ids.len().to_string());
-            let partition = self.names().partition(wait.partition.unwrap_or(self.flow.partition));
-            by_kind::note(self.flow.lang, wait.kind.name(), ["", &whom, &partition, "", ""])
-        });
+        // Keys end their chain, but say more than its first wait.
+        let keys = self.shown_waits().filter(|wait| wait.kind == WaitKind::Keys);
+        let text =
+            keys.chain(self.shown_waits()).filter(|wait| wait.node == node).find_map(|wait| {
+                let ids: Vec<String> = wait.peers.iter().map(NodeId::to_string).collect();
+                let whom =
+                    self.names().words.named_brokers(&ids.join(", "), &ids.len().to_string());
+                let partition =
+                    self.names().partition(wait.partition.unwrap_or(self.flow.partition));
+                by_kind::note(self.flow.lang, wait.kind.name(), ["", &whom, &partition, "", ""])
+            });
         Some(Note::new(rank, "f-warn", text?))
     }
 

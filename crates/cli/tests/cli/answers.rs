@@ -4,6 +4,7 @@ mod advice;
 mod causes;
 mod harms;
 mod mechanisms;
+mod records;
 mod stalls;
 mod stories;
 

@@ -41,6 +41,7 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
         }
     }
     for (harm, own) in harms.iter().zip(&mut all) {
+        own.splice(..0, super::records::candidates(schedule, *harm));
         own.extend(delivery::candidates(schedule, *harm));
         own.extend(measures::all(plan, harm.kind, harm.of));
     }

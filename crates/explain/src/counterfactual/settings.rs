@@ -43,6 +43,10 @@ fn default_value(schedule: &Schedule, key: ConfigKey) -> i64 {
         ConfigKey::FlushMessages => broker.map_or(i64::MAX, |config| {
             i64::try_from(config.log_flush_interval_messages).unwrap_or(i64::MAX)
         }),
+        ConfigKey::MaxMessageBytes => {
+            let limits = schedule.brokers.iter().map(|spec| spec.config.message_max_bytes as i64);
+            limits.min().unwrap_or(i64::MAX)
+        }
         _ => i64::MAX,
     }
 }
@@ -95,7 +99,12 @@ fn durability(schedule: &Schedule) -> Vec<i64> {
 }
 
 /// The least and the greatest value that a topic's setting has in the course of the run.
-fn extremes(schedule: &Schedule, index: u16, topic: &TopicSpec, key: ConfigKey) -> (i64, i64) {
+pub(super) fn extremes(
+    schedule: &Schedule,
+    index: u16,
+    topic: &TopicSpec,
+    key: ConfigKey,
+) -> (i64, i64) {
     let default = default_value(schedule, key);
     let mut own = topic.configs.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
     let mut of_cluster = None;

@@ -42,6 +42,7 @@ highwater_words::words! {
         Unanswered = "unanswered",
         Unreplicated = "unreplicated",
         Retried = "retried",
+        TooLarge = "too_large",
         Copied = "copied",
         Read = "read",
         Truncated = "truncated",
@@ -189,6 +190,7 @@ impl Why<'_> {
                     _ => [self.entry(kind, producer, records), self.afterlife(producer, records)]
                         .concat(),
                 });
+                all.extend(self.too_large(producer, records).map(|stage| stage.of(records.count)));
             }
         }
         if kind == Kind::Failed {

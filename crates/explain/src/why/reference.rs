@@ -36,12 +36,15 @@ fn group(key: &str) -> &'static str {
         | "unclean.leader.election.enable"
         | "flush.messages"
         | "flush.ms"
+        | "max.message.bytes"
         | "retention.ms"
         | "retention.bytes" => "topicconfigs",
         "acks"
         | "delivery.timeout.ms"
         | "request.timeout.ms"
         | "retries"
+        | "max.request.size"
+        | "buffer.memory"
         | "transaction.timeout.ms"
         | "max.in.flight.requests.per.connection"
         | "enable.idempotence" => "producerconfigs",

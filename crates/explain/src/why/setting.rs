@@ -140,6 +140,7 @@ impl Setting {
                 (i64::from(config.unclean_leader_election_enable), 0)
             }
             ConfigKey::FlushMessages | ConfigKey::FlushMs => (i64::MAX, i64::MAX),
+            ConfigKey::MaxMessageBytes => of_brokers(|config| config.message_max_bytes),
             ConfigKey::RetentionMs => of_brokers(|config| config.log_retention_ms.0),
             ConfigKey::RetentionBytes => of_brokers(|config| config.log_retention_bytes),
             ConfigKey::SegmentMs => of_brokers(|config| config.log_roll_ms.0),

@@ -290,6 +290,12 @@ impl Broker {
             return;
         }
         match answer.error {
+            // R3.12: the logs have diverged unnoticed, and this one ends within the leader's batch.
+            ErrorCode::None
+                if answer.records.first().is_some_and(|it| it.base_offset != current.0) =>
+            {
+                self.fetch_failed(i, answer.partition, ErrorCode::UnknownServerError, out);
+            }
             ErrorCode::None => self.use_answer(i, at, answer, out),
             ErrorCode::OffsetOutOfRange => {
                 state.asks = Some(Question::Offset(ListOffsetsTimestamp::Latest));

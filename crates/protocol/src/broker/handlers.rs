@@ -234,11 +234,11 @@ impl Broker {
         begun: Time,
         request: &ProduceRequest,
     ) -> Time {
-        let written = |produce: &&ProducePartition| {
+        let written = |produce: &ProducePartition| {
             let partition = self.partition(produce.partition);
             partition.is_some_and(|p| p.check_append(request.acks, &self.known.features).is_ok())
         };
-        request.partitions.iter().filter(written).fold(begun, |at, produce| {
+        request.batches().map(|(whole, _)| whole).filter(written).fold(begun, |at, produce| {
             let writes = self.writes_for(produce.partition, produce.batch.count);
             handlers.write(produce.partition, at, writes)
         })

@@ -54,7 +54,7 @@ impl Broker {
         };
         let Some((from, end)) = range else { return };
         let partition = self.partition(answer.partition);
-        let read = |partition: &Partition| partition.log.records().read(from, end, u64::MAX);
+        let read = |partition: &Partition| partition.log.read(from, end, u64::MAX);
         let aborted = answer.records.iter().any(|batch| batch.kind == BatchKind::Aborted);
         // A consumer already knows which transactions of this range to leave out.
         if !aborted {

@@ -23,10 +23,10 @@ impl Broker {
     ) {
         let cause = out.cause();
         let mut partitions = OneOrMany::default();
-        for produce in &request.partitions {
+        for (produce, runs) in request.batches() {
             out.resume(cause);
             let refusal = refused.iter().find(|it| it.0 == produce.partition).map(|it| it.1);
-            partitions.push(self.append_batch(produce, (request.acks, refusal), out));
+            partitions.push(self.append_batch(&produce, runs, (request.acks, refusal), out));
         }
         let failed = |p: &DelayedPartition| !p.response.error.is_none();
         let waits = request.acks != Acks::Leader && !partitions.iter().all(failed);
@@ -68,6 +68,7 @@ impl Broker {
     fn append_batch(
         &mut self,
         produce: &ProducePartition,
+        runs: &[ProducePartition],
         (acks, refusal): (Acks, Option<ErrorCode>),
         out: &mut Outbox,
     ) -> DelayedPartition {
@@ -95,7 +96,7 @@ impl Broker {
                     batch.producer_epoch = -1; // nothing is known of producers
                 }
                 let before = partition.log.log_end_offset();
-                let appended = partition.append_as_leader(batch, acks, features);
+                let appended = partition.append_runs(batch, runs, acks, features);
                 let writes = appended.is_ok_and(|appended| !appended.duplicate);
                 if failing && writes {
                     partition.log.truncate(before);

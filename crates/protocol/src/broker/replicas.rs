@@ -262,6 +262,8 @@ impl BrokerInfo {
                 .or(config.log_flush_interval_ms)
                 .unwrap_or(config.log_flush_scheduler_interval_ms),
             retention: self.retention_of(topic),
+            max_message_bytes: set(ConfigKey::MaxMessageBytes)
+                .map_or(config.message_max_bytes, i64::unsigned_abs),
         }
     }
 }

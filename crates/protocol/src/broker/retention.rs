@@ -41,8 +41,10 @@ pub(super) fn move_log_start(partition: &mut Partition, start: Offset, out: &mut
     if start > before {
         let removed = (start - before) as u32;
         let fact = out.emit(Event::LogStartMoved { partition: id, start, removed });
-        let deleted = log.records().read(before, start, u64::MAX);
-        out.removed.extend(deleted.iter().map(|batch| (fact, id, *batch)));
+        let deleted = log.records().since(before).take_while(|run| run.base_offset < start);
+        out.removed.extend(
+            deleted.map(|run| (fact, id, run.slice(run.base_offset, run.next_offset().min(start)))),
+        );
         log.delete_before(start);
     }
 }

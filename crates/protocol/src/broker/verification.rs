@@ -98,7 +98,10 @@ fn writes(
         },
         _ => return None,
     };
-    let batches = batches.iter().map(|it| (it.partition, it.batch.base_sequence));
+    let batches = batches
+        .iter()
+        .filter(|it| !it.batch.continues_batch)
+        .map(|it| (it.partition, it.batch.base_sequence));
     Some((key, producer, batches.chain(offsets.map(|id| (id, 0)))))
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Broker, BrokerState, Timer};
 use crate::time::{Micros, Time};
-use crate::types::{Acks, NO_BROKER_EPOCH, Offset, PartitionId};
+use crate::types::{Acks, NO_BROKER_EPOCH, Offset, PartitionId, RecordBatch};
 use crate::wait::{Timeout, Wait, WaitKind};
 
 #[doc(hidden)]
@@ -11,6 +11,16 @@ impl Broker {
     pub fn write_wait(&self, id: PartitionId, acks: Acks, now: Time) -> Option<Wait> {
         let checks = (self.timers.get(Timer::IsrTick as usize), self.known.isr_tick_period());
         self.partition(id)?.wait(acks, &self.known.context(now), checks)
+    }
+
+    /// The limit above which the leader refuses this batch.
+    pub fn size_wait(&self, id: PartitionId, batch: RecordBatch) -> Option<Wait> {
+        let own = self.partition(id).filter(|own| own.is_too_large(batch, &self.known.features))?;
+        Some(
+            Wait::new(WaitKind::BatchSize, self.id())
+                .about(id)
+                .with(own.settings.max_message_bytes),
+        )
     }
 
     /// The leader's request for another ISR.

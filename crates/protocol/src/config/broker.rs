@@ -17,6 +17,9 @@ config! {
         /// `replica.fetch.max.bytes`, per partition.
         replica_fetch_max_bytes: u32 = 1_048_576,
         replica_fetch_response_max_bytes: u32 = 10_485_760,
+        /// `message.max.bytes`: the largest batch, unless the topic has its own limit (R2.46).
+        #[doc(hidden)]
+        message_max_bytes: u64 = 1_048_588,
         /// `replica.fetch.backoff.ms`: how long a follower waits after a failed fetch of a
         /// partition.
         replica_fetch_backoff_ms: Micros = ms(1_000),

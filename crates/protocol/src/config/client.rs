@@ -41,6 +41,23 @@ config! {
         buffer_memory: u64 = 33_554_432,
         /// Bytes per record (key, value and overhead). Not a Kafka setting.
         record_size: u32 = 100,
+        /// How many keys its records have in turn; 0 for none (R2.45). Not a Kafka setting.
+        #[doc(hidden)]
+        keys: u32 = 0,
+        /// Whether the library's default partitioner is Java's. No rule reads it.
+        #[doc(hidden)]
+        places_by_murmur2: bool = true,
+        #[doc(hidden)]
+        max_request_size: u32 = 1_048_576,
+        /// Whether a batch ends at `max.request.size`, even if `batch.size` is larger.
+        #[doc(hidden)]
+        caps_batches: bool = false,
+        /// Whether a batch that the leader finds too large is split and sent again (R2.46).
+        #[doc(hidden)]
+        splits_batches: bool = true,
+        /// Whether its parts get smaller than `batch.size`.
+        #[doc(hidden)]
+        halves_batches: bool = true,
         /// Whether it connects to every broker as soon as it knows them, so that it can always get
         /// metadata from another one. Not a Kafka setting: Kafka's clients connect when they need
         /// to.
@@ -73,7 +90,31 @@ impl ProducerConfig {
     /// Internal: how many records fit into a batch.
     #[doc(hidden)]
     pub fn batch_capacity(&self) -> u32 {
-        (self.batch_size.saturating_sub(BATCH_OVERHEAD) / self.record_size.max(1)).max(1)
+        let cap = if self.caps_batches { self.max_request_size } else { u32::MAX };
+        self.records_within(self.batch_size.min(cap))
+    }
+
+    pub(crate) fn records_within(&self, bytes: u32) -> u32 {
+        (bytes.saturating_sub(BATCH_OVERHEAD) / self.record_size.max(1)).max(1)
+    }
+
+    /// Internal: the size of a batch of so many records.
+    #[doc(hidden)]
+    pub fn batch_bytes(&self, count: u32) -> u64 {
+        u64::from(count) * u64::from(self.record_size) + u64::from(BATCH_OVERHEAD)
+    }
+
+    /// Internal: the setting by which `send` refuses its records, and its value (R2.46). Java
+    /// reckons 21 bytes for a record's length, attributes, timestamp and offset.
+    #[doc(hidden)]
+    pub fn exceeded_limit(&self) -> Option<(&'static str, u64)> {
+        let length = (1..5).find(|bytes| self.record_size < (1 << (7 * bytes - 1)) + bytes);
+        let estimate = self.batch_bytes(1) + 21 - 3 - u64::from(length.unwrap_or(5));
+        let limits = [
+            ("max.request.size", self.max_request_size.into()),
+            ("buffer.memory", self.buffer_memory),
+        ];
+        limits.into_iter().find(|(_, limit)| estimate > *limit)
     }
 }
 

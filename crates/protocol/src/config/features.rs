@@ -231,6 +231,9 @@ features! {
         /// Java's producer reports a request that timed out as such: off, it is set up with
         /// [`hides_timeouts`](super::ProducerConfig::hides_timeouts) (3.5, R2.32).
         producers_report_timeouts,
+        /// Java's producer halves a batch that is still too large after a split (4.2, R2.46).
+        #[doc(hidden)]
+        producers_halve_batches,
         /// A leader looks at its high watermark when its ISR proposal is accepted: off from 2.7 to
         /// 3.0 (R5.24).
         accepted_isr_advances_high_watermark,

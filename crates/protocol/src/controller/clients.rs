@@ -25,20 +25,21 @@ impl Controller {
 
     /// Writes what is not in the log yet.
     pub(super) fn take_batches(&mut self, request: &ProduceRequest, out: &Outbox) -> Outcome {
-        let taken = request.partitions.iter().map(|ProducePartition { partition, batch }| {
+        let taken = request.batches().map(|(ProducePartition { partition, batch }, runs)| {
             let producers = self.log.latest().producers.get(usize::from(partition.0));
-            let check = producers.map_or(SequenceCheck::Append, |known| known.check(batch));
+            let check = producers.map_or(SequenceCheck::Append, |known| known.check(&batch));
             let error = match check {
                 SequenceCheck::Refuse(error) => error,
                 SequenceCheck::Duplicate { .. } => ErrorCode::None,
                 SequenceCheck::Append => {
-                    let base_offset = self.log.end_offset();
-                    let batch = RecordBatch { base_offset, ..*batch };
-                    self.append(MetadataRecord::Batch(*partition, batch), None, out);
+                    for run in runs {
+                        let run = RecordBatch { base_offset: self.log.end_offset(), ..run.batch };
+                        self.append(MetadataRecord::Batch(partition, run), None, out);
+                    }
                     ErrorCode::None
                 }
             };
-            answer(*partition, error)
+            answer(partition, error)
         });
         let partitions = taken.collect();
         Outcome::Committed(ProduceResponse { partitions }.into())

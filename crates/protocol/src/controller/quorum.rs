@@ -287,7 +287,7 @@ pub(crate) fn not_controller(message: &Message) -> Message {
             AssignReplicasToDirsResponse { error }.into()
         }
         Message::ProduceRequest(request) => {
-            not_leader(request.partitions.iter().map(|batch| batch.partition))
+            not_leader(request.batches().map(|(batch, _)| batch.partition))
         }
         Message::ProduceResponse(response) => {
             not_leader(response.partitions.iter().map(|answer| answer.partition))

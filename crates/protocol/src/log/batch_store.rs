@@ -8,7 +8,18 @@ const BLOCK: usize = 64;
 /// Blocks of a shelf.
 const SHELF: usize = 64;
 
-type Block = Rc<[RecordBatch]>;
+type Block<T> = Rc<[T]>;
+
+/// A run of records, or of the starts of batches.
+pub(super) trait Entry: Copy {
+    fn offset(&self) -> Offset;
+}
+
+impl Entry for RecordBatch {
+    fn offset(&self) -> Offset {
+        self.base_offset
+    }
+}
 
 /// Batches by offset. Copying them costs a pointer a shelf, those of the last shelf, and the open
 /// block, so that looking back at a long run, which keeps many copies of each log, takes little
@@ -18,14 +29,14 @@ type Block = Rc<[RecordBatch]>;
 /// blocks, and they never change; `open` is empty only if there is nothing at all, so that the last
 /// batch, which may grow, is always in it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct BatchStore {
-    full: Vec<Rc<[Block]>>,
+pub(super) struct BatchStore<T> {
+    full: Vec<Rc<[Block<T>]>>,
     /// The last shelf, which is not full.
-    shelf: Vec<Block>,
-    open: Vec<RecordBatch>,
+    shelf: Vec<Block<T>>,
+    open: Vec<T>,
 }
 
-impl BatchStore {
+impl<T: Entry> BatchStore<T> {
     pub fn len(&self) -> usize {
         self.blocks() * BLOCK + self.open.len()
     }
@@ -34,23 +45,23 @@ impl BatchStore {
         self.full.len() * SHELF + self.shelf.len()
     }
 
-    fn block(&self, i: usize) -> &Block {
+    fn block(&self, i: usize) -> &Block<T> {
         match self.full.get(i / SHELF) {
             Some(shelf) => &shelf[i % SHELF],
             None => &self.shelf[i - self.full.len() * SHELF],
         }
     }
 
-    pub fn last(&self) -> Option<&RecordBatch> {
+    pub fn last(&self) -> Option<&T> {
         self.open.last()
     }
 
-    pub fn last_mut(&mut self) -> Option<&mut RecordBatch> {
+    pub fn last_mut(&mut self) -> Option<&mut T> {
         self.open.last_mut()
     }
 
     #[inline(never)] // most batches only extend the last one
-    pub fn push(&mut self, batch: RecordBatch) {
+    pub fn push(&mut self, batch: T) {
         if self.open.len() == BLOCK {
             self.shelf.push(Rc::from(self.open.as_slice()));
             self.open.clear();
@@ -82,7 +93,7 @@ impl BatchStore {
     }
 
     pub fn count_before(&self, offset: Offset) -> usize {
-        let is_before = |batch: &RecordBatch| batch.base_offset < offset;
+        let is_before = |batch: &T| batch.offset() < offset;
         if self.open.first().is_some_and(is_before) {
             return self.blocks() * BLOCK + self.open.partition_point(is_before);
         }
@@ -101,12 +112,12 @@ impl BatchStore {
         last * BLOCK + self.block(last).partition_point(is_before)
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &RecordBatch> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         let shelves = self.full.iter().flat_map(|shelf| shelf.iter());
         shelves.chain(&self.shelf).flat_map(|block| block.iter()).chain(&self.open)
     }
 
-    pub fn iter_from(&self, place: usize) -> impl Iterator<Item = &RecordBatch> {
+    pub fn iter_from(&self, place: usize) -> impl Iterator<Item = &T> {
         let first = (place / BLOCK).min(self.blocks());
         let blocks = (first..self.blocks()).flat_map(|i| self.block(i).iter());
         blocks.chain(&self.open).skip(place - first * BLOCK)
@@ -118,7 +129,7 @@ mod tests {
     use super::*;
     use crate::log::batch;
 
-    fn batch_store(count: usize) -> BatchStore {
+    fn batch_store(count: usize) -> BatchStore<RecordBatch> {
         let mut batch_store = BatchStore::default();
         (0..count).for_each(|i| batch_store.push(batch(2 * i as Offset, 2)));
         batch_store

@@ -11,7 +11,7 @@ use crate::types::{LeaderEpoch, Offset, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 pub struct LeaderEpochCache {
     entries: Vec<(LeaderEpoch, Offset)>,
     /// Logs have no such cache (before KIP-101).
-    absent: bool,
+    pub(super) absent: bool,
     /// Nothing is known of epochs older than the first entry (before 2.0.1, R1.5).
     forgets_older: bool,
 }

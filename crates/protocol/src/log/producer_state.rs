@@ -39,7 +39,10 @@ struct ProducerStateEntry {
 impl ProducerStateEntry {
     fn push(&mut self, batch: &RecordBatch) {
         let RecordBatch { base_sequence, count, base_offset, .. } = *batch;
-        self.batches.push(BatchMetadata { base_sequence, count, base_offset }, |_| {});
+        match self.batches.last_mut().filter(|_| batch.continues_batch) {
+            Some(last) => last.count += count,
+            None => self.batches.push(BatchMetadata { base_sequence, count, base_offset }),
+        }
     }
 }
 

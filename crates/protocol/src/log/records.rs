@@ -1,28 +1,22 @@
 //! The records of one log, run-length encoded.
 
+use super::batch_starts::BatchStarts;
 use super::batch_store::BatchStore;
 use super::contents::Contents;
-use super::newest::Newest;
 use crate::hint::likely;
 use crate::one_or_many::OneOrMany;
 use crate::transaction::Decision;
 use crate::types::{BatchKind, Offset, ProducerId, RecordBatch};
-use core::hint::cold_path;
 
-/// How many of the newest batches keep their boundaries. Duplicate detection looks at five
-/// batches of a producer (R2.20), so a follower must see those as they were sent.
-const RECENT_BATCHES: usize = 8;
-
-/// Records in offset order without gaps. The newest batches are kept one by one; older ones that
-/// continue each other are merged into runs, so that memory follows what happened and not how
-/// long it went on.
+/// Records in offset order without gaps. Batches that continue each other are merged into runs, so
+/// that memory follows what happened and not how long it went on.
 ///
 /// Invariant: runs are contiguous. Leader epochs never decrease along a log where it has a cache of
 /// them (I3); before KIP-101 logs could diverge unnoticed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Records {
-    batch_store: BatchStore,
-    recent: Newest<RecordBatch, RECENT_BATCHES>,
+    runs: BatchStore<RecordBatch>,
+    starts: BatchStarts,
     start: Offset,
     end: Offset,
     pub(crate) contents: Contents,
@@ -45,18 +39,21 @@ impl Records {
 
     /// Leader epoch of the last record, `None` if there is none.
     pub fn last_epoch(&self) -> Option<i32> {
-        self.recent.last().or_else(|| self.batch_store.last()).map(|batch| batch.leader_epoch)
+        self.runs.last().map(|batch| batch.leader_epoch)
     }
 
     /// Appends a batch whose base offset is the log's end.
     pub fn append(&mut self, batch: RecordBatch) {
         assert!(batch.base_offset == self.end, "batches follow each other without a gap");
         assert!(batch.count > 0, "a batch has records");
+        if !batch.continues_batch || self.is_empty() {
+            self.starts.push(batch.base_offset);
+        }
         self.end = batch.next_offset();
-        self.recent.push(batch, |oldest| match self.batch_store.last_mut() {
-            Some(last) if likely(last.continues_with(oldest)) => last.count += oldest.count,
-            _ => self.batch_store.push(*oldest),
-        });
+        match self.runs.last_mut() {
+            Some(last) if likely(last.continues_with(&batch)) => last.count += batch.count,
+            _ => self.runs.push(RecordBatch { continues_batch: false, ..batch }),
+        }
     }
 
     /// Removes everything from offset `to` on. Returns how many records were removed.
@@ -69,16 +66,10 @@ impl Records {
             *self = Records::starting_at(to.max(0));
             return removed;
         }
-        while self.recent.last().is_some_and(|batch| batch.base_offset >= to) {
-            self.recent.pop();
-        }
-        if let Some(last) = self.recent.last_mut() {
-            *last = last.slice(last.base_offset, last.next_offset().min(to));
-        } else {
-            self.batch_store.truncate(self.batch_store.count_before(to));
-            let last = self.batch_store.last_mut().expect("`to` is past the start");
-            *last = last.slice(last.base_offset, last.next_offset().min(to));
-        }
+        self.runs.truncate(self.runs.count_before(to));
+        let last = self.runs.last_mut().expect("`to` is past the start");
+        *last = last.slice(last.base_offset, last.next_offset().min(to));
+        self.starts.truncate(to);
         self.contents.truncate(to);
         self.end = to;
         debug_assert_eq!(self.iter().last().map(RecordBatch::next_offset), Some(to));
@@ -86,7 +77,7 @@ impl Records {
     }
 
     pub fn len(&self) -> usize {
-        self.batch_store.len() + self.recent.len()
+        self.runs.len()
     }
 
     pub fn is_empty(&self) -> bool {
@@ -94,7 +85,7 @@ impl Records {
     }
 
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &RecordBatch> {
-        self.batch_store.iter().chain(self.recent.iter())
+        self.runs.iter()
     }
 
     /// Internal: gives for each batch how its transaction has ended in this log, if it has (R11.7).
@@ -125,115 +116,84 @@ impl Records {
 
     /// The run that an offset is in, if it is in the log.
     pub fn run_at(&self, offset: Offset) -> Option<&RecordBatch> {
-        let holds = |batch: &&RecordBatch| batch.base_offset <= offset;
-        let recent = self.recent.iter().rev().find(holds);
-        let older = || {
-            cold_path();
-            let before = self.batch_store.count_before(offset + 1).checked_sub(1)?;
-            self.batch_store.iter_from(before).next()
-        };
-        recent.or_else(older).filter(|batch| offset < batch.next_offset())
+        let before = self.runs.count_before(offset + 1).checked_sub(1)?;
+        self.runs.iter_from(before).next().filter(|run| offset < run.next_offset())
     }
 
     pub fn since(&self, offset: Offset) -> impl Iterator<Item = RecordBatch> + '_ {
-        let is_recent = self.recent.first().is_some_and(|batch| batch.base_offset <= offset);
-        let before = match is_recent {
-            true => self.batch_store.len(),
-            false => self.batch_store.count_before(offset + 1).saturating_sub(1),
-        };
-        let runs = self.batch_store.iter_from(before).chain(self.recent.iter());
-        let later = runs.filter(move |batch| batch.next_offset() > offset);
-        later.map(move |batch| batch.slice(batch.base_offset.max(offset), batch.next_offset()))
+        let runs = self.runs.iter_from(self.runs.count_before(offset + 1).saturating_sub(1));
+        let later = runs.filter(move |run| run.next_offset() > offset);
+        later.map(move |run| run.slice(run.base_offset.max(offset), run.next_offset()))
     }
 
-    /// The records from `offset` up to `end` (exclusive), as many as fit into `max_bytes`, but at
-    /// least one batch or, of a merged run, one record (R3.2).
+    /// Where the batch begins that has an offset. An offset outside the log stays as it is.
+    pub(super) fn batch_start(&self, offset: Offset) -> Offset {
+        if offset >= self.end || self.starts.last() == Some(offset) {
+            return offset;
+        }
+        self.starts.since(offset).next().map_or(offset, |start| start.min(offset))
+    }
+
+    /// The records from `offset` up to `end` as they were appended, not merged.
+    pub(super) fn batches(&self, offset: Offset, end: Offset) -> impl Iterator<Item = RecordBatch> {
+        let (mut runs, mut starts) =
+            (self.since(offset).peekable(), self.starts.since(offset).peekable());
+        let mut at = offset.max(self.start);
+        std::iter::from_fn(move || {
+            runs.next_if(|run| run.next_offset() <= at);
+            let run = runs.peek().filter(|_| at < end)?;
+            let continues_batch = starts.next_if(|start| *start <= at).is_none();
+            let to = run.next_offset().min(end).min(*starts.peek().unwrap_or(&end));
+            Some(RecordBatch { continues_batch, ..run.slice(std::mem::replace(&mut at, to), to) })
+        })
+    }
+
+    /// The records from `offset` up to `end` (exclusive): as many batches as fit into `max_bytes`,
+    /// but at least one (R3.2).
     #[inline(always)] // so that the batch is written straight into the answer
     pub fn read(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
-        let end = end.min(self.end);
         // Followers mostly ask for the newest batch.
-        if let Some(newest) = self.recent.last()
-            && (offset, end) == (newest.base_offset, self.end)
-            && newest.bytes() <= max_bytes
+        if let Some(run) = self.runs.last()
+            && self.starts.last() == Some(offset)
+            && run.base_offset <= offset
+            && self.end <= end
         {
-            return OneOrMany::One(*newest);
+            return OneOrMany::One(run.slice(offset, self.end));
         }
         self.read_batches(offset, end, max_bytes)
     }
 
     #[cold]
     fn read_batches(&self, offset: Offset, end: Offset, max_bytes: u64) -> OneOrMany<RecordBatch> {
-        let (mut out, mut left) = (OneOrMany::default(), max_bytes);
-        let oldest_recent = self.recent.first().map_or(self.end, |batch| batch.base_offset);
-        if offset < oldest_recent {
-            let first = self.batch_store.count_before(offset + 1).saturating_sub(1);
-            for batch in self.batch_store.iter_from(first) {
-                if !take(batch, offset, end, &mut left, &mut out) {
-                    return out;
-                }
+        let (mut read, mut whole, mut bytes) = (Vec::new(), 0, 0);
+        for run in self.batches(offset, end) {
+            if !run.continues_batch {
+                whole = read.len();
             }
-        }
-        let behind = self.recent.iter().rev().take_while(|b| b.next_offset() > offset).count();
-        for batch in self.recent.iter_last(behind) {
-            if !take(batch, offset, end, &mut left, &mut out) {
-                return out;
+            bytes += run.bytes();
+            if bytes > max_bytes && whole > 0 {
+                read.truncate(whole);
+                break;
             }
+            read.push(run);
         }
-        out
+        read.into()
     }
 
     /// Bytes of the records from `offset` up to `end`, counted up to `enough`; none if `end` is
     /// not past `offset`, as where a reader is ahead of the high watermark.
     pub fn bytes_between(&self, offset: Offset, end: Offset, enough: u64) -> u64 {
-        let end = end.min(self.end);
         if enough <= 1 {
-            return u64::from(offset < end); // every batch has bytes
+            return u64::from(offset < end.min(self.end)); // every batch has bytes
         }
-        self.count_bytes(offset, end, enough)
-    }
-
-    #[cold]
-    fn count_bytes(&self, offset: Offset, end: Offset, enough: u64) -> u64 {
-        let mut sum = 0;
-        for batch in self.recent.iter().rev().chain(self.batch_store.iter().rev()) {
-            if sum >= enough || batch.next_offset() <= offset {
-                break;
-            }
-            let from = batch.base_offset.max(offset);
-            if from < end {
-                sum += batch.slice(from, batch.next_offset().min(end)).bytes();
-            }
+        let (mut batches, mut sum) = (self.batches(offset, end), 0);
+        while sum < enough
+            && let Some(batch) = batches.next()
+        {
+            sum += batch.bytes();
         }
         sum
     }
-}
-
-/// Adds what is wanted of `batch`. Returns whether there is room for more.
-fn take(
-    batch: &RecordBatch,
-    offset: Offset,
-    end: Offset,
-    left: &mut u64,
-    out: &mut OneOrMany<RecordBatch>,
-) -> bool {
-    if batch.base_offset >= end {
-        return false;
-    }
-    let from = batch.base_offset.max(offset);
-    let wanted = batch.slice(from, batch.next_offset().min(end));
-    let bytes = wanted.bytes();
-    if bytes <= *left {
-        *left -= bytes;
-        out.push(wanted);
-        return true;
-    }
-    let fits = (*left / u64::from(batch.record_size.max(1))).min(u64::from(wanted.count));
-    let fits = if out.is_empty() { fits.max(1) } else { fits };
-    if fits > 0 {
-        out.push(wanted.slice(from, from + fits as Offset));
-    }
-    *left = 0;
-    false
 }
 
 #[cfg(test)]
@@ -249,13 +209,42 @@ mod tests {
         for i in 0..1_000 {
             records.append(batch(i * 3, 3));
         }
-        assert_eq!(records.iter().count(), 1 + RECENT_BATCHES);
+        assert_eq!(records.iter().count(), 1);
         let out = records.read(100, 3_000, u64::MAX);
         assert_eq!((out[0].base_offset, out[0].first_value), (100, 100));
         assert_eq!(out.iter().map(|b| b.count).sum::<u32>(), 2_900);
         assert_eq!(records.truncate(1_001), 1_999);
         assert_eq!(records.end(), 1_001);
         assert_eq!(records.iter().map(|b| u64::from(b.count)).sum::<u64>(), 1_001);
+    }
+
+    /// Compares with a plain list, through appends and truncations.
+    #[test]
+    fn batches_are_read_as_they_were_appended() {
+        let (mut records, mut plain) = (Records::default(), Vec::<RecordBatch>::new());
+        let mut random = crate::random::SplitMix64::new(1);
+        for turn in 0..2_000 {
+            let mut next = batch(records.end(), 1 + random.below(3) as u32);
+            if !plain.is_empty() && random.below(5) == 0 {
+                (next.continues_batch, next.first_value) = (true, (turn + 1) << 32);
+            }
+            records.append(next);
+            plain.push(next);
+            let offset = (records.end() - 1 - random.below(20) as Offset).max(0);
+            let first = plain
+                .iter()
+                .rposition(|it| !it.continues_batch && it.base_offset <= offset)
+                .unwrap();
+            let start = records.batch_start(offset);
+            assert_eq!(*records.read(start, records.end(), u64::MAX), plain[first..]);
+            let one = plain[first..].chunk_by(|_, next| next.continues_batch).next().unwrap();
+            assert_eq!(*records.read(start, records.end(), 1), *one);
+            if random.below(20) == 0 {
+                records.truncate(start);
+                plain.truncate(first);
+            }
+        }
+        assert!(records.batches(0, records.end()).eq(plain));
     }
 
     /// Goal: a read keeps to its byte limit but always returns something.
@@ -269,8 +258,8 @@ mod tests {
             out.iter().map(|b| (b.base_offset, b.count)).collect::<Vec<_>>()
         };
         assert_eq!(read(0, 10_000), [(0, 10), (10, 10)]);
-        assert_eq!(read(0, 1), [(0, 1)]);
-        assert_eq!(read(0, 1_100), [(0, 10)]);
+        assert_eq!(read(0, 1), [(0, 10)]);
+        assert_eq!(read(0, 2_121), [(0, 10)]);
         assert_eq!(read(15, 10_000), [(15, 5)]);
         assert_eq!(records.bytes_between(15, 18, u64::MAX), 361);
         assert_eq!(records.bytes_between(18, 15, u64::MAX), 0);

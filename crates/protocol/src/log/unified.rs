@@ -5,6 +5,7 @@ use super::segments::Segments;
 use super::{Contents, LeaderEpochCache, ProducerStates, Records, Retention};
 use crate::config::Features;
 use crate::message::EpochEndOffset;
+use crate::one_or_many::OneOrMany;
 use crate::time::Time;
 use crate::types::{BatchKind, LeaderEpoch, Offset, RecordBatch};
 
@@ -93,7 +94,8 @@ impl UnifiedLog {
             self.producers.forget_stable(self.high_watermark);
         }
         self.records.append(batch);
-        if (self.records.end() - self.flushed) as u64 >= flush_messages {
+        let is_half_flushed = batch.continues_batch && self.flushed == batch.base_offset;
+        if (self.records.end() - self.flushed) as u64 >= flush_messages || is_half_flushed {
             self.flush();
         }
         self.assert_invariants();
@@ -118,13 +120,33 @@ impl UnifiedLog {
         moved
     }
 
-    /// Cuts the log to end at `to` (R1.2, R1.4). Returns how many records were removed.
+    /// The nearest offset, at or before this one, at which the log can be cut. Batches came with the
+    /// format that has leader epochs; before it, each record stood alone.
+    fn batch_start(&self, offset: Offset) -> Offset {
+        if self.epochs.absent { offset } else { self.records.batch_start(offset) }
+    }
+
+    /// Whole batches below `end`, from the one that has `offset` on (R3.2).
+    #[inline(always)]
+    pub(crate) fn read(
+        &self,
+        offset: Offset,
+        end: Offset,
+        max_bytes: u64,
+    ) -> OneOrMany<RecordBatch> {
+        self.records.read(self.batch_start(offset), self.batch_start(end), max_bytes)
+    }
+
+    /// Removes the batch that has offset `to`, and all later ones (R1.2, R1.4). Returns how many
+    /// records were removed.
     pub fn truncate(&mut self, to: Offset) -> u64 {
+        let to = self.batch_start(to);
         let removed = self.records.truncate(to);
         let end = self.records.end();
         self.epochs.truncate_from_end(to.min(end));
         if removed > 0 {
-            self.producers.rebuild(self.records.iter());
+            self.producers = ProducerStates::default();
+            self.records.batches(0, end).for_each(|batch| self.producers.update(&batch));
             self.producers.forget_stable(self.high_watermark.min(end));
         }
         self.segments.truncate(end);
@@ -137,9 +159,15 @@ impl UnifiedLog {
 
     /// Notes in which segment the records from `start` on are, which were just appended.
     pub(crate) fn note_segment(&mut self, start: Offset, now: Time, retention: &Retention) {
-        for batch in self.records.since(start) {
-            let offsets = (batch.base_offset, batch.next_offset());
-            self.segments.append(offsets, batch.bytes(), now, retention);
+        let appended = self.records.read(start, self.records.end(), u64::MAX);
+        for runs in appended.chunk_by(|_, next| next.continues_batch) {
+            let offsets = (runs[0].base_offset, runs[runs.len() - 1].next_offset());
+            self.segments.append(
+                offsets,
+                runs.iter().map(RecordBatch::bytes).sum(),
+                now,
+                retention,
+            );
         }
     }
 
@@ -155,7 +183,7 @@ impl UnifiedLog {
     /// Moves the log start offset up to `start`, which is not above the high watermark.
     pub(crate) fn delete_before(&mut self, start: Offset) {
         let mut kept = Records::starting_at(start);
-        self.records.since(start).for_each(|batch| kept.append(batch));
+        self.records.batches(start, self.records.end()).for_each(|batch| kept.append(batch));
         kept.contents = self.records.contents.clone();
         self.records = kept;
         self.epochs.truncate_from_start(start);
@@ -198,8 +226,8 @@ impl UnifiedLog {
         self.assert_invariants();
     }
 
-    /// After a power loss, all but `kept` of the unflushed records are gone (R8.2). Returns how
-    /// many.
+    /// After a power loss, only the whole batches among the first `kept` unflushed records are left
+    /// (R8.2). Returns how many records are gone.
     pub fn lose_unflushed(&mut self, kept: u64) -> u64 {
         let unflushed = (self.records.end() - self.flushed) as u64;
         assert!(kept <= unflushed, "no more can be kept than there is");
@@ -220,10 +248,10 @@ mod tests {
     use super::*;
     use crate::log::batch;
 
-    /// R1.1, R1.2, R1.4: a truncation ends the log exactly there, drops the epochs that begin there
+    /// R1.1, R1.2, R1.4: a truncation cuts at a batch's start, drops the epochs that begin there
     /// or later, and takes the mark along; one at or past the end drops epochs alone.
     #[test]
-    fn truncation_leaves_exactly_what_is_below() {
+    fn truncation_leaves_the_whole_batches_below() {
         let mut log = UnifiedLog::default();
         for (epoch, base_offset) in [(0, 0), (2, 5), (4, 10)] {
             let batch = RecordBatch { leader_epoch: epoch, ..batch(base_offset, 5) };
@@ -235,8 +263,8 @@ mod tests {
         log.start_epoch(6);
         assert_eq!(log.latest_epoch(), Some(6));
         assert_eq!((log.truncate(15), log.latest_epoch(), log.log_end_offset()), (0, Some(4), 15));
-        assert_eq!((log.truncate(7), log.log_end_offset(), log.high_watermark()), (8, 7, 7));
-        assert_eq!(log.epochs().entries(), [(0, 0), (2, 5)]);
+        assert_eq!((log.truncate(7), log.log_end_offset(), log.high_watermark()), (10, 5, 5));
+        assert_eq!(log.epochs().entries(), [(0, 0)]);
         log.restart_at(20);
         assert_eq!((log.log_start_offset(), log.log_end_offset()), (20, 20));
         assert_eq!((log.high_watermark(), log.latest_epoch()), (20, None));

@@ -14,9 +14,21 @@ pub struct ProduceRequest {
     /// How long the broker may wait for replication (`request.timeout.ms` of the producer).
     pub timeout: Micros,
     /// At most one batch a partition. Base offset and leader epoch are the leader's to fill in.
+    /// A batch of records with keys has an entry for each run of values.
     pub partitions: OneOrMany<ProducePartition>,
     /// The `transactional.id` of the producer.
     pub transaction: Option<TransactionKey>,
+}
+
+impl ProduceRequest {
+    /// Each batch, with the count of all its records, and the runs that it consists of.
+    pub(crate) fn batches(&self) -> impl Iterator<Item = (ProducePartition, &[ProducePartition])> {
+        self.partitions.chunk_by(|_, next| next.batch.continues_batch).map(|runs| {
+            let mut whole = runs[0];
+            whole.batch.count = runs.iter().map(|run| run.batch.count).sum();
+            (whole, runs)
+        })
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -116,7 +116,7 @@ impl Partition {
             result.error = ErrorCode::OffsetOutOfRange;
         } else if fetch.fetch_offset < end {
             let max_bytes = max_bytes.min(u64::from(fetch.max_bytes));
-            result.records = log.records().read(fetch.fetch_offset, end, max_bytes);
+            result.records = log.read(fetch.fetch_offset, end, max_bytes);
             result.contents = log.records().contents.clone();
         }
         result

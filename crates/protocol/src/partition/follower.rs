@@ -68,6 +68,6 @@ impl Partition {
     pub fn truncate(&mut self, to: Offset) -> TruncationStep {
         let to = to.clamp(0, self.log.log_end_offset());
         let removed = self.log.truncate(to);
-        TruncationStep { to, removed, agreed: true }
+        TruncationStep { to: self.log.log_end_offset(), removed, agreed: true }
     }
 }

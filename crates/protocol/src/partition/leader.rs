@@ -5,6 +5,7 @@ use crate::config::Features;
 use crate::error_code::ErrorCode;
 use crate::log::SequenceCheck;
 use crate::message::AlterPartition;
+use crate::message::ProducePartition;
 use crate::metadata::PartitionRegistration;
 use crate::types::{Acks, LeaderRecoveryState, NodeId, Offset, RecordBatch};
 
@@ -103,11 +104,33 @@ impl Partition {
     /// Why it is refused.
     pub fn append_as_leader(
         &mut self,
+        batch: RecordBatch,
+        acks: Acks,
+        features: &Features,
+    ) -> Result<Appended, ErrorCode> {
+        self.append_runs(batch, &[ProducePartition { partition: self.id, batch }], acks, features)
+    }
+
+    /// Whether a producer's batch  is above `max.message.bytes` (R2.46). In the
+    /// format without leader epochs, the limit is for each record.
+    pub(crate) fn is_too_large(&self, batch: RecordBatch, features: &Features) -> bool {
+        let bytes =
+            if features.leader_epoch_cache { batch.bytes() } else { batch.record_size.into() };
+        bytes > self.settings.max_message_bytes && batch.kind.is_data()
+    }
+
+    /// Appends a batch whose values are those of `runs`.
+    pub(crate) fn append_runs(
+        &mut self,
         mut batch: RecordBatch,
+        runs: &[ProducePartition],
         acks: Acks,
         features: &Features,
     ) -> Result<Appended, ErrorCode> {
         self.check_append(acks, features)?;
+        if self.is_too_large(batch, features) {
+            return Err(ErrorCode::MessageTooLarge);
+        }
         match self.log.producers().check(&batch) {
             SequenceCheck::Duplicate { base_offset, next_offset } => {
                 return Ok(Appended { base_offset, required_offset: next_offset, duplicate: true });
@@ -116,8 +139,12 @@ impl Partition {
             SequenceCheck::Append => {}
         }
         batch.base_offset = self.log.log_end_offset();
-        batch.leader_epoch = self.leader_epoch;
-        self.log.append(batch, self.settings.flush_messages);
+        let (leader_epoch, producer_epoch) = (self.leader_epoch, batch.producer_epoch);
+        for run in runs {
+            let base_offset = self.log.log_end_offset();
+            let run = RecordBatch { base_offset, leader_epoch, producer_epoch, ..run.batch };
+            self.log.append(run, self.settings.flush_messages);
+        }
         let required_offset = batch.next_offset();
         Ok(Appended { base_offset: batch.base_offset, required_offset, duplicate: false })
     }

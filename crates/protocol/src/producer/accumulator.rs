@@ -39,7 +39,8 @@ impl Producer {
             out.emit(Event::Refused { partition, first, count, error });
             return;
         }
-        let must_wait = !self.blocked.is_empty() || !self.network.metadata.known;
+        let must_wait =
+            !self.blocked.is_empty() || !self.network.metadata.known || self.refuses_records;
         let done = if must_wait { 0 } else { self.append(now, place, first, count, cause) };
         if done < count {
             self.block(now, place, first + u64::from(done), count - done, cause);
@@ -84,7 +85,11 @@ impl Producer {
             let BlockedSend { place, first_value: first, count, deadline, cause, .. } = call;
             let place = usize::from(place);
             let known = self.network.metadata.known;
-            let done = if known { self.append(now, place, first, count, cause) } else { 0 };
+            let done = if known && !self.refuses_records {
+                self.append(now, place, first, count, cause)
+            } else {
+                0
+            };
             if done == count {
                 self.blocked.pop_front();
                 continue;
@@ -92,13 +97,18 @@ impl Producer {
             let call = self.blocked.front_mut().expect("it was just looked at");
             call.first_value += u64::from(done);
             call.count -= done;
-            if now < deadline {
+            // R2.46: the size is checked once the partition is known, in the record's transaction.
+            let is_too_large = known
+                && self.refuses_records
+                && self.transactions.as_ref().is_none_or(|own| first < own.limit());
+            if now < deadline && !is_too_large {
                 break;
             }
             let BlockedSend { first_value: first, count, .. } = *call;
             self.blocked.pop_front();
             let partition = self.partitions[place].id;
-            let error = ErrorCode::RequestTimedOut;
+            let error =
+                if is_too_large { ErrorCode::MessageTooLarge } else { ErrorCode::RequestTimedOut };
             out.emit_because(Event::Refused { partition, first, count, error }, cause);
             if self.transactions.is_some() {
                 self.record_failed(first, error, out);
@@ -132,7 +142,8 @@ impl Producer {
         let mut done = 0;
         while done < count {
             let first = first + u64::from(done);
-            let fit = partition.append_to_open(first, count - done, capacity);
+            let continues = |open: &_| self.keys.continues(place, open, first, count - done);
+            let fit = partition.append_to_open(first, count - done, capacity, continues);
             done += fit;
             if fit > 0 {
                 continue;
@@ -193,7 +204,10 @@ impl Producer {
     }
 
     pub(super) fn release_memory(&mut self) {
-        self.free_memory += self.batch_memory();
+        match self.split_batches {
+            0 => self.free_memory += self.batch_memory(),
+            _ => self.split_batches -= 1,
+        }
         debug_assert!(self.free_memory <= self.config.buffer_memory);
     }
 }

@@ -10,12 +10,14 @@ use crate::types::{LeaderEpoch, UNKNOWN_EPOCH, sequence_after};
 pub(super) const NO_SEQUENCE: i32 = -1;
 
 /// Records of one partition that are sent, acknowledged and repeated together. Their values count
-/// up from `first_value` without a gap.
+/// up from `first_value` with gaps only for the keys of other partitions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Batch {
     pub first_value: u64,
     /// Invariant: above 0.
     pub count: u32,
+    /// How many values between its first and its last are not its own.
+    pub gaps: u64,
     pub attempts: u32,
     /// When its first record came; `delivery.timeout.ms` counts from here.
     pub created: Time,
@@ -30,6 +32,8 @@ pub(super) struct Batch {
     /// Its sequence was given anew by an epoch bump (R2.40).
     pub sequence_reset: bool,
     pub closed: bool,
+    /// It is a part of a batch that was too large (R2.46).
+    pub is_split: bool,
     /// Newest leader epoch known when it was last looked at.
     leader_epoch: LeaderEpoch,
     /// Attempts that had failed when that leader epoch was first seen.
@@ -50,6 +54,16 @@ impl Batch {
             cause,
             ..Default::default()
         }
+    }
+
+    /// The value after its last one.
+    pub fn end_value(&self) -> u64 {
+        self.first_value + u64::from(self.count) + self.gaps
+    }
+
+    pub fn add(&mut self, first_value: u64, count: u32) {
+        self.gaps += first_value - self.end_value();
+        self.count += count;
     }
 
     /// When it fails if it is still in the queue (R2.34).

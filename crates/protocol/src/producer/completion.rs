@@ -80,6 +80,12 @@ impl Producer {
         error: ErrorCode,
         out: &mut Outbox,
     ) {
+        if error == ErrorCode::MessageTooLarge {
+            self.partitions[place].too_many = batch.count;
+            if batch.count > 1 && self.config.splits_batches {
+                return self.split(place, batch, out);
+            }
+        }
         if self.may_retry(out.now(), place, &batch, error) {
             self.retry(place, batch, error, out);
         } else {
@@ -104,12 +110,14 @@ impl Producer {
         error.is_retriable()
     }
 
-    fn acknowledge(&mut self, place: usize, batch: &Batch, out: &mut Outbox) {
+    pub(super) fn acknowledge(&mut self, place: usize, batch: &Batch, out: &mut Outbox) {
         let cause = out.cause();
         let partition = self.partitions[place].id;
-        let Batch { first_value: first, count, .. } = *batch;
-        out.emit(Event::Acknowledged { partition, first, count, acks: self.config.acks });
-        out.resume(cause);
+        for (first, count) in self.keys.runs(place, *batch) {
+            out.emit(Event::Acknowledged { partition, first, count, acks: self.config.acks });
+            out.resume(cause);
+        }
+        self.partitions[place].too_many = 0;
         self.release_memory();
     }
 
@@ -134,9 +142,10 @@ impl Producer {
     fn refuse(&mut self, place: usize, batch: &Batch, error: ErrorCode, out: &mut Outbox) {
         let cause = out.cause();
         let partition = self.partitions[place].id;
-        let Batch { first_value: first, count, .. } = *batch;
-        out.emit(Event::Refused { partition, first, count, error });
-        out.resume(cause);
+        for (first, count) in self.keys.runs(place, *batch) {
+            out.emit(Event::Refused { partition, first, count, error });
+            out.resume(cause);
+        }
     }
 
     /// Fails the waiting batches that were never sent, or `all` that wait. Returns whether there

@@ -8,10 +8,13 @@ use crate::message::GroupRequest;
 use crate::transaction::{Decision, Ending};
 
 impl Producer {
-    /// Sends a record for each one of the input partition at this index. As with keys, the records
+    /// Sends a record for each one of the input partition at this index. Without keys, the records
     /// of one partition stay together.
     pub(crate) fn forward(&mut self, input: usize, count: u32, out: &mut Outbox) {
-        self.send(input % self.partitions.len(), count, out);
+        match self.config.keys {
+            0 => self.send(input % self.partitions.len(), count, out),
+            _ => self.send_by_key(count, out),
+        }
     }
 
     pub(crate) fn is_transactional(&self) -> bool {

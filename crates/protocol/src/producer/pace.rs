@@ -62,7 +62,10 @@ impl Producer {
         }
         let cause = out.cause();
         while self.pace.take(out.now()) {
-            let place = self.sticky_partition(out.now());
+            let place = self
+                .keys
+                .place(self.next_value)
+                .unwrap_or_else(|| self.sticky_partition(out.now()));
             self.send(place, 1, out);
             out.resume(cause);
         }

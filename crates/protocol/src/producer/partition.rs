@@ -15,6 +15,8 @@ pub(super) struct Partition {
     pub queue: VecDeque<Batch>,
     /// The length of `queue` right after a batch was last sent.
     pub left_waiting: usize,
+    /// The records of the last batch that was too large, if none was acknowledged since.
+    pub too_many: u32,
     /// Batches that were sent and not answered, in the order they were sent.
     pub in_flight: VecDeque<InFlightBatch>,
     /// Producer epoch of the present sequences; -1 before the first (class `TxnPartitionEntry`).
@@ -36,17 +38,21 @@ impl Partition {
 
     /// Puts as many of `count` records as fit into the open batch; their values begin with
     /// `first_value`. Returns how many; 0 if there is no open batch that they continue.
-    pub fn append_to_open(&mut self, first_value: u64, count: u32, capacity: u32) -> u32 {
+    pub fn append_to_open(
+        &mut self,
+        first_value: u64,
+        count: u32,
+        capacity: u32,
+        continues: impl Fn(&Batch) -> bool,
+    ) -> u32 {
         let Some(open) = self.queue.back_mut().filter(|batch| !batch.closed) else { return 0 };
-        // A batch is a run of values: one that the records do not continue is closed.
-        let continues = open.first_value + u64::from(open.count) == first_value;
         let room = capacity.saturating_sub(open.count);
-        if !continues || room == 0 {
+        if !continues(open) || room == 0 {
             open.closed = true;
             return 0;
         }
         let fit = count.min(room);
-        open.count += fit;
+        open.add(first_value, fit);
         fit
     }
 

@@ -8,7 +8,7 @@ use crate::io::Outbox;
 use crate::message::{Message, ProducePartition, ProduceRequest};
 use crate::one_or_many::OneOrMany;
 use crate::time::Time;
-use crate::types::{Acks, BatchKind, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
+use crate::types::{Acks, BatchKind, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET, sequence_after};
 use core::mem::replace;
 
 /// Whether a partition's first batch can be sent.
@@ -68,7 +68,7 @@ impl Producer {
         if first.is_backing_off(now) {
             return Readiness::At(first.retry_at);
         }
-        let bytes = u64::from(first.count) * u64::from(self.config.record_size) + 61;
+        let bytes = self.config.batch_bytes(first.count);
         let lingered = first.last_attempt + self.config.linger_ms;
         let full = followed || first.closed || bytes >= u64::from(self.config.batch_size);
         // Blocked calls wait for memory: whatever there is goes out.
@@ -84,13 +84,18 @@ impl Producer {
     /// included. Returns whether there was any.
     fn send_to(&mut self, broker: BrokerIndex, out: &mut Outbox) -> bool {
         let mut partitions = OneOrMany::default();
-        let mut emptied = false;
+        let (mut emptied, mut bytes) = (false, 0);
         for i in 0..self.active.len() {
             let place = usize::from(self.active[i]);
             if !self.may_drain(out.now(), place, broker) {
                 continue;
             }
-            partitions.push(self.drain(place, broker, out));
+            bytes += self.config.batch_bytes(self.partitions[place].queue[0].count);
+            if bytes > self.config.max_request_size.into() && !partitions.is_empty() {
+                self.active.rotate_left(i); // R2.46: the next request begins with this partition
+                break;
+            }
+            self.drain(place, broker, &mut partitions, out);
             emptied |= self.partitions[place].queue.is_empty();
         }
         if emptied {
@@ -122,7 +127,13 @@ impl Producer {
     }
 
     /// Takes the first batch of a partition into the request to come.
-    fn drain(&mut self, place: usize, broker: BrokerIndex, out: &mut Outbox) -> ProducePartition {
+    fn drain(
+        &mut self,
+        place: usize,
+        broker: BrokerIndex,
+        request: &mut OneOrMany<ProducePartition>,
+        out: &mut Outbox,
+    ) {
         let idempotent = self.idempotent();
         let correlation = self.network.next_correlation(broker);
         let partition = &mut self.partitions[place];
@@ -145,20 +156,23 @@ impl Producer {
             });
         }
         let producer = self.transactions.as_ref().and_then(|own| own.producer);
-        ProducePartition {
-            partition: id,
-            batch: RecordBatch {
+        let mut base_sequence = batch.base_sequence;
+        for (first_value, count) in self.keys.runs(place, batch) {
+            let batch = RecordBatch {
                 base_offset: UNKNOWN_OFFSET,
-                first_value: batch.first_value,
-                count: batch.count,
+                first_value,
+                count,
                 leader_epoch: UNKNOWN_EPOCH,
-                base_sequence: batch.base_sequence,
+                base_sequence,
                 record_size: self.config.record_size,
                 producer: self.network.id,
                 producer_epoch: batch.producer_epoch,
                 producer_id: producer.map(|it| it.id).unwrap_or_default(),
                 kind: if producer.is_some() { BatchKind::Transactional } else { BatchKind::Data },
-            },
+                continues_batch: first_value > first,
+            };
+            request.push(ProducePartition { partition: id, batch });
+            base_sequence = sequence_after(base_sequence, count.into());
         }
     }
 
@@ -186,7 +200,9 @@ impl Producer {
         for ProducePartition { partition, batch } in &request.partitions {
             let RecordBatch { first_value: first, count, .. } = *batch;
             out.emit(Event::Acknowledged { partition: *partition, first, count, acks });
-            self.release_memory();
+            if !batch.continues_batch {
+                self.release_memory();
+            }
         }
         out.resume(sent);
         self.note_unanswered(broker, out.now());

@@ -7,7 +7,7 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::time::{Micros, Time};
-use crate::types::{Acks, NodeId};
+use crate::types::NodeId;
 
 /// How long kafka-go keeps a connection that it doesn't use (`Transport.IdleTimeout`).
 const IDLE_TIMEOUT: Micros = Micros::from_secs(30);
@@ -64,11 +64,10 @@ impl Producer {
             |own: &Unread| Some(own.broker) == leader && own.is_closed && now < own.until;
         if let Some(index) = self.unread.iter().position(swallows) {
             self.unread.remove(index);
-            let Batch { first_value: first, count, attempts, cause, .. } = self.take_first(place);
+            let batch @ Batch { first_value: first, attempts, cause, .. } = self.take_first(place);
             let partition = self.partitions[place].id;
             out.emit_because(Event::Sent { partition, first, attempt: attempts + 1 }, cause);
-            out.emit(Event::Acknowledged { partition, first, count, acks: Acks::None });
-            self.release_memory();
+            self.acknowledge(place, &batch, out);
             return true;
         }
         let error = match leader {

@@ -3,7 +3,7 @@
 use super::Producer;
 use super::transactions::State;
 use crate::time::Time;
-use crate::types::PartitionId;
+use crate::types::{PartitionId, RecordBatch};
 use crate::wait::{Wait, WaitKind};
 
 #[doc(hidden)]
@@ -14,6 +14,9 @@ impl Producer {
         let place = partition.and_then(|id| self.network.metadata.place_of(id));
         let place = place.or_else(|| self.place_of_oldest_batch()).unwrap_or(0);
         let own = &self.partitions[place];
+        if let Some((_, limit)) = self.config.exceeded_limit() {
+            return Wait::new(WaitKind::RecordSize, self.id()).with(limit);
+        }
         if let Some(sent) = own.in_flight.front() {
             return self.network.wait_for(Some(sent.broker), now).about(own.id);
         }
@@ -42,6 +45,20 @@ impl Producer {
             wait.timeout = wait.timeout.or(pause);
         }
         wait.about(own.id)
+    }
+
+    /// The keys that keep records from going to another partition.
+    pub fn keys_wait(&self, id: PartitionId) -> Option<Wait> {
+        let keys = self.keys.count_in(self.network.metadata.place_of(id)?);
+        (keys > 0 && self.partitions.len() > 1)
+            .then(|| Wait::new(WaitKind::Keys, self.id()).about(id).with(keys))
+    }
+
+    /// A batch as large as the one that the leader has refused, or else of one record.
+    pub fn smallest_batch(&self, id: PartitionId) -> RecordBatch {
+        let place = self.network.metadata.place_of(id);
+        let count = place.map_or(1, |place| self.partitions[place].too_many.max(1));
+        RecordBatch { count, record_size: self.config.record_size, ..RecordBatch::default() }
     }
 
     pub fn metadata_wait(&self, now: Time) -> Wait {

@@ -70,6 +70,11 @@ impl Lowering<'_> {
             config.expires_in_queue = !self.features.producers_have_delivery_timeout;
             config.fails_at_gap = !self.features.producers_retry_after_gap;
             config.hides_timeouts = !self.features.producers_report_timeouts;
+            config.halves_batches = self.features.producers_halve_batches;
+            config.splits_batches = self.features.leader_epoch_cache; // both came with batches
+        }
+        if config.keys > 0 && !config.places_by_murmur2 {
+            self.note_not_simulated("partitioner.class");
         }
         self.check_acks(&mut config, line);
         self.check_idempotence(&mut config, &reads, line.name.span);

@@ -97,11 +97,15 @@ impl Lowering<'_> {
             return None;
         }
         self.report(key.span, Problem::IgnoredKey { key: name.clone() });
-        let noted = &mut self.environment.omitted.not_simulated;
-        if !noted.contains(name) {
-            noted.push(name.clone());
-        }
+        self.note_not_simulated(name);
         None
+    }
+
+    pub(super) fn note_not_simulated(&mut self, name: &str) {
+        let noted = &mut self.environment.omitted.not_simulated;
+        if !noted.iter().any(|known| known == name) {
+            noted.push(name.to_owned());
+        }
     }
 
     fn slows_a_broker(&self) -> bool {

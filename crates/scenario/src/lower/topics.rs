@@ -224,6 +224,7 @@ pub(super) fn config_key(name: &str) -> Option<ConfigKey> {
         "unclean.leader.election.enable" => Some(ConfigKey::UncleanLeaderElectionEnable),
         "flush.messages" | "log.flush.interval.messages" => Some(ConfigKey::FlushMessages),
         "flush.ms" | "log.flush.interval.ms" => Some(ConfigKey::FlushMs),
+        "max.message.bytes" | "message.max.bytes" => Some(ConfigKey::MaxMessageBytes),
         "retention.ms" | "log.retention.ms" => Some(ConfigKey::RetentionMs),
         "retention.bytes" | "log.retention.bytes" => Some(ConfigKey::RetentionBytes),
         "segment.ms" | "log.roll.ms" => Some(ConfigKey::SegmentMs),

@@ -7,10 +7,14 @@ use crate::literal::Duration;
 const SECOND: u64 = 1_000_000;
 
 /// For the settings that take any number.
-const USUAL: [(&str, &str); 17] = [
+const USUAL: &[(&str, &str)] = &[
     ("acks", "all 1 0"),
     ("rate", "10/s 100/s 1000/s"),
     ("retries", "0 3 2147483647"),
+    ("keys", "1 10 100"),
+    ("record.size", "100 10kB 2MB"),
+    ("max.request.size", "1MB 5MB"),
+    ("max.message.bytes", "5kB 1MB 5MB"),
     ("max.in.flight.requests.per.connection", "1 5"),
     ("transaction.timeout.ms", "5s 10s 60s"),
     ("transaction.interval", "100ms 500ms 5s"),

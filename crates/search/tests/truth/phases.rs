@@ -61,6 +61,7 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
         |peer: &NodeId| changes.iter().any(|own| own.2.registration.replicas.contains(peer));
     let said = |is_it: &dyn Fn(NodeId, Event) -> bool| reported(run, (Time::ZERO, time), is_it);
     let config = run.consumer_index(node).map(|index| &schedule.consumers[index].config);
+    let writer = || &schedule.producers[run.producer_index(node).unwrap()].config;
     let has_joined = || {
         said(&|_, event| matches!(event, Event::MemberJoined { member, .. } if member == peers[0]))
     };
@@ -71,6 +72,14 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
             runs && peers.iter().all(|peer| schedule.broker(*peer).is_some())
         }
         EarlierRecords | EarlierRequest => runs && (id != partition || schedule.has_transactions()),
+        Keys => state.leader.is_none() && (1..=writer().keys.into()).contains(&wait.number),
+        RecordSize => u64::from(writer().record_size) + 82 > wait.number,
+        BatchSize => {
+            has_led
+                && schedule.producers.iter().any(|own| {
+                    u64::from(own.config.batch_size.max(own.config.record_size + 61)) > wait.number
+                })
+        }
         ClientFailed => said(&|who, event| {
             who == node
                 && matches!(

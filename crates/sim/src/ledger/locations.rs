@@ -66,8 +66,11 @@ pub(super) struct ProducerLocations {
     /// Deleted by retention.
     pub(super) expired: Vec<LogRange>,
     pub(super) uncounted: Vec<(LogRange, Uncounted)>,
-    /// Records in leaders' logs that come after a later one, as values `(first, end)`.
+    /// Records in leaders' logs that come after a later one, as values `(first, end)`. With keys,
+    /// only a later one of the same key counts.
     pub(super) out_of_order: Vec<(u64, u64)>,
+    /// While a log is read: for each key, the partition and the value after its highest one there.
+    highest: Vec<(PartitionId, u64)>,
 }
 
 impl LogRange {
@@ -173,8 +176,6 @@ impl Locations {
             Some(_) => log.high_watermark(),
             None => 0,
         };
-        // The highest value so far of each producer, few of which write to a partition.
-        let mut highest: Vec<(NodeId, u64)> = Vec::new();
         let mut decision = log.records().decider();
         for batch in log.records().iter() {
             let mark = match decision(batch) {
@@ -188,17 +189,11 @@ impl Locations {
             if leads {
                 self.note_marker(partition, batch);
             }
-            let Some(own) = self.producer(layout, batch.producer) else { continue };
+            let Some(index) = layout.producer_index(batch.producer) else { continue };
+            let own = &mut self.producers[index];
             if leads {
                 own.led.push(range);
-                match highest.iter_mut().find(|(node, _)| *node == batch.producer) {
-                    Some((_, end)) if range.first < *end => {
-                        own.out_of_order.push((range.first, range.end.min(*end)));
-                        *end = range.end.max(*end);
-                    }
-                    Some((_, end)) => *end = range.end,
-                    None => highest.push((batch.producer, range.end)),
-                }
+                own.check_order(range, layout.schedule.producers[index].config.keys.into());
             } else if may_lead {
                 own.possible.push((range, broker));
             } else {
@@ -265,6 +260,19 @@ impl Locations {
 }
 
 impl ProducerLocations {
+    /// Takes the next records of a leader's log. Records without keys count as having one key.
+    fn check_order(&mut self, range: LogRange, keys: u64) {
+        let keys = keys.max(1);
+        self.highest.resize(keys as usize, Default::default());
+        let step = if keys == 1 { range.end - range.first } else { 1 };
+        for first in (range.first..range.end).step_by(step as usize) {
+            let highest = &mut self.highest[(first % keys) as usize];
+            let before = if highest.0 == range.partition { highest.1 } else { 0 };
+            self.out_of_order.extend((first < before).then(|| (first, before.min(first + step))));
+            *highest = (range.partition, before.max(first + step));
+        }
+    }
+
     fn sort(&mut self) {
         order::sort_by_key(&mut self.led, |range| (range.first, range.offset));
         order::sort_by_key(&mut self.possible, |(range, _)| (range.first, range.offset));

@@ -4,8 +4,9 @@
 use super::groups::key;
 use super::{DELAY, Span};
 use crate::recording::value_runs::ValueRuns;
+use crate::world::World;
+use crate::world::layout::Layout;
 use highwater_protocol::group::GroupId;
-use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::{Event, FactId, LeaderEpoch, Offset, PartitionId, RecordBatch, Time};
 use std::collections::BTreeMap;
 
@@ -88,13 +89,13 @@ pub(super) struct Pass {
 }
 
 impl Readings {
-    /// Notes an event of a member. `image` is the controller's.
+    /// Notes an event of a member.
     pub(crate) fn note(
         &mut self,
         (time, fact): (Time, FactId),
         member: (GroupId, u16),
         event: &Event,
-        image: &MetadataImage,
+        (layout, world): (&Layout, &World),
     ) {
         let (group, consumer) = member;
         let Some(partition) = event.partition() else { return };
@@ -102,7 +103,14 @@ impl Readings {
         let (to, how) = match *event {
             Event::Processed { first, count, leader_epoch, .. } => {
                 let offsets = (first.into(), Offset::from(first) + Offset::from(count));
-                return reading.processed(time, consumer, leader_epoch, offsets);
+                let key_at = |offset: Offset| {
+                    let leader = layout.process(world.metadata().partition(partition)?.leader?)?;
+                    let run = world.log(leader, partition)?.records().run_at(offset)?;
+                    let keys =
+                        layout.schedule.producers[layout.producer_index(run.producer)?].config.keys;
+                    run.slice(offset, offset + 1).first_value.checked_rem(keys.into())
+                };
+                return reading.processed(time, consumer, leader_epoch, offsets, &key_at);
             }
             Event::PassedOver { first, count, .. } => {
                 reading.position = Offset::from(first) + Offset::from(count);
@@ -121,7 +129,8 @@ impl Readings {
             _ => return,
         };
         reading.position = to;
-        reading.leader_epoch = image.partition(partition).map_or(0, |now| now.leader_epoch);
+        reading.leader_epoch =
+            world.metadata().partition(partition).map_or(0, |now| now.leader_epoch);
         reading.moves.push(Move { time, fact, consumer, to, how });
     }
 
@@ -156,6 +165,9 @@ impl Readings {
     }
 }
 
+/// The number of the key that the record at an offset has, if that is known.
+type KeyAt<'a> = &'a dyn Fn(Offset) -> Option<u64>;
+
 impl Reading {
     fn processed(
         &mut self,
@@ -163,10 +175,11 @@ impl Reading {
         consumer: u16,
         leader_epoch: LeaderEpoch,
         offsets: (Offset, Offset),
+        key_at: KeyAt,
     ) {
         (self.position, self.leader_epoch) = (offsets.1, leader_epoch);
         if (leader_epoch, offsets.0) < self.fresh {
-            self.note_reordered(time, offsets);
+            self.note_reordered(time, offsets, key_at);
         }
         let start = self.moves.iter().rposition(|start| start.consumer == consumer);
         let start = start.expect("a member has a position before it reads");
@@ -191,7 +204,7 @@ impl Reading {
     }
 
     /// Notes those of some records that nobody has processed, although a later one has been.
-    fn note_reordered(&mut self, time: Time, (first, end): (Offset, Offset)) {
+    fn note_reordered(&mut self, time: Time, (first, end): (Offset, Offset), key_at: KeyAt) {
         let end = if self.leader_epoch == self.fresh.0 { end.min(self.fresh.1) } else { end };
         let offsets = |(first, end): (Offset, Offset)| {
             ValueRuns::of(first.unsigned_abs(), end.abs_diff(first))
@@ -203,10 +216,19 @@ impl Reading {
         for pass in self.passes.iter().filter(overlaps) {
             new = new.without(&offsets(pass.offsets));
         }
+        // With keys, the later record must have the same key.
+        let is_overtaken = |offset: &u64| {
+            let (offset, key) = (*offset as Offset, key_at(*offset as Offset));
+            let mut later =
+                self.passes.iter().flat_map(|it| it.offsets.0.max(offset + 1)..it.offsets.1);
+            key.is_none() || later.any(|other| key_at(other) == key)
+        };
+        let each = new.to_runs().into_iter().flat_map(|(first, count)| first..first + count);
+        let late = each.filter(is_overtaken).count() as u64;
         match self.reordered.last_mut().filter(|(when, _)| time.since(when.1) <= DELAY) {
-            _ if new.len() == 0 => {}
-            Some((when, count)) => (when.1, *count) = (time, *count + new.len()),
-            None => self.reordered.push(((time, time), new.len())),
+            _ if late == 0 => {}
+            Some((when, count)) => (when.1, *count) = (time, *count + late),
+            None => self.reordered.push(((time, time), late)),
         }
     }
 

@@ -127,6 +127,11 @@ impl Probe<'_> {
         waits::chain(self.layout, self.world, self.now, (waiter, partition))
     }
 
+    /// How many of a producer's keys belong to a partition, if some do and there are others.
+    pub fn keys_in(&self, producer: NodeId, id: PartitionId) -> Option<u64> {
+        Some(self.world.processes[self.layout.process(producer)?].producer()?.keys_wait(id)?.number)
+    }
+
     /// The records of a replica, also while its broker is down.
     pub fn log(&self, broker: NodeId, id: PartitionId) -> Option<&Records> {
         Some(self.world.log(self.layout.process(broker)?, id)?.records())

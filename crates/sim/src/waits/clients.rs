@@ -15,7 +15,8 @@ impl<'a> Chain<'a> {
             (producer.wait(id, self.now), Some(producer.metadata_wait(self.now)));
         let (acks, key) =
             (self.layout.schedule.producers[index].config.acks, producer.transaction_key());
-        match (wait.kind, wait.partition) {
+        let start = self.waits.len();
+        let is_blocked = match (wait.kind, wait.partition) {
             (WaitKind::EarlierRecords, other) => {
                 self.through(wait, |chain| chain.producer(node, other))
             }
@@ -30,13 +31,19 @@ impl<'a> Chain<'a> {
                 let earlier = wait.connection.and_then(|name| broker.connection_wait(name, id));
                 let other = earlier.as_ref().and_then(|earlier| earlier.partition);
                 chain.add(broker.work_wait(node))
+                    || chain.add(broker.size_wait(id, producer.smallest_batch(id)))
                     || chain.write(server, id, acks)
                     || earlier.zip(other).is_some_and(|(earlier, other)| {
                         chain.through(earlier, |chain| chain.write(server, other, acks))
                     })
                     || producer.has_unanswered_batch() && chain.verification(server, node, key)
             }),
-        }
+        };
+        // Records without keys would avoid a partition that has no leader.
+        let leaderless =
+            self.waits[start..].iter().find(|wait| wait.kind == WaitKind::EligibleReplica);
+        self.add(leaderless.and_then(|wait| producer.keys_wait(wait.partition?)));
+        is_blocked
     }
 
     pub(super) fn consumer(&mut self, node: NodeId, id: PartitionId) -> bool {

@@ -61,6 +61,9 @@ impl World {
         let spec = &layout.schedule.producers[usize::from(producer)];
         let has_choice = index.or(spec.partition).is_none()
             && layout.topics[usize::from(spec.topic)].partitions > 1;
+        if has_choice && spec.config.keys > 0 {
+            return vec![Command::ProduceByKey(count)];
+        }
         let share = spec.config.batch_capacity().max(count.div_ceil(SHARES_MAX));
         let share = if has_choice { share } else { count.max(1) };
         let command = |first: u32| {

@@ -257,6 +257,7 @@ impl World {
         let held = self.replicas(at);
         let Some(disk) = self.storage_mut(at) else { return };
         let removed = disk.lose_from(partition, to);
+        let to = disk.log(partition).map_or(to, |log| log.log_end_offset());
         if removed == 0 {
             return;
         }

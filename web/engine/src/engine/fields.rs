@@ -120,6 +120,11 @@ pub(super) fn main_fields(script: &Script, topic: &str, lang: Lang) -> (bool, Ve
     let wanted = of_transactions.chain(written.clone().filter(|_| writer.is_some()));
     let wanted =
         wanted.chain(of_member.into_iter().flatten()).chain(written.filter(|_| writer.is_none()));
+    let of_records = schedule.producers.iter().take(1).flat_map(|spec| {
+        ["keys", "max.request.size"].map(|key| (Owner::Producer(spec.name.clone()), key))
+    });
+    let wanted =
+        wanted.chain(of_records.filter(|(owner, key)| source.written(owner, key).is_some()));
     let wanted: Vec<_> = wanted.take(MAIN_MAX).collect();
     (!is_about_members && writer.is_none(), fields(script, &wanted, lang))
 }

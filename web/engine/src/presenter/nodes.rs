@@ -154,7 +154,15 @@ impl Snapshot<'_> {
             keys.extend(input.map(|_| "rewind"));
         }
         keys.retain(|key| input.is_none() || !["rate", "transaction.interval"].contains(key));
-        Some((entries, of(&Owner::Producer(spec.name.clone()), &keys)))
+        // The limits are offered once the records have a size that can reach them.
+        let is_large = spec.config.record_size > 1_000;
+        keys.extend(
+            ["keys", "record.size"].into_iter().chain(is_large.then_some("max.request.size")),
+        );
+        let mut wanted = of(&Owner::Producer(spec.name.clone()), &keys);
+        let topic = Owner::Topic(schedule.topics[usize::from(spec.topic)].name.clone());
+        wanted.extend(is_large.then_some((topic, "max.message.bytes")));
+        Some((entries, wanted))
     }
 
     fn endpoint(&self, party: Party) -> Endpoint {

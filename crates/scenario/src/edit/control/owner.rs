@@ -62,6 +62,7 @@ impl<'a> Source<'a> {
             Library::of(self.places_of(owner).first().map_or(&[], |place| place.settings));
         let mut defaults = roles.iter().flat_map(|role| library.written_defaults(role));
         let of_library = defaults.find(|(own, _)| *own == key).map(|(_, value)| value);
+        let key = if key == "max.message.bytes" { "message.max.bytes" } else { key };
         let of_cluster =
             matches!(owner, Owner::Topic(_)).then(|| self.written(&Owner::Cluster, key));
         let of_kafka = || Some(self.plan.generation.default_of(keys::find(key)?));

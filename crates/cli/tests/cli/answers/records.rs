@@ -1,0 +1,145 @@
+//! Whole batches, keys, and limits on sizes.
+
+use super::{ask, on_three};
+use crate::tool::highwater;
+
+/// The script's `expect` lines hold.
+#[track_caller]
+fn holds(script: &str) {
+    let outcome = highwater("run -", script);
+    assert_eq!(outcome.status, 0, "{script}\n{}{}", outcome.stdout, outcome.stderr);
+}
+
+fn outcome(script: &str) -> highwater_sim::Outcome {
+    let plan = highwater_scenario::compile(script).plan.unwrap();
+    let mut run = highwater_sim::Run::new(plan.schedule, highwater_sim::Recording::Nothing);
+    run.finish();
+    run.outcome()
+}
+
+/// R8.2.
+#[test]
+fn a_power_loss_takes_a_batch_whole_or_not_at_all() {
+    let lost = |kafka: &str| {
+        std::collections::BTreeSet::from_iter((1..=40).map(|seed| {
+            let script = format!(
+                "kafka {kafka}
+                seed {seed}
+                brokers 1
+                topic orders replicas=[1]
+                producer web acks=1
+                at 1s produce web 10
+                at 2s power-loss broker 1 for 2s
+                run 30s"
+            );
+            outcome(&script).producers[0].lost
+        }))
+    };
+    assert_eq!(lost("4.3"), [0, 10].into());
+    assert!(lost("0.10.2").len() > 2, "the old format has no batches");
+}
+
+#[test]
+fn a_batch_that_is_retried_after_a_power_loss_is_there_once() {
+    for seed in 1..=8 {
+        for (replicas, keys) in [("[1]", 0), ("[[1],[1]]", 100)] {
+            let script = format!(
+                "seed {seed}
+                brokers 1
+                topic orders replicas={replicas}
+                producer web keys={keys}
+                at 0.5s produce web 1
+                at 0.9s cut broker 1 -> producer web for 50s
+                at 1s produce web 10
+                at 2s power-loss broker 1 for 2s
+                run 100s"
+            );
+            let own = &outcome(&script).producers[0];
+            assert_eq!((own.acknowledged, own.duplicated), (11, 0), "{script}");
+        }
+    }
+}
+
+/// R2.45.
+#[test]
+fn keys_wait_for_their_partition() {
+    let script = "topic t replicas=[[1],[2],[3]]
+        producer p rate=10/s keys=100
+        at 5s stop broker 1 for 20s
+        run 40s";
+    ask("why", script).says(&["t/0 has", "of the keys of producer p"]);
+    ask("advise --all", script).says(&["keys=0", "lose their order"]);
+}
+
+/// One batch for each record would fill the buffer, and take minutes over this link.
+#[test]
+fn records_of_different_keys_share_a_batch() {
+    holds(
+        "network latency=50ms
+        topic t partitions=3 replication.factor=3
+        producer p keys=100 buffer.memory=1MB
+        at 1s produce p 3000
+        run 5s
+        expect records acknowledged = 3000
+        expect records reordered = 0",
+    );
+}
+
+#[test]
+fn order_is_judged_for_each_key() {
+    let reordered = [0, 1, 4, 100].map(|keys| {
+        let script = format!(
+            "topic t replicas=[1,2] min.insync.replicas=2
+            producer p enable.idempotence=false keys={keys}
+            link producer p -> broker 1 latency=200ms
+            at 0s produce p 1
+            at 1s stop broker 2
+            at 4700ms produce p 3
+            at 4850ms produce p 3
+            at 5s set topic t min.insync.replicas=1
+            run 20s"
+        );
+        outcome(&script).producers[0].reordered
+    });
+    assert_eq!(reordered, [3, 3, 2, 0]);
+}
+
+#[test]
+fn another_partitioner_is_not_passed_off_as_javas() {
+    let script = |client| on_three(&format!("producer p client={client} keys=9 rate=1/s\nrun 2s"));
+    ask("run", &script("sarama")).says(&["can send records to other partitions"]);
+    ask("run", &script("kafkajs")).lacks("other partitions");
+}
+
+/// R2.46.
+#[test]
+fn the_limit_that_refused_a_record_is_named() {
+    let script = |settings| on_three(&format!("producer p {settings}\nat 1s produce p 3\nrun 5s"));
+    let both = &script("record.size=1048576");
+    holds(&format!("{both}\nexpect records acknowledged = 0"));
+    ask("why", both).says(&["too large for producer p", "max.request.size=1"]);
+    ask("advise", both).says(&["max.request.size=2097152", "max.message.bytes=2097152"]);
+    for settings in
+        ["record.size=2MB max.request.size=3MB", "record.size=2MB client=kafkajs acks=0"]
+    {
+        ask("why", &script(settings)).says(&["too large for broker 1", "max.message.bytes=1"]);
+    }
+    ask("why", &script("record.size=2kB buffer.memory=1kB")).says(&["buffer.memory=1"]);
+    holds(&(script("record.size=1000000") + "\nexpect records acknowledged = 3"));
+}
+
+#[test]
+fn a_large_batch_is_halved_since_kafka_4_2() {
+    let fates = [("4.2", "java"), ("4.1", "java"), ("4.2", "librdkafka")].map(|(kafka, client)| {
+        let script = format!(
+            "kafka {kafka}
+            topic t replicas=[[1],[2]] max.message.bytes=1000
+            producer p client={client} keys=7 request.timeout.ms=1s delivery.timeout.ms=2s
+            at 1s produce p 100
+            run 5s"
+        );
+        let own = &outcome(&script).producers[0];
+        (own.acknowledged, own.timed_out, own.refused, own.reordered)
+    });
+    assert_eq!(fates, [(100, 0, 0, 0), (0, 100, 0, 0), (0, 0, 100, 0)]);
+}
