@@ -83,7 +83,7 @@ impl Losses {
                 to: Party::Tray,
                 offsets: 0..together.iter().map(|lost| lost.count as Offset).sum(),
                 request: None,
-                batch: None,
+                batch: Vec::new(),
                 stops: [(time, 0.0), (time + FALL, 1.0)],
                 ended: time + FALL,
                 is_taken: true,

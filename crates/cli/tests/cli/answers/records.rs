@@ -12,7 +12,7 @@ fn holds(script: &str) {
 
 fn outcome(script: &str) -> highwater_sim::Outcome {
     let plan = highwater_scenario::compile(script).plan.unwrap();
-    let mut run = highwater_sim::Run::new(plan.schedule, highwater_sim::Recording::Nothing);
+    let mut run = highwater_sim::Run::new(plan.schedule);
     run.finish();
     run.outcome()
 }
