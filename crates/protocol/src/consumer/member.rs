@@ -86,7 +86,7 @@ impl Member {
         self.talk(consumer, out);
         out.resume(cause);
         let times = [
-            self.link.next_timeout(),
+            self.link.next_timeout(now),
             self.application.next_timeout(),
             self.poll_deadline(consumer),
             self.session_deadline(consumer),

@@ -43,9 +43,9 @@ impl Commits {
         self.next_automatic = Some(until);
     }
 
-    /// Whether an automatic commit is due, or the last one has failed.
+    /// Whether an automatic commit is due.
     pub fn is_due(&self, now: Time) -> bool {
-        self.next_automatic() <= now || self.is_failing
+        self.next_automatic() <= now
     }
 
     pub fn is_waiting(&self) -> bool {

@@ -13,6 +13,7 @@ use crate::message::{
     Channel, Connection, Envelope, GroupAnswer, GroupCall, GroupRequest, GroupResponse, Message,
 };
 use crate::time::{Micros, Time};
+use crate::types::NodeId;
 use crate::wait::{Timeout, Wait, WaitKind};
 
 /// The coordinator has a connection of its own, so that no fetch holds up a heartbeat.
@@ -40,6 +41,9 @@ pub(super) struct Link {
     sent: Time,
     /// Whether that was a heartbeat of KIP-848. A commit that was made since goes before the next.
     is_commits_turn: bool,
+    /// With KIP-848, a request that the former coordinator has yet to answer, and whether it is a
+    /// heartbeat. No other of its kind is sent meanwhile (R10.6).
+    left_behind: Option<(Requester, bool)>,
 }
 
 impl Link {
@@ -54,11 +58,26 @@ impl Link {
             was_reached: None,
             sent: Time::ZERO,
             is_commits_turn: false,
+            left_behind: None,
         }
     }
 
-    pub fn next_timeout(&self) -> Time {
-        self.requester.next_timeout()
+    pub fn next_timeout(&self, now: Time) -> Time {
+        let former = self.left_behind.as_ref().map_or(Time::NEVER, |(it, _)| it.next_timeout());
+        let times = [self.requester.next_timeout(), self.requester.not_before, former];
+        times.into_iter().filter(|time| *time > now).min().unwrap_or(Time::NEVER)
+    }
+
+    /// With KIP-848, the connection to the former coordinator stays open for its last request.
+    fn turn_to(&mut self, broker: NodeId) {
+        let requester = &mut self.requester;
+        if requester.in_flight && requester.connection.server != broker {
+            let former = (requester.clone(), self.is_commits_turn);
+            debug_assert!(self.left_behind.is_none());
+            self.left_behind = Some(former);
+            requester.reopen();
+        }
+        requester.connection.server = broker;
     }
 
     fn report_loss(&mut self, error: ErrorCode, out: &mut Outbox) {
@@ -71,7 +90,7 @@ impl Link {
 impl Member {
     /// Looks for the coordinator, or sends it the most urgent request.
     pub(super) fn talk(&mut self, consumer: &mut Consumer, out: &mut Outbox) {
-        if !self.link.requester.is_ready(out.now()) {
+        if out.now() < self.link.requester.not_before {
             return;
         }
         if !self.link.is_known {
@@ -83,10 +102,27 @@ impl Member {
             }
             return;
         }
-        let call = if self.link.is_commits_turn { self.commit_call(consumer, out) } else { None };
-        let call = call.or_else(|| self.heartbeat(consumer, out.now()));
-        let call = call.or_else(|| self.commit_call(consumer, out));
-        let Some(call) = call.or_else(|| self.next_call(consumer)) else { return };
+        if !self.link.requester.in_flight
+            && let Some(call) = self.most_urgent(consumer, out)
+        {
+            self.send(call, consumer, out);
+        }
+    }
+
+    fn most_urgent(&mut self, consumer: &mut Consumer, out: &mut Outbox) -> Option<GroupCall> {
+        let call = match self.link.left_behind {
+            Some((_, true)) => return self.commit_call(consumer, out),
+            Some((_, false)) => self.heartbeat(consumer, out.now()),
+            None => {
+                let call = self.link.is_commits_turn.then(|| self.commit_call(consumer, out));
+                let call = call.flatten().or_else(|| self.heartbeat(consumer, out.now()));
+                call.or_else(|| self.commit_call(consumer, out))
+            }
+        };
+        call.or_else(|| self.next_call(consumer))
+    }
+
+    fn send(&mut self, call: GroupCall, consumer: &Consumer, out: &mut Outbox) {
         let config = &consumer.config;
         let timeout = match call {
             GroupCall::JoinGroup(_) => config.max_poll_interval_ms + JOIN_GRACE,
@@ -116,7 +152,7 @@ impl Member {
     ) {
         self.link.search = None;
         if let GroupAnswer::FindCoordinator(Some(broker)) = response.answer {
-            self.link.requester.connection.server = broker;
+            self.link.turn_to(broker);
             (self.link.is_known, self.link.failures, self.heard) = (true, 0, out.now());
         } else {
             self.link.report_loss(response.error, out);
@@ -148,7 +184,9 @@ impl Member {
         connection: Connection,
         out: &mut Outbox,
     ) {
-        if self.link.is_known && connection == self.link.requester.connection {
+        self.end_left_behind(|former| former.connection == connection, consumer, out);
+        let Link { is_known, requester, .. } = &self.link;
+        if (*is_known || requester.in_flight) && connection == requester.connection {
             self.lose_coordinator(consumer, ErrorCode::NetworkException, out);
         }
     }
@@ -157,6 +195,7 @@ impl Member {
     /// the application has.
     pub(super) fn check_deadlines(&mut self, consumer: &Consumer, out: &mut Outbox) {
         let now = out.now();
+        self.end_left_behind(|former| former.is_overdue(now), consumer, out);
         if self.link.requester.is_overdue(now) || self.session_deadline(consumer) <= now {
             self.lose_coordinator(consumer, ErrorCode::RequestTimedOut, out);
         }
@@ -175,6 +214,35 @@ impl Member {
         self.join_interrupted();
     }
 
+    /// The request to a former coordinator counts as failed, however it ends.
+    fn end_left_behind(
+        &mut self,
+        has_ended: impl Fn(&Requester) -> bool,
+        consumer: &Consumer,
+        out: &mut Outbox,
+    ) {
+        if let Some((former, is_heartbeat)) = self.link.left_behind.take_if(|it| has_ended(&it.0)) {
+            out.close(former.connection);
+            if !is_heartbeat {
+                self.commit_interrupted(consumer, out);
+            }
+        }
+    }
+
+    /// With KIP-848, the request that has been waiting on the connection behind a failed one.
+    fn queued_behind(
+        &mut self,
+        failed: &GroupAnswer,
+        consumer: &mut Consumer,
+        out: &mut Outbox,
+    ) -> Option<GroupCall> {
+        match failed {
+            _ if self.link.left_behind.is_some() || !self.link.is_known => None,
+            GroupAnswer::ConsumerGroupHeartbeat(..) => self.commit_call(consumer, out),
+            _ => self.heartbeat(consumer, out.now()),
+        }
+    }
+
     /// Takes a response of the coordinator.
     pub(in crate::consumer) fn receive(
         &mut self,
@@ -185,18 +253,24 @@ impl Member {
         let Message::GroupResponse(response) = &envelope.message else {
             unreachable!("a coordinator doesn't send {}", envelope.message.name())
         };
+        self.end_left_behind(|former| former.awaits(envelope), consumer, out);
         if !self.link.requester.answered_by(envelope) {
             return;
         }
         match response.error {
-            // It keeps the connection, on which its next request waits already (R10.6).
+            // It looks for the coordinator, but its next request is with this one already (R10.6).
             ErrorCode::CoordinatorNotAvailable if !is_classic(consumer) => {
+                let Some(next) = self.queued_behind(&response.answer, consumer, out) else {
+                    return self.lose_coordinator(consumer, response.error, out);
+                };
                 self.link.report_loss(response.error, out);
                 self.link.requester.not_before = self.link.sent + backoff(consumer);
                 if response.answer == GroupAnswer::OffsetCommit {
                     self.commit_interrupted(consumer, out);
                 }
                 self.join_interrupted();
+                self.send(next, consumer, out);
+                self.link.is_known = false;
             }
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => {
                 self.lose_coordinator(consumer, response.error, out);
@@ -219,7 +293,10 @@ impl Member {
 
     pub(super) fn link_wait(&self, consumer: &Consumer, now: Time) -> Wait {
         let (link, config) = (&self.link, &consumer.config);
-        if !link.is_known {
+        if let Some((former, false)) = &link.left_behind {
+            return former.wait(Some(config.request_timeout_ms));
+        }
+        if !link.is_known && !link.requester.in_flight {
             let wait = consumer.network.wait_for(link.search.map(|(broker, _)| broker), now);
             return if link.search.is_some() {
                 Wait { kind: WaitKind::Metadata, ..wait }

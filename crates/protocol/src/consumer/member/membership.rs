@@ -120,6 +120,8 @@ impl Member {
                 (self.target, self.next_heartbeat) = (Some(assigned.clone()), now + *interval);
             }
             _ if self.phase != Phase::Stable => {}
+            // With KIP-848, only a heartbeat tells a member that it was removed (R10.13).
+            (GroupAnswer::OffsetCommit, ErrorCode::UnknownMemberId) if !is_classic(consumer) => {}
             (_, ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration)
             | (_, ErrorCode::FencedMemberEpoch) => {
                 self.drop_out(Phase::Outside);
