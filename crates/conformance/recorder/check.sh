@@ -8,7 +8,7 @@ TOOLS=$PWD/../../../target/recorder
 "$TOOLS/bin/ruff" format --no-cache --check
 "$TOOLS/bin/ruff" check --no-cache
 "$TOOLS/bin/mypy" --cache-dir "$TOOLS/mypy-cache"
-python3 -B -m unittest -q -b test_commands
+python3 -B -m unittest -q -b test_commands test_folding
 gofmt -d clients/go | (! grep .)
 go vet -C clients/go
 # Compiles with every warning as an error.

@@ -118,7 +118,11 @@ def group_result(result: Json, run: Json, members: Json) -> Json:
 
 
 def group_total(group: str, run: Json, members: Json) -> Json:
-    times = Counter(it["value"] for it in processed_by(group, run, members))
+    # All markers have the same value.
+    times = Counter(
+        (it["partition"], it["offset"]) if it["value"] == "<binary>" else it["value"]
+        for it in processed_by(group, run, members)
+    )
     acked = [
         f"{it['producer']}-{it['seq']}" for it in run["produce_results"] if it["result"] == "ok"
     ]

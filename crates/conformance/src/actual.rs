@@ -2,7 +2,7 @@
 
 use crate::case::{Case, Result, StepAction};
 use crate::schedule::CasePlan;
-use crate::{groups, read_back, stream, transactions, zookeeper};
+use crate::{groups, read_back, starts, stream, throttles, transactions, zookeeper};
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::metadata::{MetadataImage, PartitionRegistration};
 use highwater_protocol::{ChangeCause, Event, LeaderRecoveryState, NodeId, PartitionId, Time};
@@ -38,7 +38,7 @@ pub fn play_schedule(case: &Case, seed: u64, change: impl FnOnce(&mut Schedule))
     run.finish();
     let end = run.view();
     let scenario = &case.scenario;
-    let final_logs = final_logs(&run, &plan, &end);
+    let final_logs = final_logs(&run, &plan, &end, scenario.recorder.batches);
     let (event_times, mut events): (_, Vec<Value>) =
         metadata_events(&run, &plan, case).into_iter().unzip();
     if scenario.cluster.zookeeper.is_some() {
@@ -52,6 +52,7 @@ pub fn play_schedule(case: &Case, seed: u64, change: impl FnOnce(&mut Schedule))
         "admin_results": read_back::admin_results(&run, &plan, scenario),
         "truncations": truncations(&run, &plan, &end.metadata),
         "stream_facts": stream::facts(&run, &plan, &final_logs),
+        "starts": starts::stages(&run, &plan, scenario),
         "final_logs": final_logs,
         "placement_samples": placements(&plan, scenario.topics.len(), &end.metadata),
     });
@@ -131,6 +132,9 @@ fn metadata_events(run: &Run, plan: &CasePlan, case: &Case) -> Vec<(Time, Value)
             Event::BrokerInControlledShutdown { broker } => {
                 change(&mut brokers, broker, "in_controlled_shutdown", true)
             }
+            Event::ConfigChanged { resource, key } if throttles::is_key(key.name()) => {
+                throttles::record(run, fact.time, resource, key)
+            }
             Event::ConfigChanged { .. } if fact.time >= start => settings.next(),
             _ => None,
         };
@@ -166,7 +170,7 @@ fn settings(run: &Run, plan: &CasePlan, case: &Case) -> Vec<Value> {
             continue;
         };
         for (i, (key, value)) in config.iter().enumerate() {
-            if answers.get(i).is_none_or(|answer| answer == "ok") {
+            if !throttles::is_key(key) && answers.get(i).is_none_or(|answer| answer == "ok") {
                 let value = value.as_str().map_or_else(|| value.to_string(), str::to_string);
                 settings.push(json!({
                     "type": "config", "resource_type": "topic", "resource": topic, "key": key,
@@ -275,7 +279,7 @@ fn table_place(name: &str) -> (i32, i32) {
     (hash & 15, hash)
 }
 
-fn final_logs(run: &Run, plan: &CasePlan, view: &ClusterView) -> Vec<Value> {
+fn final_logs(run: &Run, plan: &CasePlan, view: &ClusterView, with_batches: bool) -> Vec<Value> {
     let mut logs = Vec::new();
     for broker in &view.brokers {
         for replica in &broker.replicas {
@@ -304,6 +308,16 @@ fn final_logs(run: &Run, plan: &CasePlan, view: &ClusterView) -> Vec<Value> {
             });
             if let Some(files) = segment_files(replica) {
                 log["segment_files"] = files;
+            }
+            if with_batches {
+                let runs = replica.records.read(
+                    replica.log_start_offset,
+                    replica.log_end_offset,
+                    u64::MAX,
+                );
+                let batches = runs.chunk_by(|_, next| next.continues_batch);
+                log["batches"] =
+                    batches.map(|it| it.iter().map(|run| run.count).sum::<u32>()).collect();
             }
             logs.push((partition, broker.broker, log));
         }

@@ -81,6 +81,8 @@ pub struct RecorderNotes {
     pub open_late: Vec<String>,
     /// Producers whose connections are recorded.
     pub watch: Vec<String>,
+    /// Whether the final logs tell how many records each batch has.
+    pub batches: bool,
 }
 
 fn version() -> u32 {
@@ -101,6 +103,8 @@ pub struct Cluster {
     pub log_dirs: Vec<String>,
     /// The name of the directory that holds a broker's metadata log, if it is not the first.
     pub metadata_log_dir: Option<String>,
+    /// The bytes that a broker reads in a second when it recovers its logs.
+    pub disk_read_rate: Option<u64>,
     /// Controller ids.
     #[serde(default = "one_controller")]
     pub controllers: Vec<u16>,
@@ -145,8 +149,8 @@ pub struct Step {
 pub struct Produce {
     pub producer: String,
     pub topic: String,
-    #[serde(default)]
-    pub partition: u16,
+    /// Without it the keys decide, or else it is 0.
+    pub partition: Option<u16>,
     pub count: u32,
     pub mode: Option<String>,
     /// The bytes of each value, if it is padded.
@@ -204,6 +208,12 @@ pub enum StepAction {
         node: u16,
         dir: String,
     },
+    FillDisk {
+        node: u16,
+    },
+    FreeDisk {
+        node: u16,
+    },
     TruncateLog {
         node: u16,
         topic: String,
@@ -242,6 +252,8 @@ pub enum StepAction {
         topic: String,
         partition: u16,
         replicas: Option<Vec<u16>>,
+        /// In bytes per second.
+        throttle: Option<u64>,
     },
     CreateTopic {
         topic_spec: Topic,
@@ -265,6 +277,7 @@ pub enum StepAction {
         topic: String,
         partition: u16,
     },
+    Look,
     End,
 }
 

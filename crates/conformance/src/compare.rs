@@ -105,6 +105,7 @@ impl Comparison<'_> {
             ("final_logs", "R1.3, R3.12, R3.15"),
             ("transaction_results", "R11.2-R11.5"),
             ("stable_offsets", "R11.7"),
+            ("starts", "R6.8, R8.4"),
         ];
         let facts = &expected["stream_facts"];
         for (name, rule) in sections {
@@ -136,9 +137,11 @@ impl Comparison<'_> {
         for (i, recorded) in entries(&expected["member_results"]).iter().enumerate() {
             let is_same = |did: &&Value| did["member"] == recorded["member"];
             let did = entries(&actual["member_results"]).iter().find(is_same);
-            let did = did.map_or(json!([]), |did| did["processed"].clone());
-            let path = format!("/member_results/{i}/processed");
-            self.check(path, &recorded["processed"], &did, "R10.20-R10.22");
+            for (key, rule) in [("processed", "R10.20-R10.22"), ("transactions", "R11.8")] {
+                let [recorded, did] = [Some(recorded), did]
+                    .map(|it| it.and_then(|it| it.get(key)).cloned().unwrap_or(json!([])));
+                self.check(format!("/member_results/{i}/{key}"), &recorded, &did, rule);
+            }
         }
         if let Some(recorded) = section(expected, "group_totals") {
             self.lists("/group_totals", &recorded, entries(&actual["group_totals"]), "I27");
@@ -417,6 +420,11 @@ fn sort_neighbours(events: &mut [Value]) {
         let length = events[i..].iter().take_while(|event| is_change(event)).count();
         events[i..i + length].sort_by_key(|event| event["partition"].as_str().map(str::to_string));
         i += length.max(1);
+    }
+    // Nor have the settings of one throttle, which the administrator's client sends in any order.
+    let is_throttle = |event: &Value| event["key"].as_str().is_some_and(crate::throttles::is_key);
+    for settings in events.chunk_by_mut(|a, b| is_throttle(a) && is_throttle(b)) {
+        settings.sort_by_key(|event| ["resource", "key"].map(|field| event[field].to_string()));
     }
 }
 

@@ -6,6 +6,7 @@ use crate::compare::entries;
 use crate::read_back::{events, producer_answers, value_name};
 use crate::schedule::CasePlan;
 use highwater_protocol::group::{GroupId, OFFSETS_TOPIC, assignments, committed_offsets};
+use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Event, Offset, PartitionId, RecordBatch, Time};
 use highwater_sim::{ClusterView, Run, TraceEvent};
 use serde_json::{Map, Value, json};
@@ -40,7 +41,10 @@ pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &
     let members = (0..).zip(&plan.schedule.consumers).filter(|(_, spec)| spec.group().is_some());
     let member = |(index, spec): (u16, &highwater_sim::schedule::ConsumerSpec)| {
         let own = processed.iter().filter(|record| record.consumer == index);
-        json!({ "member": spec.name, "processed": ranges(own.collect()) })
+        json!({
+            "member": spec.name, "processed": ranges(own.collect()),
+            "transactions": transactions(run, index),
+        })
     };
     sections["member_results"] = members.map(member).collect();
     sections["group_totals"] = groups.iter().map(|group| totals(run, *group, &processed)).collect();
@@ -59,6 +63,23 @@ pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &
     };
     sections["final_logs"] =
         entries(&sections["final_logs"]).iter().filter(is_data).map(shorten).collect();
+}
+
+/// How the transactions of a member's output ended. A process that is killed reports nothing, and
+/// a fatal error allows no abort.
+fn transactions(run: &Run, member: u16) -> Vec<&'static str> {
+    let Some(output) = run.schedule().output_of(member) else { return Vec::new() };
+    let mut aborts = false;
+    let outcome = |(_, event)| match event {
+        Event::TransactionFailed { is_fatal, .. } => {
+            aborts = !is_fatal;
+            None
+        }
+        Event::TransactionEnded { ending: Ending::Committed, .. } => Some("committed"),
+        Event::TransactionEnded { .. } => std::mem::take(&mut aborts).then_some("aborted"),
+        _ => None,
+    };
+    events(run, run.producer_node(output)).filter_map(outcome).collect()
 }
 
 /// Truncations to beyond the log end, of followers that retention has passed. A recording doesn't
@@ -126,7 +147,11 @@ fn processed(run: &Run, plan: &CasePlan, views: &[ClusterView]) -> Vec<Processed
                     time,
                     partition: run.history().partitions[usize::from(partition.0)].index,
                     offset,
-                    value: batch.map_or("?".into(), |batch| value_name(run, plan, batch, offset)),
+                    value: match batch {
+                        Some(batch) if batch.kind.is_data() => value_name(run, plan, batch, offset),
+                        Some(_) => "<binary>".into(),
+                        None => "?".into(),
+                    },
                 });
             }
         }
@@ -213,7 +238,8 @@ fn totals(run: &Run, (id, name): (GroupId, &str), processed: &[Processed]) -> Va
     let is_own = |it: &&Processed| schedule.consumers[usize::from(it.consumer)].group() == Some(id);
     processed.iter().filter(is_own).for_each(|it| *times.entry(&it.value).or_default() += 1);
     let mut acknowledged = Vec::new();
-    for (index, spec) in schedule.producers.iter().enumerate() {
+    let producers = schedule.producers.iter().enumerate();
+    for (index, spec) in producers.filter(|(_, spec)| spec.config.input.is_none()) {
         let answers = producer_answers(run, run.producer_node(index)).into_iter();
         let ok = answers.filter(|answer| answer.error.is_none());
         acknowledged.extend(ok.map(|answer| format!("{}-{}", spec.name, answer.value)));

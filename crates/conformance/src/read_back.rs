@@ -17,6 +17,7 @@ pub fn exception(error: ErrorCode) -> String {
     match error {
         ErrorCode::None => return "ok".into(),
         ErrorCode::RequestTimedOut => return "TimeoutException".into(),
+        ErrorCode::MessageTooLarge => return "RecordTooLargeException".into(),
         ErrorCode::NetworkException => return "NetworkException".into(),
         ErrorCode::OutOfOrderSequenceNumber => return "OutOfOrderSequenceException".into(),
         ErrorCode::InvalidConfig => return "InvalidConfigurationException".into(),
@@ -145,14 +146,43 @@ fn offset_of(
     found
 }
 
-/// The name of a record's value: `<producer>-<seq>`, or a marker with its producer epoch.
+/// The name of a record's value: `<producer>-<seq>`, for a member's output `<producer>:<input>`, or
+/// a marker with its producer epoch.
 pub fn value_name(run: &Run, plan: &CasePlan, batch: &RecordBatch, offset: i64) -> String {
     if let BatchKind::Marker(decision) = batch.kind {
         let word = if decision == Decision::Commit { "commit" } else { "abort" };
         return format!("<{word} {}>", batch.producer_epoch);
     }
-    let name = run.producer_index(batch.producer).map_or("?", |i| &plan.schedule.producers[i].name);
-    format!("{name}-{}", batch.first_value + (offset - batch.base_offset) as u64)
+    let value = batch.first_value + (offset - batch.base_offset) as u64;
+    let Some(index) = run.producer_index(batch.producer) else { return format!("?-{value}") };
+    let ProducerSpec { name, config, .. } = &plan.schedule.producers[index];
+    match config.input {
+        Some(member) => {
+            let input = input_name(run, plan, run.consumer_node(member.into()), value);
+            format!("{name}:{}", input.as_deref().unwrap_or("?"))
+        }
+        None => format!("{name}-{value}"),
+    }
+}
+
+/// The value of the record that a member processed after `skipped` others.
+fn input_name(run: &Run, plan: &CasePlan, member: NodeId, mut skipped: u64) -> Option<String> {
+    for (time, event) in events(run, member) {
+        let Event::Processed { partition, first, count, leader_epoch } = event else { continue };
+        if let Some(rest) = skipped.checked_sub(count.into()) {
+            skipped = rest;
+            continue;
+        }
+        let (view, offset) = (run.view_at(time)?, i64::from(first) + skipped as i64);
+        let replicas = view.brokers.iter().flat_map(|broker| &broker.replicas);
+        let mut batches =
+            replicas.filter(|it| it.partition == partition).flat_map(|it| it.records.iter());
+        let batch = batches.find(|it| {
+            it.leader_epoch == leader_epoch && (it.base_offset..it.next_offset()).contains(&offset)
+        })?;
+        return Some(value_name(run, plan, batch, offset));
+    }
+    None
 }
 
 pub fn consume_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {

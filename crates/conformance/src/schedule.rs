@@ -104,8 +104,9 @@ impl CasePlan {
             }
             // Class `NewPartitionReassignment` takes no empty list.
             StepAction::Reassign { replicas: Some(ids), .. } if ids.is_empty() => Vec::new(),
+            StepAction::Reassign { replicas: Some(_), throttle: Some(_), .. } => Vec::new(),
             // In a script the replicas must be possible; here Kafka's controller is to refuse them.
-            StepAction::Reassign { topic, partition, replicas } => {
+            StepAction::Reassign { topic, partition, replicas, .. } => {
                 let topic = self.topic_with(topic, *partition)?;
                 let replicas =
                     replicas.as_ref().map(|ids| ids.iter().copied().map(NodeId).collect());

@@ -1,9 +1,7 @@
 //! What a scenario asks for, in the script language. It has no words for a few steps;
 //! [`schedule`](crate::schedule) adds those.
 
-use crate::case::{
-    CaseError, Cluster, Consume, Produce, Result, Scenario, Step, StepAction, Topic,
-};
+use crate::case::{CaseError, Consume, Produce, Result, Scenario, Step, StepAction, Topic};
 use crate::timing::STARTUP;
 use highwater_protocol::Time;
 use highwater_protocol::internal::TopicRole;
@@ -23,7 +21,7 @@ pub fn lines(release: Option<&str>, scenario: &Scenario, times: &[Time]) -> Resu
         if is_first_start(scenario, index) {
             continue;
         }
-        let Some(words) = words(&scenario.cluster, &step.action).map_err(error)? else { continue };
+        let Some(words) = words(scenario, &step.action).map_err(error)? else { continue };
         let (count, interval_ms) = match step.action {
             StepAction::Stream { count, interval_ms, .. } => (u64::from(count), interval_ms),
             _ => (1, 0),
@@ -44,6 +42,7 @@ fn head(scenario: &Scenario, times: &[Time]) -> Result<Vec<String>> {
     if let Some(dir) = &cluster.metadata_log_dir {
         own += &format!(" metadata.log.dir={dir}");
     }
+    own.extend(cluster.disk_read_rate.map(|rate| format!(" log.recovery.rate={rate}B/s")));
     let mut lines = vec![
         format!("startup {STARTUP}"),
         format!("brokers {}", list(&cluster.brokers)),
@@ -63,27 +62,7 @@ fn head(scenario: &Scenario, times: &[Time]) -> Result<Vec<String>> {
     }
     lines.extend(scenario.topics.iter().map(|spec| format!("topic {}", topic(spec))));
     for (name, config) in &scenario.producers {
-        let sends = |step: &Step| match &step.action {
-            StepAction::Produce(Produce { producer, topic, .. })
-            | StepAction::Stream { producer, topic, .. } => {
-                (producer == name).then(|| topic.clone())
-            }
-            _ => None,
-        };
-        let first = scenario.steps.iter().find_map(sends);
-        let topic = first.as_ref();
-        let topic = topic.or(scenario.topics.first().map(|topic| &topic.name));
-        let topic = topic.map(|topic| format!(" topic={topic}")).unwrap_or_default();
-        let begins = |step: &Step| match &step.action {
-            StepAction::BeginTransaction { producer } => producer == name,
-            _ => false,
-        };
-        let opened = scenario.steps.iter().position(|step| begins(step) || sends(step).is_some());
-        let late = opened.filter(|_| scenario.recorder.open_late.contains(name));
-        let start =
-            late.map(|step| format!(" from {}ms", times[step].0 / 1_000)).unwrap_or_default();
-        let size = record_size(scenario, name)?;
-        lines.push(format!("producer {name}{topic}{size}{}{start}", settings(config)));
+        lines.push(producer(scenario, times, name, config)?);
     }
     lines.extend(members(scenario, times));
     for step in &scenario.steps {
@@ -101,6 +80,33 @@ fn head(scenario: &Scenario, times: &[Time]) -> Result<Vec<String>> {
     Ok(lines)
 }
 
+fn producer(
+    scenario: &Scenario,
+    times: &[Time],
+    name: &str,
+    config: &Map<String, Value>,
+) -> Result<String> {
+    let sends = |step: &Step| match &step.action {
+        StepAction::Produce(Produce { producer, topic, .. })
+        | StepAction::Stream { producer, topic, .. } => (producer == name).then(|| topic.clone()),
+        _ => None,
+    };
+    let first = scenario.steps.iter().find_map(sends);
+    let topic = first.as_ref();
+    let topic = topic.or(scenario.topics.first().map(|topic| &topic.name));
+    let topic = topic.filter(|_| !config.contains_key("topic"));
+    let topic = topic.map(|topic| format!(" topic={topic}")).unwrap_or_default();
+    let begins = |step: &Step| match &step.action {
+        StepAction::BeginTransaction { producer } => producer == name,
+        _ => false,
+    };
+    let opened = scenario.steps.iter().position(|step| begins(step) || sends(step).is_some());
+    let late = opened.filter(|_| scenario.recorder.open_late.iter().any(|it| it == name));
+    let start = late.map(|step| format!(" from {}ms", times[step].0 / 1_000)).unwrap_or_default();
+    let size = record_size(scenario, name)?;
+    Ok(format!("producer {name}{topic}{size}{}{start}", settings(config)))
+}
+
 /// The setting for the `size` of a producer's steps, if they have one.
 fn record_size(scenario: &Scenario, name: &str) -> Result<String> {
     let mut sizes = scenario.steps.iter().filter_map(|step| match &step.action {
@@ -111,7 +117,23 @@ fn record_size(scenario: &Scenario, name: &str) -> Result<String> {
     if sizes.any(|size| size != first) {
         return Err(CaseError(format!("producer {name}: in the model its records have one size")));
     }
-    Ok(first.map(|size| format!(" record.size={size}")).unwrap_or_default())
+    let setting = |value| format!(" record.size={}", stored_size(keys(scenario, name), value));
+    Ok(first.map(setting).unwrap_or_default())
+}
+
+/// How many keys a producer has.
+fn keys(scenario: &Scenario, name: &str) -> u64 {
+    let keys = scenario.producers.get(name).and_then(|config| config.get("keys"));
+    keys.and_then(|it| it.as_u64().or_else(|| it.as_str()?.parse().ok())).unwrap_or(0)
+}
+
+/// The bytes that a record with the longest key takes in a batch (class `DefaultRecord`).
+fn stored_size(keys: u64, value: u32) -> u64 {
+    // A length is a varint with a sign.
+    let with_length = |bytes: u64| bytes + u64::from((2 * bytes + 1).ilog2() / 7 + 1);
+    let key = keys.checked_sub(1).map_or(0, |last| format!("key-{last}").len() as u64);
+    // Attributes, the deltas of time and offset, and the number of headers take a byte each.
+    with_length(4 + with_length(key) + with_length(value.into()))
 }
 
 /// The index of the first step of a member, which starts it.
@@ -177,8 +199,9 @@ fn list(ids: &[u16]) -> String {
 
 /// What happens in a step, or why the model cannot do it; `None` if the language has no words for
 /// it.
-fn words(cluster: &Cluster, action: &StepAction) -> Result<Option<String>, String> {
+fn words(scenario: &Scenario, action: &StepAction) -> Result<Option<String>, String> {
     use StepAction as S;
+    let cluster = &scenario.cluster;
     let node = |id: &u16| match cluster.controllers.contains(id) && !cluster.brokers.contains(id) {
         true => format!("controller {id}"),
         false => format!("broker {id}"),
@@ -189,9 +212,10 @@ fn words(cluster: &Cluster, action: &StepAction) -> Result<Option<String>, Strin
                 "mode {mode}: not known to the model, which sends records in one go"
             ));
         }
-        S::Produce(Produce { producer, partition, count, .. }) => {
-            format!("produce {producer} {count} partition={partition}")
-        }
+        S::Produce(Produce { producer, partition, count, .. }) => match partition {
+            None if keys(scenario, producer) > 0 => format!("produce {producer} {count}"),
+            _ => format!("produce {producer} {count} partition={}", partition.unwrap_or(0)),
+        },
         S::Stream { producer, partition, .. } => {
             format!("produce {producer} 1 partition={partition}")
         }
@@ -204,7 +228,7 @@ fn words(cluster: &Cluster, action: &StepAction) -> Result<Option<String>, Strin
             format!("start consumer {} for {}ms", reader(reading), reading.duration_ms)
         }
         S::Member { verb, member } => format!("{verb} consumer {member}"),
-        S::DescribeGroups | S::LastStableOffset { .. } => return Ok(None),
+        S::Look | S::DescribeGroups | S::LastStableOffset { .. } => return Ok(None),
         S::BeginTransaction { producer } => format!("begin transaction {producer}"),
         S::CommitTransaction { producer } => format!("commit transaction {producer}"),
         S::AbortTransaction { producer } => format!("abort transaction {producer}"),
@@ -216,6 +240,11 @@ fn words(cluster: &Cluster, action: &StepAction) -> Result<Option<String>, Strin
         S::Wipe { node: id } => format!("wipe {}", node(id)),
         S::FailLogDir { node: id, dir } => format!("fail log dir {dir} of {}", node(id)),
         S::ReplaceLogDir { node: id, dir } => format!("replace log dir {dir} of {}", node(id)),
+        S::FillDisk { node: id } => format!("fill disk of {}", node(id)),
+        S::FreeDisk { node: id } => format!("free disk of {}", node(id)),
+        S::Reassign { topic, partition, replicas: Some(ids), throttle: Some(rate) } => {
+            format!("reassign {topic}/{partition} [{}] throttle={rate}B/s", list(ids))
+        }
         S::SlowDisk { node: id, write_ms } => {
             format!("slow disk of {} latency={write_ms}ms", node(id))
         }
@@ -269,7 +298,7 @@ pub fn refusal_of_harmless(lines: &[Line], diagnostic: &Diagnostic) -> Option<Ca
 fn decides_nothing(key: &str) -> bool {
     const PREFIXES: &str = "compression. connections. controller.quorum.retry. delegation.token. \
         group. index. log.cleaner. log.index. log.retention. log.roll. log.segment. log4j \
-        max.connection max.message. message. metadata.log. metrics. num. offsets. \
+        max.connection message. metadata.log. metrics. num. offsets. \
         queued.max. quota. retention. segment. share. socket. telemetry. transaction.";
     // Topics are created by steps, whatever `auto.create.topics.enable` says; telemetry has a
     // connection of its own, which nothing else uses (R2.42); a call of a consumer that gives up is

@@ -56,6 +56,8 @@ pub fn starts(case: &Case, times: &[Time], schedule: &Schedule) -> Vec<TimedStar
                     starts.retain(|it: &TimedStart| it.node != broker.id || it.ready <= from);
                 }
                 StepAction::Restart { node } if node == broker.id.0 => {
+                    // Nor does one that has ended by itself, as on a full disk.
+                    starts.retain(|it| it.node != broker.id || it.ready <= from);
                     let Some(at) = registration(case, broker.id, from) else { continue };
                     // The last heartbeat, and the next try, are each up to an interval away.
                     let waited = session_end <= at + heartbeat && at <= session_end + heartbeat * 2;
