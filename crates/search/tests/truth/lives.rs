@@ -64,6 +64,12 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
             run.schedule().producers[run.producer_index(node).unwrap()].config.acks
                 == highwater_protocol::Acks::None
         }
+        TooLarge => super::phases::reported(run, (Time::ZERO, Time::NEVER), |who, event| {
+            let (Event::Refused { error, .. } | Event::ProduceRefused { error, .. }) = event else {
+                return false;
+            };
+            who == node && error == highwater_protocol::ErrorCode::MessageTooLarge
+        }),
         Sent => grew(&producer().produced),
         Expired | Blocked | OutOfRetries | Refused | Died => {
             grew(&producer().refused)
