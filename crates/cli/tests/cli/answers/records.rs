@@ -64,7 +64,7 @@ fn a_batch_that_is_retried_after_a_power_loss_is_there_once() {
 #[test]
 fn keys_wait_for_their_partition() {
     let script = "topic t replicas=[[1],[2],[3]]
-        producer p rate=10/s keys=100
+        producer p rate=10/s keys=100 request.timeout.ms=5s delivery.timeout.ms=10s
         at 5s stop broker 1 for 20s
         run 40s";
     ask("why", script).says(&["t/0 has", "of the keys of producer p"]);
