@@ -49,6 +49,8 @@ kinds! {
     Keys = "keys",
     /// The producer refuses its own records, which are above its limit of `number` bytes.
     RecordSize = "record_size",
+    /// The leader has accepted a later batch, so the parts of a split one are out of sequence.
+    Overtaken = "overtaken",
     /// The application got an error that it can't go on after.
     ClientFailed = "client_failed",
     /// The consumer reads from the peer, a follower.

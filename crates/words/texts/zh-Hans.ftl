@@ -3905,6 +3905,7 @@ wait-metadata-age = { $who } 没有收到错误，因此没有更新元数据。
 wait-earlier-records = { $who } 的消息排在发往 { $partition } 的消息之后。
 wait-batch-size = 批次超过了 max.message.bytes（{ $detail }），被 { $who } 拒绝。
 wait-record-size = { $who } 的消息超过了它自己 { $detail } 字节的上限，没有发出。
+wait-overtaken = { $who } 拆分过大的批次时，leader 接受了后一个批次，拆出的批次因此序列号不连续。
 wait-keys = { $who } 有 { $detail } 个 key 属于 { $partition }，它们不会改投其他分区。
 wait-client-failed = { $who } 遇到致命错误后已停止工作。
 wait-read-replica = { $who } 正从 follower（{ $whom }）读取。

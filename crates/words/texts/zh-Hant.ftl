@@ -3905,6 +3905,7 @@ wait-metadata-age = { $who } 沒有收到錯誤，因此沒有更新 metadata。
 wait-earlier-records = { $who } 的訊息排在發往 { $partition } 的訊息之後。
 wait-batch-size = 批次超過了 max.message.bytes（{ $detail }），被 { $who } 拒絕。
 wait-record-size = { $who } 的訊息超過了它自己 { $detail } 位元組的上限，沒有發出。
+wait-overtaken = { $who } 拆分過大的批次時，leader 接受了後一個批次，拆出的批次因此序列號不連續。
 wait-keys = { $who } 有 { $detail } 個 key 屬於 { $partition }，它們不會改投其他 partition。
 wait-client-failed = { $who } 遇到致命錯誤後已停止工作。
 wait-read-replica = { $who } 正從 follower（{ $whom }）讀取。

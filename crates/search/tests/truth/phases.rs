@@ -73,6 +73,19 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
         }
         EarlierRecords | EarlierRequest => runs && (id != partition || schedule.has_transactions()),
         Keys => state.leader.is_none() && (1..=writer().keys.into()).contains(&wait.number),
+        Overtaken => {
+            writer().enable_idempotence
+                && said(&|who, event| {
+                    who == node
+                        && matches!(
+                            event,
+                            Event::Retried {
+                                error: highwater_protocol::ErrorCode::MessageTooLarge,
+                                ..
+                            }
+                        )
+                })
+        }
         RecordSize => u64::from(writer().record_size) + 82 > wait.number,
         BatchSize => {
             has_led

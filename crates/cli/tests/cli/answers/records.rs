@@ -143,3 +143,13 @@ fn a_large_batch_is_halved_since_kafka_4_2() {
     });
     assert_eq!(fates, [(100, 0, 0, 0), (0, 100, 0, 0), (0, 0, 100, 0)]);
 }
+
+/// R2.21: a leader that doesn't know the producer accepts any sequence.
+#[test]
+fn the_parts_of_a_first_batch_can_be_overtaken() {
+    let script = "topic t replicas=[1] max.message.bytes=10000
+        producer p linger.ms=0
+        at 1s produce p 200
+        run 20s";
+    ask("why", script).says(&["accepted the next one"]).lacks("refused the batches");
+}
