@@ -58,8 +58,9 @@ pub fn play_schedule(case: &Case, seed: u64, change: impl FnOnce(&mut Schedule))
     if !scenario.members.is_empty() || case.expected["group_results"].is_array() {
         groups::add_sections(&run, &plan, scenario, &mut sections);
     }
+    groups::name_errors_as_libraries_do(&plan, &mut sections["produce_results"]);
     if plan.schedule.has_transactions() {
-        transactions::add_sections(&run, &plan, scenario, &mut sections);
+        transactions::add_sections(&run, &plan, case, &mut sections);
     }
     Ok(Actual { sections, event_times })
 }

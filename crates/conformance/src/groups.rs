@@ -44,7 +44,6 @@ pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &
     };
     sections["member_results"] = members.map(member).collect();
     sections["group_totals"] = groups.iter().map(|group| totals(run, *group, &processed)).collect();
-    name_errors_as_libraries_do(plan, &mut sections["produce_results"]);
 
     let is_data =
         |entry: &&Value| !entry["partition"].as_str().unwrap_or("").starts_with(OFFSETS_TOPIC);
@@ -79,13 +78,15 @@ fn logs_started_anew(run: &Run, plan: &CasePlan) -> Vec<Value> {
 }
 
 /// A library, Java's exception, and the type of the error that the library returns in its place.
-const ERRORS: [(&str, &str, &str); 3] = [
+const ERRORS: [(&str, &str, &str); 5] = [
+    ("librdkafka", "OutOfOrderSequenceException", "OUT_OF_ORDER_SEQUENCE_NUMBER"),
+    ("librdkafka", "FatalException", "_FATAL"),
     ("sarama", "NetworkException", "errors.errorString"),
     ("sarama", "NotEnoughReplicasException", "sarama.KError"),
     ("kafka-go", "NotEnoughReplicasException", "kafka.Error"),
 ];
 
-fn name_errors_as_libraries_do(plan: &CasePlan, results: &mut Value) {
+pub fn name_errors_as_libraries_do(plan: &CasePlan, results: &mut Value) {
     for result in results.as_array_mut().into_iter().flatten() {
         let producer = plan.schedule.producers.iter().find(|it| result["producer"] == it.name);
         let library = producer.map(|it| it.config.client);

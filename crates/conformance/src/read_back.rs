@@ -19,6 +19,7 @@ pub fn exception(error: ErrorCode) -> String {
         ErrorCode::RequestTimedOut => return "TimeoutException".into(),
         ErrorCode::NetworkException => return "NetworkException".into(),
         ErrorCode::OutOfOrderSequenceNumber => return "OutOfOrderSequenceException".into(),
+        ErrorCode::InvalidProducerIdMapping => return "InvalidPidMappingException".into(),
         ErrorCode::InvalidConfig => return "InvalidConfigurationException".into(),
         ErrorCode::UnknownServerError => return "UnknownServerException".into(),
         _ => {}

@@ -1,23 +1,23 @@
 //! What became of commits and aborts, and the last stable offsets, in the shape of a recording.
 
-use crate::case::{Scenario, StepAction};
+use crate::case::{Case, StepAction};
 use crate::compare::entries;
 use crate::read_back::{events, exception};
 use crate::schedule::CasePlan;
 use highwater_protocol::internal::TRANSACTIONS_TOPIC;
+use highwater_protocol::transaction::BlockingCall;
 use highwater_protocol::{ErrorCode, Event};
 use highwater_scenario::Names;
 use highwater_sim::Run;
 use serde_json::{Value, json};
 
 /// Adds the sections of a scenario with transactions. A recording has no coordinator's log.
-pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &mut Value) {
-    let mut results: Vec<Value> = (0..plan.schedule.producers.len())
-        .flat_map(|it| results(run, plan, scenario, it))
-        .collect();
+pub fn add_sections(run: &Run, plan: &CasePlan, case: &Case, sections: &mut Value) {
+    let mut results: Vec<Value> =
+        (0..plan.schedule.producers.len()).flat_map(|it| results(run, plan, case, it)).collect();
     results.sort_by_key(|result| result["step"].as_u64());
     sections["transaction_results"] = results.into();
-    let steps = scenario.steps.iter().zip(&plan.step_times).enumerate();
+    let steps = case.scenario.steps.iter().zip(&plan.step_times).enumerate();
     let offsets = steps.filter_map(|(step, (own, time))| {
         let StepAction::LastStableOffset { topic, partition } = &own.action else { return None };
         let id = Names::new(&plan.schedule)
@@ -34,28 +34,53 @@ pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &
 }
 
 /// A commit throws the first error of its transaction. An abort throws only a fatal one, and after
-/// that so does every call.
-fn results(run: &Run, plan: &CasePlan, scenario: &Scenario, index: usize) -> Vec<Value> {
+/// that so does every call. A call that has timed out keeps its result until it is repeated.
+fn results(run: &Run, plan: &CasePlan, case: &Case, index: usize) -> Vec<Value> {
     let name = &plan.schedule.producers[index].name;
     let mut events = events(run, run.producer_node(index)).map(|(_, event)| event);
     let (mut results, mut fatal) = (Vec::new(), None);
-    for (step, own) in scenario.steps.iter().enumerate() {
-        let commits = match &own.action {
-            StepAction::CommitTransaction { producer } if producer == name => true,
-            StepAction::AbortTransaction { producer } if producer == name => false,
+    let (mut first, mut has_ended, mut to_repeat) = (None, false, None);
+    for (step, own) in case.scenario.steps.iter().enumerate() {
+        let wanted = match &own.action {
+            StepAction::CommitTransaction { producer } if producer == name => BlockingCall::Commit,
+            StepAction::AbortTransaction { producer } if producer == name => BlockingCall::Abort,
             _ => continue,
         };
-        let (mut first, mut has_ended) = (None, false);
-        while fatal.is_none() && !has_ended {
+        let (mut thrown, is_in_turn) = (None, to_repeat.is_none_or(|call| call == wanted));
+        while thrown.is_none() && !(is_in_turn && (has_ended || fatal.is_some())) {
             match events.next() {
                 Some(Event::TransactionFailed { error, is_fatal: true }) => fatal = Some(error),
                 Some(Event::TransactionFailed { error, .. }) => first = first.or(Some(error)),
-                Some(event) => has_ended = matches!(event, Event::TransactionEnded { .. }),
-                None => fatal = Some(ErrorCode::RequestTimedOut),
+                Some(Event::TransactionCallFailed { call, error }) if call == wanted => {
+                    thrown = Some(exception(error))
+                }
+                Some(event) => has_ended |= matches!(event, Event::TransactionEnded { .. }),
+                None => break,
             }
         }
-        let error = first.filter(|_| commits).or(fatal).unwrap_or(ErrorCode::None);
-        results.push(json!({ "step": step, "producer": name, "result": exception(error) }));
+        to_repeat = to_repeat.or(Some(wanted)).filter(|_| thrown.is_some());
+        let result = thrown.unwrap_or_else(|| {
+            let abortable = first.take().filter(|_| wanted == BlockingCall::Commit);
+            match (abortable, fatal, std::mem::take(&mut has_ended)) {
+                (Some(error), ..) => abortable_exception(error, case),
+                // Before 2.5, an expired batch is fatal, with no class of its own.
+                (_, Some(ErrorCode::RequestTimedOut), _) => "KafkaException".to_owned(),
+                (_, Some(error), _) => exception(error),
+                (.., true) => exception(ErrorCode::None),
+                (.., false) => "pending".to_owned(),
+            }
+        });
+        results.push(json!({ "step": step, "producer": name, "result": result }));
     }
     results
+}
+
+/// Since 4.1, Java's producer wraps the errors that an application might otherwise retry.
+fn abortable_exception(error: ErrorCode, case: &Case) -> String {
+    let version = case.expected["kafka_version"].as_str().unwrap_or_default();
+    let wraps = version.split('.').filter_map(|part| part.parse::<u32>().ok()).ge([4, 1]);
+    match wraps && (error.is_retriable() || error == ErrorCode::InvalidTxnState) {
+        true => "TransactionAbortableException".to_owned(),
+        false => exception(error),
+    }
 }

@@ -1,7 +1,10 @@
 //! What a verdict says of a run: its data, its writes and its reads.
 
+mod borrowed;
 mod delivery;
 mod groups;
+
+pub(crate) use borrowed::borrowed;
 
 use crate::headline::{Affected, Headline, Outage, Tone, Totals, Trouble};
 use crate::message::headline;
@@ -73,7 +76,8 @@ impl Assessment {
             statements.push(if has_records { Headline::Good } else { Headline::Empty });
         }
         let is_partial = !schedule.environment.omitted.not_simulated.is_empty()
-            || headline::other_follower_reads(schedule).is_some();
+            || headline::other_follower_reads(schedule).is_some()
+            || !borrowed(schedule).is_empty();
         Assessment {
             harms,
             statements,

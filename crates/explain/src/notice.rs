@@ -1,8 +1,9 @@
 //! What the script asked for and didn't get, whatever became of data, writes and reads.
 
+use crate::assessment::SLOW;
 use crate::message::figures::{count, short_instant};
 use crate::rolling::Rolling;
-use highwater_protocol::Time;
+use highwater_protocol::{Event, Time};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::Action;
 use highwater_sim::ledger::Ledger;
@@ -16,13 +17,18 @@ pub(crate) enum Notice {
     Restart,
     /// Nor had the reassignment of this partition, and of so many others.
     Reassignment { partition: String, others: usize },
+    /// Nor had a producer's commit.
+    Commit { producer: String, since: Time },
+    /// The first transactional call that outlasted `max.block.ms`.
+    TimedOut { producer: String, call: &'static str, time: Time },
     /// The first fault without effect, in the words of the script, and how many more there were.
     NoEffect { action: String, time: Time, is_of_disk: bool, others: usize },
 }
 
 impl Notice {
     pub(crate) fn all(run: &Run, ledger: &Ledger) -> Vec<Notice> {
-        operations(run, ledger).into_iter().chain(no_effect(run)).collect()
+        let more = [open_commit(run), timed_out(run), no_effect(run)];
+        operations(run, ledger).into_iter().chain(more.into_iter().flatten()).collect()
     }
 
     pub(crate) fn is_harm(&self) -> bool {
@@ -37,6 +43,12 @@ impl Notice {
             Notice::Reassignment { partition, others: 0 } => t.move_unfinished(partition),
             Notice::Reassignment { others, .. } => {
                 t.move_unfinished(&words.verdict.partitions(&count(others + 1)))
+            }
+            Notice::Commit { producer, since } => {
+                words.txn.commit_waits(producer, &short_instant(*since))
+            }
+            Notice::TimedOut { producer, call, time } => {
+                words.txn.call_timed_out(producer, call, &short_instant(*time))
             }
             Notice::NoEffect { action, time, is_of_disk, others } => {
                 let clause = t.no_effect(action, &short_instant(*time));
@@ -84,6 +96,24 @@ pub(crate) fn operations(run: &Run, ledger: &Ledger) -> Vec<Notice> {
         others: moving.count(),
     });
     is_restarting.then_some(Notice::Restart).into_iter().chain(reassignment).collect()
+}
+
+fn open_commit(run: &Run) -> Option<Notice> {
+    run.history().producers.iter().zip(&run.schedule().producers).find_map(|(own, spec)| {
+        let &(since, until) = own.commit_waits.last()?;
+        (until == Time::NEVER && run.now() >= run.schedule().end && run.now().since(since) > SLOW)
+            .then(|| Notice::Commit { producer: spec.name.clone(), since })
+    })
+}
+
+fn timed_out(run: &Run) -> Option<Notice> {
+    run.trace().facts.iter().find_map(|(_, fact)| {
+        let TraceEvent::Node(Event::TransactionCallFailed { call, .. }) = fact.event else {
+            return None;
+        };
+        let producer = run.schedule().producers[run.producer_index(fact.node)?].name.clone();
+        Some(Notice::TimedOut { producer, call: call.name(), time: fact.time })
+    })
 }
 
 /// A repair without effect is no news: what it should have ended was over.

@@ -167,8 +167,12 @@ impl Look<'_> {
         let Some((first, start)) = own.position.first_point() else { return Vec::new() };
         let outages = self.ledger.outages.partitions.iter().find(|it| it.0 == own.partition);
         let outages = outages.map_or(&[][..], |(_, own)| own);
+        // Such a member has nothing to commit while only a marker is behind its last record.
+        let stops_at_markers = self.run.history().last_stable(own.partition).is_some()
+            && self.run.schedule().members(self.group).any(|it| !it.1.config.commits_past_markers);
         let within = |(since, committed): (Time, Offset), until: Time| {
             let committed = if committed < 0 { start } else { committed };
+            let committed = committed + Offset::from(stops_at_markers);
             let ahead = own.position.reached(committed + 1, since)?;
             let failed = hindrances.iter().find_map(|(member, (lost, back))| {
                 let from = ahead.max(*lost);

@@ -75,7 +75,7 @@ fn lessons_can_be_played_in_every_language() {
 #[test]
 fn stories_are_told_on_the_examples() {
     let stories = documents("stories", 2);
-    assert_eq!(stories.len(), 9);
+    assert_eq!(stories.len(), 10);
     for path in stories.into_iter().flatten() {
         let times = played(&read(&path), &path).steps.into_iter().skip(1).map(|step| step.time);
         let times: Vec<_> = times.collect();

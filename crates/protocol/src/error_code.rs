@@ -24,6 +24,12 @@ macro_rules! error_codes {
 }
 
 error_codes! {
+    /// No answer carries it: an earlier error was fatal for the producer (librdkafka's `_FATAL`).
+    #[doc(hidden)]
+    Fatal = -12 "FATAL",
+    /// No answer carries it: a commit or an abort has timed out, and was not repeated.
+    #[doc(hidden)]
+    IllegalState = -11 "ILLEGAL_STATE",
     /// No answer carries it: the application sent a record outside of a transaction.
     NoTransaction = -6 "NO_TRANSACTION",
     /// No answer carries it: the record's transaction was aborted before the record was sent.
@@ -66,6 +72,8 @@ error_codes! {
     InvalidProducerEpoch = 47 "INVALID_PRODUCER_EPOCH",
     InvalidTxnState = 48 "INVALID_TXN_STATE",
     InvalidProducerIdMapping = 49 "INVALID_PRODUCER_ID_MAPPING",
+    #[doc(hidden)]
+    InvalidTransactionTimeout = 50 "INVALID_TRANSACTION_TIMEOUT",
     ConcurrentTransactions = 51 "CONCURRENT_TRANSACTIONS",
     TransactionCoordinatorFenced = 52 "TRANSACTION_COORDINATOR_FENCED",
     OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED",

@@ -5,7 +5,7 @@ use crate::group::{Departure, GroupId};
 use crate::metadata::{ConfigKey, ConfigResource, PartitionRegistration};
 use crate::raft::RaftEpoch;
 use crate::time::{Micros, Time};
-use crate::transaction::{Ending, TransactionState, TransactionalId};
+use crate::transaction::{BlockingCall, Ending, TransactionState, TransactionalId};
 use crate::types::{Acks, LeaderEpoch, NodeId, Offset, PartitionEpoch, PartitionId};
 use std::fmt;
 use std::rc::Rc;
@@ -327,6 +327,10 @@ events! {
     TransactionTimedOut { id: TransactionalId } = "transaction_timed_out", (tag(83, id.0, 0), 0);
     /// The coordinator aborts a transaction because another producer takes over its id (R11.2).
     TransactionFenced { id: TransactionalId } = "transaction_fenced", (tag(84, id.0, 0), 0);
+    /// The coordinator sends no marker to a partition, because that has no leader (R11.10).
+    #[doc(hidden)]
+    MarkerSkipped { partition: PartitionId, id: TransactionalId }
+        = "marker_skipped", (tag(120, partition.0, id.0.into()), 0);
 
     // Transactional producers
     /// The producer has its id, and may begin (R11.2).
@@ -337,6 +341,13 @@ events! {
     /// The transaction of the records before value `end` is over for the application.
     TransactionEnded { end: u64, ending: Ending }
         = "transaction_ended", (tag(87, ending as u16, 0), end);
+    /// A call has thrown, and the producer's requests go on (R11.11).
+    #[doc(hidden)]
+    TransactionCallFailed { call: BlockingCall, error: ErrorCode }
+        = "transaction_call_failed", (tag(121, call as u16, error as u32), 0);
+    /// The library closes a producer after a fatal error, and will open a new one (R11.14).
+    #[doc(hidden)]
+    ProducerReplaced { error: ErrorCode } = "producer_replaced", (tag(122, 0, error as u32), 0);
     /// The application got an error. It has to abort or, if the error `is_fatal`, to give up.
     TransactionFailed { error: ErrorCode, is_fatal: bool }
         = "transaction_failed", (tag(88, is_fatal.into(), error as u32), 0);

@@ -48,6 +48,8 @@ pub struct MemberId {
 
 /// The generation of a consumer that isn't a member, or not yet.
 pub const NO_GENERATION: i32 = -1;
+/// Stands for a committed offset that an open transaction may still change.
+pub(crate) const UNSTABLE_OFFSET: Offset = -2;
 
 /// How a group shares its partitions (`group.protocol`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -7,8 +7,10 @@
 
 mod accumulator;
 mod batch;
+mod calls;
 mod completion;
 mod coordinators;
+mod fatal;
 mod idempotence;
 mod output;
 mod pace;
@@ -72,6 +74,8 @@ pub struct Producer {
     producer_epoch: i16,
     /// A fault asks for a new epoch before anything else is sent (R2.40).
     epoch_bump_required: bool,
+    /// Whether a producer without transactions has had a fatal error.
+    has_stopped: bool,
     /// Indices of partitions with unresolved sequences (R2.36).
     unresolved: Vec<u16>,
     timers: TimerTable<5>,
@@ -111,6 +115,7 @@ impl Producer {
             free_memory: config.buffer_memory,
             producer_epoch: if idempotent { 0 } else { -1 },
             epoch_bump_required: false,
+            has_stopped: false,
             unresolved: Vec::new(),
             timers: TimerTable::default(),
             transactions: None,
@@ -200,7 +205,7 @@ impl Producer {
                 self.set_pace(Pace::new(out.now(), interval, fraction, count));
             }
             Input::Command(Command::BeginTransaction) => self.own().is_begun = true,
-            Input::Command(Command::EndTransaction(decision)) => self.ask_to_end(*decision),
+            Input::Command(Command::EndTransaction(decision)) => self.ask_to_end(*decision, out),
             other => unreachable!("{other:?} is not for a producer"),
         }
     }
@@ -212,13 +217,17 @@ impl Producer {
     /// Does what is due; one turn of Kafka's sender thread (`Sender.runOnce`).
     pub(crate) fn run(&mut self, out: &mut Outbox) {
         let cause = out.cause();
+        self.expire_call(out);
         self.send_at_pace(out);
         self.unblock(out);
         self.network.expire_requests(out);
         while let Some(lost) = self.network.lost.pop_front() {
             self.handle_lost(lost, out);
         }
-        self.expire_batches(out);
+        if !self.holds_batches(out.now()) {
+            self.send_overdue(out);
+            self.expire_batches(out);
+        }
         self.resolve_sequences();
         self.bump_epoch_if_required(out);
         out.resume(cause);
@@ -226,7 +235,7 @@ impl Producer {
         if self.transactions.is_some() {
             self.transact(out);
         }
-        while self.send_round(out) {}
+        while !self.holds_batches(out.now()) && self.send_round(out) {}
         out.resume(cause);
         // Sending may have found that a leader is unknown.
         self.network.maybe_update_metadata(out);

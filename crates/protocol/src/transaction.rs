@@ -94,6 +94,31 @@ pub enum Ending {
     Unknown,
 }
 
+/// A call in which the application waits for a coordinator.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum BlockingCall {
+    Init,
+    SendOffsets,
+    Commit,
+    Abort,
+}
+
+impl BlockingCall {
+    pub(crate) fn of(decision: Decision) -> BlockingCall {
+        if decision == Decision::Commit { BlockingCall::Commit } else { BlockingCall::Abort }
+    }
+
+    /// The method of Java's producer.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Init => "initTransactions()",
+            Self::SendOffsets => "sendOffsetsToTransaction()",
+            Self::Commit => "commitTransaction()",
+            Self::Abort => "abortTransaction()",
+        }
+    }
+}
+
 /// One record of `__transaction_state`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Transaction {

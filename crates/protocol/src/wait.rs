@@ -144,6 +144,8 @@ kinds! {
     Takeover = "takeover",
     /// No coordinator has a marker to send.
     LostMarker = "lost_marker",
+    /// The application has to repeat a commit or an abort that has timed out.
+    RepeatedCall = "repeated_call",
 
     // The state of the node, or of its link to the peer. See `is_fault`.
     Down = "down",

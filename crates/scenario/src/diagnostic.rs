@@ -97,12 +97,12 @@ impl fmt::Display for Diagnostic {
 /// Declares what can be wrong: the code of each problem, its text, and the values in that.
 macro_rules! problems {
     ($(
-        $name:ident $({ $($field:ident: $type:ty),* })?:
+        $(#[$meta:meta])* $name:ident $({ $($field:ident: $type:ty),* })?:
         $code:literal, t.$text:ident $(($($value:ident),*))?;
     )*) => {
         /// What can be wrong. Texts are as the user wrote them, or `***` for a password.
         #[derive(Clone, PartialEq, Eq, Debug)]
-        pub enum Problem { $($name $({ $($field: $type),* })?,)* }
+        pub enum Problem { $($(#[$meta])* $name $({ $($field: $type),* })?,)* }
 
         impl Problem {
             pub fn code(&self) -> &'static str {
@@ -230,6 +230,8 @@ problems! {
         "W0526", t.no_transactions_topic(replication_factor, brokers);
     TransactionsNeedIdempotence: "W0527", t.transactions_need_idempotence;
     NeedsTransactions { what: String }: "W0528", t.needs_transactions(what);
+    #[doc(hidden)]
+    LibraryLacks { library: String, key: String }: "W0528", t.library_lacks(library, key);
     FollowsInput { what: String }: "E0529", t.follows_input(what);
     BadInput: "E0529", t.bad_input;
     OutputLoop: "E0529", t.output_loop;

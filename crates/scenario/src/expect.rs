@@ -264,6 +264,8 @@ fn error(fact: &Fact) -> Option<ErrorCode> {
             | Event::ConsumerFailed { error, .. }
             | Event::CommitFailed { error }
             | Event::TransactionFailed { error, .. }
+            | Event::TransactionCallFailed { error, .. }
+            | Event::ProducerReplaced { error }
             | Event::CoordinatorLost { error },
         ) => Some(error),
         _ => None,

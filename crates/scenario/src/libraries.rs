@@ -35,6 +35,18 @@ impl Library {
         name.and_then(Library::find).or(Library::all().next()).expect("Java is there")
     }
 
+    /// Internal: whether the library has nothing for a setting, or doesn't implement a KIP.
+    #[doc(hidden)]
+    pub fn lacks(self, feature: &str) -> bool {
+        self.words("lacks").any(|word| word == feature)
+    }
+
+    /// Internal: whether a subject was compared with the real library.
+    #[doc(hidden)]
+    pub fn is_checked(self, subject: &str) -> bool {
+        self.words("checked").any(|word| word == subject)
+    }
+
     /// The words on the lines that begin with `head`.
     fn words(self, head: &str) -> impl Iterator<Item = &'static str> {
         let lines = self.lines.lines().map(str::split_ascii_whitespace);
@@ -104,6 +116,22 @@ mod tests {
     use highwater_protocol::config::{ConsumerConfig, ProducerConfig};
 
     #[test]
+    fn the_manual_shows_what_each_library_lacks_and_what_was_checked() {
+        for page in ["consumers.md", "zh-CN/consumers.md"] {
+            let path = format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"));
+            let text = std::fs::read_to_string(path).unwrap();
+            for library in Library::all() {
+                let cell = |head| {
+                    Vec::from_iter(library.words(head).map(|it| format!("`{it}`"))).join(", ")
+                };
+                let row =
+                    format!("| `{}` | {} | {} |", library.name, cell("lacks"), cell("checked"));
+                assert!(text.contains(&row), "{page} needs {row}");
+            }
+        }
+    }
+
+    #[test]
     fn the_table_names_only_what_exists() {
         let Some(Kind::Choice(offered)) = keys::find("client").map(|key| key.kind) else {
             panic!()
@@ -112,6 +140,7 @@ mod tests {
         for library in Library::all() {
             for (role, level) in [
                 ("producer", Levels::PRODUCER),
+                ("plain", Levels::PRODUCER),
                 ("consumer", Levels::CONSUMER),
                 ("member", Levels::CONSUMER),
             ] {
@@ -120,12 +149,16 @@ mod tests {
                     "{library:?}"
                 );
             }
-            for (rule, _) in library.rules("consumer") {
+            for (rule, _) in library.rules("consumer").chain(library.rules("uncommitted")) {
                 assert!(ConsumerConfig::default().setting(&rule).is_some(), "{rule}");
             }
             for (rule, _) in library.rules("producer") {
                 assert!(ProducerConfig::default().setting(&rule).is_some(), "{rule}");
             }
+            for word in library.words("lacks").filter(|word| keys::find(word).is_none()) {
+                assert!(["KIP-447", "KIP-890", "abort-filter"].contains(&word), "{word}");
+            }
+            assert!(library.words("checked").all(|word| Library::of(&[]).is_checked(word)));
             assert!(library.names().all(|(_, java)| keys::find(java).is_some()), "{library:?}");
         }
     }

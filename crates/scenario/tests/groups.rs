@@ -15,6 +15,12 @@ fn scripts_with_transactions_do_what_they_expect() {
     check_scripts("tests/transactions");
 }
 
+/// They follow `TransactionsTest` and `TransactionsBounceTest`, with partitions in place of topics.
+#[test]
+fn scripts_after_kafkas_own_tests_do_what_they_expect() {
+    check_scripts("tests/kafka-tests");
+}
+
 fn check_scripts(folder: &str) {
     let mut problems = String::new();
     for entry in Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).read_dir().unwrap() {

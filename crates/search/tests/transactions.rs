@@ -61,10 +61,23 @@ pub fn script(seed: u64, extra: &str) -> String {
     text + extra
 }
 
-/// The guarantees of all rules are checked, whichever rules the script leaves out.
+/// The same with some library, and with calls that time out.
+pub fn with_library(seed: u64) -> String {
+    let libraries =
+        ["java", "spring", "kafkajs", "librdkafka", "sarama", "franz-go", "kafka-python"];
+    let client = format!(" client={}", libraries[seed as usize % libraries.len()]);
+    script(seed, "")
+        .replace(" transactional.id", &format!("{client} max.block.ms=1500 transactional.id"))
+        .replace(" group.id", &format!("{client} group.id"))
+}
+
+const WITHOUT_SKIPS: &str = "feature leaderless-markers-are-skipped=off\n";
+
+/// The guarantees are checked even if the script's rules don't give them.
 fn run(script: &str) -> Run {
+    let promised = Features { leaderless_markers_are_skipped: false, ..Features::default() };
     let schedule = highwater_scenario::compile(script).plan.expect(script).schedule;
-    let mut run = Run::checking_for(schedule, Recording::Outcome, Features::default());
+    let mut run = Run::checking_for(schedule, Recording::Outcome, promised);
     run.finish();
     run
 }
@@ -73,8 +86,15 @@ fn run(script: &str) -> Run {
 fn transactions_are_atomic_and_each_input_is_written_once() {
     let count = u64::from(highwater_testing::schedules(300));
     let judged = sum(count, |seed| {
-        let script = script(seed, "");
-        let run = run(&script);
+        let mut script = script(seed, if seed % 7 < 2 { WITHOUT_SKIPS } else { "" });
+        let mut run = run(&script);
+        // Kafka 4.3 breaks these two, but only by its skipped markers (R11.10).
+        if run.violations().iter().all(|it| ["I28", "I29"].contains(&it.check))
+            && !run.violations().is_empty()
+        {
+            script = self::script(seed, WITHOUT_SKIPS);
+            run = self::run(&script);
+        }
         assert_eq!(run.violations(), [], "seed {seed}\n{script}");
         u64::from(!run.is_suspended("I29") && run.outcome().groups[0].written > 0)
     });
@@ -85,12 +105,23 @@ fn transactions_are_atomic_and_each_input_is_written_once() {
     assert!(judged > count / 4, "only {judged} of {count} schedules show anything");
 }
 
+#[test]
+fn timeouts_and_libraries_break_no_guarantee_that_applies() {
+    let judged = sum(highwater_testing::schedules(140).into(), |seed| {
+        let script = with_library(seed) + WITHOUT_SKIPS;
+        let run = run(&script);
+        assert_eq!(run.violations(), [], "seed {seed}\n{script}");
+        u64::from(!run.is_suspended("I28"))
+    });
+    assert!(judged > 0);
+}
+
 /// A removed member once committed as nobody, and a leader that was down or starting once seemed
 /// to lack a marker.
 #[test]
 fn schedules_that_showed_mistakes() {
     for seed in [2_553, 3_306, 32_935, 33_934] {
-        assert_eq!(run(&script(seed, "")).violations(), [], "seed {seed}");
+        assert_eq!(run(&script(seed, WITHOUT_SKIPS)).violations(), [], "seed {seed}");
     }
 }
 
@@ -103,7 +134,7 @@ fn a_rule_left_out_is_noticed() {
     ];
     for (rule, check) in rules {
         let is_noticed = |seed| {
-            let run = run(&script(seed, &format!("feature {rule}=off\n")));
+            let run = run(&script(seed, &format!("{WITHOUT_SKIPS}feature {rule}=off\n")));
             run.violations().iter().any(|violation| violation.check == check)
         };
         assert!((0..3_000).any(is_noticed), "nobody missed {rule} in 3,000 schedules");
@@ -112,7 +143,8 @@ fn a_rule_left_out_is_noticed() {
 
 #[test]
 fn a_search_finds_the_lost_marker() {
-    let script = "brokers 1..5\ntopic orders replicas=[1,2] unclean.leader.election.enable=true\n\
+    let script = "kafka 4.2\nbrokers 1..5\n\
+        topic orders replicas=[1,2] unclean.leader.election.enable=true\n\
         topic __transaction_state replicas=[3,4,5]\nproducer billing transactional.id=billing\n\
         at 1s begin transaction billing for 19s\nat 1s produce billing 3\nrun 60s\n";
     let space = Space::around(script, highwater_search::FAULTS.parse::<Budget>().unwrap()).unwrap();
@@ -121,4 +153,37 @@ fn a_search_finds_the_lost_marker() {
     assert_eq!(found.harm, Harm::Misdecided(3));
     let said = found.sentences(highwater_scenario::Lang::En).join(" ");
     assert!(said.contains("hangs") && said.contains("without its marker"), "{said}");
+}
+
+#[test]
+fn a_search_finds_the_skipped_marker_only_since_4_3() {
+    let search = |release: &str| {
+        let script = format!(
+            "kafka {release}\nbrokers 1..5\ntopic orders replicas=[1,2] min.insync.replicas=2\n\
+            topic __transaction_state replicas=[3,4,5]\nproducer p transactional.id=p\n\
+            at 1s begin transaction p for 29s\nat 1s produce p 3\nrun 60s\n"
+        );
+        let space = Space::around(&script, highwater_search::FAULTS.parse().unwrap()).unwrap();
+        let search = Search { space, numbers: numbers(0, 1_000), findings_max: 1 };
+        search.run(2, |_| {}).findings.first().map(|found| search.shrunk(found))
+    };
+    let found = search("4.3").expect("a finding");
+    assert_eq!(found.harm, Harm::Misdecided(3));
+    let said = found.sentences(highwater_scenario::Lang::En).join(" ");
+    assert!(said.contains("KAFKA-20734"), "{said}");
+    assert!(search("4.2").is_none());
+}
+
+#[test]
+fn transactions_are_guaranteed_from_4_0_to_4_2() {
+    for release in ["3.9", "4.0", "4.1", "4.2", "4.3", "4.4"] {
+        let plan = highwater_scenario::compile(&format!("kafka {release}\n")).plan.unwrap();
+        for (id, _, holds) in highwater_sim::checks::TRANSACTION_GUARANTEES {
+            assert_eq!(
+                holds(&plan.schedule.features),
+                ("4.0"..="4.2").contains(&release),
+                "{id} in {release}"
+            );
+        }
+    }
 }

@@ -2119,6 +2119,7 @@ advice-retention-cost = { " " }Logs then need more disk space, and a lag can gro
 advice-patience-cost = { " " }The application then hears of a failure later.
 advice-upgrade = Kafka { $release }
 advice-upgrade-cost = { " " }It takes an upgrade of brokers and clients, which changes defaults too.
+advice-downgrade-cost = { " " }That release lacks later fixes, and a cluster can't always go back to it.
 advice-third-site = move controller { $controller } to a third site
 advice-third-site-cost = { " " }It takes a machine in a third site.
 advice-orderly-restart = stop each broker cleanly, and wait until it is back in the ISR before the next
@@ -2932,6 +2933,9 @@ error-fenced-member-epoch = The member claims partitions that the coordinator ha
 error-stale-member-epoch = The member commits an offset for a partition that is no longer its own. The commit fails.
 error-group-id-not-found = The coordinator has no such group any more. A member with the consumer protocol fails, and doesn't join again.
 error-no-transaction = The application sent a record outside of a transaction. Java's producer throws IllegalStateException.
+error-invalid-transaction-timeout = The producer's transaction.timeout.ms is above the brokers' transaction.max.timeout.ms, so it can't start.
+error-illegal-state = A commit or abort has timed out. Every other call fails until the application repeats it.
+error-fatal = An earlier error was fatal. The application needs a new producer.
 error-transaction-aborted = The record's transaction was aborted before the record was sent.
 error-invalid-txn-state = The request doesn't fit the state of the transaction, for example a commit after a timeout. After such a commit the producer can't go on.
 error-invalid-producer-id-mapping = The coordinator doesn't know this producer id for the transactional id. The producer can't go on.
@@ -2998,9 +3002,9 @@ guarantee-i25 = of several controllers, one is active in each epoch, with all co
 guarantee-i26 = a group's commit that was acknowledged is kept
 guarantee-i27 = a group that commits after processing skips no record
 guarantee-i28-name = Atomic transactions
-guarantee-i28 = a committed transaction becomes visible as a whole, and an aborted one never does
+guarantee-i28 = a committed transaction becomes visible as a whole, and an aborted one never does (Kafka 4.0 to 4.2)
 guarantee-i29-name = Exactly once
-guarantee-i29 = each input is in the output once if its offset is committed in the same transaction
+guarantee-i29 = each input is in the output once if its offset is committed in the same transaction (Kafka 4.0 to 4.2)
 
 ## Transactions, outputs and order
 
@@ -3031,8 +3035,8 @@ txn-aborted =
 # $name, $count
 txn-read-aborted =
     { $count ->
-        [one] a consumer with read_uncommitted read { $count } aborted record of producer { $name }
-       *[other] consumers with read_uncommitted read { $count } aborted records of producer { $name }
+        [one] a consumer read { $count } aborted record of producer { $name }
+       *[other] consumers read { $count } aborted records of producer { $name }
     }
 # $name, $count
 txn-reordered =
@@ -3083,6 +3087,20 @@ txn-state-lost = { $node } became the coordinator at { $time }, without the newe
 txn-awaits-markers = The transaction was decided at { $time }, but a partition still lacked its marker. The next transaction can't begin before that.
 # $node, $time
 txn-marker-lost = { $node } became leader at { $time } with the transaction's records, but without its marker.
+# $setting, $libraries
+txn-borrowed = For { $setting }, this result rests on the Java client's behaviour. It wasn't checked against { $libraries }.
+# $name, $call, $time
+txn-call-timed-out = producer { $name } got a TimeoutException from { $call } at { $time } (max.block.ms)
+# $name, $time
+txn-commit-waits = the commit that producer { $name } began at { $time } had not ended when the run did
+# $time, $library
+txn-stops-at-gap = At { $time } the leader lacked records that had been acknowledged. For { $library } that is fatal: every later send fails.
+txn-poll-dropped = The producer was fenced at { $time }. Spring went on with a new one, and didn't seek back to the inputs of that poll.
+txn-unstable = Here { $library } doesn't wait for offsets in an open transaction (KIP-447), so a new member can start before them.
+txn-unfenced = { $library } sends a transaction's offsets without the member's generation (KIP-447), so a member that was replaced can still commit.
+txn-unfiltered = { $library } hands aborted records and markers to the application, even with read_committed.
+# $time, $partition, $node
+txn-marker-skipped = At { $time }, { $partition } had no leader. The coordinator, { $node }, took it for deleted and skipped its marker, as Kafka 4.3 and 4.4 do (KAFKA-20734).
 txn-no-marker-comes = The coordinator has no such transaction open, so no timeout ends it, and no marker comes.
 txn-next-committed = The producer's next marker in that partition was a commit, and it decided these records too.
 txn-next-aborted = The producer's next marker in that partition was an abort, and it decided these records too.
@@ -3110,6 +3128,8 @@ txn-ev-changed = transactional id { $id } is now { $state }, with producer epoch
 txn-ev-timed-out = { $node } aborts the transaction of { $id }, which has timed out
 # $node, $id
 txn-ev-fenced = { $node } aborts the transaction of { $id }, because another producer takes over
+# $node, $id, $partition
+txn-ev-skipped = { $node } skips the marker of { $id } for { $partition }, which has no leader
 # $node, $epoch
 txn-ev-initialized = { $node } gets producer epoch { $epoch }, and may begin transactions
 txn-ev-began = { $node } opens a transaction
@@ -3119,6 +3139,10 @@ txn-ev-not-committed = the transaction of { $node } ends without a commit
 txn-ev-unknown = { $node } never learns whether its commit succeeded
 # $node, $error
 txn-ev-fatal = { $node } gets { $error }, and can't go on
+# $node, $error
+txn-ev-replaced = { $node } gets { $error }, and goes on with a new producer
+# $node, $error, $call
+txn-ev-call-failed = { $node } gets { $error } from { $call }
 # $node, $error
 txn-ev-failed = { $node } gets { $error }, and has to abort its transaction
 
@@ -3816,6 +3840,9 @@ preset-coordinator-crashes-in-commit-comments = A transaction writes to two part
 preset-lost-marker-title = Why does my transaction hang for ever after an unclean election?
 preset-lost-marker-summary = The new leader has the transaction's records, but not its commit marker. For the coordinator the transaction is over, so no timeout ends it. With read_committed, nobody gets past it until an operator aborts it.
 preset-lost-marker-comments = Broker 2 has the records of a transaction, but not its marker. Then it is elected uncleanly. | long after the timeout
+preset-skipped-marker-title = My commit succeeded. Why are its records never read?
+preset-skipped-marker-summary = Kafka 4.3 and 4.4 skip the marker of a partition that has no leader. The records then share the outcome of the producer's next transaction. Kafka 4.2 waits for a leader.
+preset-skipped-marker-comments = A transaction commits while its partition has no leader. The next one is aborted. | succeeds
 preset-late-commit-title = Can a consumer with read_committed see records that I aborted?
 preset-late-commit-summary = With version 1 of transactions, yes: a late copy of one commit also commits the next transaction. Version 2 gives each transaction its own epoch. It needs brokers from 4.0 on, and a client that has it too.
 preset-late-commit-comments = A commit is delayed, and sent again. The first copy arrives during the next transaction. | with 2, the default since 4.0, it is refused
@@ -4069,11 +4096,15 @@ setting-rewind = whether the member goes back to the inputs of an aborted transa
 setting-transaction-state-log-replication-factor = replicas of __transaction_state. With fewer brokers, no transaction can start
 setting-transaction-state-log-num-partitions = partitions of __transaction_state; only those that hold a transactional id are simulated
 setting-transaction-state-log-min-isr = min.insync.replicas of __transaction_state
+setting-transaction-max-timeout-ms = the longest transaction.timeout.ms that a producer may ask for
 setting-transaction-abort-timed-out-transaction-cleanup-interval-ms = how often a coordinator looks for transactions that have timed out
 setting-transaction-partition-verification-enable = a leader asks the coordinator before it opens a transaction in a partition (KIP-890)
 setting-transaction-version = 2: each transaction has its own producer epoch, so a late request can't join the next one (KIP-890)
 setting-transactions-bump-epochs = the end of a transaction raises the producer's epoch (transaction.version=2)
 setting-markers-are-sent-again = a new coordinator sends the markers of every decided transaction
+setting-lost-producer-id-is-fatal = INVALID_PRODUCER_ID_MAPPING is fatal for a producer
+setting-transaction-calls-time-out = transactional calls throw after max.block.ms
+setting-leaderless-markers-are-skipped = a partition without a leader gets no marker (KAFKA-20734)
 setting-groups-fence-transactions = offsets in a transaction are refused from a member that was replaced, and hold up the next member (KIP-447)
 setting-fetch-min-bytes = the broker holds a fetch until it has this many bytes
 setting-fetch-max-wait-ms = how long the broker can hold a fetch
@@ -4426,6 +4457,8 @@ problem-unused-transactions-partition = partition { $partition } of `__transacti
 problem-no-transactions-topic = no transaction can start: `__transaction_state` needs { $replicas } brokers, but there are only { $brokers }. Lower `transaction.state.log.replication.factor`
 problem-transactions-need-idempotence = a real producer with `transactional.id` doesn't start with this setting, because it rules out idempotence; here the producer has no transactions
 problem-needs-transactions = `{ $what }` does nothing for a producer without transactions; it needs a `transactional.id`, and idempotence
+# $library, $key
+problem-library-lacks = { $library } has nothing like `{ $key }`, so the script runs without it. Remove it, or choose another `client`
 problem-follows-input = `{ $what }` doesn't go with `input`: this producer writes, commits, stops and crashes with its member
 problem-bad-input = `input` names a consumer that has a `group.id` and no other output
 problem-output-loop = this output would come back as its own input; write it to another topic
@@ -5583,6 +5616,7 @@ wait-next-commit = The coordinator was available, but { $who } commits only at i
 wait-first-election = The controllers first had to elect an active one.
 # $who, $whom, $partition, $detail, $count
 wait-abort = The transaction of { $who } had failed, so every write failed until the application aborted it.
+wait-repeated-call = A commit or abort of { $who } had timed out, so every write failed until the application repeated that call.
 # $who, $whom, $partition, $detail, $count
 wait-only-coordinator = The transaction could not end without its coordinator, the leader of { $partition }.
 

@@ -6,6 +6,7 @@ mod harms;
 mod mechanisms;
 mod stalls;
 mod stories;
+mod transactions;
 
 use crate::tool::highwater;
 use serde_json::Value;

@@ -4,12 +4,12 @@ use super::Measure;
 use super::groups::WEEK;
 use super::{Change, Owner};
 use crate::why::{Setting, Subject, Value, Why};
-use highwater_protocol::{Acks, Micros, Time};
+use highwater_protocol::{Acks, Event, Micros, Time};
 use highwater_scenario::keys::{self, Levels};
 use highwater_scenario::literal::Duration;
 use highwater_sim::schedule::BrokerSpec;
 use highwater_sim::waits::{Phase, WaitKind};
-use highwater_sim::{Run, Schedule};
+use highwater_sim::{Run, Schedule, TraceEvent};
 use std::mem::discriminant;
 
 /// So many subjects of each kind and client are explained at most. More of them name no other
@@ -64,6 +64,10 @@ pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
                 changes.push(change);
             }
         }
+    }
+    let mut facts = why.run().trace().facts.iter();
+    if facts.any(|(_, fact)| matches!(fact.event, TraceEvent::Node(Event::MarkerSkipped { .. }))) {
+        changes.push(Change::Measure(Measure::Downgrade));
     }
     changes
 }

@@ -34,6 +34,11 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
             }
         }
     }
+    let downgrade = Change::Measure(measures::Measure::Downgrade);
+    for own in all.iter_mut().filter(|own| blamed.contains(&downgrade) && !own.contains(&downgrade))
+    {
+        own.insert(0, downgrade.clone());
+    }
     for change in blamed {
         if !all.iter().any(|own| has(own, change)) {
             let first = harms.iter().position(|harm| may_affect(schedule, change, *harm));
@@ -43,6 +48,9 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
     for (harm, own) in harms.iter().zip(&mut all) {
         own.extend(delivery::candidates(schedule, *harm));
         own.extend(measures::all(plan, harm.kind, harm.of));
+        own.retain(|change| {
+            change.library(schedule).is_none_or(|it| !it.lacks(change.setting().0))
+        });
     }
     // A harm without changes of its own may go with the worst one.
     let first = all.iter().find(|own| !own.is_empty()).cloned().unwrap_or_default();

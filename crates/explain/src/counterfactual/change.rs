@@ -358,6 +358,11 @@ impl Change {
 
     /// A client's setting by the name that its library has for it.
     pub(super) fn key(&self, schedule: &Schedule, key: &'static str) -> &'static str {
+        self.library(schedule).map_or(key, |library| library.name_of(key))
+    }
+
+    /// The library of the client whose setting it is.
+    pub(super) fn library(&self, schedule: &Schedule) -> Option<Library> {
         let (producers, consumers) = (&schedule.producers, &schedule.consumers);
         let library = match self.whose() {
             Some((Thing::Producer, name)) => {
@@ -372,7 +377,7 @@ impl Change {
                 .map(|spec| spec.config.client),
             _ => None,
         };
-        library.and_then(Library::find).map_or(key, |library| library.name_of(key))
+        library.and_then(Library::find)
     }
 }
 

@@ -7,6 +7,7 @@ use highwater_protocol::Micros;
 use highwater_protocol::config::CommitMode;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::message::IsolationLevel;
+use highwater_scenario::libraries::Library;
 use highwater_sim::ActionKind;
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{ConsumerSpec, ProducerSpec};
@@ -80,7 +81,13 @@ fn for_producer(schedule: &Schedule, kind: HarmKind) -> Vec<Change> {
         .find(|spec| spec.name == "__transaction_state")
         .filter(|spec| spec.replication_factor() < replicas);
     let more = state.and_then(|spec| super::shape::one_more_replica(schedule, spec));
-    let is_old = kind.is_of_data() && !schedule.features.transactions_bump_epochs && has(version);
+    let is_old = kind.is_of_data()
+        && !schedule.features.transactions_bump_epochs
+        && has(version)
+        && schedule
+            .producers
+            .iter()
+            .any(|it| it.config.transactional_id.is_some() && it.config.bumps_epochs);
     let other = (usize::from(replicas) != brokers).then(|| on_cluster(factor, brokers.to_string()));
     is_old
         .then(|| on_cluster(version, "2".to_owned()))
@@ -124,7 +131,10 @@ fn for_output(schedule: &Schedule, group: GroupId) -> Vec<Change> {
         outputs.clone().filter(|(member, _)| member.config.commit != CommitMode::Transaction);
     let pairs: Vec<(String, String)> =
         apart.map(|(member, output)| (member.name.clone(), output.name.clone())).collect();
-    let exists = !schedule.environment.omitted.not_in_release.contains(&"transactional.id");
+    let exists = !schedule.environment.omitted.not_in_release.contains(&"transactional.id")
+        && outputs.clone().all(|(_, output)| {
+            Library::find(output.config.client).is_none_or(|it| !it.lacks("transactional.id"))
+        });
     let together =
         (exists && !pairs.is_empty()).then_some(Change::Measure(Measure::ExactlyOnce(pairs)));
     let longer = outputs.clone().filter_map(|(_, output)| longer_timeout(schedule, output));
@@ -136,11 +146,13 @@ fn for_output(schedule: &Schedule, group: GroupId) -> Vec<Change> {
         .collect()
 }
 
-/// Outlasts the run, as far as brokers allow that by default.
+/// Outlasts the run, as far as brokers allow that. A timeout above their limit comes down to it.
 fn longer_timeout(schedule: &Schedule, producer: &ProducerSpec) -> Option<Change> {
-    let seconds = (schedule.end.0.div_ceil(60_000_000) * 60).min(900);
-    let is_short = producer.config.transaction_timeout_ms < Micros::from_secs(seconds);
-    (is_short && producer.config.transactional_id.is_some())
+    let most = schedule.brokers.first()?.config.transaction_max_timeout_ms;
+    let seconds = (schedule.end.0.div_ceil(60_000_000) * 60).min(most.0 / 1_000_000);
+    let fits =
+        (Micros::from_secs(seconds)..=most).contains(&producer.config.transaction_timeout_ms);
+    (!fits && seconds > 0 && producer.config.transactional_id.is_some())
         .then(|| set(producer, "transaction.timeout.ms", &format!("{seconds}s")))
 }
 

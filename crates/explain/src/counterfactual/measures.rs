@@ -26,6 +26,8 @@ pub enum Measure {
     ThirdSite(u16),
     /// The release that a script has by default.
     Upgrade,
+    /// The last release that doesn't skip markers (R11.10).
+    Downgrade,
     /// A broker that is cut off from the controller is killed, and started once the cut is over.
     StopIsolated {
         broker: u16,
@@ -47,6 +49,8 @@ pub enum Measure {
         process_time: Micros,
     },
 }
+
+const BEFORE_SKIPPED_MARKERS: &str = "4.2";
 
 /// The measures that are worth a try against a kind of harm. `of` is whose harm it is.
 pub(super) fn all(plan: &Plan, kind: HarmKind, of: u16) -> Vec<Change> {
@@ -167,6 +171,7 @@ impl Measure {
             Measure::ThirdSite(controller) => {
                 with_statement(text, &format!("controller {controller} broker.rack=third-site"))
             }
+            Measure::Downgrade => edit::set_release(text, BEFORE_SKIPPED_MARKERS),
             Measure::Upgrade => super::upgrade::upgraded(text),
             Measure::StopIsolated { broker, at, until } => {
                 let length = until.map(|until| format!(" for {}", written(until.since(*at))));
@@ -193,6 +198,7 @@ impl Measure {
         match self {
             Measure::OrderlyRestart { .. } => ("roll", String::new()),
             Measure::ThirdSite(_) => ("broker.rack", "third-site".to_owned()),
+            Measure::Downgrade => ("kafka", BEFORE_SKIPPED_MARKERS.to_owned()),
             Measure::Upgrade => ("kafka", generation::DEFAULT.to_string()),
             Measure::StopIsolated { .. } => ("crash", String::new()),
             Measure::LeaveOut(line) => ("at", line.clone()),
@@ -207,6 +213,7 @@ impl Measure {
         match self {
             Measure::OrderlyRestart { .. } => texts.orderly_restart.to_owned(),
             Measure::ThirdSite(controller) => texts.third_site(&controller.to_string()),
+            Measure::Downgrade => texts.upgrade(BEFORE_SKIPPED_MARKERS),
             Measure::Upgrade => texts.upgrade(&generation::DEFAULT.to_string()),
             Measure::StopIsolated { broker, at, .. } => {
                 texts.stop_isolated(&broker.to_string(), &short_instant(*at))
@@ -229,7 +236,7 @@ impl Measure {
             | Measure::KeepUp { .. }
             | Measure::ExactlyOnce(_)
             | Measure::LeaveOut(_) => Burden::Nothing,
-            Measure::ThirdSite(_) | Measure::Upgrade => Burden::Machines,
+            Measure::ThirdSite(_) | Measure::Upgrade | Measure::Downgrade => Burden::Machines,
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }
             | Measure::ElectByHand(_) => Burden::Timing,
@@ -240,6 +247,7 @@ impl Measure {
         match self {
             Measure::OrderlyRestart { .. } => texts.orderly_restart_cost,
             Measure::ThirdSite(_) => texts.third_site_cost,
+            Measure::Downgrade => texts.downgrade_cost,
             Measure::Upgrade => texts.upgrade_cost,
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }

@@ -68,6 +68,14 @@ impl Sentences {
             }
             AwaitsMarkers { .. } => t.awaits_markers(time),
             MarkerLost { leader } => t.marker_lost(&say(&leader), time),
+            MarkerSkipped { coordinator, partition } => {
+                t.marker_skipped(time, &say(&partition), &say(&coordinator))
+            }
+            NoAbortFilter { library } => t.unfiltered(library),
+            NoGeneration { library } => t.unfenced(library),
+            UnstableOffsets { library } => t.unstable(library),
+            StopsAtGap { library } => t.stops_at_gap(time, library),
+            PollDropped => t.poll_dropped(time),
             NoMarkerComes => t.no_marker_comes.to_owned(),
             DecidedByNext { decision: Decision::Commit } => t.next_committed.to_owned(),
             DecidedByNext { decision: Decision::Abort } => t.next_aborted.to_owned(),

@@ -1,6 +1,7 @@
 //! Why records were reordered, aborted, hidden or exposed, and why an output has an input twice or
 //! not at all.
 
+mod libraries;
 mod reason;
 
 pub use reason::InTransaction;
@@ -66,14 +67,7 @@ impl Why<'_> {
         match (kind, group, self.run.producer_index(client)) {
             (Kind::ProcessedOutOfOrder, ..) => Vec::new(),
             (_, Some(group), _) => self.output_reasons(kind, group),
-            (Kind::ReadAborted, ..) => {
-                let (key, value) = ("isolation.level", Value::Word("read_uncommitted"));
-                vec![Reason::from(InTransaction::ReadsUncommitted).by(Setting {
-                    key,
-                    value,
-                    source: Source::Default,
-                })]
-            }
+            (Kind::ReadAborted, _, Some(producer)) => self.readers_of_aborted(producer),
             (Kind::Reordered, _, Some(producer)) => self.overtaken(producer, subject),
             (Kind::Aborted, _, Some(producer)) => {
                 let until = self.span_at(producer, subject.time).and_then(|it| it.ended);
@@ -90,6 +84,12 @@ impl Why<'_> {
                 } else {
                     reasons
                 }
+            }
+            (Kind::ProducerFailed, _, Some(producer))
+                if self.transactions_of(producer).is_none() =>
+            {
+                let library = self.producer_config(producer).client;
+                vec![Reason::from(InTransaction::StopsAtGap { library }).when(subject.time)]
             }
             (Kind::ProducerFailed, _, Some(producer)) => {
                 self.end_of_transaction(producer, (Time::ZERO, subject.time))
@@ -238,6 +238,20 @@ impl Why<'_> {
         )
     }
 
+    /// The markers of a producer's transactional id that a coordinator has skipped.
+    fn skipped_markers(
+        &self,
+        producer: usize,
+        from: Time,
+    ) -> impl Iterator<Item = (PartitionId, Reason)> {
+        let own = self.producer_config(producer).transactional_id;
+        self.events((from, Time::NEVER)).filter_map(move |(fact, time, coordinator, event)| {
+            let Event::MarkerSkipped { partition, id } = event else { return None };
+            let reason = Reason::from(InTransaction::MarkerSkipped { coordinator, partition });
+            (Some(id.0) == own).then(|| (partition, reason.at(time, fact)))
+        })
+    }
+
     /// Why records hang, or have a marker that contradicts the outcome their application saw.
     fn wrong_marker(&self, producer: usize, subject: &Subject) -> Option<Vec<Reason>> {
         let is_it = |(of, it): &&(usize, RecordRun)| {
@@ -254,6 +268,13 @@ impl Why<'_> {
         };
         let late = place.appended.map(|it| it.0).filter(|time| *time > ended);
         let first = self.marker_lost(place.partition, place.offset);
+        let skipped = self.skipped_markers(producer, span.began).find(|(id, reason)| {
+            // Both an earlier transaction's marker and a later one's are beside the point.
+            *id == place.partition
+                && reason.time >= place.appended.map(|it| it.0)
+                && records.stable.is_none_or(|time| reason.time < Some(time))
+        });
+        let first = first.or(skipped.map(|(_, reason)| reason));
         let first = first.or(late.map(|time| Reason::from(InTransaction::LateWrite).when(time)));
         let first = first.or_else(|| self.state_lost(producer, (span.began, Time::NEVER)));
         let Some(decision) = decision else {
@@ -289,6 +310,13 @@ impl Why<'_> {
                 reasons.push(Reason::from(InTransaction::NoRewind).when(time));
             } else if member.config.commit != CommitMode::Transaction {
                 reasons.push(InTransaction::OffsetsApart.into());
+            } else {
+                let skipped = self.skipped_markers(producer, Time::ZERO).next();
+                reasons.extend(
+                    skipped
+                        .map(|(_, reason)| reason)
+                        .or_else(|| self.rule_of_library(kind, producer, &member.config)),
+                );
             }
         }
         reasons.truncate(1);

@@ -96,12 +96,12 @@ impl Broker {
             GroupCall::TxnOffsetCommit(offsets, _, producer) => {
                 self.hold(shard, (to, request), (offsets, *producer), out)
             }
-            GroupCall::OffsetFetch => {
+            GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => {
                 let group = Group::of(&mut shard.state.groups, id);
-                if !group.held.is_empty() && self.known.features.groups_fence_transactions {
-                    return Err(ErrorCode::UnstableOffsetCommit); // R11.8
-                }
-                let offsets = group.offsets.clone();
+                let offsets = match &request.call {
+                    GroupCall::StableOffsetFetch(wanted) => group.stable_offsets(wanted)?,
+                    _ => group.offsets.clone(),
+                };
                 self.answer(shard, to, success(GroupAnswer::OffsetFetch(offsets)), out);
                 Ok(())
             }
@@ -150,7 +150,7 @@ impl Broker {
     ) -> Result<(), ErrorCode> {
         let id = request.group.id;
         let group = Group::of(&mut shard.state.groups, id);
-        if self.known.features.groups_fence_transactions {
+        if self.known.features.groups_fence_transactions && request.generation != NO_GENERATION {
             group.check_commit(request, offsets, out.now())?;
         }
         self.write_group(

@@ -1,8 +1,10 @@
 //! A coordinator sends the markers of decided transactions to the leaders of their partitions
 //! (class `TransactionMarkerChannelManager`; R11.5).
 
+use super::transactions::Entry;
 use super::{Broker, RECONNECT_BACKOFF};
 use crate::error_code::ErrorCode;
+use crate::event::Event;
 use crate::internal;
 use crate::io::Outbox;
 use crate::message::{Envelope, Message, ProducePartition, ProduceRequest};
@@ -33,6 +35,19 @@ pub(super) struct Marker {
 }
 
 impl Broker {
+    /// Drops the markers that are due for partitions without a leader (KAFKA-20734, R11.10).
+    pub(super) fn skip_leaderless(&self, entry: &mut Entry, out: &mut Outbox) {
+        entry.unmarked.retain(|&Unmarked { partition, not_before }| {
+            let is_skipped = self.known.features.leaderless_markers_are_skipped
+                && not_before <= out.now()
+                && self.known.image.partition(partition).is_some_and(|it| it.leader.is_none());
+            if is_skipped {
+                out.emit(Event::MarkerSkipped { partition, id: entry.stored.id });
+            }
+            !is_skipped
+        });
+    }
+
     /// Sends each leader that is free all of its markers in one request.
     pub(super) fn send_markers(&mut self, out: &mut Outbox) {
         while let Some(markers) = self.transactions().markers.overdue(out) {

@@ -165,6 +165,10 @@ impl Broker {
                 .map_or(ErrorCode::CoordinatorNotAvailable, |_| ErrorCode::None);
             return self.reply(Some((to, response)), error, out);
         }
+        let longest = self.known.config.transaction_max_timeout_ms;
+        if matches!(request.call, TransactionCall::InitProducerId(timeout) if timeout > longest) {
+            return self.reply(Some((to, response)), ErrorCode::InvalidTransactionTimeout, out);
+        }
         let shard = request.key.partition.and_then(|id| self.transactions().coordinator.take(id));
         let Some(mut shard) = shard else {
             return self.reply(Some((to, response)), ErrorCode::NotCoordinator, out);
@@ -291,6 +295,7 @@ impl Broker {
         out: &mut Outbox,
     ) {
         while self.settle_transaction((id, entry), out) && entry.retry_at <= out.now() {
+            self.skip_leaderless(entry, out);
             let next = match entry.stored.state {
                 TransactionState::Prepare(decision) if entry.unmarked.is_empty() => {
                     entry.stored.complete(decision)

@@ -96,6 +96,8 @@ config! {
         transaction_state_log_replication_factor: u16 = 3,
         transaction_state_log_num_partitions: u16 = 50,
         transaction_state_log_min_isr: u16 = 2,
+        #[doc(hidden)]
+        transaction_max_timeout_ms: Micros = ms(900_000),
         transaction_abort_timed_out_transaction_cleanup_interval_ms: Micros = ms(10_000),
         transaction_partition_verification_enable: bool = true,
     }

@@ -62,6 +62,24 @@ config! {
         waits_for_begin: bool = false,
         /// Whether the library knows version 2 of transactions (KIP-890).
         bumps_epochs: bool = true,
+        /// Whether transactional calls throw after `max.block.ms` (R11.11).
+        #[doc(hidden)]
+        calls_time_out: bool = true,
+        /// Whether batches wait while any partition is added to the transaction (R11.12).
+        #[doc(hidden)]
+        sends_in_one_thread: bool = true,
+        /// Whether an abort is enough after INVALID_PRODUCER_ID_MAPPING (R11.13).
+        #[doc(hidden)]
+        survives_lost_id: bool = false,
+        /// Whether offsets in a transaction carry the member's generation (KIP-447).
+        #[doc(hidden)]
+        sends_generation: bool = true,
+        /// Whether a new producer takes over after a fatal error (R11.14).
+        #[doc(hidden)]
+        is_replaced: bool = false,
+        /// Whether a gap in the leader's sequences is fatal without transactions (R11.14).
+        #[doc(hidden)]
+        stops_at_gap: bool = false,
         /// The consumer whose output it writes, by its index in the schedule. No rule reads it.
         input: Option<u16> = None,
         /// Whether that consumer goes back after an abort (R11.8). Not a Kafka setting.
@@ -165,6 +183,9 @@ config! {
         checks_positions: bool = true,
         /// Whether it waits for the log to reach a position beyond its end, instead of resetting.
         waits_for_offset: bool = false,
+        /// Whether markers and aborted records are kept from the application (R11.14).
+        #[doc(hidden)]
+        filters_transactions: bool = true,
 
         /// `group.id`, a number per distinct name. The settings below count only in a group.
         group: Option<u16> = None,
@@ -193,6 +214,12 @@ config! {
         commits_in_background: bool = false,
         /// Whether it commits a position without having read anything since the last commit.
         commits_unchanged: bool = true,
+        /// Whether a commit includes the markers behind the last record (R11.14).
+        #[doc(hidden)]
+        commits_past_markers: bool = true,
+        /// Whether a new owner waits for offsets that are in an open transaction (KIP-447).
+        #[doc(hidden)]
+        requires_stable_offsets: bool = true,
         /// Whether it leaves the group after `max.poll.interval.ms` without a poll.
         leaves_when_slow: bool = true,
         /// Whether a poll spends its whole timeout on looking for a missing coordinator (R10.21).

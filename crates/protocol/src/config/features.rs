@@ -251,6 +251,15 @@ features! {
         markers_are_sent_again,
         /// Offsets in a transaction name their member, and hold up the next one (KIP-447, R11.8).
         groups_fence_transactions,
+        /// A coordinator takes a partition without a leader for deleted (KAFKA-20734, R11.10).
+        #[doc(hidden)]
+        leaderless_markers_are_skipped,
+        /// The Java producer's transactional calls throw after `max.block.ms` (R11.11).
+        #[doc(hidden)]
+        transaction_calls_time_out,
+        /// INVALID_PRODUCER_ID_MAPPING is fatal for the Java producer (R11.13).
+        #[doc(hidden)]
+        lost_producer_id_is_fatal,
     }
     teaching {
         /// The controller elects the member of the ISR with the longest log that it knows of (no

@@ -10,7 +10,7 @@ use crate::message::{
     FetchPartition, FetchPartitionResponse, FetchRequest, FetchResponse, ListOffsetsTimestamp,
 };
 use crate::time::Time;
-use crate::types::{Offset, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
+use crate::types::{BatchKind, Offset, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 use crate::wait::{Wait, WaitKind};
 
 /// The fetch in flight to one broker: at most one, for all partitions read there.
@@ -173,16 +173,19 @@ impl Consumer {
         }
         let Some(last) = outcome.records.last() else { return };
         debug_assert!(last.next_offset() <= outcome.high_watermark, "only committed data (I14)");
+        let filters = self.config.filters_transactions;
+        let kind = |batch: &RecordBatch| if filters { batch.kind } else { BatchKind::Data };
         if self.member.is_some() {
             let fresh = outcome.records.iter().filter(|batch| batch.next_offset() > offset);
-            let from = |batch: &RecordBatch| {
-                batch.slice(batch.base_offset.max(offset), batch.next_offset())
+            let from = |batch: &RecordBatch| RecordBatch {
+                kind: kind(batch),
+                ..batch.slice(batch.base_offset.max(offset), batch.next_offset())
             };
             partition.buffer.extend(fresh.map(from));
             return self.fetched.push_back(place as u16);
         }
         let position = &mut partition.position;
-        let fresh = outcome.records.iter().filter(|batch| batch.kind.is_data()).map(|batch| {
+        let fresh = outcome.records.iter().filter(|batch| kind(batch).is_data()).map(|batch| {
             let first = batch.base_offset.max(offset);
             (batch.next_offset() - first).max(0) as u32
         });

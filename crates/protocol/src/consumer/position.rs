@@ -1,6 +1,7 @@
 //! Where a consumer stands in a partition (classes `SubscriptionState`, `FetchPosition`).
 
 use crate::client::BrokerIndex;
+use crate::config::ConsumerConfig;
 use crate::group::CommittedOffset;
 use crate::message::ListOffsetsTimestamp;
 use crate::time::{Micros, Time};
@@ -49,6 +50,8 @@ pub(super) struct Partition {
     pub resumes: bool,
     /// Whether a poll has returned records since the position was set.
     pub was_read: bool,
+    /// The position behind the last of those records, before any markers.
+    pub after_record: Option<CommittedOffset>,
     /// What a member's next commit will say, and the offset of its last successful one.
     pub stored: Option<CommittedOffset>,
     pub committed: Option<Offset>,
@@ -75,6 +78,7 @@ impl Partition {
             buffer: VecDeque::new(),
             resumes: false,
             was_read: false,
+            after_record: None,
             stored: None,
             committed: None,
         }
@@ -88,12 +92,18 @@ impl Partition {
     /// The position is about to jump: a commit must not say the old one.
     pub fn forget_progress(&mut self) {
         (self.resumes, self.was_read, self.stored) = (false, false, None);
+        self.after_record = None;
     }
 
     /// The position, as a commit would say it.
     pub fn consumed(&self) -> CommittedOffset {
         let FetchPosition { offset, offset_epoch: leader_epoch, .. } = self.position;
         CommittedOffset { partition: self.id, offset, leader_epoch }
+    }
+
+    /// How far the polls have come, as the library counts for a commit (R11.14).
+    pub fn progress(&self, config: &ConsumerConfig) -> Option<CommittedOffset> {
+        if config.commits_past_markers { Some(self.consumed()) } else { self.after_record }
     }
 
     /// Compares the position with the leader that metadata name. A new leader or epoch calls for

@@ -147,6 +147,24 @@ impl Group {
         self.held.extend(offsets.iter().map(|commit| (producer, *commit)));
     }
 
+    /// The committed offsets, unless a `wanted` partition has one in an open transaction (R11.8).
+    /// Other such partitions are marked, since the member may get them before the response.
+    pub(crate) fn stable_offsets(
+        &self,
+        wanted: &[PartitionId],
+    ) -> Result<Vec<CommittedOffset>, ErrorCode> {
+        let mut offsets = self.offsets.clone();
+        for (_, held) in &self.held {
+            if wanted.contains(&held.partition) {
+                return Err(ErrorCode::UnstableOffsetCommit);
+            }
+            offsets.retain(|it| it.partition != held.partition);
+            let index = offsets.partition_point(|it| it.partition < held.partition);
+            offsets.insert(index, CommittedOffset { offset: super::UNSTABLE_OFFSET, ..*held });
+        }
+        Ok(offsets)
+    }
+
     /// Takes a marker. Returns the offsets that it has committed.
     pub fn end_transaction(
         &mut self,

@@ -28,6 +28,9 @@ pub enum GroupCall {
     ConsumerGroupHeartbeat(Joining, Vec<PartitionId>),
     OffsetCommit(Vec<CommittedOffset>),
     OffsetFetch,
+    /// The same with `requireStable`, for these partitions (KIP-447).
+    #[doc(hidden)]
+    StableOffsetFetch(Vec<PartitionId>),
     /// From the member's producer, for its open transaction.
     TxnOffsetCommit(Vec<CommittedOffset>, TransactionKey, Identity),
 }
@@ -76,7 +79,7 @@ impl GroupRequest {
             GroupCall::LeaveGroup => "LeaveGroupRequest",
             GroupCall::ConsumerGroupHeartbeat(..) => "ConsumerGroupHeartbeatRequest",
             GroupCall::OffsetCommit(_) => "OffsetCommitRequest",
-            GroupCall::OffsetFetch => "OffsetFetchRequest",
+            GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => "OffsetFetchRequest",
             GroupCall::TxnOffsetCommit(..) => "TxnOffsetCommitRequest",
         }
     }
@@ -101,7 +104,9 @@ impl GroupRequest {
                 GroupAnswer::ConsumerGroupHeartbeat(Vec::new(), Micros::ZERO)
             }
             GroupCall::OffsetCommit(_) => GroupAnswer::OffsetCommit,
-            GroupCall::OffsetFetch => GroupAnswer::OffsetFetch(Vec::new()),
+            GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => {
+                GroupAnswer::OffsetFetch(Vec::new())
+            }
             GroupCall::TxnOffsetCommit(..) => GroupAnswer::TxnOffsetCommit,
         };
         GroupResponse { error, generation: NO_GENERATION, answer }

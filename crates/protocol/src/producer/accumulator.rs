@@ -54,6 +54,7 @@ impl Producer {
             && usize::from(last.place) == place
             && last.first_value + u64::from(last.count) == first
             && now < last.since + together
+            && self.transactions.as_ref().is_none_or(|own| !own.ends_before(first))
             && let Some(sum) = last.count.checked_add(count)
         {
             (last.count, last.deadline) = (sum, deadline);
@@ -109,14 +110,23 @@ impl Producer {
         self.timers.set(Timer::Block as usize, next);
     }
 
-    /// Fails the calls that wait.
-    pub(super) fn drop_blocked(&mut self, error: ErrorCode, out: &mut Outbox) {
+    /// Fails the calls that wait, as far as they begin within these values.
+    pub(super) fn drop_blocked(
+        &mut self,
+        values: std::ops::Range<u64>,
+        error: ErrorCode,
+        out: &mut Outbox,
+    ) {
         let cause = out.cause();
-        for BlockedSend { place, first_value: first, count, .. } in self.blocked.drain(..) {
+        self.blocked.retain(|&BlockedSend { place, first_value: first, count, .. }| {
             let partition = self.partitions[usize::from(place)].id;
-            out.emit_because(Event::Refused { partition, first, count, error }, cause);
-        }
-        self.timers.stop(Timer::Block as usize);
+            if values.contains(&first) {
+                out.emit_because(Event::Refused { partition, first, count, error }, cause);
+            }
+            !values.contains(&first)
+        });
+        let next = self.blocked.front().map_or(Time::NEVER, |call| call.deadline);
+        self.timers.set(Timer::Block as usize, next);
     }
 
     /// Puts records into batches; returns how many found room (R2.30).

@@ -87,6 +87,11 @@ impl Producer {
             self.release_memory();
             if self.transactions.is_some() {
                 self.record_failed(batch.first_value, error, out);
+            } else if self.config.stops_at_gap
+                && error == ErrorCode::OutOfOrderSequenceNumber
+                && self.partitions[place].has_gap_before(&batch)
+            {
+                self.stop_at_gap(error, out);
             } else if self.idempotent() {
                 self.sequence_lost(place, &batch, error);
             }
@@ -95,7 +100,7 @@ impl Producer {
 
     fn may_retry(&mut self, now: Time, place: usize, batch: &Batch, error: ErrorCode) -> bool {
         let expired = batch.delivery_deadline(&self.config) <= now;
-        if expired || batch.attempts >= self.config.retries {
+        if expired || batch.attempts >= self.config.retries || self.fatal_error().is_some() {
             return false;
         }
         if self.idempotent() {
@@ -202,7 +207,9 @@ impl Producer {
         out.resume(batch.cause);
         self.refuse(place, batch, ErrorCode::RequestTimedOut, out);
         out.resume(cause);
-        if self.transactions.is_some() {
+        if self.transactions.is_some() && self.config.fails_at_gap && batch.attempts > 0 {
+            self.fail_for_good(ErrorCode::RequestTimedOut, out); // R11.13
+        } else if self.transactions.is_some() {
             self.record_failed(batch.first_value, ErrorCode::RequestTimedOut, out);
         } else if self.idempotent() && batch.attempts > 0 {
             self.mark_unresolved(place, batch);

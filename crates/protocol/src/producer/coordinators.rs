@@ -1,8 +1,8 @@
 //! A transactional producer's requests to its coordinator, and to that of its member's group. One
 //! is in flight at a time, and each is repeated until it has an answer.
 
-use super::Producer;
 use super::transactions::State;
+use super::{Producer, Timer};
 use crate::client::{BrokerIndex, LostRequest};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
@@ -65,6 +65,27 @@ impl Producer {
             if !own.may_send_to(id) && !own.current.adding.contains(&id) {
                 own.current.adding.push(id);
             }
+        }
+    }
+
+    /// Whether batches are neither sent nor expired, because partitions are being added (R11.12).
+    pub(super) fn holds_batches(&mut self, now: Time) -> bool {
+        let adding = self.transactions.as_mut().filter(|own| !own.current.adding.is_empty());
+        let Some(own) = adding.filter(|_| self.config.sends_in_one_thread) else { return false };
+        self.timers.stop(Timer::Ready as usize);
+        if self.timers.get(Timer::Delivery as usize) <= now {
+            own.current.is_overdue = true;
+            self.timers.stop(Timer::Delivery as usize);
+        }
+        true
+    }
+
+    /// The sender's first turn after that wait sends the batches, and only then expires them.
+    pub(super) fn send_overdue(&mut self, out: &mut Outbox) {
+        if self.transactions.as_mut().is_some_and(|own| std::mem::take(&mut own.current.is_overdue))
+        {
+            self.own().current.was_sent_late = self.send_round(out);
+            self.timers.set(Timer::Delivery as usize, out.now());
         }
     }
 
@@ -146,6 +167,9 @@ impl Producer {
     pub(super) fn call_answered(&mut self, message: &Message, out: &mut Outbox) {
         use ErrorCode as E;
         let (.., call) = self.own().coordinators.in_flight.take().expect("it was asked for");
+        if self.fatal_error().is_some() {
+            return;
+        }
         let (error, found, producer) = match message {
             Message::TransactionResponse(it) => (it.error, it.coordinator, it.producer),
             Message::GroupResponse(it) => match it.answer {
@@ -168,8 +192,10 @@ impl Producer {
             }
             // The member has been replaced (R11.8).
             E::UnknownMemberId | E::IllegalGeneration | E::StaleMemberEpoch => {
+                self.own().current.offsets = None;
                 self.fail_transaction(error, out)
             }
+            E::InvalidProducerIdMapping => self.id_lost(out),
             E::InvalidProducerEpoch => self.fail_for_good(E::ProducerFenced, out),
             _ => self.fail_for_good(error, out),
         }

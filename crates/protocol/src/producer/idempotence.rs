@@ -69,6 +69,11 @@ impl Partition {
         sequence - self.last_acked_sequence == 1
     }
 
+    /// Whether a batch that is out of order proves that the leader lacks acknowledged ones.
+    pub fn has_gap_before(&self, batch: &Batch) -> bool {
+        self.unresolved.is_none() && !batch.sequence_reset && self.is_next(batch.base_sequence)
+    }
+
     pub fn acked(&mut self, sequence: i32) {
         self.last_acked_sequence = self.last_acked_sequence.max(sequence);
     }
@@ -101,9 +106,14 @@ impl Producer {
                 }
                 true
             }
+            ErrorCode::OutOfOrderSequenceNumber
+                if self.config.stops_at_gap && partition.has_gap_before(batch) =>
+            {
+                false
+            }
             ErrorCode::OutOfOrderSequenceNumber => {
                 let gap = match partition.unresolved {
-                    None => !batch.sequence_reset && partition.is_next(batch.base_sequence),
+                    None => partition.has_gap_before(batch),
                     Some(after) => batch.base_sequence == after,
                 };
                 if self.config.fails_at_gap {

@@ -2,7 +2,8 @@
 
 use super::Producer;
 use super::transactions::State;
-use crate::group::CommittedOffset;
+use crate::error_code::ErrorCode;
+use crate::group::{CommittedOffset, NO_GENERATION};
 use crate::io::Outbox;
 use crate::message::GroupRequest;
 use crate::transaction::{Decision, Ending};
@@ -21,10 +22,13 @@ impl Producer {
     /// Commits the transaction, with the offsets of a member or without.
     pub(crate) fn commit_output(
         &mut self,
-        offsets: Option<(GroupRequest, Vec<CommittedOffset>)>,
+        mut offsets: Option<(GroupRequest, Vec<CommittedOffset>)>,
         out: &mut Outbox,
     ) {
-        self.own().current.offsets = offsets;
+        if let Some((member, _)) = offsets.as_mut().filter(|_| !self.config.sends_generation) {
+            member.generation = NO_GENERATION;
+        }
+        self.own().current.offsets = offsets.filter(|_| self.fatal_error().is_none());
         self.end_transaction(Decision::Commit);
         self.run(out);
     }
@@ -32,7 +36,8 @@ impl Producer {
     /// Whether it has its id, every record has a response, and the last transaction is over.
     pub(crate) fn is_idle(&self) -> bool {
         match self.transactions.as_ref().map(|own| own.state) {
-            Some(state) => matches!(state, State::Ready | State::Fatal(_)),
+            Some(State::Fatal(_)) => !self.gets_successor() || self.is_quiet(),
+            Some(state) => state == State::Ready,
             None => self.unanswered().next().is_none(),
         }
     }
@@ -46,10 +51,11 @@ impl Producer {
 
     /// Whether the member goes back to the records of an aborted transaction.
     pub(crate) fn rewinds(&self) -> bool {
-        self.config.rewind
+        let is_fenced = self.fatal_error() == Some(ErrorCode::ProducerFenced);
+        self.config.rewind && !(is_fenced && self.gets_successor())
     }
 
     pub(crate) fn has_given_up(&self) -> bool {
-        self.transactions.as_ref().is_some_and(|own| matches!(own.state, State::Fatal(_)))
+        self.fatal_error().is_some() && !self.gets_successor()
     }
 }

@@ -4,8 +4,8 @@
 //! The application is one thread: while it waits for a commit, its next records wait too. After an
 //! error it aborts and goes on, and after a fatal one it gives up.
 
+use super::calls::Calls;
 use super::coordinators::Coordinators;
-use super::pace::Pace;
 use super::{Producer, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
@@ -35,10 +35,11 @@ pub(super) struct Transactions {
     pub state: State,
     pub current: Current,
     pub coordinators: Coordinators,
+    pub calls: Calls,
     /// The first value of the transaction that is open, or of the next one.
     first: u64,
     /// The application's calls that end transactions, each with the value after its last record.
-    ends: VecDeque<(u64, Decision)>,
+    pub ends: VecDeque<(u64, Decision)>,
     /// Whether the application has called `beginTransaction` since the last of those calls.
     pub is_begun: bool,
     /// Whether the next commit of a member's output is to be an abort.
@@ -60,6 +61,14 @@ pub(super) struct Current {
     pub offsets: Option<(GroupRequest, Vec<CommittedOffset>)>,
     /// Whether a batch has failed, so that sequences have to start again.
     has_gap: bool,
+    /// Whether the request for the offsets has outlasted its call. An abort waits behind it.
+    pub keeps_offsets: bool,
+    /// Whether the coordinator has forgotten the producer, so that there is nothing to abort.
+    pub has_lost_id: bool,
+    /// Whether batches are past their deadline, while partitions are being added (R11.12).
+    pub is_overdue: bool,
+    /// Whether such batches were sent all the same.
+    pub was_sent_late: bool,
 }
 
 impl Transactions {
@@ -74,6 +83,11 @@ impl Transactions {
     /// Whether the application waits for its records, which then don't linger.
     pub fn is_flushing(&self) -> bool {
         !self.ends.is_empty()
+    }
+
+    /// Whether the application's last commit or abort came just before this value.
+    pub fn ends_before(&self, value: u64) -> bool {
+        self.ends.back().is_some_and(|(end, _)| *end == value)
     }
 
     pub fn is_aborting(&self) -> bool {
@@ -95,19 +109,24 @@ impl Producer {
     #[must_use]
     pub fn with_transactions(mut self, key: TransactionKey) -> Producer {
         self.network.thread = Connection::WRITER;
+        self.start_transactions(key);
+        self
+    }
+
+    pub(super) fn start_transactions(&mut self, key: TransactionKey) {
         self.transactions = Some(Box::new(Transactions {
             key,
             producer: None,
             state: State::Initializing,
             current: Current::default(),
             coordinators: Coordinators::default(),
+            calls: Calls::default(),
             first: self.next_value,
             ends: VecDeque::new(),
             is_begun: false,
             aborts_next: false,
             last_ending: None,
         }));
-        self
     }
 
     pub(super) fn own(&mut self) -> &mut Transactions {
@@ -116,9 +135,13 @@ impl Producer {
 
     /// The error that `send` throws for the records up to the newest, from value `first` on.
     pub(super) fn send_error(&mut self, first: u64) -> Option<ErrorCode> {
-        let own = self.transactions.as_mut()?;
+        let Some(own) = &mut self.transactions else { return self.fatal_error() };
         let error = match own.state {
             State::Fatal(error) => error,
+            _ if own.calls.to_repeat.is_some() => {
+                own.calls.refused_until = self.next_value;
+                ErrorCode::IllegalState
+            }
             _ if self.config.waits_for_begin && !own.is_begun => ErrorCode::NoTransaction,
             _ => own.current.error.filter(|_| own.ends.is_empty())?,
         };
@@ -140,19 +163,29 @@ impl Producer {
     }
 
     /// Takes the script's word. A member ends its own transactions, so it aborts the next one.
-    pub(super) fn ask_to_end(&mut self, decision: Decision) {
+    pub(super) fn ask_to_end(&mut self, decision: Decision, out: &mut Outbox) {
+        let has_timed_out = self.own().calls.to_repeat.is_some();
         match self.config.input {
             Some(_) => self.own().aborts_next = decision == Decision::Abort,
+            None if has_timed_out => {
+                self.own().is_begun = false;
+                self.own().calls.repeat(decision, out);
+            }
             None => self.end_transaction(decision),
         }
     }
 
     /// Does what is due for transactions.
     pub(super) fn transact(&mut self, out: &mut Outbox) {
+        if self.config.input.is_none() {
+            self.replace_if_failed(out);
+        }
         while self.advance_transaction(out) {}
         self.call_coordinator(out);
+        let deadline = self.watch_call(out.now());
         let own = self.own();
-        let times = own.current.due.into_iter().chain([own.coordinators.not_before]);
+        let times =
+            own.current.due.into_iter().chain([own.coordinators.not_before]).chain(deadline);
         let next = times.filter(|time| *time > out.now()).min().unwrap_or(Time::NEVER);
         self.timers.set(Timer::Transaction as usize, next);
     }
@@ -176,7 +209,7 @@ impl Producer {
         }
         let (is_aborting, error) = (own.is_aborting(), own.current.error);
         if is_aborting {
-            own.current.offsets = None;
+            own.current.offsets.take_if(|_| !own.current.keeps_offsets);
             // A member flushes its output before it aborts by choice.
             let drops = error.is_some() || self.config.input.is_none();
             while drops
@@ -189,12 +222,13 @@ impl Producer {
         let Some(&(end, _)) = own.ends.front() else { return false };
         let is_busy = !own.current.adding.is_empty()
             || own.current.offsets.is_some()
-            || own.coordinators.is_asking();
+            || own.coordinators.is_asking()
+            || own.current.was_sent_late && self.has_unanswered_batch();
         if is_busy || self.unanswered().any(|(_, first, _)| first < end) {
             return false;
         }
-        let is_started =
-            if own.key.bumps_epoch { own.first < end } else { !own.current.added.is_empty() };
+        let is_started = !own.current.has_lost_id
+            && if own.key.bumps_epoch { own.first < end } else { !own.current.added.is_empty() };
         self.own().state =
             State::Ending(if is_aborting { Decision::Abort } else { Decision::Commit });
         if !is_started {
@@ -214,9 +248,11 @@ impl Producer {
         };
         out.emit(Event::TransactionEnded { end, ending });
         // With version 2, the end itself has brought a new epoch (KIP-360, R11.2).
-        let needs_epoch = std::mem::take(&mut own.current).has_gap && !own.key.bumps_epoch;
+        let ended = std::mem::take(&mut own.current);
+        let needs_epoch = ended.has_lost_id || ended.has_gap && !own.key.bumps_epoch;
+        own.calls.blocking.take_if(|_| !needs_epoch);
         own.state = if needs_epoch { State::Initializing } else { State::Ready };
-        (own.first, own.last_ending) = (end, Some(ending));
+        (own.first, own.last_ending) = (end.max(own.calls.refused_until), Some(ending));
     }
 
     /// Takes a new id or epoch, in which sequences start at 0.
@@ -232,7 +268,10 @@ impl Producer {
         let own = self.own();
         if value < own.limit() {
             own.current.has_gap = true;
-            self.fail_transaction(error, out);
+            match error {
+                ErrorCode::InvalidProducerIdMapping => self.id_lost(out),
+                _ => self.fail_transaction(error, out),
+            }
         }
     }
 
@@ -242,19 +281,6 @@ impl Producer {
             own.current.error = Some(error);
             out.emit(Event::TransactionFailed { error, is_fatal: false });
         }
-    }
-
-    /// The producer is of no more use. The application stops sending.
-    pub(super) fn fail_for_good(&mut self, error: ErrorCode, out: &mut Outbox) {
-        out.emit(Event::TransactionFailed { error, is_fatal: true });
-        self.leave_transactions(out);
-        let own = self.own();
-        (own.state, own.current, own.last_ending) =
-            (State::Fatal(error), Current::default(), Some(Ending::Failed));
-        own.ends.clear();
-        self.set_pace(Pace::default());
-        self.drop_unsent(error, true, out);
-        self.drop_blocked(error, out);
     }
 
     /// Reports what the application knows of the transactions that it can no longer end.

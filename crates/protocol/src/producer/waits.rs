@@ -17,14 +17,20 @@ impl Producer {
         if let Some(sent) = own.in_flight.front() {
             return self.network.wait_for(Some(sent.broker), now).about(own.id);
         }
-        if self.transactions.as_ref().is_some_and(|own| matches!(own.state, State::Fatal(_))) {
-            return Wait::new(WaitKind::ClientFailed, self.id());
+        if self.fatal_error().is_some() {
+            let kind = if self.gets_successor() { WaitKind::Abort } else { WaitKind::ClientFailed };
+            return Wait::new(kind, self.id());
         }
         if let Some(wait) = self.call_wait() {
             return wait;
         }
         if self.transactions.as_ref().is_some_and(|own| own.current.error.is_some()) {
             return Wait::new(WaitKind::Abort, self.id());
+        }
+        if self.transactions.as_ref().is_some_and(|own| own.calls.to_repeat.is_some())
+            && !self.has_unanswered_batch()
+        {
+            return Wait::new(WaitKind::RepeatedCall, self.id());
         }
         let is_blocked = own.queue.is_empty() && !self.blocked.is_empty();
         if let Some(other) = self.place_of_oldest_batch().filter(|_| is_blocked) {

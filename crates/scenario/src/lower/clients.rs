@@ -10,6 +10,7 @@ use crate::libraries::Library;
 use crate::span::Span;
 use highwater_protocol::config::{ConsumerConfig, ProducerConfig};
 use highwater_protocol::internal::TopicRole;
+use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::{Acks, Micros, Time};
 use highwater_sim::schedule::{ConsumerSpec, ProducerSpec};
 
@@ -57,6 +58,10 @@ impl Lowering<'_> {
         for (rule, on) in library.rules("producer") {
             config.setting(&rule).map(|field| field.set(on.into()));
         }
+        config.bumps_epochs = !library.lacks("KIP-890");
+        config.sends_generation = !library.lacks("KIP-447");
+        config.sends_in_one_thread = is_kafkas(library.name);
+        config.calls_time_out = is_kafkas(library.name) && self.features.transaction_calls_time_out;
         self.make_transactional(&mut config, line, &reads);
         self.note_input(line, &reads);
         if config.enable_idempotence && given(&reads, IN_FLIGHT).is_none() {
@@ -70,9 +75,15 @@ impl Lowering<'_> {
             config.expires_in_queue = !self.features.producers_have_delivery_timeout;
             config.fails_at_gap = !self.features.producers_retry_after_gap;
             config.hides_timeouts = !self.features.producers_report_timeouts;
+            config.survives_lost_id = !self.features.lost_producer_id_is_fatal;
         }
         self.check_acks(&mut config, line);
         self.check_idempotence(&mut config, &reads, line.name.span);
+        for (key, value) in library.defaults("plain") {
+            if !config.enable_idempotence && given(&reads, key.name).is_none() {
+                apply::producer(&mut config, &Read { key, value, span: Span::default() });
+            }
+        }
         self.check_delivery_timeout(&mut config, &reads);
         let period = given(&reads, "rate").and_then(|read| match read.value {
             Typed::Rate(rate) => Some(rate.period()),
@@ -97,7 +108,11 @@ impl Lowering<'_> {
         for read in defaults.iter().chain(&reads) {
             apply::consumer(&mut config, read, &mut self.racks);
         }
-        for (rule, on) in library.rules("consumer") {
+        config.filters_transactions = !library.lacks("abort-filter");
+        config.requires_stable_offsets = !library.lacks("KIP-447");
+        let is_uncommitted = config.isolation_level == IsolationLevel::ReadUncommitted;
+        let further = library.rules("uncommitted").filter(|_| is_uncommitted);
+        for (rule, on) in library.rules("consumer").chain(further) {
             config.setting(&rule).map(|field| field.set(on.into()));
         }
         self.join_group(&mut config, &reads);
@@ -131,6 +146,11 @@ impl Lowering<'_> {
                 }
                 name if name != "librdkafka" && key.value == "enable.auto.offset.store" => {
                     self.report(key.span, Problem::OfOtherClient { key: key.value.clone() });
+                }
+                name if library.lacks(&key.value) && asks_for_guarantee(&setting) => {
+                    let problem =
+                        Problem::LibraryLacks { library: name.to_owned(), key: key.value.clone() };
+                    self.report(key.span, problem);
                 }
                 _ => settings.push(setting),
             }
@@ -236,6 +256,12 @@ impl Lowering<'_> {
             None => config.delivery_timeout_ms = least,
         }
     }
+}
+
+/// An application can make up for a missing limit or timeout, but not for these settings.
+fn asks_for_guarantee(setting: &Setting) -> bool {
+    let is_off = setting.value.value.word().is_some_and(|it| it.eq_ignore_ascii_case("false"));
+    ["enable.idempotence", "transactional.id"].contains(&&setting.key.value[..]) && !is_off
 }
 
 /// Whether a library is Kafka's own client or wraps it, and so is as old as the script's release.

@@ -7,9 +7,20 @@ use crate::ast::{Action as Written, ClientLine, Setting, Statement, TransactionV
 use crate::diagnostic::{Problem, Thing};
 use crate::libraries::Library;
 use crate::span::{Span, Spanned};
-use highwater_protocol::Acks;
 use highwater_protocol::config::{CommitMode, ProducerConfig};
+use highwater_protocol::{Acks, Micros};
 use highwater_sim::schedule::{Action, Client, ClientVerb};
+
+/// librdkafka derives two defaults from the transaction's timeout (`rdkafka_conf.c`).
+fn fit_timeouts(config: &mut ProducerConfig, reads: &[Read]) {
+    let timeout = config.transaction_timeout_ms;
+    if given(reads, "delivery.timeout.ms").is_none() {
+        config.delivery_timeout_ms = timeout;
+    }
+    if given(reads, "request.timeout.ms").is_none() {
+        config.request_timeout_ms = timeout.max(Micros::from_secs(1)) - Micros::from_millis(100);
+    }
+}
 
 impl Lowering<'_> {
     /// Gives a producer its transactional id, and the settings that the id implies.
@@ -48,6 +59,9 @@ impl Lowering<'_> {
             (Some(id as u16), Acks::All, true);
         if config.retries == 0 {
             config.retries = ProducerConfig::default().retries;
+        }
+        if config.client == "librdkafka" {
+            fit_timeouts(config, reads);
         }
         config.waits_for_begin = self.has_line(TransactionVerb::Begin, line);
         let is_scripted = config.waits_for_begin || self.has_line(TransactionVerb::Commit, line);
@@ -119,6 +133,11 @@ impl Lowering<'_> {
             (Some(member), None, input.start);
         if output.config.transactional_id.is_some() && !is_said {
             input.config.commit = CommitMode::Transaction;
+        }
+        let is_unable =
+            Library::find(output.config.client).is_some_and(|it| it.lacks("transactional.id"));
+        if is_unable && input.config.commit == CommitMode::Transaction {
+            input.config.commit = CommitMode::After;
         }
     }
 

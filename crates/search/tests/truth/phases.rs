@@ -178,6 +178,9 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
             };
             node != peers[0] && id(node) == id(peers[0])
         }
+        RepeatedCall => {
+            said(&|who, event| who == node && matches!(event, Event::TransactionCallFailed { .. }))
+        }
         Abort => said(&|who, event| {
             who == node && matches!(event, Event::TransactionFailed { .. } | Event::Refused { .. })
         }),

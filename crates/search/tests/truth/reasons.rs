@@ -411,3 +411,8 @@ fn each_release_is_explained_by_its_own_mechanism() {
 fn reasons_about_transactions_are_true() {
     for_generated(|seed| crate::transactions::script(seed, ""), 6, statements);
 }
+
+#[test]
+fn reasons_about_libraries_and_timeouts_are_true() {
+    for_generated(crate::transactions::with_library, 6, statements);
+}

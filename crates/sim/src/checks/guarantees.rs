@@ -53,9 +53,13 @@ pub const TRANSACTION_GUARANTEES: [Guarantee; 2] = [
     }),
 ];
 
-/// A request that is late can't end up in the next transaction (KIP-890).
+/// A request that is late can't end up in the next transaction (KIP-890), and every partition gets
+/// its marker (KAFKA-20734): Kafka 4.0 to 4.2.
 fn is_atomic(features: &Features) -> bool {
-    is_lossless(features) && features.transactions_bump_epochs && features.markers_are_sent_again
+    is_lossless(features)
+        && features.transactions_bump_epochs
+        && features.markers_are_sent_again
+        && !features.leaderless_markers_are_skipped
 }
 
 /// The guarantees that concern a schedule.

@@ -11,12 +11,17 @@ pub(super) fn applies(schedule: &Schedule, id: &str) -> bool {
     let mut producers = schedule.producers.iter().filter(|it| it.config.transactional_id.is_some());
     let mut groups = schedule.groups().map(|(id, _)| id).filter(|id| schedule.has_output(*id));
     let is_careful = |(index, member): (u16, &ConsumerSpec)| {
-        schedule.output_of(index).is_some_and(|it| schedule.producers[it].config.rewind)
+        let output = schedule.output_of(index).map(|it| &schedule.producers[it].config);
+        output.is_some_and(|it| it.rewind && it.sends_generation && !it.is_replaced)
+            && member.config.requires_stable_offsets
             && member.config.commit == CommitMode::Transaction
             && member.config.auto_offset_reset == AutoOffsetReset::Earliest
     };
     match id {
-        "I28" => producers.all(|it| it.config.bumps_epochs),
+        "I28" => {
+            producers.all(|it| it.config.bumps_epochs)
+                && schedule.consumers.iter().all(|it| it.config.filters_transactions)
+        }
         "I29" => {
             applies(schedule, "I28")
                 && !schedule.has_retention()

@@ -5,7 +5,7 @@
 //! can be another record.
 
 use super::locations::Locations;
-use super::outages::Outages;
+use super::outages::{Outages, clipped};
 use super::pieces::Piece;
 use super::readings::{Move, Pass, Reading, Readings, Start};
 use super::{OutputLedger, Sources, Span, merged, reads};
@@ -308,5 +308,15 @@ pub(super) async fn outages(
             *times = merged([&times[..], &reads::unattended(sources, own)].concat());
         }
     }
-    reads::outages(sources, &members, positions, &history.processed, &unavailable).await
+    let mut outages =
+        reads::outages(sources, &members, positions, &history.processed, &unavailable).await;
+    outages.partitions.retain_mut(|(id, waits)| {
+        let failures = unavailable.get(usize::from(id.0)).map_or(&[][..], Vec::as_slice);
+        waits.retain(|wait| {
+            clipped(failures, *wait).chain(clipped(&outages.whole, *wait)).next().is_some()
+                || reads::is_backlog(schedule, history, *id, *wait) != Some(true)
+        });
+        !waits.is_empty()
+    });
+    outages
 }

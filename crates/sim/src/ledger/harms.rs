@@ -283,7 +283,8 @@ pub fn of_delivery(run: &Run, ledger: &Ledger) -> Vec<Harm> {
         inputs(Kind::WrittenAgain, |it| &it.again),
         Harm::new(Kind::ProcessedOutOfOrder, reordered),
     ];
-    if run.schedule().has_transactions() {
+    let can_stop = run.schedule().producers.iter().any(|it| it.config.stops_at_gap);
+    if run.schedule().has_transactions() || can_stop {
         all.extend(of_transactions(run, ledger));
     }
     all.into_iter().flatten().collect()

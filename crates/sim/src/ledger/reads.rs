@@ -4,7 +4,7 @@
 use super::outages::{Outages, UsualWait, clipped};
 use super::{DELAY, Interval, Sources, merged};
 use crate::pause::{self, pause};
-use crate::recording::history::{GroupPartition, PartitionHistory};
+use crate::recording::history::{GroupHistory, GroupPartition, PartitionHistory};
 use crate::recording::series::Series;
 use crate::recording::trace::TraceEvent;
 use crate::recording::value_runs::ValueRuns;
@@ -120,6 +120,28 @@ fn usual_transaction(schedule: &Schedule, reader: &ConsumerSpec) -> Micros {
 fn other_work(config: &ConsumerConfig, partitions: usize) -> Micros {
     let records = u64::from(config.max_poll_records.min(500)) * partitions.saturating_sub(1) as u64;
     config.process_time * records
+}
+
+/// Whether a partition only waited for its turn: its member spent all of that time on at most one
+/// fetch of each of its other partitions.
+pub(super) fn is_backlog(
+    schedule: &Schedule,
+    group: &GroupHistory,
+    id: PartitionId,
+    (from, to): Interval,
+) -> Option<bool> {
+    let owner = |own: &GroupPartition| own.owners.iter().rfind(|(since, _)| *since < to)?.1;
+    let member = owner(group.partition(id)?)?;
+    let ConsumerSpec { config, topic, .. } = &schedule.consumers[usize::from(member)];
+    let writers = schedule.producers.iter().filter(|it| it.topic == *topic);
+    let fetch =
+        config.max_partition_fetch_bytes / writers.map(|it| it.config.record_size).min()?.max(1);
+    let others = group.partitions.iter().filter(|own| owner(own) == Some(member));
+    let records = others.filter_map(|own| {
+        let records = u64::try_from(own.position.at(to)? - own.position.at(from)?).ok()?;
+        Some(records.min(fetch.into()))
+    });
+    Some(config.process_time * records.sum::<u64>() + DELAY >= to.since(from))
 }
 
 /// When a partition had lost its member, or that member was paused.

@@ -212,6 +212,7 @@ impl<'a> RunBuilder<'a> {
         let config = &self.sources.layout.schedule.consumers[usize::from(consumer)].config;
         range.mark == Mark::Decided(Decision::Abort)
             && config.isolation_level == IsolationLevel::ReadCommitted
+            && config.filters_transactions
     }
 
     fn place(&self, range: LogRange, count: u64) -> LogPosition {

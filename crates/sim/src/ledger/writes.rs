@@ -44,6 +44,20 @@ pub(super) fn usual_wait(sources: &Sources, producer: usize) -> UsualWait {
     UsualWait::new(schedule, config.linger_ms, config.max_in_flight_requests_per_connection)
 }
 
+/// A transaction's writes succeed with its commit. These are the waits for one that neither the
+/// producer's next records nor its member's group show.
+fn commit_waits(sources: &Sources, producer: usize) -> Vec<Interval> {
+    let (now, own) = (sources.history.now, &sources.history.producers[producer]);
+    let is_output = sources.layout.schedule.producers[producer].config.input.is_some();
+    let waits = own.commit_waits.iter().map(|&(from, to)| (from, to.min(now)));
+    let counts = |&(from, to): &Interval| {
+        to.since(from) > DELAY
+            && (to == now || !is_output)
+            && own.produced.at(from) == own.produced.at(from + DELAY)
+    };
+    waits.filter(counts).collect()
+}
+
 /// `unavailable` says for each partition when it could take no writes with acks=all.
 pub(super) async fn outages(
     sources: &Sources<'_>,
@@ -81,6 +95,16 @@ pub(super) async fn outages(
         };
         whole.attempts.extend(&attempts);
         partitions.entry(partition).or_default().attempts.extend(attempts);
+    }
+    let (mut batches, mut partition) = (notes.iter().peekable(), None);
+    for wait in commit_waits(sources, producer) {
+        while let Some(batch) = batches.next_if(|batch| batch.time <= wait.0 + DELAY) {
+            partition = Some(batch.partition);
+        }
+        if let Some(id) = partition {
+            whole.attempts.push(wait);
+            partitions.entry(id).or_default().attempts.push(wait);
+        }
     }
     let partitions = partitions.into_iter().map(|(id, own)| (id, own.waits(now)));
     Outages::of(whole.waits(now), partitions, usual_wait(sources, producer), unavailable)

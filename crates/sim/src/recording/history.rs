@@ -185,6 +185,9 @@ pub struct ProducerHistory {
     pub retries: Series,
     /// Its transactions as its application saw them, in order of time.
     pub transactions: Vec<TransactionSpan>,
+    /// The commits that took long, and one that still waits, which lasts until [`Time::NEVER`].
+    #[doc(hidden)]
+    pub commit_waits: Vec<Interval>,
 }
 
 #[derive(Clone, Debug, Default)]

@@ -128,10 +128,14 @@ impl Recorder {
                 self.trace.facts.push(fact(world, node, all.len() - events.len() - 1));
             }
         }
-        if unlikely(!self.history().last_stable.is_empty())
-            && let Some(broker) = broker
-        {
-            self.historian.note_last_stable(world, process, broker);
+        if unlikely(!self.history().last_stable.is_empty()) {
+            if let Some(broker) = broker {
+                self.historian.note_last_stable(world, process, broker);
+            } else if let Some(producer) = layout.roles(process).producer
+                && self.recording >= Recording::History
+            {
+                self.historian.note_commit_wait(world, process, producer);
+            }
         }
         rare
     }

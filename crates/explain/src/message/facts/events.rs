@@ -168,6 +168,9 @@ pub fn sentence(t: &FactWriter, id: FactId, who: NodeId, event: Event) -> String
         | TransactionChanged { .. }
         | TransactionTimedOut { .. }
         | TransactionFenced { .. }
+        | MarkerSkipped { .. }
+        | TransactionCallFailed { .. }
+        | ProducerReplaced { .. }
         | TransactionsInitialized { .. }
         | TransactionBegan { .. }
         | TransactionEnded { .. }
@@ -260,6 +263,9 @@ pub fn kind(event: &TraceEvent) -> Kind {
         | Event::TransactionChanged { .. }
         | Event::TransactionTimedOut { .. }
         | Event::TransactionFenced { .. }
+        | Event::MarkerSkipped { .. }
+        | Event::TransactionCallFailed { .. }
+        | Event::ProducerReplaced { .. }
         | Event::TransactionsInitialized { .. }
         | Event::TransactionBegan { .. }
         | Event::TransactionEnded { .. }

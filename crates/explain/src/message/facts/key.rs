@@ -82,6 +82,9 @@ fn is_key(event: &TraceEvent) -> bool {
                 | Event::PollTimedOut
                 | Event::TransactionTimedOut { .. }
                 | Event::TransactionFenced { .. }
+                | Event::MarkerSkipped { .. }
+                | Event::TransactionCallFailed { .. }
+                | Event::ProducerReplaced { .. }
                 | Event::TransactionFailed { .. }
         ),
     }

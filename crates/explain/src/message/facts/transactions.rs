@@ -30,6 +30,9 @@ pub fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
         TransactionEnded { ending: Ending::Unknown, .. } => x.ev_unknown(who),
         TransactionFailed { error, is_fatal: true } => x.ev_fatal(who, &say(&error)),
         TransactionFailed { error, .. } => x.ev_failed(who, &say(&error)),
+        MarkerSkipped { partition, id } => x.ev_skipped(who, name(id), &say(&partition)),
+        TransactionCallFailed { call, error } => x.ev_call_failed(who, &say(&error), call.name()),
+        ProducerReplaced { error } => x.ev_replaced(who, &say(&error)),
         other => unreachable!("{} is not about a transaction", other.name()),
     }
 }

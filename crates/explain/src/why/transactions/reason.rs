@@ -40,6 +40,24 @@ named! {
         OffsetsApart,
         /// A batch was sent again after a later one.
         Overtaken { producer: NodeId },
+        /// The coordinator sent no marker to a partition without a leader (R11.10).
+        #[doc(hidden)]
+        MarkerSkipped { coordinator: NodeId, partition: PartitionId },
+        /// This and the next four are rules of a library (R11.14). It hands out aborted records.
+        #[doc(hidden)]
+        NoAbortFilter { library: &'static str },
+        /// It sends offsets without the member's generation.
+        #[doc(hidden)]
+        NoGeneration { library: &'static str },
+        /// It starts from offsets that an open transaction may still change.
+        #[doc(hidden)]
+        UnstableOffsets { library: &'static str },
+        /// It gives up when the leader lacks acknowledged records.
+        #[doc(hidden)]
+        StopsAtGap { library: &'static str },
+        /// It went on with the next poll after its producer was fenced.
+        #[doc(hidden)]
+        PollDropped,
     }
 }
 
@@ -59,6 +77,12 @@ impl InTransaction {
             | ReadsUncommitted => &["R11.7"],
             NoRewind | OffsetsApart => &["R11.8"],
             LateRequest { .. } => &["R11.9"],
+            MarkerSkipped { .. } => &["R11.10"],
+            NoAbortFilter { .. }
+            | NoGeneration { .. }
+            | UnstableOffsets { .. }
+            | StopsAtGap { .. }
+            | PollDropped => &["R11.14"],
             Overtaken { .. } => &[],
         }
     }

@@ -159,7 +159,7 @@ impl Member {
             Next::Process | Next::Poll => {
                 if consumer.config.stores_at_next_poll {
                     let read = consumer.partitions.iter_mut().filter(|own| own.was_read);
-                    read.for_each(|own| own.stored = Some(own.consumed()));
+                    read.for_each(|own| own.stored = own.progress(&consumer.config));
                 }
                 self.application.since = now;
                 Activity::Polling
@@ -193,6 +193,11 @@ impl Member {
             && self.may_commit(consumer)
             && (self.phase != Phase::Outside || self.commits.is_due(now));
         let has_failed = || consumer.partitions.iter().any(|own| own.state == FetchState::Failed);
+        if let Some(output) = &mut consumer.output
+            && output.replace_if_failed(out)
+        {
+            output.run(out);
+        }
         self.application.wants_to_close |=
             consumer.output.as_ref().is_some_and(|it| it.has_given_up());
         if self.application.wants_to_close || consumer.config.closes_after_error && has_failed() {
@@ -263,11 +268,14 @@ impl Member {
                 room -= if batch.kind.is_data() { batch.count } else { 0 };
                 (own.position.offset, own.position.offset_epoch) =
                     (batch.next_offset(), batch.leader_epoch);
+                if batch.kind.is_data() {
+                    own.after_record = Some(own.consumed());
+                }
                 self.application.records.push_back((place, batch));
             }
             own.was_read = true;
             if config.enable_auto_offset_store && !config.stores_at_next_poll {
-                own.stored = Some(own.consumed());
+                own.stored = own.progress(config);
             }
             let (partition, position) = (own.id, own.position.offset);
             out.emit(Event::Consumed { partition, position, count: before - room });
@@ -296,7 +304,8 @@ impl Member {
                 self.application.has_processed = true;
             }
         }
-        if !config.enable_auto_offset_store {
+        if !config.enable_auto_offset_store && (config.commits_past_markers || done.kind.is_data())
+        {
             own.stored =
                 Some(CommittedOffset { partition, offset: done.next_offset(), leader_epoch });
         }

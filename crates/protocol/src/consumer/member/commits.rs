@@ -8,7 +8,7 @@ use crate::consumer::Consumer;
 use crate::consumer::position::{FetchState, Partition};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::group::CommittedOffset;
+use crate::group::{CommittedOffset, UNSTABLE_OFFSET};
 use crate::io::Outbox;
 use crate::message::GroupCall;
 use crate::time::Time;
@@ -72,6 +72,15 @@ fn offsets(consumer: &Consumer) -> Vec<CommittedOffset> {
         is_wanted.then_some(CommittedOffset { leader_epoch, ..offset })
     };
     consumer.partitions.iter().filter_map(of).collect()
+}
+
+/// The request for the committed offsets of new partitions.
+pub(super) fn offset_fetch(consumer: &Consumer) -> GroupCall {
+    let new = consumer.partitions.iter().filter(|own| own.state == FetchState::AwaitCommitted);
+    match consumer.config.requires_stable_offsets && consumer.features.groups_fence_transactions {
+        true => GroupCall::StableOffsetFetch(new.map(|own| own.id).collect()),
+        false => GroupCall::OffsetFetch,
+    }
 }
 
 impl Member {
@@ -207,6 +216,10 @@ impl Member {
                 let CommittedOffset { offset, leader_epoch, .. } = offsets[index];
                 (offset, if keeps_epoch { leader_epoch } else { UNKNOWN_EPOCH })
             });
+            if offset == UNSTABLE_OFFSET {
+                self.commits.needs_offsets = true;
+                continue;
+            }
             let has_epoch = checks && epoch != UNKNOWN_EPOCH;
             out.emit_because(Event::OffsetFetched { partition, offset, has_epoch }, cause);
             if offset >= 0 {

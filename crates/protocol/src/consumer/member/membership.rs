@@ -62,7 +62,7 @@ impl Member {
             (Phase::Leaving, true) => Some(GroupCall::LeaveGroup),
             (Phase::Joining | Phase::Leaving, false) => Some(self.report(consumer)),
             (Phase::Stable | Phase::Standalone, _) if self.commits.needs_offsets => {
-                Some(GroupCall::OffsetFetch)
+                Some(super::commits::offset_fetch(consumer))
             }
             _ => None,
         }

@@ -36,7 +36,7 @@ impl Member {
                     .positions
                     .iter()
                     .map(|(place, _)| &consumer.partitions[usize::from(*place)]);
-                (member, read.map(|own| own.consumed()).collect())
+                (member, read.filter_map(|own| own.progress(&consumer.config)).collect())
             });
         output.commit_output(offsets, out);
         true

@@ -345,6 +345,28 @@ impl Witness<'_> {
                     .any(|(time, state)| *time <= at && format!("{state:?}").starts_with("Prepare"))
             }),
             MarkerLost { leader } => self.has_led(leader, at),
+            MarkerSkipped { coordinator, partition: own } => {
+                let mut changes = history.partition(own)?.changes_until(at).iter();
+                changes.any(|change| change.2.registration.leader.is_none())
+                    && said!(self, at, coordinator, Event::MarkerSkipped { partition, .. }
+                        if partition == own)
+            }
+            NoAbortFilter { library } => {
+                consumers.any(|own| own.client == library && !own.filters_transactions)
+            }
+            NoGeneration { library } => {
+                self.producers().any(|own| own.client == library && !own.sends_generation)
+                    && said!(self, at, None, Event::MemberRemoved { .. })
+            }
+            UnstableOffsets { library } => {
+                consumers.any(|own| own.client == library && !own.requires_stable_offsets)
+                    && said!(self, at, None, Event::OffsetFetched { .. })
+            }
+            StopsAtGap { library } => {
+                self.producers().any(|own| own.client == library && own.stops_at_gap)
+                    && said!(self, at, None, Event::TransactionFailed { is_fatal: true, .. })
+            }
+            PollDropped => said!(self, at, None, Event::ProducerReplaced { .. }),
             NoMarkerComes => stable().is_some(),
             DecidedByNext { .. } => history.producers.iter().any(|own| own.transactions.len() > 1),
             LateRequest { .. } | LateWrite => {

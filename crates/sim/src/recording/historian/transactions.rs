@@ -1,6 +1,7 @@
 //! What coordinators and producers report about transactions, and the last stable offsets.
 
 use super::Historian;
+use crate::ledger::DELAY;
 use crate::recording::history::{TransactionHistory, TransactionSpan};
 use crate::recording::series::Series;
 use crate::world::World;
@@ -42,6 +43,22 @@ impl Historian {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Reads after a producer's step whether it waits for a commit.
+    pub(crate) fn note_commit_wait(&mut self, world: &World, process: usize, producer: usize) {
+        let waits = &mut self.history.producers[producer].commit_waits;
+        let since = waits.pop_if(|wait| wait.1 == Time::NEVER).map(|wait| wait.0);
+        let has_ended = world
+            .outbox
+            .events
+            .iter()
+            .any(|(_, event)| matches!(event, Event::TransactionEnded { .. }));
+        if !has_ended && world.processes[process].producer().is_some_and(|it| it.is_committing()) {
+            waits.push((since.unwrap_or(world.now), Time::NEVER));
+        } else if let Some(since) = since.filter(|since| world.now.since(*since) > DELAY) {
+            waits.push((since, world.now));
         }
     }
 
