@@ -3100,8 +3100,8 @@ txn-commit-waits = the commit that producer { $name } began at { $time } had not
 txn-stops-at-gap = At { $time } the leader lacked records that had been acknowledged. For { $library } that is fatal: every later send fails.
 txn-poll-dropped = The producer was fenced at { $time }. Spring went on with a new one, and didn't seek back to the inputs of that poll.
 txn-unstable = Here { $library } doesn't wait for offsets in an open transaction (KIP-447), so a new member can start before them.
-txn-unfenced = { $library } sends a transaction's offsets without the member's generation (KIP-447), so a member that was replaced can still commit.
-txn-unfiltered = { $library } hands aborted records and markers to the application, even with read_committed.
+txn-unfenced = The library { $library } sends a transaction's offsets without the member's generation (KIP-447), so a member that was replaced can still commit.
+txn-unfiltered = The library { $library } hands aborted records and markers to the application, even with read_committed.
 # $time, $partition, $node
 txn-marker-skipped = At { $time }, { $partition } had no leader. The coordinator, { $node }, took it for deleted and skipped its marker, as Kafka 4.3 and 4.4 do (KAFKA-20734).
 txn-no-marker-comes = The coordinator has no such transaction open, so no timeout ends it, and no marker comes.

@@ -220,10 +220,7 @@ pub fn not_simulated(schedule: &Schedule, names: &Names) -> Vec<String> {
         words.verdict.not_simulated(&names.list(keys), consequence)
     };
     let library = other_follower_reads(schedule).map(|name| words.cause.follower_reads(name));
-    let borrowed = crate::assessment::borrowed(schedule)
-        .into_iter()
-        .map(|(setting, libraries)| words.txn.borrowed(setting, &names.list(libraries)));
-    parts.into_iter().map(sentence).chain(library).chain(borrowed).collect()
+    parts.into_iter().map(sentence).chain(library).collect()
 }
 
 /// A library other than Kafka's own with which a consumer may read from a follower.

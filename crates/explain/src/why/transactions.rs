@@ -252,6 +252,12 @@ impl Why<'_> {
         })
     }
 
+    pub(crate) fn skipped_marker(&self) -> Option<Reason> {
+        let all = 0..self.run.schedule().producers.len();
+        all.filter(|it| self.transactions_of(*it).is_some())
+            .find_map(|it| Some(self.skipped_markers(it, Time::ZERO).next()?.1))
+    }
+
     /// Why records hang, or have a marker that contradicts the outcome their application saw.
     fn wrong_marker(&self, producer: usize, subject: &Subject) -> Option<Vec<Reason>> {
         let is_it = |(of, it): &&(usize, RecordRun)| {
@@ -278,10 +284,20 @@ impl Why<'_> {
         let first = first.or(late.map(|time| Reason::from(InTransaction::LateWrite).when(time)));
         let first = first.or_else(|| self.state_lost(producer, (span.began, Time::NEVER)));
         let Some(decision) = decision else {
-            return Some(first.into_iter().chain([InTransaction::NoMarkerComes.into()]).collect());
+            let time = first.as_ref().and_then(|it| it.time);
+            return Some(
+                first
+                    .into_iter()
+                    .chain([Reason { time, ..InTransaction::NoMarkerComes.into() }])
+                    .collect(),
+            );
         };
         if let Some(first) = first {
-            return Some(vec![first, InTransaction::DecidedByNext { decision }.into()]);
+            let time = records.stable.max(first.time);
+            return Some(vec![
+                first,
+                Reason { time, ..InTransaction::DecidedByNext { decision }.into() },
+            ]);
         }
         let is_asked = span
             .ended

@@ -82,7 +82,7 @@ config! {
         /// Whether transactional calls throw after `max.block.ms` (R11.11).
         #[doc(hidden)]
         calls_time_out: bool = true,
-        /// Whether batches wait while any partition is added to the transaction (R11.12).
+        /// Whether batches wait while partitions or offsets are added to the transaction (R11.12).
         #[doc(hidden)]
         sends_in_one_thread: bool = true,
         /// Whether an abort is enough after INVALID_PRODUCER_ID_MAPPING (R11.13).

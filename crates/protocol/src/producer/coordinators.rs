@@ -68,9 +68,12 @@ impl Producer {
         }
     }
 
-    /// Whether batches are neither sent nor expired, because partitions are being added (R11.12).
+    /// Whether batches are neither sent nor expired, while partitions or offsets are added (R11.12).
     pub(super) fn holds_batches(&mut self, now: Time) -> bool {
-        let adding = self.transactions.as_mut().filter(|own| !own.current.adding.is_empty());
+        let adding = self
+            .transactions
+            .as_mut()
+            .filter(|own| !own.current.adding.is_empty() || own.current.offsets.is_some());
         let Some(own) = adding.filter(|_| self.config.sends_in_one_thread) else { return false };
         self.timers.stop(Timer::Ready as usize);
         if self.timers.get(Timer::Delivery as usize) <= now {

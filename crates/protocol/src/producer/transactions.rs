@@ -65,7 +65,7 @@ pub(super) struct Current {
     pub keeps_offsets: bool,
     /// Whether the coordinator has forgotten the producer, so that there is nothing to abort.
     pub has_lost_id: bool,
-    /// Whether batches are past their deadline, while partitions are being added (R11.12).
+    /// Whether batches are past their deadline, while the sender holds them (R11.12).
     pub is_overdue: bool,
     /// Whether such batches were sent all the same.
     pub was_sent_late: bool,

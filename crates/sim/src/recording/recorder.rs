@@ -65,6 +65,13 @@ impl Recorder {
         if let Turn::Stepped(process) = turn {
             let has_rare =
                 !world.outbox.events.is_empty() && self.read_step(layout, world, process);
+            // No event reports that a commit has begun.
+            if unlikely(!self.history().last_stable.is_empty())
+                && self.recording >= Recording::History
+                && let Some(producer) = layout.roles(process).producer
+            {
+                self.historian.note_commit_wait(world, process, producer);
+            }
             world.settle(layout, process);
             // No event reports the end of a start or new settings, so read the node's state.
             if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
@@ -128,14 +135,10 @@ impl Recorder {
                 self.trace.facts.push(fact(world, node, all.len() - events.len() - 1));
             }
         }
-        if unlikely(!self.history().last_stable.is_empty()) {
-            if let Some(broker) = broker {
-                self.historian.note_last_stable(world, process, broker);
-            } else if let Some(producer) = layout.roles(process).producer
-                && self.recording >= Recording::History
-            {
-                self.historian.note_commit_wait(world, process, producer);
-            }
+        if unlikely(!self.history().last_stable.is_empty())
+            && let Some(broker) = broker
+        {
+            self.historian.note_last_stable(world, process, broker);
         }
         rare
     }
@@ -181,7 +184,7 @@ impl Recorder {
         if let (Some(group), Some(consumer)) =
             (layout.group_of(process), layout.roles(process).consumer)
         {
-            self.readings.note((*time, id), (group, consumer as u16), event, (layout, world));
+            self.readings.note((*time, id), (group, consumer as u16), event, world.metadata());
             if let Some(producer) = layout.roles(process).producer {
                 self.readings.note_output(group, producer as u16, event);
             }

@@ -15,13 +15,14 @@ fn a_skipped_marker_is_named_whichever_way_it_ends() {
     ask("why", hidden).says(&["KAFKA-20734", "was an abort"]);
     ask("why", &exposed).says(&["KAFKA-20734", "was a commit"]);
     ask("advise", hidden).says(&["Prevents it", "Kafka 4.2"]);
+    verdict(&exposed.replace("abort transaction", "commit transaction")).says(&["KAFKA-20734"]);
     ask("why", &script("skipped-marker-42")).lacks("KAFKA-20734");
 }
 
 #[test]
 fn a_commit_that_waits_is_a_harm() {
     let never = script("commit-never");
-    verdict(&never).says(&["since 5 s", "had not ended"]).lacks("not interrupted");
+    verdict(&never).says(&["since 5", "had not ended"]).lacks("not interrupted");
     ask("why", &never).says(&["__transaction_state"]);
     verdict(&script("commit-blocks")).says(&["TimeoutException"]).lacks("had not ended");
 }
