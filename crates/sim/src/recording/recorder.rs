@@ -184,7 +184,7 @@ impl Recorder {
         if let (Some(group), Some(consumer)) =
             (layout.group_of(process), layout.roles(process).consumer)
         {
-            self.readings.note((*time, id), (group, consumer as u16), event, world.metadata());
+            self.readings.note((*time, id), (group, consumer as u16), event, (layout, world));
             if let Some(producer) = layout.roles(process).producer {
                 self.readings.note_output(group, producer as u16, event);
             }
