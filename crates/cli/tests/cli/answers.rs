@@ -7,6 +7,7 @@ mod mechanisms;
 mod records;
 mod stalls;
 mod stories;
+mod transactions;
 
 use crate::tool::highwater;
 use serde_json::Value;

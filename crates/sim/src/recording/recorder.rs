@@ -65,6 +65,13 @@ impl Recorder {
         if let Turn::Stepped(process) = turn {
             let has_rare =
                 !world.outbox.events.is_empty() && self.read_step(layout, world, process);
+            // No event reports that a commit has begun.
+            if unlikely(!self.history().last_stable.is_empty())
+                && self.recording >= Recording::History
+                && let Some(producer) = layout.roles(process).producer
+            {
+                self.historian.note_commit_wait(world, process, producer);
+            }
             world.settle(layout, process);
             // No event reports the end of a start or new settings, so read the node's state.
             if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
