@@ -1,7 +1,7 @@
 //! The verdict on a run, for every place that shows one: what happened to data, writes and reads,
 //! why, what is left open, and why expectations failed.
 
-use crate::assessment::{Assessment, Part, borrowed};
+use crate::assessment::{Assessment, Part};
 use crate::causes::{Causes, Faults, Inquiry, Kind};
 use crate::headline::{Headline, Totals};
 use crate::message::causes::CauseWriter;
@@ -252,10 +252,8 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
     let names = sentences.names();
     let omitted = headline::not_simulated(why.run().schedule(), names).into_iter();
     let is_all_clear = !assessment.tone_of(Part::Data).is_harmful();
-    let t = highwater_words::texts(names.lang).txn;
-    let borrowed = borrowed(why.run().schedule()).into_iter().filter(|_| is_all_clear);
     let omitted =
-        omitted.chain(borrowed.map(|(key, libraries)| t.borrowed(key, &names.list(libraries))));
+        omitted.chain(headline::borrowed(why.run().schedule(), names).filter(|_| is_all_clear));
     // Where records came to harm, their story has it.
     let skipped =
         why.skipped_marker().filter(|_| is_all_clear).map(|it| sentences.together(&[&it]));

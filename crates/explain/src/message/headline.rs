@@ -223,6 +223,14 @@ pub fn not_simulated(schedule: &Schedule, names: &Names) -> Vec<String> {
     parts.into_iter().map(sentence).chain(library).collect()
 }
 
+/// A sentence for each setting whose effect was checked only with Java's client.
+pub(crate) fn borrowed(schedule: &Schedule, names: &Names) -> impl Iterator<Item = String> {
+    let t = highwater_words::texts(names.lang).txn;
+    crate::assessment::borrowed(schedule)
+        .into_iter()
+        .map(move |(key, libraries)| t.borrowed(key, &names.list(libraries)))
+}
+
 /// A library other than Kafka's own with which a consumer may read from a follower.
 pub(crate) fn other_follower_reads(schedule: &Schedule) -> Option<&'static str> {
     let configs = schedule.consumers.iter().map(|spec| &spec.config);
