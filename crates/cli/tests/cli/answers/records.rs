@@ -64,7 +64,7 @@ fn a_batch_that_is_retried_after_a_power_loss_is_there_once() {
 #[test]
 fn keys_wait_for_their_partition() {
     let script = "topic t replicas=[[1],[2],[3]]
-        producer p rate=10/s keys=100
+        producer p rate=10/s keys=100 request.timeout.ms=5s delivery.timeout.ms=10s
         at 5s stop broker 1 for 20s
         run 40s";
     ask("why", script).says(&["t/0 has", "of the keys of producer p"]);
@@ -142,4 +142,14 @@ fn a_large_batch_is_halved_since_kafka_4_2() {
         (own.acknowledged, own.timed_out, own.refused, own.reordered)
     });
     assert_eq!(fates, [(100, 0, 0, 0), (0, 100, 0, 0), (0, 0, 100, 0)]);
+}
+
+/// R2.21: a leader that doesn't know the producer accepts any sequence.
+#[test]
+fn the_parts_of_a_first_batch_can_be_overtaken() {
+    let script = "topic t replicas=[1] max.message.bytes=10000
+        producer p linger.ms=0
+        at 1s produce p 200
+        run 20s";
+    ask("why", script).says(&["accepted the next one"]).lacks("refused the batches");
 }
