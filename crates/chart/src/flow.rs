@@ -14,6 +14,7 @@ mod controllers;
 mod copies;
 pub(crate) mod draw;
 mod grid;
+mod holdups;
 pub(crate) mod layout;
 mod links;
 mod logs;

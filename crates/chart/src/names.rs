@@ -3,6 +3,7 @@
 use highwater_protocol::group::GroupId;
 use highwater_protocol::message::ElectionType;
 use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::throttle::{Throttle, written};
 use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
 use highwater_sim::schedule::{
     ACTIVE_CONTROLLER, Action, Client, ClientVerb, Endpoint, LinkSpec, Rack,
@@ -49,6 +50,7 @@ impl<'a> Names<'a> {
 
     /// An action as a short sentence without full stop, and in as few words as possible. `more` are
     /// brokers that the same is done to.
+    #[expect(clippy::too_many_lines, reason = "a flat match over all actions")]
     pub fn action(&self, action: &Action, more: &[NodeId]) -> [String; 2] {
         use Action::*;
         let words = self.words;
@@ -76,6 +78,9 @@ impl<'a> Names<'a> {
             ReplaceLogDir { node, dir } => {
                 with(ChartTexts::replace, node, self.log_dir(*node, *dir).to_string())
             }
+            FillDisk { node: id, .. } => node(ChartTexts::fill_disk, id),
+            FreeDisk { node: id, .. } => node(ChartTexts::free_disk, id),
+            Throttle(change) => named(ChartTexts::set, throttle(change, words)),
             Cut(link) => named(ChartTexts::cut, self.link(link)),
             Heal(link) => named(ChartTexts::heal, self.link(link)),
             CutConnections(connections) => named(ChartTexts::cut, self.link(&connections.link())),
@@ -206,6 +211,16 @@ fn of_client(verb: ClientVerb) -> fn(&ChartTexts, &str) -> String {
         ClientVerb::BeginTransaction => ChartTexts::begin_transaction,
         ClientVerb::CommitTransaction => ChartTexts::commit_transaction,
         ClientVerb::AbortTransaction => ChartTexts::abort_transaction,
+    }
+}
+
+fn throttle(change: &Throttle, words: &ChartTexts) -> String {
+    match change {
+        Throttle::Move { rate, .. } => {
+            format!("throttle={}/s", highwater_words::bytes(rate.unsigned_abs()))
+        }
+        Throttle::Set { key, values, .. } if values.is_empty() => setting(*key, None, words),
+        Throttle::Set { key, values, .. } => format!("{}={}", key.name(), written(*key, values)),
     }
 }
 

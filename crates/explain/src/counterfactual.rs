@@ -21,6 +21,7 @@ mod price;
 mod racks;
 mod settings;
 mod shape;
+mod storage;
 mod summary;
 mod upgrade;
 mod writer;
@@ -86,6 +87,9 @@ pub enum HarmKind {
     /// Acknowledged records were aborted against their application's will.
     #[doc(hidden)]
     Aborted,
+    /// Throttled replicas lack records at the end. It is the harm of the first such partition.
+    #[doc(hidden)]
+    Throttled,
 }
 
 impl HarmKind {
@@ -133,7 +137,8 @@ impl HarmKind {
 
     /// Whether it is about what became of records, not about getting them in or out.
     fn is_of_data(self) -> bool {
-        !self.is_time() && !matches!(self, HarmKind::Failed | HarmKind::Aborted)
+        !self.is_time()
+            && !matches!(self, HarmKind::Failed | HarmKind::Aborted | HarmKind::Throttled)
     }
 }
 

@@ -18,6 +18,7 @@ pub mod standing;
 #[doc(hidden)]
 pub mod sweep;
 pub mod synopsis;
+mod throttled;
 pub mod unfinished;
 pub mod verdict;
 pub mod why;

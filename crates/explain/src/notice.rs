@@ -2,13 +2,18 @@
 
 use crate::message::figures::{count, short_instant};
 use crate::rolling::Rolling;
-use highwater_protocol::Time;
+use crate::throttled::Throttled;
+use highwater_protocol::{Event, NodeId, Time};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::Action;
 use highwater_sim::ledger::Ledger;
 use highwater_sim::ledger::harms::Part;
 use highwater_sim::{ActionTarget, Run, TraceEvent, WorldEvent};
 use highwater_trials::Fault;
+use highwater_words::{CauseTexts, bytes};
+
+/// Further full disks are not listed.
+const DISKS_MAX: usize = 5;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Notice {
@@ -16,17 +21,21 @@ pub(crate) enum Notice {
     Restart,
     /// Nor had the reassignment of this partition, and of so many others.
     Reassignment { partition: String, others: usize },
+    /// A throttle keeps a replica of this partition out of the ISR.
+    Throttled { partition: String, held: Throttled },
+    /// When each of these brokers first found a disk full.
+    DisksFull(Vec<(NodeId, Time)>),
     /// The first fault without effect, in the words of the script, and how many more there were.
     NoEffect { action: String, time: Time, is_of_disk: bool, others: usize },
 }
 
 impl Notice {
     pub(crate) fn all(run: &Run, ledger: &Ledger) -> Vec<Notice> {
-        operations(run, ledger).into_iter().chain(no_effect(run)).collect()
+        operations(run, ledger).into_iter().chain(full_disks(run)).chain(no_effect(run)).collect()
     }
 
     pub(crate) fn is_harm(&self) -> bool {
-        !matches!(self, Notice::NoEffect { .. })
+        !matches!(self, Notice::NoEffect { .. } | Notice::DisksFull(_))
     }
 
     pub(crate) fn clause(&self, lang: Lang) -> String {
@@ -38,6 +47,27 @@ impl Notice {
             Notice::Reassignment { others, .. } => {
                 t.move_unfinished(&words.verdict.partitions(&count(others + 1)))
             }
+            Notice::Throttled { partition, held } => {
+                let text = if held.falls_behind {
+                    CauseTexts::never_catches_up
+                } else {
+                    CauseTexts::still_throttled
+                };
+                let head = match held.is_added {
+                    true => t.move_unfinished(partition),
+                    false => t.under_replicated(partition),
+                };
+                text(t, &head, &held.replica.to_string(), &bytes(held.rate), &count(held.behind))
+            }
+            Notice::DisksFull(all) => {
+                let each = all
+                    .iter()
+                    .take(DISKS_MAX)
+                    .map(|(id, at)| t.on_broker_at(&id.to_string(), &short_instant(*at)));
+                let each: Vec<String> =
+                    each.chain((all.len() > DISKS_MAX).then(|| "…".to_owned())).collect();
+                t.disks_full(&each.join(words.why.list))
+            }
             Notice::NoEffect { action, time, is_of_disk, others } => {
                 let clause = t.no_effect(action, &short_instant(*time));
                 let clause = if *is_of_disk { t.no_effect_running(&clause) } else { clause };
@@ -48,6 +78,12 @@ impl Notice {
 
     /// An unfinished operation as a harm: since its last step, in a partition that holds it up.
     pub(crate) fn part(&self, run: &Run) -> Part {
+        if let Notice::Throttled { held, .. } = self {
+            return Part {
+                when: (held.since, run.now()),
+                ..Part::state(0, Some(held.partition), 1)
+            };
+        }
         let is_restart = *self == Notice::Restart;
         let step = run.history().actions.iter().rfind(|(_, index, _)| {
             match run.schedule().actions[*index as usize].action {
@@ -83,7 +119,28 @@ pub(crate) fn operations(run: &Run, ledger: &Ledger) -> Vec<Notice> {
         partition: Names::new(run.schedule()).partition(first),
         others: moving.count(),
     });
-    is_restarting.then_some(Notice::Restart).into_iter().chain(reassignment).collect()
+    let held =
+        Throttled::all(run).into_iter().max_by_key(|it| (it.is_added, it.falls_behind, it.behind));
+    let is_said = held.is_some_and(|it| it.is_added)
+        && matches!(reassignment, Some(Notice::Reassignment { others: 0, .. }));
+    let throttled = held.and_then(|held| {
+        let partition =
+            Names::new(run.schedule()).partition(run.history().partition(held.partition)?);
+        Some(Notice::Throttled { partition, held })
+    });
+    let all =
+        [is_restarting.then_some(Notice::Restart), throttled, reassignment.filter(|_| !is_said)];
+    all.into_iter().flatten().collect()
+}
+
+fn full_disks(run: &Run) -> Option<Notice> {
+    let mut all: Vec<(NodeId, Time)> = Vec::new();
+    for (time, node, event) in &run.history().holdups {
+        if matches!(event, Event::DiskFull { .. }) && all.iter().all(|known| known.0 != *node) {
+            all.push((*node, *time));
+        }
+    }
+    (!all.is_empty()).then_some(Notice::DisksFull(all))
 }
 
 /// A repair without effect is no news: what it should have ended was over.

@@ -7,12 +7,12 @@ use crate::headline::{Totals, failover};
 use crate::standing::Standing;
 use highwater_protocol::group::{GroupId, GroupProtocol};
 use highwater_protocol::message::ElectionType;
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::{Event, Micros, Time};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Names, edit};
 use highwater_sim::ledger::{DELAY, Ledger, TransactionFate};
 use highwater_sim::{Action, Run, Schedule};
-use repairs::{client_repairs, lower_minimums, new_disks, speed_ups};
+use repairs::{client_repairs, lifted_throttles, lower_minimums, new_disks, speed_ups};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unfinished {
@@ -39,8 +39,9 @@ const ELECT_UNCLEAN: Action =
 /// Whether so many controllers need a repair that the others can't act.
 fn lacks_majority(schedule: &Schedule, repairs: &[Action]) -> bool {
     let all = schedule.controller_ids();
-    2 * repairs.iter().filter_map(Action::node).filter(|node| all.contains(node)).count()
-        >= all.len()
+    let of_processes =
+        repairs.iter().filter(|it| matches!(it, Action::Start(_) | Action::Resume(_)));
+    2 * of_processes.filter_map(Action::node).filter(|node| all.contains(node)).count() >= all.len()
 }
 
 /// Whether the newest records are lost, as with a leader that doesn't know that it was replaced.
@@ -78,6 +79,21 @@ fn longest_transaction(schedule: &Schedule) -> Option<Micros> {
         configs.filter(|it| it.transactional_id.is_some()).map(|it| it.transaction_timeout_ms);
     let broker = &schedule.brokers.first()?.config;
     Some(timeouts.max()? + broker.transaction_abort_timed_out_transaction_cleanup_interval_ms)
+}
+
+/// The last action that affected the cluster, or a later full disk.
+fn last_disturbance(run: &Run) -> Option<Time> {
+    let past = run.schedule().actions.iter().take_while(|timed| timed.at <= run.now());
+    let action = past.filter(|timed| affects_cluster(&timed.action)).last();
+    let full = run.history().holdups.iter().rfind(|it| matches!(it.2, Event::DiskFull { .. }));
+    action.map(|timed| timed.at).max(full.map(|(time, ..)| *time))
+}
+
+/// When the brokers that are recovering their logs will be done.
+fn end_of_recoveries(run: &Run) -> Time {
+    let slow = run.schedule().brokers.iter().filter(|spec| spec.config.log_recovery_rate > 0);
+    let all = slow.filter_map(|spec| run.probe(run.now(), |probe| probe.recovery(spec.id)));
+    all.map(|recovery| recovery.since + recovery.length).max().unwrap_or(Time::ZERO)
 }
 
 /// When a partition or a broker last changed its state.
@@ -126,25 +142,24 @@ impl Unfinished {
         let hangs = records.any(|it| it.transaction == Some(TransactionFate::Hanging));
         let waits = !groups.is_empty() || outages.any(|own| own.lasts_until(at));
         let is_open = needs_repair || waits && !hangs;
-        let past = schedule.actions.iter().take_while(|timed| timed.at <= at);
-        let latest = past.filter(|timed| affects_cluster(&timed.action)).last();
-        let latest = latest.filter(|_| is_open && at >= schedule.end)?;
+        let latest = last_disturbance(run).filter(|_| is_open && at >= schedule.end)?;
         let producers = schedule.producers.iter().map(|spec| spec.config.request_timeout_ms);
         let consumers = schedule.consumers.iter().map(|spec| spec.config.request_timeout_ms);
         let timeout = producers
             .chain(consumers)
             .chain(longest_transaction(schedule))
             .fold(longest_session(schedule, &groups), Micros::max);
-        let quiet_since = last_change(run).max(latest.at);
-        let mut next = last.map_or(at, |timed| timed.at);
+        let quiet_since = last_change(run).max(latest);
+        let mut next = last.map_or(at, |timed| timed.at).max(end_of_recoveries(run));
         let is_idle = last.is_none() && at.since(quiet_since) >= failover(schedule);
         if is_idle && repairs.is_empty() && run.can_elect_uncleanly() {
             next = at.max(quiet_since + election_period(schedule));
             repairs.extend((next == at).then_some(ELECT_UNCLEAN));
         }
         repairs.extend(lower_minimums(run, ledger));
-        if at.since(latest.at) >= longest_reaction(schedule) {
+        if at.since(latest) >= longest_reaction(schedule) {
             repairs.extend(speed_ups(run));
+            repairs.extend(lifted_throttles(run));
         }
         // A cut link can keep the cluster from ever finishing its reaction.
         let is_blocked = repairs.contains(&Action::HealAll)
@@ -152,7 +167,7 @@ impl Unfinished {
         let is_reacting = run.is_reacting() && !is_blocked;
         // A client that still waits for a broker that is down moves on after its timeout.
         let is_waiting = !needs_repair
-            && at.since(latest.at) < timeout
+            && at.since(latest) < timeout
             && repairs.iter().all(|repair| repair.node().is_some());
         let is_stuck = !repairs.is_empty() && last.is_none() && !is_reacting && !is_waiting;
         let recovery = failover(schedule) + timeout;

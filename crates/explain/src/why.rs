@@ -18,6 +18,7 @@ mod fault;
 mod gather;
 mod gist;
 mod group;
+mod holdups;
 mod isr;
 mod late;
 mod lives;

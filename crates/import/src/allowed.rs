@@ -58,6 +58,10 @@ impl Level {
         let is_free = |kind| matches!(kind, Kind::Text | Kind::Names { .. });
         let simulated = keys::at_level(self.levels())
             .filter(move |key| !key.own && (!is_free(key.kind) || LABELS.contains(&key.name)))
+            // Throttles belong to one move, and recovery takes no time in an imported script.
+            .filter(|key| {
+                !key.name.contains(".throttled.") && !key.name.contains(".recovery.threads")
+            })
             .map(|key| Allowed { name: key.name, kind: key.kind, harmless: &[] });
         let others = UNSIMULATED.iter().filter(move |row| row.1 == self);
         simulated.chain(others.map(|&(name, _, kind, harmless)| Allowed { name, kind, harmless }))

@@ -17,11 +17,14 @@ mod produce;
 mod purgatory;
 mod queries;
 mod quorum;
+mod recovery;
 mod replicas;
 mod requester;
 mod retention;
 mod server;
+mod space;
 mod storage;
+mod throttles;
 mod transactions;
 mod verification;
 mod view;
@@ -30,7 +33,11 @@ mod zookeeper;
 
 pub use handlers::Pace;
 pub use lifecycle::BrokerState;
+#[doc(hidden)]
+pub use recovery::Recovery;
 pub(crate) use requester::Requester;
+#[doc(hidden)]
+pub use space::Space;
 pub use storage::Storage;
 pub use view::ReplicaView;
 
@@ -59,6 +66,7 @@ use purgatory::Purgatory;
 use quorum::Quorum;
 use server::Server;
 use storage::StoredLog;
+use throttles::Throttles;
 use transactions::Transactions;
 use zookeeper::Member;
 
@@ -155,6 +163,11 @@ pub struct Broker {
     partitions: ByPartition<Partition>,
     /// Replicas out of reach because their directory has failed (class `HostedPartition.Offline`).
     offline: Vec<PartitionId>,
+    /// The logs of those whose disk is only full.
+    stranded: Storage,
+    recovery: Option<Recovery>,
+    /// Only present once a topic has listed throttled replicas.
+    throttles: Option<Box<Throttles>>,
     /// Set in the step in which it halts.
     halted: Option<FactId>,
     lifecycle: Lifecycle,
@@ -233,6 +246,9 @@ impl Broker {
             clean_shutdown: None,
             partitions,
             offline: Vec::new(),
+            stranded: Storage::default(),
+            recovery: None,
+            throttles: None,
             halted: None,
             lifecycle,
             observer: Observer::new(id, controller, incarnation),
@@ -254,7 +270,8 @@ impl Broker {
     /// The process is gone; its disk remains, page cache included (R8.2). For failed disks see
     /// [`Storage::drop_failed`].
     pub fn into_storage(self) -> Storage {
-        let logs = self.partitions.map(|_, p| StoredLog { dir: p.dir, log: p.log });
+        let mut logs = self.partitions.map(|_, p| StoredLog { dir: p.dir, log: p.log });
+        self.stranded.logs.entries().for_each(|(id, stored)| logs.insert(id, stored.clone()));
         Storage { dirs: self.dirs, clean_shutdown: self.clean_shutdown, logs }
     }
 
@@ -336,17 +353,20 @@ impl Broker {
     }
 
     fn start(&mut self, out: &mut Outbox) {
-        let now = out.now();
+        if self.lifecycle.state != BrokerState::Running {
+            self.leave_out_full_dirs(out);
+        }
         if !self.has_the_directories_it_needs() {
             return self.halt(out); // R8.10: it cannot start without
         }
-        self.schedule_tasks(now);
+        let recovered = out.now() + self.begin_recovery(out);
+        self.schedule_tasks(recovered);
         if self.lifecycle.state == BrokerState::Running {
             self.observer.catch_up_to = Some(self.known.image.offset);
             self.observer.logs_loaded = true;
             self.publish_everything(out);
         } else {
-            self.set(Timer::LogLoad, now + self.known.config.log_load_time);
+            self.set(Timer::LogLoad, recovered + self.known.config.log_load_time);
         }
         if self.zookeeper.is_some() {
             return self.poll_zookeeper(out);
@@ -372,10 +392,12 @@ impl Broker {
         if self.known.deletes_segments {
             set(Timer::Retention, later(config.log_retention_check_interval_ms));
         }
-        if config.log_dirs > 1 {
-            // Where there is one directory alone, other writes to it are more frequent.
+        // Where there is one directory alone, other writes notice its failure sooner.
+        if config.log_dirs > 1 || config.log_recovery_rate > 0 {
             let recovery_points = config.log_flush_offset_checkpoint_interval_ms;
             set(Timer::RecoveryPointCheckpoint, later(recovery_points));
+        }
+        if config.log_dirs > 1 {
             // The cleaner does not wait for the log manager's first tasks.
             set(Timer::Cleaner, first(config.log_cleaner_backoff_ms));
         }

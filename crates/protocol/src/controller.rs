@@ -301,6 +301,7 @@ impl Controller {
             AdminRequest::AlterPartitionReassignments { partition, replicas } => {
                 self.alter_partition_reassignment(partition, replicas, out)
             }
+            AdminRequest::Throttle(throttle) => self.alter_throttle(&throttle, out),
             AdminRequest::CreateTopics(topic) => self.create_topic(&topic, out),
         }
     }

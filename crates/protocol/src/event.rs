@@ -98,6 +98,13 @@ events! {
     ReplicaDeleted { partition: PartitionId } = "replica_deleted", (tag(38, partition.0, 0), 0);
     /// The replica is out of reach with its log: its directory has failed (R8.10).
     ReplicaOffline { partition: PartitionId } = "replica_offline", (tag(49, partition.0, 0), 0);
+    /// The replica is out of reach until a restart, but its log stays on the full disk (R8.14).
+    #[doc(hidden)]
+    ReplicaStranded { partition: PartitionId } = "replica_stranded", (tag(120, partition.0, 0), 0);
+    /// This broker's throttle of `rate` bytes a second began to hold `replica` back (R3.21).
+    #[doc(hidden)]
+    Throttled { partition: PartitionId, replica: NodeId, rate: u64 }
+        = "throttled", (tag(121, partition.0, u32::from(replica.0)), rate);
     // Roles
     /// This broker became leader in `leader_epoch`, which starts at `start` (R1.10).
     BecameLeader { partition: PartitionId, leader_epoch: LeaderEpoch, start: Offset }
@@ -201,6 +208,13 @@ events! {
     BrokerStopped = "broker_stopped", (24, 0);
     /// The broker noticed that the log directory at this place of `log.dirs` has failed (R8.10).
     LogDirFailed { directory: u8 } = "log_dir_failed", (tag(48, directory.into(), 0), 0);
+    /// A write found no room: the logs have reached `disk.size`, or else other files fill the disk.
+    #[doc(hidden)]
+    DiskFull { directory: u8, by_logs: bool }
+        = "disk_full", (tag(122, directory.into(), by_logs.into()), 0);
+    /// After an unclean stop, the broker began to reread so many bytes of its logs (R8.4).
+    #[doc(hidden)]
+    RecoveryStarted { bytes: u64 } = "recovery_started", (123, bytes);
     /// A log directory that the broker cannot do without has failed: the process ends at once.
     BrokerHalted = "broker_halted", (50, 0);
     // Producers: one event for a whole batch; `first` is the first value, of `producer` = the node

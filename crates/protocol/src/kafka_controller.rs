@@ -334,7 +334,9 @@ impl KafkaController {
                 self.reassign(partition, replicas, out);
             }
             // The tools write these themselves.
-            AdminRequest::IncrementalAlterConfigs { .. } | AdminRequest::CreateTopics(_) => {}
+            AdminRequest::IncrementalAlterConfigs { .. }
+            | AdminRequest::Throttle(_)
+            | AdminRequest::CreateTopics(_) => {}
         }
     }
 

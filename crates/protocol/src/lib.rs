@@ -38,6 +38,9 @@ pub mod types;
 pub mod wait;
 pub mod zookeeper;
 
+#[doc(hidden)]
+pub mod throttle;
+
 pub use error_code::ErrorCode;
 pub use event::{ChangeCause, Event, FactId, PartitionChange, Work};
 pub use io::{Command, Input, Order, Outbox, OutgoingMessage};

@@ -5,6 +5,7 @@ use crate::error_code::ErrorCode;
 use crate::event::{ChangeCause, FactId};
 use crate::log::ProducerStates;
 use crate::message::{Assignment, LeaderAndEpoch, MetadataResponse, NewTopic};
+use crate::throttle::LISTS;
 use crate::types::{
     BrokerEpoch, LeaderEpoch, LeaderRecoveryState, NO_BROKER_EPOCH, NodeId, PartitionEpoch,
     PartitionId, RecordBatch, TopicId,
@@ -36,6 +37,16 @@ pub enum ConfigKey {
     SegmentMs,
     /// `segment.bytes` (topic), `log.segment.bytes` (broker).
     SegmentBytes,
+    /// Of brokers, in bytes a second.
+    #[doc(hidden)]
+    LeaderThrottledRate,
+    #[doc(hidden)]
+    FollowerThrottledRate,
+    /// Of topics. A list has a value for each entry.
+    #[doc(hidden)]
+    LeaderThrottledReplicas,
+    #[doc(hidden)]
+    FollowerThrottledReplicas,
 }
 
 impl ConfigKey {
@@ -49,6 +60,10 @@ impl ConfigKey {
             ConfigKey::RetentionBytes => "retention.bytes",
             ConfigKey::SegmentMs => "segment.ms",
             ConfigKey::SegmentBytes => "segment.bytes",
+            ConfigKey::LeaderThrottledRate => "leader.replication.throttled.rate",
+            ConfigKey::FollowerThrottledRate => "follower.replication.throttled.rate",
+            ConfigKey::LeaderThrottledReplicas => "leader.replication.throttled.replicas",
+            ConfigKey::FollowerThrottledReplicas => "follower.replication.throttled.replicas",
         }
     }
 
@@ -63,6 +78,10 @@ impl ConfigKey {
             ConfigKey::UncleanLeaderElectionEnable => value == 0 || value == 1,
             ConfigKey::FlushMs | ConfigKey::RetentionMs | ConfigKey::RetentionBytes => value >= 0,
             ConfigKey::SegmentMs | ConfigKey::SegmentBytes => value >= 1,
+            ConfigKey::LeaderThrottledRate
+            | ConfigKey::FollowerThrottledRate
+            | ConfigKey::LeaderThrottledReplicas
+            | ConfigKey::FollowerThrottledReplicas => value >= 0,
         }
     }
 }
@@ -335,6 +354,9 @@ impl MetadataImage {
                     self.partitions.resize(i + 1, None);
                 }
                 self.partitions[i] = Some(Rc::clone(registration));
+            }
+            MetadataRecord::Config { resource, key, value } if LISTS.contains(key) => {
+                self.change_list(*resource, *key, *value);
             }
             MetadataRecord::Config { resource, key, value } => {
                 let at = self.configs.binary_search_by_key(&(*resource, *key), |c| (c.0, c.1));

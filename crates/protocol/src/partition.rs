@@ -64,7 +64,7 @@ pub struct TopicSettings {
     pub flush_messages: u64,
     /// `flush.ms`.
     pub flush_interval: Micros,
-    /// `None` if the broker deletes nothing.
+    /// `None` if the broker doesn't keep track of segments.
     pub retention: Option<Retention>,
 }
 

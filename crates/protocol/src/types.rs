@@ -121,7 +121,8 @@ impl BatchKind {
 }
 
 /// Bytes of a batch's header.
-pub(crate) const BATCH_OVERHEAD: u32 = 61;
+#[doc(hidden)]
+pub const BATCH_OVERHEAD: u32 = 61;
 
 /// A run of records that continue each other: one batch, or several batches of the same producer
 /// and leader epoch that follow each other without a gap.

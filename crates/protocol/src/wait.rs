@@ -73,6 +73,10 @@ kinds! {
     MetadataUpdate = "metadata_update",
     /// The node, a follower, is copying from the peer.
     CatchUp = "catch_up",
+    /// The peer, a leader, throttles the node to `number` bytes a second (R3.21).
+    LeaderThrottle = "leader_throttle",
+    /// The same if the node's own throttle holds it back.
+    FollowerThrottle = "follower_throttle",
     /// The follower has caught up, and the peer will notice that with its next fetch.
     IsrJoin = "isr_join",
     /// The peers have to join the ISR before a restart or a reassignment goes on.
@@ -80,6 +84,10 @@ kinds! {
     /// The new process can't register while the session of the old one lasts (R6.6).
     Registration = "registration",
     LogRecovery = "log_recovery",
+    /// After an unclean stop, the broker rereads `number` bytes (R8.4).
+    UncleanRecovery = "unclean_recovery",
+    /// The same, if its last process ended before it was done.
+    RepeatedRecovery = "repeated_recovery",
     /// The broker needs the controller's consent to stop.
     Shutdown = "shutdown",
 
@@ -151,6 +159,9 @@ kinds! {
     Paused = "paused",
     Starting = "starting",
     LogDirFailed = "log_dir_failed",
+    DiskFull = "disk_full",
+    /// The disk has room again, but its directory is offline until a restart (R8.14).
+    LogDirOffline = "log_dir_offline",
     /// `number` is the time of one write.
     SlowDisk = "slow_disk",
     /// `number` is the time of one request.

@@ -96,6 +96,8 @@ pub enum HarmWord {
     WrittenAgain,
     Behind,
     Aborted,
+    #[doc(hidden)]
+    Throttled,
 }
 
 /// Why a group skipped records.

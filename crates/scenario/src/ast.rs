@@ -276,6 +276,8 @@ highwater_words::words! {
 pub enum ConfigTarget {
     Topic(Spanned<String>),
     Cluster,
+    #[doc(hidden)]
+    Brokers(Spanned<NodeRef>),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -346,4 +348,14 @@ pub enum Action {
     DeleteShutdownFile { node: Spanned<NodeRef> },
     /// `truncate orders/0 to 5 on broker 2`.
     Truncate { partition: Spanned<TopicRef>, to: Spanned<u64>, node: Spanned<NodeRef> },
+    /// `fill disk of broker 2`, `free log dir d1 of broker 2`.
+    #[doc(hidden)]
+    Space { fills: bool, dir: Option<Spanned<String>>, node: Spanned<NodeRef> },
+    /// `reassign orders/0 [4,5] throttle=1MB/s`.
+    #[doc(hidden)]
+    ThrottledMove {
+        partition: Spanned<TopicRef>,
+        replicas: Vec<Spanned<u16>>,
+        settings: Vec<Setting>,
+    },
 }

@@ -97,12 +97,12 @@ impl fmt::Display for Diagnostic {
 /// Declares what can be wrong: the code of each problem, its text, and the values in that.
 macro_rules! problems {
     ($(
-        $name:ident $({ $($field:ident: $type:ty),* })?:
+        $(#[$meta:meta])* $name:ident $({ $($field:ident: $type:ty),* })?:
         $code:literal, t.$text:ident $(($($value:ident),*))?;
     )*) => {
         /// What can be wrong. Texts are as the user wrote them, or `***` for a password.
         #[derive(Clone, PartialEq, Eq, Debug)]
-        pub enum Problem { $($name $({ $($field: $type),* })?,)* }
+        pub enum Problem { $($(#[$meta])* $name $({ $($field: $type),* })?,)* }
 
         impl Problem {
             pub fn code(&self) -> &'static str {
@@ -181,6 +181,13 @@ problems! {
     BadValue { key: String, value: String, kind: Kind }: "E0403", t.bad_value(key, kind, value);
     DuplicateKey { key: String }: "E0404", t.duplicate_key(key);
     NotDynamic { key: String }: "E0405", t.not_dynamic(key);
+    #[doc(hidden)]
+    NotPerBroker { key: String }: "E0405", t.not_per_broker(key);
+    #[doc(hidden)]
+    UnusedValue { key: String, value: String, kind: Kind }:
+        "W0407", t.unused_value(key, kind, value);
+    #[doc(hidden)]
+    HalfThrottle { key: String, missing: &'static str }: "W0407", t.half_throttle(key, missing);
     RemovedKey { key: String, until: &'static str }: "E0406", t.removed_key(key, until);
     IgnoredKey { key: String }: "W0407", t.ignored_key(key);
     HarmlessKeys { keys: String }: "W0407", t.harmless_keys(keys);

@@ -9,6 +9,8 @@ mod timing;
 pub use control::{Build, Owner};
 pub use control::{Change, Control, Refusal, Source};
 pub use replacement::{Replacement, replace};
+#[doc(hidden)]
+pub use settings::set_throttles;
 pub use settings::{
     add_broker, add_rack, add_replica, drop_unclean_elections, restart_in_sync, set_controllers,
     set_end, set_feature, set_on, set_on_cluster, set_on_consumer, set_on_producer, set_on_topic,

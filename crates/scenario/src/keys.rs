@@ -35,11 +35,12 @@ impl Levels {
     pub const SLOW: Levels = Levels(512);
     pub const ZOOKEEPER: Levels = Levels(1024);
     pub const ROLL: Levels = Levels(2048);
+    pub(crate) const REASSIGN: Levels = Levels(4096);
     pub(crate) const ANY: Levels = Levels(u16::MAX);
 
     /// The word of the statement that stands for each level, in the order of their bits.
     const WORDS: &str = "brokers controller topic producer consumer network link feature \
-                         produce slow zookeeper roll";
+                         produce slow zookeeper roll reassign";
 
     /// The level of the statement that begins with a word, in the singular or plural.
     pub fn of_word(word: &str) -> Option<Levels> {
@@ -102,6 +103,12 @@ pub enum Kind {
     Replicas,
     /// A limit of this kind, or `-1` for none.
     OrNone(&'static Kind),
+    /// Bytes a second as Kafka writes them, or with a unit: `1MB/s`.
+    #[doc(hidden)]
+    Throttle,
+    /// Throttled replicas: `*`, or partitions with brokers as in `0:1,0:2`.
+    #[doc(hidden)]
+    Throttled,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -163,6 +163,15 @@ pub fn parse_size(text: &str) -> Option<u64> {
     exact.then(|| u64::try_from(product / u128::from(scale)).ok())?
 }
 
+/// Internal: a size as a script writes it, in the largest unit that is exact.
+#[doc(hidden)]
+pub fn written_size(bytes: u64) -> String {
+    let units = [(1_000_000_000, "GB"), (1_000_000, "MB"), (1 << 20, "MiB"), (1_000, "kB")];
+    let exact = units.into_iter().find(|(unit, _)| bytes > 0 && bytes.is_multiple_of(*unit));
+    let (unit, name) = exact.unwrap_or((1, "B"));
+    format!("{}{name}", bytes / unit)
+}
+
 /// Whether it is one or more digits and nothing else.
 pub(crate) fn is_whole(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())

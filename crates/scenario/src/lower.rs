@@ -16,6 +16,7 @@ mod rolling;
 mod running;
 mod settings;
 mod slowness;
+mod throttles;
 mod topics;
 mod transactions;
 
@@ -83,6 +84,7 @@ pub(crate) fn lower(script: &Script, text: &str, sink: &mut Sink) -> Plan {
     let expectations = lowering.expectations(end);
     let questions = lowering.questions(end);
     lowering.check_records(&actions, end);
+    lowering.check_throttles();
     lowering.note_omitted_settings();
     if lowering.topics.is_empty() && !lowering.sink.has_errors() {
         lowering.report(Span::default(), Problem::NoTopic);
@@ -147,6 +149,8 @@ struct Lowering<'a> {
     harmless: Vec<Spanned<String>>,
     /// Simulated settings that the script sets anywhere.
     written: BTreeSet<&'static str>,
+    /// Where it sets the rates and the lists of throttles.
+    throttles: Vec<settings::Read>,
     /// Where the script first names a group and a transactional id, by [`TopicRole`].
     first_keys: [Option<Span>; TopicRole::ALL.len()],
     /// Each `input`, with the index of its producer.
@@ -171,6 +175,7 @@ impl<'a> Lowering<'a> {
             written: BTreeSet::new(),
             first_keys: [None; TopicRole::ALL.len()],
             inputs: Vec::new(),
+            throttles: Vec::new(),
             crashed_clients: Vec::new(),
             controller_config: Default::default(),
             num_partitions: 1,

@@ -1,8 +1,10 @@
 //! The script's names for what the model numbers.
 
 use crate::ast::NodeRef;
+use crate::literal::written_size;
 use highwater_protocol::message::ElectionType;
-use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::throttle::{Throttle, written};
 use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, Action, Client, ClientVerb, Endpoint, LinkSpec};
 use highwater_sim::{History, PartitionHistory, Schedule};
@@ -68,6 +70,9 @@ impl<'a> Names<'a> {
             Wipe(node) => to_node("wipe", node),
             FailLogDir { node, dir } => self.log_dir("fail", *node, *dir),
             ReplaceLogDir { node, dir } => self.log_dir("replace", *node, *dir),
+            FillDisk { node, dir } => self.disk("fill", *node, *dir),
+            FreeDisk { node, dir } => self.disk("free", *node, *dir),
+            Throttle(throttle) => self.throttle(throttle),
             Cut(link) => to_link("cut", link),
             Heal(link) => to_link("heal", link),
             HealAll => "heal all".to_owned(),
@@ -123,6 +128,31 @@ impl<'a> Names<'a> {
             ClientVerb::AbortTransaction => return transaction("abort"),
         };
         format!("{verb} {}", self.endpoint(client.into()))
+    }
+
+    fn disk(&self, verb: &str, node: NodeId, dir: Option<u8>) -> String {
+        let whole = || format!("{verb} disk of {}", self.node(node));
+        dir.map_or_else(whole, |dir| self.log_dir(verb, node, dir))
+    }
+
+    fn throttle(&self, throttle: &Throttle) -> String {
+        match throttle {
+            Throttle::Move { topic, index, replicas, rate } => {
+                let (topic, rate) = (self.topic(*topic), written_size(rate.unsigned_abs()));
+                format!("reassign {topic}/{index} {} throttle={rate}/s", list(replicas))
+            }
+            Throttle::Set { resource, key, values } => {
+                let target = match *resource {
+                    ConfigResource::Topic(topic) => format!("topic {}", self.topic(topic)),
+                    ConfigResource::Cluster => "cluster".to_owned(),
+                    ConfigResource::Broker(node) => self.node(node),
+                };
+                match values.is_empty() {
+                    true => setting(&target, *key, None),
+                    false => format!("set {target} {}={}", key.name(), written(*key, values)),
+                }
+            }
+        }
     }
 
     fn log_dir(&self, verb: &str, node: NodeId, dir: u8) -> String {

@@ -140,6 +140,14 @@ impl Display for Action {
                 let ids: Vec<String> = replicas.iter().map(|id| id.value.to_string()).collect();
                 write!(f, "reassign {} [{}]", partition.value, ids.join(","))
             }
+            Action::ThrottledMove { partition, replicas, settings } => {
+                let (partition, replicas) = (partition.clone(), Some(replicas.clone()));
+                write!(f, "{}{}", Action::Reassign { partition, replicas }, Settings(settings))
+            }
+            Action::Space { fills, dir, node } => {
+                let disk = dir.as_ref().map_or("disk".into(), |it| format!("log dir {}", it.value));
+                write!(f, "{} {disk} of {}", if *fills { "fill" } else { "free" }, node.value)
+            }
             Action::LogDir { verb, dir, node } => {
                 write!(f, "{} log dir {} of {}", verb.word(), dir.value, node.value)
             }
@@ -317,6 +325,7 @@ impl Display for ConfigTarget {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             ConfigTarget::Topic(name) => write!(f, "topic {}", name.value),
+            ConfigTarget::Brokers(node) => node.value.fmt(f),
             ConfigTarget::Cluster => f.write_str("cluster"),
         }
     }

@@ -10,5 +10,7 @@ mod properties;
 mod runs;
 mod search;
 mod secrets;
+mod storage;
 mod texts;
+mod throttles;
 mod trace_hashes;

@@ -245,6 +245,7 @@ pub fn without_faults(script: &str) -> String {
             }
             Action::Roll { .. }
             | Action::LogDir { .. }
+            | Action::Space { .. }
             | Action::DeleteShutdownFile { .. }
             | Action::Truncate { .. }
             | Action::Link { .. }

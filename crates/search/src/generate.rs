@@ -1,5 +1,7 @@
 //! Random scripts: small clusters, short timeouts, and anything that can happen to them.
 
+mod limits;
+
 use crate::random::Choices;
 use std::fmt::Write as _;
 
@@ -10,6 +12,10 @@ pub enum Weather {
     Windy,
     /// Disks also lose data, and there are unclean elections.
     Stormy,
+    /// Either of these, with the limits that production has. Stored searches name their scripts by
+    /// number, so new kinds of failure go here.
+    #[doc(hidden)]
+    Harsh,
 }
 
 struct Shape {
@@ -21,11 +27,17 @@ struct Shape {
 }
 
 pub fn script(seed: u64, weather: Weather) -> String {
+    let is_harsh = weather == Weather::Harsh;
+    let weather = match weather {
+        Weather::Harsh if seed % 8 < 4 => Weather::Windy,
+        Weather::Harsh => Weather::Stormy,
+        other => other,
+    };
     let mut choices = Choices::new(seed);
     let brokers = choices.number(2..=5);
     let partitions = choices.number(1..=3);
     // Not drawn from the choices: scripts without directories or voters stay as they were.
-    let log_dirs = weather == Weather::Stormy && seed.is_multiple_of(4);
+    let log_dirs = (is_harsh || weather == Weather::Stormy) && seed.is_multiple_of(4);
     let voters = seed % 3 == 1;
     let shape = Shape { brokers, partitions, weather, log_dirs, voters };
     let mut text = format!("highwater 1\nkafka 4.3\nseed {}\n", seed % 1_000_000 + 1);
@@ -42,6 +54,9 @@ pub fn script(seed: u64, weather: Weather) -> String {
             let action = takeover(&shape, &mut choices);
             let _ = writeln!(text, "at {at}ms {action}");
         }
+    }
+    if is_harsh {
+        limits::add(&mut text, &shape, &mut choices);
     }
     let _ = writeln!(text, "run {}s", choices.number(20..=40));
     text
@@ -202,7 +217,7 @@ mod tests {
     #[test]
     fn scripts_compile() {
         for seed in 0..500 {
-            for weather in [Weather::Windy, Weather::Stormy] {
+            for weather in [Weather::Windy, Weather::Stormy, Weather::Harsh] {
                 let script = script(seed, weather);
                 let compiled = highwater_scenario::compile(&script);
                 assert!(compiled.plan.is_some(), "{script}\n{:?}", compiled.diagnostics);

@@ -6,13 +6,13 @@ use highwater_search::{Harm, Report, Search, Space, Weather};
 use highwater_sim::{Recording, Run};
 use std::thread;
 
-/// Tries random scripts on all cores, half in each weather.
-fn search(count: u64, features: Option<Features>) -> Report {
+/// Tries random scripts on all cores, equally many in each weather.
+fn search(count: u64, weathers: &[Weather], features: Option<Features>) -> Report {
     let threads = thread::available_parallelism().map_or(1, |n| n.get());
     let mut report = Report::default();
-    for weather in [Weather::Windy, Weather::Stormy] {
+    for &weather in weathers {
         let space = Space::Random { weather, features };
-        let search = Search { space, numbers: 0..count / 2, findings_max: 1 };
+        let search = Search { space, numbers: 0..count / weathers.len() as u64, findings_max: 1 };
         let mut part = search.run(threads, |_| {});
         for finding in &mut part.findings {
             *finding = search.shrunk(finding);
@@ -25,7 +25,7 @@ fn search(count: u64, features: Option<Features>) -> Report {
 #[test]
 fn guarantees_hold() {
     let count = u64::from(highwater_testing::schedules(2_000));
-    let report = search(count, None);
+    let report = search(count, &[Weather::Harsh], None);
     if let Some(finding) = report.findings.first() {
         panic!("{:?}\n{}", finding.harm, finding.script);
     }
@@ -45,7 +45,9 @@ fn guarantees_hold_with_the_proposed_fixes() {
         ..Features::default()
     };
     if let Some(finding) =
-        search(highwater_testing::cases(300).into(), Some(features)).findings.first()
+        search(highwater_testing::cases(300).into(), &[Weather::Harsh], Some(features))
+            .findings
+            .first()
     {
         panic!("{:?}\n{}", finding.harm, finding.script);
     }
@@ -57,7 +59,7 @@ fn guarantees_hold_with_the_proposed_fixes() {
 #[test]
 fn a_rule_left_out_is_noticed() {
     let features = Features { isr_members_must_be_active: false, ..Features::default() };
-    let report = search(2_000, Some(features));
+    let report = search(2_000, &[Weather::Windy, Weather::Stormy], Some(features));
     let is_it = |harm: &Harm| matches!(harm, Harm::Violated(violation) if violation.check == "I16");
     let found = report.findings.iter().any(|finding| is_it(&finding.harm));
     assert!(found, "nobody missed R5.11 in 2,000 schedules");

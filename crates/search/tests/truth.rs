@@ -164,3 +164,8 @@ fn main_properties_hold() {
 fn main_properties_hold_with_an_administrator() {
     for_generated(scripts::with_administrator, 3, main_properties);
 }
+
+#[test]
+fn main_properties_hold_with_limits() {
+    for_generated(scripts::with_limits, 3, main_properties);
+}

@@ -16,8 +16,8 @@ use highwater_protocol::config::{
     BrokerConfig, ConsumerConfig, ControllerConfig, Features, ProducerConfig,
 };
 use highwater_protocol::message::Assignment;
-use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Micros, NodeId, Period, Time};
+use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::{BATCH_OVERHEAD, Micros, NodeId, Period, Time};
 
 /// How long a thread of a broker works on a request, roughly: too little to matter, unless all of
 /// it takes several times as long.
@@ -68,6 +68,21 @@ impl Schedule {
             _ => None,
         });
         self.topics.iter().chain(created)
+    }
+
+    /// Internal: the most bytes a second that producers' rates bring a topic, if each record is a
+    /// batch.
+    #[doc(hidden)]
+    pub fn inflow(&self, topic: u16) -> u64 {
+        let of = |(index, spec): (u16, &ProducerSpec)| {
+            let later = self.actions.iter().filter_map(|timed| match timed.action {
+                Action::SetRate { producer, interval, .. } if producer == index => interval,
+                _ => None,
+            });
+            let size = u64::from(spec.config.record_size + BATCH_OVERHEAD);
+            Some(size * 1_000_000 / later.chain(spec.interval).min()?.0.max(1))
+        };
+        (0..).zip(&self.producers).filter(|(_, spec)| spec.topic == topic).filter_map(of).sum()
     }
 
     /// Whether retention can delete records before the run ends.
@@ -211,6 +226,9 @@ pub struct Environment {
     /// The transactional ids, which `__transaction_state` holds in the same way.
     pub transactions: Groups,
     pub combined: Vec<CombinedNode>,
+    /// The rates of throttles that were set before the run; a later entry wins.
+    #[doc(hidden)]
+    pub throttles: Vec<(ConfigResource, ConfigKey, i64)>,
 }
 
 /// A process of `node` that starts between `from` and `ready` makes its first request at `ready`.
@@ -268,6 +286,7 @@ impl Default for Environment {
             groups: Groups::default(),
             transactions: Groups::default(),
             combined: Vec::new(),
+            throttles: Vec::new(),
         }
     }
 }

@@ -66,6 +66,16 @@ pub(crate) fn chain(
     chain.waits
 }
 
+/// The throttle that holds a follower back, whether or not anybody waits for that follower.
+pub(crate) fn throttle(
+    layout: &Layout,
+    world: &World,
+    now: Time,
+    (node, id): (NodeId, PartitionId),
+) -> Option<Wait> {
+    Chain { layout, world, now, waits: Vec::new() }.throttle(node, id)
+}
+
 /// Each method that follows a wait adds what it finds, and returns whether that is an obstacle.
 struct Chain<'a> {
     layout: &'a Layout,

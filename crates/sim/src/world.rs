@@ -20,6 +20,7 @@ pub(crate) mod process;
 pub(crate) mod queue;
 pub mod rng;
 mod rolling;
+mod space;
 pub(crate) mod stage;
 mod traffic;
 pub mod view;

@@ -84,6 +84,18 @@ pub fn count(number: impl TryInto<i128>) -> String {
     out
 }
 
+/// Internal: a size with at most one decimal, such as `1.5 MB`.
+#[doc(hidden)]
+pub fn bytes(bytes: u64) -> String {
+    let power = (bytes.max(1).ilog10() / 3).min(3);
+    let tenths = (bytes.saturating_mul(20) / 1_000_u64.pow(power)).div_ceil(2);
+    let unit = ["B", "kB", "MB", "GB"][power as usize];
+    match tenths % 10 {
+        0 => format!("{} {unit}", count(tenths / 10)),
+        rest => format!("{}.{rest} {unit}", count(tenths / 10)),
+    }
+}
+
 #[cfg(test)]
 #[expect(deprecated, reason = "the generated methods call `fill`")]
 mod tests {

@@ -31,6 +31,8 @@ mod lang;
 mod text;
 mod words;
 
+#[doc(hidden)]
+pub use fill::bytes;
 #[expect(deprecated, reason = "it is part of the public API")]
 pub use fill::fill;
 pub use fill::{count, is_ideograph};

@@ -420,6 +420,10 @@ page-do-wipe-help = it starts again without data
 # $node, $dir
 page-do-fail-dir = Fail log directory { $dir } of { $node }
 page-do-fail-dir-help = its data is lost
+page-do-fill = Fill the disk of { $node }
+page-do-fill-help = writes fail, but its data stays
+page-do-free = Make room on the disk of { $node }
+page-do-free-help = it is used from the next start on
 # $node, $dir
 page-do-replace-dir = Replace log directory { $dir } of { $node }
 page-do-replace-dir-help = an empty disk, used after the next start
@@ -471,6 +475,7 @@ page-field-default = default: { $value }
 page-field-off = off, because of { $setting }
 page-field-automatic = automatic
 page-field-none = none
+page-field-unlimited = no limit
 page-field-cluster = whole cluster
 page-field-topic = topic { $name }
 page-field-link = link, for the whole run
@@ -899,6 +904,10 @@ page-add-replica = Add a replica of { $partition } here
 page-from-start = from the start of the run
 # $partition, $from, $to
 page-move-replica = Move { $partition } from broker { $from } to broker { $to }
+# $move, $rate
+page-throttled-move = { $move }, throttled to { $rate }/s
+page-throttle-move = Throttle the move to { $rate }/s
+page-unthrottle = Remove the throttle
 page-remove-replica = Remove this replica of { $partition }
 page-life-title = Life of { $record }
 # $broker, $when, $offset
@@ -1096,6 +1105,8 @@ why-wiped =
 why-lost-tail = { $nodes } lost the end of a log at { $time }
 # $nodes, $time, $end, $latency, $count
 why-log-dir-failed = a log directory of { $nodes } failed at { $time }
+# $nodes, $time, $end, $latency, $count
+why-disk-filled = other files filled a disk of { $nodes } at { $time }
 # $nodes, $time, $end, $latency, $count
 why-lost-power = { $nodes } lost power at { $time }
 # $nodes, $time, $end, $latency, $count
@@ -1441,6 +1452,12 @@ why-too-few-for-acks = acks={ $acks } waits for { $acks } replicas, but the ISR 
 # $replica, $leader
 why-ahead-of-leader = The log of { $replica } was longer than that of its leader, { $leader }. From 0.8.2 to 2.0.0 such a follower stops itself rather than truncate, unless unclean.leader.election.enable is true.
 why-needs-log-dir = { $broker } can't run without the log directory that has failed.
+why-disk-full = A disk of { $broker } was full, so its log directory failed. The data stayed on it.
+why-disk-used-up = The logs of { $broker } had filled a disk (disk.size), so its log directory failed. The data stayed on it.
+# $broker, $size
+why-logs-recovered = After an unclean stop, { $broker } first had to recover { $size } of logs.
+# $broker, $rate
+why-throttled = A throttle of { $rate }/s held { $broker } back.
 why-difference-unnoticed = Before 0.11 (KIP-101) a follower truncates its log by offsets alone, so it doesn't notice that the leader has other records there.
 why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference (KIP-101, KIP-279).
 # $position, $high-watermark
@@ -1655,6 +1672,12 @@ why-ev-log-lost =
 why-ev-replica-deleted = { $node } deletes its replica of { $partition }
 # $node, $partition
 why-ev-replica-offline = { $node } can no longer use its log of { $partition }
+# $node, $partition, $rate
+why-ev-throttled = A throttle of { $rate }/s holds { $node } back in { $partition }
+# $node, $size
+why-ev-recovery = { $node } begins to recover { $size } of logs
+# $node, $dir
+why-ev-disk-full = { $node } has no space left in { $dir }
 # $node, $dir
 why-ev-log-dir-failed = { $node } notices that log directory { $dir } has failed
 # $node, $dir
@@ -1717,6 +1740,10 @@ why-act-lose-tail = { $node } loses the end of a log
 why-act-fail-log-dir = The disk of log directory { $dir } of { $node } fails
 # $node, $dir
 why-act-replace-log-dir = Log directory { $dir } of { $node } gets an empty disk
+why-act-fill-disk = Other files fill a disk of { $node }
+why-act-free-disk = A disk of { $node } has room again
+# $partition, $rate
+why-act-throttle = The move of { $partition } is throttled to { $rate }/s
 why-act-cut = The link { $link } is cut
 why-act-heal = The link { $link } is healed
 why-act-heal-all = Every link is healed
@@ -2007,6 +2034,20 @@ cause-mark-either = alternative cause
 cause-mark-bystander = plays no part
 cause-restart-unfinished = the rolling restart had not finished when the run ended
 cause-move-unfinished = the reassignment of { $partitions } had not finished when the run ended
+cause-under-replicated = a replica of { $partition } was outside the ISR when the run ended
+# $clause, $broker, $rate, $count
+cause-never-catches-up = { $clause }: with this load and a throttle of { $rate }/s, broker { $broker } never catches up. Its lag is { $count } { $count ->
+        [one] record
+       *[other] records
+    }, and growing
+# $clause, $broker, $rate, $count
+cause-still-throttled = { $clause }: a throttle of { $rate }/s holds broker { $broker } back. Its lag is { $count } { $count ->
+        [one] record
+       *[other] records
+    }
+cause-disks-full = a disk was full { $places }
+# $broker, $time
+cause-on-broker-at = on broker { $broker } at { $time }
 # $action, $time
 cause-no-effect = `{ $action }` at { $time } had no effect
 cause-no-effect-running = { $clause }, because the broker was still running
@@ -2130,6 +2171,20 @@ advice-operator-cost = { " " }Somebody has to notice the failure and act in time
 # $group, $setting
 advice-keep-up = consumers that keep up: { $setting } for group { $group }
 advice-keep-up-cost = { " " }It takes faster processing, or more members and partitions.
+# $count, $partition
+advice-throttled = Throttled replicas had a lag of { $count } { $count ->
+        [one] record
+       *[other] records
+    } at the end.
+# $broker, $time
+advice-make-room = make room on broker { $broker } at { $time }, and restart it
+advice-let-recover = not killing a broker while it recovers
+advice-let-recover-cost = { " " }A liveness probe then needs more patience at the start.
+advice-larger-disks-cost = { " " }Unless retention frees room in time, they only fill up later.
+advice-deletion-cost = { " " }Older records are then deleted, read or not.
+advice-threads-cost = { " " }The disk has to be fast enough for all threads.
+advice-segments-cost = { " " }Brokers then have more open files, and flush more often.
+advice-throttle-cost = { " " }Copying then leaves less of the network and the disks to clients.
 advice-exactly-once = one transaction for output and offsets: transactional.id and commit=transaction
 advice-exactly-once-cost = { " " }Readers of the output need read_committed, and wait for each commit.
 advice-transaction-timeout-cost = { " " }A transaction that takes longer is aborted.
@@ -2538,6 +2593,9 @@ verdict-is-paused =
     }
 verdict-link-fails = a link is cut or slow
 verdict-broker-slow = a broker or its disk is slow
+verdict-disk-full = a disk is full
+verdict-dir-offline = a log directory is offline until a restart
+verdict-throttled = a throttle keeps a replica behind
 verdict-needs-election = a partition still has no leader, and an unclean election can lose records
 verdict-minimum-too-high = a partition has fewer replicas than min.insync.replicas
 verdict-run-on = To see how it ends, run on with { $lines }.
@@ -2577,7 +2635,7 @@ verdict-without-groups = a real consumer group can share its partitions differen
 verdict-without-roles = if a real broker is also a controller, both fail together and the controllers can lose their majority
 verdict-without-transactions = a real transaction can stay prepared until another system decides it
 verdict-without-retention = a real cluster can compact its logs, or move old records elsewhere
-verdict-without-limits = a real cluster can refuse large records, or replicate more slowly
+verdict-without-limits = a real cluster can refuse large records
 verdict-without-formats = a real cluster can follow the rules of an older version
 verdict-without-partitioner = a real producer can send records to other partitions
 verdict-roll = Rolling restart
@@ -3150,6 +3208,8 @@ chart-slow = link { $link } slowed to { $latency }
 # $node, $latency
 chart-slow-disk = disk of { $node } slowed to { $latency }
 chart-usual-disk = disk of { $node } was healed
+chart-fill-disk = disk of { $node } was filled
+chart-free-disk = disk of { $node } got room
 # $node, $factor
 chart-slow-broker = { $node } slowed down ×{ $factor }
 chart-usual-pace = { $node } was healed
@@ -3228,6 +3288,9 @@ chart-stopping = stopping
 chart-fenced = fenced
 chart-unregistered = not registered
 chart-offline = disk failed
+chart-disk-full = disk full
+chart-recovers = recovers { $size }|recovers
+chart-throttled = throttled to { $rate }/s|throttled
 chart-mixed = { $count } changes|×{ $count }
 
 ## Charts: ISR
@@ -3568,6 +3631,9 @@ flow-cut-off = cut off from { $node }|link cut
 # $node, $speed
 flow-slow-link = link to { $node }: { $speed }|link: { $speed }
 flow-slow-disk = slow disk: { $time } a write|disk: { $time }
+flow-disk-use = disk { $share }% full|disk { $share }%
+# $size, $time
+flow-recovery = recovers { $size }: { $time } left|recovery: { $time }
 flow-slow-broker = { $factor } times slower
 flow-session = session ends in { $time }|session: { $time }
 flow-session-over = session has run out|session over
@@ -3993,6 +4059,15 @@ preset-zookeeper-session-lost-comments = Broker 2 runs and copies all the time, 
 preset-log-dir-failure-title = One of a broker's two disks fails
 preset-log-dir-failure-summary = Partitions on the failed disk lose a replica and get another leader. The other disk works as before. A new disk is used after the next start and filled from the leader. Before 1.0, and in KRaft before 3.7, one failed disk stopped the broker.
 preset-log-dir-failure-comments = Three disks per broker: d1 and d2 for logs, meta for metadata. orders/0 is on d1, orders/1 on d2. | noticed at the next append: orders/0 loses a replica and gets another leader | an empty disk, used after the next start | until now it has led orders/1 from its other disk | copies all of orders/0, and what it missed of orders/1
+preset-full-disk-title = Why do my brokers run out of disk one after another?
+preset-full-disk-summary = A broker stops when its only disk is full. The next leader stores the same records, so it soon stops too. The data stays, and is there again after a start with room.
+preset-full-disk-comments = The disks have different amounts of room, but each replica needs the same. | Room alone starts no broker.
+preset-long-recovery-title = Why does my broker take so long to start after a crash?
+preset-long-recovery-summary = After a crash, a broker rereads its newest segments before it serves anything. If it is killed meanwhile, it starts over. After a clean stop it rereads nothing.
+preset-long-recovery-comments = Real disks are faster, and real logs are larger. | A clean stop needs no recovery. | A liveness probe gives up, and recovery starts over.
+preset-throttled-move-title = Why does my reassignment never finish?
+preset-throttled-move-summary = The throttle is above the rate of writes, but the follower in the ISR uses most of it. The new replica gets only the rest, and falls further and further behind.
+preset-throttled-move-comments = 1 MB a second | Broker 2 takes 1 MB/s of the leader's throttle, so too little is left for broker 3.
 preset-late-metadata-forgets-proposal-title = acks=all loses records in Kafka 4.3
 preset-late-metadata-forgets-proposal-summary = A delayed metadata update makes the leader drop a pending ISR change. It acknowledges records without a follower that the controller has already added to the ISR. Then it crashes, and that follower is elected. Reproduced on a real Kafka 4.3.0 cluster.
 preset-late-metadata-forgets-proposal-comments = Requests from broker 1 reach the controller 1.4 s late, so metadata of a shrink arrives after its response. | a second later the leader asks for the ISR [1,3], | which the controller writes 1.4 s after that | the leader asks to add it again once the shrink is written | does the leader wait for broker 2? | for the controller, broker 2 is in the ISR again | a clean election, because it is in the ISR
@@ -4090,6 +4165,14 @@ setting-count = how many records to send at that rate in total
 setting-start = where the consumer starts: at offset 0, or at the latest offset
 setting-record-size = bytes per record
 setting-log-load-time = how long a starting broker needs to load its logs
+setting-log-recovery-rate = how fast a thread rereads logs after an unclean stop, such as 100MB/s; by default that takes no time
+setting-num-recovery-threads-per-data-dir = how many logs of a directory are recovered at a time, each at `log.recovery.rate`
+setting-disk-size = the room for logs in each log directory, such as 20MB; no limit by default
+setting-throttle = throttles the move, like --throttle of kafka-reassign-partitions.sh
+setting-leader-replication-throttled-rate = while a broker's listed replicas send more than this, followers outside the ISR get nothing
+setting-follower-replication-throttled-rate = while a broker's listed replicas receive more than this, those that are behind don't fetch
+setting-leader-replication-throttled-replicas = the replicas that are throttled as leaders
+setting-follower-replication-throttled-replicas = the replicas that are throttled as followers
 setting-power-loss-takes = which unflushed records are lost with the power: some, chosen at random, or all
 setting-fetch-send-time = how long a broker takes to send a fetch response; it reads the records as it sends them
 setting-latency = how long a message takes in one direction
@@ -4256,6 +4339,8 @@ word-delete = make a stopped broker start as after a crash: delete clean-shutdow
 word-roll = restart brokers one after another: roll brokers 1..5
 word-fail = the disk of a log directory fails: fail log dir d1 of broker 2
 word-replace = an empty disk for a log directory, used after the broker's next start
+word-fill = other files take all the room: fill disk of broker 2
+word-free = make room, for the broker's next start: free disk of broker 2
 word-cut = hold messages back until the link is healed: cut broker 1 -> broker 2
 word-heal = make a link, a disk or a broker work as usual again
 word-slow = make a link, a disk or a broker slow: slow disk of broker 2 latency=200ms
@@ -4357,6 +4442,11 @@ problem-key-not-here = `{ $key }` is not a setting of { $statements }
 problem-bad-value = `{ $key }` must be { $wanted }, not `{ $value }`
 problem-duplicate-key = `{ $key }` is set twice
 problem-not-dynamic = `{ $key }` can't be changed while the cluster is running
+problem-not-per-broker = `set broker` changes only the rates of throttles; use `set cluster` for `{ $key }`
+# $key, $wanted, $value
+problem-unused-value = `{ $key }` is ignored: it must be { $wanted }, not `{ $value }`
+# $key, $missing
+problem-half-throttle = `{ $key }` throttles nothing unless you also set `{ $missing }`
 # $key, $until
 problem-removed-key = Kafka no longer has `{ $key }`: { $until } was the last version with it
 problem-ignored-key = Kafka has `{ $key }`, but Highwater doesn't simulate it
@@ -4503,12 +4593,13 @@ wanted-election-kind = `preferred` or `unclean`
 wanted-topic = the name of a topic
 wanted-partition = a partition such as orders/0
 wanted-replicas = a list of brokers such as [4,5], or `cancel`
-wanted-config-target = `topic NAME` or `cluster`
+wanted-config-target = `topic NAME`, `broker ID` or `cluster`
 wanted-measure = what to check
 wanted-comparison = `=`, `!=`, `<`, `<=`, `>`, `>=`, `include` or `exclude`
 wanted-expected-value = a number, a list such as [2,3], a time, an error or `none`
 wanted-question = a question in quotes
 wanted-log-dir = a log directory
+wanted-disk = `disk of` or `log dir NAME of`
 wanted-word-topic = `topic`
 wanted-word-of = `of`
 wanted-words-log-dir = `log dir`
@@ -4547,6 +4638,7 @@ value-duration = a time such as 5ms
 value-wait = `isr`, or a time such as 30s
 value-rate = a rate such as 100/s, at most 100000/s
 value-bandwidth = a size a second such as 1MB/s
+value-throttled = `*`, or pairs of partition and broker such as 0:1,0:2
 value-acks = `all`, `1` or `0`
 value-text = a word
 value-names = 1 to { $max } different names such as d1,d2
@@ -5452,6 +5544,10 @@ wait-metadata-update = { $who } had not heard of the controller's latest change 
 # $who, $whom, $partition, $detail, $count
 wait-catch-up = { $who } had yet to catch up with { $whom }.
 # $who, $whom, $partition, $detail, $count
+wait-leader-throttle = { $whom } held { $who } back to keep to leader.replication.throttled.rate ({ $detail }/s), which includes what followers in the ISR fetch.
+# $who, $whom, $partition, $detail, $count
+wait-follower-throttle = { $who } put fetches off to keep to follower.replication.throttled.rate ({ $detail }/s).
+# $who, $whom, $partition, $detail, $count
 wait-in-sync = { $whom } had to join the ISR of { $partition } first.
 # $who, $whom, $partition, $detail, $count
 wait-registration = { $who } could not register while the old process still had a session.
@@ -5461,6 +5557,10 @@ wait-log-recovery =
         [one] { $who } was loading logs.
        *[other] { $who } were loading logs.
     }
+# $who, $whom, $partition, $detail, $count
+wait-unclean-recovery = After an unclean stop, { $who } first had to recover { $detail } of logs.
+# $who, $whom, $partition, $detail, $count
+wait-repeated-recovery = The last recovery was cut short, so { $who } had to start over with { $detail } of logs.
 # $who, $whom, $partition, $detail, $count
 wait-shutdown = { $who } waited for the controller's consent to shut down.
 # $who, $whom, $partition, $detail, $count
@@ -5543,6 +5643,10 @@ wait-starting =
     }
 # $who, $whom, $partition, $detail, $count
 wait-log-dir-failed = The disk with { $partition } had failed on { $who }.
+# $who, $whom, $partition, $detail, $count
+wait-disk-full = The disk was full on { $who }.
+# $who, $whom, $partition, $detail, $count
+wait-log-dir-offline = The disk had been full on { $who }, and its log directory stays offline until a restart.
 # $who, $whom, $partition, $detail, $count
 wait-slow-disk = Each write to disk took { $detail } on { $who }.
 # $who, $whom, $partition, $detail, $count
@@ -5874,6 +5978,7 @@ story-started =
 story-resumed = Then { $node } resumed.
 story-healed = Then the link was healed.
 story-repaired = Then { $node } was back to normal.
+story-freed = Then the disk of { $node } had room again.
 story-roll = a rolling restart began at { $time }
 # $scope, $text
 story-scoped = { $scope }: { $text }

@@ -103,7 +103,8 @@ impl Drawer<'_> {
         marked: &Marked,
     ) -> Vec<Note> {
         let (words, id) = (self.flow.words(), replica.broker);
-        let mut notes: Vec<Note> = self.timer_note(id, rect).into_iter().collect();
+        let timer = self.recovery_note(id, rect).or_else(|| self.timer_note(id, rect));
+        let mut notes: Vec<Note> = timer.into_iter().chain(self.throttle_note(id)).collect();
         let [lost, alone] = marked.counts();
         if lost > 0 {
             notes.push(Note::new(Rank::Harm, "f-bad", words.lost(&count(lost))));
@@ -141,7 +142,7 @@ impl Drawer<'_> {
 
     /// What is wrong with a broker in every partition.
     pub(super) fn machine_notes(&self, id: NodeId) -> Vec<Note> {
-        let (words, mut notes) = (self.flow.words(), Vec::new());
+        let (words, mut notes) = (self.flow.words(), Vec::from_iter(self.disk_note(id)));
         let keeper =
             if self.run.schedule().features.kraft { words.the_controller } else { "ZooKeeper" };
         let link = self.session_keeper().map(|keeper| self.probe.link(id, keeper));

@@ -202,6 +202,7 @@ fn look(action: &Action) -> (Tone, Glyph) {
         ActionKind::Pause => (Tone::Fault, Glyph::Pause),
         ActionKind::Cut => (Tone::Fault, Glyph::Cut),
         ActionKind::Slowdown => (Tone::Fault, Glyph::Wave),
+        ActionKind::DiskFull => (Tone::Death, Glyph::Ring),
         ActionKind::DataLoss => match action {
             Action::FailLogDir { .. } => (Tone::Death, Glyph::Ring),
             _ => (Tone::Fault, Glyph::Ring),
@@ -209,7 +210,9 @@ fn look(action: &Action) -> (Tone, Glyph) {
         ActionKind::Stop | ActionKind::Restart => (Tone::Order, Glyph::Square),
         ActionKind::Recovery => match action.target() {
             Link(_) | Connections(_) | AllLinks => (Tone::Mend, Glyph::Link),
-            _ if action.loses_log_dir() => (Tone::Mend, Glyph::Ring),
+            _ if action.loses_log_dir() || matches!(action, Action::FreeDisk { .. }) => {
+                (Tone::Mend, Glyph::Ring)
+            }
             _ => (Tone::Mend, Glyph::Play),
         },
         ActionKind::Admin => match action {

@@ -5,8 +5,9 @@ use crate::frame::{Frame, MARGIN};
 use crate::scene::{Anchor, Class, Rect, Shape};
 use crate::text::text_width;
 use crate::words::{band_names, listed, says};
-use highwater_protocol::{LeaderEpoch, NodeId, Time};
+use highwater_protocol::{Event, LeaderEpoch, NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
+use highwater_words::bytes;
 
 /// From one row to the next.
 const PITCH: f64 = 21.0;
@@ -21,6 +22,8 @@ pub(crate) struct Segment {
     pub epoch: Option<LeaderEpoch>,
     /// Changes within it, where they are too dense to draw.
     pub changes: usize,
+    /// The full disk, the recovery or the throttle behind it.
+    pub holdup: Option<Event>,
 }
 
 /// Whether any replica of the partition is ever in another state than at first.
@@ -124,6 +127,7 @@ pub(crate) fn segments(
             continue;
         }
         let gain = first_gain(replica, *from, to);
+        let holdup = holdup(frame.names.history, partition, replica, i);
         for (from, to, gains) in [(*from, gain, false), (gain, to, true)] {
             let Some(class) = band(frame.names.history, *state, gains) else { continue };
             let from = from.max(axis.from);
@@ -131,12 +135,47 @@ pub(crate) fn segments(
                 continue;
             }
             for (from, to, epoch) in epochs(partition, from, to, class) {
-                let segment = Segment { from, to, class, epoch, changes: 0 };
+                let segment = Segment { from, to, class, epoch, changes: 0, holdup };
                 join(&mut found, segment, least);
             }
         }
     }
     found
+}
+
+/// What held a replica up in its state at this index.
+fn holdup(
+    history: &History,
+    partition: &PartitionHistory,
+    replica: &ReplicaHistory,
+    index: usize,
+) -> Option<Event> {
+    history.holdups.first()?;
+    let (from, state) = replica.states[index];
+    let to = replica.states.get(index + 1).map_or(Time::NEVER, |next| next.0);
+    let since = |is_same: &dyn Fn(&ReplicaState) -> bool| {
+        replica.states[..index]
+            .iter()
+            .rev()
+            .take_while(|it| is_same(&it.1))
+            .last()
+            .map_or(from, |it| it.0)
+    };
+    let began = since(&|other| other.process == state.process);
+    let runs = state.process == Process::Running;
+    let own = history.holdups.iter().filter(|(at, node, _)| *at < to && *node == replica.broker);
+    let found = own.rev().find(|(at, _, event)| match event {
+        Event::DiskFull { .. } if state.process == Process::Down => *at == began,
+        Event::DiskFull { .. } => runs && state.offline && *at == since(&|other| other.offline),
+        Event::RecoveryStarted { .. } => state.process == Process::Starting && *at >= began,
+        _ => {
+            runs && !state.offline
+                && state.role == Role::OutOfSync
+                && event.partition() == Some(partition.partition)
+                && *at >= since(&|other| other.role == state.role)
+        }
+    });
+    found.map(|(.., event)| *event)
 }
 
 /// Splits a leader's stretch where its epoch changes.
@@ -171,7 +210,9 @@ fn epochs(
 fn join(found: &mut Vec<Segment>, segment: Segment, least: u64) {
     let narrow = |s: &Segment| s.to.0 - s.from.0 < least;
     match found.last_mut() {
-        Some(last) if last.to == segment.from && similar(last, &segment) => last.to = segment.to,
+        Some(last) if last.to == segment.from && similar(last, &segment) => {
+            (last.to, last.holdup) = (segment.to, segment.holdup.or(last.holdup))
+        }
         Some(last)
             if last.to == segment.from
                 && narrow(&segment)
@@ -224,6 +265,20 @@ pub(crate) fn texts(frame: &Frame, segment: Segment) -> Vec<String> {
         return words.silent.split('|').map(str::to_owned).collect();
     }
     let named = band_names(words, segment.class, &segment.changes.to_string());
+    if let Some(event) = segment.holdup.filter(|_| segment.class != Class::Mixed) {
+        let reason = match event {
+            Event::RecoveryStarted { bytes: size } => words.recovers(&bytes(size)),
+            Event::Throttled { rate, .. } => words.throttled(&bytes(rate)),
+            _ => words.disk_full.to_owned(),
+        };
+        let reasons: Vec<String> = reason.split('|').map(str::to_owned).collect();
+        // A throttled replica may never catch up, and a full disk isn't broken.
+        if matches!(segment.class, Class::CatchingUp | Class::Offline) {
+            return reasons;
+        }
+        let both = named.iter().map(|name| listed(words, name, &reasons[0])).collect();
+        return [both, reasons, named].concat();
+    }
     match (segment.class, segment.epoch, &named[..]) {
         (Class::Leader, Some(epoch), [name]) => {
             vec![listed(words, name, words.epoch(&epoch.to_string())), name.clone()]

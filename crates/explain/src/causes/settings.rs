@@ -5,6 +5,7 @@ use crate::counterfactual::pace::Pace;
 use highwater_protocol::group::{GroupId, GroupProtocol};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, Micros};
+use highwater_scenario::literal::written_size;
 use highwater_sim::ledger::harms::Harm;
 use highwater_sim::schedule::{Client, ClientVerb, TopicSpec};
 use highwater_sim::{Action, Schedule};
@@ -13,6 +14,8 @@ use std::rc::Rc;
 
 /// A setting is a cause if another value takes at least one part in this many of a harm away.
 const SHARE: u64 = 5;
+/// Disks are tried this many times as large.
+const ROOMY: u64 = 1_000;
 
 /// A setting with the value that it has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,6 +29,8 @@ pub enum Suspect {
     Session(GroupId, &'static str, Micros),
     /// `process.time` of a group that doesn't keep up.
     Pace(GroupId, Pace),
+    /// The smallest `disk.size`.
+    DiskSize(u64),
     /// The links that differ from the others from the start.
     Links,
 }
@@ -57,6 +62,9 @@ impl Suspect {
             Suspect::OneInSync => words("min.insync.replicas", "1", "2"),
             Suspect::Session(_, key, now) => (key, length(now), length(Micros(now.0 / 2))),
             Suspect::Pace(_, pace) => ("process.time", length(pace.now), length(pace.enough())),
+            Suspect::DiskSize(now) => {
+                ("disk.size", written_size(now), written_size(now.saturating_mul(ROOMY)))
+            }
             Suspect::Links => return None,
         })
     }
@@ -96,6 +104,11 @@ impl Suspect {
             Suspect::Pace(group, pace) => {
                 for index in members(schedule, group) {
                     schedule.consumers[index].config.process_time = pace.enough();
+                }
+            }
+            Suspect::DiskSize(now) => {
+                for spec in schedule.brokers.iter_mut().filter(|it| it.config.disk_size > 0) {
+                    spec.config.disk_size = spec.config.disk_size.max(now.saturating_mul(ROOMY));
                 }
             }
             Suspect::Links => schedule.environment.links.clear(),
@@ -143,7 +156,8 @@ fn suspects(schedule: &Schedule, harm: &Harm) -> Vec<Suspect> {
         _ => Vec::new(),
     };
     let links = (!schedule.environment.links.is_empty()).then_some(Suspect::Links);
-    own.into_iter().chain([links]).flatten().collect()
+    let sizes = schedule.brokers.iter().map(|it| it.config.disk_size).filter(|size| *size > 0);
+    own.into_iter().chain([links, sizes.min().map(Suspect::DiskSize)]).flatten().collect()
 }
 
 fn has_one_in_sync(schedule: &Schedule, topic: &TopicSpec) -> bool {

@@ -3,8 +3,8 @@
 use super::measures;
 use super::settings::weakens_durability;
 use super::{
-    Advice, Burden, Change, Figures, GroupPrice, Harm, Helps, Price, Trial, blame, candidates,
-    merit,
+    Advice, Burden, Change, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial, blame,
+    candidates, merit,
 };
 use crate::why::Why;
 use highwater_protocol::order;
@@ -139,8 +139,11 @@ impl Advisor {
     fn begin_singles(&mut self) {
         let Some(all) = self.candidates.get(self.current) else { return };
         self.in_pairs = false;
+        // A move that is left out hasn't caught up.
+        let is_throttled = self.advice[self.current].harm.kind == HarmKind::Throttled;
+        let requests = self.requests.iter().filter(|_| !is_throttled);
         self.waiting =
-            all.iter().chain(&self.requests).rev().map(|change| self.whole_edit(change)).collect();
+            all.iter().chain(requests).rev().map(|change| self.whole_edit(change)).collect();
     }
 
     /// A producer's setting changes for every producer whose records came to the same harm.

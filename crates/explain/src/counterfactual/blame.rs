@@ -19,7 +19,7 @@ const ALIKE_MAX: usize = 24;
 /// One change for each setting that a reason names and for each of its owners, in order of time.
 pub(super) fn changes(why: &Why<'_>) -> Vec<Change> {
     let mut kinds = Vec::new();
-    let mut changes: Vec<Change> = Vec::new();
+    let mut changes = super::storage::changes(why.run());
     // What might help a group follows from its members' settings: see `groups`.
     let is_of_group = |subject: &Subject| {
         subject.what.group().or_else(|| why.group_of(subject.what.client()?)).is_some()
@@ -137,7 +137,7 @@ fn floor(schedule: &Schedule, key: &str) -> Micros {
 const MINUTE: u64 = 60_000_000;
 
 /// How soon an operator can act on a wait.
-const REACTION: Micros = Micros::from_secs(5);
+pub(super) const REACTION: Micros = Micros::from_secs(5);
 
 /// Shuts down a broker that runs, and keeps its session, but holds a client up: the one follower
 /// that is behind, or else the leader. Starts an election that is only waiting for its turn.

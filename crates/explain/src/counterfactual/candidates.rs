@@ -44,6 +44,10 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
         own.extend(delivery::candidates(schedule, *harm));
         own.extend(measures::all(plan, harm.kind, harm.of));
     }
+    // Nothing but another throttle helps a throttled replica.
+    for (_, own) in harms.iter().zip(&mut all).filter(|it| it.0.kind == HarmKind::Throttled) {
+        own.retain(|change| change.setting().0 == "throttle");
+    }
     // A harm without changes of its own may go with the worst one.
     let first = all.iter().find(|own| !own.is_empty()).cloned().unwrap_or_default();
     all.iter_mut().filter(|own| own.is_empty()).for_each(|own| own.clone_from(&first));
@@ -54,6 +58,7 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
 fn may_affect(schedule: &Schedule, change: &Change, harm: Harm) -> bool {
     let index = usize::from(harm.of);
     match (change.whose(), harm.kind) {
+        (Some(_), HarmKind::Throttled) => false,
         (Some((Thing::Group, _)), kind) => kind.is_of_group(),
         (Some((Thing::Producer | Thing::Consumer, _)), HarmKind::Leaderless) => false,
         (Some((Thing::Producer | Thing::Consumer, _)), kind) if kind.is_of_group() => false,

@@ -4,6 +4,7 @@ use super::{Harm, HarmKind};
 use crate::contrast::{Measure, Summary, Tally};
 use crate::deprecated::patience;
 use crate::standing::{Standing, owner_at};
+use crate::throttled;
 use highwater_protocol::{Micros, PartitionId, order};
 use highwater_sim::history::{GroupHistory, GroupPartition};
 use highwater_sim::ledger::harms::Kind;
@@ -27,6 +28,9 @@ pub struct Figures {
     /// Internal: the figures of `diff`, from which advice is worded.
     #[doc(hidden)]
     pub tally: Tally,
+    /// Internal: the records that each throttled replica lacks at the end.
+    #[doc(hidden)]
+    pub throttled: Vec<(PartitionId, u64)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -151,6 +155,10 @@ impl Figures {
         #[expect(deprecated)]
         Figures {
             tally: Summary::new(run, outcome, ledger).tally,
+            throttled: throttled::Throttled::all(run)
+                .iter()
+                .map(|it| (it.partition, it.behind))
+                .collect(),
             patience: patience(run.schedule()),
             producers: producers.collect(),
             partitions: partitions.collect(),
@@ -198,6 +206,7 @@ impl Figures {
             HarmKind::Aborted => {
                 producer.aborted.min(self.tally.amount(Measure::Harm(Kind::Aborted)))
             }
+            HarmKind::Throttled => self.throttled.iter().map(|(_, records)| records).sum(),
             HarmKind::Behind => group.behind,
             HarmKind::Unwritten => group.unwritten,
             HarmKind::WrittenAgain => group.written_again,
@@ -253,6 +262,7 @@ impl Figures {
             (0..count as u16).map(move |of| (kind, of))
         });
         let all = of_clients.chain(self.partitions.iter().map(|own| (Leaderless, own.partition.0)));
+        let all = all.chain(self.throttled.first().map(|(id, _)| (Throttled, id.0)));
         let all = all.map(|(kind, of)| Harm { kind, of }).filter(|harm| self.amount(*harm) > 0);
         let mut all: Vec<Harm> = all.collect();
         let place = |harm: &Harm| {

@@ -33,6 +33,7 @@ pub enum Measure {
         until: Option<Time>,
     },
     ElectByHand(Time),
+    Storage(super::storage::Remedy),
     /// The script without this line, a request of the administrator.
     LeaveOut(String),
     /// A broker that holds a client up is shut down.
@@ -167,6 +168,7 @@ impl Measure {
             Measure::ThirdSite(controller) => {
                 with_statement(text, &format!("controller {controller} broker.rack=third-site"))
             }
+            Measure::Storage(remedy) => remedy.apply(text),
             Measure::Upgrade => super::upgrade::upgraded(text),
             Measure::StopIsolated { broker, at, until } => {
                 let length = until.map(|until| format!(" for {}", written(until.since(*at))));
@@ -193,6 +195,7 @@ impl Measure {
         match self {
             Measure::OrderlyRestart { .. } => ("roll", String::new()),
             Measure::ThirdSite(_) => ("broker.rack", "third-site".to_owned()),
+            Measure::Storage(remedy) => remedy.setting(),
             Measure::Upgrade => ("kafka", generation::DEFAULT.to_string()),
             Measure::StopIsolated { .. } => ("crash", String::new()),
             Measure::LeaveOut(line) => ("at", line.clone()),
@@ -207,6 +210,7 @@ impl Measure {
         match self {
             Measure::OrderlyRestart { .. } => texts.orderly_restart.to_owned(),
             Measure::ThirdSite(controller) => texts.third_site(&controller.to_string()),
+            Measure::Storage(remedy) => remedy.words(texts),
             Measure::Upgrade => texts.upgrade(&generation::DEFAULT.to_string()),
             Measure::StopIsolated { broker, at, .. } => {
                 texts.stop_isolated(&broker.to_string(), &short_instant(*at))
@@ -229,6 +233,7 @@ impl Measure {
             | Measure::KeepUp { .. }
             | Measure::ExactlyOnce(_)
             | Measure::LeaveOut(_) => Burden::Nothing,
+            Measure::Storage(remedy) => remedy.burden(),
             Measure::ThirdSite(_) | Measure::Upgrade => Burden::Machines,
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }
@@ -240,6 +245,7 @@ impl Measure {
         match self {
             Measure::OrderlyRestart { .. } => texts.orderly_restart_cost,
             Measure::ThirdSite(_) => texts.third_site_cost,
+            Measure::Storage(remedy) => remedy.cost(texts),
             Measure::Upgrade => texts.upgrade_cost,
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }

@@ -109,7 +109,8 @@ fn concerned<'a>(
 ) -> impl Iterator<Item = (&'a ProducerFigures, &'a ProducerFigures)> {
     let each = before.producers.iter().zip(&after.producers).enumerate();
     let is_of_any =
-        matches!(harm.kind, HarmKind::Leaderless | HarmKind::Unread) || harm.kind.is_of_group();
+        matches!(harm.kind, HarmKind::Leaderless | HarmKind::Unread | HarmKind::Throttled)
+            || harm.kind.is_of_group();
     each.filter(move |(index, _)| is_of_any || *index == usize::from(harm.of)).map(|(_, pair)| pair)
 }
 

@@ -73,6 +73,7 @@ impl AdviceWriter<'_> {
             HarmKind::Repeated => AdviceTexts::repeated,
             HarmKind::Idle => AdviceTexts::idle,
             HarmKind::Aborted => AdviceTexts::aborted,
+            HarmKind::Throttled => AdviceTexts::throttled,
             HarmKind::Behind => AdviceTexts::behind,
             HarmKind::CommitsStuck => AdviceTexts::commits_stuck,
             HarmKind::Reordered => AdviceTexts::reordered,
@@ -94,7 +95,7 @@ impl AdviceWriter<'_> {
     /// The name of the client, group or partition that a harm is about.
     pub fn subject(&self, harm: Harm) -> String {
         let name = match harm.kind {
-            HarmKind::Leaderless => {
+            HarmKind::Throttled | HarmKind::Leaderless => {
                 let known = self.history.partition(PartitionId(harm.of));
                 known.map(|known| Names::new(self.schedule).partition(known))
             }

@@ -4,7 +4,8 @@ use super::Names;
 use super::figures::duration;
 use super::names::Say;
 use highwater_protocol::message::ElectionType;
-use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::throttle::{Throttle, written};
 use highwater_protocol::{Micros, TopicId};
 use highwater_sim::Action;
 use highwater_sim::schedule::{self, ClientVerb};
@@ -29,6 +30,9 @@ pub fn sentence(action: &Action, names: &Names) -> String {
         ReplaceLogDir { node, dir } => {
             t.act_replace_log_dir(&say(node), names.log_dir(*node, *dir))
         }
+        FillDisk { node, .. } => t.act_fill_disk(&say(node)),
+        FreeDisk { node, .. } => t.act_free_disk(&say(node)),
+        Throttle(throttle) => of_throttle(throttle, names),
         Cut(link) => t.act_cut(&names.link(*link)),
         Heal(link) => t.act_heal(&names.link(*link)),
         CutConnections(some) => t.act_cut(&names.link(some.link())),
@@ -66,6 +70,27 @@ pub fn sentence(action: &Action, names: &Names) -> String {
         SetConsuming { consumer, on: true } => t.act_consume(&names.consumer(*consumer)),
         SetConsuming { consumer, on: false } => t.act_consume_stop(&names.consumer(*consumer)),
         Client(client, verb) => of_client(*client, *verb, names),
+    }
+}
+
+fn of_throttle(throttle: &Throttle, names: &Names) -> String {
+    let t = names.texts;
+    match throttle {
+        Throttle::Move { topic, index, rate, .. } => t.act_throttle(
+            &subject(Some(topic.0), Some(*index), names),
+            &highwater_words::bytes(rate.unsigned_abs()),
+        ),
+        Throttle::Set { resource, key, values } => {
+            let target = match resource {
+                ConfigResource::Topic(topic) => names.topic(*topic).to_owned(),
+                ConfigResource::Cluster => t.act_cluster.to_owned(),
+                ConfigResource::Broker(node) => node.say(names),
+            };
+            match values.is_empty() {
+                true => t.act_unset(&target, key.name()),
+                false => t.act_set(&target, key.name(), &written(*key, values)),
+            }
+        }
     }
 }
 

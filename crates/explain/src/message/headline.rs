@@ -177,13 +177,15 @@ pub fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
     let other = |repair: &Action| match repair {
         Action::HealAll => Some(t.link_fails.to_owned()),
         Action::SlowDisk(..) | Action::SlowBroker(..) => Some(t.broker_slow.to_owned()),
+        Action::FreeDisk { .. } => Some(t.disk_full.to_owned()),
+        Action::Restart { .. } => Some(t.dir_offline.to_owned()),
+        Action::Throttle(_) => Some(t.throttled.to_owned()),
         Action::ElectLeaders { .. } => Some(t.needs_election.to_owned()),
         Action::SetTopicConfig { .. } => Some(t.minimum_too_high.to_owned()),
         _ => None,
     };
     let others = unfinished.repairs.iter().map(other);
-    let mut states: Vec<String> = [down, paused].into_iter().chain(others).flatten().collect();
-    states.dedup();
+    let states = crate::why::each_once([down, paused].into_iter().chain(others).flatten());
     match states.is_empty() {
         true => t.unrecovered.to_owned(),
         false => t.unfinished(&names.clauses(states)),

@@ -106,6 +106,9 @@ impl Sentences {
                 SlowDisk | SlowBroker | SlowLink | ControllerElection => {
                     rough_duration(Micros(wait.number))
                 }
+                LeaderThrottle | FollowerThrottle | UncleanRecovery | RepeatedRecovery => {
+                    highwater_words::bytes(wait.number)
+                }
                 _ => count(wait.number),
             };
             let partition = self.names().partition(wait.partition.unwrap_or(told.partition));
@@ -171,6 +174,7 @@ impl Sentences {
             }
             (_, Some(repair)) => Some(match (repair, repair.target()) {
                 _ if !told.started.is_empty() => self.started(&told.started),
+                (Action::FreeDisk { node, .. }, _) => t.freed(&self.node(*node)),
                 (Action::Resume(node), _) => t.resumed(&self.node(*node)),
 
                 (Action::Client(client, _), _) => {

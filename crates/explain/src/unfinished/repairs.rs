@@ -1,8 +1,10 @@
 //! The repairs beyond [`Run::repairs`]: those of clients, of settings, of disks and of slowness.
 
+use crate::throttled::Throttled;
 use crate::why::{ConfigChanges, FaultKind, Faults, Setting};
 use highwater_protocol::group::GroupId;
-use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::throttle::{LISTS, Throttle};
 use highwater_protocol::{Acks, PartitionId, order};
 use highwater_sim::ledger::{Ledger, Outages};
 use highwater_sim::schedule::{Client, ClientVerb};
@@ -64,6 +66,16 @@ pub(super) fn lower_minimums(run: &Run, ledger: &Ledger) -> Vec<Action> {
 /// What gives the slow brokers and disks their usual speed again.
 pub(super) fn speed_ups(run: &Run) -> Vec<Action> {
     not_undone(run, |undo| matches!(undo, Action::SlowDisk(..) | Action::SlowBroker(..)))
+}
+
+/// Empties the lists of a topic with a throttled replica that doesn't catch up.
+pub(super) fn lifted_throttles(run: &Run) -> Vec<Action> {
+    let held = Throttled::all(run).into_iter().find(|held| held.falls_behind);
+    let Some(own) = held.and_then(|held| run.history().partition(held.partition)) else {
+        return Vec::new();
+    };
+    let resource = ConfigResource::Topic(own.topic);
+    LISTS.map(|key| Action::Throttle(Throttle::Set { resource, key, values: Vec::new() })).into()
 }
 
 /// Replaces the failed disks of the brokers that these repairs start. They may not run without.

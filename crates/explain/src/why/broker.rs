@@ -1,6 +1,7 @@
 //! Why brokers are fenced, unfenced, refused, and stopped.
 
 use super::look::in_chain;
+use super::phases::AT_ONCE;
 use super::setting::Value;
 use super::{Because, Fault, Reason, Setting, Subject, Why};
 use highwater_protocol::{Event, FactId, Micros, NodeId, Time};
@@ -21,6 +22,12 @@ impl Why<'_> {
             return self.stopping(broker, fact);
         };
         let ended = self.session_ended(broker, last_contact, noticed).at(noticed, id);
+        let halted = self.halted_without_room(broker, noticed);
+        if let Some(full) =
+            halted.filter(|all| all[0].time.is_some_and(|at| at + AT_ONCE >= last_contact))
+        {
+            return ended.then(full);
+        }
         let between = self.faults.between(broker, controller, (last_contact, noticed));
         let faults = self.stopped_serving(broker, noticed).into_iter().chain(between);
         ended.then(faults.min_by_key(|fault| (fault.kind.is_slow(), fault.time)))
@@ -187,7 +194,8 @@ impl Why<'_> {
         // What had kept it from the controller was over.
         let controller = self.session_keeper(fact.time);
         let over = || self.recovered(broker, controller, (fact.time, fact.time));
-        Reason::new(because).at(fact.time, *id).then(if registered { None } else { over() })
+        let recovery = started.and_then(|started| self.holdup(broker, None, (started, fact.time)));
+        Reason::new(because).at(fact.time, *id).then(if registered { recovery } else { over() })
     }
 
     /// Why the controller did not take a broker back yet (R6.6).

@@ -35,7 +35,7 @@ impl Why<'_> {
         });
         let found = process.find_map(|(id, at, event)| match event {
             TraceEvent::Node(Event::BrokerHalted) => {
-                let failed = self.faults.disk_of(broker, (Time::ZERO, at));
+                let failed = self.disk_failure(broker, at);
                 Some(Reason::new(Because::NeedsLogDir { broker }).at(at, id).then(failed))
             }
             TraceEvent::Node(Event::FetchFailed {

@@ -59,6 +59,8 @@ pub enum FaultKind {
     Wiped(NodeId),
     LostTail(NodeId),
     LogDirFailed(NodeId),
+    #[doc(hidden)]
+    DiskFilled(NodeId),
 }
 
 impl FaultKind {
@@ -104,6 +106,7 @@ impl FaultKind {
             | FaultKind::Paused(node)
             | FaultKind::Wiped(node)
             | FaultKind::LogDirFailed(node)
+            | FaultKind::DiskFilled(node)
             | FaultKind::SlowDisk(node, _)
             | FaultKind::SlowBroker(node, _)
             | FaultKind::LostTail(node) => Some(node),
@@ -216,6 +219,8 @@ pub(crate) struct Faults {
     pub(crate) all: Vec<Fault>,
     /// What disks lost, by time.
     disks: Vec<Fault>,
+    /// Disks that other files filled, by time. Only an event says that a broker noticed.
+    fills: Vec<Fault>,
     /// The nodes behind the ends of links.
     producers: Vec<NodeId>,
     consumers: Vec<NodeId>,
@@ -231,13 +236,17 @@ impl Faults {
     pub(crate) fn of(run: &Run) -> Faults {
         let done = carried_out(run);
         let mut all = Vec::new();
-        let mut disks = Vec::new();
+        let (mut disks, mut fills) = (Vec::new(), Vec::new());
         // Where the last search for the end of each fault stopped. A script can repeat a fault.
         let mut ends: BTreeMap<FaultKind, usize> = BTreeMap::new();
         for (i, Done { time, index, fact, action }) in done.iter().enumerate() {
             if let Some(kind) = FaultKind::of_disk(action) {
                 let (action, fact, time) = (*index, *fact, *time);
                 disks.push(Fault { action, fact, time, until: Some(time), kind });
+            }
+            if let Action::FillDisk { node, .. } = *action {
+                let (action, kind) = (*index, FaultKind::DiskFilled(node));
+                fills.push(Fault { action, fact: *fact, time: *time, until: Some(*time), kind });
             }
             let Some(kind) = FaultKind::of(action, run.schedule()) else { continue };
             let next = ends.entry(kind).or_insert(i);
@@ -254,6 +263,7 @@ impl Faults {
         Faults {
             all,
             disks,
+            fills,
             producers: (0..run.schedule().producers.len()).map(|i| run.producer_node(i)).collect(),
             consumers: (0..run.schedule().consumers.len()).map(|i| run.consumer_node(i)).collect(),
             racks: run.schedule().environment.racks.clone(),
@@ -269,7 +279,12 @@ impl Faults {
     }
 
     pub(crate) fn of_action(&self, index: u32) -> Option<Fault> {
-        self.all.iter().chain(&self.disks).find(|fault| fault.action == index).copied()
+        self.all
+            .iter()
+            .chain(&self.disks)
+            .chain(&self.fills)
+            .find(|fault| fault.action == index)
+            .copied()
     }
 
     /// The node that actions name for this one: a combined node's broker for its controller.
@@ -348,6 +363,13 @@ impl Faults {
     pub(crate) fn disk_of(&self, node: NodeId, (from, to): Interval) -> Option<Fault> {
         let mut within = self.disks.iter().filter(|fault| fault.time >= from && fault.time <= to);
         within.rfind(|fault| fault.kind.node() == Some(node)).copied()
+    }
+
+    pub(crate) fn fill_of(&self, node: NodeId, time: Time) -> Option<Fault> {
+        self.fills
+            .iter()
+            .rfind(|fault| fault.time <= time && fault.kind.node() == Some(node))
+            .copied()
     }
 
     pub(crate) fn told_by(&self, fact: FactId) -> Option<Fault> {

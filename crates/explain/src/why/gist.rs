@@ -300,6 +300,7 @@ fn says_it_all(because: &Because) -> bool {
             | Because::Recovered(_)
             | Because::ReassignmentComplete { .. }
             | Because::AheadOfLeader { .. }
+            | Because::DiskFull { .. }
             | Because::StartedAnew { .. }
             | Because::DiedWithProducer { .. }
     )

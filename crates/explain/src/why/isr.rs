@@ -57,10 +57,12 @@ impl Why<'_> {
             }
             ChangeCause::BrokerUnfenced(broker) => self.coming_back(broker, time),
             ChangeCause::BrokerRegistered(broker) => {
-                Reason::new(Because::UncleanRestart { broker }).then(faults.last_at(broker, time))
+                let fault = || Vec::from_iter(faults.last_at(broker, time).map(Reason::from));
+                let end = self.halted_without_room(broker, time).unwrap_or_else(fault);
+                Reason::new(Because::UncleanRestart { broker }).then(end)
             }
             ChangeCause::LogDirFailed(broker) => {
-                let failed = faults.disk_of(broker, (Time::ZERO, time));
+                let failed = self.disk_failure(broker, time);
                 Reason::new(Because::LogDirLost { broker }).then(failed)
             }
             ChangeCause::ControlledShutdown(broker) => self.stopping(broker, fact),
@@ -175,6 +177,9 @@ impl Why<'_> {
         if !features.caught_up_by_previous_fetch && features.lag_by_time_only && went_on {
             reasons.push(Reason::new(Because::OnlyTheEndCounts { replica }));
         }
+        reasons.extend(self.holdup(replica, Some(own), (from, found)));
+        let halted = self.halted_without_room(replica, found);
+        reasons.extend(halted.filter(|all| all[0].time >= Some(from)).map(|mut all| all.remove(0)));
         reasons.extend(self.kept_back(replica, leader, (from, found)));
         reasons
     }
@@ -222,6 +227,8 @@ impl Why<'_> {
         let left = self.last_change(partition, time, |change| {
             change.before.isr.contains(&replica) && !change.after.isr.contains(&replica)
         });
+        let since = left.as_ref().map_or(Time::ZERO, |left| left.time);
+        reasons.extend(self.holdup(replica, Some(partition), (since, time)));
         if let Some(left) = left {
             reasons.push(left.reason(Because::WasOut { replica, since: left.time }));
             reasons.extend(self.what_ended(partition, replica, leader, (left.time, time)));

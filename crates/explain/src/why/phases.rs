@@ -139,7 +139,12 @@ impl Why<'_> {
                 origins: each_once(new.iter().flat_map(|wait| self.origins(wait, &phase, outage))),
                 halts: down
                     .filter_map(|wait| {
-                        self.stopped_itself(wait.node, phase.seen).into_iter().next()
+                        let full = self.halted_without_room(wait.node, phase.seen);
+                        let is_told =
+                            phase.chain.contains(&Wait::new(WaitKind::DiskFull, wait.node));
+                        let all =
+                            full.unwrap_or_else(|| self.stopped_itself(wait.node, phase.seen));
+                        all.into_iter().next().filter(|_| !is_told)
                     })
                     .collect(),
                 goes_on: false,
@@ -233,8 +238,17 @@ impl Why<'_> {
         use WaitKind::*;
         let peer = wait.peer().unwrap_or(wait.node);
         match wait.kind {
+            Down | Starting if self.halted_without_room(peer, time).is_some() => {
+                self.fault_of(&Wait::new(DiskFull, peer), time)
+            }
             Down | PowerOff | Paused | Starting | DeadConnection | OldMemberSession => {
                 self.faults.last_at(peer, time)
+            }
+            DiskFull | LogDirOffline => {
+                self.disk_failure(peer, time).into_iter().find_map(|reason| match reason.because {
+                    Because::Fault(fault) => Some(fault),
+                    _ => None,
+                })
             }
             LogDirFailed => self.faults.disk_of(peer, (Time::ZERO, time)),
             kind => self.faults.between(wait.node, peer, (time, time)).filter(|_| kind.is_fault()),

@@ -139,6 +139,10 @@ impl Setting {
             ConfigKey::UncleanLeaderElectionEnable => {
                 (i64::from(config.unclean_leader_election_enable), 0)
             }
+            ConfigKey::LeaderThrottledRate
+            | ConfigKey::FollowerThrottledRate
+            | ConfigKey::LeaderThrottledReplicas
+            | ConfigKey::FollowerThrottledReplicas => return None,
             ConfigKey::FlushMessages | ConfigKey::FlushMs => (i64::MAX, i64::MAX),
             ConfigKey::RetentionMs => of_brokers(|config| config.log_retention_ms.0),
             ConfigKey::RetentionBytes => of_brokers(|config| config.log_retention_bytes),

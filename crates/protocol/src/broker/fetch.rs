@@ -11,7 +11,7 @@ use crate::message::{
     ReplicaState, RequestId,
 };
 use crate::one_or_many::OneOrMany;
-use crate::time::Micros;
+use crate::time::{Micros, Time};
 use crate::types::{NodeId, PartitionId, UNKNOWN_EPOCH};
 
 impl Broker {
@@ -59,6 +59,7 @@ impl Broker {
         // Most parked fetches are a follower's, for one partition. Reading that without a list
         // saves some 5 % of a run's time.
         if let ([one], Some(follower)) = (&*request.partitions, request.replica)
+            && self.throttles.is_none()
             && let Some(partition) = self.partition(one.partition)
         {
             let most = u64::from(request.max_bytes).max(1);
@@ -111,6 +112,11 @@ impl Broker {
             {
                 answer.error = error;
                 answer.records.clear();
+            }
+            if !answer.records.is_empty()
+                && self.withholds(fetch.partition, follower.replica_id, out)
+            {
+                answer.records.clear(); // R3.21
             }
         } else if let Some(replica) = self.preferred_read_replica(request, fetch, answer.error) {
             answer.preferred_read_replica = Some(replica);
@@ -201,13 +207,14 @@ impl Broker {
     }
 
     /// Whether a parked fetch need not wait any longer (R3.9).
-    pub(super) fn is_fetch_complete(&self, request: &FetchRequest) -> bool {
+    pub(super) fn is_fetch_complete(&self, request: &FetchRequest, now: Time) -> bool {
         let enough = u64::from(request.min_bytes);
         let mut bytes = 0;
         for fetch in &request.partitions {
             let Some(partition) = self.partition(fetch.partition) else { return true };
             let log = &partition.log;
             let end = match request.replica {
+                Some(own) if self.would_withhold(fetch.partition, own.replica_id, now) => 0,
                 Some(_) => log.log_end_offset(),
                 None if request.isolation == IsolationLevel::ReadCommitted => {
                     log.last_stable_offset()
@@ -265,6 +272,6 @@ impl Broker {
     }
 }
 
-fn size(answer: &FetchPartitionResponse) -> u64 {
+pub(super) fn size(answer: &FetchPartitionResponse) -> u64 {
     answer.records.iter().map(|batch| batch.bytes()).sum()
 }

@@ -4,7 +4,7 @@ mod questions;
 
 use super::requester::Requester;
 use super::retention::move_log_start;
-use super::{Broker, Timer};
+use super::{Broker, Throttles, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
@@ -15,7 +15,7 @@ use crate::message::{
 };
 use crate::one_or_many::OneOrMany;
 use crate::partition::{Partition, TruncationStep};
-use crate::time::Time;
+use crate::time::{Micros, Time};
 use crate::types::{LeaderEpoch, NodeId, Offset, PartitionId, UNKNOWN_EPOCH};
 use crate::wait::{Timeout, Wait, WaitKind};
 
@@ -37,6 +37,8 @@ struct FetchState {
     sent: Option<(Offset, LeaderEpoch)>,
     /// What the leader is to be asked before anything is fetched.
     asks: Option<Question>,
+    /// Whether the last records reached the leader's high watermark; `None` before any response.
+    is_in_sync: Option<bool>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -106,6 +108,7 @@ impl Broker {
             delayed_until: out.now(),
             sent: None,
             asks: asks.then_some(Question::EndOfEpoch),
+            is_in_sync: None,
         });
     }
 
@@ -131,7 +134,7 @@ impl Broker {
         for fetcher in &mut self.fetchers {
             if fetcher.partitions.is_empty() && fetcher.requester.in_flight {
                 out.close(fetcher.requester.connection);
-                fetcher.requester.disconnected(out.now(), crate::time::Micros::ZERO);
+                fetcher.requester.disconnected(out.now(), Micros::ZERO);
             }
         }
     }
@@ -168,7 +171,7 @@ impl Broker {
         if let Some(at) = fetcher.partitions.iter().position(asks) {
             self.ask(i, at, out);
         } else {
-            let Some(request) = self.fetch_request(now, i) else { return };
+            let Some(request) = self.fetch_request(i, out) else { return };
             self.fetchers[i].requester.send(timeout, request, out);
         }
         self.timers.set_earliest(Timer::Fetchers as usize, now + timeout);
@@ -200,14 +203,22 @@ impl Broker {
         self.fetchers[i].requester.send(self.known.config.request_timeout_ms, question, out);
     }
 
-    fn fetch_request(&mut self, now: Time, i: usize) -> Option<FetchRequest> {
-        let config = &self.known.config;
+    fn fetch_request(&mut self, i: usize, out: &mut Outbox) -> Option<FetchRequest> {
+        let (config, now) = (&self.known.config, out.now());
         let features = &self.known.features;
         let tells_epoch = features.truncates_on_fetch;
         let hosted = &self.partitions;
         let mut partitions = OneOrMany::default();
         for state in &mut self.fetchers[i].partitions {
-            if state.delayed_until > now || state.asks.is_some() {
+            // R3.21: `RemoteLeaderEndPoint.shouldFollowerThrottle`.
+            let is_held = |own: &mut Throttles| {
+                state.is_in_sync != Some(true)
+                    && own.follower.holds_back(&self.known, (state.partition, self.known.id), out)
+            };
+            if state.delayed_until > now
+                || state.asks.is_some()
+                || self.throttles.as_deref_mut().is_some_and(is_held)
+            {
                 state.sent = None;
                 continue;
             }
@@ -225,6 +236,10 @@ impl Broker {
             });
         }
         if partitions.is_empty() {
+            // R3.3: the thread sleeps before it looks at throttled partitions again.
+            let until = now + config.replica_fetch_backoff_ms.max(Micros::from_millis(1));
+            let held = self.fetchers[i].partitions.iter_mut().filter(|it| it.delayed_until <= now);
+            held.for_each(|state| state.delayed_until = until);
             return None;
         }
         let (replica_id, replica_epoch) = (self.known.id, self.lifecycle.broker_epoch);
@@ -244,7 +259,7 @@ impl Broker {
         let backoff = self.known.config.replica_fetch_backoff_ms;
         let ours = |f: &&mut Fetcher| f.requester.connection == connection;
         if let Some(fetcher) = self.fetchers.iter_mut().find(ours) {
-            fetcher.requester.disconnected(now, crate::time::Micros::ZERO);
+            fetcher.requester.disconnected(now, Micros::ZERO);
             if !fetcher.partitions.is_empty() {
                 out.emit(Event::Disconnected { peer: connection.server });
                 delay_all(fetcher, now + backoff); // R3.5
@@ -322,9 +337,11 @@ impl Broker {
     ) {
         let id = answer.partition;
         let writes = answer.diverging_epoch.is_some() || !answer.records.is_empty();
+        let lacks_room = self.lacks_room(id, &answer.records);
+        self.count_received(answer, out.now());
         let partition = self.partitions.get_mut(id).expect("hosted");
-        if writes && !self.dirs[usize::from(partition.dir)].works() {
-            self.write_to_log(id, out);
+        if writes && (lacks_room || !self.dirs[usize::from(partition.dir)].takes_writes()) {
+            self.fail_write(id, out);
             return; // R8.10: it is not followed any more
         }
         if let Some(leaders) = answer.diverging_epoch {
@@ -342,6 +359,9 @@ impl Broker {
             partition.log.contents_mut().copy(&answer.contents, state.fetch_offset..end);
         }
         state.fetch_offset = end;
+        if count > 0 || state.is_in_sync.is_none() {
+            state.is_in_sync = Some(end >= answer.high_watermark);
+        }
         if count > 0 {
             out.emit(Event::Replicated { partition: id, end, count: count as u32 });
         }
@@ -370,6 +390,12 @@ impl Broker {
             partition.truncate_to_diverging(leaders, from, asks_own_epochs)
         });
         state.fetch_offset = step.to;
+    }
+
+    /// Whether this broker follows a partition, and doesn't take itself for in sync.
+    pub(super) fn lags(&self, id: PartitionId) -> bool {
+        let mut all = self.fetchers.iter().flat_map(|fetcher| &fetcher.partitions);
+        all.any(|state| state.partition == id && state.is_in_sync != Some(true))
     }
 
     /// Internal: a follower's fetch, or the pause before it. `None` if it doesn't follow this

@@ -3,7 +3,7 @@
 
 use super::{Broker, Timer};
 use crate::io::Outbox;
-use crate::message::{FetchPartitionResponse, FetchResponse, RequestId};
+use crate::message::{Channel, FetchPartitionResponse, FetchResponse, RequestId};
 use crate::one_or_many::OneOrMany;
 use crate::partition::Partition;
 use crate::time::{Micros, Time};
@@ -24,6 +24,9 @@ impl Broker {
         partitions: OneOrMany<FetchPartitionResponse>,
         out: &mut Outbox,
     ) {
+        if self.throttles.is_some() && to.connection.channel == Channel::Fetcher {
+            self.count_sent(&partitions, out.now());
+        }
         let wait = self.known.config.fetch_send_time;
         if wait == Micros::ZERO {
             return self.respond(to, FetchResponse { partitions }, out);

@@ -370,10 +370,11 @@ impl Broker {
             partition.log.checkpoint_high_watermark();
             partition.log.flush();
         }
+        self.close_log_dirs();
         // R8.3: written last, and only by a process that had loaded its logs. Where a directory has
         // failed there is none, and then the others do not count either.
         let epoch = self.lifecycle.broker_epoch;
-        let everywhere = self.dirs.iter().all(LogDir::works);
+        let everywhere = self.dirs.iter().all(LogDir::takes_writes);
         self.clean_shutdown =
             (self.lifecycle.published && epoch != NO_BROKER_EPOCH && everywhere).then_some(epoch);
         self.timers = Default::default();

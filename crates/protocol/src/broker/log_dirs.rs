@@ -4,7 +4,8 @@
 //! A failed disk is noticed by the next write to it (class `LogDirFailureChannel`): an append, a
 //! flush, a checkpoint, a new log; or when the log cleaner looks at it.
 
-use super::{Broker, Timer};
+use super::recovery::Closure;
+use super::{Broker, Space, Timer};
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::metadata::{Directories, UNASSIGNED_DIRECTORY};
@@ -17,6 +18,8 @@ enum State {
     Failing,
     /// Out of use until the process starts anew.
     Offline,
+    /// The same for lack of room: its logs stay (R8.14).
+    Full,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,33 +29,49 @@ pub(super) struct LogDir {
     state: State,
     /// The identity of the empty disk that has taken its place, for the next process.
     replacement: Option<u32>,
+    pub space: Space,
+    pub closure: Closure,
 }
 
 impl LogDir {
     pub fn new(id: u32) -> LogDir {
-        LogDir { id, state: State::Online, replacement: None }
+        LogDir {
+            id,
+            state: State::Online,
+            replacement: None,
+            space: Space::default(),
+            closure: Closure::Unclean,
+        }
     }
 
+    /// Whether its disk still has its data.
     pub fn works(&self) -> bool {
-        self.state == State::Online
+        matches!(self.state, State::Online | State::Full)
+    }
+
+    pub fn takes_writes(&self) -> bool {
+        self.state == State::Online && !self.space.is_full()
+    }
+
+    /// Whether it takes writes, and its logs need no recovery.
+    pub fn is_in_order(&self) -> bool {
+        self.takes_writes() && self.closure != Closure::Interrupted
     }
 
     pub fn is_online(&self) -> bool {
-        self.state != State::Offline
+        matches!(self.state, State::Online | State::Failing)
     }
 
     pub fn fail(&mut self) {
-        if self.works() {
-            self.state = State::Failing;
-        }
+        self.state = if self.is_online() { State::Failing } else { State::Offline };
     }
 
     /// The process has ended: what has failed is known by the next one, or was replaced.
     pub fn settle(&mut self) {
         if let Some(id) = self.replacement {
             *self = LogDir::new(id);
-        } else if !self.works() {
-            self.state = State::Offline;
+        } else {
+            self.state = if self.works() { State::Online } else { State::Offline };
         }
     }
 }
@@ -76,9 +95,9 @@ impl Broker {
         dir.is_some_and(|dir| !dir.works() && dir.replacement.is_none())
     }
 
-    /// Whether a disk has failed and the broker has not noticed yet.
+    /// Whether a disk has failed or is full, and the broker has not noticed yet.
     pub fn has_failing_log_dir(&self) -> bool {
-        self.dirs.iter().any(|dir| dir.state == State::Failing)
+        self.dirs.iter().any(|dir| dir.is_online() && !dir.takes_writes())
     }
 
     /// Whether a replica that is held here is on a disk that has failed.
@@ -117,16 +136,13 @@ impl Broker {
     /// A write to the directory at this index. Returns whether it was possible; if not, the
     /// directory is out of use from now on.
     pub(super) fn write_to(&mut self, dir: u8, out: &mut Outbox) -> bool {
-        match self.dirs[usize::from(dir)].state {
-            State::Online => true,
-            State::Offline => false,
-            State::Failing => {
-                let cause = out.cause();
-                self.log_dir_failed(dir, out);
-                out.resume(cause);
-                false
-            }
+        let before = self.dirs[usize::from(dir)];
+        if !before.takes_writes() && before.is_online() {
+            let cause = out.cause();
+            self.log_dir_failed(dir, out);
+            out.resume(cause);
         }
+        before.takes_writes()
     }
 
     /// A write to the log of a partition that is hosted; see [`Broker::write_to`].
@@ -143,17 +159,25 @@ impl Broker {
 
     /// `ReplicaManager.handleLogDirFailure`: its replicas are out of reach and not followed any
     /// more. Nobody looks at the requests that wait for them (R2.8).
-    fn log_dir_failed(&mut self, dir: u8, out: &mut Outbox) {
-        self.dirs[usize::from(dir)].state = State::Offline;
+    pub(super) fn take_offline(&mut self, dir: u8, out: &mut Outbox) {
+        let own = &mut self.dirs[usize::from(dir)];
+        own.state = if own.works() { State::Full } else { State::Offline };
+        if own.state == State::Full {
+            out.emit(Event::DiskFull { directory: dir, by_logs: own.space.is_used_up });
+        }
         let failed = out.emit(Event::LogDirFailed { directory: dir });
         let held = self.partitions.iter().filter(|partition| partition.dir == dir);
         for id in held.map(|partition| partition.id).collect::<Vec<_>>() {
             let Some(partition) = self.partitions.remove(id) else { continue };
             out.resume(failed);
-            self.replica_offline(&partition, out);
+            self.replica_offline(partition, out);
             self.coordinate(id, out);
         }
         out.resume(failed);
+    }
+
+    fn log_dir_failed(&mut self, dir: u8, out: &mut Outbox) {
+        self.take_offline(dir, out);
         if !self.has_the_directories_it_needs() {
             self.halt(out);
         } else if self.zookeeper.is_none() {
@@ -162,10 +186,13 @@ impl Broker {
         }
     }
 
-    fn replica_offline(&mut self, partition: &Partition, out: &mut Outbox) {
+    fn replica_offline(&mut self, partition: Partition, out: &mut Outbox) {
         let id = partition.id;
         self.stop_fetching(id);
         self.offline.push(id);
+        if self.dirs[usize::from(partition.dir)].works() {
+            return self.strand(partition, out);
+        }
         let fact = out.emit(Event::ReplicaOffline { partition: id });
         let records = partition.log.records();
         out.removed.extend(records.iter().map(|batch| (fact, id, *batch)));
@@ -220,19 +247,11 @@ impl Broker {
         online.min_by_key(logs)
     }
 
-    /// Writes the recovery points (`log.flush.offset.checkpoint.interval.ms`): up to where each log
-    /// is on disk for sure. Nothing reads them here, but every directory is written to.
-    pub(super) fn checkpoint_recovery_points(&mut self, out: &mut Outbox) {
-        let period = self.known.config.log_flush_offset_checkpoint_interval_ms;
-        self.set(Timer::RecoveryPointCheckpoint, out.now() + period);
-        self.write_to_all(|_, _| true, out);
-    }
-
     /// The log cleaner reads its checkpoint in every directory before it goes to sleep again
     /// (`LogCleanerManager.allCleanerCheckpoints`), and a disk that has failed does not answer.
     pub(super) fn clean_logs(&mut self, out: &mut Outbox) {
         self.set(Timer::Cleaner, out.now() + self.known.config.log_cleaner_backoff_ms);
-        self.write_to_all(|_, _| true, out);
+        self.write_to_all(|broker, dir| !broker.dirs[usize::from(dir)].works(), out);
     }
 
     /// Writes to every directory in use that is `selected`.

@@ -110,6 +110,7 @@ impl Broker {
         if self.observer.published {
             return self.ready_to_unfence(out); // the rest of the start is done
         }
+        self.end_recovery();
         let cause = out.cause();
         for partition in self.partitions.iter_mut().map(Rc::make_mut) {
             out.resume(cause);

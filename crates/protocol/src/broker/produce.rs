@@ -78,6 +78,7 @@ impl Broker {
             base_offset: UNKNOWN_OFFSET,
             current_leader: None,
         };
+        let lacks_room = self.lacks_room(id, std::slice::from_ref(&produce.batch));
         let hosted = self.partitions.get_mut(id);
         let features = &self.known.features;
         let known = acks.count().is_none_or(|count| count <= 1);
@@ -89,7 +90,8 @@ impl Broker {
             }
             Some(_) if refusal.is_some() => Err(refusal.unwrap_or_default()),
             Some(partition) => {
-                let failing = !self.dirs[usize::from(partition.dir)].works();
+                let failing = lacks_room || !self.dirs[usize::from(partition.dir)].takes_writes();
+                let intact = failing.then(|| Box::new(partition.log.clone()));
                 let mut batch = produce.batch;
                 if !features.duplicates_are_recognised && batch.kind == BatchKind::Data {
                     batch.producer_epoch = -1; // nothing is known of producers
@@ -97,9 +99,9 @@ impl Broker {
                 let before = partition.log.log_end_offset();
                 let appended = partition.append_as_leader(batch, acks, features);
                 let writes = appended.is_ok_and(|appended| !appended.duplicate);
-                if failing && writes {
-                    partition.log.truncate(before);
-                    self.write_to_log(id, out);
+                if let Some(log) = intact.filter(|_| writes) {
+                    partition.log = *log;
+                    self.fail_write(id, out);
                     Err(ErrorCode::KafkaStorageError) // R8.10
                 } else {
                     if writes {

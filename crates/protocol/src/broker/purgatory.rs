@@ -106,7 +106,7 @@ impl Broker {
             let DelayedFetch { request, .. } = fetch;
             let concerned = (followers_too || request.replica.is_none())
                 && request.partitions.iter().any(|p| p.partition == partition);
-            let is_done = concerned && self.is_fetch_complete(request);
+            let is_done = concerned && self.is_fetch_complete(request, out.now());
             if is_done {
                 self.answer_parked_fetch(fetch, out);
             }

@@ -153,6 +153,7 @@ impl Broker {
     /// Takes over the settings in force for each topic.
     pub(super) fn reload_configs(&mut self, out: &mut Outbox) {
         out.settings_read = true;
+        self.notice_throttles(out.now());
         let mut last = None;
         for partition in self.partitions.iter_mut() {
             let Some(registration) = self.known.image.partition(partition.id) else { continue };

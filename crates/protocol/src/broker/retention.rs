@@ -51,7 +51,8 @@ impl BrokerInfo {
     pub(super) fn retention_of(&self, topic: TopicId) -> Option<Retention> {
         let set = |key| self.image.topic_config(topic, key).map(i64::unsigned_abs);
         let config = &self.config;
-        self.deletes_segments.then(|| Retention {
+        let needs_sizes = config.disk_size > 0 || config.log_recovery_rate > 0;
+        (self.deletes_segments || needs_sizes).then(|| Retention {
             time: set(ConfigKey::RetentionMs).map_or(config.log_retention_ms, Micros),
             bytes: set(ConfigKey::RetentionBytes).unwrap_or(config.log_retention_bytes),
             segment_time: set(ConfigKey::SegmentMs).map_or(config.log_roll_ms, Micros),

@@ -55,7 +55,7 @@ impl Storage {
     /// One log loses everything from `to` on, as a power loss may take it (R8.2). Returns how many
     /// records were removed.
     pub fn lose_from(&mut self, partition: PartitionId, to: Offset) -> u64 {
-        self.clean_shutdown = None;
+        self.delete_shutdown_markers();
         let stored = self.logs.get_mut(partition);
         stored.map_or(0, |stored| stored.log.truncate(to))
     }

@@ -35,6 +35,13 @@ impl Broker {
 
     /// What a new process waits for, other than the controller's usual answers.
     pub fn start_wait(&self) -> Option<Wait> {
+        if let Some(recovery) = self.recovery {
+            let kind = match recovery.is_repeated {
+                true => WaitKind::RepeatedRecovery,
+                false => WaitKind::UncleanRecovery,
+            };
+            return Some(Wait::new(kind, self.id()).with(recovery.bytes));
+        }
         let (lifecycle, load_time) = (&self.lifecycle, self.known.config.log_load_time);
         if !self.observer.logs_loaded && load_time > Micros::from_secs(1) {
             let due = self.timers.get(Timer::LogLoad as usize);

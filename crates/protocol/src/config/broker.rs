@@ -62,6 +62,14 @@ config! {
         unclean_leader_election_enable: bool = false,
         /// How long a starting broker needs to load its logs. Not a Kafka setting.
         log_load_time: Micros = ms(300),
+        /// Bytes a second that a thread recovers; 0 if that takes no time. Not a Kafka setting.
+        #[doc(hidden)]
+        log_recovery_rate: u64 = 0,
+        #[doc(hidden)]
+        num_recovery_threads_per_data_dir: u16 = 2,
+        /// Bytes of logs that fit into each log directory; 0 for no limit. Not a Kafka setting.
+        #[doc(hidden)]
+        disk_size: u64 = 0,
         /// How long the rest of a start takes: from the first metadata, with which the broker
         /// checks its directories, to its request to be unfenced. Not a Kafka setting.
         startup_rest_time: Micros = Micros::ZERO,

@@ -5,6 +5,7 @@ use crate::error_code::ErrorCode;
 use crate::event::ChangeCause;
 use crate::io::Outbox;
 use crate::metadata::{ConfigKey, ConfigResource, MetadataRecord, PartitionRegistration};
+use crate::throttle::Throttle;
 use crate::types::TopicId;
 use std::rc::Rc;
 
@@ -28,6 +29,32 @@ impl Controller {
             self.clear_elr(resource, out);
         }
         Ok(())
+    }
+
+    pub(super) fn alter_throttle(
+        &mut self,
+        throttle: &Throttle,
+        out: &mut Outbox,
+    ) -> Result<(), ErrorCode> {
+        for records in throttle.records(self.log.latest())? {
+            // One event for a setting, however long its list is.
+            let mut change = Some(ChangeCause::ConfigChange);
+            for record in records {
+                self.append(record, change.take(), out);
+            }
+        }
+        Ok(())
+    }
+
+    /// Internal: adds a setting from before the run, after [`Controller::bootstrap`].
+    #[doc(hidden)]
+    pub fn preset(
+        &mut self,
+        (resource, key, value): (ConfigResource, ConfigKey, i64),
+        out: &mut Outbox,
+    ) {
+        self.append(MetadataRecord::Config { resource, key, value: Some(value) }, None, out);
+        self.log.commit(out);
     }
 
     fn validate_config(

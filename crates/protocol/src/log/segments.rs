@@ -1,4 +1,5 @@
-//! A log's segments, as far as retention needs them (classes `LogSegment`, `UnifiedLog`; R8.13).
+//! A log's segments, for retention, recovery and its size on disk (classes `LogSegment`,
+//! `UnifiedLog`; R8.4, R8.13, R8.14).
 
 use crate::time::{Micros, Time};
 use crate::types::Offset;
@@ -16,9 +17,15 @@ pub struct Retention {
     pub segment_bytes: u64,
 }
 
-/// Oldest first, without gaps; the last one is the active segment. None is empty.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Segments(Vec<Segment>);
+pub(crate) struct Segments {
+    /// Oldest first, without gaps; the last one is the active segment. None is empty.
+    all: Vec<Segment>,
+    /// Where this process last began a segment. Kafka then flushes the ones before.
+    rolled: Offset,
+    /// The recovery point in the checkpoint file (R8.6).
+    recovery_point: Offset,
+}
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Segment {
@@ -42,39 +49,59 @@ impl Segments {
         let has_room = |active: &&mut Segment| {
             active.bytes + bytes <= by.segment_bytes && now.since(active.first) <= by.segment_time
         };
-        match self.0.last_mut().filter(has_room) {
+        match self.all.last_mut().filter(has_room) {
             Some(active) => {
                 (active.end, active.bytes, active.last) = (end, active.bytes + bytes, now)
             }
-            None => self.0.push(Segment { start, end, bytes, first: now, last: now }),
+            None => {
+                self.all.push(Segment { start, end, bytes, first: now, last: now });
+                self.rolled = start;
+            }
         }
     }
 
+    pub fn bytes(&self) -> u64 {
+        self.all.iter().map(|segment| segment.bytes).sum()
+    }
+
+    pub fn checkpoint_recovery_point(&mut self, flushed: Offset) {
+        self.recovery_point = self.recovery_point.max(self.rolled).max(flushed);
+    }
+
+    /// Returns the bytes to reread: whole segments from the recovery point on, and always the
+    /// active one. Recovery itself doesn't move that point (`LogLoader.recoverLog`).
+    pub fn recover(&mut self) -> u64 {
+        self.rolled = self.recovery_point;
+        let first = self.all.iter().rposition(|segment| segment.start <= self.recovery_point);
+        self.all[first.unwrap_or(0)..].iter().map(|segment| segment.bytes).sum()
+    }
+
     pub fn truncate(&mut self, to: Offset) {
-        self.0.retain(|segment| segment.start < to);
-        if let Some(last) = self.0.last_mut().filter(|last| last.end > to) {
+        (self.rolled, self.recovery_point) = (self.rolled.min(to), self.recovery_point.min(to));
+        self.all.retain(|segment| segment.start < to);
+        if let Some(last) = self.all.last_mut().filter(|last| last.end > to) {
             last.bytes = last.bytes / (last.end - last.start) as u64 * (to - last.start) as u64;
             last.end = to;
         }
     }
 
     pub fn starts(&self) -> Vec<Offset> {
-        self.0.iter().map(|segment| segment.start).collect()
+        self.all.iter().map(|segment| segment.start).collect()
     }
 
     pub fn delete_before(&mut self, start: Offset) {
-        self.0.retain(|segment| segment.end > start);
+        self.all.retain(|segment| segment.end > start);
     }
 
     /// The end of the segments that are due for deletion, if any are. Only whole segments go, the
     /// active one too, and only below the high watermark.
     pub fn expired(&self, high_watermark: Offset, now: Time, by: &Retention) -> Option<Offset> {
-        let mut left: u64 = self.0.iter().map(|segment| segment.bytes).sum();
+        let mut left = self.bytes();
         let is_due = |segment: &&Segment| {
             left -= segment.bytes;
             segment.end <= high_watermark && (left >= by.bytes || now.since(segment.last) > by.time)
         };
-        self.0.iter().take_while(is_due).last().map(|segment| segment.end)
+        self.all.iter().take_while(is_due).last().map(|segment| segment.end)
     }
 }
 

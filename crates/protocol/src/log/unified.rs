@@ -17,8 +17,8 @@ pub struct UnifiedLog {
     records: Records,
     epochs: LeaderEpochCache,
     producers: ProducerStates,
-    /// Empty unless the broker deletes segments.
-    segments: Segments,
+    /// Empty unless the broker keeps track of segments.
+    pub(crate) segments: Segments,
     high_watermark: Offset,
     checkpointed_high_watermark: Offset,
     flushed: Offset,

@@ -38,6 +38,8 @@ pub enum AdminRequest {
         replicas: Option<Vec<NodeId>>,
     },
     CreateTopics(NewTopic),
+    #[doc(hidden)]
+    Throttle(crate::throttle::Throttle),
 }
 
 /// A topic to be created. Its number and those of its partitions are given out by the world.

@@ -22,6 +22,16 @@ impl ZooKeeper {
             AdminRequest::IncrementalAlterConfigs { resource, key, value } => {
                 self.alter_config(*resource, *key, *value, out)
             }
+            AdminRequest::Throttle(throttle) => {
+                for records in throttle.records(&self.image)? {
+                    records.iter().for_each(|record| self.image.apply(record));
+                    if let Some(&MetadataRecord::Config { resource, key, .. }) = records.first() {
+                        out.emit(Event::ConfigChanged { resource, key });
+                    }
+                }
+                self.fire(Watch::Configs, out);
+                Ok(())
+            }
             AdminRequest::ElectLeaders { partitions, .. } => {
                 let known = partitions.iter().all(|id| self.image.partition(*id).is_some());
                 self.leave_for_controller(known, request, out)
@@ -39,6 +49,12 @@ impl ZooKeeper {
                 self.leave_for_controller(known, request, out)
             }
         }
+    }
+
+    /// Internal: adds a setting from before the run, after [`ZooKeeper::bootstrap`].
+    #[doc(hidden)]
+    pub fn preset(&mut self, (resource, key, value): (ConfigResource, ConfigKey, i64)) {
+        self.image.apply(&MetadataRecord::Config { resource, key, value: Some(value) });
     }
 
     fn leave_for_controller(

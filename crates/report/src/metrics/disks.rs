@@ -36,7 +36,7 @@ pub(super) fn of_disks(run: &Run, steps: &mut Steps) {
             TraceEvent::Node(Event::LogDirFailed { .. }) => {
                 &[(MetricValue::OfflineDirs, last(MetricValue::OfflineDirs) + 1)]
             }
-            TraceEvent::Node(Event::ReplicaOffline { .. }) => {
+            TraceEvent::Node(Event::ReplicaOffline { .. } | Event::ReplicaStranded { .. }) => {
                 &[(MetricValue::OfflineReplicas, last(MetricValue::OfflineReplicas) + 1)]
             }
             _ => &[],

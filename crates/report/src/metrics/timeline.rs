@@ -215,7 +215,9 @@ fn beliefs(run: &Run) -> LeadershipClaims {
             }
             // An offline replica leads nothing (`ReplicaManager.leaderPartitionsIterator`).
             TraceEvent::Node(
-                Event::BecameFollower { partition, .. } | Event::ReplicaOffline { partition },
+                Event::BecameFollower { partition, .. }
+                | Event::ReplicaOffline { partition }
+                | Event::ReplicaStranded { partition },
             ) => {
                 if let Some(belief) = beliefs.get_mut(&(partition, node)) {
                     belief.push((fact.time, false));

@@ -4,6 +4,7 @@
 use super::control::{Change, Control, Place, Source, add_line, ids, places, rewrite, spare};
 use super::replacement::{Replacement, keep_columns, replace, without_line, without_words};
 use crate::ast::{Action, ConfigTarget, Ids, Line, Script, Setting, Statement};
+use crate::keys::{self, Kind};
 use crate::literal::Duration;
 use crate::parse::parse;
 use crate::span::Span;
@@ -112,6 +113,7 @@ pub fn set_on_topic(text: &str, name: &str, key: &str, value: &str) -> String {
     let concerns = |target: &ConfigTarget| match target {
         ConfigTarget::Topic(topic) => topic.value == name,
         ConfigTarget::Cluster => true,
+        ConfigTarget::Brokers(_) => false,
     };
     edit(text, |script| {
         let places = places(script.statements(), Place::of_topic, name);
@@ -185,6 +187,25 @@ pub fn set_feature(text: &str, key: &str, value: &str) -> String {
             matches!(statement, Statement::Highwater(_) | Statement::Kafka(_))
         };
         vec![add_line(script.statements(), &[rules], &format!("feature {key}={value}"))]
+    })
+}
+
+/// Internal: gives every throttle of the script this rate.
+#[doc(hidden)]
+pub fn set_throttles(text: &str, rate: &str) -> String {
+    edit(text, |script| {
+        let all = script.statements().flat_map(|(_, statement)| match statement {
+            Statement::Brokers { settings, .. }
+            | Statement::Cluster(settings)
+            | Statement::At {
+                action: Action::Set { settings, .. } | Action::ThrottledMove { settings, .. },
+                ..
+            } => &settings[..],
+            _ => &[],
+        });
+        let rates = all
+            .filter(|it| keys::find(&it.key.value).is_some_and(|key| key.kind == Kind::Throttle));
+        rates.map(|setting| Replacement::new(setting.value.span.range(), rate)).collect()
     })
 }
 

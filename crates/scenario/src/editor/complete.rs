@@ -109,15 +109,17 @@ fn action_candidates(
         ("heal" | "slow", []) => [node_kinds(), plain(&["disk of"])].concat(),
         (_, []) if ProcessVerb::from_word(verb).is_some() => node_kinds(),
         ("cut" | "heal" | "slow", [] | [.., "->" | "<->"]) => node_kinds(),
-        ("heal" | "slow", ["disk"]) => plain(&["of"]),
-        ("roll", []) | ("heal" | "slow", ["disk", "of"]) => plain(&OF_BROKERS),
+        ("heal" | "slow" | "fill" | "free", ["disk"]) => plain(&["of"]),
+        ("roll", []) | ("heal" | "slow" | "fill" | "free", ["disk", "of"]) => plain(&OF_BROKERS),
         ("slow", [kind, _]) if is_node_kind(kind) || is_rack(kind) => plain(&["by", "->", "<->"]),
         ("cut", [kind, _]) if is_node_kind(kind) || is_rack(kind) => plain(&["->", "<->"]),
         ("fail" | "replace", []) => plain(&["log dir"]),
-        ("fail" | "replace", ["log"]) => plain(&["dir"]),
-        ("fail" | "replace", ["log", "dir"]) => log_dirs(script),
-        ("fail" | "replace", ["log", "dir", _]) => plain(&["of"]),
-        ("fail" | "replace", ["log", "dir", _, "of"]) => plain(&OF_BROKERS),
+        ("fail" | "replace" | "fill" | "free", ["log"]) => plain(&["dir"]),
+        ("fail" | "replace" | "fill" | "free", ["log", "dir"]) => log_dirs(script),
+        ("fail" | "replace" | "fill" | "free", ["log", "dir", _]) => plain(&["of"]),
+        ("fail" | "replace" | "fill" | "free", ["log", "dir", _, "of"]) => plain(&OF_BROKERS),
+        ("fill" | "free", []) => plain(&["disk of", "log dir"]),
+        ("reassign", [_, ..]) if !rest.contains(&"]") => Vec::new(),
         ("delete", []) => plain(&["clean-shutdown file of"]),
         ("truncate", [_]) => plain(&["to"]),
         ("truncate", [_, "to", _]) => plain(&["on"]),
@@ -128,9 +130,13 @@ fn action_candidates(
         ("consume", []) => names(script, "consumer"),
         ("elect", []) => plain(&["preferred", "unclean"]),
         ("elect", [_]) | ("reassign" | "truncate", []) => partitions(script),
-        ("set" | "unset", []) => plain(&["topic", "cluster"]),
+        ("set" | "unset", []) => plain(&["topic", "cluster", "broker"]),
         ("create", []) => plain(&["topic"]),
-        ("set" | "unset", ["topic"]) => names(script, "topic"),
+        ("set" | "unset", [kind @ ("topic" | "broker" | "brokers")]) => names(script, kind),
+        ("set" | "unset", ["broker" | "brokers", ..]) => {
+            let all = key_candidates(said, script, lang).into_iter();
+            all.filter(|(name, _, _)| name.ends_with(".throttled.rate")).collect()
+        }
         ("set" | "unset", _) => {
             let dynamic = |name: &str| keys::find(name).is_some_and(|key| key.dynamic);
             let all = key_candidates(said, script, lang).into_iter();
@@ -192,6 +198,8 @@ fn value_candidates(key: &str, script: &Script) -> Vec<Candidate> {
         Some(Kind::Bool) => &["true", "false"],
         Some(Kind::Switch) => &["off", "on"],
         Some(Kind::Acks) => &["all", "1", "0"],
+        Some(Kind::Throttle) => &["1MB/s", "10MB/s"],
+        Some(Kind::Throttled) => &["*"],
         Some(Kind::Wait) => &["isr", "30s"],
         Some(Kind::Choice(words)) => words,
         _ if key == "input" => return names(script, "consumer"),

@@ -50,6 +50,9 @@ const LONG_MAX: u64 = i64::MAX as u64;
 
 /// Reads `value` as `kind` wants it; `None` if it is none of these.
 pub fn read_value(kind: Kind, value: &Value) -> Option<Typed> {
+    if kind == Kind::Throttled {
+        return throttled(value);
+    }
     let Some(word) = value.word() else {
         return replicas(value).filter(|_| kind == Kind::Replicas);
     };
@@ -91,11 +94,29 @@ pub fn read_value(kind: Kind, value: &Value) -> Option<Typed> {
         Kind::Choice(words) => words.contains(&word).then(|| Typed::Text(word.to_owned())),
         Kind::Text => Some(Typed::Text(word.to_owned())),
         Kind::Names { max } => names(word, max).map(Typed::Names),
-        Kind::Replicas => None,
+        Kind::Throttle => {
+            let rate = word.parse().ok().or_else(|| parse_size(word.strip_suffix("/s")?))?;
+            within(rate, 0, LONG_MAX).map(Typed::Number)
+        }
+        Kind::Replicas | Kind::Throttled => None,
         Kind::OrNone(limit) if word == "-1" => {
             read_value(*limit, &Value::Word(LONG_MAX.to_string()))
         }
         Kind::OrNone(limit) => read_value(*limit, value),
+    }
+}
+
+/// A partition and a broker for each entry, and neither for `*`. `kafka-configs.sh` takes the list
+/// in brackets.
+fn throttled(value: &Value) -> Option<Typed> {
+    let list = value.to_string();
+    let pair = |entry: &str| {
+        let (partition, broker) = entry.trim().split_once(':')?;
+        Some(vec![partition.parse().ok()?, broker.parse().ok()?])
+    };
+    match list.trim_matches(['[', ']', '"']) {
+        "*" => Some(Typed::Replicas(vec![Vec::new()])),
+        list => list.split_terminator(',').map(pair).collect::<Option<_>>().map(Typed::Replicas),
     }
 }
 

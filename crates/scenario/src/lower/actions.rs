@@ -2,8 +2,9 @@
 
 use super::Lowering;
 use super::limits::{ACTIONS_MAX, LINKS_MAX, PRODUCE_MAX};
-use super::settings::given;
-use super::topics::{config_key, config_value};
+use super::settings::{given, was_ignored};
+use super::throttles::{config_values, throttle_key};
+use super::topics::config_key;
 use crate::ast::{
     Action as Written, ConfigTarget, LinkRef, LinkVerb, NodeRef, ProcessVerb, Setting, Statement,
     TopicRef,
@@ -12,7 +13,9 @@ use crate::diagnostic::{Problem, Thing, Wanted};
 use crate::keys::{Key, Levels};
 use crate::span::{Span, Spanned};
 use highwater_protocol::message::ElectionType;
-use highwater_protocol::{Micros, NodeId, Time, order};
+use highwater_protocol::metadata::ConfigResource;
+use highwater_protocol::throttle::Throttle;
+use highwater_protocol::{Micros, NodeId, Time, TopicId, order};
 use highwater_sim::schedule::{
     ACTIVE_CONTROLLER, Action, Client, ClientVerb, Endpoint, LinkSettings, LinkSpec, TimedAction,
 };
@@ -104,19 +107,21 @@ impl Lowering<'_> {
             Written::Elect { unclean, subject } => {
                 Vec::from_iter(self.elect(*unclean, subject.as_ref()))
             }
+            Written::Space { fills, dir, node } => self.space(*fills, dir.as_ref(), node),
             Written::Reassign { partition, replicas } => {
-                let found = self.one_partition(partition);
-                let replicas = replicas.as_ref().map(|ids| self.replicas(ids));
-                let reassign = |(topic, partition)| Action::Reassign { topic, partition, replicas };
-                simple(found.map(reassign))
+                simple(self.reassign(partition, replicas.as_deref()))
+            }
+            Written::ThrottledMove { partition, replicas, settings } => {
+                let reassign = self.reassign(partition, Some(replicas));
+                self.throttled(reassign, settings)
             }
             Written::Set { target, settings } => self.configure(target, |own, level| {
                 let reads = own.read_settings(settings, level);
-                reads.iter().map(|read| (read.key, Some(config_value(read)), read.span)).collect()
+                reads.iter().map(|read| (read.key, config_values(read), read.span)).collect()
             }),
             Written::Unset { target, keys } => self.configure(target, |own, level| {
                 let known = keys.iter().map(|key| (own.known_key(key, level), key.span));
-                known.filter_map(|(key, span)| Some((key?, None, span))).collect()
+                known.filter_map(|(key, span)| Some((key?, Vec::new(), span))).collect()
             }),
             Written::Produce { producer, count, settings } => {
                 simple(self.produce(producer, count, settings))
@@ -142,6 +147,16 @@ impl Lowering<'_> {
                 simple(spec.map(Action::CreateTopic))
             }
         }
+    }
+
+    fn reassign(
+        &mut self,
+        partition: &Spanned<TopicRef>,
+        replicas: Option<&[Spanned<u16>]>,
+    ) -> Option<Action> {
+        let found = self.one_partition(partition);
+        let replicas = replicas.map(|ids| self.replicas(ids));
+        found.map(|(topic, partition)| Action::Reassign { topic, partition, replicas })
     }
 
     fn elect(&mut self, unclean: bool, subject: Option<&Spanned<TopicRef>>) -> Option<Doing> {
@@ -302,28 +317,46 @@ impl Lowering<'_> {
     fn configure(
         &mut self,
         target: &ConfigTarget,
-        read: impl FnOnce(&mut Self, Levels) -> Vec<(&'static Key, Option<i64>, Span)>,
+        read: impl FnOnce(&mut Self, Levels) -> Vec<(&'static Key, Vec<i64>, Span)>,
     ) -> Vec<Doing> {
-        let (topic, level) = match target {
-            ConfigTarget::Cluster => (None, Levels::BROKER.and(Levels::CONTROLLER)),
+        use ConfigResource::{Broker, Cluster, Topic};
+        let (resources, level) = match target {
+            ConfigTarget::Cluster => (vec![Cluster], Levels::BROKER.and(Levels::CONTROLLER)),
+            ConfigTarget::Brokers(node) => {
+                (self.brokers_of("set", node).into_iter().map(Broker).collect(), Levels::BROKER)
+            }
             ConfigTarget::Topic(name) => {
                 match self.index_of(Thing::Topic, &name.value, name.span) {
                     None => return Vec::new(),
-                    topic => (topic, Levels::TOPIC),
+                    Some(topic) => (vec![Topic(TopicId(topic))], Levels::TOPIC),
                 }
             }
         };
         let mut actions = Vec::new();
-        for (key, value, span) in read(self, level) {
-            let action = match (config_key(key.name).filter(|_| key.dynamic), topic) {
-                (Some(key), Some(topic)) => Action::SetTopicConfig { topic, key, value },
-                (Some(key), None) => Action::SetClusterConfig { key, value },
-                (None, _) => {
-                    self.report(span, Problem::NotDynamic { key: key.name.to_owned() });
-                    continue;
+        for (&Key { name, dynamic, .. }, values, span) in read(self, level) {
+            let Some(key) = config_key(name).filter(|_| dynamic) else {
+                if was_ignored(name) {
+                    self.ignore(&Spanned::new(name.to_owned(), span));
+                } else {
+                    self.report(span, Problem::NotDynamic { key: name.to_owned() });
                 }
+                continue;
             };
-            actions.push((action, None));
+            let value = values.first().copied();
+            for &resource in &resources {
+                let action = match resource {
+                    _ if throttle_key(name).is_some() => {
+                        Action::Throttle(Throttle::Set { resource, key, values: values.clone() })
+                    }
+                    Topic(TopicId(topic)) => Action::SetTopicConfig { topic, key, value },
+                    Cluster => Action::SetClusterConfig { key, value },
+                    Broker(_) => {
+                        self.report(span, Problem::NotPerBroker { key: name.to_owned() });
+                        break;
+                    }
+                };
+                actions.push((action, None));
+            }
         }
         actions
     }

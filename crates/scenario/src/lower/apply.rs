@@ -74,7 +74,8 @@ pub(super) fn broker(config: &mut BrokerConfig, read: &Read, racks: &mut Vec<Str
             config.rack_aware_replica_selector = value.text() == "RackAwareReplicaSelector";
         }
         "power.loss.takes" => config.power_loss_takes_all = value.text() == "all",
-        "log.dirs" | "metadata.log.dir" => {} // see `Lowering::log_dirs`
+        name if super::throttles::throttle_key(name).is_some() => {} // see `throttles::rates`
+        "log.dirs" | "metadata.log.dir" => {}                        // see `Lowering::log_dirs`
         "unclean.leader.election.enable" => return false, // brokers use the controller's value
         name => return set(config.setting(name), value),
     }

@@ -4,12 +4,14 @@ use super::limits::{BROKERS_MAX, CONTROLLERS_MAX};
 use super::log_dirs::LogDirs;
 use super::racks::{RACK, is_only_rack};
 use super::settings::{Read, given};
+use super::throttles::rates;
 use super::{Lowering, apply, roles};
 use crate::ast::{Ids, Statement};
 use crate::diagnostic::{Problem, Thing};
 use crate::keys::Levels;
 use crate::span::{Span, Spanned};
 use highwater_protocol::config::{BrokerConfig, Setting};
+use highwater_protocol::metadata::ConfigResource;
 use highwater_protocol::{Micros, NodeId};
 use highwater_sim::schedule::BrokerSpec;
 use std::collections::BTreeSet;
@@ -201,6 +203,7 @@ impl Lowering<'_> {
         self.brokers = named.iter().map(spec).collect();
         let mut dirs = LogDirs::default();
         dirs.note(common, 0..self.brokers.len());
+        self.environment.throttles.extend(rates(common, ConfigResource::Cluster));
         for read in apply::finest_last(common) {
             for broker in &mut self.brokers {
                 apply::broker(&mut broker.config, read, &mut self.racks);
@@ -223,6 +226,9 @@ impl Lowering<'_> {
                 let broker = &mut self.brokers[index];
                 if ids.value.contains(broker.id.0) {
                     dirs.note(&reads, index..index + 1);
+                    self.environment
+                        .throttles
+                        .extend(rates(&reads, ConfigResource::Broker(broker.id)));
                     for read in apply::finest_last(&reads) {
                         apply::broker(&mut broker.config, read, &mut self.racks);
                     }

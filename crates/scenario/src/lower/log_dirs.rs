@@ -88,6 +88,28 @@ impl Lowering<'_> {
         doings
     }
 
+    /// `fill disk of broker 2`, `free log dir d1 of broker 2` and their like (R8.14).
+    pub(super) fn space(
+        &mut self,
+        fills: bool,
+        name: Option<&Spanned<String>>,
+        node: &Spanned<NodeRef>,
+    ) -> Vec<Doing> {
+        let brokers = self.brokers_of(if fills { "fill" } else { "free" }, node).into_iter();
+        let action = |node| {
+            let dir = match name {
+                Some(name) => Some(self.log_dir_place(node, name)?),
+                None => None,
+            };
+            Some(if fills {
+                Action::FillDisk { node, dir }
+            } else {
+                Action::FreeDisk { node, dir }
+            })
+        };
+        brokers.map_while(action).map(with_undo).collect()
+    }
+
     pub(super) fn delete_shutdown_file(&mut self, node: &Spanned<NodeRef>) -> Vec<Doing> {
         let brokers = self.brokers_of("delete", node).into_iter();
         brokers.map(Action::DeleteShutdownFile).map(with_undo).collect()

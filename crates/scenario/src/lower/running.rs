@@ -26,13 +26,16 @@ impl Lowering<'_> {
         let combined = || self.environment.combined.iter().map(|node| node.broker);
         // Only a run shows when the `uncertain` ones are down.
         let (mut down, mut uncertain) = (BTreeSet::new(), BTreeSet::new());
+        uncertain.extend(self.brokers.iter().filter(|it| it.config.disk_size > 0).map(|it| it.id));
         let mut running = BTreeMap::new();
         for (TimedAction { action, .. }, line) in actions.iter().zip(lines) {
             let Some(node) = action.node().map(|node| self.node_id(node)) else { continue };
             let ends = matches!(action.kind(), ActionKind::Crash | ActionKind::Stop);
             match action {
                 _ if node == ACTIVE_CONTROLLER => uncertain.extend(combined()),
-                Action::Restart { .. } | Action::FailLogDir { .. } => uncertain.extend([node]),
+                Action::Restart { .. } | Action::FailLogDir { .. } | Action::FillDisk { .. } => {
+                    uncertain.extend([node])
+                }
                 // Its next start waits until both of its roles have ended.
                 Action::Stop(_) if combined().any(|it| it == node) => uncertain.extend([node]),
                 _ if ends => down.extend([node]),

@@ -1,5 +1,6 @@
 //! Settings: known keys, in their place, with values that fit.
 
+use super::throttles::throttle_key;
 use super::{Lowering, roles};
 use crate::ast::{Action, Setting, Statement};
 use crate::diagnostic::Problem;
@@ -37,12 +38,18 @@ impl Lowering<'_> {
             match read_value(key.kind, &setting.value.value) {
                 Some(value) => {
                     self.written.insert(key.name);
-                    reads.push(Read { key, value, span });
+                    let read = Read { key, value, span };
+                    self.throttles.extend(throttle_key(key.name).map(|_| read.clone()));
+                    reads.push(read);
                 }
                 None => {
                     let (key, kind) = (key.name.to_owned(), key.kind);
                     let value = setting.value.value.to_string();
-                    self.report(setting.value.span, Problem::BadValue { key, value, kind });
+                    let problem = match was_ignored(&key) {
+                        true => Problem::UnusedValue { key, value, kind },
+                        false => Problem::BadValue { key, value, kind },
+                    };
+                    self.report(setting.value.span, problem);
                 }
             }
         }
@@ -54,6 +61,7 @@ impl Lowering<'_> {
         let name = key.value.clone();
         let problem = match keys::find(&name) {
             Some(found) if found.levels.meets(at) => match self.of_other_time(found) {
+                Some(_) if was_ignored(&name) => return self.ignore(key),
                 Some(problem) => problem,
                 None => return Some(found),
             },
@@ -85,7 +93,7 @@ impl Lowering<'_> {
     }
 
     /// Notes a setting that Kafka has and the simulator doesn't use.
-    fn ignore(&mut self, key: &Spanned<String>) -> Option<&'static Key> {
+    pub(super) fn ignore(&mut self, key: &Spanned<String>) -> Option<&'static Key> {
         let name = &key.value;
         if name == roles::ROLES && self.is_about_roles(name) {
             return None;
@@ -141,6 +149,11 @@ impl Lowering<'_> {
             None => Problem::KeySince { kafka, key: name, since: name_of(key.since?), instead },
         })
     }
+}
+
+/// Earlier releases took these settings with any value and for any Kafka. Such scripts still run.
+pub(super) fn was_ignored(name: &str) -> bool {
+    throttle_key(name).is_some() || name == "num.recovery.threads.per.data.dir"
 }
 
 pub(super) fn given<'r>(reads: &'r [Read], name: &str) -> Option<&'r Read> {

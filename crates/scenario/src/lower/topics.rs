@@ -3,6 +3,7 @@
 use super::cluster::number;
 use super::limits::{PARTITIONS_MAX, REPLICAS_MAX};
 use super::settings::{Read, given};
+use super::throttles::{config_values, throttle_key};
 use super::{Lowering, TopicEntry};
 use crate::ast::{Action, Setting, Statement, TopicLine, TopicRef};
 use crate::diagnostic::{Problem, Thing};
@@ -59,8 +60,11 @@ impl Lowering<'_> {
             None => self.controller_config.default_replication_factor,
         };
         let (partitions, assignment) = self.assignment(&reads, factor, topic.name.span, unclear);
-        let config = |read: &Read| Some((config_key(read.key.name)?, config_value(read)));
-        let configs = reads.iter().filter_map(config).collect();
+        let config = |read: &Read| {
+            let key = config_key(read.key.name)?;
+            Some(config_values(read).into_iter().map(move |value| (key, value)))
+        };
+        let configs = reads.iter().filter_map(config).flatten().collect();
         let mut spec = TopicSpec { name, partitions, assignment, configs };
         if let Some(role) = role {
             self.make_internal(role, &mut spec, &reads);
@@ -228,7 +232,7 @@ pub(super) fn config_key(name: &str) -> Option<ConfigKey> {
         "retention.bytes" | "log.retention.bytes" => Some(ConfigKey::RetentionBytes),
         "segment.ms" | "log.roll.ms" => Some(ConfigKey::SegmentMs),
         "segment.bytes" | "log.segment.bytes" => Some(ConfigKey::SegmentBytes),
-        _ => None,
+        _ => throttle_key(name),
     }
 }
 
@@ -243,7 +247,9 @@ const LIMITS: [ConfigKey; 2] = [ConfigKey::RetentionMs, ConfigKey::RetentionByte
 /// Drops the settings of retention where it deletes nothing. They would only be more records in
 /// the metadata log, and so change the run of a script that can't feel them.
 pub(super) fn drop_idle_retention(schedule: &mut Schedule) {
-    if schedule.has_retention() {
+    // Recovery needs the size of segments too.
+    if schedule.has_retention() || schedule.brokers.iter().any(|it| it.config.log_recovery_rate > 0)
+    {
         return;
     }
     let stays = |key: &ConfigKey| {

@@ -21,6 +21,8 @@ pub(crate) const ACTION_WORDS: &[&str] = &[
     "roll",
     "fail",
     "replace",
+    "fill",
+    "free",
     "cut",
     "heal",
     "slow",
@@ -71,6 +73,7 @@ pub(super) fn action(cursor: &mut Cursor) -> Parse<Action> {
         "cut" => {
             Ok(Action::Link { verb: LinkVerb::Cut, link: cursor.link()?, settings: Vec::new() })
         }
+        "fill" | "free" => space(cursor, word.value == "fill"),
         "delete" => delete(cursor),
         "truncate" => truncate(cursor),
         "slow" => slow(cursor),
@@ -116,8 +119,24 @@ pub(super) fn action(cursor: &mut Cursor) -> Parse<Action> {
     }
 }
 
+/// `disk of broker 2` or `log dir d1 of broker 2`
+fn space(cursor: &mut Cursor, fills: bool) -> Parse<Action> {
+    match disk(cursor)? {
+        Some(node) => Ok(Action::Space { fills, dir: None, node }),
+        None if cursor.peek_word() == Some("log") => {
+            Ok(Action::Space { fills, dir: Some(dir_of(cursor)?), node: cursor.node()? })
+        }
+        None => cursor.want(Wanted::Disk),
+    }
+}
+
 /// `log dir d1 of broker 2`
 fn log_dir(cursor: &mut Cursor, verb: LogDirVerb) -> Parse<Action> {
+    Ok(Action::LogDir { verb, dir: dir_of(cursor)?, node: cursor.node()? })
+}
+
+/// `log dir d1 of`
+fn dir_of(cursor: &mut Cursor) -> Parse<Spanned<String>> {
     for word in ["log", "dir"] {
         if !cursor.eat_word(word) {
             return cursor.want(Wanted::WordsLogDir);
@@ -125,7 +144,7 @@ fn log_dir(cursor: &mut Cursor, verb: LogDirVerb) -> Parse<Action> {
     }
     let dir = cursor.word(Wanted::LogDir)?.map(str::to_owned);
     cursor.need("of", Wanted::WordOf)?;
-    Ok(Action::LogDir { verb, dir, node: cursor.node()? })
+    Ok(dir)
 }
 
 /// `clean-shutdown file of broker 2`
@@ -215,7 +234,12 @@ fn reassign(cursor: &mut Cursor) -> Parse<Action> {
     };
     let ids = list.value.items().iter().map(id).collect::<Option<Vec<_>>>();
     match ids.filter(|ids| !ids.is_empty()) {
-        Some(ids) => Ok(Action::Reassign { partition, replicas: Some(ids) }),
+        Some(replicas) => Ok(match cursor.settings()? {
+            settings if settings.is_empty() => {
+                Action::Reassign { partition, replicas: Some(replicas) }
+            }
+            settings => Action::ThrottledMove { partition, replicas, settings },
+        }),
         None => cursor.wrong(list.span, Wanted::Replicas),
     }
 }
@@ -226,6 +250,9 @@ fn config_target(cursor: &mut Cursor) -> Parse<ConfigTarget> {
     }
     if cursor.eat_word("topic") {
         return Ok(ConfigTarget::Topic(cursor.name(Wanted::Topic)?));
+    }
+    if matches!(cursor.peek_word(), Some("broker" | "brokers")) {
+        return Ok(ConfigTarget::Brokers(cursor.node()?));
     }
     cursor.want(Wanted::ConfigTarget)
 }

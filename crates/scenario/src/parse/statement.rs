@@ -114,6 +114,7 @@ fn can_end(action: &Action) -> bool {
         Action::Process { verb, .. } => !matches!(verb, ProcessVerb::Wipe | ProcessVerb::Resume),
         Action::Link { verb, .. } => *verb != LinkVerb::Heal,
         Action::LogDir { verb, .. } => *verb == LogDirVerb::Fail,
+        Action::Space { fills, .. } => *fills,
         Action::Transaction { verb, .. } => *verb == TransactionVerb::Begin,
         Action::SlowDisk { .. } | Action::SlowBroker { .. } | Action::Rate { .. } => true,
         _ => false,

@@ -39,6 +39,7 @@ pub(super) fn faults(text: &str, script: &Script) -> Vec<Fault> {
                 | Action::Link { verb: LinkVerb::Cut | LinkVerb::Slow, .. }
                 | Action::LogDir { verb: LogDirVerb::Fail, .. }
                 | Action::SlowDisk { .. }
+                | Action::Space { fills: true, .. }
                 | Action::SlowBroker { .. }
         );
         let words = text[time.span.range().end..line.span.range().end].split_whitespace();

@@ -7,7 +7,7 @@ use crate::literal::Duration;
 const SECOND: u64 = 1_000_000;
 
 /// For the settings that take any number.
-const USUAL: [(&str, &str); 17] = [
+const USUAL: &[(&str, &str)] = &[
     ("acks", "all 1 0"),
     ("rate", "10/s 100/s 1000/s"),
     ("retries", "0 3 2147483647"),
@@ -23,6 +23,9 @@ const USUAL: [(&str, &str); 17] = [
     ("session.timeout.ms", "6s 10s 45s"),
     ("max.poll.interval.ms", "5s 30s 300s"),
     ("process.time", "1ms 10ms 50ms 500ms"),
+    ("disk.size", "20kB 1MB 10MB 100MB"),
+    ("log.recovery.rate", "1kB/s 100kB/s 1MB/s 100MB/s"),
+    ("num.recovery.threads.per.data.dir", "1 2 8"),
     ("latency", "2ms 20ms 200ms"),
     ("bandwidth", "100kB/s 1MB/s 10MB/s"),
 ];

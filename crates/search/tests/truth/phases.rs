@@ -108,6 +108,23 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
             peers.iter().all(|peer| state.replicas.contains(peer) && !state.isr.contains(peer))
         }
         Registration | LogRecovery | Starting => process(node) == Process::Starting,
+        UncleanRecovery | RepeatedRecovery => {
+            let begun = history.holdups.iter().filter(|own| own.0 <= time && own.1 == node);
+            let mut begun = begun.filter(|own| matches!(own.2, Event::RecoveryStarted { .. }));
+            process(node) == Process::Starting
+                && begun.next_back().is_some_and(|own| {
+                    own.2 == Event::RecoveryStarted { bytes: wait.number }
+                        && !reported(run, (own.0, time), |who, event| {
+                            who == node && matches!(event, Event::LogLoaded { .. })
+                        })
+                })
+                && (wait.kind == UncleanRecovery || begun.next().is_some())
+        }
+        LeaderThrottle | FollowerThrottle => {
+            let by = if wait.kind == LeaderThrottle { peers[0] } else { node };
+            let held = Event::Throttled { partition: id, replica: node, rate: wait.number };
+            runs && said(&|who, event| (who, event) == (by, held))
+        }
         Shutdown => process(node) == Process::Stopping,
         BrokerSession | NewBrokerSession => {
             let since = wait.timeout.unwrap().since;
@@ -200,6 +217,17 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
         LogDirFailed => {
             did(&|action| matches!(action, Action::FailLogDir { node: own, .. } if *own == node))
         }
+        DiskFull => {
+            did(&|action| action.kind() == ActionKind::DiskFull && action.node() == Some(node))
+                || said(&|who, event| who == node && matches!(event, Event::DiskFull { .. }))
+        }
+        LogDirOffline => {
+            runs && said(&|who, event| {
+                (who, event) == (node, Event::ReplicaStranded { partition: id })
+            }) && did(
+                &|action| matches!(action, Action::FreeDisk { node: own, .. } if *own == node),
+            )
+        }
         SlowDisk => did(&|action| *action == Action::SlowDisk(node, Micros(wait.number))),
         SlowBroker | Backlog => {
             did(&|action| action.kind() == ActionKind::Slowdown && action.node() == Some(node))
@@ -218,7 +246,7 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
 #[test]
 fn phases_cover_every_outage_and_are_true() {
     static TIME: [AtomicU64; 2] = [AtomicU64::new(0), AtomicU64::new(0)];
-    for_generated(any_script, 1, |case, claims| {
+    let check = |case: &Case, claims: &mut Claims| {
         let (run, all) = (&case.run, phases(&case.run));
         claims.check("every outage", all.len() == Outage::all(&run.ledger()).len(), &all.len());
         for (outage, phases) in all {
@@ -243,7 +271,9 @@ fn phases_cover_every_outage_and_are_true() {
                 }
             }
         }
-    });
+    };
+    for_generated(any_script, 1, check);
+    for_generated(scripts::with_limits, 3, check);
     let [known, unknown] = TIME.each_ref().map(|time| time.load(Relaxed) / 1_000_000);
     assert!(unknown * 50 <= known + unknown, "{unknown} s unknown beside {known} s");
     #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]

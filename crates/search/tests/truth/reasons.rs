@@ -101,6 +101,7 @@ impl Witness<'_> {
                 | (FaultKind::SlowDisk(..), Action::SlowDisk(..))
                 | (FaultKind::SlowBroker(..), Action::SlowBroker(..))
                 | (FaultKind::LogDirFailed(_), Action::FailLogDir { .. })
+                | (FaultKind::DiskFilled(_), Action::FillDisk { .. })
                 | (FaultKind::LostTail(_), Action::LoseTail { .. })
                 | (FaultKind::Restarted(_), Action::Restart { .. }) => true,
                 (FaultKind::Wiped(node), action) => {

@@ -111,6 +111,31 @@ pub fn with_racks(seed: u64) -> String {
     text
 }
 
+/// The same script with a full disk, slow recovery or throttles.
+pub fn with_limits(seed: u64) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 14));
+    let mut text = script(seed).replace("0.8.1\n", "2.3\n").replace("0.8.2\n", "2.5\n");
+    let (broker, at) = (dice.between(1, 2), dice.between(1_000, 25_000));
+    let (length, size) = (dice.between(100, 10_000), dice.between(1, 30));
+    let disk = if text.starts_with("kafka 4") && dice.one_in(2) {
+        text.push_str("cluster log.dirs=d1,d2 metadata.log.dir=meta\n");
+        "log dir d1"
+    } else {
+        "disk"
+    };
+    let side = dice.of(&["leader", "follower"]);
+    let lines = match dice.between(0, 3) {
+        0 => format!("at {at}ms fill {disk} of broker {broker} for {length}ms"),
+        1 => format!("cluster disk.size={size}kB\nat {at}ms free disk of broker {broker}"),
+        2 => format!("cluster log.recovery.rate={size}kB/s\nat {at}ms crash broker {broker}"),
+        _ => format!(
+            "cluster {side}.replication.throttled.rate={size}0\nat {at}ms stop broker {broker}\n\
+             at 0s set topic t {side}.replication.throttled.replicas=*"
+        ),
+    };
+    format!("{text}{lines}\nat {}ms start broker {broker}\n", at + dice.between(100, 15_000))
+}
+
 fn generate(seed: u64, fails: bool) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 0));
     let release = dice.of(&RELEASES);

@@ -73,7 +73,10 @@ pub(super) fn check_leaderless(
     let candidates =
         if registration.isr.is_empty() { &registration.elr } else { &registration.isr };
     let may_lead = |id: &&NodeId| {
-        let known = registration.directory(**id);
+        // R6.11: a replica in an offline directory is no candidate.
+        let is_online =
+            |dir: &u32| image.broker(**id).is_some_and(|it| it.directories.has_online(*dir));
+        let known = registration.directory(**id).filter(is_online);
         // A broker with a new disk can be elected from the first event after its report (R8.11).
         image.is_active(**id) && known.is_some() && !scene.is_lossy(**id)
     };

@@ -26,6 +26,7 @@ impl HighWatermarks {
             Event::BecameFollower { partition, .. }
             | Event::ReplicaDeleted { partition }
             | Event::ReplicaOffline { partition }
+            | Event::ReplicaStranded { partition }
             | Event::LogLoaded { partition, .. } => {
                 self.leading.of(partition).retain(|(own, _)| *own != node);
             }

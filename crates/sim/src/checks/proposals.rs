@@ -27,6 +27,7 @@ impl Proposals {
             | Event::BecameFollower { partition, .. }
             | Event::ReplicaDeleted { partition }
             | Event::ReplicaOffline { partition }
+            | Event::ReplicaStranded { partition }
             | Event::LogLoaded { partition, .. } => {
                 self.sent.remove(&(partition, scene.node));
                 self.moving.add(partition);

@@ -36,6 +36,7 @@ pub(super) fn touched_by(event: &Event) -> Option<PartitionId> {
         | Event::LogLoaded { partition, .. }
         | Event::ReplicaDeleted { partition }
         | Event::ReplicaOffline { partition }
+        | Event::ReplicaStranded { partition }
         | Event::BecameLeader { partition, .. }
         | Event::BecameFollower { partition, .. } => Some(partition),
         _ => None,

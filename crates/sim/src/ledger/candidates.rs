@@ -135,7 +135,11 @@ fn keeps_its_place_in_elr(layout: &Layout, world: &World, broker: NodeId) -> boo
     let process = layout.process(broker).filter(|it| layout.roles(*it).broker.is_some());
     process.is_some_and(|process| match world.storage(process) {
         Some(storage) => storage.clean_shutdown.is_some(),
-        None => world.processes[process].phase != Phase::Starting,
+        None => {
+            world.processes[process].phase != Phase::Starting
+                && !world.has_stranded_logs(process)
+                && !world.has_full_disk(process)
+        }
     })
 }
 

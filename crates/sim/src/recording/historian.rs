@@ -61,6 +61,7 @@ impl Historian {
             actions: Vec::new(),
             groups: groups::at_start(layout),
             log_starts: Vec::new(),
+            holdups: Vec::new(),
             transactions: transactions::at_start(layout),
             last_stable: transactions::last_stable_at_start(layout),
         };
@@ -110,8 +111,14 @@ impl Historian {
                     replica.high_watermark.push(time, 0);
                 }
             }
-            Event::ReplicaOffline { partition } => {
-                self.note_gone(time, broker, partition);
+            Event::DiskFull { .. } | Event::RecoveryStarted { .. } => {
+                self.history.holdups.push((time, self.history.brokers[broker].broker, *event));
+            }
+            Event::Throttled { replica, .. } => self.history.holdups.push((time, replica, *event)),
+            Event::ReplicaOffline { partition } | Event::ReplicaStranded { partition } => {
+                if matches!(event, Event::ReplicaOffline { .. }) {
+                    self.note_gone(time, broker, partition);
+                }
                 self.note_leading(time, broker, partition, UNKNOWN_EPOCH);
                 self.note_offline(time, broker, partition, true);
             }

@@ -11,7 +11,9 @@ pub use transactions::{TransactionHistory, TransactionSpan};
 use crate::recording::series::Series;
 use crate::schedule::{ActionKind, Schedule};
 use highwater_protocol::metadata::PartitionRegistration;
-use highwater_protocol::{FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId};
+use highwater_protocol::{
+    Event, FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
+};
 
 #[derive(Clone, Debug, Default)]
 pub struct History {
@@ -41,6 +43,9 @@ pub struct History {
     /// The leader's last stable offset; by partition id, and only for the topics of transactional
     /// producers.
     pub last_stable: Vec<(PartitionId, Series)>,
+    /// Internal: each `DiskFull`, `RecoveryStarted` and `Throttled`, with the affected broker.
+    #[doc(hidden)]
+    pub holdups: Vec<(Time, NodeId, Event)>,
 }
 
 impl History {

@@ -7,7 +7,7 @@ use crate::waits::{self, Wait, Waiter};
 use crate::world::World;
 use crate::world::connections::Direction;
 use crate::world::layout::Layout;
-use highwater_protocol::broker::Pace;
+use highwater_protocol::broker::{Pace, Recovery};
 use highwater_protocol::log::Records;
 use highwater_protocol::partition::Partition;
 use highwater_protocol::{Micros, NodeId, Offset, PartitionId, RecordBatch, Time};
@@ -57,6 +57,27 @@ impl Probe<'_> {
 
     pub fn pace(&self, broker: NodeId) -> Pace {
         self.layout.process(broker).map(|it| self.world.host_of(it).pace).unwrap_or_default()
+    }
+
+    /// How full a broker's fullest disk is, in per cent; `None` if it has room without a limit.
+    pub fn disk_use(&self, broker: NodeId) -> Option<u64> {
+        let size = self.layout.schedule.broker(broker)?.config.disk_size;
+        let shares = self.world.spaces(self.layout.process(broker)?).map(|(space, bytes)| {
+            match space.is_full() {
+                true => Some(100),
+                false if space.is_enlarged => None,
+                false => Some((bytes * 100).checked_div(size)?.min(99)),
+            }
+        });
+        shares.max()?
+    }
+
+    pub fn recovery(&self, broker: NodeId) -> Option<Recovery> {
+        self.world.processes[self.layout.process(broker)?].broker()?.recovery()
+    }
+
+    pub fn throttle(&self, follower: NodeId, id: PartitionId) -> Option<Wait> {
+        waits::throttle(self.layout, self.world, self.now, (follower, id))
     }
 
     pub fn link(&self, one: NodeId, other: NodeId) -> LinkState {

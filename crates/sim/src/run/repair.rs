@@ -7,8 +7,8 @@ use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{NodeId, PartitionId};
 
 impl Run {
-    /// The actions that would end every failure that lasts now: they start and resume processes,
-    /// and heal links.
+    /// The actions that would end every failure that lasts now: they make room on disks, start and
+    /// resume processes, and heal links.
     pub fn repairs(&self) -> Vec<Action> {
         // What repairs the broker of a combined node repairs its controller too.
         let is_alone = |index: &usize| self.layout.all_roles(*index).count() == 1;
@@ -21,7 +21,8 @@ impl Run {
             }
         };
         let links = (!self.world.network.is_usual()).then_some(Action::HealAll);
-        servers.filter_map(repair).chain(links).collect()
+        let disks = self.layout.brokers().flat_map(|at| self.world.space_repairs(&self.layout, at));
+        disks.flatten().chain(servers.filter_map(repair)).chain(links).collect()
     }
 
     /// Whether a failure still affects a partition: it has no leader, or a member of its ISR has

@@ -85,7 +85,7 @@ impl World {
     fn is_broker_settled(&self, layout: &Layout, process: usize) -> bool {
         let is_active = self.metadata().is_active(layout.node(process));
         match self.processes[process].phase {
-            Phase::Running => is_active,
+            Phase::Running => is_active && !self.is_short_of_room(layout, process),
             Phase::Down => !is_active,
             Phase::Starting | Phase::Stopping => false,
         }

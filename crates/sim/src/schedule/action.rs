@@ -110,6 +110,15 @@ pub enum Action {
     /// Delete the clean-shutdown markers of a broker that is down: its next start counts as one
     /// after a crash (R8.3).
     DeleteShutdownFile(NodeId),
+    /// Other files take all the room in one log directory, or in all of them (R8.14).
+    #[doc(hidden)]
+    FillDisk { node: NodeId, dir: Option<u8> },
+    /// There is room again. A directory that went offline is used from the next start on.
+    #[doc(hidden)]
+    FreeDisk { node: NodeId, dir: Option<u8> },
+    /// Change replication throttles (R3.21).
+    #[doc(hidden)]
+    Throttle(highwater_protocol::throttle::Throttle),
 }
 
 /// A producer or consumer, by its index in the schedule.
@@ -188,6 +197,9 @@ pub enum ActionKind {
     Admin,
     /// Changes what a producer or consumer does.
     Workload,
+    /// Leaves no room on a disk.
+    #[doc(hidden)]
+    DiskFull,
 }
 
 impl Action {
@@ -212,6 +224,8 @@ impl Action {
             | DeleteShutdownFile(node)
             | FailLogDir { node, .. }
             | ReplaceLogDir { node, .. }
+            | FillDisk { node, .. }
+            | FreeDisk { node, .. }
             | SlowDisk(node, _) => ActionTarget::Disk(node),
             Cut(link) | Heal(link) | Slow(link, _) => ActionTarget::Link(link),
             CutConnections(some) | HealConnections(some) => ActionTarget::Connections(some),
@@ -224,6 +238,7 @@ impl Action {
             | SetTopicConfig { .. }
             | SetClusterConfig { .. }
             | Reassign { .. }
+            | Throttle(_)
             | CreateTopic(_) => ActionTarget::Cluster,
         }
     }
@@ -244,6 +259,8 @@ impl Action {
             Stop(_) => ActionKind::Stop,
             Restart { .. } => ActionKind::Restart,
             Pause(_) => ActionKind::Pause,
+            FillDisk { .. } => ActionKind::DiskFull,
+            FreeDisk { .. } => ActionKind::Recovery,
             Cut(_) | CutConnections(_) => ActionKind::Cut,
             SlowDisk(_, Micros::ZERO) | SlowBroker(_, 1) => ActionKind::Recovery,
             Slow(..) | SlowDisk(..) | SlowBroker(..) => ActionKind::Slowdown,
@@ -256,6 +273,7 @@ impl Action {
             | SetTopicConfig { .. }
             | SetClusterConfig { .. }
             | Reassign { .. }
+            | Throttle(_)
             | CreateTopic(_) => ActionKind::Admin,
             Produce { .. } | SetRate { .. } | SetConsuming { .. } => ActionKind::Workload,
             Client(_, ClientVerb::Crash) => ActionKind::Crash,
@@ -282,6 +300,7 @@ impl Action {
             Cut(_) | Heal(_) | HealAll | CutConnections(_) | HealConnections(_) | Slow(..) => false,
             ElectLeaders { .. } | SetTopicConfig { .. } | SetClusterConfig { .. } => false,
             Reassign { .. } | CreateTopic(_) | DeleteShutdownFile(_) => false,
+            FillDisk { .. } | FreeDisk { .. } | Throttle(_) => false,
             Produce { .. } | SetRate { .. } | SetConsuming { .. } | Client(..) => false,
         }
     }
@@ -294,6 +313,8 @@ impl Action {
             Crash(node) | PowerLoss(node) | Stop(node) => Some(Start(node)),
             Pause(node) => Some(Resume(node)),
             FailLogDir { node, dir } => Some(ReplaceLogDir { node, dir }),
+            FillDisk { node, dir } => Some(FreeDisk { node, dir }),
+            FreeDisk { .. } | Throttle(_) => None,
             Cut(link) | Slow(link, _) => Some(Heal(link)),
             CutConnections(some) => Some(HealConnections(some)),
             SlowDisk(_, Micros::ZERO) | SlowBroker(_, 1) => None,
@@ -347,6 +368,9 @@ impl Action {
             | DeleteShutdownFile(_)
             | FailLogDir { .. }
             | ReplaceLogDir { .. }
+            | FillDisk { .. }
+            | FreeDisk { .. }
+            | Throttle(_)
             | SlowDisk(..)
             | SlowBroker(..)
             | HealAll
@@ -384,6 +408,7 @@ mod tests {
             Action::Pause(NODE),
             Action::FailLogDir { node: NODE, dir: 1 },
             Action::SlowDisk(NODE, Micros(200)),
+            Action::FillDisk { node: NODE, dir: None },
             Action::SlowBroker(NODE, 10),
             Action::Cut(link(NODE)),
             Action::Slow(link(NODE), Micros(200)),

@@ -29,13 +29,16 @@ impl Chain<'_> {
     /// The same, with whatever a broker's start waits for.
     pub(super) fn stopped(&mut self, node: NodeId) -> bool {
         let Some(state) = self.state(node) else { return false };
+        if state.kind == WaitKind::Down && self.lacks_room_to_start(node) {
+            return self.add(state) && self.add(Wait::new(WaitKind::DiskFull, node));
+        }
         if !self.has(&state)
             && self.add(state)
             && let Some(broker) = self.broker(node)
         {
             let is_unheard = |chain: &mut Self| chain.reach_keeper(node);
             match broker.start_wait() {
-                Some(wait) if wait.kind == WaitKind::LogRecovery => self.add(wait),
+                Some(wait) if wait.kind != WaitKind::Registration => self.add(wait),
                 Some(wait) => {
                     is_unheard(self)
                         || self.through(wait, |chain| chain.add(chain.session_of(node)))
@@ -44,6 +47,16 @@ impl Chain<'_> {
             };
         }
         true
+    }
+
+    /// Whether the directory of the metadata log is full, or all the others are.
+    fn lacks_room_to_start(&self, node: NodeId) -> bool {
+        let found = self.layout.schedule.broker(node).zip(self.layout.process(node));
+        found.is_some_and(|(spec, at)| {
+            let full = || self.world.spaces(at).map(|(space, _)| space.is_full());
+            full().nth(spec.config.metadata_log_dir.into()) == Some(true)
+                || full().take(spec.config.log_dirs.into()).all(|is_full| is_full)
+        })
     }
 
     fn ends(&self, client: NodeId, server: NodeId) -> Option<(usize, usize)> {

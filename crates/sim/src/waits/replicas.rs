@@ -24,6 +24,10 @@ impl<'a> Chain<'a> {
     }
 
     pub(super) fn failed_disk(&mut self, node: NodeId, id: PartitionId) -> bool {
+        if let Some(space) = self.broker(node).and_then(|broker| broker.space_of_stranded(id)) {
+            let kind = if space.is_full() { WaitKind::DiskFull } else { WaitKind::LogDirOffline };
+            return self.add(Wait::new(kind, node).about(id));
+        }
         let has_failed =
             self.broker(node).is_some_and(|broker| broker.offline_replicas().contains(&id));
         has_failed && self.add(Wait::new(WaitKind::LogDirFailed, node).about(id))
@@ -81,6 +85,7 @@ impl<'a> Chain<'a> {
             || self.failed_disk(node, id)
             || self.add(self.cut(node, leader))
             || self.outdated(node, id)
+            || self.add(self.throttle(node, id))
         {
             return true;
         }
@@ -93,12 +98,21 @@ impl<'a> Chain<'a> {
         }
     }
 
+    /// The lower of the throttles that hold a follower back.
+    pub(super) fn throttle(&self, node: NodeId, id: PartitionId) -> Option<Wait> {
+        let both = [self.broker(self.leader(id)?)?, self.broker(node)?];
+        let waits = both.into_iter().filter_map(|own| own.throttle_wait(id, node, self.now));
+        waits.min_by_key(|wait| wait.number)
+    }
+
     /// What keeps a replica out of the ISR.
     fn joining(&mut self, node: NodeId, leader: NodeId, id: PartitionId) {
         let is_fenced = !self.world.metadata().is_active(node);
         if self.stopped(node)
             || self.add(self.cut(node, leader))
             || is_fenced && self.reach_keeper(node)
+            || self.broker(node).is_some_and(|own| own.stranded().log(id).is_some())
+                && self.failed_disk(node, id)
         {
             return;
         }

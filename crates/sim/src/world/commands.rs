@@ -42,6 +42,7 @@ impl World {
                 let request = AdminRequest::AlterPartitionReassignments { partition, replicas };
                 Command::Admin(request)
             }
+            Action::Throttle(throttle) => Command::Admin(AdminRequest::Throttle(throttle.clone())),
             Action::CreateTopic(spec) => {
                 let topic = creation(layout.topic_created_by(index), spec);
                 Command::Admin(AdminRequest::CreateTopics(topic))

@@ -15,7 +15,7 @@ use crate::world::queue::Entry;
 use crate::world::rng::{Purpose, Rng};
 use crate::world::stage::introduce;
 use crate::world::{Content, World};
-use highwater_protocol::broker::{Broker, Pace, ReplicaView, Storage};
+use highwater_protocol::broker::{Broker, Pace, ReplicaView, Space, Storage};
 use highwater_protocol::controller::Controller;
 
 use highwater_protocol::metadata::PartitionRegistration;
@@ -81,10 +81,12 @@ impl World {
             Action::Resume(_) => layout.all_roles(process).for_each(|role| self.resume(role)),
             Action::Wipe(_) => self.wipe(layout, process, cause),
             Action::DeleteShutdownFile(_) => {
-                self.storage_mut(process).expect("it is possible").clean_shutdown = None;
+                self.storage_mut(process).expect("it is possible").delete_shutdown_markers();
             }
             Action::FailLogDir { dir, .. } => self.fail_log_dir(layout, process, *dir, cause),
             Action::ReplaceLogDir { dir, .. } => self.replace_log_dir(layout, process, *dir, cause),
+            Action::FillDisk { dir, .. } => self.change_space(process, *dir, Space::fill),
+            Action::FreeDisk { dir, .. } => self.change_space(process, *dir, Space::free),
             Action::Cut(link) => self.change_links(layout, link, Network::cut),
             Action::Heal(link) => {
                 self.change_links(layout, link, Network::heal);
@@ -125,6 +127,7 @@ impl World {
             | Action::SetTopicConfig { .. }
             | Action::SetClusterConfig { .. }
             | Action::Reassign { .. }
+            | Action::Throttle(_)
             | Action::CreateTopic(_)
             | Action::SetRate { .. }
             | Action::SetConsuming { .. } => {
@@ -177,6 +180,9 @@ impl World {
             Action::FailLogDir { dir, .. } => {
                 self.log_dir_has_failed(layout, at, *dir) == Some(false)
             }
+            Action::FillDisk { dir, .. } | Action::FreeDisk { dir, .. } => {
+                self.log_dir_has_failed(layout, at, dir.unwrap_or(0)).is_some()
+            }
             // As with `wipe`, a disk that works is not replaced under a process that uses it.
             Action::ReplaceLogDir { dir, .. } => self
                 .log_dir_has_failed(layout, at, *dir)
@@ -199,6 +205,7 @@ impl World {
             | Action::Slow(..)
             | Action::CutConnections(_)
             | Action::HealConnections(_)
+            | Action::Throttle(_)
             | Action::SetClusterConfig { .. }
             | Action::CreateTopic(_)
             | Action::SetRate { .. }

@@ -85,7 +85,10 @@ impl World {
     /// A broker's log of a partition, running or on disk.
     pub(crate) fn log(&self, process: usize, partition: PartitionId) -> Option<&UnifiedLog> {
         match self.processes[process].broker() {
-            Some(broker) => broker.partition(partition).map(|hosted| &hosted.log),
+            Some(broker) => broker
+                .partition(partition)
+                .map(|hosted| &hosted.log)
+                .or_else(|| broker.stranded().log(partition)),
             None => self.storage(process)?.log(partition),
         }
     }
@@ -93,7 +96,11 @@ impl World {
     /// Every log of a broker, running or on disk.
     pub(crate) fn logs(&self, process: usize) -> Vec<(PartitionId, &UnifiedLog)> {
         match self.processes[process].broker() {
-            Some(broker) => broker.partitions().map(|hosted| (hosted.id, &hosted.log)).collect(),
+            Some(broker) => broker
+                .partitions()
+                .map(|hosted| (hosted.id, &hosted.log))
+                .chain(broker.stranded().partitions())
+                .collect(),
             None => self.storage(process).map_or_else(Vec::new, |it| it.partitions().collect()),
         }
     }
@@ -110,7 +117,16 @@ impl World {
     /// A broker's replicas, running or on disk.
     pub(crate) fn replicas(&self, process: usize) -> Vec<ReplicaView> {
         match self.processes[process].broker() {
-            Some(broker) => broker.replicas(),
+            Some(broker) => {
+                let mut all = broker.replicas();
+                for stranded in broker.stranded().replicas() {
+                    all.insert(
+                        all.partition_point(|own| own.partition < stranded.partition),
+                        stranded,
+                    );
+                }
+                all
+            }
             None => self.storage(process).map_or_else(Vec::new, Storage::replicas),
         }
     }

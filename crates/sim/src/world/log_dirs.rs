@@ -51,6 +51,8 @@ impl World {
         let held = self.replicas(at);
         if let Some(broker) = self.processes[at].broker_mut() {
             broker.fail_log_dir(dir);
+            let lost = broker.drop_stranded();
+            self.emit_lost(layout, at, &held, &lost, cause);
         } else if let Some(disk) = self.storage_mut(at) {
             let lost = disk.fail_log_dir(dir);
             self.emit_lost(layout, at, &held, &lost, cause);

@@ -47,13 +47,15 @@ pub(crate) fn set(layout: &Layout) -> World {
 fn processes(layout: &Layout, outbox: &mut Outbox) -> Vec<NodeProcess> {
     let schedule = &layout.schedule;
     let (controllers, brokers) = if schedule.features.kraft {
-        let controller = controller(layout, outbox);
+        let mut controller = controller(layout, outbox);
+        schedule.environment.throttles.iter().for_each(|rate| controller.preset(*rate, outbox));
         let brokers = brokers(layout, controller.image(), None);
         let quorum =
             controller.into_quorum(&schedule.voters, quorum_seed(layout, schedule.controller));
         (quorum.into_iter().map(|voter| Node::Controller(Box::new(voter))).collect(), brokers)
     } else {
-        let zookeeper = zookeeper(layout, outbox);
+        let mut zookeeper = zookeeper(layout, outbox);
+        schedule.environment.throttles.iter().for_each(|rate| zookeeper.preset(*rate));
         let brokers = brokers(layout, &Rc::new(zookeeper.image().clone()), Some(&zookeeper));
         (vec![Node::ZooKeeper(Box::new(zookeeper))], brokers)
     };

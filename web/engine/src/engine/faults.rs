@@ -33,6 +33,7 @@ fn fault(line: &Line) -> Option<Fault> {
         Action::Process { .. }
             | Action::Roll { .. }
             | Action::LogDir { .. }
+            | Action::Space { .. }
             | Action::DeleteShutdownFile { .. }
             | Action::Truncate { .. }
             | Action::Link { .. }

@@ -66,6 +66,7 @@ fn field(
         (None, "commit") if has_output => x.field_default("transaction"),
         (None, "commit") => x.field_automatic.to_owned(),
         (None, "group.id" | "transactional.id" | "rate" | "bandwidth") => x.field_none.to_owned(),
+        (None, "disk.size" | "log.recovery.rate") => x.field_unlimited.to_owned(),
         (None, _) => x.set_default.to_owned(),
     };
     let others = values.into_iter().map(|value| (value.to_owned(), value.to_owned()));
@@ -109,6 +110,8 @@ pub(super) fn main_fields(script: &Script, topic: &str, lang: Lang) -> (bool, Ve
         (Owner::Cluster, "replica.lag.time.max.ms"),
         (Owner::Cluster, "broker.session.timeout.ms"),
         (Owner::Cluster, "zookeeper.session.timeout.ms"),
+        (Owner::Cluster, "log.recovery.rate"),
+        (Owner::Cluster, "num.recovery.threads.per.data.dir"),
     ];
     let written = deciding.into_iter().filter(|(owner, key)| source.written(owner, key).is_some());
     let writer = schedule.producers.iter().find(|it| it.config.transactional_id.is_some());

@@ -6,7 +6,13 @@ use crate::view::{Entry, Icon};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::Assignment;
+use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::throttle::{LISTS, Throttle};
 use highwater_protocol::{NodeId, Time};
+use highwater_scenario::Names;
+use highwater_scenario::literal::written_size;
+use highwater_sim::Action;
+use highwater_words::bytes;
 
 /// A menu offers so many topics, groups, or brokers to move a replica to.
 const OFFERED: usize = 4;
@@ -144,6 +150,38 @@ impl Snapshot<'_> {
         all
     }
 
+    /// The first move with a throttle that is too low. During a move, other throttles and none.
+    fn throttles(&self, own: &PartitionRegistration, first: Option<&Entry>) -> Vec<Entry> {
+        let (schedule, x) = (&self.done.plan.schedule, self.x);
+        let act = |id, words: &str, action| entry(id, Icon::Slow, (words, ""), Msg::Act(action));
+        let low = 10_u64.pow(schedule.inflow(own.topic.0).max(1_000).ilog10());
+        let names = Names::new(schedule);
+        let mut all = Vec::new();
+        if own.is_reassigning() {
+            let mut replicas = own.replicas.clone();
+            replicas.retain(|id| !own.removing_replicas.contains(id));
+            for rate in [low, 10 * low, 100 * low] {
+                let (topic, index, replicas) = (own.topic, own.index, replicas.clone());
+                let change =
+                    Action::Throttle(Throttle::Move { topic, index, replicas, rate: rate as i64 });
+                all.push(act("Throttle", &x.throttle_move(&bytes(rate)), names.action(&change)));
+            }
+        } else if let Some(Entry { words, msg: Msg::Act(action), .. }) = first {
+            let action = format!("{action} throttle={}/s", written_size(low));
+            all.push(act("ThrottledMove", &x.throttled_move(words, &bytes(low)), action));
+        }
+        let is_set = |key| self.view.metadata.topic_config(own.topic, key).is_some();
+        if LISTS.into_iter().any(is_set) {
+            let keys = LISTS.map(|key| key.name()).join(" ");
+            all.push(act(
+                "Unthrottle",
+                x.unthrottle,
+                format!("unset topic {} {keys}", names.topic(own.topic)),
+            ));
+        }
+        all
+    }
+
     /// The ways for a replica of the partition shown to come to a broker, or to leave it.
     fn moves(&self, broker: NodeId) -> Option<Vec<Entry>> {
         let (schedule, x, own) =
@@ -178,6 +216,7 @@ impl Snapshot<'_> {
                 Some(to),
             ));
         }
+        all.extend(self.throttles(own, all.first()));
         let can_list = matches!(&topic.assignment, Assignment::Manual(lists)
             if lists.len() == 1 && !lists[0].contains(&broker));
         all.push(match is_here {

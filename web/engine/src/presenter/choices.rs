@@ -75,7 +75,11 @@ impl Snapshot<'_> {
             false => (Action::FailLogDir { node: id, dir: place }, x.do_fail_dir_help),
             true => (Action::ReplaceLogDir { node: id, dir: place }, x.do_replace_dir_help),
         };
-        self.entries([first, pace].into_iter().chain((0u8..).zip(&broker.log_dirs).map(dir)))
+        let room = match self.done.run.probe(self.view.time, |probe| probe.disk_use(id)) {
+            Some(100) => (Action::FreeDisk { node: id, dir: None }, x.do_free_help),
+            _ => (Action::FillDisk { node: id, dir: None }, x.do_fill_help),
+        };
+        self.entries([first, pace, room].into_iter().chain((0u8..).zip(&broker.log_dirs).map(dir)))
     }
 
     /// A broker's machine becomes slow, or as fast as usual.

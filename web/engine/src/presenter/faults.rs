@@ -145,6 +145,7 @@ fn can_end(action: &Action) -> bool {
     match action {
         Action::Link { verb, .. } => *verb != LinkVerb::Heal,
         Action::LogDir { verb, .. } => *verb == LogDirVerb::Fail,
+        Action::Space { fills, .. } => *fills,
         Action::SlowDisk { .. } | Action::SlowBroker { .. } => true,
         action => !others(action).is_empty(),
     }

@@ -11,6 +11,7 @@ use highwater_scenario::ast::{
 use highwater_scenario::span::Spanned;
 
 /// How a fault of a node, a link or a disk is shown.
+#[expect(clippy::too_many_lines, reason = "a flat match over all actions")]
 pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
     let x = i18n::texts(lang);
     let mut look = match action {
@@ -39,9 +40,13 @@ pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
             };
             of_node(Icon::Disk, &node.value, words)
         }
-        Action::DeleteShutdownFile { node } | Action::Truncate { node, .. } => {
-            of_node(Icon::Disk, &node.value, action.to_string())
+        Action::Space { fills, dir: None, node } => {
+            let who = &name(&node.value, lang);
+            of_node(Icon::Disk, &node.value, if *fills { x.do_fill(who) } else { x.do_free(who) })
         }
+        Action::Space { node, .. }
+        | Action::DeleteShutdownFile { node }
+        | Action::Truncate { node, .. } => of_node(Icon::Disk, &node.value, action.to_string()),
         Action::Link { verb, link, .. } => {
             let link = &link_name(link, lang);
             let (icon, words) = match verb {

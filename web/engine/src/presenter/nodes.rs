@@ -12,6 +12,7 @@ use highwater_scenario::Names;
 use highwater_sim::Action;
 use highwater_sim::schedule::{Client, ClientVerb, Endpoint, LinkSpec};
 
+const OF_BROKER: [&str; 3] = ["replica.lag.time.max.ms", "disk.size", "log.recovery.rate"];
 const OF_PRODUCER: [&str; 8] = [
     "acks",
     "client",
@@ -82,8 +83,8 @@ impl Snapshot<'_> {
         Some(match node {
             Node::Broker(id) => {
                 let broker = self.view.brokers.iter().find(|it| it.broker == id)?;
-                let wanted = [(topic, "min.insync.replicas"), (cluster, "replica.lag.time.max.ms")];
-                (self.broker_faults(broker), wanted.into())
+                let wanted = [of(&topic, &["min.insync.replicas"]), of(&cluster, &OF_BROKER)];
+                (self.broker_faults(broker), wanted.concat())
             }
             Node::Controller(address) => {
                 let session = if schedule.features.kraft {

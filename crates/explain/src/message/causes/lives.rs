@@ -45,6 +45,7 @@ fn is_rule(because: &Because) -> bool {
             | HeardLate { .. }
             | UncleanAllowed { .. }
             | NoElr
+            | DiskFull { .. }
             | Preferred { .. }
             | DependsOn(_)
             | NotIdempotent { .. }

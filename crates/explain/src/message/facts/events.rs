@@ -28,7 +28,14 @@ pub fn sentence(t: &FactWriter, id: FactId, who: NodeId, event: Event) -> String
         }
         LogLoaded { partition, end } => x.ev_log_loaded(&say(who), &say(partition), &say(end)),
         ReplicaDeleted { partition } => x.ev_replica_deleted(&say(who), &say(partition)),
-        ReplicaOffline { partition } => x.ev_replica_offline(&say(who), &say(partition)),
+        Throttled { partition, replica, rate } => {
+            x.ev_throttled(&say(replica), &say(partition), &highwater_words::bytes(*rate))
+        }
+        RecoveryStarted { bytes } => x.ev_recovery(&say(who), &highwater_words::bytes(*bytes)),
+        DiskFull { directory, .. } => x.ev_disk_full(&say(who), t.names.log_dir(*who, *directory)),
+        ReplicaStranded { partition } | ReplicaOffline { partition } => {
+            x.ev_replica_offline(&say(who), &say(partition))
+        }
         BecameLeader { partition, leader_epoch, start } => {
             x.ev_became_leader(&say(who), &say(partition), &leader_epoch.to_string(), &say(start))
         }
@@ -211,6 +218,9 @@ pub fn kind(event: &TraceEvent) -> Kind {
         | Event::LogLoaded { .. }
         | Event::ReplicaDeleted { .. }
         | Event::ReplicaOffline { .. }
+        | Event::ReplicaStranded { .. }
+        | Event::Throttled { .. }
+        | Event::RecoveryStarted { .. }
         | Event::FetchFailed { .. }
         | Event::Fetched { .. }
         | Event::LogStartMoved { .. }

@@ -65,6 +65,9 @@ fn is_key(event: &TraceEvent) -> bool {
                 | Event::LogDirOffline { .. }
                 | Event::BrokerHalted
                 | Event::ReplicaOffline { .. }
+                | Event::DiskFull { .. }
+                | Event::RecoveryStarted { .. }
+                | Event::Throttled { .. }
                 | Event::RegistrationRefused { .. }
                 | Event::AdminAnswered { .. }
                 | Event::Truncated { .. }

@@ -33,6 +33,7 @@ impl Sentences {
             FaultKind::LostPower(_) => (Texts::lost_power, &""),
             FaultKind::Wiped(_) => (Texts::wiped, &""),
             FaultKind::LogDirFailed(_) => (Texts::log_dir_failed, &""),
+            FaultKind::DiskFilled(_) => (Texts::disk_filled, &""),
             FaultKind::LostTail(_) => (Texts::lost_tail, &""),
             FaultKind::Stopped(_) => (Texts::stopped, &""),
             FaultKind::Restarted(_) => (Texts::restarted, &""),

@@ -294,6 +294,14 @@ impl Sentences {
             DependsOn(risk) => self.depends_on(risk, "") + t.full_stop,
             NoController { down, of, .. } => self.no_controller(down, *of) + t.full_stop,
             AheadOfLeader { replica, leader } => t.ahead_of_leader(&say(replica), &say(leader)),
+            DiskFull { broker, by_logs: true } => t.disk_used_up(&say(broker)),
+            DiskFull { broker, by_logs: false } => t.disk_full(&say(broker)),
+            LogsRecovered { broker, bytes } => {
+                t.logs_recovered(&say(broker), &highwater_words::bytes(*bytes))
+            }
+            Throttled { replica, rate } => {
+                t.throttled(&say(replica), &highwater_words::bytes(*rate))
+            }
             NeedsLogDir { broker } => t.needs_log_dir(&say(broker)),
             DifferenceUnnoticed { by_epochs: false } => t.difference_unnoticed.to_owned(),
             DifferenceUnnoticed { .. } => t.difference_unnoticed_by_epochs.to_owned(),

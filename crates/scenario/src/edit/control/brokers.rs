@@ -1,7 +1,7 @@
 //! The number of brokers. With those that go, their places in assignments, links and actions go.
 
 use super::{Change, Place, Replacement, Source, without_line};
-use crate::ast::{Action, Ids, Line, LinkRef, NodeRef, Statement};
+use crate::ast::{Action, ConfigTarget, Ids, Line, LinkRef, NodeRef, Statement};
 use crate::span::Spanned;
 
 impl Source<'_> {
@@ -175,6 +175,9 @@ fn nodes(action: &Action) -> Vec<&Spanned<NodeRef>> {
         Action::Process { node, .. }
         | Action::Roll { node, .. }
         | Action::LogDir { node, .. }
+        | Action::Space { node, .. }
+        | Action::Set { target: ConfigTarget::Brokers(node), .. }
+        | Action::Unset { target: ConfigTarget::Brokers(node), .. }
         | Action::DeleteShutdownFile { node }
         | Action::Truncate { node, .. } => {
             vec![node]

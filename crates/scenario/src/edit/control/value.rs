@@ -77,6 +77,7 @@ impl Source<'_> {
         let selected = |target: &ConfigTarget| match target {
             ConfigTarget::Topic(name) => name.value == of,
             ConfigTarget::Cluster => !own,
+            ConfigTarget::Brokers(_) => false,
         };
         let changes = |action: &Action| match (control, action) {
             (Control::MinInsyncReplicas, Action::Set { target, settings }) => {

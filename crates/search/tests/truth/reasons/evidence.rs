@@ -100,6 +100,16 @@ impl Witness<'_> {
                 said!(self, time, broker, Event::ControlledShutdownStarted)
             }
             UncleanRestart { broker } => changed_by(ChangeCause::BrokerRegistered(broker)),
+            DiskFull { broker, by_logs: own } => {
+                said!(self, at, broker, Event::DiskFull { by_logs, .. } if by_logs == own)
+            }
+            LogsRecovered { broker, bytes: own } => {
+                said!(self, at, broker, Event::RecoveryStarted { bytes } if bytes == own)
+            }
+            Throttled { replica: own, rate: told } => {
+                said!(self, at, None, Event::Throttled { replica, rate, .. }
+                    if (replica, rate) == (own, told))
+            }
             LogDirLost { broker } | NeedsLogDir { broker } => {
                 said!(self, at, broker, Event::LogDirFailed { .. })
             }

@@ -1,0 +1,103 @@
+//! Replication throttles.
+
+use crate::storage::{checked, seconds};
+use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::throttle::{LISTS, RATES, written};
+use highwater_scenario::compile;
+
+/// 100 kB a second, in fetches of as much.
+const LOAD: &str = "brokers 1..3 replica.fetch.max.bytes=100kB\ntopic t replicas=[1,2]
+    producer p rate=5/s record.size=19939\nrun 90s\n";
+
+/// When the move is complete.
+fn moved(lines: &str) -> Option<u64> {
+    seconds(&checked(&format!("{LOAD}{lines}")), "replica_deleted").pop()
+}
+
+/// R3.21.
+#[test]
+fn followers_in_sync_count_at_the_leader_but_are_not_held_back() {
+    for kafka in ["2.4", "4.3"] {
+        let at = |rate| {
+            moved(&format!(
+                "kafka {kafka}\nat 30s reassign t/0 [1,3] throttle={rate}kB/s
+                expect high watermark of t/0 >= 449"
+            ))
+        };
+        assert_eq!(at(150), None);
+        assert!(at(300).is_some_and(|end| (42..62).contains(&end)), "{:?}", at(300));
+    }
+}
+
+/// R3.21: 3 MB are missing, and 100 kB a second are left for them.
+#[test]
+fn a_followers_rate_needs_its_replica_in_the_list() {
+    let listed = |list| {
+        moved(&format!(
+            "cluster follower.replication.throttled.rate=200000\nat 30s reassign t/0 [1,3]
+            at 1s set topic t follower.replication.throttled.replicas={list}"
+        ))
+    };
+    assert_eq!(listed("0:1,1:3"), Some(30));
+    for list in ["0:3", "[0:2,0:3]", "*"] {
+        assert!(listed(list).is_some_and(|end| (54..64).contains(&end)), "{:?}", listed(list));
+    }
+}
+
+#[test]
+fn a_change_takes_effect_during_the_move() {
+    let [lists, rates] = [LISTS, RATES].map(|keys| keys.map(ConfigKey::name).join(" "));
+    let after =
+        |line: &str| moved(&format!("at 30s reassign t/0 [1,3] throttle=1000\nat 50s {line}"));
+    for line in [
+        format!("unset topic t {lists}"),
+        format!("unset brokers 1..3 {rates}"),
+        "reassign t/0 [1,3] throttle=1GB/s".to_owned(),
+    ] {
+        assert!(after(&line).is_some_and(|end| (50..=51).contains(&end)), "{line}");
+    }
+    assert_eq!(after(&format!("unset cluster {rates}")), None, "the brokers have their own");
+}
+
+/// R3.22: of 1 MB.
+#[test]
+fn a_leader_begins_with_a_burst_and_a_follower_gets_a_fetch_in_each_window() {
+    let with = |side, rate| {
+        moved(&format!(
+            "at 9900ms rate p off\nat 20s reassign t/0 [1,3]\nbroker 3 replica.fetch.max.bytes=400kB
+            cluster {side}.replication.throttled.rate={rate}
+            at 19s set topic t {side}.replication.throttled.replicas=*"
+        ))
+    };
+    assert_eq!(with("leader", 100_000), Some(20));
+    assert_eq!(with("follower", 1), Some(42));
+}
+
+/// R3.23.
+#[test]
+fn the_tool_lists_the_replicas_of_every_move() {
+    let run = checked(
+        "brokers 1..5\ntopic t replicas=[[1,2],[2,1]]\nat 1s pause broker 3
+        at 2s reassign t/0 [1,3] throttle=5\nat 2s reassign t/1 [4,1] throttle=7",
+    );
+    let configs = run.view().metadata.configs;
+    let values =
+        |key| written(key, &Vec::from_iter(configs.iter().filter(|it| it.1 == key).map(|it| it.2)));
+    assert_eq!(LISTS.map(values), ["0:1,0:2,1:1,1:2", "0:3,1:4"]);
+    assert_eq!(RATES.map(values), ["7,7,7,7"; 2]);
+}
+
+#[test]
+fn what_earlier_releases_ignored_is_no_error() {
+    for line in [
+        "cluster leader.replication.throttled.rate=fast num.recovery.threads.per.data.dir=0",
+        "kafka 0.9\ncluster leader.replication.throttled.rate=1",
+        "controller follower.replication.throttled.rate=1 num.recovery.threads.per.data.dir=1",
+        "broker 1 leader.replication.throttled.replicas=*",
+        "topic u leader.replication.throttled.replicas=all",
+        "at 1s set cluster num.recovery.threads.per.data.dir=4",
+    ] {
+        let compiled = compile(&format!("topic t\n{line}"));
+        assert!(compiled.plan.is_some() && !compiled.diagnostics.is_empty(), "{line}");
+    }
+}
