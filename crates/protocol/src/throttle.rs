@@ -42,7 +42,7 @@ pub enum Throttle {
 type Change = (ConfigResource, ConfigKey, Vec<i64>);
 
 impl Throttle {
-    /// The records for each setting that changes.
+    /// The records for each setting. A topic gets none for a list that it has already.
     pub(crate) fn records(
         &self,
         image: &MetadataImage,
@@ -64,7 +64,13 @@ impl Throttle {
             let values = deletion.into_iter().chain(values.into_iter().map(Some));
             values.map(|value| MetadataRecord::Config { resource, key, value }).collect()
         };
-        Ok(changes.into_iter().map(records).collect())
+        let is_news = |(resource, key, values): &Change| {
+            let mut old = image.configs.iter().filter(|row| (row.0, row.1) == (*resource, *key));
+            RATES.contains(key)
+                || old.clone().count() != values.len()
+                || old.any(|row| !values.contains(&row.2))
+        };
+        Ok(changes.into_iter().filter(is_news).map(records).collect())
     }
 }
 

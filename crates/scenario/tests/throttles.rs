@@ -73,6 +73,19 @@ fn a_leader_begins_with_a_burst_and_a_follower_gets_a_fetch_in_each_window() {
     assert_eq!(with("follower", 1), Some(42));
 }
 
+/// R3.22: each batch of 50 kB counts as 60 kB.
+#[test]
+fn the_cut_end_of_a_fetch_counts() {
+    checked(
+        "brokers 1..2 replica.fetch.max.bytes=60kB replica.fetch.backoff.ms=300
+        topic t replicas=[1]\nproducer p record.size=50kB\nat 0s produce p 20
+        at 4s reassign t/0 [2] throttle=10000\nrun 20s
+        expect log end of t/0 on broker 2 = 1 at 9900ms
+        expect log end of t/0 on broker 2 = 2 at 15900ms
+        expect log end of t/0 on broker 2 = 3 at 17s",
+    );
+}
+
 /// R3.23.
 #[test]
 fn the_tool_lists_the_replicas_of_every_move() {

@@ -2352,6 +2352,8 @@ advice-aborted =
     }
 advice-commit-cost = { " " }That is enable.auto.commit=false and a synchronous commit after each poll's records. A crash just before a commit still repeats records.
 advice-batch-cost = { " " }Larger batches take more memory.
+advice-keys-cost = { " " }Without keys, related records go to different partitions and lose their order.
+advice-small-batch-cost = { " " }Smaller batches need more requests.
 advice-open-cost = { " " }A producer that fails then holds read_committed up for that long.
 advice-lower-bound-cost = { " " }The edit lowers group.consumer.min.session.timeout.ms too. Shorter pauses of a member then start a rebalance.
 advice-own-id-cost = { " " }That is only for producers that do different work: neither fences the other any more.
@@ -2990,6 +2992,7 @@ error-fenced-member-epoch = The member claims partitions that the coordinator ha
 error-stale-member-epoch = The member commits an offset for a partition that is no longer its own. The commit fails.
 error-group-id-not-found = The coordinator has no such group any more. A member with the consumer protocol fails, and doesn't join again.
 error-no-transaction = The application sent a record outside of a transaction. Java's producer throws IllegalStateException.
+error-message-too-large = A record or batch is above a size limit. The producer has `max.request.size`, and the topic has `max.message.bytes`.
 error-transaction-aborted = The record's transaction was aborted before the record was sent.
 error-invalid-txn-state = The request doesn't fit the state of the transaction, for example a commit after a timeout. After such a commit the producer can't go on.
 error-invalid-producer-id-mapping = The coordinator doesn't know this producer id for the transactional id. The producer can't go on.
@@ -3577,6 +3580,8 @@ flow-acknowledged = { $count } acknowledged
 flow-waiting = { $count } waiting
 flow-refused = { $count } refused
 flow-all-partitions = (in all partitions)
+# $here, $all, $partition
+flow-keys = { $here } of { $all } keys in { $partition }|{ $here } of { $all } keys
 flow-position = at offset { $offset }
 flow-behind = { $count } behind
 flow-lost = { $count } lost
@@ -3909,6 +3914,12 @@ preset-acks-all-waits-for-isr-comments = Brokers 1 and 2 have every record. Is t
 preset-leader-crashed-title = The leader crashed: how long until I can write again?
 preset-leader-crashed-summary = About 9 s by default: the controller elects a new leader after broker.session.timeout.ms without a heartbeat. After a controlled shutdown, it doesn't wait.
 preset-leader-crashed-comments = The controller doesn't see the crash. It waits for heartbeats until broker.session.timeout.ms has passed. | the default | a controlled shutdown: the next leader is elected first | it is down, and every write waits
+preset-keys-title = Why do only some of my records fail when a broker is down?
+preset-keys-summary = A record's key decides its partition, even if that has no leader. So the same keys fail every time, while the others go on. Without keys, the producer would avoid the partition.
+preset-keys-comments = Each partition has only one replica. | Try keys=0. | only the keys of orders/0 fail
+preset-record-too-large-title = I raised max.request.size. Why is my record still too large?
+preset-record-too-large-summary = There are two limits, each about 1 MB. The producer checks `max.request.size`, and the leader checks the topic's `max.message.bytes`. Raise both. The producer doesn't retry such a record.
+preset-record-too-large-comments = The producer allows its records of 2 MB. | Now the topic does too.
 preset-controller-crashed-title = The active controller crashed: what stops?
 preset-controller-crashed-summary = Elections and ISR changes, until another controller takes over: about 3 s. Writes go on. But a broker that crashes meanwhile is replaced later than usual.
 preset-controller-crashed-comments = Three controllers elect the active one. Producers and consumers don't need it, but a crashed leader isn't replaced without it. | another controller takes over after about 3 s | the new active controller gave every broker a new session
@@ -4064,7 +4075,7 @@ preset-full-disk-summary = A broker stops when its only disk is full. The next l
 preset-full-disk-comments = The disks have different amounts of room, but each replica needs the same. | Room alone starts no broker.
 preset-long-recovery-title = Why does my broker take so long to start after a crash?
 preset-long-recovery-summary = After a crash, a broker rereads its newest segments before it serves anything. If it is killed meanwhile, it starts over. After a clean stop it rereads nothing.
-preset-long-recovery-comments = Real disks are faster, and real logs are larger. | A clean stop needs no recovery. | A liveness probe gives up, and recovery starts over.
+preset-long-recovery-comments = Real disks are faster, and real logs are larger. | Try stop instead: it needs no recovery. | A liveness probe gives up, and recovery starts over.
 preset-throttled-move-title = Why does my reassignment never finish?
 preset-throttled-move-summary = The throttle is above the rate of writes, but the follower in the ISR uses most of it. The new replica gets only the rest, and falls further and further behind.
 preset-throttled-move-comments = 1 MB a second | Broker 2 takes 1 MB/s of the leader's throttle, so too little is left for broker 3.
@@ -4163,7 +4174,11 @@ setting-partition = the partition to use; by default all of them
 setting-rate = records per unit of time, such as 100/s or 30/m; without it, the producer sends only on `produce`
 setting-count = how many records to send at that rate in total
 setting-start = where the consumer starts: at offset 0, or at the latest offset
-setting-record-size = bytes per record
+setting-record-size = bytes per record: key, value and about 10 bytes of overhead
+setting-message-max-bytes = the largest batch, for topics without a limit of their own
+setting-max-message-bytes = the largest batch that the leader accepts
+setting-max-request-size = the largest request; `send` refuses a larger record
+setting-keys = how many keys the records have in turn, or 0 for none; a key decides the partition
 setting-log-load-time = how long a starting broker needs to load its logs
 setting-log-recovery-rate = how fast a thread rereads logs after an unclean stop, such as 100MB/s; by default that takes no time
 setting-num-recovery-threads-per-data-dir = how many logs of a directory are recovered at a time, each at `log.recovery.rate`
@@ -4259,6 +4274,7 @@ setting-producers-have-delivery-timeout = a batch fails after delivery.timeout.m
 setting-many-in-flight-are-refused = a producer that is idempotent by default may not have more than 5 requests in flight; if off, it is then not idempotent
 setting-producers-retry-after-gap = an idempotent producer retries a batch when the leader lacks the earlier ones; if off, the batch fails (KIP-360)
 setting-producers-report-timeouts = a batch whose last request gets no response fails with REQUEST_TIMED_OUT; if off, with NETWORK_EXCEPTION
+setting-producers-halve-batches = a batch that is too large is halved until it fits; if off, it is sent again until it times out
 setting-accepted-isr-advances-high-watermark = the high watermark advances as soon as the controller accepts a smaller ISR; if off, with the next write or fetch
 setting-elects-most-up-to-date = the controller elects the ISR member with the longest log, according to heartbeats; no version of Kafka does this
 setting-known-metadata-keep-proposal = a possible fix: metadata that the leader already knows leave its proposed ISR in place
@@ -5516,6 +5532,14 @@ wait-metadata-age = { $who } got no error, so it didn't ask for new metadata.
 # $who, $whom, $partition, $detail, $count
 wait-earlier-records = The records of { $who } waited behind those for { $partition }.
 # $who, $whom, $partition, $detail, $count
+wait-batch-size = { $who } refused the batches, which are above max.message.bytes ({ $detail }).
+# $who, $whom, $partition, $detail, $count
+wait-record-size = { $who } didn't send its records, which are above its limit of { $detail } bytes.
+# $who, $whom, $partition, $detail, $count
+wait-overtaken = While { $who } split a batch that was too large, the leader accepted the next one. The parts were then out of sequence.
+# $who, $whom, $partition, $detail, $count
+wait-keys = { $partition } has { $detail } of the keys of { $who }, and a key never goes to another partition.
+# $who, $whom, $partition, $detail, $count
 wait-client-failed = { $who } had stopped after a fatal error.
 # $who, $whom, $partition, $detail, $count
 wait-read-replica = { $who } was reading from { $whom }, a follower.
@@ -5705,6 +5729,12 @@ awaited-metadata-age = has old metadata
 # $who, $whom, $partition, $detail, $count
 awaited-earlier-records = waits behind { $partition }
 # $who, $whom, $partition, $detail, $count
+awaited-batch-size = batches too large
+# $who, $whom, $partition, $detail, $count
+awaited-record-size = records too large
+# $who, $whom, $partition, $detail, $count
+awaited-keys = keys tied to { $partition }|tied by keys
+# $who, $whom, $partition, $detail, $count
 awaited-earlier-request = waits behind { $partition }
 # $who, $whom, $partition, $detail, $count
 awaited-read-replica = waits for { $whom }
@@ -5850,6 +5880,8 @@ life-unanswered = { $who } had no response within { $detail }, and tried again.
 # $who, $whom, $partition, $detail, $count
 life-retried = { $who } got { $whom }, and tried again.
 # $who, $whom, $partition, $detail, $count
+life-too-large = They were too large for { $who }, with { $detail }.
+# $who, $whom, $partition, $detail, $count
 life-read = { $who } read { $count } of them.
 # $who, $whom, $partition, $detail, $count
 life-truncated = { $who } truncated { $count } of them from its log.
@@ -5978,7 +6010,7 @@ story-started =
 story-resumed = Then { $node } resumed.
 story-healed = Then the link was healed.
 story-repaired = Then { $node } was back to normal.
-story-freed = Then the disk of { $node } had room again.
+story-freed = Then room was made.
 story-roll = a rolling restart began at { $time }
 # $scope, $text
 story-scoped = { $scope }: { $text }

@@ -4,7 +4,9 @@ mod advice;
 mod causes;
 mod harms;
 mod mechanisms;
+mod records;
 mod stalls;
+mod storage;
 mod stories;
 
 use crate::tool::highwater;

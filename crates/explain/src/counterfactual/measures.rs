@@ -320,6 +320,8 @@ pub(super) fn whole_edit(change: &Change, text: &str, requests: &[Change]) -> Ve
     let edited = change.apply(text);
     let is_gone = |request: &&Change| {
         *request != change
+// Another throttle rewrites a request, and leaves it in.
+&& change.setting().0 != "throttle"
             && matches!(request, Change::Measure(Measure::LeaveOut(line))
                 if edited.lines().all(|own| statement(own) != *line))
     };

@@ -174,7 +174,7 @@ impl Sentences {
             }
             (_, Some(repair)) => Some(match (repair, repair.target()) {
                 _ if !told.started.is_empty() => self.started(&told.started),
-                (Action::FreeDisk { node, .. }, _) => t.freed(&self.node(*node)),
+                (Action::FreeDisk { .. }, _) => t.freed.to_owned(),
                 (Action::Resume(node), _) => t.resumed(&self.node(*node)),
 
                 (Action::Client(client, _), _) => {
@@ -257,6 +257,9 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
         let is_told = match wait.kind {
             _ if told.goes_on && !is_all_known && is_known(wait) && wait.timeout.is_none() => false,
             _ if is_main(wait) => true,
+            DiskFull | UncleanRecovery | RepeatedRecovery | LeaderThrottle | FollowerThrottle => {
+                true
+            }
             BrokerSession | NewBrokerSession
                 if told.results.iter().any(|stage| stage.kind == StageKind::Confirmed) =>
             {

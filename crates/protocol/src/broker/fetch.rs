@@ -22,6 +22,7 @@ impl Broker {
             let is_enough = || partitions.iter().map(size).sum::<u64>() >= request.min_bytes.into();
             // R3.8
             if !wait || partitions.iter().any(|answer| answer.is_urgent()) || is_enough() {
+                self.count_sent(request, &partitions, out.now());
                 return self.answer_fetch(to, partitions, out);
             }
         }
@@ -69,6 +70,7 @@ impl Broker {
             }
         }
         let partitions = self.read_partitions(request, false, out);
+        self.count_sent(request, &partitions, out.now());
         self.answer_fetch(*to, partitions, out);
     }
 

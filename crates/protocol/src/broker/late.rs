@@ -3,7 +3,7 @@
 
 use super::{Broker, Timer};
 use crate::io::Outbox;
-use crate::message::{Channel, FetchPartitionResponse, FetchResponse, RequestId};
+use crate::message::{FetchPartitionResponse, FetchResponse, RequestId};
 use crate::one_or_many::OneOrMany;
 use crate::partition::Partition;
 use crate::time::{Micros, Time};
@@ -24,9 +24,6 @@ impl Broker {
         partitions: OneOrMany<FetchPartitionResponse>,
         out: &mut Outbox,
     ) {
-        if self.throttles.is_some() && to.connection.channel == Channel::Fetcher {
-            self.count_sent(&partitions, out.now());
-        }
         let wait = self.known.config.fetch_send_time;
         if wait == Micros::ZERO {
             return self.respond(to, FetchResponse { partitions }, out);
@@ -57,7 +54,7 @@ impl Broker {
         };
         let Some((from, end)) = range else { return };
         let partition = self.partition(answer.partition);
-        let read = |partition: &Partition| partition.log.records().read(from, end, u64::MAX);
+        let read = |partition: &Partition| partition.log.read(from, end, u64::MAX);
         let aborted = answer.records.iter().any(|batch| batch.kind == BatchKind::Aborted);
         // A consumer already knows which transactions of this range to leave out.
         if !aborted {

@@ -3,7 +3,7 @@
 use super::{Broker, BrokerInfo};
 use crate::event::Event;
 use crate::io::Outbox;
-use crate::message::FetchPartitionResponse;
+use crate::message::{FetchPartitionResponse, FetchRequest};
 use crate::metadata::ConfigResource;
 use crate::throttle::{LISTS, RATES};
 use crate::time::{Micros, Time};
@@ -127,6 +127,15 @@ impl Quota {
     }
 }
 
+/// A leader fills a fetch up to its limit with the start of the next batch. The follower drops
+/// that part, but both count it (R3.22).
+fn transferred(answer: &FetchPartitionResponse, max_bytes: u32) -> u64 {
+    let (size, limit) = (super::fetch::size(answer), u64::from(max_bytes));
+    let has_more = answer.records.last().is_some_and(|it| it.next_offset() < answer.high_watermark);
+    // Far below this limit, that of the whole response has ended the read.
+    if has_more && 2 * size > limit { size.max(limit) } else { size }
+}
+
 impl Broker {
     pub(super) fn notice_throttles(&mut self, now: Time) {
         let mut keys = self.known.image.configs.iter().map(|(_, key, _)| key);
@@ -176,12 +185,23 @@ impl Broker {
     }
 
     /// Counts a response to any follower, in sync or not.
-    #[cold]
-    pub(super) fn count_sent(&mut self, answers: &[FetchPartitionResponse], now: Time) {
-        let Some(Throttles { leader, .. }) = self.throttles.as_deref_mut() else { return };
-        let listed = answers.iter().filter(|answer| leader.lists(&self.known, answer.partition));
-        let sizes = listed.map(super::fetch::size).filter(|size| *size > 0);
-        leader.record(sizes.fold(RESPONSE_BYTES, |sum, size| sum + size + PARTITION_BYTES), now);
+    #[inline]
+    pub(super) fn count_sent(
+        &mut self,
+        request: &FetchRequest,
+        answers: &[FetchPartitionResponse],
+        now: Time,
+    ) {
+        let Some(own) = self.throttles.as_mut().filter(|_| request.replica.is_some()) else {
+            return;
+        };
+        let mut bytes = RESPONSE_BYTES;
+        for (fetch, answer) in request.partitions.iter().zip(answers) {
+            if !answer.records.is_empty() && own.leader.lists(&self.known, answer.partition) {
+                bytes += PARTITION_BYTES + transferred(answer, fetch.max_bytes);
+            }
+        }
+        own.leader.record(bytes, now);
     }
 
     #[inline]
@@ -189,7 +209,7 @@ impl Broker {
         if let Some(Throttles { follower, .. }) = self.throttles.as_deref_mut()
             && follower.lists(&self.known, answer.partition)
         {
-            follower.record(super::fetch::size(answer), now);
+            follower.record(transferred(answer, self.known.config.replica_fetch_max_bytes), now);
         }
     }
 

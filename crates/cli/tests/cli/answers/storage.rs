@@ -1,0 +1,66 @@
+//! Full disks, long recoveries and throttles.
+
+use super::{ask, on_three, verdict};
+
+fn example(id: &str) -> &'static str {
+    highwater_scenario::presets::find(id).unwrap().script()
+}
+
+#[test]
+fn disks_fill_up_one_after_another() {
+    let script = example("full-disk");
+    verdict(script).says(&[
+        "No acknowledged record was lost",
+        "full on broker 1",
+        "full on broker 2",
+        "full on broker 3",
+        "disk.size=4MB is a cause",
+    ]);
+    ask("advise", script).says(&["Prevents it: retention.bytes", "Prevents it: disk.size"]);
+    ask("render -o -", script).says(&["down, disk full"]);
+    ask("render --view cluster --partition orders/0 --at 20s -o -", script)
+        .says(&["disk full", "disk 91%"]);
+}
+
+#[test]
+fn a_run_that_ends_with_full_disks_says_how_to_go_on() {
+    verdict(&on_three("cluster disk.size=5kB\nproducer p rate=10/s\nrun 90s")).says(&[
+        "No acknowledged record was lost",
+        "a disk is full",
+        "free disk of broker 1",
+        "start broker 1",
+    ]);
+}
+
+#[test]
+fn a_full_disk_is_news_even_if_no_client_notices() {
+    let script = on_three("at 5s fill disk of broker 2\nrun 30s");
+    verdict(&script).begins("A disk was full on broker 2");
+    ask("why --all", &script).says(&["left the ISR", "ther files filled a disk of broker 2"]);
+}
+
+#[test]
+fn a_recovery_starts_over() {
+    let script = example("long-recovery");
+    verdict(script).says(&["had to recover 8 MB", "crashed at 31 s", "start over with 8 MB"]);
+    ask("advise --all", script).says(&["not killing a broker"]).says(&["segment.bytes=1MiB"]);
+    ask("render -o -", script).says(&["starting, recovers 8 MB"]);
+}
+
+#[test]
+fn only_a_move_whose_lag_grows_never_catches_up() {
+    let script = example("throttled-move");
+    verdict(script).says(&["broker 3 never catches up", "leader.replication.throttled.rate"]);
+    ask("advise", script).says(&["Prevents it: throttle=7MB/s."]).lacks("leaving out");
+    ask("render -o -", script).says(&["throttled to 1.5 MB/s"]);
+    for other in [script.replace("1.5MB/s", "2.1MB/s"), format!("{script}at 58s rate web off")] {
+        verdict(&other).says(&["holds broker 3 back"]).lacks("never");
+    }
+}
+
+#[test]
+fn a_forgotten_throttle_is_no_all_clear() {
+    let rest = "producer p rate=10/s\nat 1s reassign t/0 [1,3,2] throttle=1kB/s
+        at 20s stop broker 3 for 10s\nrun 90s";
+    verdict(&on_three(rest)).begins("A replica of t/0 was outside the ISR").says(&["never"]);
+}
