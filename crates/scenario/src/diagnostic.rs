@@ -181,6 +181,13 @@ problems! {
     BadValue { key: String, value: String, kind: Kind }: "E0403", t.bad_value(key, kind, value);
     DuplicateKey { key: String }: "E0404", t.duplicate_key(key);
     NotDynamic { key: String }: "E0405", t.not_dynamic(key);
+    #[doc(hidden)]
+    NotPerBroker { key: String }: "E0405", t.not_per_broker(key);
+    #[doc(hidden)]
+    UnusedValue { key: String, value: String, kind: Kind }:
+        "W0407", t.unused_value(key, kind, value);
+    #[doc(hidden)]
+    HalfThrottle { key: String, missing: &'static str }: "W0407", t.half_throttle(key, missing);
     RemovedKey { key: String, until: &'static str }: "E0406", t.removed_key(key, until);
     IgnoredKey { key: String }: "W0407", t.ignored_key(key);
     HarmlessKeys { keys: String }: "W0407", t.harmless_keys(keys);

@@ -6,6 +6,7 @@ mod harms;
 mod mechanisms;
 mod records;
 mod stalls;
+mod storage;
 mod stories;
 mod transactions;
 

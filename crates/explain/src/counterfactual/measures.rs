@@ -35,6 +35,7 @@ pub enum Measure {
         until: Option<Time>,
     },
     ElectByHand(Time),
+    Storage(super::storage::Remedy),
     /// The script without this line, a request of the administrator.
     LeaveOut(String),
     /// A broker that holds a client up is shut down.
@@ -172,6 +173,7 @@ impl Measure {
                 with_statement(text, &format!("controller {controller} broker.rack=third-site"))
             }
             Measure::Downgrade => edit::set_release(text, BEFORE_SKIPPED_MARKERS),
+            Measure::Storage(remedy) => remedy.apply(text),
             Measure::Upgrade => super::upgrade::upgraded(text),
             Measure::StopIsolated { broker, at, until } => {
                 let length = until.map(|until| format!(" for {}", written(until.since(*at))));
@@ -199,6 +201,7 @@ impl Measure {
             Measure::OrderlyRestart { .. } => ("roll", String::new()),
             Measure::ThirdSite(_) => ("broker.rack", "third-site".to_owned()),
             Measure::Downgrade => ("kafka", BEFORE_SKIPPED_MARKERS.to_owned()),
+            Measure::Storage(remedy) => remedy.setting(),
             Measure::Upgrade => ("kafka", generation::DEFAULT.to_string()),
             Measure::StopIsolated { .. } => ("crash", String::new()),
             Measure::LeaveOut(line) => ("at", line.clone()),
@@ -214,6 +217,7 @@ impl Measure {
             Measure::OrderlyRestart { .. } => texts.orderly_restart.to_owned(),
             Measure::ThirdSite(controller) => texts.third_site(&controller.to_string()),
             Measure::Downgrade => texts.upgrade(BEFORE_SKIPPED_MARKERS),
+            Measure::Storage(remedy) => remedy.words(texts),
             Measure::Upgrade => texts.upgrade(&generation::DEFAULT.to_string()),
             Measure::StopIsolated { broker, at, .. } => {
                 texts.stop_isolated(&broker.to_string(), &short_instant(*at))
@@ -237,6 +241,7 @@ impl Measure {
             | Measure::ExactlyOnce(_)
             | Measure::LeaveOut(_) => Burden::Nothing,
             Measure::ThirdSite(_) | Measure::Upgrade | Measure::Downgrade => Burden::Machines,
+            Measure::Storage(remedy) => remedy.burden(),
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }
             | Measure::ElectByHand(_) => Burden::Timing,
@@ -248,6 +253,7 @@ impl Measure {
             Measure::OrderlyRestart { .. } => texts.orderly_restart_cost,
             Measure::ThirdSite(_) => texts.third_site_cost,
             Measure::Downgrade => texts.downgrade_cost,
+            Measure::Storage(remedy) => remedy.cost(texts),
             Measure::Upgrade => texts.upgrade_cost,
             Measure::StopIsolated { .. }
             | Measure::StopBlocking { .. }
@@ -322,6 +328,8 @@ pub(super) fn whole_edit(change: &Change, text: &str, requests: &[Change]) -> Ve
     let edited = change.apply(text);
     let is_gone = |request: &&Change| {
         *request != change
+// Another throttle rewrites a request, and leaves it in.
+&& change.setting().0 != "throttle"
             && matches!(request, Change::Measure(Measure::LeaveOut(line))
                 if edited.lines().all(|own| statement(own) != *line))
     };

@@ -106,6 +106,9 @@ impl Sentences {
                 SlowDisk | SlowBroker | SlowLink | ControllerElection => {
                     rough_duration(Micros(wait.number))
                 }
+                LeaderThrottle | FollowerThrottle | UncleanRecovery | RepeatedRecovery => {
+                    highwater_words::bytes(wait.number)
+                }
                 _ => count(wait.number),
             };
             let partition = self.names().partition(wait.partition.unwrap_or(told.partition));
@@ -171,6 +174,7 @@ impl Sentences {
             }
             (_, Some(repair)) => Some(match (repair, repair.target()) {
                 _ if !told.started.is_empty() => self.started(&told.started),
+                (Action::FreeDisk { .. }, _) => t.freed.to_owned(),
                 (Action::Resume(node), _) => t.resumed(&self.node(*node)),
 
                 (Action::Client(client, _), _) => {
@@ -253,6 +257,9 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
         let is_told = match wait.kind {
             _ if told.goes_on && !is_all_known && is_known(wait) && wait.timeout.is_none() => false,
             _ if is_main(wait) => true,
+            DiskFull | UncleanRecovery | RepeatedRecovery | LeaderThrottle | FollowerThrottle => {
+                true
+            }
             BrokerSession | NewBrokerSession
                 if told.results.iter().any(|stage| stage.kind == StageKind::Confirmed) =>
             {

@@ -27,6 +27,9 @@ const USUAL: &[(&str, &str)] = &[
     ("session.timeout.ms", "6s 10s 45s"),
     ("max.poll.interval.ms", "5s 30s 300s"),
     ("process.time", "1ms 10ms 50ms 500ms"),
+    ("disk.size", "20kB 1MB 10MB 100MB"),
+    ("log.recovery.rate", "1kB/s 100kB/s 1MB/s 100MB/s"),
+    ("num.recovery.threads.per.data.dir", "1 2 8"),
     ("latency", "2ms 20ms 200ms"),
     ("bandwidth", "100kB/s 1MB/s 10MB/s"),
 ];
