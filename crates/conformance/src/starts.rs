@@ -26,20 +26,28 @@ fn between(run: &Run, id: NodeId, times: Range<Time>) -> Vec<&'static str> {
     let mut stages = Vec::new();
     for (_, fact) in run.trace().facts.iter().filter(|(_, fact)| times.contains(&fact.time)) {
         let TraceEvent::Node(event) = fact.event else { continue };
-        stages.push(match event {
+        let stage = match event {
             Event::BrokerRegistered { broker } | Event::BrokerNodeCreated { broker }
                 if broker == id =>
             {
                 "registered"
             }
             Event::RecoveryStarted { .. } if fact.node == id => "recovering",
-            Event::LogLoaded { .. } if fact.node == id && stages.contains(&"recovering") => {
+            Event::LogLoaded { .. }
+                if fact.node == id && stages.iter().any(|(_, it)| *it == "recovering") =>
+            {
                 "recovered"
             }
             Event::BrokerUnfenced { broker } if broker == id => "unfenced",
             _ => continue,
-        });
+        };
+        // A recording dates a registration by when the controller began its batch.
+        let linger = run.schedule().controller_config.controller_quorum_append_linger_ms;
+        let lingered = if matches!(event, Event::BrokerRegistered { .. }) { linger.0 } else { 0 };
+        stages.push((fact.time.0.saturating_sub(lingered), stage));
     }
+    stages.sort_by_key(|(time, _)| *time);
+    let mut stages: Vec<&str> = stages.into_iter().map(|(_, stage)| stage).collect();
     stages.dedup();
     stages
 }

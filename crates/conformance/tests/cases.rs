@@ -57,6 +57,31 @@ fn later_seeds_try_a_producer_with_few_connections() {
     assert!(!agrees(1) && (17..=32).any(agrees));
 }
 
+/// As `differing/README.md` says, all that remains is the age of one follower's checkpoint.
+#[test]
+fn idle_producers_can_lose_the_recorded_records() {
+    let case = read("../differing/chaos-06");
+    let verdict = compare(&case, &play(&case, 23).expect("it can be played"));
+    let paths: Vec<&str> = verdict.differences.iter().map(|it| it.path.as_str()).collect();
+    assert!(paths.len() == 4 && paths.iter().all(|path| path.ends_with("/hw/4")), "{paths:?}");
+}
+
+#[test]
+fn starts_batches_throttles_and_transactions_are_compared() {
+    for (name, path) in [
+        ("rc1-killed-during-recovery", "/starts/0/stages/1"),
+        ("sz2-batch-is-split", "/final_logs/0/batches/1"),
+        ("th1-throttled-move", "/metadata_events/3/value"),
+        ("rw2-replaced-member-aborts", "/member_results/0/transactions/1"),
+    ] {
+        let mut case = read(name);
+        let actual = play(&case, 1).expect("it can be played");
+        assert!(compare(&case, &actual).passed(), "{name}");
+        *case.expected.pointer_mut(path).expect(path) = json!("changed");
+        assert!(!compare(&case, &actual).passed(), "{name}");
+    }
+}
+
 /// Both real brokers took about 8 s to start, so the second restart was played late.
 #[test]
 fn starts_take_as_long_as_they_did() {

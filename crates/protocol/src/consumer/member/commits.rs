@@ -24,6 +24,8 @@ pub(super) struct Commits {
     in_flight: Option<Commit>,
     /// Whether the last automatic commit has failed.
     is_failing: bool,
+    /// Whether that was for want of a coordinator, so that it is tried again soon.
+    is_retrying: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -43,9 +45,9 @@ impl Commits {
         self.next_automatic = Some(until);
     }
 
-    /// Whether an automatic commit is due.
+    /// Whether an automatic commit is due, or is being tried again.
     pub fn is_due(&self, now: Time) -> bool {
-        self.next_automatic() <= now
+        self.next_automatic() <= now || self.is_retrying
     }
 
     pub fn is_waiting(&self) -> bool {
@@ -165,6 +167,7 @@ impl Member {
                 commits.unsent = Some(commit);
             } else if consumer.config.commit == CommitMode::Automatic {
                 commits.start_interval(out.now() + backoff(consumer));
+                commits.is_retrying = true;
                 if !std::mem::replace(&mut commits.is_failing, true) {
                     out.emit(Event::CommitFailed { error: ErrorCode::CoordinatorNotAvailable });
                 }
@@ -179,6 +182,7 @@ impl Member {
         out: &mut Outbox,
     ) {
         let Some(Commit { offsets, is_awaited }) = self.commits.in_flight.take() else { return };
+        self.commits.is_retrying = false;
         let was_failing = std::mem::replace(&mut self.commits.is_failing, !error.is_none());
         if error.is_none() {
             for commit in offsets {

@@ -196,7 +196,10 @@ impl Member {
     pub(super) fn check_deadlines(&mut self, consumer: &Consumer, out: &mut Outbox) {
         let now = out.now();
         self.end_left_behind(|former| former.is_overdue(now), consumer, out);
-        if self.link.requester.is_overdue(now) || self.session_deadline(consumer) <= now {
+        if self.session_deadline(consumer) <= now {
+            self.lose_coordinator(consumer, ErrorCode::RequestTimedOut, out);
+            self.link.requester.not_before = now; // R10.1: no request has failed, so no backoff
+        } else if self.link.requester.is_overdue(now) {
             self.lose_coordinator(consumer, ErrorCode::RequestTimedOut, out);
         }
         if self.poll_deadline(consumer) <= now {
