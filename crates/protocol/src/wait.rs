@@ -49,8 +49,8 @@ kinds! {
     Keys = "keys",
     /// The producer refuses its own records, which are above its limit of `number` bytes.
     RecordSize = "record_size",
-    /// The leader has accepted a later batch, so the parts of a split one are out of sequence.
-    Overtaken = "overtaken",
+    /// After a batch that was too large, the leader refuses the others as out of sequence.
+    Sequence = "sequence",
     /// The application got an error that it can't go on after.
     ClientFailed = "client_failed",
     /// The consumer reads from the peer, a follower.

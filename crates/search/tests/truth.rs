@@ -169,3 +169,8 @@ fn main_properties_hold_with_an_administrator() {
 fn main_properties_hold_with_limits() {
     for_generated(scripts::with_limits, 3, main_properties);
 }
+
+#[test]
+fn main_properties_hold_with_keys() {
+    for_generated(scripts::with_keys, 5, main_properties);
+}

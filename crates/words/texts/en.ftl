@@ -5569,7 +5569,7 @@ wait-batch-size = { $who } refused the batches, which are above max.message.byte
 # $who, $whom, $partition, $detail, $count
 wait-record-size = { $who } didn't send its records, which are above its limit of { $detail } bytes.
 # $who, $whom, $partition, $detail, $count
-wait-overtaken = While { $who } split a batch that was too large, the leader accepted the next one. The parts were then out of sequence.
+wait-sequence = After a batch that was too large, the leader refused the batches of { $who } as out of sequence.
 # $who, $whom, $partition, $detail, $count
 wait-keys = { $partition } has { $detail } of the keys of { $who }, and a key never goes to another partition.
 # $who, $whom, $partition, $detail, $count

@@ -80,8 +80,11 @@ impl Producer {
         error: ErrorCode,
         out: &mut Outbox,
     ) {
+        let own = &mut self.partitions[place];
+        own.is_out_of_sequence =
+            error == ErrorCode::OutOfOrderSequenceNumber && (own.too_many > 0 || batch.is_split);
         if error == ErrorCode::MessageTooLarge {
-            self.partitions[place].too_many = batch.count;
+            own.too_many = batch.count;
             if batch.count > 1 && self.config.splits_batches {
                 return self.split(place, batch, out);
             }
@@ -122,7 +125,8 @@ impl Producer {
             out.emit(Event::Acknowledged { partition, first, count, acks: self.config.acks });
             out.resume(cause);
         }
-        self.partitions[place].too_many = 0;
+        let own = &mut self.partitions[place];
+        (own.too_many, own.is_out_of_sequence) = (0, false);
         self.release_memory();
     }
 

@@ -17,6 +17,8 @@ pub(super) struct Partition {
     pub left_waiting: usize,
     /// The records of the last batch that was too large, if none was acknowledged since.
     pub too_many: u32,
+    /// Whether the last attempt since then was refused for its sequence.
+    pub is_out_of_sequence: bool,
     /// Batches that were sent and not answered, in the order they were sent.
     pub in_flight: VecDeque<InFlightBatch>,
     /// Producer epoch of the present sequences; -1 before the first (class `TxnPartitionEntry`).

@@ -17,11 +17,8 @@ impl Producer {
         if let Some((_, limit)) = self.config.exceeded_limit() {
             return Wait::new(WaitKind::RecordSize, self.id()).with(limit);
         }
-        let next = own.in_flight.front().map(|sent| &sent.batch).or(own.queue.front());
-        if next.is_some_and(|it| {
-            it.is_split && (0..=own.last_acked_sequence).contains(&it.base_sequence)
-        }) {
-            return Wait::new(WaitKind::Overtaken, self.id());
+        if own.is_out_of_sequence {
+            return Wait::new(WaitKind::Sequence, self.id());
         }
         if let Some(sent) = own.in_flight.front() {
             return self.network.wait_for(Some(sent.broker), now).about(own.id);

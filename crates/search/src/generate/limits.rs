@@ -1,11 +1,11 @@
-//! Full disks, long recoveries and throttles for a random script.
+//! Full disks, long recoveries, throttles, keys and size limits for a random script.
 
 use super::{Shape, reassign};
 use crate::random::Choices;
 use std::fmt::Write as _;
 
 pub(super) fn add(text: &mut String, shape: &Shape, choices: &mut Choices) {
-    for subject in [full_disks, recovery, throttles] {
+    for subject in [full_disks, recovery, throttles, keys, sizes] {
         if choices.one_in(2) {
             subject(text, shape, choices);
         }
@@ -50,4 +50,19 @@ fn throttles(text: &mut String, shape: &Shape, choices: &mut Choices) {
         let end = at + choices.number(1_000..=20_000);
         let _ = writeln!(text, "at {end}ms unset topic orders {key}.replicas");
     }
+}
+
+fn keys(text: &mut String, _: &Shape, choices: &mut Choices) {
+    for line in ["\nproducer all ", "\nproducer some "] {
+        *text = text.replace(line, &format!("{line}keys={} ", choices.number(1..=50)));
+    }
+    let (at, count) = (choices.number(500..=25_000), choices.number(1..=100));
+    let _ = writeln!(text, "at {at}ms produce all {count}");
+}
+
+fn sizes(text: &mut String, _: &Shape, choices: &mut Choices) {
+    let (at, limit) = (choices.number(0..=20_000), choices.of(&["100", "300", "1kB", "5kB"]));
+    let _ = writeln!(text, "at {at}ms set topic orders max.message.bytes={limit}");
+    let end = at + choices.number(1_000..=15_000);
+    let _ = writeln!(text, "at {end}ms unset topic orders max.message.bytes");
 }

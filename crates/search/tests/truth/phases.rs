@@ -73,14 +73,14 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
         }
         EarlierRecords | EarlierRequest => runs && (id != partition || schedule.has_transactions()),
         Keys => state.leader.is_none() && (1..=writer().keys.into()).contains(&wait.number),
-        Overtaken => {
+        Sequence => {
             writer().enable_idempotence
                 && said(&|who, event| {
                     who == node
                         && matches!(
                             event,
                             Event::Retried {
-                                error: highwater_protocol::ErrorCode::MessageTooLarge,
+                                error: highwater_protocol::ErrorCode::OutOfOrderSequenceNumber,
                                 ..
                             }
                         )

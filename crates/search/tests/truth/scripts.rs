@@ -136,6 +136,17 @@ pub fn with_limits(seed: u64) -> String {
     format!("{text}{lines}\nat {}ms start broker {broker}\n", at + dice.between(100, 15_000))
 }
 
+/// Producers with keys, and at times a limit that their batches exceed.
+pub fn with_keys(seed: u64) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 15));
+    let text = script(seed).replace(" rate=", &format!(" keys={} rate=", dice.between(1, 40)));
+    let (at, limit) = (dice.between(1_000, 20_000), dice.of(&[90, 500, 50_000]));
+    format!(
+        "{text}at {at}ms set topic t max.message.bytes={limit}\nat {}ms unset topic t max.message.bytes\n",
+        at + 3_000
+    )
+}
+
 fn generate(seed: u64, fails: bool) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 0));
     let release = dice.of(&RELEASES);

@@ -151,5 +151,5 @@ fn the_parts_of_a_first_batch_can_be_overtaken() {
         producer p linger.ms=0
         at 1s produce p 200
         run 20s";
-    ask("why", script).says(&["accepted the next one"]).lacks("refused the batches");
+    ask("why", script).says(&["as out of sequence"]).lacks("which are above");
 }
