@@ -359,14 +359,14 @@ impl Broker {
         if !self.has_the_directories_it_needs() {
             return self.halt(out); // R8.10: it cannot start without
         }
-        let recovered = out.now() + self.begin_recovery(out);
-        self.schedule_tasks(recovered);
         if self.lifecycle.state == BrokerState::Running {
+            let recovered = out.now() + self.begin_recovery(out);
+            self.schedule_tasks(recovered);
             self.observer.catch_up_to = Some(self.known.image.offset);
             self.observer.logs_loaded = true;
             self.publish_everything(out);
-        } else {
-            self.set(Timer::LogLoad, recovered + self.known.config.log_load_time);
+        } else if !self.loading_awaits_metadata() {
+            self.load_logs(out);
         }
         if self.zookeeper.is_some() {
             return self.poll_zookeeper(out);

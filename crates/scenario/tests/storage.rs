@@ -109,6 +109,15 @@ fn only_an_unclean_stop_needs_recovery() {
 }
 
 #[test]
+fn recovery_waits_for_metadata() {
+    let alone = format!("{CRASH}at 7s crash controller for 20s\n");
+    for more in ["", "at 12s stop broker 1 for 1s"] {
+        let (sizes, end) = recovery(&format!("{alone}{more}"));
+        assert!(sizes == [100] && end >= 37, "{sizes:?} until {end} s");
+    }
+}
+
+#[test]
 fn a_thread_recovers_one_log_at_a_time() {
     let end = |line: &str| recovery(&format!("{CRASH}{line}")).1;
     assert_eq!(end("kafka 3.9"), 30);

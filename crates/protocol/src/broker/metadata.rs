@@ -89,6 +89,9 @@ impl Broker {
         assert_eq!(response.base_offset, self.known.image.offset, "records come in order");
         let mut touched: Vec<_> =
             response.records().filter_map(MetadataRecord::partition).collect();
+        if self.loading_awaits_metadata() {
+            self.load_logs(out);
+        }
         if self.observer.catch_up_to.is_none() {
             self.observer.catch_up_to = Some(response.image.offset);
         }

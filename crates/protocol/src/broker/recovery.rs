@@ -35,6 +35,20 @@ impl Broker {
         self.recovery
     }
 
+    /// With KRaft, the first metadata set off the loading of logs (`BrokerMetadataPublisher`).
+    /// Without a rate of recovery, `log.load.time` counts from the start of the process.
+    pub(super) fn loading_awaits_metadata(&self) -> bool {
+        self.known.config.log_recovery_rate > 0
+            && self.zookeeper.is_none()
+            && self.observer.catch_up_to.is_none()
+    }
+
+    pub(super) fn load_logs(&mut self, out: &mut Outbox) {
+        let recovered = out.now() + self.begin_recovery(out);
+        self.schedule_tasks(recovered);
+        self.set(Timer::LogLoad, recovered + self.known.config.log_load_time);
+    }
+
     /// Returns how much longer the start takes. Each directory has threads of its own, and a thread
     /// takes one log after the other.
     pub(super) fn begin_recovery(&mut self, out: &mut Outbox) -> Micros {
@@ -82,6 +96,9 @@ impl Broker {
 
     /// A clean stop marks each directory that needs no recovery any more (`LogManager.shutdown`).
     pub(super) fn close_log_dirs(&mut self) {
+        if self.loading_awaits_metadata() {
+            return;
+        }
         self.write_recovery_points();
         for dir in self.dirs.iter_mut().filter(|dir| dir.is_in_order()) {
             dir.closure = Closure::Clean;

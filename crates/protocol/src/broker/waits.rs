@@ -53,7 +53,8 @@ impl Broker {
             return Some(Wait::new(kind, self.id()).with(recovery.bytes));
         }
         let (lifecycle, load_time) = (&self.lifecycle, self.known.config.log_load_time);
-        if !self.observer.logs_loaded && load_time > Micros::from_secs(1) {
+        let is_loading = !self.observer.logs_loaded && !self.loading_awaits_metadata();
+        if is_loading && load_time > Micros::from_secs(1) {
             let due = self.timers.get(Timer::LogLoad as usize);
             return Some(Wait::new(WaitKind::LogRecovery, self.id()).until(Timeout::until(
                 "log.load.time",
