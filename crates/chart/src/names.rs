@@ -149,6 +149,8 @@ impl<'a> Names<'a> {
             | (Action::Restart { node: a, .. }, Action::Restart { node: b, .. })
             | (Action::Pause(a), Action::Pause(b))
             | (Action::Resume(a), Action::Resume(b))
+            | (Action::FillDisk { node: a, dir: None }, Action::FillDisk { node: b, dir: None })
+            | (Action::FreeDisk { node: a, dir: None }, Action::FreeDisk { node: b, dir: None })
             | (Action::Wipe(a), Action::Wipe(b)) => (*a, *b),
             _ => return None,
         };

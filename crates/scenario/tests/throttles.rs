@@ -4,6 +4,7 @@ use crate::storage::{checked, seconds};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::throttle::{LISTS, RATES, written};
 use highwater_scenario::compile;
+use highwater_sim::Action;
 
 /// 100 kB a second, in fetches of as much.
 const LOAD: &str = "brokers 1..3 replica.fetch.max.bytes=100kB\ntopic t replicas=[1,2]
@@ -73,7 +74,7 @@ fn a_leader_begins_with_a_burst_and_a_follower_gets_a_fetch_in_each_window() {
     assert_eq!(with("follower", 1), Some(42));
 }
 
-/// R3.22: each batch of 50 kB counts as 60 kB.
+/// R3.22: each batch of 50 kB counts as 60 kB. The leader can park a fetch for 500 ms more.
 #[test]
 fn the_cut_end_of_a_fetch_counts() {
     checked(
@@ -82,8 +83,15 @@ fn the_cut_end_of_a_fetch_counts() {
         at 4s reassign t/0 [2] throttle=10000\nrun 20s
         expect log end of t/0 on broker 2 = 1 at 9900ms
         expect log end of t/0 on broker 2 = 2 at 15900ms
-        expect log end of t/0 on broker 2 = 3 at 17s",
+        expect log end of t/0 on broker 2 = 3 at 17100ms",
     );
+}
+
+#[test]
+fn a_kafka_without_throttles_moves_at_full_speed() {
+    let plan = compile(&format!("kafka 0.9\n{LOAD}at 1s reassign t/0 [1,3] throttle=1")).plan;
+    let actions = plan.unwrap().schedule.actions;
+    assert!(matches!(&actions[..], [it] if matches!(it.action, Action::Reassign { .. })));
 }
 
 /// R3.23.

@@ -174,6 +174,10 @@ impl Teller<'_> {
             Event::SessionExpired { broker: id, .. } if self.matters(id) => {
                 (Gravity::Change, words.session_ended(&broker(id)))
             }
+            Event::DiskFull { .. } if self.matters(fact.node) => {
+                let words = self.names.words;
+                (Gravity::Failure, says(words, broker(fact.node), words.disk_full))
+            }
             Event::ControllerActivated { .. } => {
                 let id = self.names.schedule.node_id(fact.node);
                 (Gravity::Change, words.sessions_anew(&words.activated(&id.to_string())))

@@ -86,7 +86,9 @@ fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Re
                 _ => None,
             });
             let needed = rates.fold(2 * inflow * replicas.unwrap_or(1), u64::max);
-            vec![Some(Remedy::Throttle(round_up(needed)))]
+            // Below this, a single fetch stops the copying for more than a second.
+            let least = u64::from(config.replica_fetch_max_bytes);
+            vec![Some(Remedy::Throttle(round_up(needed.max(least))))]
         }
     }
 }

@@ -61,7 +61,6 @@ impl Lowering<'_> {
         let name = key.value.clone();
         let problem = match keys::find(&name) {
             Some(found) if found.levels.meets(at) => match self.of_other_time(found) {
-                Some(_) if was_ignored(&name) => return self.ignore(key),
                 Some(problem) => problem,
                 None => return Some(found),
             },
@@ -155,7 +154,7 @@ impl Lowering<'_> {
     }
 }
 
-/// Earlier releases took these settings with any value and for any Kafka. Such scripts still run.
+/// Earlier releases took these settings with any value. Such scripts still run.
 pub(super) fn was_ignored(name: &str) -> bool {
     throttle_key(name).is_some() || name == "num.recovery.threads.per.data.dir"
 }

@@ -46,7 +46,7 @@ impl Lowering<'_> {
         let (Some(Action::Reassign { topic, partition, replicas: Some(to) }), Some(rate)) =
             (&reassign, rate)
         else {
-            return Vec::new();
+            return reassign.into_iter().map(|it| (it, None)).collect();
         };
         let throttle = Throttle::Move {
             topic: TopicId(*topic),

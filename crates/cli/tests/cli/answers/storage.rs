@@ -60,7 +60,16 @@ fn only_a_move_whose_lag_grows_never_catches_up() {
 
 #[test]
 fn a_forgotten_throttle_is_no_all_clear() {
-    let rest = "producer p rate=10/s\nat 1s reassign t/0 [1,3,2] throttle=1kB/s
-        at 20s stop broker 3 for 10s\nrun 90s";
+    let rest = "producer p rate=10/s record.size=10kB\nat 1s reassign t/0 [1,3,2] throttle=1kB/s
+        at 20s stop broker 3 for 40s\nrun 120s";
     verdict(&on_three(rest)).begins("A replica of t/0 was outside the ISR").says(&["never"]);
+}
+
+/// The end of a move raises the leader epoch, so that a follower forgets that it has no lag.
+#[test]
+fn a_throttle_below_one_fetch_a_second_can_stop_writes() {
+    let script = "brokers 1..3\ntopic t replicas=[1,2]\nproducer p rate=10/s
+        at 20s reassign t/0 [1,3] throttle=1kB/s\nrun 40s";
+    verdict(script).begins("Writes stopped").says(&["follower.replication.throttled.rate"]);
+    ask("advise --all", script).says(&["Prevents it: throttle=2MB/s."]);
 }
