@@ -16,7 +16,7 @@ export interface Action {
 
 /** A problem of the run, and what would have helped. */
 export interface Advice {
-  /** `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`, `unwritten` or `written_again`. */
+  /** `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`, `unwritten` or `written_again`; `throttled` for the records that throttled replicas lack. */
   harm: HarmKind;
   /** The producer, the consumer, the group, or the partition without a working leader. */
   subject: string;
@@ -652,7 +652,7 @@ export interface GroupPartition {
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
-export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind" | "aborted";
+export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind" | "aborted" | "throttled";
 
 /** A heading in the menu of examples. */
 export type Heading = "start" | "lost" | "stopped" | "leaders" | "slow" | "groups" | "delivery" | "history";

@@ -157,7 +157,14 @@ impl Lowering<'_> {
 
 /// Earlier releases took these settings with any value and for any Kafka. Such scripts still run.
 pub(super) fn was_ignored(name: &str) -> bool {
-    throttle_key(name).is_some() || name == "num.recovery.threads.per.data.dir"
+    let others = [
+        "num.recovery.threads.per.data.dir",
+        "transaction.max.timeout.ms",
+        "max.request.size",
+        "max.message.bytes",
+        "message.max.bytes",
+    ];
+    throttle_key(name).is_some() || others.contains(&name)
 }
 
 pub(super) fn given<'r>(reads: &'r [Read], name: &str) -> Option<&'r Read> {

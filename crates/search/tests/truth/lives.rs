@@ -64,7 +64,7 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
             run.schedule().producers[run.producer_index(node).unwrap()].config.acks
                 == highwater_protocol::Acks::None
         }
-        TooLarge => super::phases::reported(run, (Time::ZERO, Time::NEVER), |who, event| {
+        TooLarge => reported(run, (Time::ZERO, Time::NEVER), |who, event| {
             let (Event::Refused { error, .. } | Event::ProduceRefused { error, .. }) = event else {
                 return false;
             };
