@@ -7,10 +7,12 @@ use crate::headline::{Headline, Totals};
 use crate::message::causes::CauseWriter;
 use crate::message::{Sentences, headline};
 use crate::why::{self, Explanation, What, Why};
+use highwater_protocol::ErrorCode;
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Plan, Subject};
 use highwater_sim::Run;
+use highwater_sim::ledger::Answer;
 use highwater_sim::ledger::Ledger;
 use highwater_sim::pause::at_once;
 use std::cell::OnceCell;
@@ -207,10 +209,15 @@ impl Lines<'_> {
         let (is_first, faults) = (self.all.len() == 1, cause.faults());
         let explains_failures = cause.kind == Kind::Writes
             && self.writer.assessment.headline().kind() == Some(Kind::Failed);
+        // No fault leads the reader to a limit on sizes.
+        let mut runs = self.writer.ledger.producers.iter().flat_map(|own| &own.runs);
+        let is_of_size = cause.kind == Kind::Failed
+            && runs.any(|records| records.answer == Answer::Refused(ErrorCode::MessageTooLarge));
         if is_first {
             self.all.extend(self.writer.lines(cause));
         } else if matches!(cause.kind, Kind::Skipped | Kind::Duplicated)
             || explains_failures
+            || is_of_size
             || !faults.is_subset(&self.named)
         {
             self.all.extend(self.writer.in_short(cause));

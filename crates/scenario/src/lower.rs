@@ -84,6 +84,7 @@ pub(crate) fn lower(script: &Script, text: &str, sink: &mut Sink) -> Plan {
     let expectations = lowering.expectations(end);
     let questions = lowering.questions(end);
     lowering.check_records(&actions, end);
+    lowering.check_fetch_sizes();
     lowering.check_throttles();
     lowering.note_omitted_settings();
     if lowering.topics.is_empty() && !lowering.sink.has_errors() {

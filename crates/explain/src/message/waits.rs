@@ -298,8 +298,10 @@ fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
 /// The timer that would have ended a phase first. Those of attempts come last.
 fn next_timer(phase: &Phase) -> Option<(&Wait, Timeout)> {
     let timers = phase.chain.iter().filter_map(|wait| Some((wait, wait.timeout?)));
+    // A refusal comes at once, so no request runs into its timeout.
+    let is_refused = phase.chain.iter().any(|wait| wait.kind == WaitKind::BatchSize);
     timers
-        .filter(|(_, timeout)| timeout.due >= phase.to)
+        .filter(|(_, timeout)| timeout.due >= phase.to && !is_refused)
         .min_by_key(|(wait, timeout)| (wait.kind.is_attempt() && !is_stale(phase), timeout.due))
 }
 

@@ -122,6 +122,9 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         Unexpected { .. } => t.key_value.to_owned(),
         Role { found } => t.role(found),
         Missing { wanted: Wanted::Node } | Wrong { wanted: Wanted::Node, .. } => t.nodes.to_owned(),
+        KeyNotHere { key, here: crate::keys::Levels::TOPIC, .. } if key == "message.max.bytes" => {
+            t.did_you_mean("max.message.bytes")
+        }
         KeyNotHere { belongs, .. } => t.belongs(&belongs.say(texts)),
         IdempotenceNeedsFewInFlight => t.idempotence_off.to_owned(),
         IdempotenceNeedsAcksAll | IdempotenceNeedsRetries => t.idempotence_left_out.to_owned(),

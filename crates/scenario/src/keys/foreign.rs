@@ -132,7 +132,7 @@ mod tests {
         let anywhere = Levels::ANY;
         let is_kafkas = |name| is_known_to_kafka(name, anywhere) || removed_until(name).is_some();
         for name in Unsimulated::ALL.into_iter().flat_map(|(_, heading)| list(heading)) {
-            assert!(is_kafkas(name), "{name}");
+            assert!(is_kafkas(name) || keys::find(name).is_some(), "{name}");
         }
         for (_, java) in list("librdkafka").filter_map(|entry| entry.split_once('=')) {
             assert!(is_kafkas(java) || keys::find(java).is_some(), "{java}");

@@ -106,6 +106,20 @@ impl Lowering<'_> {
         });
     }
 
+    /// Before KIP-74, a follower or consumer never gets past a record above its limit. Here it does.
+    pub(super) fn check_fetch_sizes(&mut self) {
+        let largest = self.producers.iter().map(|own| own.config.record_size).max();
+        let Some(largest) = largest.filter(|_| self.generation.version() < (0, 10, 1)) else {
+            return;
+        };
+        if self.brokers.iter().any(|own| own.config.replica_fetch_max_bytes < largest) {
+            self.note_not_simulated("replica.fetch.max.bytes");
+        }
+        if self.consumers.iter().any(|own| own.config.max_partition_fetch_bytes < largest) {
+            self.note_not_simulated("max.partition.fetch.bytes");
+        }
+    }
+
     fn consumer(&mut self, line: &ClientLine) {
         let (library, defaults, reads) = self.read_client(line, Levels::CONSUMER);
         let (topic, partition) = self.client_target(line, &reads);

@@ -153,3 +153,34 @@ fn the_parts_of_a_first_batch_can_be_overtaken() {
         run 20s";
     ask("why", script).says(&["as out of sequence"]).lacks("which are above");
 }
+
+#[test]
+fn the_verdict_names_a_limit_behind_another_harm() {
+    let script = "topic t
+        topic out max.message.bytes=10kB
+        producer p topic=t rate=10/s count=10
+        consumer c topic=t group.id=g auto.offset.reset=earliest
+        producer o topic=out input=c record.size=20kB
+        run 20s";
+    super::verdict(script).says(&["missing from its output", "max.message.bytes=10,000"]);
+}
+
+#[test]
+fn a_batch_that_is_refused_waits_for_no_timeout() {
+    let script = "kafka 4.1\ntopic t max.message.bytes=500\nproducer p\nat 1s produce p 9\nrun 3s";
+    super::verdict(script).says(&["max.message.bytes"]).lacks("request.timeout.ms");
+}
+
+#[test]
+fn a_fetch_that_would_get_stuck_is_no_all_clear() {
+    let script = |kafka| {
+        format!(
+            "kafka {kafka}
+            topic t replicas=[1,2] max.message.bytes=5MB
+            producer p rate=1/s record.size=2MB max.request.size=5MB
+            run 3s"
+        )
+    };
+    super::verdict(&script("0.9")).says(&["replica.fetch.max.bytes", "get stuck"]);
+    super::verdict(&script("0.10.1")).lacks("get stuck");
+}
