@@ -95,8 +95,14 @@ fn a_long_line_takes_linear_time() {
 #[test]
 fn a_retry_is_not_called_safe_after_a_timeout() {
     let retry = |text| lookup(text, Lang::En).entries[0].retry.kind;
-    assert_eq!(retry("NotEnoughReplicasException"), Retry::Safe);
-    let both = "WARN Error: REQUEST_TIMED_OUT\nERROR: NotEnoughReplicasException";
+    // The producer may not have logged its earlier attempts.
+    for error in
+        ["NotEnoughReplicasException", "LEADER_NOT_AVAILABLE", "UNKNOWN_TOPIC_OR_PARTITION"]
+    {
+        assert_eq!(retry(error), Retry::IfIdempotent);
+    }
+    assert_eq!(retry("BufferExhaustedException"), Retry::Safe);
+    let both = "WARN Error: REQUEST_TIMED_OUT\nERROR: BufferExhaustedException";
     assert_eq!(retry(both), Retry::IfIdempotent);
 }
 
