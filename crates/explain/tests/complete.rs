@@ -56,6 +56,7 @@ fn everything_is_explained() {
 fn lost(subject: &highwater_explain::why::Subject) -> u64 {
     match subject.what {
         What::Lost { count, .. } => count,
+        What::Delivery { kind: highwater_sim::ledger::harms::Kind::Lost, records, .. } => records,
         _ => 0,
     }
 }

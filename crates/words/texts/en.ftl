@@ -3157,6 +3157,7 @@ txn-commit-waits = the commit that producer { $name } began at { $time } had not
 # $time, $library
 txn-stops-at-gap = At { $time } the leader lacked records that had been acknowledged. For { $library } that is fatal: every later send fails.
 txn-poll-dropped = The producer was fenced at { $time }. Spring went on with a new one, and didn't seek back to the inputs of that poll.
+txn-per-poll = The member waits for a transaction's commit after each poll (max.poll.records={ $records }).
 txn-unstable = Here { $library } doesn't wait for offsets in an open transaction (KIP-447), so a new member can start before them.
 txn-unfenced = The library { $library } sends a transaction's offsets without the member's generation (KIP-447), so a member that was replaced can still commit.
 txn-unfiltered = The library { $library } hands aborted records and markers to the application, even with read_committed.

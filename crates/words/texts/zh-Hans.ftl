@@ -1964,6 +1964,7 @@ txn-call-timed-out = 生产者 { $name } 的 { $call } 在 { $time } 抛出 Time
 txn-commit-waits = 生产者 { $name } 在 { $time } 发起的提交到运行结束时仍未完成
 txn-stops-at-gap = { $time }，leader 缺少已确认的消息。这对 { $library } 是致命错误：之后的每次发送都会失败。
 txn-poll-dropped = 生产者在 { $time } 被隔离。Spring 换用新的生产者继续，但没有回退到那次 poll 的输入。
+txn-per-poll = 该成员每次 poll 之后都要等待事务提交（max.poll.records={ $records }）。
 txn-unstable = 此处 { $library } 不等待未结束事务中的偏移量（KIP-447），新成员可能从更早的位置开始。
 txn-unfenced = { $library } 发送事务的偏移量时不带成员的 generation（KIP-447），因此已被替换的成员仍能提交。
 txn-unfiltered = 即使使用 read_committed，{ $library } 也会把已中止的消息和标记交给应用。

@@ -1964,6 +1964,7 @@ txn-call-timed-out = 生產者 { $name } 的 { $call } 在 { $time } 擲出 Time
 txn-commit-waits = 生產者 { $name } 在 { $time } 發起的提交到執行結束時仍未完成
 txn-stops-at-gap = { $time }，leader 缺少已確認的訊息。這對 { $library } 是致命錯誤：之後的每次傳送都會失敗。
 txn-poll-dropped = 生產者在 { $time } 被隔離。Spring 改用新的生產者繼續，但沒有退回那次 poll 的輸入。
+txn-per-poll = 該成員每次 poll 之後都要等待交易提交（max.poll.records={ $records }）。
 txn-unstable = 此處 { $library } 不等待未結束交易中的 offset（KIP-447），新成員可能從更早的位置開始。
 txn-unfenced = { $library } 傳送交易的 offset 時不帶成員的 generation（KIP-447），因此已被取代的成員仍能提交。
 txn-unfiltered = 即使使用 read_committed，{ $library } 也會把已中止的訊息和標記交給應用程式。

@@ -75,6 +75,7 @@ impl Sentences {
             NoGeneration { library } => t.unfenced(library),
             UnstableOffsets { library } => t.unstable(library),
             StopsAtGap { library } => t.stops_at_gap(time, library),
+            TransactionPerPoll { records } => t.per_poll(&say(&records)),
             PollDropped => t.poll_dropped(time),
             NoMarkerComes => t.no_marker_comes.to_owned(),
             DecidedByNext { decision: Decision::Commit } => t.next_committed.to_owned(),

@@ -12,6 +12,7 @@ pub use reason::InGroup;
 
 use super::{Because, Reason, Subject, What, Why};
 use crate::standing::{Standing, owner_at};
+use highwater_protocol::config::CommitMode;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{FactId, Micros, NodeId, PartitionId, Time};
 use highwater_sim::history::{GroupHistory, GroupPartition, Interval};
@@ -213,10 +214,18 @@ impl Scope<'_> {
             Some((member, each)) if each > Micros::ZERO => {
                 vec![InGroup::SlowProcessing { member, each }.into()]
             }
-            _ => self.waited(
-                Waiter::Group,
-                (Time(now.0.saturating_sub(crate::assessment::SLOW.0)), now),
-            ),
+            owner => {
+                let since = Time(now.0.saturating_sub(crate::assessment::SLOW.0));
+                let mut reasons = self.waited(Waiter::Group, (since, now));
+                if let Some(config) = owner.map(|(member, _)| self.config(member))
+                    && reasons.is_empty()
+                    && config.commit == CommitMode::Transaction
+                {
+                    let records = config.max_poll_records;
+                    reasons.push(crate::why::InTransaction::TransactionPerPoll { records }.into());
+                }
+                reasons
+            }
         }
     }
 }

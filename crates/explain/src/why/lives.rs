@@ -418,12 +418,11 @@ impl Why<'_> {
             setting: Setting::of_producer(self.run, node, key, of),
             ..Stage::new(kind, node, when)
         };
+        let refused = Stage { error: Some(error), ..Stage::new(StageKind::Refused, node, when) };
         let has_reached = |limit: Micros| age.0.abs_diff(limit.0) <= limit.0 / 1_000;
         match error {
             ErrorCode::ProducerCrashed => Stage::new(StageKind::Died, node, when),
-            _ if !error.is_retriable() => {
-                Stage { error: Some(error), ..Stage::new(StageKind::Refused, node, when) }
-            }
+            _ if !error.is_retriable() => refused,
             _ if is_timeout
                 && has_reached(config.max_block_ms)
                 && !has_reached(config.delivery_timeout_ms)
@@ -436,6 +435,14 @@ impl Why<'_> {
                     Value::Duration(own.request_timeout_ms)
                 })
             }
+            // They have failed with their transaction, before their own time was up.
+            _ if is_timeout
+                && config.transactional_id.is_some()
+                && age < config.delivery_timeout_ms
+                && config.retries >= i32::MAX as u32 =>
+            {
+                refused
+            }
             _ if age >= config.delivery_timeout_ms
                 || is_timeout && config.retries >= i32::MAX as u32 =>
             {
@@ -443,9 +450,7 @@ impl Why<'_> {
                     Value::Duration(own.delivery_timeout_ms)
                 })
             }
-            _ if config.retries >= i32::MAX as u32 => {
-                Stage { error: Some(error), ..Stage::new(StageKind::Refused, node, when) }
-            }
+            _ if config.retries >= i32::MAX as u32 => refused,
             _ => Stage {
                 error: Some(error),
                 ..limited(StageKind::OutOfRetries, "retries", |own| {

@@ -415,5 +415,5 @@ fn reasons_about_transactions_are_true() {
 
 #[test]
 fn reasons_about_libraries_and_timeouts_are_true() {
-    for_generated(crate::transactions::with_library, 6, statements);
+    for_generated(crate::transactions::with_library, 12, statements);
 }

@@ -58,6 +58,9 @@ named! {
         /// It went on with the next poll after its producer was fenced.
         #[doc(hidden)]
         PollDropped,
+        /// A member waits for a commit after at most so many records (R11.8).
+        #[doc(hidden)]
+        TransactionPerPoll { records: u32 },
     }
 }
 
@@ -75,7 +78,7 @@ impl InTransaction {
             | DecidedByNext { .. }
             | OpenTransaction { .. }
             | ReadsUncommitted => &["R11.7"],
-            NoRewind | OffsetsApart => &["R11.8"],
+            NoRewind | OffsetsApart | TransactionPerPoll { .. } => &["R11.8"],
             LateRequest { .. } => &["R11.9"],
             MarkerSkipped { .. } => &["R11.10"],
             NoAbortFilter { .. }

@@ -376,6 +376,9 @@ impl Witness<'_> {
                 self.producers().any(|own| own.client == library && own.stops_at_gap)
                     && said!(self, at, None, Event::TransactionFailed { is_fatal: true, .. })
             }
+            TransactionPerPoll { records } => consumers.any(|own| {
+                own.commit == CommitMode::Transaction && own.max_poll_records == records
+            }),
             PollDropped => said!(self, at, None, Event::ProducerReplaced { .. }),
             NoMarkerComes => stable().is_some(),
             DecidedByNext { .. } => history.producers.iter().any(|own| own.transactions.len() > 1),
