@@ -68,7 +68,7 @@ impl Producer {
         }
     }
 
-    /// Whether batches are neither sent nor expired, while partitions or offsets are added (R11.12).
+    /// Whether batches neither go nor expire, while partitions or offsets are added (R11.12).
     pub(super) fn holds_batches(&mut self, now: Time) -> bool {
         let adding = self
             .transactions

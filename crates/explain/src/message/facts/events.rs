@@ -211,6 +211,7 @@ pub enum Kind {
     Client,
 }
 
+#[expect(clippy::too_many_lines, reason = "a flat match over all events")]
 pub fn kind(event: &TraceEvent) -> Kind {
     let TraceEvent::Node(event) = event else { return Kind::Fault };
     match event {

@@ -47,21 +47,37 @@ impl Why<'_> {
             let open = spans[..spans.partition_point(|span| span.began <= time)].last()?;
             open.ended.filter(|it| it.0 > time && it.1 == Ending::Committed).map(|it| it.0)
         };
-        self.events((Time::ZERO, Time::NEVER)).find_map(|(fact, time, who, event)| match (kind, event) {
-            (Kind::Unwritten, Event::ProducerReplaced { error: ErrorCode::ProducerFenced }) => {
-                (who == node).then(|| Reason::from(InTransaction::PollDropped).at(time, fact))
-            }
-            (Kind::WrittenAgain, Event::MemberRemoved { member, .. }) if member == node && !config.sends_generation => {
-                // The member may have been removed before its poll's first record was done.
-                let next = spans.iter().find(|span| span.began > time).map(|span| span.began);
-                let has_joined = |until| self.events((time, until)).any(|it| matches!(it.3, Event::MemberJoined { member, .. } if member == node));
-                let end = commit_across(time).or_else(|| commit_across(next.filter(|began| !has_joined(*began))?))?;
-                Some(Reason::from(InTransaction::NoGeneration { library: config.client }).when(end))
-            }
-            (Kind::WrittenAgain, Event::OffsetFetched { .. }) if who == node && !member.requires_stable_offsets && self.has_open_offsets(member, time) => {
-                Some(Reason::from(InTransaction::UnstableOffsets { library: member.client }).at(time, fact))
-            }
-            _ => None,
+        let joins = |event| matches!(event, Event::MemberJoined { member, .. } if member == node);
+        // The member may have been removed before its poll's first record was done.
+        let commit_after_removal = |time: Time| {
+            let next = spans.iter().map(|span| span.began).find(|began| *began > time);
+            let next = next.filter(|began| !self.events((time, *began)).any(|it| joins(it.3)));
+            commit_across(time).or_else(|| commit_across(next?))
+        };
+        self.events((Time::ZERO, Time::NEVER)).find_map(|(_, time, who, event)| {
+            let (rule, time) = match event {
+                Event::ProducerReplaced { error: ErrorCode::ProducerFenced } if who == node => {
+                    (InTransaction::PollDropped, time)
+                }
+                Event::MemberRemoved { member, .. }
+                    if member == node && !config.sends_generation =>
+                {
+                    (
+                        InTransaction::NoGeneration { library: config.client },
+                        commit_after_removal(time)?,
+                    )
+                }
+                Event::OffsetFetched { .. }
+                    if who == node
+                        && !member.requires_stable_offsets
+                        && self.has_open_offsets(member, time) =>
+                {
+                    (InTransaction::UnstableOffsets { library: member.client }, time)
+                }
+                _ => return None,
+            };
+            let fits = (rule == InTransaction::PollDropped) == (kind == Kind::Unwritten);
+            fits.then(|| Reason::from(rule).when(time))
         })
     }
 
