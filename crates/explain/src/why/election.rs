@@ -122,10 +122,24 @@ impl Why<'_> {
         match self.registered(replica, change.fact) {
             Registered::Fenced if !comes => Eligibility::Fenced,
             Registered::ShuttingDown if !comes => Eligibility::ShuttingDown,
+            _ if (by_elr || remains.contains(&replica))
+                && self.is_left_offline(replica, change) =>
+            {
+                Eligibility::LogDirFailed
+            }
             _ if remains.contains(&replica) => Eligibility::Valid,
             _ if by_elr => Eligibility::ValidByElr,
             _ => Eligibility::OutOfSync,
         }
+    }
+
+    /// Whether a replica was passed over whose log directory had failed earlier (R6.11).
+    fn is_left_offline(&self, replica: NodeId, change: &Change) -> bool {
+        let own = self.run.history().partition(change.partition).and_then(|it| it.replica(replica));
+        let state = own.and_then(|own| own.states.iter().rfind(|it| it.0 <= change.time));
+        self.features().kraft
+            && change.after.leader != Some(replica)
+            && state.is_some_and(|it| it.1.offline)
     }
 
     /// What allowed an unclean election, given whether the setting does.

@@ -373,7 +373,7 @@ impl Faults {
     }
 
     pub(crate) fn told_by(&self, fact: FactId) -> Option<Fault> {
-        self.all.iter().chain(&self.disks).find(|fault| fault.fact == fact).copied()
+        self.all.iter().chain(&self.disks).chain(&self.fills).find(|it| it.fact == fact).copied()
     }
 
     /// Whether a link is between two nodes, in either direction.

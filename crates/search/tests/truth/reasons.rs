@@ -174,7 +174,10 @@ impl Witness<'_> {
             Fault(fault) | Recovered(fault) => self.fault(fault, true),
             Candidates { replicas, chosen, .. } => self.candidates(replicas, *chosen, at),
             LastMemberStays { broker } => {
-                is_member(broker, at) && self.is_fenced_or_down(*broker, at)?
+                let own =
+                    self.run.history().partition(self.subject.partition?)?.replica(*broker)?;
+                let is_offline = own.states.iter().rfind(|it| it.0 <= at)?.1.offline;
+                is_member(broker, at) && (is_offline || self.is_fenced_or_down(*broker, at)?)
             }
             NoLeader { since, until } => {
                 let end = until.unwrap_or(self.run.now());
