@@ -72,7 +72,7 @@ impl Broker {
         (acks, refusal): (Acks, Option<ErrorCode>),
         out: &mut Outbox,
     ) -> DelayedPartition {
-        let id = produce.partition;
+        let (id, producer) = (produce.partition, produce.batch.producer);
         let mut response = ProducePartitionResponse {
             partition: id,
             error: ErrorCode::None,
@@ -123,7 +123,6 @@ impl Broker {
         match appended {
             Ok(Appended { base_offset, required_offset, duplicate }) => {
                 if duplicate {
-                    let producer = produce.batch.producer;
                     out.emit(Event::DuplicateDropped {
                         partition: id,
                         producer,
@@ -138,7 +137,7 @@ impl Broker {
             }
             Err(error) => {
                 response.error = error;
-                let producer = produce.batch.producer;
+
                 if produce.batch.kind.is_data() {
                     out.emit(Event::ProduceRefused { partition: id, producer, error });
                 }

@@ -120,8 +120,8 @@ impl UnifiedLog {
         moved
     }
 
-    /// The nearest offset, at or before this one, at which the log can be cut. Batches came with the
-    /// format that has leader epochs; before it, each record stood alone.
+    /// The last offset up to this one at which the log can be cut. Batches came with the format
+    /// that has leader epochs; before it, each record stood alone.
     fn batch_start(&self, offset: Offset) -> Offset {
         if self.epochs.absent { offset } else { self.records.batch_start(offset) }
     }

@@ -122,7 +122,7 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         Unexpected { .. } => t.key_value.to_owned(),
         Role { found } => t.role(found),
         Missing { wanted: Wanted::Node } | Wrong { wanted: Wanted::Node, .. } => t.nodes.to_owned(),
-        KeyNotHere { key, here: crate::keys::Levels::TOPIC, .. } if key == "message.max.bytes" => {
+        KeyNotHere { key, here: Levels::TOPIC, .. } if key == "message.max.bytes" => {
             t.did_you_mean("max.message.bytes")
         }
         KeyNotHere { belongs, .. } => t.belongs(&belongs.say(texts)),

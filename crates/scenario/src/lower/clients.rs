@@ -106,7 +106,7 @@ impl Lowering<'_> {
         });
     }
 
-    /// Before KIP-74, a follower or consumer never gets past a record above its limit. Here it does.
+    /// Before KIP-74, a fetch never gets past a record above its limit. Here it does.
     pub(super) fn check_fetch_sizes(&mut self) {
         let largest = self.producers.iter().map(|own| own.config.record_size).max();
         let Some(largest) = largest.filter(|_| self.generation.version() < (0, 10, 1)) else {

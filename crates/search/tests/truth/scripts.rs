@@ -142,7 +142,8 @@ pub fn with_keys(seed: u64) -> String {
     let text = script(seed).replace(" rate=", &format!(" keys={} rate=", dice.between(1, 40)));
     let (at, limit) = (dice.between(1_000, 20_000), dice.of(&[90, 500, 50_000]));
     format!(
-        "{text}at {at}ms set topic t max.message.bytes={limit}\nat {}ms unset topic t max.message.bytes\n",
+        "{text}at {at}ms set topic t max.message.bytes={limit}\n\
+         at {}ms unset topic t max.message.bytes\n",
         at + 3_000
     )
 }
