@@ -50,7 +50,6 @@ impl<'a> Names<'a> {
 
     /// An action as a short sentence without full stop, and in as few words as possible. `more` are
     /// brokers that the same is done to.
-    #[expect(clippy::too_many_lines, reason = "a flat match over all actions")]
     pub fn action(&self, action: &Action, more: &[NodeId]) -> [String; 2] {
         use Action::*;
         let words = self.words;

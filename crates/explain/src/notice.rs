@@ -4,6 +4,8 @@ use crate::assessment::SLOW;
 use crate::message::figures::{count, short_instant};
 use crate::rolling::Rolling;
 use crate::throttled::Throttled;
+use crate::unfinished::last_recovery;
+use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Event, NodeId, Time};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::Action;
@@ -15,6 +17,8 @@ use highwater_words::{CauseTexts, bytes};
 
 /// Further full disks are not listed.
 const DISKS_MAX: usize = 5;
+/// In per cent.
+const NEARLY_FULL: u64 = 80;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Notice {
@@ -24,24 +28,41 @@ pub(crate) enum Notice {
     Reassignment { partition: String, others: usize },
     /// Nor had a producer's commit.
     Commit { producer: String, since: Time },
-    /// The first transactional call that outlasted `max.block.ms`.
-    TimedOut { producer: String, call: &'static str, time: Time },
+    /// The first transactional call that outlasted `max.block.ms`, and when it committed anyway.
+    TimedOut { producer: String, call: &'static str, time: Time, committed: Option<Time> },
     /// A throttle keeps a replica of this partition out of the ISR.
     Throttled { partition: String, held: Throttled },
     /// When each of these brokers first found a disk full.
     DisksFull(Vec<(NodeId, Time)>),
+    /// The fullest disk at the end, if it is nearly full.
+    DiskFills { broker: NodeId, percent: u64 },
+    /// A broker that is still recovering at the end, and when it will be done.
+    Recovering { broker: NodeId, until: Time },
     /// The first fault without effect, in the words of the script, and how many more there were.
     NoEffect { action: String, time: Time, is_of_disk: bool, others: usize },
 }
 
 impl Notice {
     pub(crate) fn all(run: &Run, ledger: &Ledger) -> Vec<Notice> {
-        let more = [open_commit(run), timed_out(run), full_disks(run), no_effect(run)];
+        let more = [
+            open_commit(run),
+            timed_out(run),
+            full_disks(run),
+            filling(run),
+            recovering(run),
+            no_effect(run),
+        ];
         operations(run, ledger).into_iter().chain(more.into_iter().flatten()).collect()
     }
 
     pub(crate) fn is_harm(&self) -> bool {
-        !matches!(self, Notice::NoEffect { .. } | Notice::DisksFull(_))
+        !matches!(
+            self,
+            Notice::NoEffect { .. }
+                | Notice::DisksFull(_)
+                | Notice::DiskFills { .. }
+                | Notice::Recovering { .. }
+        )
     }
 
     pub(crate) fn clause(&self, lang: Lang) -> String {
@@ -56,8 +77,11 @@ impl Notice {
             Notice::Commit { producer, since } => {
                 words.txn.commit_waits(producer, &short_instant(*since))
             }
-            Notice::TimedOut { producer, call, time } => {
-                words.txn.call_timed_out(producer, call, &short_instant(*time))
+            Notice::TimedOut { producer, call, time, committed } => {
+                let clause = words.txn.call_timed_out(producer, call, &short_instant(*time));
+                committed
+                    .map(|at| words.txn.committed_anyway(&clause, &short_instant(at)))
+                    .unwrap_or(clause)
             }
             Notice::Throttled { partition, held } => {
                 let text = if held.falls_behind {
@@ -70,6 +94,12 @@ impl Notice {
                     false => t.under_replicated(partition),
                 };
                 text(t, &head, &held.replica.to_string(), &bytes(held.rate), &count(held.behind))
+            }
+            Notice::DiskFills { broker, percent } => {
+                t.disk_fills(&broker.to_string(), &count(*percent))
+            }
+            Notice::Recovering { broker, until } => {
+                t.recovering(&broker.to_string(), &short_instant(*until))
             }
             Notice::DisksFull(all) => {
                 let each = all
@@ -155,6 +185,19 @@ fn full_disks(run: &Run) -> Option<Notice> {
     (!all.is_empty()).then_some(Notice::DisksFull(all))
 }
 
+fn filling(run: &Run) -> Option<Notice> {
+    let limited = run.schedule().brokers.iter().filter(|spec| spec.config.disk_size > 0);
+    let used = limited
+        .filter_map(|spec| Some((run.probe(run.now(), |probe| probe.disk_use(spec.id))?, spec.id)));
+    let (percent, broker) =
+        used.filter(|(percent, _)| (NEARLY_FULL..100).contains(percent)).max()?;
+    Some(Notice::DiskFills { broker, percent })
+}
+
+fn recovering(run: &Run) -> Option<Notice> {
+    last_recovery(run).map(|(until, broker)| Notice::Recovering { broker, until })
+}
+
 fn open_commit(run: &Run) -> Option<Notice> {
     run.history().producers.iter().zip(&run.schedule().producers).find_map(|(own, spec)| {
         let &(since, until) = own.commit_waits.last()?;
@@ -168,8 +211,15 @@ fn timed_out(run: &Run) -> Option<Notice> {
         let TraceEvent::Node(Event::TransactionCallFailed { call, .. }) = fact.event else {
             return None;
         };
-        let producer = run.schedule().producers[run.producer_index(fact.node)?].name.clone();
-        Some(Notice::TimedOut { producer, call: call.name(), time: fact.time })
+        let index = run.producer_index(fact.node)?;
+        let open =
+            run.history().producers[index].transactions.iter().rfind(|it| it.began <= fact.time);
+        let ended = open
+            .and_then(|it| it.ended)
+            .filter(|it| it.0 >= fact.time && it.1 == Ending::Committed);
+        let (producer, committed) =
+            (run.schedule().producers[index].name.clone(), ended.map(|it| it.0));
+        Some(Notice::TimedOut { producer, call: call.name(), time: fact.time, committed })
     })
 }
 

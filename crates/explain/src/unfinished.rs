@@ -89,11 +89,14 @@ fn last_disturbance(run: &Run) -> Option<Time> {
     action.map(|timed| timed.at).max(full.map(|(time, ..)| *time))
 }
 
-/// When the brokers that are recovering their logs will be done.
-fn end_of_recoveries(run: &Run) -> Time {
+/// Of the brokers that are recovering their logs, the last to be done, and when.
+pub(crate) fn last_recovery(run: &Run) -> Option<(Time, highwater_protocol::NodeId)> {
     let slow = run.schedule().brokers.iter().filter(|spec| spec.config.log_recovery_rate > 0);
-    let all = slow.filter_map(|spec| run.probe(run.now(), |probe| probe.recovery(spec.id)));
-    all.map(|recovery| recovery.since + recovery.length).max().unwrap_or(Time::ZERO)
+    slow.filter_map(|spec| {
+        let own = run.probe(run.now(), |probe| probe.recovery(spec.id))?;
+        Some((own.since + own.length, spec.id))
+    })
+    .max()
 }
 
 /// When a partition or a broker last changed its state.
@@ -150,7 +153,8 @@ impl Unfinished {
             .chain(longest_transaction(schedule))
             .fold(longest_session(schedule, &groups), Micros::max);
         let quiet_since = last_change(run).max(latest);
-        let mut next = last.map_or(at, |timed| timed.at).max(end_of_recoveries(run));
+        let mut next =
+            last.map_or(at, |timed| timed.at).max(last_recovery(run).unwrap_or_default().0);
         let is_idle = last.is_none() && at.since(quiet_since) >= failover(schedule);
         if is_idle && repairs.is_empty() && run.can_elect_uncleanly() {
             next = at.max(quiet_since + election_period(schedule));

@@ -143,8 +143,8 @@ impl fmt::Display for Rate {
     }
 }
 
-/// Reads a size: plain bytes, or a number with `B`, `kB`, `MB`, `GB` (powers of 1000) or `KiB`,
-/// `MiB`, `GiB` (powers of 1024).
+/// Reads a size: plain bytes, or a number with `B`, `kB`, `MB`, `GB`, `TB` (powers of 1000) or
+/// `KiB`, `MiB`, `GiB`, `TiB` (powers of 1024).
 pub fn parse_size(text: &str) -> Option<u64> {
     let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let unit: u64 = match &text[split..] {
@@ -152,9 +152,11 @@ pub fn parse_size(text: &str) -> Option<u64> {
         "kB" => 1_000,
         "MB" => 1_000_000,
         "GB" => 1_000_000_000,
+        "TB" => 1_000_000_000_000,
         "KiB" => 1 << 10,
         "MiB" => 1 << 20,
         "GiB" => 1 << 30,
+        "TiB" => 1 << 40,
         _ => return None,
     };
     let (number, scale) = decimal(&text[..split])?;

@@ -132,6 +132,10 @@ impl Search {
                 let needed = needed.and_then(|own| needed_for_failover(own, budget));
                 let too_short = needed.map(|needed| t.too_short(&duration(needed)));
                 let has_racks = schedule.as_ref().is_some_and(|own| own.racks().next().is_some());
+                let skips = schedule.as_ref().filter(|own| {
+                    own.has_transactions() && own.features.leaderless_markers_are_skipped
+                });
+                let skips = skips.map(|_| t.skips_markers.to_owned());
                 let weak = schedule.filter(has_weak_acks).map(|_| t.weak.to_owned());
                 let racks = match (has_racks, budget.has(Kind::Rack)) {
                     (true, false) => Some(t.without_racks.to_owned()),
@@ -140,7 +144,7 @@ impl Search {
                 };
                 let power_loss = budget.has(Kind::PowerLoss) || has_racks && budget.has(Kind::Rack);
                 let without = (!power_loss).then(|| t.without_power_loss.to_owned());
-                let all = [Some(nothing), too_short, without, racks, Some(covered), weak];
+                let all = [Some(nothing), skips, too_short, without, racks, Some(covered), weak];
                 all.into_iter().flatten().collect()
             }
             _ if self.looks_for_skips() && report.findings.iter().all(Finding::is_loss) => {

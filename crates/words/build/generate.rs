@@ -140,6 +140,7 @@ fn as_enum(prefix: &str, table: &Table) -> String {
     }
     format!(
         "/// One of the texts `{prefix}-...`.\n#[derive(Clone, Copy, PartialEq, Eq, Debug)]\n\
+         #[allow(clippy::manual_non_exhaustive)]\n\
          pub enum {name} {{\n{variants}}}\n\nimpl {struct_name} {{\n\
          {}pub fn get(&self, text: {name}) -> &'static str {{\nmatch text {{\n{arms}}}\n}}\n}}\n\n",
         deprecation(table),

@@ -2047,6 +2047,10 @@ cause-still-throttled = { $clause }: a throttle of { $rate }/s holds broker { $b
     }
 cause-disks-full = a disk was full { $places }
 # $broker, $time
+cause-recovering = broker { $broker } was still recovering its logs when the run ended, and needs until { $time }
+# $broker, $percent
+cause-disk-fills = a disk of broker { $broker } was { $percent }% full when the run ended
+# $broker, $time
 cause-on-broker-at = on broker { $broker } at { $time }
 # $action, $time
 cause-no-effect = `{ $action }` at { $time } had no effect
@@ -2180,6 +2184,8 @@ advice-throttled = Throttled replicas had a lag of { $count } { $count ->
 # $broker, $time
 advice-make-room = make room on broker { $broker } at { $time }, and restart it
 advice-let-recover = not killing a broker while it recovers
+# $topic, $time
+advice-unthrottle = removing the throttle of { $topic } at { $time }, once the move is done
 advice-let-recover-cost = { " " }A liveness probe then needs more patience at the start.
 advice-larger-disks-cost = { " " }Unless retention frees room in time, they only fill up later.
 advice-deletion-cost = { " " }Older records are then deleted, read or not.
@@ -2441,6 +2447,7 @@ search-members =
 # $schedules, $faults
 search-nothing-skipped = No loss and no skipped record found in { $schedules } schedules with up to { $faults }, and Kafka's guarantees held. This isn't a proof: other schedules can still lose or skip records.
 search-only-losses = The search went on after this loss. No group skipped a record in { $schedules } schedules.
+search-skips-markers = Atomic transactions are not among these guarantees: this release can skip a marker (KAFKA-20734).
 
 ## Verdict of a run
 
@@ -3152,6 +3159,8 @@ txn-marker-lost = { $node } became leader at { $time } with the transaction's re
 txn-borrowed = For { $setting }, this result rests on the Java client's behaviour. It wasn't checked against { $libraries }.
 # $name, $call, $time
 txn-call-timed-out = producer { $name } got a TimeoutException from { $call } at { $time } (max.block.ms)
+# $clause, $time
+txn-committed-anyway = { $clause }, and the transaction was committed all the same, at { $time }
 # $name, $time
 txn-commit-waits = the commit that producer { $name } began at { $time } had not ended when the run did
 # $time, $library

@@ -1388,6 +1388,8 @@ cause-under-replicated = 运行结束时，{ $partition } 有副本不在 ISR �
 cause-never-catches-up = { $clause }：在这样的负载和 { $rate }/s 的限流下，broker { $broker } 永远追不上。它落后 { $count } 条，而且越来越多
 cause-still-throttled = { $clause }：{ $rate }/s 的限流拖慢了 broker { $broker }。它落后 { $count } 条
 cause-disks-full = 磁盘写满：{ $places }
+cause-recovering = 运行结束时，broker { $broker } 仍在恢复日志，要到 { $time } 才能完成
+cause-disk-fills = 运行结束时，broker { $broker } 的磁盘已用 { $percent }%
 cause-on-broker-at = broker { $broker }（{ $time }）
 cause-no-effect = { $time } 的 `{ $action }` 没有效果
 cause-no-effect-running = { $clause }，因为该 broker 仍在运行
@@ -1457,6 +1459,7 @@ advice-keep-up-cost = 需要更快的处理，或者更多成员和分区。
 advice-throttled = 运行结束时，被限流的副本共落后 { $count } 条。
 advice-make-room = 在 { $time } 为 broker { $broker } 腾出空间并重启
 advice-let-recover = 不在 broker 恢复期间终止它
+advice-unthrottle = 迁移完成后，在 { $time } 取消 { $topic } 的限流
 advice-let-recover-cost = 存活探针在启动时需要等得更久。
 advice-larger-disks-cost = 如果保留策略不能及时腾出空间，磁盘只是晚些写满。
 advice-deletion-cost = 较早的消息无论是否读过都会被删除。
@@ -1572,6 +1575,7 @@ search-odds-nothing-help = `highwater search FILE` 会查找导致数据丢失�
 search-members = { $count } 次消费者组成员故障
 search-nothing-skipped = 没有发现消息丢失或被跳过，Kafka 的保证也都成立：尝试了 { $schedules } 种故障时序（最多 { $faults }）。这不是证明：其他时序仍可能丢失或跳过消息。
 search-only-losses = 发现丢失后搜索继续进行。在 { $schedules } 种故障时序中，没有消费者组跳过消息。
+search-skips-markers = 这些保证不包括事务的原子性：这个版本可能跳过标记（KAFKA-20734）。
 
 ## Verdict of a run
 
@@ -1961,6 +1965,7 @@ txn-awaits-markers = 事务在 { $time } 已经决定，但仍有分区缺少标
 txn-marker-lost = { $node } 在 { $time } 成为 leader，它有该事务的消息，却没有它的标记。
 txn-borrowed = 关于 { $setting }，这个结果依据的是 Java 客户端的行为，没有用 { $libraries } 验证过。
 txn-call-timed-out = 生产者 { $name } 的 { $call } 在 { $time } 抛出 TimeoutException（max.block.ms）
+txn-committed-anyway = { $clause }，但事务仍在 { $time } 提交
 txn-commit-waits = 生产者 { $name } 在 { $time } 发起的提交到运行结束时仍未完成
 txn-stops-at-gap = { $time }，leader 缺少已确认的消息。这对 { $library } 是致命错误：之后的每次发送都会失败。
 txn-poll-dropped = 生产者在 { $time } 被隔离。Spring 换用新的生产者继续，但没有回退到那次 poll 的输入。

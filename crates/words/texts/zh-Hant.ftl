@@ -1388,6 +1388,8 @@ cause-under-replicated = 執行結束時，{ $partition } 有副本不在 ISR �
 cause-never-catches-up = { $clause }：在這樣的負載和 { $rate }/s 的限流下，broker { $broker } 永遠追不上。它落後 { $count } 筆，而且越來越多
 cause-still-throttled = { $clause }：{ $rate }/s 的限流拖慢了 broker { $broker }。它落後 { $count } 筆
 cause-disks-full = 磁碟寫滿：{ $places }
+cause-recovering = 執行結束時，broker { $broker } 仍在恢復日誌，要到 { $time } 才能完成
+cause-disk-fills = 執行結束時，broker { $broker } 的磁碟已用 { $percent }%
 cause-on-broker-at = broker { $broker }（{ $time }）
 cause-no-effect = { $time } 的 `{ $action }` 沒有效果
 cause-no-effect-running = { $clause }，因為該 broker 仍在執行
@@ -1457,6 +1459,7 @@ advice-keep-up-cost = 需要更快的處理，或者更多成員和 partition。
 advice-throttled = 執行結束時，被限流的副本共落後 { $count } 筆。
 advice-make-room = 在 { $time } 為 broker { $broker } 騰出空間並重新啟動
 advice-let-recover = 不在 broker 恢復期間終止它
+advice-unthrottle = 遷移完成後，在 { $time } 取消 { $topic } 的限流
 advice-let-recover-cost = 存活探針在啟動時需要等得更久。
 advice-larger-disks-cost = 如果保留策略不能及時騰出空間，磁碟只是晚些寫滿。
 advice-deletion-cost = 較早的訊息無論是否讀過都會被刪除。
@@ -1572,6 +1575,7 @@ search-odds-nothing-help = `highwater search FILE` 會尋找導致資料遺失�
 search-members = { $count } 次消費者群組成員故障
 search-nothing-skipped = 沒有發現訊息遺失或被跳過，Kafka 的保證也都成立：嘗試了 { $schedules } 種故障時序（最多 { $faults }）。這不是證明：其他時序仍可能遺失或跳過訊息。
 search-only-losses = 發現遺失後搜尋繼續進行。在 { $schedules } 種故障時序中，沒有消費者群組跳過訊息。
+search-skips-markers = 這些保證不包括交易的原子性：這個版本可能跳過標記（KAFKA-20734）。
 
 ## Verdict of a run
 
@@ -1961,6 +1965,7 @@ txn-awaits-markers = 交易在 { $time } 已經決定，但仍有 partition 缺�
 txn-marker-lost = { $node } 在 { $time } 成為 leader，它有該交易的訊息，卻沒有它的標記。
 txn-borrowed = 關於 { $setting }，這個結果依據的是 Java 用戶端的行為，沒有用 { $libraries } 驗證過。
 txn-call-timed-out = 生產者 { $name } 的 { $call } 在 { $time } 擲出 TimeoutException（max.block.ms）
+txn-committed-anyway = { $clause }，但交易仍在 { $time } 提交
 txn-commit-waits = 生產者 { $name } 在 { $time } 發起的提交到執行結束時仍未完成
 txn-stops-at-gap = { $time }，leader 缺少已確認的訊息。這對 { $library } 是致命錯誤：之後的每次傳送都會失敗。
 txn-poll-dropped = 生產者在 { $time } 被隔離。Spring 改用新的生產者繼續，但沒有退回那次 poll 的輸入。

@@ -53,9 +53,9 @@ pub(super) fn all(plan: &Plan, harms: &[Harm], blamed: &[Change]) -> Vec<Vec<Cha
             change.library(schedule).is_none_or(|it| !it.lacks(change.setting().0))
         });
     }
-    // Nothing but another throttle helps a throttled replica.
+    // Nothing but another throttle, or none, helps a throttled replica.
     for (_, own) in harms.iter().zip(&mut all).filter(|it| it.0.kind == HarmKind::Throttled) {
-        own.retain(|change| change.setting().0 == "throttle");
+        own.retain(|change| matches!(change.setting().0, "throttle" | "unset"));
     }
     // A harm without changes of its own may go with the worst one.
     let first = all.iter().find(|own| !own.is_empty()).cloned().unwrap_or_default();

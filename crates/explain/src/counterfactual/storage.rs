@@ -2,6 +2,9 @@
 
 use super::{Burden, Change, Measure};
 use crate::message::figures::short_instant;
+use highwater_protocol::ChangeCause;
+use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::throttle::LISTS;
 use highwater_protocol::{Event, NodeId, Time, order};
 use highwater_scenario::literal::written_size;
 use highwater_scenario::{compile, edit};
@@ -29,6 +32,11 @@ pub enum Remedy {
     /// The script without the crashes at these times, which ended a recovery.
     LetRecover(Vec<Time>),
     Throttle(u64),
+    /// An operator removes the throttle that a finished move has left behind.
+    Unthrottle {
+        topic: String,
+        at: Time,
+    },
 }
 
 /// The remedies for what has held the brokers of a run up, one of each kind.
@@ -58,7 +66,11 @@ fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Re
             let largest = schedule.brokers.iter().map(|it| it.config.disk_size).max().unwrap_or(0);
             let needed = largest.saturating_mul(2).max(inflow * (schedule.end.0 / 1_000_000 + 1));
             // A log can have one segment more than it retains, and grows until the next check.
-            let kept = config.disk_size / logs / 3 / SEGMENT_LEAST * SEGMENT_LEAST;
+            let limits = schedule
+                .topic_specs()
+                .map(|it| super::value(schedule, it, ConfigKey::RetentionBytes).unsigned_abs());
+            let limit = limits.fold(config.log_retention_bytes, u64::min).max(SEGMENT_LEAST);
+            let kept = limit.min(config.disk_size / logs / 3 / SEGMENT_LEAST * SEGMENT_LEAST);
             vec![
                 (kept > 0).then(|| Remedy::Retention(kept.min(1 << 30))),
                 Some(Remedy::LargerDisks(round_up(needed))),
@@ -88,9 +100,21 @@ fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Re
             let needed = rates.fold(2 * inflow * replicas.unwrap_or(1), u64::max);
             // Below this, a single fetch stops the copying for more than a second.
             let least = u64::from(config.replica_fetch_max_bytes);
-            vec![Some(Remedy::Throttle(round_up(needed.max(least))))]
+            vec![leftover(run), Some(Remedy::Throttle(round_up(needed.max(least))))]
         }
     }
+}
+
+/// Removes the throttle in the second after a move's end, if it held a replica back even later.
+fn leftover(run: &Run) -> Option<Remedy> {
+    let mut holdups = run.history().holdups.iter().rev();
+    let (held, id) = holdups.find_map(|(time, _, event)| Some((*time, event.partition()?)))?;
+    let own = run.history().partition(id)?;
+    let last = own.changes.iter().rposition(|it| it.2.cause == ChangeCause::Reassignment)?;
+    let (ended, ..) = own.changes[last..].iter().find(|it| !it.2.registration.is_reassigning())?;
+    let at = Time(ended.0.next_multiple_of(1_000_000));
+    let topic = run.schedule().topic_specs().nth(own.topic.0.into())?.name.clone();
+    (at < held).then_some(Remedy::Unthrottle { topic, at })
 }
 
 /// When the script crashes a broker that is recovering.
@@ -126,6 +150,7 @@ impl Remedy {
                 ("segment.bytes", written_size(size)),
                 often("log.flush.offset.checkpoint.interval.ms"),
             ],
+            Remedy::Unthrottle { .. } => vec![("unset", String::new())],
             Remedy::LetRecover(_) => vec![("crash", String::new())],
             Remedy::Throttle(rate) => vec![("throttle", written_size(rate) + "/s")],
         }
@@ -144,6 +169,11 @@ impl Remedy {
                 for verb in ["free disk of", "roll"] {
                     text = edit::insert_action(&text, *at, &format!("{verb} broker {broker}")).0;
                 }
+            }
+            Remedy::Unthrottle { topic, at } => {
+                let action =
+                    format!("unset topic {topic} {}", LISTS.map(ConfigKey::name).join(" "));
+                text = edit::insert_action(&text, *at, &action).0;
             }
             Remedy::LetRecover(times) => {
                 let all = plan.schedule.actions.iter().zip(&plan.action_lines);
@@ -175,6 +205,7 @@ impl Remedy {
             Remedy::MakeRoom { broker, at } => {
                 texts.make_room(&broker.to_string(), &short_instant(*at))
             }
+            Remedy::Unthrottle { topic, at } => texts.unthrottle(topic, &short_instant(*at)),
             Remedy::LetRecover(_) => texts.let_recover.to_owned(),
             _ => {
                 let all = self.settings().into_iter().map(|(key, value)| format!("{key}={value}"));
@@ -199,7 +230,7 @@ impl Remedy {
             Remedy::RecoveryThreads(_) => texts.threads_cost,
             Remedy::SmallerSegments(_) => texts.segments_cost,
             Remedy::LetRecover(_) => texts.let_recover_cost,
-            Remedy::Throttle(_) => texts.throttle_cost,
+            Remedy::Unthrottle { .. } | Remedy::Throttle(_) => texts.throttle_cost,
         }
     }
 }

@@ -52,10 +52,10 @@ impl Sentences {
         let origins = told.origins.iter().map(|stage| self.stage(stage));
         let halts = told.halts.iter().map(|reason| self.together(&[reason]));
 
-        // A session runs on after a crashed process has been started again.
+        // A session runs on after a crashed process has been started again, or has got room.
         let spared = next_timer(&told.phase).filter(|(wait, _)| {
             (is_stale(&told.phase) || !wait.kind.is_attempt())
-                && told.repair.is_some()
+                && told.repair.as_ref().is_some_and(|it| !matches!(it, Action::FreeDisk { .. }))
                 && told.started.is_empty()
         });
         let spared = spared.map(|(wait, timeout)| t.before_timer(&self.timer(wait, &timeout)));

@@ -224,7 +224,7 @@ mod tests {
         let (mut records, mut plain) = (Records::default(), Vec::<RecordBatch>::new());
         let mut random = crate::random::SplitMix64::new(1);
         for turn in 0..2_000 {
-            let mut next = batch(records.end(), 1 + random.below(3) as u32);
+            let mut next = batch(records.end(), 1 + random.below(3));
             if !plain.is_empty() && random.below(5) == 0 {
                 (next.continues_batch, next.first_value) = (true, (turn + 1) << 32);
             }

@@ -110,7 +110,11 @@ impl Merged {
             && own.obstacles().all(|wait| wait.kind != WaitKind::NewLeader);
         let is_voting = matches!(&own.ending, Ending::Timeout(wait)
             if wait.kind == WaitKind::ControllerElection);
+        // A smaller ISR helps only if the controller can confirm it.
+        let is_unconfirmed = matches!(&own.ending, Ending::Timeout(wait) if wait.kind == WaitKind::Followers)
+            && next.chain.iter().rev().skip(1).any(|wait| wait.kind == WaitKind::IsrChange);
         if is_vain
+            || is_unconfirmed
             || is_voting
             || next.to.since(self.2) >= SEQUEL
             || next.ending.weight() > own.ending.weight()

@@ -11,7 +11,6 @@ use highwater_scenario::ast::{
 use highwater_scenario::span::Spanned;
 
 /// How a fault of a node, a link or a disk is shown.
-#[expect(clippy::too_many_lines, reason = "a flat match over all actions")]
 pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
     let x = i18n::texts(lang);
     let mut look = match action {

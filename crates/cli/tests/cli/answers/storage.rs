@@ -63,6 +63,7 @@ fn a_forgotten_throttle_is_no_all_clear() {
     let rest = "producer p rate=10/s record.size=10kB\nat 1s reassign t/0 [1,3,2] throttle=1kB/s
         at 20s stop broker 3 for 40s\nrun 120s";
     verdict(&on_three(rest)).begins("A replica of t/0 was outside the ISR").says(&["never"]);
+    ask("advise --all", &on_three(rest)).says(&["Prevents it: removing the throttle of t at 2 s"]);
 }
 
 /// The end of a move raises the leader epoch, so that a follower forgets that it has no lag.
@@ -72,4 +73,22 @@ fn a_throttle_below_one_fetch_a_second_can_stop_writes() {
         at 20s reassign t/0 [1,3] throttle=1kB/s\nrun 40s";
     verdict(script).begins("Writes stopped").says(&["follower.replication.throttled.rate"]);
     ask("advise --all", script).says(&["Prevents it: throttle=2MB/s."]);
+}
+
+#[test]
+fn the_verdict_says_what_is_still_under_way() {
+    let script =
+        |rest| on_three(&format!("producer p rate=10/s record.size=50kB\n{rest}\nrun 20s"));
+    verdict(&script("cluster disk.size=11MB")).says(&["% full when the run ended"]);
+    verdict(&script("cluster disk.size=1TB")).lacks("full");
+    verdict(&script("cluster log.recovery.rate=1kB/s\nat 1s crash broker 3 for 1s"))
+        .says(&["Broker 3 was still recovering"]);
+    verdict(&script("at 5s fill disk of broker 1 for 5s")).lacks("could take effect");
+}
+
+#[test]
+fn advice_against_a_full_disk_does_not_retain_more() {
+    let script = "brokers 1 disk.size=10MB\ntopic t retention.bytes=2MB
+        producer p rate=10/s record.size=50kB\nrun 30s";
+    ask("advise", script).says(&["retention.bytes=2MB, segment.bytes=2MB"]);
 }

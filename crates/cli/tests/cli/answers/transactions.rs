@@ -65,3 +65,23 @@ fn advice_offers_nothing_that_the_library_lacks() {
 fn a_timeout_above_the_limit_is_brought_down() {
     ask("advise", &script("lower-maximum")).says(&["Prevents it", "transaction.timeout.ms=10s"]);
 }
+
+#[test]
+fn a_commit_that_timed_out_can_still_happen() {
+    let script = "topic t replicas=[1]
+        topic __transaction_state replicas=[2,3]
+        producer p transactional.id=p max.block.ms=5s
+        at 1s produce p 3
+        at 2s stop broker 3 for 20s
+        at 5s commit transaction p
+        run 40s";
+    verdict(script).says(&["TimeoutException", "committed all the same"]);
+}
+
+#[test]
+fn a_search_without_a_finding_names_the_skipped_marker() {
+    let script = |kafka| format!("kafka {kafka}\ntopic t\nproducer p transactional.id=p rate=1/s");
+    let search = |kafka| ask("search --faults pause=1 --schedules 2", &script(kafka));
+    search("4.3").says(&["KAFKA-20734"]);
+    search("4.2").lacks("KAFKA-20734");
+}

@@ -8,7 +8,13 @@ use highwater_protocol::{Event, NodeId};
 pub fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
     use Event::*;
     let say = |value: &dyn Say| value.say(&t.names);
-    let (x, who) = (highwater_words::texts(t.names.lang).txn, &say(&who));
+    // A member and its output are one node, with two names.
+    let who = &if matches!(event, TransactionFailed { .. } | TransactionCallFailed { .. }) {
+        t.names.writer(who)
+    } else {
+        say(&who)
+    };
+    let x = highwater_words::texts(t.names.lang).txn;
     let name = |id: TransactionalId| &t.schedule.environment.transactions.names[usize::from(id.0)];
     match event {
         PassedOver { partition, first, count } => {
