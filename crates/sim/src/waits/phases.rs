@@ -111,7 +111,8 @@ impl Merged {
         let is_voting = matches!(&own.ending, Ending::Timeout(wait)
             if wait.kind == WaitKind::ControllerElection);
         // A smaller ISR helps only if the controller can confirm it.
-        let is_unconfirmed = matches!(&own.ending, Ending::Timeout(wait) if wait.kind == WaitKind::Followers)
+        let is_unconfirmed = matches!(&own.ending, Ending::Timeout(wait)
+            if wait.kind == WaitKind::Followers)
             && next.chain.iter().rev().skip(1).any(|wait| wait.kind == WaitKind::IsrChange);
         if is_vain
             || is_unconfirmed
