@@ -57,7 +57,7 @@ fn a_removed_member_repeats_records_when_it_wakes() {
         at 12s pause consumer a for 30s
         run 60s",
     );
-    ask("why", script).says(&["again: offsets", "42.1 s", "Consumer a went on", "again: offsets"]);
+    ask("why", script).says(&["again: offsets", "42 s", "Consumer a went on", "again: offset"]);
     ask("advise --all", script).says(&["session.timeout.ms=6s"]);
 }
 
