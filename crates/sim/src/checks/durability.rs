@@ -130,7 +130,13 @@ pub(super) fn check_answer(scene: &mut Scene, client: NodeId, response: &Produce
         // A replica that was just dropped is deleted, perhaps before the leader hears of it.
         let registered = scene.world.metadata().partition(partition);
         let (Some(registered), Some(leading)) = (registered, &hosted.leading) else { continue };
-        for member in &registered.replicas {
+        // It may even have been added again by then, with an empty log.
+        let is_added_again = |member: &NodeId| {
+            hosted.leader_epoch < registered.leader_epoch
+                && registered.adding_replicas.contains(member)
+                && !registered.isr.contains(member)
+        };
+        for member in registered.replicas.iter().filter(|member| !is_added_again(member)) {
             let log = scene.log(*member, partition);
             let has = || log.and_then(|log| record_at(log, offset));
             let has_expired = log.is_some_and(|log| offset < log.log_start_offset());
