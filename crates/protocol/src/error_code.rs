@@ -50,6 +50,7 @@ error_codes! {
     LeaderNotAvailable = 5 "LEADER_NOT_AVAILABLE",
     NotLeaderOrFollower = 6 "NOT_LEADER_OR_FOLLOWER",
     RequestTimedOut = 7 "REQUEST_TIMED_OUT",
+    #[doc(hidden)]
     MessageTooLarge = 10 "MESSAGE_TOO_LARGE",
     StaleControllerEpoch = 11 "STALE_CONTROLLER_EPOCH",
     NetworkException = 13 "NETWORK_EXCEPTION",

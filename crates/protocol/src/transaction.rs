@@ -96,6 +96,7 @@ pub enum Ending {
 
 /// A call in which the application waits for a coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[doc(hidden)]
 pub enum BlockingCall {
     Init,
     SendOffsets,

@@ -1969,7 +1969,7 @@ txn-committed-anyway = { $clause }，但事务仍在 { $time } 提交
 txn-commit-waits = 生产者 { $name } 在 { $time } 发起的提交到运行结束时仍未完成
 txn-stops-at-gap = { $time }，leader 缺少已确认的消息。这对 { $library } 是致命错误：之后的每次发送都会失败。
 txn-poll-dropped = 生产者在 { $time } 被隔离。Spring 换用新的生产者继续，但没有回退到那次 poll 的输入。
-txn-per-poll = 该成员每次 poll 之后都要等待事务提交（max.poll.records={ $records }）。
+txn-per-poll = 该成员每处理完一次 poll 的消息，都要等待事务提交（max.poll.records={ $records }）。
 txn-unstable = 此处 { $library } 不等待未结束事务中的偏移量（KIP-447），新成员可能从更早的位置开始。
 txn-unfenced = { $library } 发送事务的偏移量时不带成员的 generation（KIP-447），因此已被替换的成员仍能提交。
 txn-unfiltered = 即使使用 read_committed，{ $library } 也会把已中止的消息和标记交给应用。
@@ -4002,7 +4002,7 @@ wait-metadata-age = { $who } 没有收到错误，因此没有更新元数据。
 wait-earlier-records = { $who } 的消息排在发往 { $partition } 的消息之后。
 wait-batch-size = 批次超过了 max.message.bytes（{ $detail }），被 { $who } 拒绝。
 wait-record-size = { $who } 的消息超过了它自己 { $detail } 字节的上限，没有发出。
-wait-sequence = 在一个过大的批次之后，leader 以序列号不连续为由拒绝了 { $who } 的批次。
+wait-sequence = 在一个过大的批次之后，leader 以序号不连续为由拒绝了 { $who } 的批次。
 wait-keys = { $who } 有 { $detail } 个 key 属于 { $partition }，它们不会改投其他分区。
 wait-client-failed = { $who } 遇到致命错误后已停止工作。
 wait-read-replica = { $who } 正从 follower（{ $whom }）读取。

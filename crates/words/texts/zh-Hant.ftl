@@ -1969,7 +1969,7 @@ txn-committed-anyway = { $clause }，但交易仍在 { $time } 提交
 txn-commit-waits = 生產者 { $name } 在 { $time } 發起的提交到執行結束時仍未完成
 txn-stops-at-gap = { $time }，leader 缺少已確認的訊息。這對 { $library } 是致命錯誤：之後的每次傳送都會失敗。
 txn-poll-dropped = 生產者在 { $time } 被隔離。Spring 改用新的生產者繼續，但沒有退回那次 poll 的輸入。
-txn-per-poll = 該成員每次 poll 之後都要等待交易提交（max.poll.records={ $records }）。
+txn-per-poll = 該成員每處理完一次 poll 的訊息，都要等待交易提交（max.poll.records={ $records }）。
 txn-unstable = 此處 { $library } 不等待未結束交易中的 offset（KIP-447），新成員可能從更早的位置開始。
 txn-unfenced = { $library } 傳送交易的 offset 時不帶成員的 generation（KIP-447），因此已被取代的成員仍能提交。
 txn-unfiltered = 即使使用 read_committed，{ $library } 也會把已中止的訊息和標記交給應用程式。
@@ -4002,7 +4002,7 @@ wait-metadata-age = { $who } 沒有收到錯誤，因此沒有更新 metadata。
 wait-earlier-records = { $who } 的訊息排在發往 { $partition } 的訊息之後。
 wait-batch-size = 批次超過了 max.message.bytes（{ $detail }），被 { $who } 拒絕。
 wait-record-size = { $who } 的訊息超過了它自己 { $detail } 位元組的上限，沒有發出。
-wait-sequence = 在一個過大的批次之後，leader 以序列號不連續為由拒絕了 { $who } 的批次。
+wait-sequence = 在一個過大的批次之後，leader 以序號不連續為由拒絕了 { $who } 的批次。
 wait-keys = { $who } 有 { $detail } 個 key 屬於 { $partition }，它們不會改投其他 partition。
 wait-client-failed = { $who } 遇到致命錯誤後已停止工作。
 wait-read-replica = { $who } 正從 follower（{ $whom }）讀取。

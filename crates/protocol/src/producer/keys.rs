@@ -4,11 +4,11 @@
 use super::Producer;
 use super::batch::Batch;
 use crate::io::Outbox;
-use std::rc::Rc;
+use std::sync::Arc;
 
 /// For each key, the index of its partition among the producer's. Empty without keys.
 #[derive(Clone, Debug)]
-pub(super) struct Keys(Rc<[u16]>);
+pub(super) struct Keys(Arc<[u16]>);
 
 impl Keys {
     pub fn new(keys: u32, partitions: usize) -> Keys {
