@@ -16,10 +16,11 @@ pub fn serve(context: &Context, port: u16, open: bool) -> Result<bool> {
     Ok(process::status(&mut node)?.success())
 }
 
-/// Builds the page for release into dist/ and prints its sizes.
+/// Builds the page for release into dist/ and prints its sizes. A page above its limit still works,
+/// so only `size` and `test release` fail for that.
 pub fn build(context: &Context) -> Result<bool> {
     build_with(context, &["--release"])?;
-    size::run(context)
+    size::run(context).map(|_| true)
 }
 
 /// The same files, with larger modules: without link-time optimisation and `wasm-opt`.
