@@ -66,10 +66,10 @@ test("a question gets a sentence and then an example, in its own language", asyn
 test("a search that finds no example offers to look the text up", async ({ page, url }) => {
   await open(page, url);
   await page.click(by("presets"));
-  await page.fill(by("find-script"), "RecordTooLargeException");
+  await page.fill(by("find-script"), "SaslAuthenticationException");
   await page.getByText("No example matches.").waitFor();
   await page.keyboard.press("Enter");
-  await entry(page, /too.?large/i);
+  await entry(page, /sasl/i);
 });
 
 test("cards show outcomes, and Back returns from an example to what the reader wrote", async ({ page, url }) => {
