@@ -47,6 +47,9 @@ jobs:
           name: page
           path: dist
       - run: rustup target add ${{ matrix.target }}
+      - name: Install a C compiler for musl
+        if: endsWith(matrix.target, 'musl')
+        run: sudo apt-get update && sudo apt-get install -y musl-tools && echo TARGET_CC=musl-gcc >> "$GITHUB_ENV"
       - run: cargo xtask binary --publish --keep-page --target ${{ matrix.target }}
       - uses: actions/upload-artifact@v6
         with:

@@ -4,15 +4,11 @@ use crate::timed;
 use highwater_import::drill::{Options, drill};
 use highwater_import::{Input, read};
 use std::fmt::Write;
-use std::process::Command;
 use std::time::Duration;
-use std::{env, fs};
 
 /// Ten times the partitions may take this many times the time, and the memory.
 pub const GOAL: f64 = 15.0;
 pub const SIZES: [u32; 2] = [20_000, 200_000];
-/// With this option and a number of partitions, the program only prints [`peak_kilobytes`].
-pub const MEMORY_OPTION: &str = "--drill-memory";
 const BROKERS: u32 = 99;
 
 /// Brokers in three racks, and topics of 50 partitions in random places, as after a rebalance.
@@ -48,25 +44,4 @@ pub fn everything(partitions: u32) -> (Duration, Result<String, String>) {
     let stopped: u64 = trials.iter().map(|trial| trial.without_writes).sum();
     let did = format!("{} trials stopped {stopped} partitions", trials.len());
     (time, if stopped > u64::from(partitions / 2) { Ok(did) } else { Err(did) })
-}
-
-/// What a drill adds to the most memory that this process has had. Only Linux says that.
-pub fn peak_kilobytes(partitions: u32) -> Option<u64> {
-    let peak = || {
-        let status = fs::read_to_string("/proc/self/status").ok()?;
-        status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse::<u64>().ok()
-    };
-    let before = peak()?;
-    everything(partitions).1.ok()?;
-    Some(peak()? - before)
-}
-
-/// The same for both sizes, each in a new process.
-pub fn memory() -> Option<[u64; 2]> {
-    let measured = |partitions: u32| {
-        let mut program = Command::new(env::current_exe().ok()?);
-        let output = program.args([MEMORY_OPTION, &partitions.to_string()]).output().ok()?;
-        String::from_utf8(output.stdout).ok()?.trim().parse().ok()
-    };
-    Some([measured(SIZES[0])?, measured(SIZES[1])?])
 }

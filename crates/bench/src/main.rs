@@ -8,7 +8,9 @@ mod cluster;
 mod drill;
 mod groups;
 mod hold;
+mod large;
 mod logs;
+mod memory;
 mod probe;
 mod queue;
 mod record;
@@ -21,6 +23,10 @@ use std::env;
 use std::hint::black_box;
 use std::process::ExitCode;
 use std::time::Duration;
+
+// As in the tool.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// A run may take this many times as long with every guarantee checked as without.
 const CHECKED_GOAL: f64 = 1.5;
@@ -42,15 +48,24 @@ struct Options {
 /// Work to be timed; it tells what it did, or why its time means nothing.
 struct Row {
     name: &'static str,
-    work: Box<dyn Fn() -> (Duration, Result<String, String>)>,
+    work: Work,
     best: Duration,
     did: Result<String, String>,
 }
 
+type Work = Box<dyn Fn() -> (Duration, Result<String, String>)>;
+
+impl Row {
+    fn new(name: &'static str, work: Work) -> Row {
+        Row { name, work, best: Duration::MAX, did: Err(String::new()) }
+    }
+}
+
 fn main() -> ExitCode {
-    if env::args().nth(1).as_deref() == Some(drill::MEMORY_OPTION) {
-        let partitions = env::args().nth(2).and_then(|number| number.parse().ok());
-        partitions.and_then(drill::peak_kilobytes).iter().for_each(|peak| println!("{peak}"));
+    if env::args().nth(1).as_deref() == Some(memory::OPTION) {
+        let rows = rows(&read_options(std::iter::empty()).expect("there are defaults"));
+        let row = rows.iter().find(|row| env::args().nth(2).as_deref() == Some(row.name));
+        row.and_then(memory::own_peak).iter().for_each(|peak| println!("{peak}"));
         return ExitCode::SUCCESS;
     }
     let Some(options) = read_options(env::args().skip(1)) else {
@@ -73,7 +88,9 @@ fn main() -> ExitCode {
         & report_ratio(&rows, "causes to run", [WITH_CAUSES, FIVE_FAULTS], why::CAUSES_GOAL)
         & report_ratio(&rows, "group to no group", [MEMBER, PLAIN], groups::GOAL)
         & report_ratio(&rows, "transactions to none", [TRANSACTIONAL, PLAIN], groups::GOAL)
-        & report_drill(&rows)
+        & report_ratio(&rows, "drill, tenfold", [DRILL_MANY, DRILL_FEW], drill::GOAL)
+        & memory::report_ratio(&rows, [DRILL_MANY, DRILL_FEW], drill::GOAL)
+        & large::report(&rows)
         & logs::report(&rows)
         & (!only.is_empty() || report_recording(&rows, &options));
     if good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
@@ -133,8 +150,8 @@ fn rows(options: &Options) -> Vec<Row> {
     };
     let small = move |linger_ms, run| measured(cluster::schedule(seconds, rate, linger_ms), run);
     let large = move |run| measured(cluster::large(LARGE_SECONDS, rate), run);
-    let row = |name, work| Row { name, work, best: Duration::MAX, did: Err(String::new()) };
-    vec![
+    let row = Row::new;
+    let rows = [
         row(
             "heap hold at 64",
             Box::new(|| (timed(hold::run).0, Ok(format!("{} turns", hold::TURNS)))),
@@ -165,7 +182,8 @@ fn rows(options: &Options) -> Vec<Row> {
         row(WITH_CAUSES, Box::new(|| why::five_faults(true))),
         row(DRILL_FEW, Box::new(|| drill::everything(drill::SIZES[0]))),
         row(DRILL_MANY, Box::new(|| drill::everything(drill::SIZES[1]))),
-    ]
+    ];
+    rows.into_iter().chain(large::rows()).collect()
 }
 
 /// What the probe did.
@@ -214,19 +232,6 @@ fn report_ratio(rows: &[Row], what: &str, [more, less]: [&str; 2], goal: f64) ->
     let best = |name| rows.iter().find(|row| row.name == name).map(|row| row.best.as_secs_f64());
     let ratio = best(more).zip(best(less)).map(|(more, less)| more / less);
     ratio.is_none_or(|ratio| tell(what, &format!("{ratio:.2} x"), &goal.to_string(), ratio <= goal))
-}
-
-/// The same for a drill's time and memory.
-fn report_drill(rows: &[Row]) -> bool {
-    let best = |name| rows.iter().find(|row| row.name == name).map(|row| row.best.as_secs_f64());
-    let Some((few, many)) = best(DRILL_FEW).zip(best(DRILL_MANY)) else { return true };
-    let grows = |what, ratio: f64, rest: &str| {
-        tell(what, &format!("{ratio:.1} x{rest}"), &drill::GOAL.to_string(), ratio <= drill::GOAL)
-    };
-    let time = grows("drill's time", many / few, "");
-    let megabytes = |kilobytes: u64| format!(", {} MB", kilobytes / 1_000);
-    let memory = drill::memory().map(|[few, many]| (many as f64 / few as f64, megabytes(many)));
-    time & memory.is_none_or(|(ratio, size)| grows("drill's memory", ratio, &size))
 }
 
 /// Prints a figure beside its goal, and returns whether that was met.

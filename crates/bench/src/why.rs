@@ -35,7 +35,7 @@ pub fn everything(partitions: usize) -> (Duration, Result<String, String>) {
 }
 
 /// A run with five faults and its causes may take this many times as long as the run alone.
-pub const CAUSES_GOAL: f64 = 8.0;
+pub const CAUSES_GOAL: f64 = 6.0;
 
 /// Three faults lose records together, a fourth stops writes later, and one plays no part.
 const FIVE_FAULTS: &str = "brokers 1..4

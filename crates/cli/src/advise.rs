@@ -1,7 +1,6 @@
 //! `highwater advise`: what would have helped.
 
 use crate::arguments::Advise;
-use crate::cores;
 use crate::progress::Stage;
 use crate::run::{Checks, Ran, SLICE, ran};
 use crate::search::{self, Scope};
@@ -15,6 +14,7 @@ use highwater_report::AdviceReport;
 use highwater_scenario::Lang;
 use highwater_scenario::secrets::mask;
 use highwater_sim::Recording;
+use highwater_trials::pool;
 use highwater_words::texts;
 use std::io::{self, Write};
 
@@ -105,7 +105,7 @@ fn nothing_to_try(verdict: &Verdict, lang: Lang, out: &mut impl Write) -> io::Re
 fn against_failures(scope: &Scope<'_>, source: &source::Source, out: &mut impl Write) -> Answer {
     let (lang, t) = (source.lang, texts(source.lang).advice);
     let search = scope.search(source)?;
-    let threads = cores::count();
+    let threads = pool::cores();
     let report = search::with_progress(&search, threads, lang);
     let Some(finding) = report.findings.first() else {
         writeln!(out, "{}", search.summary(&report, lang).join("\n"))?;

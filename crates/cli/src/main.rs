@@ -9,7 +9,6 @@ mod arguments;
 mod check;
 mod compare;
 mod conform;
-mod cores;
 mod diff;
 mod docs;
 mod drill;
@@ -56,6 +55,10 @@ use progress::Stage;
 use std::io::Write;
 use std::process::ExitCode;
 use terminal::Output;
+
+// Large runs take about a fifth less time than with glibc's allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Whether the answer to what was asked is yes.
 type Answer = Result<bool, Failure>;

@@ -87,6 +87,12 @@ impl Drop for Stage {
     }
 }
 
+/// The results of `work` for the numbers below `jobs`, in their order, from every core.
+pub fn map<T: Send>(label: &'static str, jobs: usize, work: impl Fn(usize) -> T + Sync) -> Vec<T> {
+    let stage = Stage::new(label, jobs as u64);
+    highwater_trials::pool::map((0..jobs).inspect(|number| stage.set(*number as u64)), work)
+}
+
 fn spin() {
     show(WORKING.get().copied().unwrap_or_default(), "{spinner} {msg} {elapsed}");
 }

@@ -75,13 +75,18 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
         };
         summary::write(&report, &run, &extras, Style { lang, paint: Paint::of_stdout() }, out)?;
     }
+    if options.files.len() == 1 {
+        // The process is about to end. Freeing a large run piece by piece would only delay that.
+        std::mem::forget(verdict);
+        std::mem::forget(run);
+    }
     Ok(!failed(&report))
 }
 
 /// The verdict on a run, with its causes.
 pub fn verdict<'a>(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
     let verdict = Verdict::of(plan, run, lang);
-    let inquiry = verdict.inquiry();
+    let inquiry = verdict.inquiry().on_threads(highwater_trials::pool::cores());
     let (spent, budget) = inquiry.progress();
     let stage = Stage::new(highwater_words::texts(lang).progress.finding_causes, budget);
     let mut work = pin!(inquiry.causes());

@@ -5,11 +5,12 @@ use crate::failure::Failure;
 use crate::progress::{self, Stage};
 use crate::run::{Checks, ran};
 use crate::source::{self, Source};
-use crate::{Answer, cores, shards, terminal};
+use crate::{Answer, shards, terminal};
 use highwater_scenario::secrets::mask;
 use highwater_scenario::{Lang, link};
 use highwater_search::{Budget, Finding, Report, Search, Space, numbers, without_faults};
 use highwater_sim::Recording;
+use highwater_trials::pool;
 use highwater_words::texts;
 use std::io::Write;
 use std::panic;
@@ -22,7 +23,7 @@ pub fn run(options: &arguments::Search, lang: Lang, out: &mut impl Write) -> Ans
         return answer(&search, &report, lang, out);
     }
     let search = search(options, lang)?;
-    let threads = options.threads.unwrap_or_else(cores::count);
+    let threads = options.threads.unwrap_or_else(pool::cores);
     if let (Some(shard), Some(folder)) = (options.shard, &options.out) {
         let report = with_progress(&search.part(shard.0, shard.1), threads, lang);
         shards::write(&search, shard, &report, folder)?;

@@ -2,7 +2,7 @@
 
 use crate::failure::Failure;
 use crate::paint::Paint;
-use crate::{Answer, cores, json, run, source, table};
+use crate::{Answer, json, run, source, table};
 use clap::{Args, ValueEnum};
 use highwater_explain::contrast::Measure;
 use highwater_explain::headline::Tone;
@@ -60,7 +60,7 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
 
 fn cells(variations: &Variations, lang: Lang) -> Vec<Cell> {
     let cell = |number| at_once(Cell::of(variations, number, lang));
-    cores::map(highwater_words::sweep(lang).running, variations.runs(), cell)
+    crate::progress::map(highwater_words::sweep(lang).running, variations.runs(), cell)
 }
 
 /// A row for each value of the first name. With a second name, that has the columns.

@@ -11,8 +11,10 @@ use highwater_sim::Run;
 use highwater_sim::ledger::harms::Harm;
 use highwater_sim::pause::at_once;
 use highwater_sim::waits::{Outage, Phase, Replay};
+use highwater_trials::causes::first_trials;
 use highwater_trials::causes::{Found, find};
 use highwater_trials::{Fault, Runner};
+use highwater_trials::{Question, Trial};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -84,6 +86,12 @@ impl Inquiry {
         self
     }
 
+    /// Runs trials on so many threads. The causes are the same on any number.
+    pub fn on_threads(mut self, threads: usize) -> Inquiry {
+        self.runner.set_threads(threads);
+        self
+    }
+
     /// The events spent, which go on changing, and the budget.
     pub fn progress(&self) -> (Rc<Cell<u64>>, u64) {
         self.runner.progress()
@@ -93,11 +101,14 @@ impl Inquiry {
     pub async fn causes(self) -> Causes {
         let Inquiry { mut runner, harms, replay } = self;
         let Some(worst) = harms.first() else { return Causes::default() };
+        let first =
+            [first_trials(&runner), settings::trials(&runner, worst), first_seeds(&runner, worst)];
+        runner.run_ahead(&first.concat());
         let found = find(&mut runner, &harms).await;
         let mut causes = Causes {
             found,
             outages: replay.phases().await,
-            faults: runner.faults.clone(),
+            faults: runner.faults().to_vec(),
             ..Causes::default()
         };
         let is_done = settings::test(&mut runner, &harms, &mut causes.settings).await.is_some();
@@ -121,18 +132,43 @@ fn amount(harms: &[Harm], kind: Kind) -> u64 {
     harms.iter().find(|harm| harm.kind == kind).map_or(0, Harm::amount)
 }
 
+fn later_seed(runner: &Runner, step: u64, question: Question) -> Trial {
+    Trial {
+        question,
+        ..runner.changed(&|schedule| schedule.seed = schedule.seed.wrapping_add(step))
+    }
+}
+
+/// These trials end as soon as they have lost about as many records as the run.
+fn first_seeds(runner: &Runner, harm: &Harm) -> Vec<Trial> {
+    let own = harm.amount();
+    let question = match harm.kind {
+        Kind::Lost => Question::Lost(own - own / 4..=own + own / 4),
+        _ => Question::Harms,
+    };
+    (1..=FIRST_SEEDS).map(|step| later_seed(runner, step, question.clone())).collect()
+}
+
 /// The outer `None` if the budget runs out.
 async fn chance(runner: &mut Runner, harm: &Harm) -> Option<Option<Chance>> {
+    if chance_in(runner, harm, &first_seeds(runner, harm)).await?.is_none() {
+        return Some(None);
+    }
+    let trials: Vec<Trial> =
+        (1..SEEDS).map(|step| later_seed(runner, step, Question::about(harm.kind))).collect();
+    runner.run_ahead(&trials);
+    chance_in(runner, harm, &trials).await
+}
+
+async fn chance_in(runner: &mut Runner, harm: &Harm, trials: &[Trial]) -> Option<Option<Chance>> {
     let (kind, own) = (harm.kind, harm.amount());
     let mut chance = Chance { kind, seeds: 1, harmed: 1, range: (own, own) };
     // Only numbers of records are compared: an outage can outlast a trial.
     let is_counted = matches!(kind, Kind::Lost | Kind::Skipped | Kind::AtRisk);
     let varies =
         |it: &Chance| it.harmed < it.seeds || is_counted && it.range.1 > it.range.0 * SPREAD;
-    while chance.seeds <= FIRST_SEEDS || varies(&chance) && chance.seeds < SEEDS {
-        let step = chance.seeds;
-        let other = runner.with_change(&|it| it.seed = it.seed.wrapping_add(step)).await?;
-        let other = amount(&other, kind);
+    for trial in trials {
+        let other = amount(&runner.harms(trial).await?, kind);
         chance.seeds += 1;
         chance.harmed += u64::from(other > 0);
         chance.range = (chance.range.0.min(other), chance.range.1.max(other));

@@ -21,6 +21,7 @@ pub mod synopsis;
 mod throttled;
 pub mod unfinished;
 pub mod verdict;
+mod weaker;
 pub mod why;
 
 pub use assessment::{Assessment, Part};

@@ -1,6 +1,7 @@
 //! What rolling restarts did to writes, broker by broker.
 
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
+use highwater_sim::ledger::clipped;
 use highwater_sim::ledger::{Ledger, merged, total};
 use highwater_sim::{Action, History, Process, Role, Run};
 
@@ -50,7 +51,7 @@ impl Rolling {
             let all_back = restarts[..=i].iter().map(|restart| restart.back.unwrap_or(Time::NEVER));
             let next = restarts.get(i + 1).map_or(run.now(), |next| next.time);
             let end = all_back.max().map_or(next, |back| back.min(next));
-            restarts[i].judge(end, ledger);
+            restarts[i].judge(end, history, ledger);
         }
         Rolling { restarts, waiting }
     }
@@ -62,11 +63,16 @@ impl Rolling {
 
 impl Restart {
     /// Finds out which writes were held up between the restart and `end`.
-    fn judge(&mut self, end: Time, ledger: &Ledger) {
+    fn judge(&mut self, end: Time, history: &History, ledger: &Ledger) {
         let mut all = Vec::new();
         for partition in &ledger.partitions {
             let stalled = partition.stalled_within((self.time, end));
-            if !stalled.is_empty() {
+            // Elsewhere, a producer that is still backing off from the last restart doesn't count.
+            let is_hosted = history.partition(partition.partition).is_some_and(|own| {
+                self.brokers.iter().any(|broker| own.replica(*broker).is_some())
+            });
+            let is_stuck = clipped(&partition.stuck, (self.time, end)).next().is_some();
+            if !stalled.is_empty() && (is_hosted || is_stuck) {
                 self.stalled.push((partition.partition, total(&stalled)));
                 all.extend(stalled);
             }

@@ -4,6 +4,7 @@
 
 use crate::assessment::SLOW;
 use highwater_protocol::config::CommitMode;
+use highwater_protocol::config::ConsumerConfig;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::{ErrorCode, Event, FactId, Micros, Offset, PartitionId, Time};
@@ -170,6 +171,12 @@ impl Look<'_> {
         // Such a member has nothing to commit while only a marker is behind its last record.
         let stops_at_markers = self.run.history().last_stable(own.partition).is_some()
             && self.run.schedule().members(self.group).any(|it| !it.1.config.commits_past_markers);
+        let usual = |config: &ConsumerConfig| match config.commit {
+            CommitMode::Automatic => config.auto_commit_interval_ms,
+            _ => Micros::ZERO,
+        };
+        let least =
+            self.run.schedule().members(self.group).map(|(_, spec)| usual(&spec.config)).min();
         let within = |(since, committed): (Time, Offset), until: Time| {
             let committed = if committed < 0 { start } else { committed };
             let committed = committed + Offset::from(stops_at_markers);
@@ -188,14 +195,14 @@ impl Look<'_> {
             if config.commit == CommitMode::Never && when.1 == self.run.now() {
                 return None;
             }
-            let is_automatic = config.commit == CommitMode::Automatic;
-            let usual = if is_automatic { config.auto_commit_interval_ms } else { Micros::ZERO };
             let idle = total(&clipped(outages, when).collect::<Vec<Interval>>());
-            (when.1.since(from) > DELAY + usual.max(idle)).then_some((own.partition, when))
+            (when.1.since(from) > DELAY + usual(config).max(idle)).then_some((own.partition, when))
         };
         let starts = [(first, -1)].into_iter().chain(own.committed.iter());
         let ends = own.committed.iter().map(|(time, _)| time).chain([self.run.now()]);
-        let long = starts.zip(ends).filter(|((since, _), until)| until.since(*since) > DELAY);
+        let long = starts
+            .zip(ends)
+            .filter(|((since, _), until)| until.since(*since) > DELAY + least.unwrap_or_default());
         long.filter_map(|(start, until)| within(start, until)).collect()
     }
 

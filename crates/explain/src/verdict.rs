@@ -11,6 +11,7 @@ use highwater_protocol::ErrorCode;
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Plan, Subject};
+use highwater_sim::Outcome;
 use highwater_sim::Run;
 use highwater_sim::ledger::Answer;
 use highwater_sim::ledger::Ledger;
@@ -24,6 +25,8 @@ pub struct Verdict<'a> {
     pub assessment: Assessment,
     run: &'a Run,
     ledger: Ledger,
+    #[doc(hidden)]
+    pub outcome: Outcome,
     why: Why<'a>,
     sentences: Sentences,
     plan: Option<&'a Plan>,
@@ -34,11 +37,11 @@ pub struct Verdict<'a> {
 impl<'a> Verdict<'a> {
     /// Its causes come from trials, in which like actions at one instant count as one fault.
     pub fn new(run: &'a Run, lang: Lang) -> Verdict<'a> {
-        let ledger = run.ledger();
-        let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
+        let (outcome, ledger) = (run.outcome(), run.ledger());
+        let assessment = Assessment::new(run, &Totals::of(&outcome), &ledger);
         let (headline, why) = (assessment.headline().clone(), Why::with(run, &ledger));
         let (sentences, causes) = (Sentences::new(run, lang), OnceCell::new());
-        Verdict { headline, assessment, run, ledger, why, sentences, plan: None, causes }
+        Verdict { headline, assessment, run, ledger, outcome, why, sentences, plan: None, causes }
     }
 
     /// The same for a run of `plan`: each line of its script is a fault.
@@ -111,7 +114,8 @@ impl<'a> Verdict<'a> {
         let unfinished = notices.rfind(|it| it.is_harm()).map(|it| headline::notice(it, lang));
         for remark in remarks(&self.why, assessment, &self.sentences) {
             let has_causes = !is_notice_first && Some(&remark.text) == unfinished.as_ref();
-            lines.all.push(remark.text);
+            let place = if remark.kind == RemarkKind::WeakerTopic { 1 } else { lines.all.len() };
+            lines.all.insert(place, remark.text);
             lines.add_causes(has_causes.then_some(Kind::Unfinished));
         }
         let run_on = |open| headline::run_on(open, self.run.schedule(), self.sentences.names());
@@ -240,6 +244,8 @@ pub enum RemarkKind {
     Diverged,
     NotSimulated,
     Unfinished,
+    #[doc(hidden)]
+    WeakerTopic,
 }
 
 /// The remarks on a run. Of several events of a kind, they name the longest or else the first.
@@ -278,5 +284,13 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
         .chain(skipped)
         .chain(untried)
         .map(|text| Remark { kind: RemarkKind::Unfinished, text });
-    events.into_iter().flatten().chain(more).chain(omitted).chain(open).collect()
+    let weaker = crate::weaker::sentence(why.run(), assessment, names)
+        .map(|text| Remark { kind: RemarkKind::WeakerTopic, text });
+    weaker
+        .into_iter()
+        .chain(events.into_iter().flatten())
+        .chain(more)
+        .chain(omitted)
+        .chain(open)
+        .collect()
 }

@@ -5,6 +5,7 @@ mod cases;
 mod complete;
 mod counterfactuals;
 mod presets;
+mod weaker;
 mod windows;
 
 mod common;

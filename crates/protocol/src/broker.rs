@@ -7,6 +7,7 @@ mod fetch;
 mod fetcher;
 mod groups;
 mod handlers;
+mod hosted;
 mod late;
 mod lifecycle;
 mod log_dirs;
@@ -47,6 +48,7 @@ use crate::event::FactId;
 use crate::io::{Command, Input, Outbox};
 use crate::message::{Channel, Connection, Envelope, LeaderAndEpoch};
 use crate::metadata::MetadataImage;
+use crate::metadata::{ConfigKey, ConfigResource};
 use crate::partition::{Context, Partition};
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
@@ -54,10 +56,10 @@ use crate::types::{NO_BROKER_EPOCH, NodeId, PartitionId};
 use std::rc::Rc;
 
 use alter_partition::AlterPartitionManager;
-use by_partition::ByPartition;
 use fetcher::Fetcher;
 use groups::GroupCoordinator;
 use handlers::Handlers;
+use hosted::Hosted;
 use late::LateFetch;
 use lifecycle::Lifecycle;
 use log_dirs::LogDir;
@@ -160,7 +162,9 @@ pub struct Broker {
     /// The directories of `log.dirs` in order, then that of the metadata log if it is another.
     dirs: Vec<LogDir>,
     clean_shutdown: Option<i64>,
-    partitions: ByPartition<Partition>,
+    partitions: Hosted,
+    /// The settings of the metadata when the partitions last took theirs.
+    configs_read: Vec<(ConfigResource, ConfigKey, i64)>,
     /// Replicas out of reach because their directory has failed (class `HostedPartition.Offline`).
     offline: Vec<PartitionId>,
     /// The logs of those whose disk is only full.
@@ -244,7 +248,8 @@ impl Broker {
             },
             dirs: storage.dirs,
             clean_shutdown: None,
-            partitions,
+            partitions: Hosted::new(partitions),
+            configs_read: Vec::new(),
             offline: Vec::new(),
             stranded: Storage::default(),
             recovery: None,
@@ -270,7 +275,8 @@ impl Broker {
     /// The process is gone; its disk remains, page cache included (R8.2). For failed disks see
     /// [`Storage::drop_failed`].
     pub fn into_storage(self) -> Storage {
-        let mut logs = self.partitions.map(|_, p| StoredLog { dir: p.dir, log: p.log });
+        let mut logs =
+            self.partitions.into_partitions().map(|_, p| StoredLog { dir: p.dir, log: p.log });
         self.stranded.logs.entries().for_each(|(id, stored)| logs.insert(id, stored.clone()));
         Storage { dirs: self.dirs, clean_shutdown: self.clean_shutdown, logs }
     }
@@ -317,7 +323,7 @@ impl Broker {
             .map(|partition| ReplicaView {
                 is_leader: partition.is_leader(),
                 leader_epoch: partition.leader_epoch,
-                remotes: partition.leading.as_ref().map_or(Vec::new(), |l| l.remotes.clone()),
+                remotes: self.partitions.remotes(partition),
                 ..view::replica_view(partition.id, &partition.log)
             })
             .collect()

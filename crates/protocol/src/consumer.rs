@@ -6,6 +6,7 @@
 
 mod fetcher;
 mod member;
+mod partitions;
 mod position;
 mod validation;
 
@@ -41,7 +42,7 @@ pub struct Consumer {
     config: ConsumerConfig,
     features: Features,
     pub(crate) network: NetworkClient,
-    partitions: Vec<Partition>,
+    partitions: partitions::Partitions,
     /// The fetch in flight to each broker, by its index.
     fetches: Vec<PendingFetch>,
     consuming: bool,

@@ -85,10 +85,10 @@ impl<T> From<Vec<T>> for OneOrMany<T> {
 impl<T> FromIterator<T> for OneOrMany<T> {
     fn from_iter<I: IntoIterator<Item = T>>(elements: I) -> OneOrMany<T> {
         let elements = elements.into_iter();
-        let mut one_or_many = match elements.size_hint().0 {
-            0 | 1 => OneOrMany::default(),
-            many => OneOrMany::Many(Vec::with_capacity(many)),
-        };
+        if elements.size_hint().0 > 1 {
+            return OneOrMany::Many(elements.collect());
+        }
+        let mut one_or_many = OneOrMany::default();
         elements.for_each(|element| one_or_many.push(element));
         one_or_many
     }

@@ -412,7 +412,7 @@ impl Report {
     /// The report of a run of `plan`, with its verdict.
     pub fn new(plan: &Plan, run: &Run, verdict: &highwater_explain::Verdict<'_>) -> Report {
         let names = Names::new(run.schedule());
-        let (outcome, ledger) = (run.outcome(), verdict.ledger());
+        let (outcome, ledger) = (verdict.outcome.clone(), verdict.ledger());
         let expects = expect::check_with(&plan.expectations, run, &outcome, ledger);
         let promises = guarantee::guarantees(run, &outcome, ledger);
         let StateReport { partitions, brokers, .. } = StateReport::of(run, &run.view());

@@ -40,12 +40,12 @@ use highwater_protocol::order;
 use highwater_scenario::compile;
 use highwater_sim::Run;
 use highwater_sim::pause::{at_once, pause};
+use highwater_trials::pool;
 use judge::Looks;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::thread;
 
 /// Where schedules come from.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -154,43 +154,24 @@ impl Search {
     /// # Panics
     /// If the simulator panics, which is a bug; see [`trying`].
     pub fn run(&self, threads: usize, progress: impl Fn(u64) + Sync) -> Report {
-        let next = AtomicU64::new(self.numbers.start);
-        let (done, found) = (AtomicU64::new(0), Mutex::new(Vec::new()));
+        let (done, whole) = (AtomicU64::new(0), Mutex::new(Report::default()));
         let (limit, goes_on) = (AtomicU64::new(self.numbers.end), self.goes_on_after_loss());
-        let work = || {
-            let mut worker = at_once(Worker::new(&self.space));
-            let mut report = Report::default();
-            loop {
-                let first = next.fetch_add(PORTION, Ordering::Relaxed);
-                let end = || limit.load(Ordering::Relaxed).min(first + PORTION);
-                for number in (first..).take_while(|number| *number < end()) {
-                    let finding = at_once(worker.attempt(number, &mut report.covered));
-                    if finding.is_some_and(|it| self.keep(it, goes_on, &mut report)) {
-                        let mut found = found.lock().expect("no thread panics with it");
-                        found.push(number);
-                        order::sort(&mut found);
-                        if let Some(last) = found.get(self.findings_max.saturating_sub(1)) {
-                            limit.store(last + 1, Ordering::Relaxed);
-                        }
-                    }
+        let is_open = |number: &u64| *number < limit.load(Ordering::Relaxed);
+        let work = |worker: &mut Worker, first: u64| {
+            let mut covered = Covered::default();
+            for number in (first..first + PORTION).take_while(is_open) {
+                let Some(finding) = at_once(worker.attempt(number, &mut covered)) else { continue };
+                let mut whole = whole.lock().expect("no thread panics with it");
+                if let Some(last) = self.keep(finding, goes_on, &mut whole) {
+                    limit.store(last + 1, Ordering::Relaxed);
                 }
-                if first >= end() {
-                    return report;
-                }
-                progress(done.fetch_add(PORTION, Ordering::Relaxed) + PORTION);
             }
+            whole.lock().expect("no thread panics with it").covered.add(covered);
+            progress(done.fetch_add(PORTION, Ordering::Relaxed) + PORTION);
         };
-        let mut report = Report::default();
-        match threads {
-            0 | 1 => report.add(work()),
-            _ => thread::scope(|scope| {
-                let workers: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
-                for worker in workers {
-                    report.add(worker.join().expect("a schedule made the simulator panic"));
-                }
-            }),
-        }
-        self.concluded(report)
+        let portions = self.numbers.clone().step_by(PORTION as usize).take_while(is_open);
+        pool::map_with(threads, portions, || at_once(Worker::new(&self.space)), work);
+        self.concluded(whole.into_inner().expect("no thread panics with it"))
     }
 
     /// The same on one thread, with a pause after each moment of work, and with short scripts in
@@ -212,13 +193,14 @@ impl Search {
         let Space::Script { script, budget } = &self.space else { panic!("random scripts") };
         let explorer = Explorer::new(script, budget).await;
         let mut explorer = explorer.expect("the script has no errors");
-        let (mut report, mut found, goes_on) = (Report::default(), 0, self.goes_on_after_loss());
+        let (mut report, goes_on) = (Report::default(), self.goes_on_after_loss());
         for number in self.numbers.clone() {
             pause().await;
             let finding = explorer.attempt(number, &mut report.covered).await;
-            found += usize::from(finding.is_some_and(|it| self.keep(it, goes_on, &mut report)));
             progress(number + 1 - self.numbers.start);
-            if found >= self.findings_max {
+            if finding.and_then(|it| self.keep(it, goes_on, &mut report)).is_some()
+                || self.findings_max == 0
+            {
                 break;
             }
         }
@@ -240,13 +222,23 @@ impl Search {
         compile(script).plan.is_some_and(|plan| plan.schedule.groups().next().is_some())
     }
 
-    /// Adds a finding to a report. Returns whether it counts towards the end of the search.
-    fn keep(&self, finding: Finding, goes_on: bool, report: &mut Report) -> bool {
-        let counts = !goes_on || !finding.is_loss();
-        if counts || report.findings.iter().filter(|it| it.is_loss()).count() < self.findings_max {
-            report.findings.push(finding);
-        }
-        counts
+    /// Adds a finding to a report. Returns the number at which the search ends, once there are
+    /// enough.
+    fn keep(&self, finding: Finding, goes_on: bool, report: &mut Report) -> Option<u64> {
+        let (findings, mut losses) = (&mut report.findings, 0);
+        let counts = |finding: &Finding| !goes_on || !finding.is_loss();
+        findings.insert(findings.partition_point(|own| own.number < finding.number), finding);
+        findings.retain(|own| {
+            losses += usize::from(!counts(own));
+            counts(own) || losses <= self.findings_max
+        });
+        Some(
+            findings
+                .iter()
+                .filter(|own| counts(own))
+                .nth(self.findings_max.saturating_sub(1))?
+                .number,
+        )
     }
 
     /// The result of all parts of a search together. It doesn't depend on the number of parts.

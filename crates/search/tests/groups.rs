@@ -6,10 +6,9 @@ use highwater_protocol::config::Features;
 use highwater_protocol::random::SplitMix64;
 use highwater_search::Weather;
 use highwater_sim::{Recording, Run};
-use std::thread;
 
 /// A random script with a group of one to three members. `extra` is for their lines.
-fn script(seed: u64, weather: Weather, extra: &[&str]) -> String {
+pub fn script(seed: u64, weather: Weather, extra: &[&str]) -> String {
     let mut random = SplitMix64::new(seed);
     let mut text = highwater_search::script(seed, weather);
     let schedule = highwater_scenario::compile(&text).plan.expect("it has no errors").schedule;
@@ -50,12 +49,7 @@ fn run(script: &str, features: Features) -> Run {
 
 /// Calls `try_seed` on all cores, and sums what it returns.
 pub fn sum(count: u64, try_seed: impl Fn(u64) -> u64 + Sync) -> u64 {
-    let threads = thread::available_parallelism().map_or(1, |n| n.get());
-    let share = |first: u64| (first..count).step_by(threads).map(&try_seed).sum::<u64>();
-    thread::scope(|scope| {
-        let workers: Vec<_> = (0..threads as u64).map(|i| scope.spawn(move || share(i))).collect();
-        workers.into_iter().map(|worker| worker.join().unwrap()).sum()
-    })
+    highwater_trials::pool::map(0..count, try_seed).into_iter().sum()
 }
 
 pub fn weather(seed: u64) -> Weather {

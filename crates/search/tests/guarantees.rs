@@ -4,11 +4,10 @@
 use highwater_protocol::config::Features;
 use highwater_search::{Harm, Report, Search, Space, Weather};
 use highwater_sim::{Recording, Run};
-use std::thread;
 
 /// Tries random scripts on all cores, equally many in each weather.
 fn search(count: u64, weathers: &[Weather], features: Option<Features>) -> Report {
-    let threads = thread::available_parallelism().map_or(1, |n| n.get());
+    let threads = highwater_trials::pool::cores();
     let mut report = Report::default();
     for &weather in weathers {
         let space = Space::Random { weather, features };

@@ -5,5 +5,6 @@ mod groups;
 mod guarantees;
 mod odds;
 mod scripts;
+mod shortcuts;
 mod transactions;
 mod truth;

@@ -18,6 +18,7 @@ mod unfinished;
 use highwater_explain::Verdict;
 use highwater_scenario::Lang;
 use highwater_sim::{Run, Schedule};
+use highwater_trials::pool;
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
@@ -108,35 +109,29 @@ fn examine(
     seeds: &[u64],
     check: fn(&Case, &mut Claims),
 ) -> (u64, BTreeMap<&'static str, Wrong>) {
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    let cores = pool::cores();
     let threads =
         std::env::var("RUST_TEST_THREADS").map_or(cores, |it| it.parse().expect("a number"));
     let found = Mutex::new((0, BTreeMap::<&str, Wrong>::new()));
-    std::thread::scope(|scope| {
-        for thread in 0..threads {
-            let found = &found;
-            scope.spawn(move || {
-                for seed in seeds.iter().copied().skip(thread).step_by(threads) {
-                    let mut claims = Claims::default();
-                    let work = || check(&Case::new(script(seed)), &mut claims);
-                    if catch_unwind(AssertUnwindSafe(work)).is_err() {
-                        claims.check("no panic", false, &seed);
-                    }
-                    let (checked, wrong) = &mut *found.lock().unwrap();
-                    *checked += claims.checked;
-                    for (kind, detail) in claims.wrong {
-                        let shown = format!("{}{detail}", script(seed));
-                        let own = wrong.entry(kind).or_default();
-                        own.count += 1;
-                        own.seeds.insert(seed + 1);
-                        if own.shortest.as_ref().is_none_or(|known| shown.len() < known.len()) {
-                            own.shortest = Some(shown);
-                        }
-                    }
-                }
-            });
+    let work = |(): &mut (), &seed: &u64| {
+        let mut claims = Claims::default();
+        let work = || check(&Case::new(script(seed)), &mut claims);
+        if catch_unwind(AssertUnwindSafe(work)).is_err() {
+            claims.check("no panic", false, &seed);
         }
-    });
+        let (checked, wrong) = &mut *found.lock().unwrap();
+        *checked += claims.checked;
+        for (kind, detail) in claims.wrong {
+            let shown = format!("{}{detail}", script(seed));
+            let own = wrong.entry(kind).or_default();
+            own.count += 1;
+            own.seeds.insert(seed + 1);
+            if own.shortest.as_ref().is_none_or(|known| shown.len() < known.len()) {
+                own.shortest = Some(shown);
+            }
+        }
+    };
+    pool::map_with(threads, seeds, || (), work);
     found.into_inner().unwrap()
 }
 

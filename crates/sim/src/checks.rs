@@ -163,6 +163,9 @@ impl Checks {
                     self.high_watermarks.moved(scene, partition, high_watermark);
                     if let Some(hosted) = own.partition(partition) {
                         self.committed.advance(scene, hosted, high_watermark);
+                        if !hosted.is_leader() && self.logs.allows_high_watermark(&hosted.log) {
+                            continue;
+                        }
                     }
                     partition
                 }

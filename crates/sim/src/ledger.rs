@@ -302,6 +302,16 @@ impl ProducerLedger {
     }
 }
 
+/// Ordinary pieces between two pauses.
+const PIECES: usize = 256;
+
+/// Which records a ledger lists.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Detail {
+    All,
+    Unusual,
+}
+
 struct Sources<'a> {
     layout: &'a Layout,
     world: &'a World,
@@ -326,6 +336,7 @@ impl Ledger {
         history: &History,
         trace: &Trace,
         (notes, readings, answers): (&Notes, &Readings, &[Answers]),
+        detail: Detail,
     ) -> Ledger {
         let sources = Sources { layout, world, history, trace, notes };
         let locations = locations::Locations::of(layout, world, &notes.removals, &readings.expired);
@@ -348,12 +359,20 @@ impl Ledger {
                 (&responses, answers[index].endings.as_ref()),
                 total,
             );
-            let mut runs = Vec::with_capacity(pieces.len());
-            for piece in &pieces {
+            let listed =
+                pieces.iter().filter(|piece| detail == Detail::All || !piece.is_ordinary());
+            // A piece is split where a partition's high watermark or a reader has stopped.
+            let mut runs = Vec::with_capacity(listed.clone().count() + history.partitions.len());
+            for (count, piece) in listed.enumerate() {
                 builder.add_runs(index, piece, &responses, &mut runs).await;
-                pause().await;
+                if count.is_multiple_of(PIECES) || !piece.is_ordinary() {
+                    pause().await;
+                }
             }
-            let latency = latency::latency(produced, &notes.acknowledgements[index]).await;
+            let latency = match detail {
+                Detail::All => latency::latency(produced, &notes.acknowledgements[index]).await,
+                Detail::Unusual => Latency::of_late(&runs),
+            };
             let outages = writes::outages(&sources, index, &responses, &unavailable).await;
             Availability::add(&mut partitions, &outages, spec.config.acks == Acks::All);
             let usual_wait = writes::usual_wait(&sources, index);

@@ -1,5 +1,7 @@
 //! A run: the world, its recorder, and the way back to any instant.
 
+#[doc(hidden)]
+pub mod checkpoints;
 pub mod divergence;
 mod memory;
 mod repair;
@@ -23,6 +25,7 @@ use highwater_protocol::config::Features;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{FactId, NodeId, Outbox, PartitionId, RecordBatch, Time};
 use std::cell::RefCell;
+use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Progress {
@@ -35,9 +38,9 @@ pub enum Progress {
 pub const EVENTS_MAX: u64 = 50_000_000;
 
 /// A run that takes more memory is cut short; see `run/memory.rs`.
-pub const BYTES_MAX: u64 = 500_000_000;
+pub const BYTES_MAX: u64 = 2_000_000_000;
 
-/// Events between two counts of the bytes.
+/// Events between two counts of the bytes, and as many again for each 250 partitions.
 const COUNTED_EVERY: u64 = 16_384;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -67,6 +70,8 @@ pub struct Run {
     pub(crate) snapshots: Option<Snapshots>,
     /// The world at the end of the last replay. The next replay continues from it if possible.
     pub(crate) visited: RefCell<Option<World>>,
+    /// Where snapshots are far apart: the world shortly before the instant that was looked at last.
+    pub(crate) waypoint: RefCell<Option<Rc<World>>>,
     pub(crate) blocks: RefCell<crate::replay::slice::Blocks>,
     checks: Option<Checks>,
     turns: u64,
@@ -106,6 +111,7 @@ impl Run {
             recorder,
             snapshots,
             visited: RefCell::default(),
+            waypoint: RefCell::default(),
             blocks: RefCell::default(),
             checks: None,
             turns: 0,
@@ -134,6 +140,13 @@ impl Run {
         let mut run = Run::recording(schedule, recording);
         run.checks = Some(Checks::new(guaranteed, &run.layout, &run.world));
         run
+    }
+
+    /// Internal: for a run whose past nobody is going to replay.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_snapshots(self) -> Run {
+        Run { snapshots: None, ..self }
     }
 
     /// Lowers the limits from [`EVENTS_MAX`] and [`BYTES_MAX`]. Where a run stops does not depend
@@ -229,15 +242,21 @@ impl Run {
         assert!(self.future().first().is_none_or(is_to_come), "the past is over");
         self.world.expect_action(&self.layout);
         if let Some(snapshots) = &mut self.snapshots {
-            snapshots.worlds_mut().for_each(|world| world.expect_action(&self.layout));
+            snapshots.expect_action(&self.layout, self.world.next_action);
         }
         self.visited.take();
+        self.waypoint.take();
     }
 
     /// The turn at which the next snapshot or count of bytes is due.
     fn next_look(&self) -> u64 {
         let snapshot = self.snapshots.as_ref().map_or(u64::MAX, Snapshots::due);
-        snapshot.min((self.turns / COUNTED_EVERY + 1) * COUNTED_EVERY)
+        snapshot.min((self.turns + 1).next_multiple_of(self.counted_every()))
+    }
+
+    fn counted_every(&self) -> u64 {
+        let partitions = self.layout.topics.last().map_or(0, |last| last.first + last.partitions);
+        COUNTED_EVERY * (1 + u64::from(partitions) / 250)
     }
 
     #[cold]
@@ -247,14 +266,8 @@ impl Run {
         {
             snapshots.take(self.turns, &self.world);
         }
-        if self.turns.is_multiple_of(COUNTED_EVERY) {
-            let Recorder { trace, notes, readings, .. } = &self.recorder;
-            self.bytes = self.history().bytes()
-                + trace.bytes()
-                + notes.bytes()
-                + readings.bytes()
-                + self.world.log_bytes()
-                + self.snapshots.as_ref().map_or(0, Snapshots::bytes);
+        if self.turns.is_multiple_of(self.counted_every()) {
+            self.bytes = self.bytes();
         }
     }
 
@@ -359,14 +372,23 @@ impl Run {
 
     /// The same with pauses; see [`crate::pause`].
     pub async fn ledger_in_slices(&self) -> Ledger {
-        self.boxed_ledger().await
+        self.boxed_ledger(ledger::Detail::All).await
+    }
+
+    /// Internal: a ledger that may leave out ordinary records. It shows the same harms.
+    #[doc(hidden)]
+    pub async fn ledger_of_harms(&self) -> Ledger {
+        self.boxed_ledger(ledger::Detail::Unusual).await
     }
 
     /// Without the box, each crate that awaits a ledger would compile its own copy of the work.
-    fn boxed_ledger(&self) -> std::pin::Pin<Box<dyn Future<Output = Ledger> + '_>> {
+    fn boxed_ledger(
+        &self,
+        detail: ledger::Detail,
+    ) -> std::pin::Pin<Box<dyn Future<Output = Ledger> + '_>> {
         let Recorder { notes, readings, trace, answers, .. } = &self.recorder;
         let notes = (notes, readings, &answers[..]);
-        Box::pin(Ledger::new(&self.layout, &self.world, self.history(), trace, notes))
+        Box::pin(Ledger::new(&self.layout, &self.world, self.history(), trace, notes, detail))
     }
 
     /// The batches that a truncation, a power loss or an empty disk took from a log, each with the
@@ -471,6 +493,21 @@ pub(crate) mod tests {
             run.visited.take();
             while !run.approach(time, 100) {}
             assert_eq!(run.view_at(time), expected);
+        }
+    }
+
+    /// Goal: a waypoint only saves time.
+    #[test]
+    fn messages_and_views_are_the_same_after_any_visit() {
+        let mut run = Run::new(failing());
+        run.snapshots.as_mut().unwrap().interval = 1 << 20;
+        run.finish();
+        let look = |time: Time| (run.view_at(time), run.mail_between(time, Time(time.0 + 600_000)));
+        for time in [ms(90_000), ms(89_000), ms(51_000), ms(95_000)] {
+            while !run.approach(time, 5_000) {}
+            let seen = look(time);
+            assert!(run.waypoint.take().is_some() && run.visited.take().is_some());
+            assert!(seen == look(time) && !seen.1.is_empty());
         }
     }
 

@@ -5,17 +5,18 @@
 //! 3. If they don't, faults stand in for each other. The others are dropped, the latest first, as
 //!    long as the harm stays. What is left is one way to the harm; without it there is another.
 
-use crate::Runner;
 use crate::episode::{Episode, Missing};
 use crate::timing::{self, Timing};
+use crate::{Question, Runner, Trial};
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::{Harm, Kind, Part};
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
 /// So many ways to one harm are looked for.
 const WAYS_MAX: usize = 4;
+/// Among more faults than these, a third way isn't looked for, and several are dropped at once.
+const FEW_FAULTS: usize = 10;
 
 /// Faults, by their places in [`Runner::faults`].
 pub type Faults = BTreeSet<usize>;
@@ -75,12 +76,18 @@ pub struct Found {
     pub untried: Faults,
 }
 
+/// The trials that leave out one fault each.
+pub fn first_trials(runner: &Runner) -> Vec<Trial> {
+    (0..runner.faults().len())
+        .map(|fault| Trial { without: vec![fault], ..Trial::default() })
+        .collect()
+}
+
 pub async fn find(runner: &mut Runner, harms: &[Harm]) -> Found {
-    let count = runner.faults.len();
-    let mut without: Vec<Option<Rc<[Harm]>>> = Vec::new();
-    for fault in 0..count {
-        let kept: Vec<bool> = (0..count).map(|other| other != fault).collect();
-        without.push(runner.with_faults(&kept).await);
+    let count = runner.faults().len();
+    let mut without = Vec::new();
+    for trial in first_trials(runner) {
+        without.push(runner.harms(&trial).await);
     }
     let untried: Faults = (0..count).filter(|fault| without[*fault].is_none()).collect();
     let mut bystanders: Faults = &(0..count).collect() - &untried;
@@ -132,8 +139,9 @@ struct Tested {
 
 /// The places of the episodes that a trial with only these faults lacks.
 async fn lacking(runner: &mut Runner, faults: &Faults, all: &[Tested]) -> Option<Vec<usize>> {
-    let kept: Vec<bool> = (0..runner.faults.len()).map(|it| faults.contains(&it)).collect();
-    let harms = runner.with_faults(&kept).await?;
+    let without = (0..runner.faults().len()).filter(|fault| !faults.contains(fault)).collect();
+    let question = Question::about(all[0].episode.kind);
+    let harms = runner.harms(&Trial { without, question, ..Trial::default() }).await?;
     let lacks = |it: &Episode| it.lacks(it.missing_in(&harms));
     Some((0..all.len()).filter(|place| lacks(&all[*place].episode)).collect())
 }
@@ -142,13 +150,23 @@ async fn lacking(runner: &mut Runner, faults: &Faults, all: &[Tested]) -> Option
 async fn complete(runner: &mut Runner, all: &mut [Tested]) -> Option<()> {
     let needed: Faults = all.iter().flat_map(|it| &it.needs).map(|(fault, _)| *fault).collect();
     let open = lacking(runner, &needed, all).await?;
-    let mut available: Faults = (0..runner.faults.len()).collect();
+    let mut available: Faults = (0..runner.faults().len()).collect();
     let mut ways: Vec<Faults> = Vec::new();
-    while !open.is_empty() && ways.len() < WAYS_MAX {
+    let ways_max = if available.len() > FEW_FAULTS { 2 } else { WAYS_MAX };
+    while !open.is_empty() && ways.len() < ways_max {
         if !lacking(runner, &available, all).await?.is_empty() {
             break;
         }
         let (mut kept, mut before) = (available.clone(), Faults::new());
+        let mut together = (kept.len() - needed.len()) / 2;
+        while together > 1 && kept.len() > FEW_FAULTS {
+            let mut fewer = kept.clone();
+            (&kept - &needed).iter().rev().take(together).for_each(|fault| _ = fewer.remove(fault));
+            if lacking(runner, &fewer, all).await?.is_empty() {
+                kept = fewer;
+            }
+            together /= 2;
+        }
         // One fault can mask another, which only becomes dispensable once the first has gone.
         while kept != before {
             before = kept.clone();

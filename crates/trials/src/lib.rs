@@ -9,9 +9,12 @@
 pub mod causes;
 mod episode;
 mod fault;
+pub mod pool;
 mod runner;
 pub mod slices;
 pub mod timing;
+mod trial;
 
 pub use fault::Fault;
-pub use runner::{Observe, Runner};
+pub use runner::Runner;
+pub use trial::{Observe, Question, Trial};

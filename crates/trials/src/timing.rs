@@ -1,14 +1,13 @@
 //! A fault that only shifts the timing is no cause.
 
-use highwater_protocol::{Micros, Time, order};
-use highwater_sim::Schedule;
+use highwater_protocol::Micros;
 use highwater_sim::ledger::DELAY;
 use highwater_sim::ledger::harms::{Harm, Kind};
 use highwater_sim::waits::{Outage, Phase};
 
-use crate::Runner;
 use crate::causes::{Cause, Faults};
 use crate::episode::Episode;
+use crate::{Question, Runner, Trial};
 
 /// The faults are tried later by each of these. They share no period with a usual rate or timer.
 const SHIFTS: [u64; 7] = [13_700, 331_900, 2_300, 57_100, 709_300, 5_900, 149_300];
@@ -25,30 +24,24 @@ pub struct Timing {
     pub shifting: Faults,
 }
 
-/// The schedule without one fault, and with the others later.
-fn shifted(runner: &Runner, without: Option<usize>, shift: u64) -> Schedule {
-    let mut schedule = runner.schedule().clone();
-    for (place, fault) in runner.faults.iter().enumerate() {
-        for index in &fault.actions {
-            let at = &mut schedule.actions[*index as usize].at;
-            *at = if without == Some(place) { Time::NEVER } else { *at + Micros(shift) };
-        }
-    }
-    schedule.actions.retain(|timed| timed.at != Time::NEVER);
-    order::sort_by_key(&mut schedule.actions, |timed| timed.at);
-    schedule
-}
-
+/// How many trials have the harm, without one fault and with the others later.
 async fn harmed(
     runner: &mut Runner,
     kind: Kind,
     without: Option<usize>,
     shifts: &[u64],
 ) -> Option<u64> {
+    let trial = |shift: &u64| Trial {
+        without: Vec::from_iter(without),
+        shift: Micros(*shift),
+        schedule: None,
+        question: if kind == Kind::Lost { Question::Lost(1..=u64::MAX) } else { Question::Harms },
+    };
+    let trials: Vec<Trial> = shifts.iter().map(trial).collect();
+    runner.run_ahead(&trials);
     let mut harmed = 0;
-    for shift in shifts {
-        let schedule = shifted(runner, without, *shift);
-        let harms = runner.with_change(&|own| own.clone_from(&schedule)).await?;
+    for trial in &trials {
+        let harms = runner.harms(trial).await?;
         harmed += u64::from(harms.iter().any(|harm| harm.kind == kind));
     }
     Some(harmed)
@@ -86,20 +79,31 @@ pub(crate) async fn only_moving(runner: &mut Runner, episode: &Episode, needed: 
     else {
         return moving;
     };
+    let mut own = None;
     for fault in needed {
-        let actions = &runner.faults[fault].actions;
+        let actions = &runner.faults()[fault].actions;
         let last = &runner.schedule().actions[actions[actions.len() - 1] as usize];
         let is_over = last.action.kind() == highwater_sim::ActionKind::Recovery
             && last.at + DELAY < outage.when.0;
-        if is_over && has_same_wait(runner, outage, fault).await == Some(true) {
+        if is_over && own.is_none() {
+            own = runner.phases(&Trial::default(), outage).await;
+        }
+        if is_over
+            && let Some(own) = &own
+            && has_same_wait(runner, outage, own, fault).await == Some(true)
+        {
             moving.insert(fault);
         }
     }
     moving
 }
 
-async fn has_same_wait(runner: &mut Runner, outage: Outage, without: usize) -> Option<bool> {
-    let own = runner.phases(runner.schedule().clone(), outage).await?;
+async fn has_same_wait(
+    runner: &mut Runner,
+    outage: Outage,
+    own: &[Phase],
+    without: usize,
+) -> Option<bool> {
     let longest = own
         .iter()
         .filter(|phase| (outage.when.0..outage.when.1).contains(&phase.from))
@@ -111,5 +115,6 @@ async fn has_same_wait(runner: &mut Runner, outage: Outage, without: usize) -> O
             })
             .count()
     };
-    Some(count(&runner.phases(shifted(runner, Some(without), 0), outage).await?) >= count(&own))
+    let trial = Trial { without: vec![without], ..Trial::default() };
+    Some(count(&runner.phases(&trial, outage).await?) >= count(own))
 }

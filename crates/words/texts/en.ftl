@@ -2046,6 +2046,12 @@ cause-still-throttled = { $clause }: a throttle of { $rate }/s holds broker { $b
        *[other] records
     }
 cause-disks-full = a disk was full { $places }
+# $topic, $others, $own, $theirs
+cause-weaker-topic = Topic { $topic } is weaker than { $others }: it has { $own } instead of { $theirs }.
+# $topic, $others, $own, $theirs
+cause-weaker-racks = Topic { $topic } is weaker than { $others }: its replicas are in fewer racks ({ $own } instead of { $theirs }).
+cause-other-topics = { $count } other topics
+cause-no-spare = With min.insync.replicas={ $minimum }, it has no replica to spare.
 # $broker, $time
 cause-recovering = broker { $broker } was still recovering its logs when the run ended, and needs until { $time }
 # $broker, $percent

@@ -1388,6 +1388,10 @@ cause-under-replicated = 运行结束时，{ $partition } 有副本不在 ISR �
 cause-never-catches-up = { $clause }：在这样的负载和 { $rate }/s 的限流下，broker { $broker } 永远追不上。它落后 { $count } 条，而且越来越多
 cause-still-throttled = { $clause }：{ $rate }/s 的限流拖慢了 broker { $broker }。它落后 { $count } 条
 cause-disks-full = 磁盘写满：{ $places }
+cause-weaker-topic = 主题 { $topic } 比 { $others } 更脆弱：它的设置是 { $own }，而不是 { $theirs }。
+cause-weaker-racks = 主题 { $topic } 比 { $others } 更脆弱：它的副本分布在 { $own } 个机架上，而不是 { $theirs } 个。
+cause-other-topics = 其他 { $count } 个主题
+cause-no-spare = 在 min.insync.replicas={ $minimum } 时，它没有多余的副本。
 cause-recovering = 运行结束时，broker { $broker } 仍在恢复日志，要到 { $time } 才能完成
 cause-disk-fills = 运行结束时，broker { $broker } 的磁盘已用 { $percent }%
 cause-on-broker-at = broker { $broker }（{ $time }）

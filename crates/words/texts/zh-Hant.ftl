@@ -1388,6 +1388,10 @@ cause-under-replicated = 執行結束時，{ $partition } 有副本不在 ISR �
 cause-never-catches-up = { $clause }：在這樣的負載和 { $rate }/s 的限流下，broker { $broker } 永遠追不上。它落後 { $count } 筆，而且越來越多
 cause-still-throttled = { $clause }：{ $rate }/s 的限流拖慢了 broker { $broker }。它落後 { $count } 筆
 cause-disks-full = 磁碟寫滿：{ $places }
+cause-weaker-topic = topic { $topic } 比 { $others } 更脆弱：它的設定是 { $own }，而不是 { $theirs }。
+cause-weaker-racks = topic { $topic } 比 { $others } 更脆弱：它的副本分佈在 { $own } 個機架上，而不是 { $theirs } 個。
+cause-other-topics = 其他 { $count } 個 topic
+cause-no-spare = 在 min.insync.replicas={ $minimum } 時，它沒有多餘的副本。
 cause-recovering = 執行結束時，broker { $broker } 仍在恢復日誌，要到 { $time } 才能完成
 cause-disk-fills = 執行結束時，broker { $broker } 的磁碟已用 { $percent }%
 cause-on-broker-at = broker { $broker }（{ $time }）

@@ -44,7 +44,7 @@ pub use presets::{
     Preset, find_lessons, find_presets, first_preset, is_origin_of, matches, pages, preset,
     preset_of, presets,
 };
-pub use run::{CutShort, Done, Job, begin_run};
+pub use run::{CutShort, Done, Job, Past, begin_run};
 pub use script::{
     Edit, Script, edit_between, in_common, insert_action, replaced, says_the_same, utf16_place,
     word_before,

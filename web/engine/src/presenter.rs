@@ -80,6 +80,19 @@ impl State {
             Query::About => {
                 memo.view((self.preset, self.lessons.place.is_some(), lang), || self.about())
             }
+            Query::ChartsSoFar(size) => {
+                let control = self.job.as_ref().map(|job| &job.shared).filter(|_| size.0 > 0);
+                let stage = control.map_or(Some(0), |control| control.stage());
+                // During the analysis, the last picture stays.
+                if stage.is_none() && memo.0.is_some() {
+                    return None;
+                }
+                memo.view((stage, read), || {
+                    let svg =
+                        control.filter(|_| stage > Some(0)).and_then(|own| own.charts(*size, lang));
+                    svg.map_or(View::Nothing, |svg| View::Picture(svg.into()))
+                })
+            }
             Query::Completions(text, at, asked) => memo.view(lang, || {
                 let found = engine::complete(text, *at, *asked, lang);
                 found.map_or(View::Nothing, View::Completions)

@@ -12,6 +12,8 @@ mod deciding;
 mod faults;
 mod keeping;
 mod lessons;
+#[cfg(test)]
+mod long_run_tests;
 mod looks;
 mod losses;
 mod playing;
@@ -77,7 +79,8 @@ pub struct State {
     has_pages: bool,
     /// Why the link that the page was opened with could not be read.
     pub bad_link: Option<String>,
-    job: Option<Job>,
+    pub job: Option<Job>,
+    past: crate::engine::Past,
     /// What there is to do, in turn.
     due: VecDeque<Work>,
     /// The last finished run. It stays on screen while the script has errors.

@@ -45,6 +45,8 @@ pub enum Query {
     Caption,
     /// The charts in this size.
     Charts(Size),
+    /// The charts of a long run that is under way.
+    ChartsSoFar(Size),
     ChartsTable,
     Clients,
     Comparison,

@@ -2,13 +2,13 @@
 
 use crate::browser::{address, dom};
 use crate::components::{
-    about::About, before_after::Compared, cards::*, charts::Charts, charts::TablePanel,
-    compare::ComparePanel, dialogs::*, editor::Editor, editor::Port, empty::Empty, events::Events,
-    flow::CaptionBar, flow::Flow, groups::GroupTable, header::*, lesson::LessonPanel,
-    messages::MessagesPanel, metrics::MetricsPanel, overview_card::OverviewCard, problems::*,
-    records::RecordsPanel, reference::Reference, settings::Settings, splitter::Pane,
-    splitter::Splitter, stage::Stage, story::Stories, tabs, transport::Transport,
-    verdict::VerdictPanel, why_card::WhyCard, workspace::WorkspacePanel,
+    about::About, before_after::Compared, cards::*, charts::Charts, charts::ChartsSoFar,
+    charts::TablePanel, compare::ComparePanel, dialogs::*, editor::Editor, editor::Port,
+    empty::Empty, events::Events, flow::CaptionBar, flow::Flow, groups::GroupTable, header::*,
+    lesson::LessonPanel, messages::MessagesPanel, metrics::MetricsPanel,
+    overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
+    settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Stories, tabs,
+    transport::Transport, verdict::VerdictPanel, why_card::WhyCard, workspace::WorkspacePanel,
 };
 use crate::i18n::{self, Texts};
 use crate::msg::{Desk, Msg, Node, Overlay, Tab};
@@ -245,6 +245,7 @@ impl Layout<'_> {
                     <progress max={end.0.to_string()} value={now.0.to_string()}></progress>
                     <button onclick={stop} data-testid="stop-run">{ x.compare_stop }</button>
                 </div>
+                if !self.page.guessing { <ChartsSoFar /> }
             </div>
         }
     }

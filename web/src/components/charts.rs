@@ -302,6 +302,19 @@ impl Field {
     }
 }
 
+/// The charts of a long run that is under way.
+#[component]
+pub fn ChartsSoFar() -> Html {
+    let node = use_node_ref();
+    let size = use_size(&node);
+    let view = use_view(Query::ChartsSoFar(size));
+    html! {
+        <div class="so-far" ref={node} data-testid="charts-so-far">
+            if let View::Picture(svg) = &*view { <Drawn svg={svg.clone()} /> }
+        </div>
+    }
+}
+
 #[derive(Properties, PartialEq)]
 struct DrawnProps {
     svg: Rc<str>,

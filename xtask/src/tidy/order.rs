@@ -24,7 +24,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("chart", "words protocol sim"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
-    ("conformance", "protocol sim scenario"),
+    ("conformance", "protocol sim trials scenario"),
     (
         "wasm",
         "words protocol sim scenario import search compare explain report lesson chart \
@@ -34,7 +34,7 @@ const ALLOWED: &[(&str, &str)] = &[
     (
         "cli",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident conformance wasm",
+         lookup incident conformance wasm trials",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
     (
@@ -43,7 +43,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ),
     ("web-readers", "words protocol scenario import chart lookup incident web-messages"),
     ("web", "words protocol web-messages"),
-    ("bench", "words protocol sim scenario import search explain incident"),
+    ("bench", "words protocol sim scenario import search explain report incident"),
     ("api", ""),
     ("bindgen", ""),
     ("xtask", ""),

@@ -4,7 +4,6 @@ use super::folder::Files;
 use super::html::{self, Figure, Place};
 use super::outcome::{Outcome, Shown, outcomes};
 use super::preview::{self, Painter};
-use crate::cores;
 use crate::failure::Failure;
 use highwater_lookup::{Error, lookup};
 use highwater_protocol::Time;
@@ -24,7 +23,7 @@ pub fn add(
     let (writer, subjects) = (Writer { base, painter }, subjects());
     let draw = |index: usize| writer.files(&subjects[index]);
     let mut pages = Files::new();
-    for made in cores::map(texts(lang).site.drawing, subjects.len(), draw) {
+    for made in crate::progress::map(texts(lang).site.drawing, subjects.len(), draw) {
         pages.extend(made?);
     }
     for (lang, _) in Lang::ALL {

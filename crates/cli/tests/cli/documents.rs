@@ -10,7 +10,6 @@ use expect_test::expect_file;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::thread;
 
 /// Every document: at the top, in `docs/`, and beside the recorded clusters. Lessons and stories
 /// have tests of their own in `crates/lesson`.
@@ -180,10 +179,8 @@ fn calls_print_what_is_shown() {
 /// The same for the documents of `tests/calls`, which are tests of the tool's commands.
 #[test]
 fn commands_do_what_their_tests_show() {
-    thread::scope(|scope| {
-        for path in markdown(&["crates/cli/tests/calls"]) {
-            scope.spawn(move || expect_file![path.clone()].assert_eq(&with_calls(&path).0));
-        }
+    highwater_trials::pool::map(markdown(&["crates/cli/tests/calls"]), |path| {
+        expect_file![path.clone()].assert_eq(&with_calls(&path).0)
     });
 }
 

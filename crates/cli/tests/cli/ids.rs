@@ -4,7 +4,6 @@
 
 use crate::tool::highwater;
 use highwater_scenario::presets;
-use std::thread;
 
 /// Recorded cases that documents name. The ids of others could also be disks or epochs: `d1`, `e1`.
 const CASES: [&str; 3] = ["j5", "u1", "w1"];
@@ -86,16 +85,9 @@ fn no_command_prints_them() {
             calls.extend(output.iter().map(call));
         }
     }
-    let look = |calls: &[String]| {
-        for call in calls {
-            let outcome = highwater(call, "");
-            let found = ids(&(outcome.stdout + " " + &outcome.stderr));
-            assert_eq!(found, [""; 0], "{call}");
-        }
-    };
-    let half = calls.len() / 2;
-    thread::scope(|scope| {
-        scope.spawn(|| look(&calls[..half]));
-        look(&calls[half..]);
+    highwater_trials::pool::map(&calls, |call| {
+        let outcome = highwater(call, "");
+        let found = ids(&(outcome.stdout + " " + &outcome.stderr));
+        assert_eq!(found, [""; 0], "{call}");
     });
 }

@@ -4,8 +4,8 @@
 use expect_test::expect_file;
 use highwater_conformance::{Case, Outcome, cases_in, check_seeds};
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{fs, thread};
 
 const CRATE: &str = env!("CARGO_MANIFEST_DIR");
 
@@ -58,17 +58,9 @@ pub fn all() -> Vec<Recording> {
 
 /// Plays every recording as `highwater conform --strict` does, on all cores.
 pub fn replay_all() -> Vec<(Recording, Outcome)> {
-    let waiting = std::sync::Mutex::new(all());
-    let next = || {
-        let recording = waiting.lock().expect("nothing panics with the lock").pop()?;
+    highwater_trials::pool::map(all(), |recording| {
         let outcome = check_seeds(&recording.folder, true);
-        Some((recording, outcome))
-    };
-    thread::scope(|scope| {
-        let cores = thread::available_parallelism().map_or(1, usize::from);
-        let work = |_| scope.spawn(|| std::iter::from_fn(&next).collect::<Vec<_>>());
-        let threads: Vec<_> = (0..cores).map(work).collect();
-        threads.into_iter().flat_map(|it| it.join().expect("no replay panics")).collect()
+        (recording, outcome)
     })
 }
 

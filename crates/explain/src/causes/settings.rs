@@ -9,8 +9,7 @@ use highwater_scenario::literal::written_size;
 use highwater_sim::ledger::harms::Harm;
 use highwater_sim::schedule::{Client, ClientVerb, TopicSpec};
 use highwater_sim::{Action, Schedule};
-use highwater_trials::Runner;
-use std::rc::Rc;
+use highwater_trials::{Runner, Trial};
 
 /// A setting is a cause if another value takes at least one part in this many of a harm away.
 const SHARE: u64 = 5;
@@ -116,19 +115,23 @@ impl Suspect {
     }
 }
 
+/// One for each suspect of a harm.
+pub(super) fn trials(runner: &Runner, harm: &Harm) -> Vec<Trial> {
+    let trial = |suspect: &Suspect| runner.changed(&|schedule| suspect.change(schedule));
+    suspects(runner.schedule(), harm).iter().map(trial).collect()
+}
+
 /// Adds the result for each suspect of each harm. `None` if the budget runs out.
 pub(super) async fn test(
     runner: &mut Runner,
     harms: &[Harm],
     tested: &mut Vec<TestedSetting>,
 ) -> Option<()> {
-    let mut known: Vec<(Suspect, Rc<[Harm]>)> = Vec::new();
     for harm in harms {
-        for suspect in suspects(runner.schedule(), harm) {
-            let trial = match known.iter().find(|(own, _)| *own == suspect) {
-                Some((_, trial)) => Rc::clone(trial),
-                None => runner.with_change(&|schedule| suspect.change(schedule)).await?,
-            };
+        for (suspect, trial) in
+            suspects(runner.schedule(), harm).into_iter().zip(trials(runner, harm))
+        {
+            let trial = runner.harms(&trial).await?;
             // Records that are at risk instead of lost, or the reverse, have not been saved.
             let of = |harms: &[Harm]| match harm.kind {
                 Kind::Lost | Kind::AtRisk => {
@@ -139,7 +142,6 @@ pub(super) async fn test(
             let before = harm.amount();
             let after = before.saturating_sub(of(harms).saturating_sub(of(&trial)));
             tested.push(TestedSetting { kind: harm.kind, suspect, before, after });
-            known.push((suspect, trial));
         }
     }
     Some(())

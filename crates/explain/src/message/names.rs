@@ -14,7 +14,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Names {
     pub(super) texts: &'static Texts,
-    pub(super) lang: Lang,
+    pub(crate) lang: Lang,
     roster: Rc<Roster>,
 }
 
@@ -163,7 +163,7 @@ impl Names {
     }
 
     /// A list: `a, b and c`.
-    pub(super) fn list(&self, parts: Vec<String>) -> String {
+    pub(crate) fn list(&self, parts: Vec<String>) -> String {
         self.joined(self.texts.list, Texts::and, parts)
     }
 

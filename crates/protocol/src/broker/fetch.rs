@@ -2,7 +2,9 @@
 //! `ReplicaManager.fetchMessages`).
 
 use super::Broker;
+use super::hosted::SessionId;
 use super::purgatory::DelayedFetch;
+use crate::FactId;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
@@ -13,21 +15,89 @@ use crate::message::{
 use crate::one_or_many::OneOrMany;
 use crate::time::{Micros, Time};
 use crate::types::{NodeId, PartitionId, UNKNOWN_EPOCH};
+use std::borrow::Cow;
 
 impl Broker {
     pub(super) fn handle_fetch(&mut self, to: RequestId, request: &FetchRequest, out: &mut Outbox) {
-        let wait = request.max_wait > Micros::ZERO && !request.partitions.is_empty();
+        match self.fetch_session(to, request, out.now()) {
+            None => self.serve_fetch(to, Cow::Borrowed(request), None, out),
+            Some(id) => {
+                let active =
+                    FetchRequest { partitions: self.partitions.active(id).collect(), ..*request };
+                self.serve_fetch(to, Cow::Owned(active), Some(id), out);
+            }
+        }
+    }
+
+    /// Continues the fetcher's session, or opens one if that is worth it (R3.4).
+    fn fetch_session(
+        &mut self,
+        to: RequestId,
+        request: &FetchRequest,
+        now: Time,
+    ) -> Option<SessionId> {
+        let earlier = self.partitions.session_of(&to.connection);
+        match earlier {
+            Some(id) => {
+                let is_stale =
+                    request.replica.is_some_and(|own| self.known.context(now).is_stale(own));
+                if !is_stale && self.partitions.continue_session(id, to.connection, request, now) {
+                    return earlier;
+                }
+                self.detach_parked_fetch(id);
+            }
+            None if self.can_have_session(request) => {}
+            None => return None,
+        }
+        Some(self.partitions.open_session(earlier, to.connection, request))
+    }
+
+    /// An idle follower must stay in sync whenever it fetched last, and one that starts over must
+    /// show that by its leader epoch.
+    fn can_have_session(&self, request: &FetchRequest) -> bool {
+        let features = &self.known.features;
+        request.partitions.len() >= self.known.config.fetch_session_partitions.into()
+            && match request.replica {
+                Some(_) => {
+                    features.lag_by_time_only
+                        && features.at_log_end_is_in_sync
+                        && features.requests_fenced_by_leader_epoch
+                }
+                None => self.other_rack(request).is_none(),
+            }
+    }
+
+    fn serve_fetch(
+        &mut self,
+        to: RequestId,
+        asked: Cow<FetchRequest>,
+        session: Option<SessionId>,
+        out: &mut Outbox,
+    ) {
+        let request = &*asked;
+        let quiet = self.cause_if_idle(session, out);
+        let wait =
+            request.max_wait > Micros::ZERO && (quiet.is_some() || !request.partitions.is_empty());
         if !(wait && self.brings_nothing(request, out)) {
             let partitions = self.read_partitions(request, true, out);
             let is_enough = || partitions.iter().map(size).sum::<u64>() >= request.min_bytes.into();
             // R3.8
             if !wait || partitions.iter().any(|answer| answer.is_urgent()) || is_enough() {
                 self.count_sent(request, &partitions, out.now());
+                out.resume(quiet.unwrap_or(out.cause()));
+                session.into_iter().for_each(|id| self.partitions.answered(id, &partitions));
                 return self.answer_fetch(to, partitions, out);
             }
         }
-        let (expires, request) = (out.now() + request.max_wait, request.clone());
-        self.park_fetch(DelayedFetch { to, expires, request });
+        out.resume(quiet.unwrap_or(out.cause()));
+        let (expires, request) = (out.now() + request.max_wait, asked.into_owned());
+        self.park_fetch(DelayedFetch { to, expires, request, session });
+    }
+
+    /// What follows a fetch is caused by the last fact about its last partition. If that one is
+    /// idle, this is the present cause, so that facts are the same with and without a session.
+    fn cause_if_idle(&self, session: Option<SessionId>, out: &Outbox) -> Option<FactId> {
+        session.filter(|id| self.partitions.ends_idle(*id)).map(|_| out.cause())
     }
 
     /// Fast path for a follower's fetch with nothing to read: records it without building a
@@ -66,11 +136,16 @@ impl Broker {
             let most = u64::from(request.max_bytes).max(1);
             let answer = partition.read_for_follower(follower.replica_id, one, most);
             if answer.error.is_none() {
+                fetch
+                    .session
+                    .into_iter()
+                    .for_each(|id| self.partitions.answered(id, std::slice::from_ref(&answer)));
                 return self.answer_fetch(*to, OneOrMany::One(answer), out);
             }
         }
         let partitions = self.read_partitions(request, false, out);
         self.count_sent(request, &partitions, out.now());
+        fetch.session.into_iter().for_each(|id| self.partitions.answered(id, &partitions));
         self.answer_fetch(*to, partitions, out);
     }
 
@@ -169,7 +244,7 @@ impl Broker {
     ) -> Result<(), ErrorCode> {
         let own_epoch = self.lifecycle.broker_epoch;
         let context = self.known.context(out.now());
-        let Some(partition) = self.partitions.get_mut(fetch.partition) else { return Ok(()) };
+        let Some(partition) = self.partitions.get_for_fetch(fetch.partition) else { return Ok(()) };
         let end = partition.log.log_end_offset();
         let noted = partition.note_follower_fetch(follower, fetch, end, &context)?;
         let Some(noted) = noted else { return Ok(()) };
@@ -192,6 +267,7 @@ impl Broker {
             out.resume(cause);
         }
         if rose {
+            self.partitions.activate(fetch.partition);
             out.emit(Event::HighWatermark { partition: fetch.partition, high_watermark });
             self.complete_consumer_fetches(fetch.partition, out);
         }
@@ -248,6 +324,16 @@ impl Broker {
         false
     }
 
+    /// The consumer's rack, if this broker may send the consumer to a replica there.
+    fn other_rack(&self, request: &FetchRequest) -> Option<u16> {
+        let (config, features) = (&self.known.config, &self.known.features);
+        request.rack.filter(|rack| {
+            config.rack_aware_replica_selector
+                && features.consumers_read_from_followers
+                && config.broker_rack != Some(*rack)
+        })
+    }
+
     /// Where a consumer should read instead (KIP-392, R9.8: RackAwareReplicaSelector).
     fn preferred_read_replica(
         &self,
@@ -255,13 +341,9 @@ impl Broker {
         fetch: &FetchPartition,
         error: ErrorCode,
     ) -> Option<NodeId> {
-        let rack = request.rack.filter(|_| self.known.config.rack_aware_replica_selector)?;
-        let may_redirect = self.known.features.consumers_read_from_followers;
-        if !may_redirect || !error.is_none() || self.known.config.broker_rack == Some(rack) {
-            return None;
-        }
-        let leading = self.partition(fetch.partition)?.leading.as_ref()?;
-        let in_rack = leading.remotes.iter().filter(|remote| {
+        let rack = self.other_rack(request).filter(|_| error.is_none())?;
+        let remotes = self.partitions.remotes(self.partition(fetch.partition)?);
+        let in_rack = remotes.iter().filter(|remote| {
             let registration = self.known.image.broker(remote.broker);
             remote.in_committed_isr
                 && registration.is_some_and(|b| b.rack == Some(rack) && !b.fenced)

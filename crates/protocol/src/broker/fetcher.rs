@@ -5,6 +5,7 @@ mod questions;
 use super::requester::Requester;
 use super::retention::move_log_start;
 use super::{Broker, Throttles, Timer};
+use super::{BrokerInfo, Hosted};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
@@ -25,6 +26,11 @@ use crate::wait::{Timeout, Wait, WaitKind};
 pub(super) struct Fetcher {
     pub requester: Requester,
     partitions: Vec<FetchState>,
+    /// The next request's entry for each of `partitions`, which responses keep up to date. Any
+    /// other change empties it, and the next request is built anew.
+    pub next_request: Vec<FetchPartition>,
+    /// The last partition of the request under way.
+    last_asked: PartitionId,
 }
 
 #[derive(Clone, Debug)]
@@ -49,22 +55,56 @@ enum Question {
     EndOfEpoch,
 }
 
+impl FetchState {
+    fn request(&self, known: &BrokerInfo, hosted: &Hosted) -> FetchPartition {
+        let (log, features) = (&hosted.get(self.partition).expect("hosted").log, &known.features);
+        // KIP-595: the leader compares it with its own log (R3.6, R3.15).
+        let last_fetched = log.latest_epoch().filter(|_| features.truncates_on_fetch);
+        FetchPartition {
+            partition: self.partition,
+            fetch_offset: self.fetch_offset,
+            log_start_offset: log.log_start_offset(),
+            current_leader_epoch: features.request_epoch(self.leader_epoch),
+            last_fetched_epoch: last_fetched.unwrap_or(UNKNOWN_EPOCH),
+            max_bytes: known.config.replica_fetch_max_bytes,
+        }
+    }
+
+    /// Whether the answer to the request under way is still wanted (R3.11).
+    fn wants_answer(&self, now: Time) -> bool {
+        self.sent == Some((self.fetch_offset, self.leader_epoch)) && self.delayed_until <= now
+    }
+}
+
 impl Fetcher {
+    fn partitions_mut(&mut self) -> &mut Vec<FetchState> {
+        self.next_request.clear();
+        &mut self.partitions
+    }
+
+    fn remove(&mut self, id: PartitionId) {
+        if let Some(at) = self.place(id, 0) {
+            self.partitions_mut().remove(at);
+        }
+    }
+
     fn leader(&self) -> NodeId {
         self.requester.connection.server
     }
 
     fn state(&mut self, partition: PartitionId) -> Option<&mut FetchState> {
-        self.partitions.iter_mut().find(|state| state.partition == partition)
+        self.place(partition, 0).map(|at| &mut self.partitions_mut()[at])
     }
 
-    /// Where a partition is in the list. Answers come in its order, so that is mostly `expected`.
+    /// Where a partition is in the list. Answers come in its order, so mostly at `expected` or
+    /// later.
     fn place(&self, partition: PartitionId, expected: usize) -> Option<usize> {
-        let is_it = |state: &FetchState| state.partition == partition;
-        if self.partitions.get(expected).is_some_and(is_it) {
-            return Some(expected);
-        }
-        self.partitions.iter().position(is_it)
+        let is_it = |at: &usize| match self.next_request.get(*at) {
+            Some(entry) => entry.partition == partition,
+            None => self.partitions[*at].partition == partition,
+        };
+        let count = self.partitions.len();
+        (expected..count).chain(0..expected.min(count)).find(is_it)
     }
 
     /// When there is something to do: a request overdue, or a pause over.
@@ -98,10 +138,15 @@ impl Broker {
             let connection =
                 Connection::first(self.known.id, leader, Channel::Fetcher, incarnation);
             let requester = Requester::new(Connection { thread, ..connection });
-            self.fetchers.push(Fetcher { requester, partitions: Vec::new() });
+            self.fetchers.push(Fetcher {
+                requester,
+                partitions: Vec::new(),
+                next_request: Vec::new(),
+                last_asked: id,
+            });
             self.fetchers.len() - 1
         });
-        self.fetchers[i].partitions.push(FetchState {
+        self.fetchers[i].partitions_mut().push(FetchState {
             partition: id,
             leader_epoch: partition.leader_epoch,
             fetch_offset: partition.log.log_end_offset(),
@@ -125,7 +170,7 @@ impl Broker {
 
     pub(super) fn stop_fetching(&mut self, id: PartitionId) {
         for fetcher in &mut self.fetchers {
-            fetcher.partitions.retain(|state| state.partition != id);
+            fetcher.remove(id);
         }
     }
 
@@ -168,7 +213,9 @@ impl Broker {
         }
         let timeout = self.known.config.request_timeout_ms;
         let asks = |state: &FetchState| state.asks.is_some() && state.delayed_until <= now;
-        if let Some(at) = fetcher.partitions.iter().position(asks) {
+        if fetcher.next_request.is_empty()
+            && let Some(at) = fetcher.partitions.iter().position(asks)
+        {
             self.ask(i, at, out);
         } else {
             let Some(request) = self.fetch_request(i, out) else { return };
@@ -203,13 +250,16 @@ impl Broker {
         self.fetchers[i].requester.send(self.known.config.request_timeout_ms, question, out);
     }
 
-    fn fetch_request(&mut self, i: usize, out: &mut Outbox) -> Option<FetchRequest> {
-        let (config, now) = (&self.known.config, out.now());
-        let features = &self.known.features;
-        let tells_epoch = features.truncates_on_fetch;
-        let hosted = &self.partitions;
+    fn partitions_to_fetch(&mut self, i: usize, out: &mut Outbox) -> OneOrMany<FetchPartition> {
+        let (fetcher, now) = (&mut self.fetchers[i], out.now());
+        if !fetcher.next_request.is_empty() && self.throttles.is_none() {
+            let anew =
+                fetcher.partitions.iter().map(|own| own.request(&self.known, &self.partitions));
+            debug_assert!(anew.eq(fetcher.next_request.iter().copied()), "it is up to date");
+            return fetcher.next_request.clone().into();
+        }
         let mut partitions = OneOrMany::default();
-        for state in &mut self.fetchers[i].partitions {
+        for state in fetcher.partitions_mut() {
             // R3.21: `RemoteLeaderEndPoint.shouldFollowerThrottle`.
             let is_held = |own: &mut Throttles| {
                 state.is_in_sync != Some(true)
@@ -222,19 +272,19 @@ impl Broker {
                 state.sent = None;
                 continue;
             }
-            let partition = hosted.get(state.partition).expect("hosted");
             state.sent = Some((state.fetch_offset, state.leader_epoch));
-            // KIP-595: the leader compares it with its own log (R3.6, R3.15).
-            let last_fetched = partition.log.latest_epoch().filter(|_| tells_epoch);
-            partitions.push(FetchPartition {
-                partition: state.partition,
-                fetch_offset: state.fetch_offset,
-                log_start_offset: partition.log.log_start_offset(),
-                current_leader_epoch: features.request_epoch(state.leader_epoch),
-                last_fetched_epoch: last_fetched.unwrap_or(UNKNOWN_EPOCH),
-                max_bytes: config.replica_fetch_max_bytes,
-            });
+            partitions.push(state.request(&self.known, &self.partitions));
         }
+        let least = usize::from(self.known.config.fetch_session_partitions);
+        if partitions.len() >= least && partitions.len() == fetcher.partitions.len() {
+            fetcher.next_request.extend_from_slice(&partitions);
+        }
+        partitions
+    }
+
+    fn fetch_request(&mut self, i: usize, out: &mut Outbox) -> Option<FetchRequest> {
+        let partitions = self.partitions_to_fetch(i, out);
+        let (config, now) = (&self.known.config, out.now());
         if partitions.is_empty() {
             // R3.3: the thread sleeps before it looks at throttled partitions again.
             let until = now + config.replica_fetch_backoff_ms.max(Micros::from_millis(1));
@@ -242,6 +292,7 @@ impl Broker {
             held.for_each(|state| state.delayed_until = until);
             return None;
         }
+        self.fetchers[i].last_asked = partitions.last()?.partition;
         let (replica_id, replica_epoch) = (self.known.id, self.lifecycle.broker_epoch);
         Some(FetchRequest {
             replica: Some(ReplicaState { replica_id, replica_epoch }),
@@ -275,12 +326,29 @@ impl Broker {
         let cause = out.cause();
         match &envelope.message {
             Message::FetchResponse(response) => {
+                if response.partitions.len() < self.fetchers[i].partitions.len() {
+                    self.note_omitted(i, &response.partitions, out.now());
+                }
                 let mut next = 0;
                 for answer in &response.partitions {
                     out.resume(cause);
                     let Some(at) = self.fetchers[i].place(answer.partition, next) else { continue };
                     next = at + 1;
                     self.partition_answered(i, at, answer, out);
+                    let Fetcher { partitions, next_request, .. } = &mut self.fetchers[i];
+                    if let Some(entry) = next_request.get_mut(at) {
+                        let state = &mut partitions[at];
+                        state.sent = Some((state.fetch_offset, state.leader_epoch));
+                        *entry = state.request(&self.known, &self.partitions);
+                    }
+                }
+                // See `Broker::cause_if_idle`.
+                if response
+                    .partitions
+                    .last()
+                    .is_some_and(|last| last.partition != self.fetchers[i].last_asked)
+                {
+                    out.resume(cause);
                 }
             }
             other => self.question_answered(i, other, out),
@@ -288,6 +356,22 @@ impl Broker {
         self.poll_fetcher(i, out);
         let next = self.fetchers[i].next_timeout();
         self.timers.set_earliest(Timer::Fetchers as usize, next);
+    }
+
+    /// A partition that a response leaves out counts as answered without records (R3.4). Only
+    /// throttles and `flush.ms` can tell.
+    fn note_omitted(&mut self, i: usize, answers: &[FetchPartitionResponse], now: Time) {
+        if self.throttles.is_none()
+            && self.known.config.log_flush_scheduler_interval_ms == Micros::FOREVER
+        {
+            return;
+        }
+        let asked = self.fetchers[i].partitions.iter().filter(|state| state.wants_answer(now));
+        let is_omitted = |id: &PartitionId| answers.iter().all(|answer| answer.partition != *id);
+        for id in Vec::from_iter(asked.map(|state| state.partition).filter(is_omitted)) {
+            self.count_received(&FetchPartitionResponse::refused(id, ErrorCode::None), now);
+            self.partitions.get_mut(id).expect("hosted").note_flush(now);
+        }
     }
 
     /// Uses one partition's answer, if it is still wanted (R3.11).
@@ -298,22 +382,24 @@ impl Broker {
         answer: &FetchPartitionResponse,
         out: &mut Outbox,
     ) {
-        let now = out.now();
-        let state = &mut self.fetchers[i].partitions[at];
-        let current = (state.fetch_offset, state.leader_epoch);
-        if state.sent != Some(current) || state.delayed_until > now {
+        let state = &self.fetchers[i].partitions[at];
+        if !state.wants_answer(out.now()) {
             return;
         }
         match answer.error {
             // R3.12: the logs have diverged unnoticed, and this one ends within the leader's batch.
             ErrorCode::None
-                if answer.records.first().is_some_and(|it| it.base_offset != current.0) =>
+                if answer
+                    .records
+                    .first()
+                    .is_some_and(|it| it.base_offset != state.fetch_offset) =>
             {
                 self.fetch_failed(i, answer.partition, ErrorCode::UnknownServerError, out);
             }
             ErrorCode::None => self.use_answer(i, at, answer, out),
             ErrorCode::OffsetOutOfRange => {
-                state.asks = Some(Question::Offset(ListOffsetsTimestamp::Latest));
+                self.fetchers[i].partitions_mut()[at].asks =
+                    Some(Question::Offset(ListOffsetsTimestamp::Latest));
                 let (partition, leader) = (answer.partition, self.fetchers[i].leader());
                 out.emit(Event::FetchFailed { partition, leader, error: answer.error });
             }
@@ -327,7 +413,7 @@ impl Broker {
         out.emit(Event::FetchFailed { partition: id, leader, error });
         if error == ErrorCode::FencedLeaderEpoch {
             // R3.19: we are behind; only newer metadata help.
-            fetcher.partitions.retain(|state| state.partition != id);
+            fetcher.remove(id);
         } else if let Some(state) = fetcher.state(id) {
             state.delayed_until = out.now() + self.known.config.replica_fetch_backoff_ms;
         }
@@ -422,7 +508,7 @@ impl Broker {
 }
 
 fn delay_all(fetcher: &mut Fetcher, until: Time) {
-    for state in &mut fetcher.partitions {
+    for state in fetcher.partitions_mut() {
         state.delayed_until = state.delayed_until.max(until);
         state.sent = None;
     }

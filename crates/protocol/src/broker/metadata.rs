@@ -95,8 +95,12 @@ impl Broker {
         if self.observer.catch_up_to.is_none() {
             self.observer.catch_up_to = Some(response.image.offset);
         }
+        let is_news = self.known.image.offset != response.image.offset;
         self.known.image = response.image;
-        if self.observer.published {
+        if self.observer.published && !is_news {
+            self.retire_idle_fetchers(out);
+            self.poll_fetchers(out);
+        } else if self.observer.published {
             // R1.12: only the state after all the records counts.
             order::sort(&mut touched);
             touched.dedup();

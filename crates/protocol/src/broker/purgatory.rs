@@ -1,5 +1,6 @@
 //! Requests that wait for something (classes `DelayedProduce`, `DelayedFetch`).
 
+use super::hosted::{Hosted, SessionId};
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
@@ -42,7 +43,20 @@ pub(super) struct DelayedPartition {
 pub(super) struct DelayedFetch {
     pub to: RequestId,
     pub expires: Time,
+    /// In a session, only with the active partitions.
     pub request: FetchRequest,
+    pub session: Option<SessionId>,
+}
+
+impl DelayedFetch {
+    /// Adds the partitions that have become active. None becomes idle while a fetch is parked.
+    fn refresh(&mut self, hosted: &Hosted) {
+        if let Some(active) = self.session.map(|id| hosted.active(id))
+            && active.len() > self.request.partitions.len()
+        {
+            self.request.partitions = active.collect();
+        }
+    }
 }
 
 impl DelayedProduce {
@@ -82,6 +96,14 @@ impl Broker {
         self.purgatory.fetches.push(fetch);
     }
 
+    /// A session starts anew, so a fetch from its earlier connection waits without it.
+    pub(super) fn detach_parked_fetch(&mut self, id: SessionId) {
+        for fetch in self.purgatory.fetches.iter_mut().filter(|fetch| fetch.session == Some(id)) {
+            fetch.request.partitions.clone_from(&self.partitions.whole_request(id).partitions);
+            fetch.session = None;
+        }
+    }
+
     /// Looks again at all fetches that wait for `partition`: its log or its role has changed.
     pub(super) fn complete_fetches(&mut self, partition: PartitionId, out: &mut Outbox) {
         self.complete_fetches_of(partition, true, out);
@@ -102,10 +124,15 @@ impl Broker {
         out: &mut Outbox,
     ) {
         let mut fetches = take(&mut self.purgatory.fetches);
-        fetches.retain(|fetch| {
-            let DelayedFetch { request, .. } = fetch;
-            let concerned = (followers_too || request.replica.is_none())
-                && request.partitions.iter().any(|p| p.partition == partition);
+        fetches.retain_mut(|fetch| {
+            if !followers_too && fetch.request.replica.is_some()
+                || fetch.session.is_some_and(|id| !self.partitions.may_watch(id, partition))
+            {
+                return true;
+            }
+            fetch.refresh(&self.partitions);
+            let request = &fetch.request;
+            let concerned = request.partitions.iter().any(|p| p.partition == partition);
             let is_done = concerned && self.is_fetch_complete(request, out.now());
             if is_done {
                 self.answer_parked_fetch(fetch, out);
@@ -164,7 +191,8 @@ impl Broker {
         let now = out.now();
         let cause = out.cause();
         while let Some(i) = self.purgatory.fetches.iter().position(|f| f.expires <= now) {
-            let fetch = self.purgatory.fetches.remove(i);
+            let mut fetch = self.purgatory.fetches.remove(i);
+            fetch.refresh(&self.partitions);
             out.resume(cause);
             self.answer_parked_fetch(&fetch, out);
         }

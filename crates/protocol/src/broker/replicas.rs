@@ -18,7 +18,7 @@ impl Broker {
         let cause = out.cause();
         let me = self.known.id;
         if self.known.features.leader_learns_minimum_first {
-            self.reload_configs(out);
+            self.reload_changed_configs(out);
         }
         let mut leaders = Vec::new();
         let mut followers = Vec::new();
@@ -48,7 +48,7 @@ impl Broker {
         }
         // Settings come last: a new leader has looked at its high watermark by the old ones, and
         // looks again when somebody fetches (`BrokerMetadataPublisher`, case s1).
-        self.reload_configs(out);
+        self.reload_changed_configs(out);
         out.resume(cause);
         if self.zookeeper.is_none() {
             self.report_directories(touched, out);
@@ -150,10 +150,20 @@ impl Broker {
         }
     }
 
+    /// A log gets its settings when it is opened or loaded, so only new settings concern all logs.
+    /// With ZooKeeper, a loaded log's topic can become known later.
+    fn reload_changed_configs(&mut self, out: &mut Outbox) {
+        out.settings_read = true;
+        if self.zookeeper.is_some() || self.configs_read != self.known.image.configs {
+            self.reload_configs(out);
+        }
+    }
+
     /// Takes over the settings in force for each topic.
     pub(super) fn reload_configs(&mut self, out: &mut Outbox) {
         out.settings_read = true;
         self.notice_throttles(out.now());
+        self.configs_read.clone_from(&self.known.image.configs);
         let mut last = None;
         for partition in self.partitions.iter_mut() {
             let Some(registration) = self.known.image.partition(partition.id) else { continue };

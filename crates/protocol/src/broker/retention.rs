@@ -25,6 +25,7 @@ impl Broker {
             Some((partition.id, partition.log.expired(now, &partition.settings.retention?)?))
         };
         let due: Vec<(PartitionId, Offset)> = self.partitions.iter().filter_map(expired).collect();
+        self.fetchers.iter_mut().for_each(|fetcher| fetcher.next_request.clear());
         for (id, start) in due {
             out.resume(cause);
             if self.partition(id).is_some() && self.write_to_log(id, out) {

@@ -17,6 +17,10 @@ config! {
         /// `replica.fetch.max.bytes`, per partition.
         replica_fetch_max_bytes: u32 = 1_048_576,
         replica_fetch_response_max_bytes: u32 = 10_485_760,
+        /// Internal: a fetch of at least so many partitions gets a session (R3.4). Any value gives
+        /// the same run.
+        #[doc(hidden)]
+        fetch_session_partitions: u16 = 8,
         /// `message.max.bytes`: the largest batch, unless the topic has its own limit (R2.46).
         #[doc(hidden)]
         message_max_bytes: u64 = 1_048_588,

@@ -29,7 +29,9 @@ impl Consumer {
     /// Sends a fetch to every broker that is free and has something to be read.
     pub(super) fn send_fetches(&mut self, out: &mut Outbox) {
         self.fetches.resize_with(self.network.brokers().len(), PendingFetch::default);
-        for place in 0..self.partitions.len() {
+        self.partitions.update_index(out.now());
+        for index in 0..self.partitions.unsteady.len() {
+            let place = usize::from(self.partitions.unsteady[index]);
             if let Some(broker) = self.fetch_from(out.now(), place) {
                 let fetch = &mut self.fetches[broker.position()];
                 if fetch.correlation.is_none() {
@@ -40,7 +42,17 @@ impl Consumer {
         }
         for broker in self.network.brokers() {
             let fetch = &mut self.fetches[broker.position()];
-            if fetch.correlation.is_some() || fetch.partitions.is_empty() {
+            if fetch.correlation.is_some() {
+                continue;
+            }
+            let is_mixed = !fetch.partitions.is_empty();
+            fetch.partitions.extend(self.partitions.steady(broker).iter().filter_map(|place| {
+                let own = &self.partitions[usize::from(*place)];
+                own.buffer.is_empty().then_some((*place, own.position.offset))
+            }));
+            if is_mixed {
+                crate::order::sort(&mut fetch.partitions);
+            } else if fetch.partitions.is_empty() {
                 continue;
             }
             if self.network.ready(broker, out) {
@@ -56,7 +68,7 @@ impl Consumer {
     /// From whom to read a partition now: the preferred replica while it is known to live, else
     /// the leader (`selectReadReplica`).
     fn fetch_from(&mut self, now: Time, place: usize) -> Option<BrokerIndex> {
-        let partition = &mut self.partitions[place];
+        let partition = &mut self.partitions.progress_mut()[place];
         if partition.state != FetchState::Fetching || !partition.buffer.is_empty() {
             return None;
         }
@@ -129,10 +141,16 @@ impl Consumer {
         assert_eq!(fetch.correlation, Some(correlation), "one fetch in flight a broker");
         fetch.correlation = None;
         let mut asked = core::mem::take(&mut fetch.partitions);
-        debug_assert_eq!(asked.len(), response.partitions.len());
-        for ((place, offset), outcome) in asked.drain(..).zip(&response.partitions) {
+        let mut outcomes = response.partitions.iter().peekable();
+        for (place, offset) in asked.drain(..) {
             let place = usize::from(place);
-            debug_assert_eq!(self.partitions[place].id, outcome.partition);
+            let own = &self.partitions[place];
+            let outcome = match outcomes.next_if(|outcome| outcome.partition == own.id) {
+                Some(outcome) => outcome,
+                // R3.4: a partition that is left out has no error, so its offset is accepted.
+                None if own.resumes => &FetchPartitionResponse::refused(own.id, ErrorCode::None),
+                None => continue,
+            };
             // What comes while the application does not read is read again later.
             if !self.consuming || self.partitions[place].state != FetchState::Fetching {
                 continue;
@@ -163,7 +181,7 @@ impl Consumer {
                 partition.preferred = Some((replica, out.now() + self.config.metadata_max_age_ms));
             }
         }
-        let partition = &mut self.partitions[place];
+        let partition = &mut self.partitions.progress_mut()[place];
         if partition.position.offset != offset || !partition.buffer.is_empty() {
             // It has been set anew meanwhile.
             return;

@@ -17,7 +17,9 @@ use crate::types::UNKNOWN_EPOCH;
 impl Consumer {
     /// Asks for what positions need before they can be read from.
     pub(super) fn fix_positions(&mut self, out: &mut Outbox) {
-        for place in 0..self.partitions.len() {
+        self.partitions.update_index(out.now());
+        for index in 0..self.partitions.unsteady.len() {
+            let place = usize::from(self.partitions.unsteady[index]);
             let partition = &self.partitions[place];
             let asks =
                 matches!(partition.state, FetchState::AwaitValidation | FetchState::AwaitReset(_));

@@ -3,10 +3,10 @@
 use crate::types::{Offset, RecordBatch};
 use std::rc::Rc;
 
-/// Batches of a block.
-const BLOCK: usize = 64;
+/// Batches of a block. Few, because each snapshot copies the open block of every log that grows.
+const BLOCK: usize = 8;
 /// Blocks of a shelf.
-const SHELF: usize = 64;
+const SHELF: usize = 32;
 
 type Block<T> = Rc<[T]>;
 
@@ -26,19 +26,21 @@ impl Entry for RecordBatch {
 /// more memory than the run itself.
 ///
 /// Invariants: every block holds exactly [`BLOCK`] batches and every full shelf exactly [`SHELF`]
-/// blocks, and they never change; `open` is empty only if there is nothing at all, so that the last
-/// batch, which may grow, is always in it.
+/// blocks, and they never change; `last` is `None` only if there is nothing at all.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct BatchStore<T> {
     full: Vec<Rc<[Block<T>]>>,
     /// The last shelf, which is not full.
     shelf: Vec<Block<T>>,
+    /// Fewer than a block.
     open: Vec<T>,
+    /// It may grow, and every append and fetch reads it.
+    last: Option<T>,
 }
 
 impl<T: Entry> BatchStore<T> {
     pub fn len(&self) -> usize {
-        self.blocks() * BLOCK + self.open.len()
+        self.blocks() * BLOCK + self.open.len() + usize::from(self.last.is_some())
     }
 
     fn blocks(&self) -> usize {
@@ -53,15 +55,20 @@ impl<T: Entry> BatchStore<T> {
     }
 
     pub fn last(&self) -> Option<&T> {
-        self.open.last()
+        self.last.as_ref()
     }
 
     pub fn last_mut(&mut self) -> Option<&mut T> {
-        self.open.last_mut()
+        self.last.as_mut()
     }
 
     #[inline(never)] // most batches only extend the last one
     pub fn push(&mut self, batch: T) {
+        let Some(before) = self.last.replace(batch) else { return };
+        if self.open.len() == self.open.capacity() {
+            self.open.reserve_exact(BLOCK - self.open.len());
+        }
+        self.open.push(before);
         if self.open.len() == BLOCK {
             self.shelf.push(Rc::from(self.open.as_slice()));
             self.open.clear();
@@ -70,14 +77,13 @@ impl<T: Entry> BatchStore<T> {
                 self.shelf.clear();
             }
         }
-        self.open.push(batch);
     }
 
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
         }
-        // The block that becomes the open one is not empty, unless nothing is left.
+        // The block with the new last batch becomes the open one.
         let whole = len.saturating_sub(1) / BLOCK;
         if whole < self.blocks() {
             self.open = self.block(whole).to_vec();
@@ -89,11 +95,15 @@ impl<T: Entry> BatchStore<T> {
             }
         }
         self.open.truncate(len - whole * BLOCK);
+        self.last = self.open.pop();
         debug_assert_eq!(self.len(), len);
     }
 
     pub fn count_before(&self, offset: Offset) -> usize {
         let is_before = |batch: &T| batch.offset() < offset;
+        if self.last.as_ref().is_some_and(is_before) {
+            return self.len();
+        }
         if self.open.first().is_some_and(is_before) {
             return self.blocks() * BLOCK + self.open.partition_point(is_before);
         }
@@ -113,14 +123,14 @@ impl<T: Entry> BatchStore<T> {
     }
 
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
-        let shelves = self.full.iter().flat_map(|shelf| shelf.iter());
-        shelves.chain(&self.shelf).flat_map(|block| block.iter()).chain(&self.open)
+        self.iter_from(0)
     }
 
-    pub fn iter_from(&self, place: usize) -> impl Iterator<Item = &T> {
-        let first = (place / BLOCK).min(self.blocks());
-        let blocks = (first..self.blocks()).flat_map(|i| self.block(i).iter());
-        blocks.chain(&self.open).skip(place - first * BLOCK)
+    pub fn iter_from(&self, place: usize) -> impl DoubleEndedIterator<Item = &T> {
+        (place..self.len()).map(|place| match place.checked_sub(self.blocks() * BLOCK) {
+            None => &self.block(place / BLOCK)[place % BLOCK],
+            Some(at) => self.open.get(at).or(self.last.as_ref()).expect("there are that many"),
+        })
     }
 }
 

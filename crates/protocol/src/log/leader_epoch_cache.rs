@@ -10,6 +10,8 @@ use crate::types::{LeaderEpoch, Offset, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LeaderEpochCache {
     entries: Vec<(LeaderEpoch, Offset)>,
+    /// The last entry's epoch. Every fetch asks for it, and the list is elsewhere in memory.
+    latest: Option<LeaderEpoch>,
     /// Logs have no such cache (before KIP-101).
     pub(super) absent: bool,
     /// Nothing is known of epochs older than the first entry (before 2.0.1, R1.5).
@@ -21,12 +23,12 @@ impl LeaderEpochCache {
         self.absent = !features.leader_epoch_cache;
         self.forgets_older = !features.older_epoch_ends_at_first_entry;
         if self.absent {
-            self.entries.clear();
+            *self = self.emptied();
         }
     }
 
     pub fn emptied(&self) -> LeaderEpochCache {
-        LeaderEpochCache { entries: Vec::new(), ..*self }
+        LeaderEpochCache { entries: Vec::new(), latest: None, ..*self }
     }
 
     /// Adds an epoch and where it starts, dropping newer entries that contradict it (R1.3).
@@ -45,6 +47,7 @@ impl LeaderEpochCache {
             self.entries.pop();
         }
         self.entries.push((epoch, start));
+        self.latest = Some(epoch);
     }
 
     /// Drops what starts at or after `end` (R1.4).
@@ -52,6 +55,7 @@ impl LeaderEpochCache {
         while self.entries.last().is_some_and(|entry| entry.1 >= end) {
             self.entries.pop();
         }
+        self.latest = self.entries.last().map(|entry| entry.0);
     }
 
     /// The log starts at `start` now: so does the epoch that this offset is in (R8.13).
@@ -63,7 +67,7 @@ impl LeaderEpochCache {
     }
 
     pub fn latest(&self) -> Option<LeaderEpoch> {
-        self.entries.last().map(|entry| entry.0)
+        self.latest
     }
 
     /// The largest epoch not above `epoch` and where it ends (R1.5); `end` is the log's end.
@@ -100,7 +104,9 @@ mod tests {
     use super::*;
 
     fn cache(entries: &[(LeaderEpoch, Offset)]) -> LeaderEpochCache {
-        LeaderEpochCache { entries: entries.to_vec(), ..LeaderEpochCache::default() }
+        let mut cache = LeaderEpochCache::default();
+        entries.iter().for_each(|(epoch, start)| cache.assign(*epoch, *start));
+        cache
     }
 
     /// Goal: every row of R1.5's table.

@@ -3,6 +3,7 @@
 
 use super::newest::Newest;
 use crate::error_code::ErrorCode;
+use crate::one_or_many::OneOrMany;
 use crate::transaction::Identity;
 use crate::types::{BatchKind, NodeId, Offset, ProducerId, RecordBatch, sequence_after};
 
@@ -11,7 +12,7 @@ const BATCHES_TO_KEEP: usize = 5;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ProducerStates {
-    entries: Vec<ProducerStateEntry>,
+    entries: OneOrMany<ProducerStateEntry>,
     /// The first offset and the marker of transactions whose marker may not be committed yet.
     ended: Vec<(Offset, Offset)>,
 }

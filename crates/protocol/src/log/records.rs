@@ -72,7 +72,7 @@ impl Records {
         self.starts.truncate(to);
         self.contents.truncate(to);
         self.end = to;
-        debug_assert_eq!(self.iter().last().map(RecordBatch::next_offset), Some(to));
+        debug_assert_eq!(self.runs.last().map(RecordBatch::next_offset), Some(to));
         removed
     }
 

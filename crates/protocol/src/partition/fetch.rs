@@ -57,6 +57,34 @@ impl Partition {
             && (fetch.last_fetched_epoch == UNKNOWN_EPOCH || same_epoch())
     }
 
+    /// Whether the same fetch would get this empty answer again, and change nothing but the time of
+    /// the follower's last fetch (R3.4).
+    pub(crate) fn is_idle_after(
+        &self,
+        follower: Option<ReplicaState>,
+        fetch: &FetchPartition,
+        answer: &FetchPartitionResponse,
+    ) -> bool {
+        let log = &self.log;
+        let is_known = |follower: ReplicaState| {
+            let remote = self.leading.as_ref().and_then(|own| own.remote(follower.replica_id));
+            self.has_nothing_for(follower.replica_id, fetch)
+                && remote.is_some_and(|remote| {
+                    remote.in_maximal_isr
+                        && remote.broker_epoch == Some(follower.replica_epoch)
+                        && remote.log_start_offset == fetch.log_start_offset
+                        && remote.log_end_offset == fetch.fetch_offset
+                        && remote.last_fetch_leader_log_end_offset >= fetch.fetch_offset
+                })
+        };
+        answer.records.is_empty()
+            && !answer.is_urgent()
+            && fetch.fetch_offset >= log.high_watermark()
+            && (answer.high_watermark, answer.log_start_offset)
+                == (log.high_watermark(), log.log_start_offset())
+            && follower.is_none_or(is_known)
+    }
+
     /// Reads for a consumer, up to the high watermark (R9.1, R9.2). A follower may serve it too if
     /// it is in the same epoch (R9.3).
     pub fn read_for_consumer(
@@ -136,13 +164,7 @@ impl Partition {
         leader_end: Offset,
         context: &Context<'_>,
     ) -> Result<Option<FollowerFetch>, ErrorCode> {
-        let stale = follower.replica_epoch >= 0
-            && context.features.isr_members_checked_by_epoch
-            && context
-                .image
-                .broker(follower.replica_id)
-                .is_some_and(|b| !b.fenced && b.epoch > follower.replica_epoch);
-        if stale {
+        if context.is_stale(follower) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let Some(leading) = &mut self.leading else { return Ok(None) };
@@ -157,5 +179,17 @@ impl Partition {
             context.features,
         );
         Ok(Some(FollowerFetch { moved, is_member: remote.in_maximal_isr }))
+    }
+}
+
+impl Context<'_> {
+    /// Whether a fetch comes from an older incarnation than the registered one (KIP-903, R1.6).
+    pub(crate) fn is_stale(&self, follower: ReplicaState) -> bool {
+        follower.replica_epoch >= 0
+            && self.features.isr_members_checked_by_epoch
+            && self
+                .image
+                .broker(follower.replica_id)
+                .is_some_and(|b| !b.fenced && b.epoch > follower.replica_epoch)
     }
 }

@@ -13,24 +13,34 @@ const SECOND: u64 = 1_000_000;
 pub(super) fn max_lag(history: &History, broker: NodeId) -> Series {
     let seconds = (history.now.0 / SECOND).div_ceil(LOOKS_MAX).max(1);
     let step = Micros(seconds * SECOND);
-    let mut series = Series::default();
-    let mut time = Time::ZERO;
-    while time <= history.now {
-        let lags = history.partitions.iter().filter_map(|p| lag(p, broker, time));
-        series.push(time, lags.max().unwrap_or(0));
-        time += step;
+    let times = (0..=history.now.0 / step.0).map(|look| Time::ZERO + step * look);
+    let mut looks: Vec<(Time, i64)> = times.map(|time| (time, 0)).collect();
+    for partition in &history.partitions {
+        let Some(replica) = partition.replica(broker) else { continue };
+        let (ends, mut rest) = (&replica.log_end_offset, &mut looks[..]);
+        while let Some(&(time, _)) = rest.first() {
+            let count = ends.count_until(time);
+            let next = if count < ends.len() { ends.get(count).0 } else { Time::NEVER };
+            let same = rest.iter().take_while(|(time, _)| *time < next).count();
+            let (own, later) = rest.split_at_mut(same);
+            // Responses without records come at the end of the leader's log, and leave the lag at
+            // 0.
+            let last = count.checked_sub(1).map(|index| ends.get(index));
+            let lag = last
+                .and_then(|(heard, end)| Some(partition.high_watermark.at(heard)? - end))
+                .unwrap_or(0);
+            for (time, most) in own {
+                if lag > *most && follows(partition, broker, *time) {
+                    *most = lag;
+                }
+            }
+            rest = later;
+        }
     }
-    series
+    looks.into_iter().collect()
 }
 
-fn lag(partition: &PartitionHistory, broker: NodeId, time: Time) -> Option<i64> {
-    let registration = &partition.changes_until(time).last()?.2.registration;
-    if !registration.replicas.contains(&broker) || registration.leader == Some(broker) {
-        return None;
-    }
-    let replica = partition.replica(broker)?;
-    let ends = &replica.log_end_offset;
-    // Responses without records come at the end of the leader's log, and leave the lag at 0.
-    let (heard, end) = ends.get(ends.count_until(time).checked_sub(1)?);
-    Some((partition.high_watermark.at(heard)? - end).max(0))
+fn follows(partition: &PartitionHistory, broker: NodeId, time: Time) -> bool {
+    let state = partition.changes_until(time).last().map(|(.., change)| &change.registration);
+    state.is_some_and(|state| state.replicas.contains(&broker) && state.leader != Some(broker))
 }

@@ -14,6 +14,8 @@ pub(super) struct Logs {
     /// Producers that took a new epoch after a loss: what they repeat may be there twice (R2.40).
     pub(super) bumped: BTreeSet<NodeId>,
     replicas: PerPartition<Replicas>,
+    /// Whether any two logs were ever seen to differ.
+    have_differed: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -60,6 +62,13 @@ impl Logs {
         }
     }
 
+    /// Whether a follower's new high watermark can't violate I5 or I6, so that it needs no
+    /// inspection.
+    pub(super) fn allows_high_watermark(&self, log: &UnifiedLog) -> bool {
+        !self.have_differed
+            && (log.log_start_offset()..=log.log_end_offset()).contains(&log.high_watermark())
+    }
+
     pub(super) fn inspect(&mut self, scene: &mut Scene, partition: PartitionId) {
         let replicas = self.replicas.of(partition);
         for i in 0..replicas.logs.len() {
@@ -73,6 +82,7 @@ impl Logs {
                 if let Some(twin) = scene.log(other, partition) {
                     let pair = &mut replicas.pairs[i * (i - 1) / 2 + j];
                     check_match(scene, partition, pair, log, (other, twin));
+                    self.have_differed |= pair.differs.is_some();
                 }
             }
         }

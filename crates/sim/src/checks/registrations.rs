@@ -147,6 +147,9 @@ fn check_elr(
     partition: PartitionId,
     registration: &PartitionRegistration,
 ) {
+    if registration.elr.is_empty() {
+        return;
+    }
     // The controller counts by the replicas that the topic's first partition had before the change
     // (R6.30, `getTopicEffectiveMinIsr`), so a reassignment that drops replicas may leave them in
     // the ELR, where nobody can be elected from, until the partition's next change.
@@ -157,7 +160,7 @@ fn check_elr(
         return;
     }
     let wanted = min_insync_replicas(scene.layout, image, registration);
-    if registration.isr.len() as i64 >= wanted && !registration.elr.is_empty() {
+    if registration.isr.len() as i64 >= wanted {
         let what = format!("ELR {:?} beside a sufficient ISR", registration.elr);
         scene.report("I17", partition, what);
     }

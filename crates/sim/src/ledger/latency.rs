@@ -22,6 +22,12 @@ impl Latency {
         at_once(Latency::of(waits))
     }
 
+    /// Only the longest wait, if that was a late one.
+    pub(super) fn of_late(runs: &[super::RecordRun]) -> Latency {
+        let max = runs.iter().filter_map(|run| Some(run.late?.latency())).max();
+        Latency { max: max.unwrap_or_default(), ..Latency::default() }
+    }
+
     async fn of(waits: &[(Micros, u64)]) -> Latency {
         let records = waits.iter().map(|(_, count)| count).sum::<u64>();
         let rank = |hundredths: u64| {
@@ -60,26 +66,35 @@ async fn ranked(waits: &[(Micros, u64)], mut rank: u64) -> Micros {
 
 /// The latency of one producer's records; `produced` counts them as they were sent.
 pub(super) async fn latency(produced: &Series, acknowledged: &Acknowledgements) -> Latency {
-    let mut waits = Vec::new();
-    let mut index = 0;
+    // Most waits are short, and are only counted.
+    let (mut waits, mut short) = (Vec::new(), vec![0; 1 << DIGIT]);
+    let (mut sends, mut end) = (produced.range(0..produced.len()).peekable(), 0);
     for (read, batch) in acknowledged.iter().enumerate() {
         if read.is_multiple_of(pause::ITEMS) {
             pause().await;
         }
-        let end = batch.first + batch.count;
         let mut value = batch.first;
         // A batch usually continues where the last one ended.
-        let above = |i: usize| i < produced.len() && produced.get(i).1.unsigned_abs() > value;
-        if !above(index) || index.checked_sub(1).is_some_and(above) {
-            index = produced.index_above(value as i64, 0..produced.len());
+        if value != end {
+            sends = produced
+                .range(produced.index_above(value as i64, 0..produced.len())..produced.len())
+                .peekable();
         }
-        while value < end && index < produced.len() {
-            let (sent, count) = produced.get(index);
+        end = value + batch.count;
+        while value < end
+            && let Some(&(sent, count)) = sends.peek()
+        {
             let next = end.min(count.unsigned_abs());
-            waits.push((batch.time.since(sent), next - value));
-            (value, index) = (next, index + 1);
+            let wait = batch.time.since(sent);
+            match wait.0 < 1 << DIGIT {
+                true => short[wait.0 as usize] += next - value,
+                false => waits.push((wait, next - value)),
+            }
+            sends.next_if(|_| count.unsigned_abs() <= end);
+            value = next;
         }
     }
+    waits.extend((0..).map(Micros).zip(short).filter(|(_, count)| *count > 0));
     Latency::of(&waits).await
 }
 

@@ -120,7 +120,7 @@ impl Locations {
         };
         for process in layout.brokers() {
             for (partition, log) in world.logs(process) {
-                locations.add_log(layout, layout.node(process), partition, log);
+                locations.add_log(layout, world, layout.node(process), partition, log);
             }
         }
         locations.add_quorum_log(layout, world);
@@ -163,6 +163,7 @@ impl Locations {
     fn add_log(
         &mut self,
         layout: &Layout,
+        world: &World,
         broker: NodeId,
         partition: PartitionId,
         log: &UnifiedLog,
@@ -176,8 +177,14 @@ impl Locations {
             Some(_) => log.high_watermark(),
             None => 0,
         };
+        // A copy that doesn't count adds nothing where the leader has the same records.
+        let counts = leads || may_lead || kept_below > 0;
+        let leader = candidates.and_then(|known| layout.process(known.leader?)).filter(|_| !counts);
+        let led = leader.and_then(|leader| world.log(leader, partition));
+        let mut led = led.map(|log| log.records().iter());
+        let is_led = |batch: &&RecordBatch| led.as_mut().and_then(Iterator::next) == Some(*batch);
         let mut decision = log.records().decider();
-        for batch in log.records().iter() {
+        for batch in log.records().iter().skip_while(is_led) {
             let mark = match decision(batch) {
                 Some(decision) => Mark::Decided(decision),
                 None if !batch.kind.is_transactional() => Mark::None,

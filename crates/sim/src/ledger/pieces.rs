@@ -8,6 +8,7 @@ use super::{Answer, DELAY, DependsOn, Presence, Risk, Sources, Span, Transaction
 use crate::pause::{self, pause};
 use crate::recording::series::Series;
 use crate::recording::trace::TraceEvent;
+use highwater_protocol::one_or_many::OneOrMany;
 use highwater_protocol::order;
 use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
 
@@ -92,8 +93,9 @@ pub(super) fn pieces(
     let locations = &all.producers[producer];
     let mut sweep = Sweep::new(locations, &all.candidates, endings);
     let mut next_response = responses.iter().peekable();
-    let mut pieces: Vec<Piece> = Vec::new();
-    for (first, end) in edges((responses, endings), locations, total) {
+    let edges = edges((responses, endings), locations, total);
+    let mut pieces: Vec<Piece> = Vec::with_capacity(edges.len());
+    for (first, end) in edges {
         while next_response.next_if(|(_, response_end, _)| *response_end <= first).is_some() {}
         let response = match next_response.peek() {
             Some((from, _, response)) if *from <= first => *response,
@@ -205,6 +207,7 @@ fn edges(
     edges.extend(locations.out_of_order.iter().flat_map(|(first, end)| [*first, *end]));
     edges.extend(endings.into_iter().flat_map(Endings::edges));
     edges.retain(|edge| *edge <= total);
+    edges.dedup();
     order::sort(&mut edges);
     edges.dedup();
     edges.iter().copied().zip(edges.iter().skip(1).copied()).collect()
@@ -266,7 +269,8 @@ impl<'a> Sweep<'a> {
 
     /// Decides what became of records. This is the only place that does.
     fn piece(&mut self, first: u64, end: u64, response: Response) -> Piece {
-        let mut led: Vec<LogRange> = self.led.at(first).iter().map(|l| l.from(first)).collect();
+        let mut led: OneOrMany<LogRange> =
+            self.led.at(first).iter().map(|l| l.from(first)).collect();
         order::sort_by_key(&mut led, |range| (range.partition, range.offset));
         let possible = self.possible.at(first);
         let in_transit = self.in_transit.at(first);
@@ -295,7 +299,7 @@ impl<'a> Sweep<'a> {
             Some(range) => self.candidates.get(usize::from(range.partition.0)).and_then(|known| {
                 let leader = known.leader.filter(|_| !led.is_empty());
                 let others = possible.iter().map(|(_, broker)| *broker);
-                known.risk(&leader.into_iter().chain(others).collect::<Vec<NodeId>>())
+                known.risk(&leader.into_iter().chain(others).collect::<OneOrMany<NodeId>>())
             }),
             None if in_transit.is_empty() || in_transit.iter().any(|sent| sent.is_safe) => None,
             None => {
@@ -308,7 +312,7 @@ impl<'a> Sweep<'a> {
             .iter()
             .filter(|(range, _)| gone.is_some_and(|gone| range.from(first).is_same_place(&gone)));
         let uncounted = uncounted.map(|(_, uncounted)| *uncounted).collect();
-        let copies = led.split_off(led.len().min(1));
+        let copies = led[led.len().min(1)..].to_vec();
         Piece {
             first,
             end,
@@ -325,6 +329,16 @@ impl<'a> Sweep<'a> {
 }
 
 impl Piece {
+    /// Whether the records were acknowledged in time, and are safely in the log, once and in order.
+    pub(super) fn is_ordinary(&self) -> bool {
+        (self.response.answer, self.presence) == (Answer::Acknowledged, Presence::InLog)
+            && !self.response.late
+            && !self.out_of_order
+            && self.risk.is_none()
+            && self.copies.is_empty()
+            && matches!(self.transaction, None | Some(TransactionFate::Committed))
+    }
+
     /// Whether `next` fared as this did and stands right behind it wherever it lies.
     fn goes_on(&self, next: &Piece) -> bool {
         let behind = match (&self.place, &next.place) {

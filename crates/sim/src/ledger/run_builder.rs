@@ -75,8 +75,13 @@ impl<'a> RunBuilder<'a> {
         let now = self.sources.history.now;
         let until = loss.as_ref().and_then(|loss| Some(loss.election?.time)).unwrap_or(now);
         let mut first = piece.first;
-        for end in self.ends(piece, until) {
-            let mut run = self.run(producer, piece, (first, end), until);
+        let whole = piece.place.map(|range| self.place(range, piece.end - first));
+        for end in self.ends(piece, whole, until) {
+            let place = match (first, end) == (piece.first, piece.end) {
+                true => whole,
+                false => piece.place.map(|range| self.place(range.from(first), end - first)),
+            };
+            let mut run = self.run(producer, piece, (first, end), place, until);
             let acknowledgements = &self.sources.notes.acknowledgements[producer];
             (run.answered, run.refusal) = answered(responses, acknowledgements, (first, end));
             run.loss = loss.clone();
@@ -121,14 +126,13 @@ impl<'a> RunBuilder<'a> {
     }
 
     /// The values where the high watermark or a consumer stopped, and the end of the piece.
-    fn ends(&self, piece: &Piece, until: Time) -> Vec<u64> {
+    fn ends(&self, piece: &Piece, place: Option<LogPosition>, until: Time) -> Vec<u64> {
         let mut ends = vec![piece.end];
-        if let Some(range) = piece.place {
-            let place = self.place(range, piece.end - piece.first);
+        if let Some(place) = place.filter(|_| piece.end > piece.first + 1) {
             let from = place.appended.map_or(until, |(from, _)| from);
-            let passing = self.passing(range.partition);
+            let passing = self.passing(place.partition);
             let stops = passing.flat_map(|(_, rising)| rising.tops(from, until));
-            let value = |offset: i64| piece.first.checked_add_signed(offset - range.offset);
+            let value = |offset: i64| piece.first.checked_add_signed(offset - place.offset);
             ends.extend(stops.filter_map(value));
         }
         ends.retain(|end| (piece.first + 1..=piece.end).contains(end));
@@ -144,8 +148,9 @@ impl<'a> RunBuilder<'a> {
     ) -> impl Iterator<Item = (Option<u16>, &RisingSeries<'a>)> {
         let high_watermark = self.high_watermarks.get(usize::from(partition.0));
         let readers = self.positions.iter().zip(0..).filter_map(move |(positions, consumer)| {
-            let (_, rising) = positions.iter().find(|(id, _)| *id == partition)?;
-            Some((Some(consumer), rising))
+            // A consumer's partitions are numbered in a row.
+            let index = partition.0.checked_sub(positions.first()?.0.0)?;
+            Some((Some(consumer), &positions.get(usize::from(index))?.1))
         });
         high_watermark.map(|rising| (None, rising)).into_iter().chain(readers)
     }
@@ -156,12 +161,13 @@ impl<'a> RunBuilder<'a> {
         producer: usize,
         piece: &Piece,
         (first, end): (u64, u64),
+        place: Option<LogPosition>,
         until: Time,
     ) -> RecordRun {
         let count = end - first;
         let range = piece.place.map(|range| range.from(first));
         let now = self.sources.history.now;
-        let place = range.map(|range| self.place(range, count));
+
         let appended = place.and_then(|place| place.appended);
         let mut committed = None;
         let mut read = Vec::new();
@@ -171,7 +177,10 @@ impl<'a> RunBuilder<'a> {
                 match consumer {
                     None => committed = passed,
                     Some(consumer) if self.leaves_out(consumer, range) => {}
-                    Some(consumer) => read.extend(passed.map(|span| (consumer, span))),
+                    Some(consumer) => {
+                        read.reserve_exact(passed.iter().len());
+                        read.extend(passed.map(|span| (consumer, span)));
+                    }
                 }
             }
         }
@@ -254,7 +263,11 @@ impl<'a> RunBuilder<'a> {
 /// When a series passed the first and the last record of a range, if both times are `within`.
 fn passed(rising: &RisingSeries, range: LogRange, count: u64, within: Span) -> Option<Span> {
     let first = rising.first_rise_above(range.offset, within.0)?;
-    let last = rising.first_above(range.offset + count as i64 - 1, first)?;
+    let last = if count == 1 {
+        first
+    } else {
+        rising.first_above(range.offset + count as i64 - 1, first)?
+    };
     (last <= within.1).then_some((first, last))
 }
 

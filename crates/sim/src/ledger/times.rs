@@ -16,7 +16,7 @@ impl<'a> RisingSeries<'a> {
     pub(super) async fn new(series: &'a Series) -> RisingSeries<'a> {
         let mut rises = vec![0];
         let mut before = i64::MIN;
-        for (index, (_, value)) in series.iter().enumerate() {
+        for (index, (_, value)) in series.iter().enumerate().take_while(|_| series.has_fallen) {
             if index.is_multiple_of(pause::ITEMS) {
                 pause().await;
             }
@@ -28,7 +28,16 @@ impl<'a> RisingSeries<'a> {
         RisingSeries { series, rises }
     }
 
+    /// For a series that never falls.
+    fn only_rise_above(&self, offset: i64) -> Option<Time> {
+        let above = self.series.index_above(offset, 0..self.series.len());
+        (above < self.series.len()).then(|| self.series.get(above).0)
+    }
+
     pub(super) fn first_above(&self, offset: i64, from: Time) -> Option<Time> {
+        if !self.series.has_fallen {
+            return self.only_rise_above(offset).map(|time| time.max(from));
+        }
         let start = self.series.count_until(from).saturating_sub(1);
         let first = self.rises.partition_point(|rise| *rise <= start).saturating_sub(1);
         for (i, rise) in self.rises.iter().enumerate().skip(first) {
@@ -44,6 +53,9 @@ impl<'a> RisingSeries<'a> {
     /// The first instant from `from` on at which the value rises above `offset`; being above it
     /// already is not rising.
     pub(super) fn first_rise_above(&self, offset: i64, from: Time) -> Option<Time> {
+        if !self.series.has_fallen {
+            return self.only_rise_above(offset).filter(|time| *time > from);
+        }
         if self.series.at(from).is_none_or(|value| value <= offset) {
             return self.first_above(offset, from);
         }
@@ -54,7 +66,11 @@ impl<'a> RisingSeries<'a> {
     }
 
     pub(super) fn tops(&self, from: Time, to: Time) -> impl Iterator<Item = i64> {
-        let start = self.series.count_until(from).saturating_sub(1);
+        let start = if self.series.has_fallen {
+            self.series.count_until(from).saturating_sub(1)
+        } else {
+            0
+        };
         let end = self.series.count_until(to);
         let first = self.rises.partition_point(|rise| *rise <= start).saturating_sub(1);
         let ends = self.rises.iter().skip(first + 1).copied().chain([self.series.len()]);
@@ -77,13 +93,15 @@ mod tests {
             points in prop::collection::vec((1..5_u64, 0..20_i64), 0..40),
             offset in 0..20_i64,
             from in 0..100_u64,
+            only_rises: bool,
             length in 0..100_u64,
         ) {
             let mut time = 0;
             let mut series = Series::default();
             for (later, value) in points {
                 time += later;
-                series.push(Time(time), value);
+                let least = series.last().filter(|_| only_rises).unwrap_or(0);
+                series.push(Time(time), value.max(least));
             }
             let plain = (from..=time.max(from)).map(Time);
             let plain = plain.clone().find(|t| series.at(*t).is_some_and(|value| value > offset));

@@ -169,9 +169,8 @@ impl Historian {
             let before = consumer.read.at(time).unwrap_or(0);
             consumer.read.push(time, before + i64::from(count));
         }
-        let own = consumer.positions.iter_mut().find(|(id, _)| *id == partition);
-        if let Some((_, series)) = own {
-            series.push(time, position);
+        if let Ok(index) = consumer.positions.binary_search_by_key(&partition, |(id, _)| *id) {
+            consumer.positions[index].1.push(time, position);
         }
     }
 

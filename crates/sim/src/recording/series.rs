@@ -24,6 +24,8 @@ pub struct Series {
     last: (Time, i64),
     /// The highest value, unless the last point has a higher one.
     highest: i64,
+    /// Whether a value was ever lower than the one before.
+    pub(crate) has_fallen: bool,
 }
 
 /// No time is later than this one, so the first point always goes to [`Series::push_unusual`].
@@ -32,7 +34,15 @@ const NO_POINT: (Time, i64) = (Time::NEVER, 0);
 impl Default for Series {
     fn default() -> Series {
         let (points, open, limit) = Default::default();
-        Series { blocks: Vec::new(), points, open, limit, last: NO_POINT, highest: 0 }
+        Series {
+            blocks: Vec::new(),
+            points,
+            open,
+            limit,
+            last: NO_POINT,
+            highest: 0,
+            has_fallen: false,
+        }
     }
 }
 
@@ -80,6 +90,7 @@ impl Series {
     #[cold]
     fn push_unusual(&mut self, time: Time, value: i64) {
         self.highest = self.highest();
+        self.has_fallen |= value < self.last.1;
         match self.last_point() {
             Some((_, last)) if last == value => {}
             Some((last, _)) if last >= time => self.replace_last(time, value),
@@ -146,6 +157,9 @@ impl Series {
 
     /// Number of points at or before `time`: the index of the first one after it.
     pub fn count_until(&self, time: Time) -> usize {
+        if time >= self.last.0 {
+            return self.len();
+        }
         let after = self.blocks.partition_point(|block| block.time <= time);
         let Some(i) = after.checked_sub(1) else { return 0 };
         let block = &self.blocks[i];

@@ -1,7 +1,6 @@
 //! Every message in an interval, with when it was sent and what became of it. Nothing of this is
 //! kept in a run: the interval is replayed from the snapshot before it.
 
-use crate::replay::travel::staged;
 use crate::run::Run;
 use crate::world::layout::Roles;
 use crate::world::queue::Payload;
@@ -81,10 +80,7 @@ impl Run {
     /// Every message that was on its way at some time from `from` to `to`, both included, in the
     /// order of sending.
     pub fn mail_between(&self, from: Time, to: Time) -> Vec<Mail> {
-        let mut world = match &self.snapshots {
-            Some(snapshots) if from > Time::ZERO => snapshots.before(Time(from.0 - 1)).clone(),
-            _ => staged(&self.layout),
-        };
+        let mut world = self.shortly_before(from);
         let mut watch = Watch::of(&world);
         while watch.turn(self, &mut world, to.min(self.now())) {}
         let mut mail = watch.mail;

@@ -1,14 +1,16 @@
 //! Snapshots of the world, so that any instant is a short replay away.
 
 use crate::world::World;
+use crate::world::layout::Layout;
 use core::ops::RangeInclusive;
 use highwater_protocol::{FactId, Time};
+use std::rc::Rc;
 
 /// Periodic copies of the world. Cloning a world is cheap because logs are runs of batches.
 #[derive(Clone, Debug)]
 pub(crate) struct Snapshots {
     /// At least this many turns lie between two snapshots.
-    interval: u64,
+    pub(crate) interval: u64,
     /// Ascending by turns; the first is the initial state.
     taken: Vec<Snapshot>,
 }
@@ -18,7 +20,8 @@ struct Snapshot {
     turns: u64,
     /// Without what it shares with other snapshots.
     bytes: u64,
-    world: World,
+    /// Copies of the run share it.
+    world: Rc<World>,
 }
 
 /// Turns between snapshots at first. A small world gets them closer, for smooth scrubbing.
@@ -29,14 +32,16 @@ const BYTES_PER_TURN: u64 = 32;
 /// takes a few milliseconds, in wasm too.
 const COUNT_MAX: usize = 256;
 /// All snapshots together take at most this many bytes, unless only `COUNT_LEAST` are left.
-const BYTES_MAX: u64 = 150_000_000;
+const BYTES_MAX: u64 = 100_000_000;
 const COUNT_LEAST: usize = 4;
 
 impl Snapshots {
     pub(crate) fn new(stage: World) -> Snapshots {
-        let first = Snapshot { turns: 0, bytes: stage.bytes(), world: stage };
+        let first = Snapshot { turns: 0, bytes: stage.bytes(), world: Rc::new(stage) };
         let (least, most) = INTERVAL_FIRST.into_inner();
         let interval = (first.bytes / BYTES_PER_TURN).next_power_of_two().clamp(least, most);
+        // Copying a very large world takes longer than that many turns.
+        let interval = interval.max((first.bytes / BYTES_PER_TURN / 8).next_power_of_two());
         Snapshots { interval, taken: vec![first] }
     }
 
@@ -51,7 +56,7 @@ impl Snapshots {
 
     pub(crate) fn take(&mut self, turns: u64, world: &World) {
         debug_assert!(turns >= self.due(), "not due");
-        self.taken.push(Snapshot { turns, bytes: world.bytes(), world: world.clone() });
+        self.taken.push(Snapshot { turns, bytes: world.bytes(), world: Rc::new(world.clone()) });
         let large = self.taken.len() > COUNT_LEAST && self.bytes() > BYTES_MAX;
         if large || self.taken.len() > COUNT_MAX {
             self.interval *= 2;
@@ -63,8 +68,11 @@ impl Snapshots {
         }
     }
 
-    pub(crate) fn worlds_mut(&mut self) -> impl Iterator<Item = &mut World> {
-        self.taken.iter_mut().map(|snapshot| &mut snapshot.world)
+    /// The schedule's actions have changed from this index on.
+    pub(crate) fn expect_action(&mut self, layout: &Layout, index: usize) {
+        for snapshot in self.taken.iter_mut().filter(|own| own.world.next_action == index) {
+            Rc::make_mut(&mut snapshot.world).expect_action(layout);
+        }
     }
 
     pub(crate) fn before_fact(&self, fact: FactId) -> &World {

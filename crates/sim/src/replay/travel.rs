@@ -9,6 +9,9 @@ use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
 use highwater_protocol::{FactId, NodeId, Time};
 
+/// About so many turns lie between a waypoint and the instant that it is for.
+const LEAD_TURNS: u64 = 16_384;
+
 /// A fact, and the cluster right after what happened with it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moment {
@@ -47,8 +50,14 @@ impl Run {
         }
         let mut world = self.before(time);
         let (from, mut left) = (world.now, events);
+        // Early enough for the messages around that instant.
+        let mut waypoint =
+            self.lead(time).and_then(|time| self.lead(time)).filter(|at| from <= *at);
         // Pass at least one instant. Otherwise the next call would start from the snapshot again.
         while left > 0 || world.now == from {
+            if waypoint.take_if(|at| world.next_time() > *at).is_some() {
+                self.waypoint.replace(Some(world.clone().into()));
+            }
             if !self.pass_turn(&mut world, time) {
                 self.visited.replace(Some(world));
                 return true;
@@ -109,6 +118,30 @@ impl Run {
         self.nearest(snapshot, |visited| visited.now <= time)
     }
 
+    /// A short while before `time`, if snapshots are much further apart than that.
+    fn lead(&self, time: Time) -> Option<Time> {
+        self.snapshots.as_ref().filter(|all| all.interval > LEAD_TURNS)?;
+        time.0.checked_sub(1 + self.now().0 * LEAD_TURNS / self.events()).map(Time)
+    }
+
+    /// A world before `time`. It is always the same one, whichever instants were visited.
+    pub(super) fn shortly_before(&self, time: Time) -> World {
+        let Some(snapshots) = self.snapshots.as_ref().filter(|_| time > Time::ZERO) else {
+            return staged(&self.layout);
+        };
+        let snapshot = snapshots.before(Time(time.0 - 1));
+        let Some(start) = self.lead(time.min(self.now())).filter(|start| snapshot.now < *start)
+        else {
+            return snapshot.clone();
+        };
+        let visited = self.visited.take();
+        let mut world = self.before(start);
+        self.pass(&mut world, start);
+        self.visited.replace(visited);
+        self.waypoint.replace(Some(world.clone().into()));
+        world
+    }
+
     pub(crate) fn before_fact(&self, id: FactId) -> World {
         let snapshot = self.snapshots.as_ref().map(|snapshots| snapshots.before_fact(id));
         self.nearest(snapshot, |visited| visited.outbox.next_fact() <= id)
@@ -117,7 +150,10 @@ impl Run {
     /// The world that was visited last, if it fits and no snapshot is nearer. Stepping forwards
     /// continues from there.
     fn nearest(&self, snapshot: Option<&World>, fits: impl Fn(&World) -> bool) -> World {
-        let visited = self.visited.take().filter(fits);
+        let (visited, waypoint) = (self.visited.take().filter(&fits), self.waypoint.borrow());
+        let is_nearer =
+            |own: &&World| fits(own) && snapshot.is_some_and(|other| other.now < own.now);
+        let snapshot = waypoint.as_deref().filter(is_nearer).or(snapshot);
         let since = snapshot.map_or(Time::ZERO, |snapshot| snapshot.now);
         match (visited.filter(|visited| visited.now > since), snapshot) {
             (Some(visited), _) => visited,

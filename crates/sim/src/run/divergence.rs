@@ -41,6 +41,9 @@ impl Run {
 }
 
 fn differences(one: &UnifiedLog, other: &UnifiedLog) -> Vec<(Offset, Offset)> {
+    if one.records() == other.records() {
+        return Vec::new();
+    }
     let committed = one.high_watermark().min(other.high_watermark());
     let (mut left, mut right) =
         (one.records().iter().peekable(), other.records().iter().peekable());

@@ -5,6 +5,8 @@ use crate::ledger::{Notes, Removal};
 use crate::recording::history::{ConsumerHistory, History, PartitionHistory, ProducerHistory};
 use crate::recording::series::Series;
 use crate::recording::trace::Trace;
+use crate::replay::snapshots::Snapshots;
+use crate::run::Run;
 use crate::world::World;
 use highwater_protocol::RecordBatch;
 
@@ -24,13 +26,55 @@ const MESSAGE: u64 = 250;
 const DELIVERY: u64 = 200;
 /// Bytes of a connection, with the state at its ends: a fetcher, a waiting request.
 const CONNECTION: u64 = 700;
-/// Bytes of a partition whose replicas change, mostly the leader's.
-const PARTITION: u64 = 1_500;
+/// Bytes of a replica that changes, with the end of its log and its entries in fetches.
+const REPLICA: u64 = 1_400;
 const NODE: u64 = 2_000;
 /// Bytes of a pair of nodes.
 const PAIR: u64 = 20;
 
+/// Bytes for each run of records in a partition: in the checks, and at the peak of the ledger.
+const CHECKED_RUN: u64 = 80;
+const LEDGER_RUN: u64 = 750;
+
+impl Run {
+    /// Internal: an estimate of the memory that the run takes, with its ledger and its report.
+    #[doc(hidden)]
+    pub fn bytes(&self) -> u64 {
+        // Reports and reasons take about as much again as the facts that they tell.
+        let counted = self.bytes_of_copy()
+            + self.trace().bytes()
+            + self.world.log_bytes()
+            + self.world.longest_log_runs() * LEDGER_RUN
+            + self.snapshots.as_ref().map_or(0, Snapshots::bytes);
+        // Lists have spare room, and so has the allocator.
+        counted + counted / 3
+    }
+
+    /// A copy shares logs and snapshots.
+    pub(super) fn bytes_of_copy(&self) -> u64 {
+        let checks =
+            if self.is_checked() { self.world.longest_log_runs() * CHECKED_RUN } else { 0 };
+        self.history().bytes()
+            + self.trace().bytes()
+            + self.recorder.notes.bytes()
+            + self.recorder.readings.bytes()
+            + self.world.bytes()
+            + checks
+    }
+}
+
 impl World {
+    /// The runs of records in the longest log of each partition, added up.
+    fn longest_log_runs(&self) -> u64 {
+        let mut longest = vec![0; self.metadata().partitions.len()];
+        for (id, log) in (0..self.processes.len()).flat_map(|process| self.logs(process)) {
+            if let Some(runs) = longest.get_mut(usize::from(id.0)) {
+                *runs = log.records().len().max(*runs);
+            }
+        }
+        longest.iter().sum::<usize>() as u64
+    }
+
     /// The bytes that a snapshot takes once the run continues: the state that changes all the time.
     /// Copies share the rest, above all logs and metadata.
     pub(crate) fn bytes(&self) -> u64 {
@@ -38,7 +82,14 @@ impl World {
         self.outbox.messages.len() as u64 * MESSAGE
             + self.deliveries.len() as u64 * DELIVERY
             + self.connections.len() as u64 * CONNECTION
-            + self.metadata().partitions.len() as u64 * PARTITION
+            + self
+                .metadata()
+                .partitions
+                .iter()
+                .flatten()
+                .map(|own| own.replicas.len() as u64)
+                .sum::<u64>()
+                * REPLICA
             + nodes * NODE
             + nodes * nodes * PAIR
     }

@@ -19,6 +19,12 @@ const ON_ITS_WAY: Micros = Micros::from_millis(50);
 impl Run {
     /// Whether only routine is left; see [`Run::settle`].
     pub fn is_settled(&self) -> bool {
+        self.layout.action_due(self.world.next_action) == Time::NEVER && self.is_settled_for_now()
+    }
+
+    /// Internal: whether only routine is left until the next action.
+    #[doc(hidden)]
+    pub fn is_settled_for_now(&self) -> bool {
         self.world.is_settled(&self.layout)
     }
 
@@ -56,7 +62,7 @@ impl Run {
 
 impl World {
     /// See [`Run::settle`].
-    pub(crate) fn is_settled(&self, layout: &Layout) -> bool {
+    fn is_settled(&self, layout: &Layout) -> bool {
         let is_usual = |index: usize| {
             let process = &self.processes[index];
             let at_pace = match process.broker() {
@@ -66,8 +72,7 @@ impl World {
             !process.paused && at_pace && process.next_start.is_none()
         };
         let soon = self.now + ON_ITS_WAY;
-        layout.action_due(self.next_action) == Time::NEVER
-            && self.rolling.is_empty()
+        self.rolling.is_empty()
             && self.held.is_empty()
             && self.queue.entries().all(|entry| entry.time <= soon)
             && self.network.is_usual()

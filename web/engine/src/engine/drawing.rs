@@ -1,10 +1,10 @@
 //! The charts of a run.
 
 use super::Contrasted;
-use super::run::Done;
+use super::run::{Control, Done, first_written};
 use crate::i18n::Lang;
 use crate::view::Size;
-use highwater_chart::{Extras, Options, PanelKind, Picture, Theme, Zoom, svg};
+use highwater_chart::{Account, Cache, Extras, Options, PanelKind, Picture, Theme, Zoom, svg};
 use highwater_protocol::{PartitionId, Time};
 use std::rc::Rc;
 
@@ -47,6 +47,39 @@ impl Done {
     fn panels(&self) -> Vec<PanelKind> {
         let suited = PanelKind::suited(self.run.history()).into_iter();
         suited.filter(|kind| *kind != PanelKind::Actions).collect()
+    }
+}
+
+impl Control {
+    /// The charts as far as a run has got. They mark no loss: only the analysis knows of that.
+    pub fn charts(&self, (width, height_wanted): Size, language: Lang) -> Option<String> {
+        let run = self.run.borrow();
+        let run = run.as_ref()?;
+        let mut panels = PanelKind::suited(run.history());
+        panels.retain(|kind| {
+            matches!(
+                kind,
+                PanelKind::LeaderCount | PanelKind::Replicas | PanelKind::Isr | PanelKind::Offsets
+            )
+        });
+        let (partition, window) = (first_written(run), Some((Time::ZERO, self.end)));
+        let options = Options {
+            width,
+            height_wanted,
+            partition,
+            window,
+            panels,
+            language,
+            id: "so-far".to_owned(),
+        };
+        let extras = Extras { fits: true, ..Extras::default() };
+        let picture = Picture::with_extras(
+            (run, &Account::default()),
+            &options,
+            &mut Cache::default(),
+            extras,
+        );
+        Some(svg::render(&picture, Theme::Auto))
     }
 }
 

@@ -20,6 +20,7 @@ use highwater_scenario::Plan;
 use highwater_scenario::wall::WallClock;
 use highwater_sim::ledger::LogPosition;
 use highwater_sim::pause::{Task, pause};
+use highwater_sim::run::checkpoints::Checkpoints;
 use highwater_sim::{Fact, History, Ledger, Limit, Outcome, Progress, Recording, Run};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::ops::Range;
@@ -29,7 +30,16 @@ use std::rc::Rc;
 const EVENTS: u64 = 2_000;
 
 /// Limits of events and bytes in a frame. A page that embeds the playground must stay fast.
-const FRAME_MAX: (u64, u64) = (5_000_000, 100_000_000);
+const FRAME_MAX: (u64, u64) = (5_000_000, 300_000_000);
+
+/// A run with more events takes long enough for charts on its way, and for checkpoints.
+const LONG_EVENTS: u64 = 100_000;
+
+/// A run leaves at most so many checkpoints.
+const CHECKPOINTS: u64 = 16;
+
+/// The checkpoints of the reader's last long run.
+pub type Past = Rc<RefCell<Checkpoints>>;
 
 /// The page looks for advice by itself if the run has at most this many events. That takes a
 /// moment.
@@ -45,6 +55,18 @@ pub struct Control {
     pub end: Time,
     /// Whether the reader has stopped it. Its results so far are still analysed.
     pub is_stopped: Cell<bool>,
+    /// The run, until its analysis begins.
+    pub(super) run: RefCell<Option<Run>>,
+}
+
+impl Control {
+    /// A number that grows whenever the charts of the run are worth drawing anew, from 1 on.
+    /// `None` during the analysis.
+    pub fn stage(&self) -> Option<u64> {
+        // Drawing takes longer as the run grows, so it becomes rarer.
+        let steps = self.run.borrow().as_ref()?.events() / LONG_EVENTS;
+        Some((16 * steps).isqrt())
+    }
 }
 
 /// Why a run has not come to its planned end.
@@ -55,33 +77,55 @@ pub enum CutShort {
 }
 
 /// Begins a run for a page that shows the instant `first`, or else the first interesting one. In a
-/// frame the limits are lower.
-pub fn begin_run(script: &Script, first: Option<Time>, in_frame: bool) -> Option<Job> {
+/// frame the limits are lower. With a `past`, it starts at the last checkpoint before the change.
+pub fn begin_run(
+    script: &Script,
+    first: Option<Time>,
+    in_frame: bool,
+    past: Option<Past>,
+) -> Option<Job> {
     let plan = Rc::clone(script.plan()?);
-    let mut run = Run::checking(plan.schedule.clone(), Recording::default());
+    let resumed = past.as_ref().and_then(|past| past.borrow().resume(&plan.schedule, Time::NEVER));
+    let mut run =
+        resumed.unwrap_or_else(|| Run::checking(plan.schedule.clone(), Recording::default()));
     if in_frame {
         run.limit(FRAME_MAX.0, FRAME_MAX.1);
     }
-    let (now, end, is_stopped) = (Cell::default(), plan.schedule.end, Cell::default());
+    let (now, end, is_stopped) = (Cell::new(run.now()), plan.schedule.end, Cell::default());
     let text = script.text().to_owned();
-    Some(Task::new(Control { now, end, is_stopped }, |control| {
-        carry_out((text, plan), run, first, control)
+    let control = Control { now, end, is_stopped, run: RefCell::new(Some(run)) };
+    Some(Task::new(control, async move |control| {
+        let run = carry_out(&control, events(&plan), past).await;
+        analyse((text, plan), run, first).await
     }))
 }
 
-/// Carries out a run and analyses it, with a pause after each moment of work.
-async fn carry_out(
-    (text, plan): (String, Rc<Plan>),
-    mut run: Run,
-    first: Option<Time>,
-    control: Rc<Control>,
-) -> Done {
-    while !control.is_stopped.get() && run.advance(events(&plan)) == Progress::More {
+/// Runs on to the end or until the reader stops it, with a pause after so many events.
+async fn carry_out(control: &Control, events: u64, past: Option<Past>) -> Run {
+    let mut kept = None;
+    let mut advance = |run: &mut Run| {
+        let here = (run.now().0 * CHECKPOINTS / control.end.0.max(1), run.events());
+        let last = kept.get_or_insert(here);
+        if let Some(past) =
+            past.as_ref().filter(|_| here.0 > last.0 && here.1 >= last.1 + LONG_EVENTS)
+        {
+            past.borrow_mut().keep(run);
+            *last = here;
+        }
+        let goes_on = !control.is_stopped.get() && run.advance(events) == Progress::More;
         control.now.set(run.now());
+        goes_on
+    };
+    while control.run.borrow_mut().as_mut().is_some_and(&mut advance) {
         pause().await;
     }
+    control.run.take().expect("only this function takes it")
+}
+
+/// Analyses a run, with a pause after each moment of work.
+async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>) -> Done {
     let end = run.now();
-    control.now.set(end);
+
     pause().await;
     let outcome = run.outcome();
     let ledger = run.ledger_in_slices().await;
@@ -257,7 +301,7 @@ impl Done {
 }
 
 /// The first partition that a producer writes to.
-fn first_written(run: &Run) -> PartitionId {
+pub(super) fn first_written(run: &Run) -> PartitionId {
     let producer = run.schedule().producers.first();
     let mut partitions = run.history().partitions.iter();
     let place = producer.and_then(|to| partitions.position(|p| p.topic.0 == to.topic));

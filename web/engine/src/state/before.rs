@@ -46,7 +46,7 @@ impl State {
     pub(super) fn open_earlier(&mut self, fragment: &str) {
         match link::decode_before(fragment) {
             Some(Ok(text)) => {
-                self.before.job = engine::begin_run(&Script::read(&text), None, self.embed);
+                self.before.job = engine::begin_run(&Script::read(&text), None, self.embed, None);
                 self.before.is_pinned = self.before.job.is_some();
                 self.before.link = link::encode_before(&mask(&text));
                 self.soon(Work::RunEarlier);

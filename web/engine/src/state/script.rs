@@ -88,7 +88,12 @@ impl State {
 
     fn begin_run(&mut self) {
         let first = self.arrival.as_ref().map_or(Some(self.time), |arrival| arrival.time);
-        self.job = engine::begin_run(&self.script, first, self.embed);
+        self.job = engine::begin_run(
+            &self.script,
+            first,
+            self.embed,
+            (!self.embed).then(|| self.past.clone()),
+        );
         match self.job {
             Some(_) => self.inquiry = None,
             // While the script has errors, the last run stays on screen and still needs its causes.

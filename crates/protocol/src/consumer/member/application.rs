@@ -158,7 +158,8 @@ impl Member {
             }
             Next::Process | Next::Poll => {
                 if consumer.config.stores_at_next_poll {
-                    let read = consumer.partitions.iter_mut().filter(|own| own.was_read);
+                    let read =
+                        consumer.partitions.progress_mut().iter_mut().filter(|own| own.was_read);
                     read.for_each(|own| own.stored = own.progress(&consumer.config));
                 }
                 self.application.since = now;
@@ -259,7 +260,7 @@ impl Member {
             consumer.output.as_ref().map(|_| self.signed(GroupCall::FindCoordinator));
         while room > 0 && consumer.has_fetched() {
             let (place, config) = (consumer.fetched[0], &consumer.config);
-            let (own, before) = (&mut consumer.partitions[usize::from(place)], room);
+            let (own, before) = (&mut consumer.partitions.progress_mut()[usize::from(place)], room);
             self.application
                 .starts
                 .positions
@@ -291,7 +292,7 @@ impl Member {
             done = first.slice(first.base_offset, first.base_offset + 1);
             records.push_front((place, first.slice(done.next_offset(), first.next_offset())));
         }
-        let own = &mut consumer.partitions[usize::from(place)];
+        let own = &mut consumer.partitions.progress_mut()[usize::from(place)];
         let (partition, leader_epoch) = (own.id, done.leader_epoch);
         let (first, count) = (done.base_offset as u32, done.count);
         if !done.kind.is_data() {

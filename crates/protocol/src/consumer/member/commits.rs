@@ -187,7 +187,7 @@ impl Member {
         if error.is_none() {
             for commit in offsets {
                 let place = consumer.network.metadata.place_of(commit.partition);
-                consumer.partitions[place.expect("its own partition")].committed =
+                consumer.partitions.progress_mut()[place.expect("its own partition")].committed =
                     Some(commit.offset);
             }
         } else if is_awaited || !was_failing {

@@ -195,7 +195,7 @@ impl Member {
         let Some(target) = self.target.take() else { return };
 
         let cause = out.cause();
-        for own in &mut consumer.partitions {
+        for own in consumer.partitions.iter_mut() {
             let (partition, is_held) = (own.id, own.state != FetchState::Unassigned);
             match (is_held, target.binary_search(&partition).is_ok()) {
                 (true, false) => {

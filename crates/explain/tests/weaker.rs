@@ -1,0 +1,61 @@
+//! The verdict of a large run names the topic that is weaker than the others.
+
+use expect_test::expect;
+use highwater_explain::Verdict;
+use highwater_explain::rolling::Rolling;
+use highwater_scenario::{Lang, compile};
+use highwater_sim::Run;
+
+const ROLL: &str = "at 2s roll brokers 1..4";
+
+fn run(legacy: &str, faults: &str) -> Run {
+    let script = format!(
+        "brokers 1..2 broker.rack=a\nbrokers 3..4 broker.rack=b\nbrokers 5..6 broker.rack=c
+        cluster min.insync.replicas=2
+        topic orders partitions=6 replication.factor=3
+        topic clicks partitions=6 replication.factor=3
+        topic legacy {legacy}
+        producer old topic=legacy acks=all rate=10/s
+        {faults}
+        run 60s"
+    );
+    let mut run = Run::new(compile(&script).plan.unwrap().schedule);
+    run.finish();
+    run
+}
+
+fn weaker(legacy: &str, faults: &str) -> Option<String> {
+    let lines = Verdict::new(&run(legacy, faults), Lang::En).lines();
+    lines.into_iter().find(|line| line.contains("weaker"))
+}
+
+#[test]
+fn the_verdict_says_how_a_topic_is_weaker() {
+    let alone = "at 2s stop brokers 3..5\nat 10s crash broker 1\nat 25s start brokers 3..5";
+    let said = [
+        ("partitions=4 replication.factor=2", ROLL),
+        ("partitions=4 replication.factor=3 min.insync.replicas=3", ROLL),
+        ("replicas=[1,2,3]", "at 2s crash brokers 1..2"),
+        ("replicas=[1,3,5] min.insync.replicas=1 unclean.leader.election.enable=true", alone),
+    ];
+    expect![[""]].assert_eq(
+        &said
+            .map(|(legacy, faults)| weaker(legacy, faults).unwrap())
+            .join("\n")
+            .replace(": ", ":\n  "),
+    );
+}
+
+#[test]
+fn a_topic_is_not_named_if_it_is_alike_or_came_to_no_harm() {
+    assert_eq!(weaker("partitions=4 replication.factor=3", "at 2s crash broker 1"), None);
+    assert_eq!(weaker("replicas=[5,6]", ROLL), None);
+}
+
+#[test]
+fn a_restart_lists_only_the_partitions_of_its_broker() {
+    let run = run("replicas=[[1,5],[2,5],[3,6],[4,6]]", ROLL);
+    let restarts = Rolling::of(&run, &run.ledger()).restarts;
+    let stalled = restarts.iter().map(|own| Vec::from_iter(own.stalled.iter().map(|(id, _)| id.0)));
+    assert_eq!(Vec::from_iter(stalled), [[12], [13], [14], [15]]);
+}

@@ -1,0 +1,13 @@
+// A long run shows its charts on the way.
+import assert from "node:assert/strict";
+import { test } from "../harness.mjs";
+import { by, open, write } from "../page.mjs";
+
+test("a long run draws its charts as far as it has got, until it is stopped", async ({ page, url }) => {
+  await open(page, url);
+  await write(page, "topic orders replicas=[1,2,3]\nproducer web rate=2000/s linger.ms=0\nrun 50m\n");
+  await page.waitForSelector(`${by("charts-so-far")} svg`);
+  await page.click(by("stop-run"));
+  await page.waitForSelector(by("run-again"));
+  assert.equal(await page.locator(by("charts-so-far")).count(), 0);
+});
