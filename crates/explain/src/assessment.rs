@@ -52,7 +52,8 @@ pub struct Assessment {
     has_consumers: bool,
     /// For how long replication stalled in the worst partition that has a consumer.
     stall: Micros,
-    pub(crate) most_stalled: Option<PartitionId>,
+    /// By partition id, for how long the partition itself held up writes with acks=all.
+    pub(crate) stuck: Vec<Micros>,
     /// Whether a setting that isn't simulated could have changed how a failure went.
     is_doubtful: bool,
     pub unfinished: Option<Unfinished>,
@@ -84,7 +85,7 @@ impl Assessment {
             statements,
             has_records,
             stall: stall_of_readers(run, ledger),
-            most_stalled: crate::weaker::most_stalled(run, ledger),
+            stuck: crate::weaker::stuck(run, ledger),
             has_consumers: !schedule.consumers.is_empty(),
             is_doubtful: is_partial && judge.actions().any(affects_cluster),
             unfinished: Unfinished::of(run, totals, ledger, standings),

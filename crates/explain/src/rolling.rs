@@ -1,7 +1,7 @@
 //! What rolling restarts did to writes, broker by broker.
 
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
-use highwater_sim::ledger::clipped;
+
 use highwater_sim::ledger::{Ledger, merged, total};
 use highwater_sim::{Action, History, Process, Role, Run};
 
@@ -51,7 +51,10 @@ impl Rolling {
             let all_back = restarts[..=i].iter().map(|restart| restart.back.unwrap_or(Time::NEVER));
             let next = restarts.get(i + 1).map_or(run.now(), |next| next.time);
             let end = all_back.max().map_or(next, |back| back.min(next));
-            restarts[i].judge(end, history, ledger);
+            let is_away = |own: &&Restart| own.back.is_none_or(|back| back > restarts[i].time);
+            let away: Vec<NodeId> =
+                restarts[..=i].iter().filter(is_away).flat_map(|own| own.brokers.clone()).collect();
+            restarts[i].judge(end, &away, history, ledger);
         }
         Rolling { restarts, waiting }
     }
@@ -62,17 +65,16 @@ impl Rolling {
 }
 
 impl Restart {
-    /// Finds out which writes were held up between the restart and `end`.
-    fn judge(&mut self, end: Time, history: &History, ledger: &Ledger) {
+    /// Finds out which writes were held up between the restart and `end`, in the partitions of the
+    /// brokers that are `away`.
+    fn judge(&mut self, end: Time, away: &[NodeId], history: &History, ledger: &Ledger) {
         let mut all = Vec::new();
         for partition in &ledger.partitions {
             let stalled = partition.stalled_within((self.time, end));
-            // Elsewhere, a producer that is still backing off from the last restart doesn't count.
-            let is_hosted = history.partition(partition.partition).is_some_and(|own| {
-                self.brokers.iter().any(|broker| own.replica(*broker).is_some())
-            });
-            let is_stuck = clipped(&partition.stuck, (self.time, end)).next().is_some();
-            if !stalled.is_empty() && (is_hosted || is_stuck) {
+            let is_hosted = history
+                .partition(partition.partition)
+                .is_some_and(|own| away.iter().any(|broker| own.replica(*broker).is_some()));
+            if !stalled.is_empty() && is_hosted {
                 self.stalled.push((partition.partition, total(&stalled)));
                 all.extend(stalled);
             }

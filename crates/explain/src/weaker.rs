@@ -1,17 +1,17 @@
-//! In a large cluster: whether the topic that fared worst is set up more weakly than most others.
+//! In a large cluster: the topics that are set up more weakly than most others, and fared worse.
 
 use crate::assessment::Assessment;
 use crate::message::{Names, join};
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{PartitionId, order};
+use highwater_protocol::{Acks, Micros, order};
 use highwater_sim::ledger::harms::Kind;
-use highwater_sim::ledger::{DELAY, Ledger};
+use highwater_sim::ledger::{DELAY, Ledger, total};
 use highwater_sim::{Action, Run};
 use highwater_words::count;
 
 /// With fewer partitions, readers see the difference themselves.
 const PARTITIONS_LEAST: usize = 12;
-/// More topics are only counted.
+/// So many weaker topics are named, and so many stronger ones.
 const NAMES_MAX: usize = 3;
 
 /// A topic at its weakest partition.
@@ -21,6 +21,11 @@ struct Topic<'a> {
     racks: i64,
     minimum: i64,
     is_unclean: bool,
+    has_clients: bool,
+    had_unclean_election: bool,
+    /// Records that are lost or at risk, and those of them that were written with acks=all.
+    lost: (u64, u64),
+    stuck: Micros,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -45,27 +50,44 @@ impl Weakness {
     }
 }
 
-/// The partition in which writes with acks=all stood still for longest.
-pub(crate) fn most_stalled(run: &Run, ledger: &Ledger) -> Option<PartitionId> {
-    let all = ledger.partitions.iter().filter(|own| !run.history().is_internal(own.partition));
-    let (time, partition) = all.map(|own| (own.time_stalled(), own.partition)).max()?;
-    (time > DELAY).then_some(partition)
+pub(crate) fn stuck(run: &Run, ledger: &Ledger) -> Vec<Micros> {
+    let mut all = vec![Micros::ZERO; run.history().partitions.len()];
+    ledger.partitions.iter().for_each(|own| all[usize::from(own.partition.0)] = total(&own.stuck));
+    all
 }
 
-/// By topic id. `None` for internal topics, and for those that the script changes on the way.
-fn topics(run: &Run) -> Vec<Option<Topic<'_>>> {
-    let schedule = run.schedule();
+/// Whether an action changes what topics are compared by.
+fn changes(action: &Action, id: u16) -> bool {
+    let counts =
+        |key| matches!(key, ConfigKey::MinInsyncReplicas | ConfigKey::UncleanLeaderElectionEnable);
+    match *action {
+        Action::Reassign { topic, .. } => topic == id,
+        Action::SetTopicConfig { topic, key, .. } => topic == id && counts(key),
+        Action::SetClusterConfig { key, .. } => counts(key),
+        _ => false,
+    }
+}
+
+/// Without internal topics, and without those that the script changes on the way.
+fn topics<'a>(run: &'a Run, assessment: &Assessment) -> Vec<Topic<'a>> {
+    let (schedule, history) = (run.schedule(), run.history());
+    let losses =
+        assessment.harms.iter().filter(|(_, harm)| matches!(harm.kind, Kind::Lost | Kind::AtRisk));
     let topic = |(id, spec): (u16, _)| {
-        let is_changed = schedule.actions.iter().any(|timed| match timed.action {
-            Action::SetTopicConfig { topic, .. } | Action::Reassign { topic, .. } => topic == id,
-            Action::SetClusterConfig { .. } => true,
-            _ => false,
-        });
-        let own = run.history().partitions.iter().filter(|own| {
-            own.topic.0 == id && !is_changed && !run.history().is_internal(own.partition)
-        });
-        let lists = own.filter_map(|own| Some(&own.changes.first()?.2.registration.replicas));
+        let own = history
+            .partitions
+            .iter()
+            .filter(|own| own.topic.0 == id && !history.is_internal(own.partition));
+        let lists =
+            own.clone().filter_map(|own| Some(&own.changes.first()?.2.registration.replicas));
         let rack = |id: &_| schedule.broker(*id)?.config.broker_rack;
+        let mut lost = (0, 0);
+        for part in losses.clone().flat_map(|(_, harm)| &harm.parts) {
+            let producer = &schedule.producers[usize::from(part.of)];
+            let amount = if producer.topic == id { part.amount } else { 0 };
+            lost.0 += amount;
+            lost.1 += if producer.config.acks == Acks::All { amount } else { 0 };
+        }
         Some(Topic {
             replicas: lists.clone().map(Vec::len).min()? as i64,
             racks: lists.map(|list| order::distinct(list.iter().filter_map(rack)).len()).min()?
@@ -76,43 +98,70 @@ fn topics(run: &Run) -> Vec<Option<Topic<'_>>> {
                 spec,
                 ConfigKey::UncleanLeaderElectionEnable,
             ) != 0,
+            has_clients: schedule.producers.iter().any(|own| own.topic == id)
+                || schedule.consumers.iter().any(|own| own.topic == id),
+            had_unclean_election: own
+                .clone()
+                .flat_map(|own| own.changes.windows(2))
+                .any(|pair| pair[1].2.registration.is_elected_uncleanly(&pair[0].2.registration)),
+            lost,
+            stuck: own.map(|own| assessment.stuck[usize::from(own.partition.0)]).max()?,
             name: &spec.name,
         })
     };
-    (0..).zip(schedule.topic_specs()).map(topic).collect()
+    let is_fixed =
+        |(id, _): &(u16, _)| !schedule.actions.iter().any(|timed| changes(&timed.action, *id));
+    (0..).zip(schedule.topic_specs()).filter(is_fixed).filter_map(topic).collect()
+}
+
+impl Topic<'_> {
+    fn spare(&self) -> i64 {
+        self.replicas - self.minimum
+    }
+
+    /// Whether it has this weakness beside another topic, and fared worse in a way that fits it.
+    fn is_weaker(&self, other: &Topic, weakness: Weakness) -> bool {
+        let stalled = self.stuck > DELAY + other.stuck + Micros(other.stuck.0 / 2);
+        let lost = self.lost.1 > 0 && other.lost.1 == 0;
+        weakness.strength(self) < weakness.strength(other)
+            && match weakness {
+                Weakness::Unclean => self.had_unclean_election && self.lost.0 > other.lost.0,
+                Weakness::LowMinimum => lost,
+                Weakness::HighMinimum => stalled && self.spare() < other.spare(),
+                Weakness::Replicas | Weakness::Racks => stalled || lost,
+            }
+    }
 }
 
 pub(crate) fn sentence(run: &Run, assessment: &Assessment, names: &Names) -> Option<String> {
     use Weakness::*;
     (run.history().partitions.len() >= PARTITIONS_LEAST).then_some(())?;
-    let loss =
-        assessment.harms.iter().find(|(_, harm)| matches!(harm.kind, Kind::Lost | Kind::AtRisk));
-    let (worst, weaknesses): (_, &[Weakness]) = match loss {
-        Some((_, harm)) => (
-            harm.parts.iter().max_by_key(|part| part.amount)?.partition,
-            &[Unclean, Replicas, LowMinimum, Racks],
-        ),
-        None => (assessment.most_stalled, &[Replicas, HighMinimum, Racks]),
-    };
-    let topics = topics(run);
-    let own = topics[usize::from(run.history().partition(worst?)?.topic.0)].as_ref()?;
-    weaknesses.iter().find_map(|&weakness| {
-        let spare = |topic: &Topic| topic.replicas - topic.minimum;
-        let is_stronger = |other: &&Topic| {
-            weakness.strength(other) > weakness.strength(own)
-                && (weakness != HighMinimum || spare(other) > spare(own))
-        };
-        let stronger: Vec<&Topic> = topics.iter().flatten().filter(is_stronger).collect();
-        let is_most =
-            !stronger.is_empty() && 2 * stronger.len() + 1 >= topics.iter().flatten().count();
-        let t = highwater_words::texts(names.lang).cause;
-        is_most.then(|| compared(weakness, own, &stronger, names)).map(|said| {
-            match loss.is_none() && spare(own) <= 0 && weakness == Replicas {
-                true => join(&said, &t.no_spare(&own.minimum.to_string())),
+    let mut topics = topics(run, assessment);
+    order::sort_by_key(&mut topics, |own| std::cmp::Reverse((own.lost, own.stuck)));
+    let said = |own: &Topic, weakness| {
+        let stronger: Vec<&Topic> =
+            topics.iter().filter(|other| own.is_weaker(other, weakness)).collect();
+        (!stronger.is_empty() && 2 * stronger.len() + 1 >= topics.len()).then_some(())?;
+        let said = compared(weakness, own, &stronger, names);
+        Some(
+            match own.spare() == 0 && own.replicas > 1 && matches!(weakness, Replicas | HighMinimum)
+            {
+                true => join(
+                    &said,
+                    &highwater_words::texts(names.lang).cause.no_spare(&own.minimum.to_string()),
+                ),
                 false => said,
-            }
-        })
-    })
+            },
+        )
+    };
+    // Below the harm to a client, a topic without clients would read like its cause.
+    let is_of_client = assessment.headline().kind().is_some_and(|kind| kind != Kind::Leaderless);
+    let each = topics.iter().filter(|own| own.has_clients || !is_of_client).filter_map(|own| {
+        [Unclean, Replicas, LowMinimum, HighMinimum, Racks]
+            .into_iter()
+            .find_map(|weakness| said(own, weakness))
+    });
+    each.take(NAMES_MAX).reduce(|all, next| join(&all, &next))
 }
 
 fn compared(weakness: Weakness, own: &Topic, stronger: &[&Topic], names: &Names) -> String {

@@ -38,24 +38,42 @@ fn the_verdict_says_how_a_topic_is_weaker() {
         ("replicas=[1,2,3]", "at 2s crash brokers 1..2"),
         ("replicas=[1,3,5] min.insync.replicas=1 unclean.leader.election.enable=true", alone),
     ];
-    expect![[""]].assert_eq(
+    expect![[r#"
+        Topic legacy is weaker than orders and clicks:
+          it has replication.factor=2 instead of 3.
+          With min.insync.replicas=2, it has no replica to spare.
+        Topic legacy is weaker than orders and clicks:
+          it has min.insync.replicas=3 instead of 2.
+          With min.insync.replicas=3, it has no replica to spare.
+        Topic legacy is weaker than orders and clicks:
+          its replicas are in fewer racks (2 instead of 3).
+        Topic legacy is weaker than orders and clicks:
+          it has unclean.leader.election.enable=true instead of false."#]]
+    .assert_eq(
         &said
             .map(|(legacy, faults)| weaker(legacy, faults).unwrap())
             .join("\n")
+            .replace(". ", ".\n  ")
             .replace(": ", ":\n  "),
     );
 }
 
 #[test]
-fn a_topic_is_not_named_if_it_is_alike_or_came_to_no_harm() {
+fn a_topic_is_not_named_if_it_is_alike_or_fared_no_worse() {
+    let two = "partitions=6 replication.factor=2 min.insync.replicas=1";
+    assert_eq!(weaker(two, "at 2s cut producer old <-> all for 20s"), None);
+    assert_eq!(weaker(two, "at 2s crash broker 1"), None);
     assert_eq!(weaker("partitions=4 replication.factor=3", "at 2s crash broker 1"), None);
     assert_eq!(weaker("replicas=[5,6]", ROLL), None);
 }
 
 #[test]
 fn a_restart_lists_only_the_partitions_of_its_broker() {
-    let run = run("replicas=[[1,5],[2,5],[3,6],[4,6]]", ROLL);
+    let run =
+        run("replicas=[[1,5],[2,5],[3,5],[4,5],[6,5]]", &format!("at 1s stop broker 6\n{ROLL}"));
     let restarts = Rolling::of(&run, &run.ledger()).restarts;
-    let stalled = restarts.iter().map(|own| Vec::from_iter(own.stalled.iter().map(|(id, _)| id.0)));
+    let stalled = restarts
+        .iter()
+        .map(|own| Vec::from_iter(own.stalled.iter().map(|(id, _)| id.0).filter(|id| *id >= 12)));
     assert_eq!(Vec::from_iter(stalled), [[12], [13], [14], [15]]);
 }

@@ -24,19 +24,27 @@ impl Checkpoints {
         self.0.retain(|(own, _)| {
             own.now() < run.now().min(own.schedule().first_difference(run.schedule()))
         });
-        self.0.push((Rc::new(run.clone()), bytes));
-        while self.0.len() > COUNT_MAX
-            || self.0.iter().map(|(_, bytes)| bytes).sum::<u64>() > BYTES_MAX
+        let mut kept: Vec<(Time, u64)> = self
+            .0
+            .iter()
+            .map(|(own, bytes)| (own.now(), *bytes))
+            .chain([(run.now(), bytes)])
+            .collect();
+        while kept.len() > COUNT_MAX || kept.iter().map(|(_, bytes)| bytes).sum::<u64>() > BYTES_MAX
         {
-            let time =
-                |index: usize| self.0.get(index).map_or(run.schedule().end, |(own, _)| own.now());
+            let time = |index: usize| kept.get(index).map_or(run.schedule().end, |(time, _)| *time);
             // For a change before the next copy, a copy saves the time since the last one.
             let saved = |&index: &usize| {
                 let since = time(index).since(index.checked_sub(1).map_or(Time::ZERO, time));
                 since.as_millis() * time(index + 1).since(time(index)).as_millis()
             };
-            self.0.remove((0..self.0.len()).min_by_key(saved).expect("one copy fits"));
+            let least = (0..kept.len()).min_by_key(saved).expect("one copy fits");
+            if kept.remove(least).0 == run.now() {
+                return;
+            }
         }
+        self.0.retain(|(own, bytes)| kept.contains(&(own.now(), *bytes)));
+        self.0.push((Rc::new(run.clone()), bytes));
     }
 
     /// A run of this schedule that is under way already, and not beyond `time`.

@@ -35,6 +35,9 @@ const FRAME_MAX: (u64, u64) = (5_000_000, 300_000_000);
 /// A run with more events takes long enough for charts on its way, and for checkpoints.
 const LONG_EVENTS: u64 = 100_000;
 
+/// Events between two reports of progress. Drawing one for every frame would slow the run down.
+const PROGRESS_EVENTS: u64 = 30_000;
+
 /// A run leaves at most so many checkpoints.
 const CHECKPOINTS: u64 = 16;
 
@@ -113,7 +116,9 @@ async fn carry_out(control: &Control, events: u64, past: Option<Past>) -> Run {
             *last = here;
         }
         let goes_on = !control.is_stopped.get() && run.advance(events) == Progress::More;
-        control.now.set(run.now());
+        if !goes_on || run.events() % PROGRESS_EVENTS < events {
+            control.now.set(run.now());
+        }
         goes_on
     };
     while control.run.borrow_mut().as_mut().is_some_and(&mut advance) {
