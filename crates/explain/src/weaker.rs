@@ -121,13 +121,17 @@ impl Topic<'_> {
 
     /// Whether it has this weakness beside another topic, and fared worse in a way that fits it.
     fn is_weaker(&self, other: &Topic, weakness: Weakness) -> bool {
-        let stalled = self.stuck > DELAY + other.stuck + Micros(other.stuck.0 / 2);
+        let stalled =
+            self.stuck > DELAY + other.stuck + Micros(other.stuck.0 / 2) && other.lost <= self.lost;
         let lost = self.lost.1 > 0 && other.lost.1 == 0;
         weakness.strength(self) < weakness.strength(other)
             && match weakness {
                 Weakness::Unclean => self.had_unclean_election && self.lost.0 > other.lost.0,
                 Weakness::LowMinimum => lost,
-                Weakness::HighMinimum => stalled && self.spare() < other.spare(),
+                // A minimum of 1 keeps writes going, but is no strength.
+                Weakness::HighMinimum => {
+                    stalled && self.spare() <= 0 && other.spare() > 0 && other.minimum > 1
+                }
                 Weakness::Replicas | Weakness::Racks => stalled || lost,
             }
     }
@@ -136,8 +140,9 @@ impl Topic<'_> {
 pub(crate) fn sentence(run: &Run, assessment: &Assessment, names: &Names) -> Option<String> {
     use Weakness::*;
     (run.history().partitions.len() >= PARTITIONS_LEAST).then_some(())?;
-    let mut topics = topics(run, assessment);
-    order::sort_by_key(&mut topics, |own| std::cmp::Reverse((own.lost, own.stuck)));
+    let topics = topics(run, assessment);
+    let mut worst = Vec::from_iter(&topics);
+    order::sort_by_key(&mut worst, |own| std::cmp::Reverse((own.lost, own.stuck)));
     let said = |own: &Topic, weakness| {
         let stronger: Vec<&Topic> =
             topics.iter().filter(|other| own.is_weaker(other, weakness)).collect();
@@ -156,7 +161,7 @@ pub(crate) fn sentence(run: &Run, assessment: &Assessment, names: &Names) -> Opt
     };
     // Below the harm to a client, a topic without clients would read like its cause.
     let is_of_client = assessment.headline().kind().is_some_and(|kind| kind != Kind::Leaderless);
-    let each = topics.iter().filter(|own| own.has_clients || !is_of_client).filter_map(|own| {
+    let each = worst.iter().filter(|own| own.has_clients || !is_of_client).filter_map(|own| {
         [Unclean, Replicas, LowMinimum, HighMinimum, Racks]
             .into_iter()
             .find_map(|weakness| said(own, weakness))

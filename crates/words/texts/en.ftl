@@ -212,7 +212,7 @@ page-run-again = Run to the end
 # $now, $events
 page-cut-short = Stopped at { $now }: the run reached its limit of { $events } events. Shorten the run or lower the producers' rates.
 # $now, $size
-page-too-large = Stopped at { $now }: the run used { $size } MB of memory. Shorten the run, lower the producers' rates or use fewer partitions.
+page-too-large = Stopped at { $now }: the run and its verdict would need over { $size } MB of memory. Shorten the run, lower the producers' rates or use fewer partitions.
 page-acknowledged = acknowledged
 page-lost = lost
 page-at-risk = at risk

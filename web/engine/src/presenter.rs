@@ -80,19 +80,7 @@ impl State {
             Query::About => {
                 memo.view((self.preset, self.lessons.place.is_some(), lang), || self.about())
             }
-            Query::ChartsSoFar(size) => {
-                let control = self.job.as_ref().map(|job| &job.shared).filter(|_| size.0 > 0);
-                let stage = control.map_or(Some(0), |control| control.stage());
-                // During the analysis, the last picture stays.
-                if stage.is_none() && memo.0.is_some() {
-                    return None;
-                }
-                memo.view((stage, read), || {
-                    let svg =
-                        control.filter(|_| stage > Some(0)).and_then(|own| own.charts(*size, lang));
-                    svg.map_or(View::Nothing, |svg| View::Picture(svg.into()))
-                })
-            }
+            Query::ChartsSoFar(size) => self.charts_so_far(*size, memo),
             Query::Completions(text, at, asked) => memo.view(lang, || {
                 let found = engine::complete(text, *at, *asked, lang);
                 found.map_or(View::Nothing, View::Completions)
@@ -149,7 +137,21 @@ impl State {
         }
     }
 
-    /// The same for parts that show a run.
+    fn charts_so_far(&self, size: crate::view::Size, memo: &mut Memo) -> Option<View> {
+        let control = self.job.as_ref().map(|job| &job.shared).filter(|_| size.0 > 0);
+        let stage = control.map_or(Some(0), |control| control.stage());
+        // During the analysis, the last picture stays.
+        if stage.is_none() && memo.0.is_some() {
+            return None;
+        }
+        memo.view((stage, self.script.clone(), self.lang), || {
+            let svg =
+                control.filter(|_| stage > Some(0)).and_then(|own| own.charts(size, self.lang));
+            svg.map_or(View::Nothing, |svg| View::Picture(svg.into()))
+        })
+    }
+
+    /// The views of parts that show a run.
     #[expect(clippy::too_many_lines, reason = "a flat match over all queries")]
     fn answer_by_run(&self, query: &Query, memo: &mut Memo) -> Option<View> {
         let Some((done, view)) = self.done.as_ref().zip(self.view.as_ref()) else {
