@@ -35,7 +35,8 @@ const FRAME_MAX: (u64, u64) = (5_000_000, 300_000_000);
 /// A run with more events takes long enough for charts on its way, and for checkpoints.
 const LONG_EVENTS: u64 = 100_000;
 
-/// Events between two reports of progress. Drawing one for every frame would slow the run down.
+/// Events between two reports of progress, after the first so many. Drawing one for every frame
+/// takes time from the run.
 const PROGRESS_EVENTS: u64 = 30_000;
 
 /// A run leaves at most so many checkpoints.
@@ -116,7 +117,7 @@ async fn carry_out(control: &Control, events: u64, past: Option<Past>) -> Run {
             *last = here;
         }
         let goes_on = !control.is_stopped.get() && run.advance(events) == Progress::More;
-        if !goes_on || run.events() % PROGRESS_EVENTS < events {
+        if !goes_on || run.events() < PROGRESS_EVENTS || run.events() % PROGRESS_EVENTS < events {
             control.now.set(run.now());
         }
         goes_on
