@@ -501,6 +501,7 @@ pub(crate) mod tests {
     fn messages_and_views_are_the_same_after_any_visit() {
         let mut run = Run::new(failing());
         run.snapshots.as_mut().unwrap().interval = 1 << 20;
+        assert!(run.approach(Time::ZERO, u64::MAX), "a run can be stopped before its first turn");
         run.finish();
         let look = |time: Time| (run.view_at(time), run.mail_between(time, Time(time.0 + 600_000)));
         for time in [ms(90_000), ms(89_000), ms(51_000), ms(95_000)] {

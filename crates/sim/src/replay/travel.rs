@@ -121,7 +121,7 @@ impl Run {
     /// A short while before `time`, if snapshots are much further apart than that.
     fn lead(&self, time: Time) -> Option<Time> {
         self.snapshots.as_ref().filter(|all| all.interval > LEAD_TURNS)?;
-        time.0.checked_sub(1 + self.now().0 * LEAD_TURNS / self.events()).map(Time)
+        time.0.checked_sub(1 + self.now().0 * LEAD_TURNS / self.events().max(1)).map(Time)
     }
 
     /// A world before `time`. It is always the same one, whichever instants were visited.
