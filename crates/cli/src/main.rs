@@ -56,7 +56,7 @@ use std::io::Write;
 use std::process::ExitCode;
 use terminal::Output;
 
-// Large runs take about a fifth less time than with glibc's allocator.
+// Large runs take about 15% less time than with glibc's allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

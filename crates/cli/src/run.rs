@@ -75,11 +75,6 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
         };
         summary::write(&report, &run, &extras, Style { lang, paint: Paint::of_stdout() }, out)?;
     }
-    if options.files.len() == 1 {
-        // The process is about to end. Freeing a large run piece by piece would only delay that.
-        std::mem::forget(verdict);
-        std::mem::forget(run);
-    }
     Ok(!failed(&report))
 }
 

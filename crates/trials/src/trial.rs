@@ -52,7 +52,7 @@ pub enum Question {
     Harms,
     /// Which records are lost? Later outages don't matter.
     Losses,
-    /// Are about so many lost? If that is so before the later faults, those aren't run.
+    /// Is the number of lost records in this range? Once it is, later faults aren't run.
     Lost(RangeInclusive<u64>),
 }
 
