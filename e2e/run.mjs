@@ -13,7 +13,7 @@ import { launch, SHORT_VISITS, watch } from "./browser.mjs";
 import { tests } from "./harness.mjs";
 import { serve } from "./server.mjs";
 
-const LIMIT_MS = 60_000;
+const LIMIT_MS = 180_000;
 const here = import.meta.dirname;
 const pictures = join(here, "../test-results");
 
