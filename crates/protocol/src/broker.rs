@@ -522,6 +522,8 @@ impl Broker {
         }
     }
 
+    /// While a partition is idle in a fetch session, its followers' fetch times don't advance here.
+    /// [`Broker::replicas`] has the current ones.
     pub fn partition(&self, id: PartitionId) -> Option<&Partition> {
         self.partitions.get(id)
     }

@@ -85,8 +85,7 @@ impl Broker {
             if !wait || partitions.iter().any(|answer| answer.is_urgent()) || is_enough() {
                 self.count_sent(request, &partitions, out.now());
                 out.resume(quiet.unwrap_or(out.cause()));
-                session.into_iter().for_each(|id| self.partitions.answered(id, &partitions));
-                return self.answer_fetch(to, partitions, out);
+                return self.answer_fetch(to, session, partitions, out);
             }
         }
         out.resume(quiet.unwrap_or(out.cause()));
@@ -136,17 +135,12 @@ impl Broker {
             let most = u64::from(request.max_bytes).max(1);
             let answer = partition.read_for_follower(follower.replica_id, one, most);
             if answer.error.is_none() {
-                fetch
-                    .session
-                    .into_iter()
-                    .for_each(|id| self.partitions.answered(id, std::slice::from_ref(&answer)));
-                return self.answer_fetch(*to, OneOrMany::One(answer), out);
+                return self.answer_fetch(*to, fetch.session, OneOrMany::One(answer), out);
             }
         }
         let partitions = self.read_partitions(request, false, out);
         self.count_sent(request, &partitions, out.now());
-        fetch.session.into_iter().for_each(|id| self.partitions.answered(id, &partitions));
-        self.answer_fetch(*to, partitions, out);
+        self.answer_fetch(*to, fetch.session, partitions, out);
     }
 
     /// Reads every partition of a request. `counts`: whether a follower's fetch moves the leader's

@@ -1,6 +1,7 @@
 //! Answers to fetches that are sent some time after they were handled. What a broker sends of its
 //! log is read from the file only then (KAFKA-18723, S16).
 
+use super::hosted::SessionId;
 use super::{Broker, Timer};
 use crate::io::Outbox;
 use crate::message::{FetchPartitionResponse, FetchResponse, RequestId};
@@ -21,9 +22,13 @@ impl Broker {
     pub(super) fn answer_fetch(
         &mut self,
         to: RequestId,
+        session: Option<SessionId>,
         partitions: OneOrMany<FetchPartitionResponse>,
         out: &mut Outbox,
     ) {
+        if let Some(id) = session {
+            self.partitions.answered(id, &partitions);
+        }
         let wait = self.known.config.fetch_send_time;
         if wait == Micros::ZERO {
             return self.respond(to, FetchResponse { partitions }, out);
