@@ -5,8 +5,12 @@ import { by, open, write } from "../page.mjs";
 
 test("a long run draws its charts as far as it has got, until it is stopped", async ({ page, url }) => {
   await open(page, url);
+  await page.click('[data-node="new-group"]');
+  await page.waitForSelector(by("group-table"));
   await write(page, "topic orders replicas=[1,2,3]\nproducer web rate=2000/s linger.ms=0\nrun 50m\n");
   await page.waitForSelector(`${by("charts-so-far")} svg`);
+  // The previous run's "0 skipped" must not pass for this run's.
+  await page.waitForFunction((table) => getComputedStyle(document.querySelector(table)).opacity < 0.1, by("group-table"));
   await page.click(by("stop-run"));
   await page.waitForSelector(by("run-again"));
   assert.equal(await page.locator(by("charts-so-far")).count(), 0);
