@@ -321,6 +321,12 @@ struct Sources<'a> {
 }
 
 impl Sources<'_> {
+    /// When a record was handed to `send`.
+    fn sent(&self, producer: usize, value: u64) -> Time {
+        let produced = &self.history.producers[producer].produced;
+        produced.first_above(value as i64, Time::ZERO).unwrap_or(self.history.now)
+    }
+
     /// The records of a producer that have no response yet: partition, first value and count.
     fn unanswered(&self, producer: usize) -> Vec<(PartitionId, u64, u32)> {
         let producer = self.world.processes[self.layout.producer(producer)].producer();
@@ -340,8 +346,8 @@ impl Ledger {
     ) -> Ledger {
         let sources = Sources { layout, world, history, trace, notes };
         let locations = locations::Locations::of(layout, world, &notes.removals, &readings.expired);
-        let builder = run_builder::RunBuilder::new(&sources).await;
-        let mut partitions = Availability::of(&sources, &builder.log_ends).await;
+        let builder = run_builder::RunBuilder { sources: &sources };
+        let mut partitions = Availability::of(&sources).await;
         let mut unavailable = vec![Vec::new(); history.partitions.len()];
         for own in &partitions {
             let index = usize::from(own.partition.0);

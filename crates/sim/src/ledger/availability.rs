@@ -1,7 +1,6 @@
 //! When a partition could not be used: without a leader, or without progress for acks=all.
 
 use super::outages::clipped;
-use super::times::RisingSeries;
 use super::{DELAY, Outages, Sources};
 use crate::pause::{self, pause};
 use crate::recording::history::{History, Interval, PartitionHistory, Process, merged};
@@ -30,15 +29,12 @@ pub struct Availability {
 }
 
 impl Availability {
-    /// One per partition, by id. `log_ends` has a series for each replica.
-    pub(super) async fn of(
-        sources: &Sources<'_>,
-        log_ends: &[Vec<RisingSeries<'_>>],
-    ) -> Vec<Availability> {
+    /// One per partition, by id.
+    pub(super) async fn of(sources: &Sources<'_>) -> Vec<Availability> {
         let (history, early) = (sources.history, early_leaders(sources));
         let mut all = Vec::new();
-        for (partition, log_ends) in history.partitions.iter().zip(log_ends) {
-            all.extend(of_partition(history, partition, log_ends, &early).await);
+        for partition in &history.partitions {
+            all.extend(of_partition(history, partition, &early).await);
         }
         all
     }
@@ -129,7 +125,6 @@ fn early_leaders(sources: &Sources<'_>) -> Vec<EarlyLeader> {
 async fn of_partition(
     history: &History,
     partition: &PartitionHistory,
-    log_ends: &[RisingSeries<'_>],
     early: &[EarlyLeader],
 ) -> Option<Availability> {
     let lifetime = (partition.changes.first()?.0, history.now);
@@ -146,7 +141,7 @@ async fn of_partition(
     let no_working_leader = merged(no_working_leader);
     let mut stalled = no_working_leader.clone();
     stalled.extend(partition.below_min_isr(history.now));
-    stalled.extend(standing_still(partition, log_ends, &leaderships, history.now).await);
+    stalled.extend(standing_still(partition, &leaderships, history.now).await);
     let stalled = merged(stalled);
     Some(Availability {
         partition: partition.partition,
@@ -184,13 +179,12 @@ fn not_serving(history: &History, broker: NodeId, within: Interval, led: &[Time]
 /// When records of the leader's log waited for the high watermark, and that stood still.
 async fn standing_still(
     partition: &PartitionHistory,
-    log_ends: &[RisingSeries<'_>],
     leaderships: &[(Interval, Option<NodeId>)],
     now: Time,
 ) -> Vec<Interval> {
     let mut found = Vec::new();
     let log_end = |leader: NodeId| {
-        log_ends.get(partition.replicas.iter().position(|replica| replica.broker == leader)?)
+        Some(&partition.replicas.iter().find(|replica| replica.broker == leader)?.log_end_offset)
     };
     let mut note = |(from, high_watermark): (Time, i64), to: Time| {
         if to.since(from) <= DELAY {

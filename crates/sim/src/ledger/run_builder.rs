@@ -3,12 +3,12 @@
 use super::locations::LogRange;
 use super::notes::Acknowledgements;
 use super::pieces::{AnsweredRange, Piece};
-use super::times::RisingSeries;
 use super::transactions::Mark;
 use super::{
     Answer, Copy, DELAY, LateRecord, LogPosition, Presence, RecordRun, Sources, Span, losses,
 };
 use crate::pause::pause;
+use crate::recording::series::Series;
 use crate::recording::trace::TraceEvent;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::order;
@@ -16,52 +16,10 @@ use highwater_protocol::transaction::Decision;
 use highwater_protocol::{Event, FactId, PartitionId, Time};
 
 pub(super) struct RunBuilder<'a> {
-    sources: &'a Sources<'a>,
-    produced: Vec<RisingSeries<'a>>,
-    /// By partition id.
-    high_watermarks: Vec<RisingSeries<'a>>,
-    /// By partition id, in the order of its replicas.
-    pub(super) log_ends: Vec<Vec<RisingSeries<'a>>>,
-    last_stable: Vec<(PartitionId, RisingSeries<'a>)>,
-    /// By consumer.
-    positions: Vec<Vec<(PartitionId, RisingSeries<'a>)>>,
+    pub(super) sources: &'a Sources<'a>,
 }
 
-impl<'a> RunBuilder<'a> {
-    pub(super) async fn new(sources: &'a Sources<'a>) -> RunBuilder<'a> {
-        let history = sources.history;
-        let mut builder = RunBuilder {
-            sources,
-            produced: Vec::new(),
-            high_watermarks: Vec::new(),
-            log_ends: Vec::new(),
-            last_stable: Vec::new(),
-            positions: Vec::new(),
-        };
-        for producer in &history.producers {
-            builder.produced.push(RisingSeries::new(&producer.produced).await);
-        }
-        for partition in &history.partitions {
-            builder.high_watermarks.push(RisingSeries::new(&partition.high_watermark).await);
-            let mut log_ends = Vec::new();
-            for replica in &partition.replicas {
-                log_ends.push(RisingSeries::new(&replica.log_end_offset).await);
-            }
-            builder.log_ends.push(log_ends);
-        }
-        for (partition, series) in &history.last_stable {
-            builder.last_stable.push((*partition, RisingSeries::new(series).await));
-        }
-        for consumer in &history.consumers {
-            let mut positions = Vec::new();
-            for (partition, series) in &consumer.positions {
-                positions.push((*partition, RisingSeries::new(series).await));
-            }
-            builder.positions.push(positions);
-        }
-        builder
-    }
-
+impl RunBuilder<'_> {
     /// Adds the fate of a piece: one run, or several if only a part was committed or read.
     pub(super) async fn add_runs(
         &self,
@@ -108,7 +66,7 @@ impl<'a> RunBuilder<'a> {
                 pause().await;
             }
             for (value, acknowledged) in response.batches(part, acknowledgements) {
-                let produced = self.sent(producer, value);
+                let produced = self.sources.sent(producer, value);
                 let record = LateRecord { produced, appended: None, acknowledged };
                 if slowest.is_none_or(|(_, known)| known.latency() < record.latency()) {
                     slowest = Some((value, record));
@@ -118,11 +76,6 @@ impl<'a> RunBuilder<'a> {
         let (value, record) = slowest?;
         let appended = piece.place.and_then(|range| self.place(range.from(value), 1).appended);
         Some(LateRecord { appended: appended.map(|(time, _)| time), ..record })
-    }
-
-    fn sent(&self, producer: usize, value: u64) -> Time {
-        let sent = self.produced[producer].first_above(value as i64, Time::ZERO);
-        sent.unwrap_or(self.sources.history.now)
     }
 
     /// The values where the high watermark or a consumer stopped, and the end of the piece.
@@ -142,17 +95,15 @@ impl<'a> RunBuilder<'a> {
     }
 
     /// What advances over a partition's records: the high watermark, and consumers by their index.
-    fn passing(
-        &self,
-        partition: PartitionId,
-    ) -> impl Iterator<Item = (Option<u16>, &RisingSeries<'a>)> {
-        let high_watermark = self.high_watermarks.get(usize::from(partition.0));
-        let readers = self.positions.iter().zip(0..).filter_map(move |(positions, consumer)| {
+    fn passing(&self, partition: PartitionId) -> impl Iterator<Item = (Option<u16>, &Series)> {
+        let history = self.sources.history;
+        let own = history.partitions.get(usize::from(partition.0));
+        let readers = history.consumers.iter().zip(0..).filter_map(move |(own, consumer)| {
             // A consumer's partitions are numbered in a row.
-            let index = partition.0.checked_sub(positions.first()?.0.0)?;
-            Some((Some(consumer), &positions.get(usize::from(index))?.1))
+            let index = partition.0.checked_sub(own.positions.first()?.0.0)?;
+            Some((Some(consumer), &own.positions.get(usize::from(index))?.1))
         });
-        high_watermark.map(|rising| (None, rising)).into_iter().chain(readers)
+        own.map(|own| (None, &own.high_watermark)).into_iter().chain(readers)
     }
 
     /// The fate of the values `(first, end)` of a piece, whose records counted until then.
@@ -184,7 +135,7 @@ impl<'a> RunBuilder<'a> {
                 }
             }
         }
-        let produced = (self.sent(producer, first), self.sent(producer, end - 1));
+        let produced = (self.sources.sent(producer, first), self.sources.sent(producer, end - 1));
         let is_pending = piece.response.answer == Answer::Pending;
         let copies = piece.copies.iter().map(|copy| copy.from(first));
         RecordRun {
@@ -211,7 +162,7 @@ impl<'a> RunBuilder<'a> {
     }
 
     fn stable(&self, place: LogPosition) -> Option<Time> {
-        let (_, rising) = self.last_stable.iter().find(|(id, _)| *id == place.partition)?;
+        let rising = self.sources.history.last_stable(place.partition)?;
         let passes = |from: Time| rising.first_rise_above(place.offset, from);
         std::iter::successors(passes(place.appended?.0), |time| passes(Time(time.0 + 1))).last()
     }
@@ -232,10 +183,9 @@ impl<'a> RunBuilder<'a> {
             state.leader_epoch == leader_epoch && state.leader.is_some()
         });
         let leader = leadership.and_then(|(_, _, change)| change.registration.leader);
-        let replica = history.replicas.iter().position(|replica| Some(replica.broker) == leader);
+        let replica = history.replicas.iter().find(|replica| Some(replica.broker) == leader);
         let appended = leadership.zip(replica).and_then(|((start, _, _), replica)| {
-            let rising = &self.log_ends[usize::from(partition.0)][replica];
-            passed(rising, range, count, (*start, self.sources.history.now))
+            passed(&replica.log_end_offset, range, count, (*start, self.sources.history.now))
         });
         LogPosition { partition, offset, leader_epoch, leader, appended }
     }
@@ -261,7 +211,7 @@ impl<'a> RunBuilder<'a> {
 }
 
 /// When a series passed the first and the last record of a range, if both times are `within`.
-fn passed(rising: &RisingSeries, range: LogRange, count: u64, within: Span) -> Option<Span> {
+fn passed(rising: &Series, range: LogRange, count: u64, within: Span) -> Option<Span> {
     let first = rising.first_rise_above(range.offset, within.0)?;
     let last = if count == 1 {
         first

@@ -65,11 +65,7 @@ pub(super) async fn outages(
     responses: &[AnsweredRange],
     unavailable: &[Vec<Interval>],
 ) -> Outages {
-    let (now, produced) = (sources.history.now, &sources.history.producers[producer].produced);
-    let sent = |value: u64| {
-        let index = produced.index_above(value as i64, 0..produced.len());
-        if index < produced.len() { produced.get(index).0 } else { now }
-    };
+    let (now, sent) = (sources.history.now, |value: u64| sources.sent(producer, value));
     let notes = &sources.notes.acknowledgements[producer];
     let mut whole = Writes::default();
     let mut partitions: BTreeMap<PartitionId, Writes> = BTreeMap::new();

@@ -24,8 +24,8 @@ pub struct Series {
     last: (Time, i64),
     /// The highest value, unless the last point has a higher one.
     highest: i64,
-    /// Whether a value was ever lower than the one before.
-    pub(crate) has_fallen: bool,
+    /// The indices of the points that are lower than the one before, ascending.
+    falls: Vec<u32>,
 }
 
 /// No time is later than this one, so the first point always goes to [`Series::push_unusual`].
@@ -41,7 +41,7 @@ impl Default for Series {
             limit,
             last: NO_POINT,
             highest: 0,
-            has_fallen: false,
+            falls: Vec::new(),
         }
     }
 }
@@ -90,7 +90,9 @@ impl Series {
     #[cold]
     fn push_unusual(&mut self, time: Time, value: i64) {
         self.highest = self.highest();
-        self.has_fallen |= value < self.last.1;
+        if self.last.0 < time && value < self.last.1 {
+            self.falls.push(self.len() as u32);
+        }
         match self.last_point() {
             Some((_, last)) if last == value => {}
             Some((last, _)) if last >= time => self.replace_last(time, value),
@@ -125,6 +127,7 @@ impl Series {
     fn replace_last(&mut self, time: Time, value: i64) {
         assert!(self.last.0 == time, "a series runs forward");
         self.points.pop();
+        self.falls.pop_if(|fall| *fall as usize == self.points.len());
         if self.open.first as usize == self.points.len() {
             self.blocks.pop();
             self.open_last_block();
@@ -180,6 +183,18 @@ impl Series {
         first_of(self.part_of(i, &indices), is_above)
     }
 
+    pub(crate) fn has_fallen(&self) -> bool {
+        !self.falls.is_empty()
+    }
+
+    /// The stretches of indices in which values only rise, from the one that has `index` on.
+    pub(crate) fn rises_from(&self, index: usize) -> impl Iterator<Item = Range<usize>> {
+        let first = self.falls.partition_point(|fall| *fall as usize <= index);
+        let mut start = first.checked_sub(1).map_or(0, |before| self.falls[before] as usize);
+        let ends = self.falls[first..].iter().map(|fall| *fall as usize).chain([self.len()]);
+        ends.map(move |end| core::mem::replace(&mut start, end)..end)
+    }
+
     pub fn first_point(&self) -> Option<(Time, i64)> {
         (!self.is_empty()).then(|| self.get(0))
     }
@@ -209,7 +224,8 @@ impl Series {
     }
 
     pub fn bytes(&self) -> u64 {
-        (self.points.len() * size_of::<u32>() + self.blocks.len() * size_of::<Block>()) as u64
+        let numbers = self.points.len() + self.falls.len();
+        (numbers * size_of::<u32>() + self.blocks.len() * size_of::<Block>()) as u64
     }
 
     /// The part of `indices` that lies in this block.
