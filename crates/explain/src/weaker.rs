@@ -1,6 +1,7 @@
 //! In a large cluster: the topics that are set up more weakly than most others, and fared worse.
 
 use crate::assessment::Assessment;
+use crate::message::figures::rough_duration;
 use crate::message::{Names, join};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Acks, Micros, order};
@@ -147,17 +148,12 @@ pub(crate) fn sentence(run: &Run, assessment: &Assessment, names: &Names) -> Opt
         let stronger: Vec<&Topic> =
             topics.iter().filter(|other| own.is_weaker(other, weakness)).collect();
         (!stronger.is_empty() && 2 * stronger.len() + 1 >= topics.len()).then_some(())?;
-        let said = compared(weakness, own, &stronger, names);
-        Some(
-            match own.spare() == 0 && own.replicas > 1 && matches!(weakness, Replicas | HighMinimum)
-            {
-                true => join(
-                    &said,
-                    &highwater_words::texts(names.lang).cause.no_spare(&own.minimum.to_string()),
-                ),
-                false => said,
-            },
-        )
+        let said = [
+            Some(compared(weakness, own, &stronger, names)),
+            no_spare(weakness, own, names),
+            Some(harm(own, assessment, names)),
+        ];
+        said.into_iter().flatten().reduce(|all, next| join(&all, &next))
     };
     // Below the harm to a client, a topic without clients would read like its cause.
     let is_of_client = assessment.headline().kind().is_some_and(|kind| kind != Kind::Leaderless);
@@ -167,6 +163,29 @@ pub(crate) fn sentence(run: &Run, assessment: &Assessment, names: &Names) -> Opt
             .find_map(|weakness| said(own, weakness))
     });
     each.take(NAMES_MAX).reduce(|all, next| join(&all, &next))
+}
+
+fn no_spare(weakness: Weakness, own: &Topic, names: &Names) -> Option<String> {
+    let t = highwater_words::texts(names.lang).cause;
+    match weakness {
+        _ if own.spare() != 0 || own.replicas < 2 => None,
+        Weakness::Replicas => Some(t.no_spare(&own.minimum.to_string())),
+        Weakness::HighMinimum => Some(t.so_no_spare.to_owned()),
+        _ => None,
+    }
+}
+
+/// The topic's own harm, which may not be that of the headline.
+fn harm(own: &Topic, assessment: &Assessment, names: &Names) -> String {
+    let t = highwater_words::texts(names.lang).cause;
+    if own.lost.0 > 0 {
+        return t.weaker_lost.to_owned();
+    }
+    let stalled = t.weaker_stalled(&rough_duration(own.stuck));
+    match assessment.headline().kind() {
+        Some(Kind::Lost | Kind::AtRisk) => join(&stalled, t.weaker_elsewhere),
+        _ => stalled,
+    }
 }
 
 fn compared(weakness: Weakness, own: &Topic, stronger: &[&Topic], names: &Names) -> String {

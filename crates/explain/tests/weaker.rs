@@ -42,13 +42,17 @@ fn the_verdict_says_how_a_topic_is_weaker() {
         Topic legacy is weaker than orders and clicks:
           it has replication.factor=2 instead of 3.
           With min.insync.replicas=2, it has no replica to spare.
+          One of its partitions made no progress for acks=all for 24.9 s in all.
         Topic legacy is weaker than orders and clicks:
           it has min.insync.replicas=3 instead of 2.
-          With min.insync.replicas=3, it has no replica to spare.
+          So it has no replica to spare.
+          One of its partitions made no progress for acks=all for 24.9 s in all.
         Topic legacy is weaker than orders and clicks:
           its replicas are in fewer racks (2 instead of 3).
+          One of its partitions made no progress for acks=all for 58 s in all.
         Topic legacy is weaker than orders and clicks:
-          it has unclean.leader.election.enable=true instead of false."#]]
+          it has unclean.leader.election.enable=true instead of false.
+          Some of its acknowledged records are lost or at risk."#]]
     .assert_eq(
         &said
             .map(|(legacy, faults)| weaker(legacy, faults).unwrap())
@@ -65,6 +69,17 @@ fn a_topic_is_not_named_if_it_is_alike_or_fared_no_worse() {
     assert_eq!(weaker(two, "at 2s crash broker 1"), None);
     assert_eq!(weaker("partitions=4 replication.factor=3", "at 2s crash broker 1"), None);
     assert_eq!(weaker("replicas=[5,6]", ROLL), None);
+}
+
+#[test]
+fn a_weaker_topic_is_not_blamed_for_the_loss_of_another() {
+    let faults = "producer fast topic=orders acks=1 rate=100/s
+        at 10s cut broker 1 <-> brokers 2..6 for 20s
+        at 12s crash broker 1 for 20s";
+    let lines = Verdict::new(&run("replicas=[2,1]", faults), Lang::En).lines();
+    assert!(lines[0].contains("records were lost"), "{lines:?}");
+    assert!(lines[1].starts_with("Topic legacy is weaker"), "{lines:?}");
+    assert!(lines[1].ends_with("The records above belong to another topic."), "{lines:?}");
 }
 
 #[test]

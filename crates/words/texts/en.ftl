@@ -2052,6 +2052,10 @@ cause-weaker-topic = Topic { $topic } is weaker than { $others }: it has { $own 
 cause-weaker-racks = Topic { $topic } is weaker than { $others }: its replicas are in fewer racks ({ $own } instead of { $theirs }).
 cause-other-topics = { $count } other topics
 cause-no-spare = With min.insync.replicas={ $minimum }, it has no replica to spare.
+cause-so-no-spare = So it has no replica to spare.
+cause-weaker-lost = Some of its acknowledged records are lost or at risk.
+cause-weaker-stalled = One of its partitions made no progress for acks=all for { $length } in all.
+cause-weaker-elsewhere = The records above belong to another topic.
 # $broker, $time
 cause-recovering = broker { $broker } was still recovering its logs when the run ended, and needs until { $time }
 # $broker, $percent

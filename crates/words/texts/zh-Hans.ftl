@@ -1392,6 +1392,10 @@ cause-weaker-topic = 主题 { $topic } 比 { $others } 更脆弱：它的设置�
 cause-weaker-racks = 主题 { $topic } 比 { $others } 更脆弱：它的副本分布在 { $own } 个机架上，而不是 { $theirs } 个。
 cause-other-topics = 其他 { $count } 个主题
 cause-no-spare = 在 min.insync.replicas={ $minimum } 时，它没有多余的副本。
+cause-so-no-spare = 因此它没有多余的副本。
+cause-weaker-lost = 它有已确认的消息丢失或面临丢失的风险。
+cause-weaker-stalled = 它有一个分区的 acks=all 写入共停滞了 { $length }。
+cause-weaker-elsewhere = 上述消息属于其他主题。
 cause-recovering = 运行结束时，broker { $broker } 仍在恢复日志，要到 { $time } 才能完成
 cause-disk-fills = 运行结束时，broker { $broker } 的磁盘已用 { $percent }%
 cause-on-broker-at = broker { $broker }（{ $time }）

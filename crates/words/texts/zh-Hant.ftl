@@ -1392,6 +1392,10 @@ cause-weaker-topic = topic { $topic } 比 { $others } 更脆弱：它的設定�
 cause-weaker-racks = topic { $topic } 比 { $others } 更脆弱：它的副本分佈在 { $own } 個機架上，而不是 { $theirs } 個。
 cause-other-topics = 其他 { $count } 個 topic
 cause-no-spare = 在 min.insync.replicas={ $minimum } 時，它沒有多餘的副本。
+cause-so-no-spare = 因此它沒有多餘的副本。
+cause-weaker-lost = 它有已確認的訊息遺失或面臨遺失的風險。
+cause-weaker-stalled = 它有一個 partition 的 acks=all 寫入共停滯了 { $length }。
+cause-weaker-elsewhere = 上述訊息屬於其他 topic。
 cause-recovering = 執行結束時，broker { $broker } 仍在恢復日誌，要到 { $time } 才能完成
 cause-disk-fills = 執行結束時，broker { $broker } 的磁碟已用 { $percent }%
 cause-on-broker-at = broker { $broker }（{ $time }）
