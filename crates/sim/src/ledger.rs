@@ -346,7 +346,6 @@ impl Ledger {
     ) -> Ledger {
         let sources = Sources { layout, world, history, trace, notes };
         let locations = locations::Locations::of(layout, world, &notes.removals, &readings.expired);
-        let builder = run_builder::RunBuilder { sources: &sources };
         let mut partitions = Availability::of(&sources).await;
         let mut unavailable = vec![Vec::new(); history.partitions.len()];
         for own in &partitions {
@@ -370,7 +369,7 @@ impl Ledger {
             // A piece is split where a partition's high watermark or a reader has stopped.
             let mut runs = Vec::with_capacity(listed.clone().count() + history.partitions.len());
             for (count, piece) in listed.enumerate() {
-                builder.add_runs(index, piece, &responses, &mut runs).await;
+                sources.add_runs(index, piece, &responses, &mut runs).await;
                 if count.is_multiple_of(PIECES) || !piece.is_ordinary() {
                     pause().await;
                 }

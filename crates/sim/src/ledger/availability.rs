@@ -183,9 +183,7 @@ async fn standing_still(
     now: Time,
 ) -> Vec<Interval> {
     let mut found = Vec::new();
-    let log_end = |leader: NodeId| {
-        Some(&partition.replicas.iter().find(|replica| replica.broker == leader)?.log_end_offset)
-    };
+    let log_end = |leader: NodeId| Some(&partition.replica(leader)?.log_end_offset);
     let mut note = |(from, high_watermark): (Time, i64), to: Time| {
         if to.since(from) <= DELAY {
             return;

@@ -15,11 +15,7 @@ use highwater_protocol::order;
 use highwater_protocol::transaction::Decision;
 use highwater_protocol::{Event, FactId, PartitionId, Time};
 
-pub(super) struct RunBuilder<'a> {
-    pub(super) sources: &'a Sources<'a>,
-}
-
-impl RunBuilder<'_> {
+impl Sources<'_> {
     /// Adds the fate of a piece: one run, or several if only a part was committed or read.
     pub(super) async fn add_runs(
         &self,
@@ -29,8 +25,8 @@ impl RunBuilder<'_> {
         runs: &mut Vec<RecordRun>,
     ) {
         let loss = piece.place.filter(|_| piece.presence == Presence::Gone);
-        let loss = loss.map(|range| losses::loss(self.sources, &range, &piece.uncounted));
-        let now = self.sources.history.now;
+        let loss = loss.map(|range| losses::loss(self, &range, &piece.uncounted));
+        let now = self.history.now;
         let until = loss.as_ref().and_then(|loss| Some(loss.election?.time)).unwrap_or(now);
         let mut first = piece.first;
         let whole = piece.place.map(|range| self.place(range, piece.end - first));
@@ -40,7 +36,7 @@ impl RunBuilder<'_> {
                 false => piece.place.map(|range| self.place(range.from(first), end - first)),
             };
             let mut run = self.run(producer, piece, (first, end), place, until);
-            let acknowledgements = &self.sources.notes.acknowledgements[producer];
+            let acknowledgements = &self.notes.acknowledgements[producer];
             (run.answered, run.refusal) = answered(responses, acknowledgements, (first, end));
             run.loss = loss.clone();
             if piece.response.late {
@@ -59,14 +55,14 @@ impl RunBuilder<'_> {
         responses: &[AnsweredRange],
         values: (u64, u64),
     ) -> Option<LateRecord> {
-        let acknowledgements = &self.sources.notes.acknowledgements[producer];
+        let acknowledgements = &self.notes.acknowledgements[producer];
         let mut slowest: Option<(u64, LateRecord)> = None;
         for (count, (part, (_, _, response))) in parts(responses, values).enumerate() {
             if count > 0 {
                 pause().await;
             }
             for (value, acknowledged) in response.batches(part, acknowledgements) {
-                let produced = self.sources.sent(producer, value);
+                let produced = self.sent(producer, value);
                 let record = LateRecord { produced, appended: None, acknowledged };
                 if slowest.is_none_or(|(_, known)| known.latency() < record.latency()) {
                     slowest = Some((value, record));
@@ -96,7 +92,7 @@ impl RunBuilder<'_> {
 
     /// What advances over a partition's records: the high watermark, and consumers by their index.
     fn passing(&self, partition: PartitionId) -> impl Iterator<Item = (Option<u16>, &Series)> {
-        let history = self.sources.history;
+        let history = self.history;
         let own = history.partitions.get(usize::from(partition.0));
         let readers = history.consumers.iter().zip(0..).filter_map(move |(own, consumer)| {
             // A consumer's partitions are numbered in a row.
@@ -117,7 +113,7 @@ impl RunBuilder<'_> {
     ) -> RecordRun {
         let count = end - first;
         let range = piece.place.map(|range| range.from(first));
-        let now = self.sources.history.now;
+        let now = self.history.now;
 
         let appended = place.and_then(|place| place.appended);
         let mut committed = None;
@@ -135,7 +131,7 @@ impl RunBuilder<'_> {
                 }
             }
         }
-        let produced = (self.sources.sent(producer, first), self.sources.sent(producer, end - 1));
+        let produced = (self.sent(producer, first), self.sent(producer, end - 1));
         let is_pending = piece.response.answer == Answer::Pending;
         let copies = piece.copies.iter().map(|copy| copy.from(first));
         RecordRun {
@@ -162,14 +158,14 @@ impl RunBuilder<'_> {
     }
 
     fn stable(&self, place: LogPosition) -> Option<Time> {
-        let rising = self.sources.history.last_stable(place.partition)?;
+        let rising = self.history.last_stable(place.partition)?;
         let passes = |from: Time| rising.first_rise_above(place.offset, from);
         std::iter::successors(passes(place.appended?.0), |time| passes(Time(time.0 + 1))).last()
     }
 
     /// Whether a consumer's position passes these records without their being read.
     fn leaves_out(&self, consumer: u16, range: LogRange) -> bool {
-        let config = &self.sources.layout.schedule.consumers[usize::from(consumer)].config;
+        let config = &self.layout.schedule.consumers[usize::from(consumer)].config;
         range.mark == Mark::Decided(Decision::Abort)
             && config.isolation_level == IsolationLevel::ReadCommitted
             && config.filters_transactions
@@ -177,28 +173,28 @@ impl RunBuilder<'_> {
 
     fn place(&self, range: LogRange, count: u64) -> LogPosition {
         let LogRange { partition, offset, leader_epoch, .. } = range;
-        let history = &self.sources.history.partitions[usize::from(partition.0)];
+        let history = &self.history.partitions[usize::from(partition.0)];
         let leadership = history.changes.iter().find(|(_, _, change)| {
             let state = &change.registration;
             state.leader_epoch == leader_epoch && state.leader.is_some()
         });
         let leader = leadership.and_then(|(_, _, change)| change.registration.leader);
-        let replica = history.replicas.iter().find(|replica| Some(replica.broker) == leader);
+        let replica = leader.and_then(|leader| history.replica(leader));
         let appended = leadership.zip(replica).and_then(|((start, _, _), replica)| {
-            passed(&replica.log_end_offset, range, count, (*start, self.sources.history.now))
+            passed(&replica.log_end_offset, range, count, (*start, self.history.now))
         });
         LogPosition { partition, offset, leader_epoch, leader, appended }
     }
 
     fn copy(&self, producer: usize, range: LogRange, count: u64) -> Copy {
         let place = self.place(range, count);
-        let until = place.appended.map_or(self.sources.history.now, |(first, _)| first);
+        let until = place.appended.map_or(self.history.now, |(first, _)| first);
         Copy { place, retry: self.retry(producer, &range, until) }
     }
 
     /// The latest failed attempt to send this record before an instant.
     fn retry(&self, producer: usize, range: &LogRange, until: Time) -> Option<FactId> {
-        let node = self.sources.layout.producer_node(producer);
+        let node = self.layout.producer_node(producer);
         let attempt = |(id, fact): &(FactId, crate::recording::trace::Fact)| match fact.event {
             TraceEvent::Node(Event::Retried { partition, first, .. }) => {
                 let selected = fact.node == node && partition == range.partition;
@@ -206,7 +202,7 @@ impl RunBuilder<'_> {
             }
             _ => None,
         };
-        self.sources.trace.facts.iter().filter_map(attempt).max().map(|(_, id)| id)
+        self.trace.facts.iter().filter_map(attempt).max().map(|(_, id)| id)
     }
 }
 

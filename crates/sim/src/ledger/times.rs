@@ -23,7 +23,7 @@ impl Series {
     }
 
     /// The first instant from `from` on at which the value rises above `offset`; being above it
-    /// already is not series.
+    /// already is not rising.
     pub(super) fn first_rise_above(&self, offset: i64, from: Time) -> Option<Time> {
         if !self.has_fallen() {
             return self.only_rise_above(offset).filter(|time| *time > from);
