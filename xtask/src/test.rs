@@ -62,6 +62,9 @@ pub enum Part {
     /// That Compose projects are read as `docker compose config` reads them; only if asked for,
     /// needs Docker Compose
     Compose,
+    /// `highwater cluster` with Kafka's clients and tools; only if asked for, needs Python, Go,
+    /// JDK 17 and Maven
+    Clients,
 }
 
 /// A step of the parts that need no further programs.
@@ -174,6 +177,7 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         Some(Part::Tools) => return on_request::other_tools(context, filter),
         Some(Part::Machines) => return on_request::several_machines(context),
         Some(Part::Compose) => return on_request::with_compose(context),
+        Some(Part::Clients) => return on_request::real_clients(context, filter),
     };
     let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
     let workshop = setup::run(context, &needs)?;

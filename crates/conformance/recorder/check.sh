@@ -1,5 +1,6 @@
 #!/bin/sh
-# Lints and type-checks the recorder's Python, Go, Java and C, and tests its commands. `cargo xtask test wasm` checks its JavaScript.
+# Lints and type-checks the recorder's Python, Go, Java and C, and tests its commands; then the programs of e2e/clients.
+# `cargo xtask test wasm` checks their JavaScript.
 set -eu
 cd "$(dirname "$0")"
 TOOLS=$PWD/../../../target/recorder
@@ -13,3 +14,12 @@ gofmt -d clients/go | (! grep .)
 go vet -C clients/go
 # Compiles with every warning as an error.
 python3 -B lab.py
+
+JARS=${LAB:-$TOOLS/../lab}/reader-4.3.0
+cd ../../../e2e/clients
+"$TOOLS/bin/ruff" format --no-cache --check
+"$TOOLS/bin/ruff" check --no-cache
+"$TOOLS/bin/mypy" --cache-dir "$TOOLS/mypy-cache-clients"
+gofmt -d go | (! grep .)
+go vet -C go
+javac -proc:none -Xlint:all,-classfile,-path -Werror -d "$TOOLS/classes" -cp "$JARS/*" Program.java
