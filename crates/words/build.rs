@@ -11,8 +11,8 @@ mod template;
 use std::path::Path;
 use std::{env, fs, process};
 
-/// The tables that the page needs only when somebody brings files.
-const OF_READERS: [&str; 2] = ["import", "incident"];
+/// The tables that the page needs only when somebody brings files, and one that only the tool needs.
+const NOT_AT_START: [&str; 3] = ["import", "incident", "cluster"];
 
 fn main() {
     println!("cargo::rerun-if-changed=build");
@@ -32,7 +32,7 @@ fn main() {
             write("texts.rs", generate::code(&tables));
             for (index, tag) in ["en", "zh-Hans", "zh-Hant"].into_iter().enumerate() {
                 write(&format!("{tag}.txt"), generate::file(&tables, index, &[]));
-                write(&format!("page-{tag}.txt"), generate::file(&tables, index, &OF_READERS));
+                write(&format!("page-{tag}.txt"), generate::file(&tables, index, &NOT_AT_START));
             }
         }
         Err(problems) => {

@@ -187,6 +187,10 @@ impl<'a> Names<'a> {
         format!("{}{arrow}{}", self.endpoint(link.from), self.endpoint(link.to))
     }
 
+    pub(crate) fn program(&self) -> &str {
+        self.schedule.program().map_or("?", |program| &program.name)
+    }
+
     fn endpoint(&self, end: Endpoint) -> String {
         match end {
             Endpoint::Node(id) if id == self.schedule.controller || id == ACTIVE_CONTROLLER => {
@@ -195,6 +199,7 @@ impl<'a> Names<'a> {
             Endpoint::Node(id) => id.to_string(),
             Endpoint::Producer(index) => self.producer(usize::from(index)).to_string(),
             Endpoint::Consumer(index) => self.consumer(usize::from(index)).to_string(),
+            Endpoint::Program => self.program().to_string(),
             Endpoint::Everyone => self.words.everyone.to_string(),
             Endpoint::Rack(rack) => self.words.named_racks(self.schedule.rack_name(rack), "1"),
         }

@@ -5,6 +5,7 @@ mod by_partition;
 mod coordinator;
 mod fetch;
 mod fetcher;
+mod forwarding;
 mod groups;
 mod handlers;
 mod hosted;
@@ -57,6 +58,7 @@ use std::rc::Rc;
 
 use alter_partition::AlterPartitionManager;
 use fetcher::Fetcher;
+use forwarding::Forwarder;
 use groups::GroupCoordinator;
 use handlers::Handlers;
 use hosted::Hosted;
@@ -113,6 +115,8 @@ timers! {
     Retention,
     /// A transaction, a marker or a question to a coordinator may have timed out.
     Transactions,
+    /// A request for a new topic is due, or overdue.
+    Forwarding,
 }
 
 #[derive(Clone, Debug)]
@@ -191,6 +195,8 @@ pub struct Broker {
     coordinator: Option<Box<GroupCoordinator>>,
     /// Only present where there are transactional producers.
     transactions: Option<Box<Transactions>>,
+    /// Only present once a program has asked for a topic.
+    forwarder: Option<Box<Forwarder>>,
     timers: TimerTable<{ TIMERS.len() }>,
     phase: u64,
 }
@@ -267,6 +273,7 @@ impl Broker {
             handlers: None,
             coordinator: None,
             transactions: None,
+            forwarder: None,
             timers: TimerTable::default(),
             phase: 0,
         }
@@ -431,6 +438,7 @@ impl Broker {
                 Timer::Groups => self.expire_groups(out),
                 Timer::Retention => self.delete_old_segments(out),
                 Timer::Transactions => self.transactions().is_busy = true,
+                Timer::Forwarding => self.poll_forwarder(out),
             }
         }
     }
@@ -482,9 +490,10 @@ impl Broker {
             Channel::Control => self.with_controller(out, |controller, io| {
                 controller.broker_answered(envelope, io);
             }),
+            Channel::Admin => self.forwarding_answered(envelope, out),
             Channel::Fetcher
             | Channel::Client
-            | Channel::Admin
+            | Channel::Program
             | Channel::Raft
             | Channel::Transaction => {
                 unreachable!("brokers open no such connection to a controller")
@@ -516,7 +525,8 @@ impl Broker {
             Channel::Control => self.with_controller(out, |controller, io| {
                 controller.broker_disconnected(connection, io);
             }),
-            Channel::Client | Channel::Admin | Channel::Raft => {
+            Channel::Admin => self.forwarding_disconnected(connection, out),
+            Channel::Client | Channel::Program | Channel::Raft => {
                 unreachable!("brokers open no such connection")
             }
         }

@@ -35,6 +35,7 @@ use crate::metadata::{
     BrokerRegistration, ConfigKey, ConfigResource, MetadataImage, MetadataRecord,
     PartitionRegistration,
 };
+use crate::program::Query;
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
@@ -268,6 +269,11 @@ impl Controller {
             Message::AssignReplicasToDirsRequest(r) => self.assign_replicas_to_dirs(&r, out),
             Message::AdminRequest(request) => {
                 let error = self.administer(request, out).err().unwrap_or_default();
+                Outcome::Committed(AdminResponse { error }.into())
+            }
+            Message::Query(query) => {
+                let Query::CreateTopic(creation) = *query else { return };
+                let error = self.create_named_topic(&creation, out).err().unwrap_or_default();
                 Outcome::Committed(AdminResponse { error }.into())
             }
             Message::MetadataFetchRequest(r) => {

@@ -61,8 +61,14 @@ error_codes! {
     NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
     InvalidRequiredAcks = 21 "INVALID_REQUIRED_ACKS",
     IllegalGeneration = 22 "ILLEGAL_GENERATION",
+    #[doc(hidden)]
+    InconsistentGroupProtocol = 23 "INCONSISTENT_GROUP_PROTOCOL",
     UnknownMemberId = 25 "UNKNOWN_MEMBER_ID",
+    #[doc(hidden)]
+    InvalidSessionTimeout = 26 "INVALID_SESSION_TIMEOUT",
     RebalanceInProgress = 27 "REBALANCE_IN_PROGRESS",
+    #[doc(hidden)]
+    TopicAlreadyExists = 36 "TOPIC_ALREADY_EXISTS",
     InvalidPartitions = 37 "INVALID_PARTITIONS",
     InvalidReplicationFactor = 38 "INVALID_REPLICATION_FACTOR",
     InvalidReplicaAssignment = 39 "INVALID_REPLICA_ASSIGNMENT",
@@ -86,6 +92,8 @@ error_codes! {
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH",
     OffsetNotAvailable = 78 "OFFSET_NOT_AVAILABLE",
+    #[doc(hidden)]
+    MemberIdRequired = 79 "MEMBER_ID_REQUIRED",
     PreferredLeaderNotAvailable = 80 "PREFERRED_LEADER_NOT_AVAILABLE",
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE",
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED",

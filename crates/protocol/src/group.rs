@@ -4,6 +4,7 @@
 //! This is the coordinator's state, without its log. `broker/groups.rs` writes the records and
 //! waits for the high watermark. The member's side is in `consumer/member.rs`.
 
+mod admission;
 mod assignor;
 mod classic;
 mod incremental;
@@ -26,13 +27,14 @@ use crate::zookeeper::assignment::Assigner;
 /// The topic in which Kafka keeps groups and their offsets.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
-/// A consumer group, by the order in which groups are first named. There are at most 256.
+/// A consumer group, by the order in which groups are first named. A script has at most 256.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct GroupId(pub u16);
 
 /// What a group's name tells a broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct GroupKey {
     pub id: GroupId,
     /// Its partition of [`OFFSETS_TOPIC`]; `None` if that topic can't be created (R10.2).
@@ -41,6 +43,7 @@ pub struct GroupKey {
 
 /// A member. A consumer that is restarted is a new member, and the old one has to time out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MemberId {
     pub consumer: NodeId,
     pub incarnation: u32,
@@ -63,6 +66,7 @@ pub enum GroupProtocol {
 
 /// The partitions of the topic that a member subscribes to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Subscription {
     pub first: PartitionId,
     pub count: u16,
@@ -76,6 +80,7 @@ impl Subscription {
 
 /// Where a group goes on in a partition (class `OffsetAndMetadata`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct CommittedOffset {
     pub partition: PartitionId,
     /// The next offset to process.
@@ -105,7 +110,8 @@ pub fn offsets_partition(group: &str, partitions: u16) -> u16 {
 
 /// A group's committed offsets in a log of [`OFFSETS_TOPIC`], as far as they are below `end`.
 pub fn committed_offsets(log: &Records, end: Offset, group: GroupId) -> Vec<CommittedOffset> {
-    stored(log, end, group).offsets.into_iter().filter(|commit| commit.offset >= 0).collect()
+    let offsets = stored(log, end, group).offsets.into_iter().map(|(commit, _)| commit);
+    offsets.filter(|commit| commit.offset >= 0).collect()
 }
 
 /// The same for its members and their partitions. A member may not know that it was removed.

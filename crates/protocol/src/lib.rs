@@ -27,6 +27,8 @@ pub mod one_or_many;
 pub mod order;
 pub mod partition;
 pub mod producer;
+#[doc(hidden)]
+pub mod program;
 pub mod raft;
 pub mod random;
 pub mod slab;

@@ -18,6 +18,7 @@ pub use transaction::*;
 pub use zookeeper::*;
 
 use crate::metadata::WrittenRecord;
+use crate::program::{Query, QueryAnswer};
 use crate::raft::{RaftRequest, RaftResponse};
 use crate::types::NodeId;
 
@@ -46,6 +47,9 @@ pub enum Channel {
     Control,
     /// Broker to broker: markers, and questions to a transaction's coordinator.
     Transaction,
+    /// A real program to a broker. Each of its sockets has a `thread` of its own.
+    #[doc(hidden)]
+    Program,
 }
 
 /// A TCP connection. Both ends use the same name for it, and no name is used twice. `generation`
@@ -131,8 +135,8 @@ const _: () = assert!(size_of::<Envelope>() <= 128);
 
 macro_rules! messages {
     (
-        requests { $($request:ident($question:ty),)* }
-        responses { $($response:ident($answer:ty),)* }
+        requests { $($(#[$request_meta:meta])* $request:ident($question:ty),)* }
+        responses { $($(#[$response_meta:meta])* $response:ident($answer:ty),)* }
     ) => {
         /// A request or a response. Its content turns into it by `From`.
         #[derive(Clone, PartialEq, Eq, Debug)]
@@ -140,8 +144,8 @@ macro_rules! messages {
         // unaligned pieces, and reading them right afterwards stalls the processor.
         #[repr(u64)]
         pub enum Message {
-            $($request($question),)*
-            $($response($answer),)*
+            $($(#[$request_meta])* $request($question),)*
+            $($(#[$response_meta])* $response($answer),)*
         }
 
         impl Message {
@@ -191,6 +195,8 @@ messages! {
         GroupRequest(Box<GroupRequest>),
         TransactionRequest(Box<TransactionRequest>),
         WriteTxnMarkersRequest(Box<ProduceRequest>),
+        #[doc(hidden)]
+        Query(Box<Query>),
     }
     responses {
         ApiVersionsResponse(ApiVersionsResponse),
@@ -213,6 +219,8 @@ messages! {
         GroupResponse(Box<GroupResponse>),
         TransactionResponse(TransactionResponse),
         WriteTxnMarkersResponse(Box<ProduceResponse>),
+        #[doc(hidden)]
+        QueryAnswer(Box<QueryAnswer>),
     }
 }
 
@@ -228,6 +236,8 @@ impl Message {
             Message::GroupResponse(response) => response.name(),
             Message::TransactionRequest(request) => request.call.names().0,
             Message::TransactionResponse(response) => response.name,
+            Message::Query(query) => query.name(),
+            Message::QueryAnswer(answer) => answer.name(),
             other => other.variant(),
         }
     }

@@ -22,6 +22,7 @@ pub enum ConfigResource {
 
 /// Settings that can be changed while the cluster runs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ConfigKey {
     MinInsyncReplicas,
     UncleanLeaderElectionEnable,

@@ -7,6 +7,7 @@ use crate::controller::Controller;
 use crate::io::{Input, Outbox};
 use crate::message::Envelope;
 use crate::producer::Producer;
+use crate::program::StandIn;
 use crate::time::Time;
 use crate::types::NodeId;
 use crate::zookeeper::ZooKeeper;
@@ -19,6 +20,8 @@ pub enum Node {
     Producer(Box<Producer>),
     Consumer(Box<Consumer>),
     Admin(Box<Admin>),
+    #[doc(hidden)]
+    Program(Box<StandIn>),
 }
 
 impl Node {
@@ -33,6 +36,7 @@ impl Node {
             Node::Producer(node) => node.step(input, out),
             Node::Consumer(node) => node.step(input, out),
             Node::Admin(node) => node.step(owned(), out),
+            Node::Program(node) => node.step(owned(), out),
         }
         self.next_timeout()
     }
@@ -46,6 +50,7 @@ impl Node {
             Node::Producer(node) => node.next_timeout(),
             Node::Consumer(node) => node.next_timeout(),
             Node::Admin(node) => node.next_timeout(),
+            Node::Program(_) => Time::NEVER,
         }
     }
 
@@ -54,7 +59,7 @@ impl Node {
         match self {
             Node::Producer(node) => Some(node.network.known_brokers()),
             Node::Consumer(node) => Some(node.network.known_brokers()),
-            Node::Controller(_) | Node::ZooKeeper(_) | Node::Broker(_) | Node::Admin(_) => None,
+            _ => None,
         }
     }
 
@@ -63,7 +68,7 @@ impl Node {
         match self {
             Node::Controller(_) | Node::ZooKeeper(_) => true,
             Node::Broker(node) => node.is_listening(),
-            Node::Producer(_) | Node::Consumer(_) | Node::Admin(_) => false,
+            Node::Producer(_) | Node::Consumer(_) | Node::Admin(_) | Node::Program(_) => false,
         }
     }
 }

@@ -6,6 +6,7 @@ use core::ops::{Deref, DerefMut};
 /// A list kept in place while it has at most one element. Most requests are about one partition,
 /// and a run makes millions of them: a heap allocation for each would cost a fifth of its time.
 #[derive(Clone, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum OneOrMany<T> {
     One(T),
     /// Also the empty list, which allocates nothing.

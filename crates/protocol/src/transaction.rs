@@ -13,10 +13,12 @@ use crate::types::{PartitionId, ProducerId};
 
 /// A `transactional.id`, by the order in which they are first named.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TransactionalId(pub u16);
 
 /// What a request says about its transactional id.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TransactionKey {
     pub id: TransactionalId,
     /// Its partition of `__transaction_state`; `None` if that topic can't be created.
@@ -27,6 +29,7 @@ pub struct TransactionKey {
 
 /// A producer's id with its epoch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Identity {
     pub id: ProducerId,
     pub epoch: i16,
@@ -43,6 +46,7 @@ impl Identity {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Decision {
     Commit,
     Abort,

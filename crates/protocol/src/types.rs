@@ -12,6 +12,7 @@ pub struct NodeId(pub u16);
 
 /// A topic, by the order in which topics are created.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TopicId(pub u16);
 
 /// A partition of some topic. Dense: the first partition of the first topic is 0, and so on, so
@@ -39,6 +40,7 @@ pub const NO_BROKER_EPOCH: BrokerEpoch = -1;
 
 /// How many acknowledgements a producer asks for. One byte, so that an event stays at 16.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Acks(i8);
 
 #[allow(non_upper_case_globals)] // they read as what they are: the alternatives
@@ -83,6 +85,7 @@ pub enum LeaderRecoveryState {
 
 /// The id that a coordinator gives a transactional producer. Its successors keep the id.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ProducerId(pub u16);
 
 impl ProducerId {
@@ -92,6 +95,7 @@ impl ProducerId {
 
 /// What the records of a batch are.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum BatchKind {
     /// An application's records.
     #[default]
@@ -129,6 +133,7 @@ pub const BATCH_OVERHEAD: u32 = 61;
 ///
 /// Invariant: `count > 0`; offsets, sequences and values all count up by one through the run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct RecordBatch {
     pub base_offset: Offset,
     /// The producer's own number of the first record's value, counted from 0 over the whole run

@@ -162,6 +162,8 @@ pub enum NodeRef {
     All,
     /// `rack a`, `racks a,b`: the brokers and controllers with that `broker.rack`.
     Racks(Vec<Spanned<String>>),
+    #[doc(hidden)]
+    Program(String),
 }
 
 impl NodeRef {
@@ -251,6 +253,9 @@ pub enum Statement {
     Expect(Expect),
     /// `ask "..." answer at 4s`.
     Ask(Ask),
+    /// `program app`: the name of a real program.
+    #[doc(hidden)]
+    Program(Spanned<String>),
 }
 
 highwater_words::words! {

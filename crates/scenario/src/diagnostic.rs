@@ -246,12 +246,16 @@ problems! {
     SessionTooShort { least: u64 }: "W0525", t.session_too_short(least);
     HeartbeatBeyondSession: "W0525", t.heartbeat_beyond_session;
     SetByBrokers { key: String }: "W0525", t.set_by_brokers(key);
+    #[doc(hidden)]
+    ProgramDoesNotRun { name: String }: "W0530", t.program_does_not_run(name);
     // Versions
     LanguageVersion { found: u64 }: "E0601", t.language_version(found);
     NoControllerHere { kafka: String }: "E0602", t.no_controller_here(kafka);
     NoZooKeeperHere { kafka: String }: "E0604", t.no_zookeeper_here(kafka);
     UnknownGeneration { version: String }: "E0603", t.unknown_generation(version);
     OneLogDirHere { kafka: String }: "E0605", t.one_log_dir_here(kafka);
+    #[doc(hidden)]
+    NoProgramHere { kafka: String }: "E0606", t.no_program_here(kafka);
     // Statements about the end
     WrongSubject { wanted: Thing }: "E0701", t.wrong_subject(wanted);
     NeedsSubject { wanted: Thing }: "E0702", t.needs_subject(wanted);
@@ -262,6 +266,10 @@ problems! {
     WrongComparison: "E0707", t.wrong_comparison;
     CheckedAfterEnd { time: String, end: String }: "E0708", t.checked_after_end(time, end);
     UnknownError { name: String, suggestion: Option<String> }: "E0709", t.unknown_error(name);
+    #[doc(hidden)]
+    NotSeenOfProgram { words: String }: "E0710", t.not_seen_of_program(words);
+    #[doc(hidden)]
+    OnlyOfScript { words: String }: "W0710", t.only_of_script(words);
 }
 
 impl Problem {

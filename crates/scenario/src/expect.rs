@@ -12,7 +12,7 @@ use highwater_protocol::{
     ErrorCode, Event, FactId, Micros, NodeId, PartitionId, Time, TopicId, order,
 };
 use highwater_sim::history::ConsumerHistory;
-use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::{Fate, Ledger};
 use highwater_sim::{Fact, Outcome, PartitionHistory, ProducerOutcome, Run, TraceEvent};
 use std::fmt;
 use std::ops::Deref;
@@ -127,7 +127,21 @@ impl<'a> Check<'a> {
         let is_order = (self.measure, self.subject) == (Measure::Reordered, Subject::Everything);
         let processed =
             self.outcome.groups.iter().filter(|_| is_order).map(|it| it.reordered as i64);
-        Observed::Number(self.producers().map(of_one).chain(processed).sum())
+        Observed::Number(
+            self.producers().map(of_one).chain(processed).chain(self.of_program()).sum(),
+        )
+    }
+
+    fn of_program(&self) -> Option<i64> {
+        let is_meant = matches!(self.subject, Subject::Everything | Subject::Program);
+        let count = |fate| self.run.program_ledger().count(fate) as i64;
+        match self.measure {
+            _ if !is_meant || !self.run.schedule().is_live() => None,
+            Measure::Acknowledged => self.run.history().program.acknowledged.at(self.time()),
+            Measure::Lost => Some(count(Fate::Lost)),
+            Measure::AtRisk => Some(count(Fate::AtRisk)),
+            _ => None,
+        }
     }
 
     fn producers(&self) -> impl Iterator<Item = (usize, &'a ProducerOutcome)> {
@@ -135,7 +149,10 @@ impl<'a> Check<'a> {
     }
 
     fn is_about(&self, producer: usize) -> bool {
-        if let Subject::Producer(own) = self.subject { usize::from(own) == producer } else { true }
+        match self.subject {
+            Subject::Producer(own) => usize::from(own) == producer,
+            other => other != Subject::Program,
+        }
     }
 
     /// The client that it is about.

@@ -51,6 +51,8 @@ pub mod wall;
 pub use ast::Script;
 pub use diagnostic::{Diagnostic, Lang, Severity, has_errors};
 pub use lower::{Expectation, Plan, Question, Subject};
+#[doc(hidden)]
+pub use lower::{PARTITIONS_MAX, is_legal_topic};
 pub use names::Names;
 pub use parse::{is_fence, nearest, parse};
 pub use print::{print, print_compact};
@@ -72,9 +74,20 @@ pub fn compile(text: &str) -> Compiled {
 /// The same for a script inside a document, where it begins on `first_line`. Line numbers are the
 /// document's; byte offsets are the script's.
 pub fn compile_at(text: &str, first_line: u32) -> Compiled {
+    compile_as(text, first_line, false)
+}
+
+/// Internal: the same for a run that a real program connects to. A script that names no program
+/// gets one, and its `run` line doesn't count.
+#[doc(hidden)]
+pub fn compile_live(text: &str) -> Compiled {
+    compile_as(text, 1, true)
+}
+
+fn compile_as(text: &str, first_line: u32, is_live: bool) -> Compiled {
     let mut sink = diagnostic::Sink::default();
     let script = parse::parse_into(text, first_line, &mut sink);
-    let plan = lower::lower(&script, text, &mut sink);
+    let plan = lower::lower(&script, text, is_live, &mut sink);
     let plan = (!sink.has_errors()).then_some(plan);
     let diagnostics = sink.finish(text, first_line);
     Compiled { script, diagnostics, plan }

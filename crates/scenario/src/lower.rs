@@ -10,6 +10,7 @@ mod groups;
 mod internal;
 mod limits;
 mod log_dirs;
+mod program;
 mod racks;
 mod roles;
 mod rolling;
@@ -21,8 +22,10 @@ mod topics;
 mod transactions;
 
 pub use expectations::{Expectation, Subject};
+pub use limits::PARTITIONS_MAX;
 pub(crate) use limits::{BROKERS_MAX, CLIENTS_MAX, CONTROLLERS_MAX};
 pub(crate) use racks::{RACK, is_only_rack};
+pub use topics::is_legal_topic;
 
 use crate::ast::{Answer, Comparison, Content, Era, NodeRef, Script, Statement};
 use crate::diagnostic::{Problem, Sink, Thing};
@@ -66,13 +69,15 @@ pub struct Plan {
 const TAIL: Micros = Micros::from_secs(10);
 
 /// Lowers `script`; problems go into `sink`. The plan is complete only if none is an error.
-pub(crate) fn lower(script: &Script, text: &str, sink: &mut Sink) -> Plan {
+pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink) -> Plan {
     let mut lowering = Lowering::new(script, text, sink);
     lowering.take_generation();
     lowering.leave_out_other_eras();
     lowering.check_singles();
     lowering.take_features();
+    lowering.name_program(is_live);
     lowering.cluster();
+    lowering.serve_program(is_live);
     lowering.name_keys();
     lowering.topics();
     lowering.clients();
@@ -81,19 +86,21 @@ pub(crate) fn lower(script: &Script, text: &str, sink: &mut Sink) -> Plan {
     let (actions, action_lines) = lowering.actions();
     lowering.check_running(&actions, &action_lines);
     let end = lowering.end(&actions);
-    let expectations = lowering.expectations(end);
-    let questions = lowering.questions(end);
+    let live_end = if is_live { program::LIVE_END } else { end };
+    let expectations = lowering.expectations(live_end);
+    let questions = lowering.questions(live_end);
     lowering.check_records(&actions, end);
     lowering.check_fetch_sizes();
     lowering.check_throttles();
     lowering.note_omitted_settings();
-    if lowering.topics.is_empty() && !lowering.sink.has_errors() {
+    let has_program = lowering.environment.program.is_some();
+    if lowering.topics.is_empty() && !has_program && !lowering.sink.has_errors() {
         lowering.report(Span::default(), Problem::NoTopic);
     }
     let (seed, topics) = (lowering.seed(), lowering.topics.into_iter());
     let mut schedule = Schedule {
         seed,
-        end,
+        end: live_end,
         features: lowering.features,
         controller: lowering.controller,
         voters: lowering.voters,
@@ -227,6 +234,7 @@ impl<'a> Lowering<'a> {
                 Statement::Seed(seed) => ("seed", seed.span),
                 Statement::Startup(length) => ("startup", length.span),
                 Statement::Run(length) => ("run", length.span),
+                Statement::Program(name) => ("program", name.span),
                 _ => continue,
             };
             match seen.iter().find(|(other, _)| *other == word) {
@@ -302,7 +310,9 @@ impl<'a> Lowering<'a> {
         };
         let last = actions.iter().map(|action| action.at).max().unwrap_or(Time::ZERO);
         let last = last.max(rolling::end(actions));
-        let Some(end) = self.statements.iter().find_map(said) else { return last + TAIL };
+        let said =
+            self.statements.iter().find_map(said).filter(|_| !self.environment.groups.is_open);
+        let Some(end) = said else { return last + TAIL };
         let late = |time: &Spanned<Duration>| time.value.micros > end.0;
         for (_, statement) in self.statements.clone() {
             let time = match statement {

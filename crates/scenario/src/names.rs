@@ -186,6 +186,9 @@ impl<'a> Names<'a> {
             Endpoint::Node(node) => self.node(node),
             Endpoint::Producer(index) => format!("producer {}", self.producer(index)),
             Endpoint::Consumer(index) => format!("consumer {}", self.consumer(index)),
+            Endpoint::Program => {
+                format!("program {}", self.schedule.program().map_or("?", |it| &it.name))
+            }
             Endpoint::Everyone => "all".to_owned(),
             Endpoint::Rack(rack) => NodeRef::rack(self.schedule.rack_name(rack)).to_string(),
         }

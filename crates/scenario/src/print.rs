@@ -96,6 +96,7 @@ impl Display for Statement {
             Statement::Topic(line) => write!(f, "topic {line}"),
             Statement::Producer(line) => write!(f, "producer {line}"),
             Statement::Consumer(line) => write!(f, "consumer {line}"),
+            Statement::Program(name) => write!(f, "program {}", name.value),
             Statement::Network(settings) => write!(f, "network{}", Settings(settings)),
             Statement::Link { link, settings } => write!(f, "link {link}{}", Settings(settings)),
             Statement::Startup(length) => write!(f, "startup {}", length.value),
@@ -290,6 +291,7 @@ impl Display for NodeRef {
             NodeRef::ZooKeeper => f.write_str("zookeeper"),
             NodeRef::Producer(name) => write!(f, "producer {name}"),
             NodeRef::Consumer(name) => write!(f, "consumer {name}"),
+            NodeRef::Program(name) => write!(f, "program {name}"),
             NodeRef::All => f.write_str("all"),
             NodeRef::Racks(names) => {
                 let word = if names.len() == 1 { "rack" } else { "racks" };

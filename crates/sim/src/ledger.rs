@@ -21,6 +21,7 @@ mod notes;
 mod outages;
 mod output;
 mod pieces;
+mod program;
 mod readings;
 mod reads;
 mod record;
@@ -37,6 +38,8 @@ pub use latency::Latency;
 pub(crate) use notes::{Notes, Removal};
 pub use outages::{Outages, UsualWait, clipped};
 pub use output::OutputLedger;
+#[doc(hidden)]
+pub use program::{Fate, ProgramLedger, ProgramRecords};
 pub(crate) use readings::Readings;
 pub use readings::{Move, Start};
 pub use reads::ConsumerLedger;

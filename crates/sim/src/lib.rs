@@ -3,6 +3,8 @@
 
 pub mod checks;
 mod deprecated;
+#[doc(hidden)]
+pub mod journal;
 pub mod ledger;
 pub mod outcome;
 pub mod pause;

@@ -180,9 +180,18 @@ impl Run {
     /// Runs on to `time`, or until there were this many further turning points (see [`Course`]).
     /// Returns whether it has reached `time`.
     pub fn advance_to(&mut self, time: Time, turning_points: u32) -> bool {
+        self.go_to(time, turning_points, unread)
+    }
+
+    pub(crate) fn go_to(
+        &mut self,
+        time: Time,
+        turning_points: u32,
+        read: impl FnMut(&Layout, &World, usize),
+    ) -> bool {
         let time = time.min(self.layout.schedule.end);
         let wanted = self.recorder.course.turning_points.saturating_add(turning_points);
-        let is_over = self.go_on(u64::MAX, time, wanted, unread);
+        let is_over = self.go_on(u64::MAX, time, wanted, read);
         if is_over {
             self.world.now = time.max(self.world.now);
         }

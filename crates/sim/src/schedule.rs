@@ -4,11 +4,14 @@ mod action;
 mod combined;
 mod groups;
 mod internal;
+mod program;
 mod rack;
 
 pub use action::{Action, ActionKind, ActionTarget, Client, ClientVerb};
 pub use combined::CombinedNode;
 pub use groups::Groups;
+#[doc(hidden)]
+pub use program::ProgramSpec;
 pub use rack::Rack;
 
 use highwater_protocol::admin::AdminConfig;
@@ -61,13 +64,17 @@ impl Schedule {
         self.brokers.iter().find(|broker| broker.id == id)
     }
 
-    /// Every topic in the order of their ids: those of the start, then those created.
+    /// Every topic in the order of their ids: those of the start, those that actions create, and
+    /// those that a program has asked for.
     pub fn topic_specs(&self) -> impl Iterator<Item = &TopicSpec> {
         let created = self.actions.iter().filter_map(|timed| match &timed.action {
             Action::CreateTopic(spec) => Some(spec),
             _ => None,
         });
-        self.topics.iter().chain(created)
+        self.topics
+            .iter()
+            .chain(created)
+            .chain(self.program().into_iter().flat_map(|it| &it.topics))
     }
 
     /// Internal: the most bytes a second that producers' rates bring a topic, if each record is a
@@ -104,6 +111,7 @@ impl Schedule {
         self.topic_specs().flat_map(|spec| &spec.configs).any(|(key, value)| limits(*key, *value))
             || self.brokers.iter().any(has)
             || self.actions.iter().any(sets)
+            || self.is_live()
     }
 
     /// `min.insync.replicas` of a topic as the run begins, which may be more than it has replicas.
@@ -141,6 +149,7 @@ impl BrokerSpec {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TopicSpec {
     pub name: String,
     /// Number of partitions. With a manual assignment, the number of its lists.
@@ -229,6 +238,8 @@ pub struct Environment {
     /// The rates of throttles that were set before the run; a later entry wins.
     #[doc(hidden)]
     pub throttles: Vec<(ConfigResource, ConfigKey, i64)>,
+    #[doc(hidden)]
+    pub program: Option<ProgramSpec>,
 }
 
 /// A process of `node` that starts between `from` and `ready` makes its first request at `ready`.
@@ -287,6 +298,7 @@ impl Default for Environment {
             transactions: Groups::default(),
             combined: Vec::new(),
             throttles: Vec::new(),
+            program: None,
         }
     }
 }
@@ -314,6 +326,9 @@ pub enum Endpoint {
     /// The hosts of a rack, by its index in [`Environment::racks`]. Links between two of them
     /// aren't meant.
     Rack(u16),
+    /// The real program.
+    #[doc(hidden)]
+    Program,
 }
 
 /// Which messages between two ends are meant.

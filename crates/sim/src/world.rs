@@ -1,9 +1,9 @@
 //! The world: hosts, processes, everything in transit, and the loop that advances time.
 //!
-//! A turn handles whatever is due first: an action of the schedule, an arrival or a timer. Ties go
-//! in that order, then by order of sending for arrivals and by process index for timers. A turn
-//! steps at most one node. Its events stay in the outbox, for the recorder and the checks, until
-//! [`World::settle`] carries out its orders.
+//! A turn handles whatever is due first: an action of the schedule, an entry of the journal, an
+//! arrival or a timer. Ties go in that order, then by order of sending for arrivals and by process
+//! index for timers. A turn steps at most one node. Its events stay in the outbox, for the recorder
+//! and the checks, until [`World::settle`] carries out its orders.
 
 mod addressing;
 mod clients;
@@ -92,9 +92,12 @@ pub(crate) struct World {
     /// What waits at a cut link, in the order of sending.
     pub(crate) held: Vec<Entry>,
     pub(crate) next_action: usize,
+    /// An index into the journal.
+    pub(crate) next_input: usize,
     /// Restarts that wait for other brokers, as indices into the schedule's actions.
     pub(crate) rolling: Vec<u32>,
-    /// When the next action of the schedule is due, or the next restart that waited.
+    /// When the next action of the schedule is due, the next restart that waited, or the journal's
+    /// next entry.
     action_due: Time,
     pub(crate) power: Rng,
     /// For each producer, the partition that its next `produce` action goes to (round robin).
@@ -130,8 +133,9 @@ impl World {
             held: Vec::new(),
             controller_faults: Vec::new(),
             next_action: 0,
+            next_input: 0,
             rolling: Vec::new(),
-            action_due: layout.action_due(0),
+            action_due: layout.action_due(0).min(layout.input_due(0)),
             power,
             turns: vec![0; layout.schedule.producers.len()],
             lossy: BTreeSet::new(),
@@ -180,28 +184,33 @@ impl World {
         }
     }
 
-    /// Carries out the action that is due by `end`: the schedule's next, or a restart that waited.
+    /// Carries out the action that is due by `end`: the schedule's next, the journal's next entry,
+    /// or a restart that waited.
     #[cold]
     fn act(&mut self, layout: &Layout, end: Time) -> Turn {
         if self.action_due > end || self.action_due == Time::NEVER {
             return Turn::Over;
         }
         self.pass_to(self.action_due);
+        let mut turn = Turn::Quiet;
         if layout.action_due(self.next_action) == self.now {
             self.carry_out(layout, self.next_action as u32);
             self.next_action += 1;
+        } else if layout.input_due(self.next_input) == self.now {
+            turn = self.take_input(layout);
         } else {
             self.roll_on(layout);
         }
         self.expect_action(layout);
-        Turn::Quiet
+        turn
     }
 
-    /// Updates when the next action is due, after a change of the schedule or of what a rolling
-    /// restart waits for.
+    /// Updates when the next action is due, after a change of the schedule, of the journal or of
+    /// what a rolling restart waits for.
     #[cold]
     pub(crate) fn expect_action(&mut self, layout: &Layout) {
-        self.action_due = layout.action_due(self.next_action).min(self.roll_due(layout));
+        let next = layout.action_due(self.next_action).min(layout.input_due(self.next_input));
+        self.action_due = next.min(self.roll_due(layout));
     }
 
     fn pass_to(&mut self, time: Time) {

@@ -969,6 +969,7 @@ why-administrator = the administrator
 why-administrator-alone = administrator
 why-producer = producer { $name }
 why-consumer = consumer { $name }
+why-program = program { $name }
 why-everyone = every other node
 # $one, $other
 why-link-between = between { $one } and { $other }
@@ -3028,6 +3029,10 @@ error-coordinator-load-in-progress = The new coordinator is still reading its pa
 error-coordinator-not-available = The group's partition of __consumer_offsets has no leader, or too few replicas in sync. The consumer looks for its coordinator again.
 error-not-coordinator = The broker no longer leads the group's partition of __consumer_offsets. The consumer looks for its coordinator again.
 error-illegal-generation = The group has rebalanced without this member. It gives up its partitions and joins again.
+error-inconsistent-group-protocol = The members of the group have no assignor in common.
+error-invalid-session-timeout = The member's `session.timeout.ms` is outside the range that the broker allows.
+error-member-id-required = The coordinator has given a new member its id. The member joins again with that id.
+error-topic-already-exists = A topic of this name exists already.
 error-unknown-member-id = The consumer isn't a member of the group any more, for example after a timeout. It gives up its partitions and joins again.
 error-rebalance-in-progress = The group is rebalancing. The member joins again at its next poll.
 error-fenced-member-epoch = The member claims partitions that the coordinator has given to others. It gives them up and joins again.
@@ -4414,6 +4419,7 @@ word-feature = features of the cluster
 word-topic = a topic: topic orders replicas=[1,2,3]
 word-producer = a producer: producer web acks=all rate=100/s
 word-consumer = a consumer: consumer audit
+word-program = your own program, which `highwater cluster` runs: program app
 word-network = every link
 word-link = one link: link broker 1 <-> broker 2 latency=50ms
 word-startup = how a broker starts, such as the time to load its logs
@@ -4599,6 +4605,10 @@ problem-fetch-wait-beyond-socket-timeout = `replica.fetch.wait.max.ms` must not 
 # $replicas, $brokers
 problem-no-offsets-topic = no group can work: `__consumer_offsets` needs { $replicas } brokers, but there are only { $brokers }
 problem-needs-group = `{ $what }` has no effect on a consumer without a group
+problem-program-does-not-run = program `{ $name }` doesn't run here, so the result says nothing about it
+problem-no-program-here = a program needs Kafka 4.0 or later, not { $kafka }
+problem-not-seen-of-program = `{ $words }` can't be checked for a program, because brokers don't see it
+problem-only-of-script = `{ $words }` covers only the script's own clients, not the program
 problem-mixed-protocols = a group with both protocols isn't simulated, so all members of `{ $group }` use that of the first
 problem-no-consumer-protocol = Kafka { $kafka } doesn't have `group.protocol=consumer`, so this member uses `classic`
 problem-commits-twice = `commit` replaces automatic commits: remove it or `enable.auto.commit=true`
@@ -4625,6 +4635,8 @@ problem-unused-offsets-partition = partition { $partition } of `__consumer_offse
 ## Errors and warnings about a script: what to write instead
 
 fix-nodes = `broker 2`, `rack a`, `controller`, `zookeeper`, `producer web`, `consumer audit` or `all`
+fix-run-program = run `highwater cluster FILE -- COMMAND`
+fix-seen-of-program = check `records acknowledged`, `records lost` or `records at risk`
 fix-rack-line = put brokers into a rack: `brokers 1..2 broker.rack={ $name }`
 fix-racks = the racks are: { $names }
 fix-zone = Kafka calls a zone or data centre a rack: write `rack a`
@@ -4718,6 +4730,7 @@ thing-replica = replica
 thing-log-dir = log directory
 thing-action = action
 thing-group = group
+thing-program = program
 
 ## What values a setting takes
 
@@ -6185,3 +6198,89 @@ harm-leaderless = no leader
 harm-read-and-gone = read and gone
 harm-processed-and-gone = processed and gone
 harm-unfinished = unfinished operations
+
+## A real program against the simulated cluster
+
+cluster-ready = The cluster is ready. Its time starts at the first request. Press Ctrl+C to stop.
+cluster-waits-for-program = Waiting for the program to end. Press Ctrl+C again to kill it.
+cluster-nothing-connected = Nothing connected to the cluster. Give your program the address in `KAFKA_BOOTSTRAP_SERVERS`, or choose the port with `--port`.
+cluster-none-acknowledged = The brokers acknowledged no record of the program.
+# $count, $all
+cluster-lost =
+    { $count ->
+        [one] { $count } of { $all } acknowledged records was lost.
+       *[other] { $count } of { $all } acknowledged records were lost.
+    }
+# $count, $all
+cluster-undecided = { $count } of { $all } acknowledged records can still be lost: that depends on what happens next.
+cluster-none-lost =
+    { $count ->
+        [one] No acknowledged record was lost in this run. The brokers acknowledged { $count } record.
+       *[other] No acknowledged record was lost in this run. The brokers acknowledged { $count } records.
+    }
+# $count, $partition, $offset, $acks, $when
+cluster-place =
+    { $count ->
+        [one] { $count } in { $partition } at offset { $offset }, with acks={ $acks }, acknowledged { $when }.
+       *[other] { $count } in { $partition } from offset { $offset } on, with acks={ $acks }, acknowledged { $when }.
+    }
+# $count, $partition, $when
+cluster-no-place = { $count } for { $partition }, with acks=0, sent { $when }.
+# $broker, $time
+cluster-elected = Broker { $broker } was elected without them at { $time }.
+# $broker, $time
+cluster-elected-uncleanly = Broker { $broker } won an unclean election without them at { $time }.
+cluster-never-written = No log ever had them.
+# $place, $why
+cluster-and-why = { $place } { $why }
+cluster-more-places = `--report` lists { $count } more.
+cluster-acks-0 = With acks=0, a record counts as acknowledged once it is sent.
+cluster-aborted = Records in aborted transactions: { $count }.
+cluster-open = Records in transactions that are still open: { $count }.
+cluster-hanging = Records in transactions that no coordinator will end: { $count }.
+cluster-exposed = Records that consumers can read although their transaction was aborted: { $count }.
+cluster-expired = Records that retention has deleted: { $count }.
+cluster-written-again = Records that are in the log again, in identical batches: { $count }.
+# $error, $count
+cluster-refused = Batches that the brokers refused with { $error }: { $count }.
+cluster-fetched =
+    { $count ->
+        [one] The program fetched { $count } record.
+       *[other] The program fetched { $count } records.
+    }
+cluster-fetched-again = Records that it fetched again: { $count }.
+# $partition, $count
+cluster-unfetched = Records of { $partition } that it went past and never fetched: { $count }.
+# $name, $acknowledged, $lost
+cluster-of-producer = The script's producer { $name }: { $acknowledged } acknowledged, { $lost } lost.
+# $line, $time, $text
+cluster-too-late = Line { $line } never happened, because the run ended at { $time }: { $text }
+# $line, $text
+cluster-no-effect = Line { $line } had no effect: { $text }
+cluster-failed = The program failed ({ $status }).
+cluster-behind = The simulation fell up to { $length } behind the clock, so the program saw slower brokers than the script has.
+# $time, $limit
+cluster-limit = The cluster stopped at { $time }, at its limit of { $limit }. It is made for tests, and keeps everything in memory.
+cluster-limit-events = { $count } events
+cluster-limit-ids = { $count } producers, groups or transactional ids
+cluster-limit-records = { $count } records
+# $broker, $reason
+cluster-closed = Closed a connection to broker { $broker }: { $reason }.
+cluster-tls = it speaks TLS, so set `security.protocol=PLAINTEXT`
+cluster-sasl = it asks for SASL, so set `security.protocol=PLAINTEXT`
+# $size, $limit
+cluster-too-large = its request has { $size } bytes, and the limit is { $limit }
+cluster-unreadable = what it sent isn't a valid Kafka request
+# $version, $request
+cluster-not-served = Highwater doesn't serve version { $version } of { $request }
+cluster-unread = the program doesn't read its responses
+cluster-too-many-connections = { $count } connections are open already
+# $topic, $key
+cluster-not-simulated = Topic { $topic } has `{ $key }`, which isn't simulated.
+# $topic, $key
+cluster-no-coordinator = There is no coordinator, because `{ $topic }` needs more brokers. Add `cluster { $key }=1` to the script.
+cluster-scripted-group = Group { $group } belongs to the script's consumers. Give the program another `group.id`.
+cluster-static-member = Static members aren't simulated. Leave out `group.instance.id`.
+cluster-only-actions = Only actions can be added while the cluster runs, and not `create topic`. Write for example `crash broker 1 for 5s`.
+cluster-past = The run is at { $time } already. Write a later time, or leave out `at` to have it happen now.
+cluster-replayed = The replay reached the same hash, { $hash }.

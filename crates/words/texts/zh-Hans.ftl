@@ -823,6 +823,7 @@ why-administrator = 管理员
 why-administrator-alone = 管理员
 why-producer = 生产者 { $name }
 why-consumer = 消费者 { $name }
+why-program = 程序 { $name }
 why-everyone = 所有节点
 # $one, $other
 why-link-between = { $one } 与 { $other } 之间
@@ -1889,6 +1890,10 @@ error-coordinator-load-in-progress = 新的协调器还在读取 __consumer_offs
 error-coordinator-not-available = 消费者组所在的 __consumer_offsets 分区没有 leader，或同步副本太少。消费者会重新查找协调器。
 error-not-coordinator = 该 broker 不再是消费者组所在 __consumer_offsets 分区的 leader。消费者会重新查找协调器。
 error-illegal-generation = 消费者组已在没有该成员的情况下完成再均衡。它会交出分区并重新加入。
+error-inconsistent-group-protocol = 组内成员没有共同的分配策略。
+error-invalid-session-timeout = 成员的 `session.timeout.ms` 超出了 broker 允许的范围。
+error-member-id-required = 协调器已为新成员分配 ID，该成员会用这个 ID 重新加入。
+error-topic-already-exists = 同名的主题已经存在。
 error-unknown-member-id = 该消费者已不是组内成员，例如因为超时。它会交出分区并重新加入。
 error-rebalance-in-progress = 消费者组正在再均衡。成员会在下一次 poll 时重新加入。
 error-fenced-member-epoch = 该成员声称拥有的分区已被协调器分给其他成员。它会交出分区并重新加入。
@@ -3072,6 +3077,7 @@ word-feature = 集群的功能
 word-topic = 主题：topic orders replicas=[1,2,3]
 word-producer = 生产者：producer web acks=all rate=100/s
 word-consumer = 消费者：consumer audit
+word-program = 你自己的程序，由 `highwater cluster` 运行：program app
 word-network = 所有链路
 word-link = 单条链路：link broker 1 <-> broker 2 latency=50ms
 word-startup = broker 如何启动，例如加载日志的时间
@@ -3225,6 +3231,10 @@ problem-fetch-wait-beyond-lag = `replica.fetch.wait.max.ms` 不得大于 `replic
 problem-fetch-wait-beyond-socket-timeout = `replica.fetch.wait.max.ms` 不得大于 `replica.socket.timeout.ms`
 problem-no-offsets-topic = 消费者组都无法工作：`__consumer_offsets` 需要 { $replicas } 个 broker，但只有 { $brokers } 个
 problem-needs-group = `{ $what }` 对不属于消费者组的消费者不起作用
+problem-program-does-not-run = 程序 `{ $name }` 不会在这里运行，结果与它无关
+problem-no-program-here = 程序需要 Kafka 4.0 或更高版本，而不是 { $kafka }
+problem-not-seen-of-program = 无法对程序检查 `{ $words }`，因为 broker 看不到这一点
+problem-only-of-script = `{ $words }` 只涵盖脚本自己的客户端，不包括程序
 problem-mixed-protocols = 不模拟混用两种协议的消费者组，因此 `{ $group }` 的所有成员都使用第一个成员的协议
 problem-no-consumer-protocol = Kafka { $kafka } 没有 `group.protocol=consumer`，因此该成员使用 `classic`
 problem-commits-twice = `commit` 取代自动提交：请删除它或 `enable.auto.commit=true`
@@ -3247,6 +3257,8 @@ problem-unused-offsets-partition = `__consumer_offsets` 的分区 { $partition }
 ## Errors and warnings about a script: what to write instead
 
 fix-nodes = `broker 2`、`rack a`、`controller`、`zookeeper`、`producer web`、`consumer audit` 或 `all`
+fix-run-program = 请运行 `highwater cluster FILE -- COMMAND`
+fix-seen-of-program = 请检查 `records acknowledged`、`records lost` 或 `records at risk`
 fix-rack-line = 把 broker 放进机架：`brokers 1..2 broker.rack={ $name }`
 fix-racks = 现有的机架：{ $names }
 fix-zone = Kafka 把可用区和机房都称为机架：请写 `rack a`
@@ -3339,6 +3351,7 @@ thing-replica = 副本
 thing-log-dir = 日志目录
 thing-action = 动作
 thing-group = 消费者组
+thing-program = 程序
 
 ## What values a setting takes
 
@@ -4288,3 +4301,55 @@ harm-leaderless = 没有 leader
 harm-read-and-gone = 读到后消失
 harm-processed-and-gone = 处理后消失
 harm-unfinished = 未完成的操作
+
+## A real program against the simulated cluster
+
+cluster-ready = 集群已就绪，从第一个请求开始计时。按 Ctrl+C 停止。
+cluster-waits-for-program = 正在等待程序结束。再按一次 Ctrl+C 可强制结束。
+cluster-nothing-connected = 没有程序连接到集群。请让程序使用 `KAFKA_BOOTSTRAP_SERVERS` 中的地址，或用 `--port` 指定端口。
+cluster-none-acknowledged = broker 没有确认程序的任何消息。
+cluster-lost = { $all } 条已确认的消息中有 { $count } 条丢失。
+cluster-undecided = { $all } 条已确认的消息中有 { $count } 条仍可能丢失，取决于接下来发生的事。
+cluster-none-lost = 本次运行没有丢失已确认的消息。broker 共确认了 { $count } 条消息。
+cluster-place = { $count } 条在 { $partition }，从偏移量 { $offset } 开始，acks={ $acks }，确认时间为 { $when }。
+cluster-no-place = { $count } 条发往 { $partition }，acks=0，发送时间为 { $when }。
+cluster-elected = broker { $broker } 在 { $time } 当选，但没有这些消息。
+cluster-elected-uncleanly = broker { $broker } 在 { $time } 通过 unclean 选举当选，但没有这些消息。
+cluster-never-written = 没有任何日志写入过这些消息。
+cluster-and-why = { $place }{ $why }
+cluster-more-places = `--report` 会列出其余 { $count } 处。
+cluster-acks-0 = acks=0 时，消息一经发送就算作已确认。
+cluster-aborted = 已中止事务中的消息：{ $count } 条。
+cluster-open = 尚未结束的事务中的消息：{ $count } 条。
+cluster-hanging = 不会再有协调器来结束的事务中的消息：{ $count } 条。
+cluster-exposed = 事务已中止、消费者却能读到的消息：{ $count } 条。
+cluster-expired = 按保留策略删除的消息：{ $count } 条。
+cluster-written-again = 以相同批次再次写入日志的消息：{ $count } 条。
+cluster-refused = 被 broker 以 { $error } 拒绝的批次：{ $count } 个。
+cluster-fetched = 程序拉取了 { $count } 条消息。
+cluster-fetched-again = 再次拉取的消息：{ $count } 条。
+cluster-unfetched = { $partition } 中被程序跳过、从未拉取的消息：{ $count } 条。
+cluster-of-producer = 脚本中的生产者 { $name }：已确认 { $acknowledged } 条，丢失 { $lost } 条。
+cluster-too-late = 第 { $line } 行没有发生，因为运行在 { $time } 就结束了：{ $text }
+cluster-no-effect = 第 { $line } 行没有起作用：{ $text }
+cluster-failed = 程序失败（{ $status }）。
+cluster-behind = 模拟最多比时钟落后 { $length }，因此程序看到的 broker 比脚本中的慢。
+cluster-limit = 集群在 { $time } 停止，因为达到了上限（{ $limit }）。它是为测试而设计的，所有数据都保存在内存中。
+cluster-limit-events = { $count } 个事件
+cluster-limit-ids = { $count } 个生产者、消费者组或事务 ID
+cluster-limit-records = { $count } 条消息
+cluster-closed = 已关闭一个到 broker { $broker } 的连接：{ $reason }。
+cluster-tls = 它使用 TLS，请设置 `security.protocol=PLAINTEXT`
+cluster-sasl = 它请求 SASL，请设置 `security.protocol=PLAINTEXT`
+cluster-too-large = 请求有 { $size } 字节，而上限为 { $limit }
+cluster-unreadable = 它发送的不是有效的 Kafka 请求
+cluster-not-served = Highwater 不支持 { $request } 的第 { $version } 版
+cluster-unread = 程序没有读取响应
+cluster-too-many-connections = 已有 { $count } 个连接处于打开状态
+cluster-not-simulated = 主题 { $topic } 设置了 `{ $key }`，该参数不会被模拟。
+cluster-no-coordinator = 没有协调器，因为 `{ $topic }` 需要更多 broker。请在脚本中加入 `cluster { $key }=1`。
+cluster-scripted-group = 消费者组 { $group } 属于脚本中的消费者。请为程序设置另一个 `group.id`。
+cluster-static-member = 不模拟静态成员。请去掉 `group.instance.id`。
+cluster-only-actions = 集群运行时只能加入动作，且不能是 `create topic`。例如：`crash broker 1 for 5s`。
+cluster-past = 运行已经到了 { $time }。请写一个更晚的时间，或者去掉 `at`，让它立即发生。
+cluster-replayed = 重放得到了相同的哈希值 { $hash }。

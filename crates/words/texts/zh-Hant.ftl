@@ -823,6 +823,7 @@ why-administrator = 管理員
 why-administrator-alone = 管理員
 why-producer = 生產者 { $name }
 why-consumer = 消費者 { $name }
+why-program = 程式 { $name }
 why-everyone = 所有節點
 # $one, $other
 why-link-between = { $one } 與 { $other } 之間
@@ -1889,6 +1890,10 @@ error-coordinator-load-in-progress = 新的協調器還在讀取 __consumer_offs
 error-coordinator-not-available = 消費者群組所在的 __consumer_offsets partition 沒有 leader，或同步副本太少。消費者會重新尋找協調器。
 error-not-coordinator = 該 broker 不再是消費者群組所在 __consumer_offsets partition 的 leader。消費者會重新尋找協調器。
 error-illegal-generation = 消費者群組已在沒有該成員的情況下完成再平衡。它會交出 partition 並重新加入。
+error-inconsistent-group-protocol = 群組成員沒有共同的分配策略。
+error-invalid-session-timeout = 成員的 `session.timeout.ms` 超出了 broker 允許的範圍。
+error-member-id-required = 協調器已為新成員分配 ID，該成員會用這個 ID 重新加入。
+error-topic-already-exists = 同名的 topic 已經存在。
 error-unknown-member-id = 該消費者已不是群組成員，例如因為逾時。它會交出 partition 並重新加入。
 error-rebalance-in-progress = 消費者群組正在再平衡。成員會在下一次 poll 時重新加入。
 error-fenced-member-epoch = 該成員聲稱擁有的 partition 已被協調器分給其他成員。它會交出 partition 並重新加入。
@@ -3072,6 +3077,7 @@ word-feature = 叢集的功能
 word-topic = 一個 topic：topic orders replicas=[1,2,3]
 word-producer = 生產者：producer web acks=all rate=100/s
 word-consumer = 消費者：consumer audit
+word-program = 你自己的程式，由 `highwater cluster` 執行：program app
 word-network = 所有鏈路
 word-link = 單條鏈路：link broker 1 <-> broker 2 latency=50ms
 word-startup = broker 如何啟動，例如載入日誌的時間
@@ -3225,6 +3231,10 @@ problem-fetch-wait-beyond-lag = `replica.fetch.wait.max.ms` 不得大於 `replic
 problem-fetch-wait-beyond-socket-timeout = `replica.fetch.wait.max.ms` 不得大於 `replica.socket.timeout.ms`
 problem-no-offsets-topic = 消費者群組都無法運作：`__consumer_offsets` 需要 { $replicas } 個 broker，但只有 { $brokers } 個
 problem-needs-group = `{ $what }` 對不屬於消費者群組的消費者不起作用
+problem-program-does-not-run = 程式 `{ $name }` 不會在這裡執行，結果與它無關
+problem-no-program-here = 程式需要 Kafka 4.0 或更新的版本，而不是 { $kafka }
+problem-not-seen-of-program = 無法對程式檢查 `{ $words }`，因為 broker 看不到這一點
+problem-only-of-script = `{ $words }` 只涵蓋腳本自己的用戶端，不包括程式
 problem-mixed-protocols = 不模擬混用兩種協定的消費者群組，因此 `{ $group }` 的所有成員都使用第一個成員的協定
 problem-no-consumer-protocol = Kafka { $kafka } 沒有 `group.protocol=consumer`，因此該成員使用 `classic`
 problem-commits-twice = `commit` 取代自動提交：請刪除它或 `enable.auto.commit=true`
@@ -3247,6 +3257,8 @@ problem-unused-offsets-partition = `__consumer_offsets` 的 partition { $partiti
 ## Errors and warnings about a script: what to write instead
 
 fix-nodes = `broker 2`、`rack a`、`controller`、`zookeeper`、`producer web`、`consumer audit` 或 `all`
+fix-run-program = 請執行 `highwater cluster FILE -- COMMAND`
+fix-seen-of-program = 請檢查 `records acknowledged`、`records lost` 或 `records at risk`
 fix-rack-line = 把 broker 放進機架：`brokers 1..2 broker.rack={ $name }`
 fix-racks = 現有的機架：{ $names }
 fix-zone = Kafka 把可用區和機房都稱為機架：請寫 `rack a`
@@ -3339,6 +3351,7 @@ thing-replica = 副本
 thing-log-dir = 日誌目錄
 thing-action = 動作
 thing-group = 消費者群組
+thing-program = 程式
 
 ## What values a setting takes
 
@@ -4288,3 +4301,55 @@ harm-leaderless = 沒有 leader
 harm-read-and-gone = 讀到後消失
 harm-processed-and-gone = 處理後消失
 harm-unfinished = 未完成的操作
+
+## A real program against the simulated cluster
+
+cluster-ready = 叢集已就緒，從第一個請求開始計時。按 Ctrl+C 停止。
+cluster-waits-for-program = 正在等待程式結束。再按一次 Ctrl+C 可強制結束。
+cluster-nothing-connected = 沒有程式連線到叢集。請讓程式使用 `KAFKA_BOOTSTRAP_SERVERS` 中的位址，或用 `--port` 指定連接埠。
+cluster-none-acknowledged = broker 沒有確認程式的任何訊息。
+cluster-lost = { $all } 筆已確認的訊息中有 { $count } 筆遺失。
+cluster-undecided = { $all } 筆已確認的訊息中有 { $count } 筆仍可能遺失，取決於接下來發生的事。
+cluster-none-lost = 本次執行沒有遺失已確認的訊息。broker 共確認了 { $count } 筆訊息。
+cluster-place = { $count } 筆在 { $partition }，從 offset { $offset } 開始，acks={ $acks }，確認時間為 { $when }。
+cluster-no-place = { $count } 筆送往 { $partition }，acks=0，傳送時間為 { $when }。
+cluster-elected = broker { $broker } 在 { $time } 當選，但沒有這些訊息。
+cluster-elected-uncleanly = broker { $broker } 在 { $time } 透過 unclean 選舉當選，但沒有這些訊息。
+cluster-never-written = 沒有任何日誌寫入過這些訊息。
+cluster-and-why = { $place }{ $why }
+cluster-more-places = `--report` 會列出其餘 { $count } 處。
+cluster-acks-0 = acks=0 時，訊息一經傳送就算作已確認。
+cluster-aborted = 已中止交易中的訊息：{ $count } 筆。
+cluster-open = 尚未結束的交易中的訊息：{ $count } 筆。
+cluster-hanging = 不會再有協調器來結束的交易中的訊息：{ $count } 筆。
+cluster-exposed = 交易已中止、消費者卻能讀到的訊息：{ $count } 筆。
+cluster-expired = 依保留原則刪除的訊息：{ $count } 筆。
+cluster-written-again = 以相同批次再次寫入日誌的訊息：{ $count } 筆。
+cluster-refused = 被 broker 以 { $error } 拒絕的批次：{ $count } 個。
+cluster-fetched = 程式拉取了 { $count } 筆訊息。
+cluster-fetched-again = 再次拉取的訊息：{ $count } 筆。
+cluster-unfetched = { $partition } 中被程式跳過、從未拉取的訊息：{ $count } 筆。
+cluster-of-producer = 腳本中的生產者 { $name }：已確認 { $acknowledged } 筆，遺失 { $lost } 筆。
+cluster-too-late = 第 { $line } 行沒有發生，因為執行在 { $time } 就結束了：{ $text }
+cluster-no-effect = 第 { $line } 行沒有作用：{ $text }
+cluster-failed = 程式失敗（{ $status }）。
+cluster-behind = 模擬最多比時鐘落後 { $length }，因此程式看到的 broker 比腳本中的慢。
+cluster-limit = 叢集在 { $time } 停止，因為達到了上限（{ $limit }）。它是為測試而設計的，所有資料都保存在記憶體中。
+cluster-limit-events = { $count } 個事件
+cluster-limit-ids = { $count } 個生產者、消費者群組或交易 ID
+cluster-limit-records = { $count } 筆訊息
+cluster-closed = 已關閉一個到 broker { $broker } 的連線：{ $reason }。
+cluster-tls = 它使用 TLS，請設定 `security.protocol=PLAINTEXT`
+cluster-sasl = 它請求 SASL，請設定 `security.protocol=PLAINTEXT`
+cluster-too-large = 請求有 { $size } 位元組，而上限為 { $limit }
+cluster-unreadable = 它傳送的不是有效的 Kafka 請求
+cluster-not-served = Highwater 不支援 { $request } 的第 { $version } 版
+cluster-unread = 程式沒有讀取回應
+cluster-too-many-connections = 已有 { $count } 個連線處於開啟狀態
+cluster-not-simulated = topic { $topic } 設定了 `{ $key }`，這項設定不會被模擬。
+cluster-no-coordinator = 沒有協調器，因為 `{ $topic }` 需要更多 broker。請在腳本中加入 `cluster { $key }=1`。
+cluster-scripted-group = 消費者群組 { $group } 屬於腳本中的消費者。請為程式設定另一個 `group.id`。
+cluster-static-member = 不模擬靜態成員。請移除 `group.instance.id`。
+cluster-only-actions = 叢集執行時只能加入動作，且不能是 `create topic`。例如：`crash broker 1 for 5s`。
+cluster-past = 執行已經到了 { $time }。請寫一個更晚的時間，或者去掉 `at`，讓它立即發生。
+cluster-replayed = 重播得到了相同的雜湊值 { $hash }。

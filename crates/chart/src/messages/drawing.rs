@@ -148,7 +148,7 @@ impl<'a> Drawing<'a> {
         nodes.retain(|(node, _)| is_replica(*node) || shows(*node));
         order::sort_by_key(&mut nodes, |(node, who)| {
             let rank = match who {
-                Node::Producer(_) => 0,
+                Node::Producer(_) | Node::Program => 0,
                 Node::Broker(_) => 1,
                 Node::Controller(_) => 2,
                 Node::Consumer(_) => 3,
@@ -372,6 +372,7 @@ fn name(frame: &Frame, who: Node) -> String {
             let name = frame.names.consumer(usize::from(index));
             crate::text::shortened(name, 12.0, false, room)
         }
+        Node::Program => crate::text::shortened(frame.names.program(), 12.0, false, 96.0),
         Node::Admin => frame.words.admin.to_string(),
     }
 }

@@ -106,6 +106,9 @@ impl Names {
         if node == self.administrator {
             return administrator.to_owned();
         }
+        if let Some(name) = name_in(self.program.as_slice(), node) {
+            return self.texts.program(name);
+        }
         // A member and its output are one node.
         let consumer = name_in(&self.consumers, node).map(|name| self.texts.consumer(name));
         consumer
@@ -253,6 +256,7 @@ impl Names {
             }
             Endpoint::Producer(index) => client(&self.producers, index),
             Endpoint::Consumer(index) => client(&self.consumers, index),
+            Endpoint::Program => client(self.program.as_slice(), 0),
         }
     }
 

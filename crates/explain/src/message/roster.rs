@@ -18,6 +18,7 @@ pub struct Roster {
     pub(super) administrator: NodeId,
     pub(super) producers: Vec<(NodeId, String)>,
     pub(super) consumers: Vec<(NodeId, String)>,
+    pub(super) program: Option<(NodeId, String)>,
     /// The client library of each consumer, and then of each producer.
     libraries: Vec<&'static str>,
     groups: Vec<String>,
@@ -50,6 +51,7 @@ impl Roster {
             administrator: run.admin_node(),
             producers: producers.map(|(i, p)| (run.producer_node(i), p.name.clone())).collect(),
             consumers: consumers.map(|(i, c)| (run.consumer_node(i), c.name.clone())).collect(),
+            program: run.program_node().zip(schedule.program().map(|it| it.name.clone())),
             libraries: schedule
                 .consumers
                 .iter()

@@ -389,6 +389,8 @@ impl Faults {
             Endpoint::Node(id) => id == node,
             Endpoint::Producer(i) => self.producers.get(usize::from(i)) == Some(&node),
             Endpoint::Consumer(i) => self.consumers.get(usize::from(i)) == Some(&node),
+            // No reason is about a program.
+            Endpoint::Program => false,
             Endpoint::Everyone => true,
             Endpoint::Rack(_) => end.rack_nodes(&self.racks).contains(&node),
         }

@@ -46,7 +46,7 @@ impl<'a> Causes<'a> {
         let is_end = |end: Endpoint| match end {
             Endpoint::Node(node) => nodes.contains(&node),
             Endpoint::Everyone | Endpoint::Rack(_) => !nodes.is_empty(),
-            Endpoint::Producer(_) | Endpoint::Consumer(_) => false,
+            Endpoint::Producer(_) | Endpoint::Consumer(_) | Endpoint::Program => false,
         };
         let touches = |fault: &&Fault| match fault.kind {
             FaultKind::Cut(link) | FaultKind::Slowed(link, _) => {

@@ -9,7 +9,7 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::message::{
-    FetchPartition, FetchPartitionResponse, FetchRequest, IsolationLevel, LeaderAndEpoch,
+    Channel, FetchPartition, FetchPartitionResponse, FetchRequest, IsolationLevel, LeaderAndEpoch,
     ReplicaState, RequestId,
 };
 use crate::one_or_many::OneOrMany;
@@ -46,7 +46,9 @@ impl Broker {
                 }
                 self.detach_parked_fetch(id);
             }
-            None if self.can_have_session(request) => {}
+            // A program expects every partition in the response.
+            None if self.can_have_session(request) && to.connection.channel != Channel::Program => {
+            }
             None => return None,
         }
         Some(self.partitions.open_session(earlier, to.connection, request))

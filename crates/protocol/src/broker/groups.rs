@@ -10,6 +10,7 @@ use crate::internal::Content;
 use crate::io::Outbox;
 use crate::message::{GroupAnswer, GroupCall, GroupRequest, GroupResponse, RequestId};
 use crate::partition::Partition;
+use crate::program::{Commit, GroupDescription, Handle, MemberAnswer, MemberCall};
 use crate::time::{Micros, Time};
 use crate::transaction::{Decision, Identity};
 use crate::types::{Acks, NodeId, Offset, PartitionId, ProducerId};
@@ -27,7 +28,7 @@ pub(super) struct Groups {
     groups: Vec<Group>,
     /// These ascend by the offset that the high watermark has to reach.
     waiting: VecDeque<Waiting>,
-    commits: VecDeque<(Offset, GroupId, CommittedOffset)>,
+    commits: VecDeque<(Offset, GroupId, Commit)>,
     markers: VecDeque<(Offset, ProducerId, Decision)>,
 }
 
@@ -91,22 +92,43 @@ impl Broker {
     ) -> Result<(), ErrorCode> {
         shard.check_loaded(out.now())?;
         let id = request.group.id;
+        let plain = |offsets: &[CommittedOffset]| -> Vec<Commit> {
+            offsets.iter().map(|commit| (*commit, Handle::default())).collect()
+        };
         match &request.call {
-            GroupCall::OffsetCommit(offsets) => self.commit(shard, to, request, offsets, out),
+            GroupCall::OffsetCommit(all) => self.commit(shard, to, request, &plain(all), out),
             GroupCall::TxnOffsetCommit(offsets, _, producer) => {
-                self.hold(shard, (to, request), (offsets, *producer), out)
+                self.hold(shard, (to, request), (&plain(offsets), *producer), out)
+            }
+            GroupCall::Program(MemberCall::Commit(offsets, transaction)) => match transaction {
+                None => self.commit(shard, to, request, offsets, out),
+                Some((_, producer)) => self.hold(shard, (to, request), (offsets, *producer), out),
+            },
+            GroupCall::Program(call @ (MemberCall::FetchOffsets | MemberCall::Describe)) => {
+                let group = Group::of(&mut shard.state.groups, id);
+                let held = group.held.iter().map(|(_, (commit, _))| commit.partition);
+                let answer = match call {
+                    MemberCall::Describe => MemberAnswer::Described(group.describe()),
+                    _ => MemberAnswer::Offsets(group.offsets.clone(), held.collect()),
+                };
+                self.answer(shard, to, success(GroupAnswer::Program(answer)), out);
+                Ok(())
             }
             GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => {
                 let group = Group::of(&mut shard.state.groups, id);
                 let offsets = match &request.call {
                     GroupCall::StableOffsetFetch(wanted) => group.stable_offsets(wanted)?,
-                    _ => group.offsets.clone(),
+                    _ => group.plain_offsets(),
                 };
                 self.answer(shard, to, success(GroupAnswer::OffsetFetch(offsets)), out);
                 Ok(())
             }
             call => {
-                if matches!(call, GroupCall::JoinGroup(_)) && self.is_new_coordinator() {
+                let joins = matches!(
+                    call,
+                    GroupCall::JoinGroup(_) | GroupCall::Program(MemberCall::Join(_))
+                );
+                if joins && self.is_new_coordinator() {
                     self.wait(shard, to, None, out.now());
                 }
                 self.change(shard, id, out, |group, effects| group.handle(to, request, effects))
@@ -124,12 +146,12 @@ impl Broker {
         shard: &mut Shard,
         to: RequestId,
         request: &GroupRequest,
-        offsets: &[CommittedOffset],
+        offsets: &[Commit],
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
         let id = request.group.id;
         let group = Group::of(&mut shard.state.groups, id);
-        group.check_commit(request, offsets, out.now())?;
+        group.check_commit(request, (offsets, true), out.now())?;
         let end =
             self.write_group(shard.partition, (id, Record::Commit(offsets.to_vec())), None, out)?;
         if self.is_new_coordinator() {
@@ -145,13 +167,13 @@ impl Broker {
         &mut self,
         shard: &mut Shard,
         (to, request): (RequestId, &GroupRequest),
-        (offsets, producer): (&[CommittedOffset], Identity),
+        (offsets, producer): (&[Commit], Identity),
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
         let id = request.group.id;
         let group = Group::of(&mut shard.state.groups, id);
         if self.known.features.groups_fence_transactions && request.generation != NO_GENERATION {
-            group.check_commit(request, offsets, out.now())?;
+            group.check_commit(request, (offsets, false), out.now())?;
         }
         self.write_group(
             shard.partition,
@@ -223,9 +245,10 @@ impl Broker {
         out: &mut Outbox,
     ) {
         let waits = match response.answer {
-            GroupAnswer::JoinGroup(_) => false,
+            GroupAnswer::JoinGroup(_) | GroupAnswer::Program(MemberAnswer::Joined(_)) => false,
             GroupAnswer::OffsetCommit
             | GroupAnswer::TxnOffsetCommit
+            | GroupAnswer::Program(MemberAnswer::Synced(_))
             | GroupAnswer::SyncGroup(_) => response.error.is_none(),
             _ => self.is_new_coordinator(),
         };
@@ -262,7 +285,7 @@ impl Broker {
         let groups = group::load(partition.log.records(), out.now());
         let loaded = out.emit(Event::CoordinatorLoaded { partition: id });
         for Group { id: group, offsets, .. } in &groups {
-            for &CommittedOffset { partition, offset, .. } in offsets {
+            for &(CommittedOffset { partition, offset, .. }, _) in offsets {
                 out.emit_because(Event::OffsetLoaded { partition, group: *group, offset }, loaded);
             }
         }
@@ -290,14 +313,14 @@ impl Broker {
             if !self.is_new_coordinator() {
                 Group::of(&mut shard.state.groups, group).store(commit);
             }
-            let CommittedOffset { partition, offset, .. } = commit;
+            let CommittedOffset { partition, offset, .. } = commit.0;
             out.emit_because(Event::OffsetCommitted { partition, group, offset }, cause);
         }
         while let Some((_, producer, decision)) =
             shard.state.markers.pop_front_if(|it| it.0 <= reached)
         {
             for own in &mut shard.state.groups {
-                for CommittedOffset { partition, offset, .. } in
+                for (CommittedOffset { partition, offset, .. }, _) in
                     own.end_transaction(producer, decision)
                 {
                     out.emit_because(
@@ -366,6 +389,13 @@ impl Broker {
             }
             self.put_back(shard, out);
         }
+    }
+
+    /// The groups that this broker coordinates.
+    pub(super) fn list_groups(&self, now: Time) -> Result<Vec<GroupDescription>, ErrorCode> {
+        let shards = || self.coordinator.iter().flat_map(|own| &own.shards);
+        shards().try_for_each(|shard| shard.check_loaded(now))?;
+        Ok(shards().flat_map(|shard| &shard.state.groups).map(Group::describe).collect())
     }
 
     /// Internal: see [`Group::waits`].

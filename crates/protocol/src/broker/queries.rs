@@ -1,12 +1,14 @@
-//! Answers that change nothing: offsets and epochs.
+//! Answers that change no log: offsets, epochs, and what a program asks any broker.
 
 use super::Broker;
 use crate::error_code::ErrorCode;
+use crate::io::Outbox;
 use crate::message::{
     EpochEndOffset, ListOffsetsRequest, ListOffsetsResponse, ListOffsetsTimestamp,
-    OffsetsForLeaderEpochRequest, OffsetsForLeaderEpochResponse,
+    OffsetsForLeaderEpochRequest, OffsetsForLeaderEpochResponse, RequestId,
 };
 use crate::partition::Partition;
+use crate::program::{Query, QueryAnswer};
 use crate::types::{PartitionId, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 
 impl Broker {
@@ -16,6 +18,27 @@ impl Broker {
         Ok(partition)
     }
 
+    pub(super) fn handle_query(&mut self, to: RequestId, query: &Query, out: &mut Outbox) {
+        let answer = match query {
+            Query::Metadata => QueryAnswer::Metadata(self.known.image.clone()),
+            Query::ProducerId => QueryAnswer::ProducerId(out.new_producer_id()),
+            Query::Batches(request) => {
+                let end = self.list_offsets(*request);
+                let log = self.partition(request.partition).filter(|_| end.error.is_none());
+                let read =
+                    log.map(|it| it.log.read(it.log.log_start_offset(), end.offset, u64::MAX));
+                QueryAnswer::Batches(end, read.unwrap_or_default().to_vec())
+            }
+            Query::LastStableOffsets(all) => {
+                let of = |id: &PartitionId| Some(self.partition(*id)?.log.last_stable_offset());
+                QueryAnswer::LastStableOffsets(all.iter().map(of).collect())
+            }
+            Query::Groups => QueryAnswer::Groups(self.list_groups(out.now())),
+            Query::CreateTopic(creation) => return self.forward(to, creation, out),
+        };
+        self.respond(to, Box::new(answer), out);
+    }
+
     /// ListOffsets (R9.5, KIP-207).
     pub(super) fn list_offsets(&self, request: ListOffsetsRequest) -> ListOffsetsResponse {
         let answer = self.led(request.partition, request.current_leader_epoch).and_then(|p| {
@@ -23,7 +46,11 @@ impl Broker {
             let epoch_start = p.leading.as_ref().map_or(0, |leading| leading.epoch_start);
             let waits = self.known.features.latest_offset_waits_for_epoch_start;
             let offset = match request.timestamp {
-                ListOffsetsTimestamp::Earliest => log.log_start_offset(),
+                ListOffsetsTimestamp::Earliest => {
+                    let first = log.epochs().entries().first();
+                    let epoch = first.map_or(p.leader_epoch, |(epoch, _)| *epoch);
+                    return Ok((log.log_start_offset(), epoch));
+                }
                 ListOffsetsTimestamp::Latest if request.from_replica => log.log_end_offset(),
                 _ if waits && epoch_start > log.high_watermark() => {
                     return Err(ErrorCode::OffsetNotAvailable);

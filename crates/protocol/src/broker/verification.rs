@@ -9,6 +9,7 @@ use crate::io::Outbox;
 use crate::message::{
     Connection, Envelope, GroupCall, Message, RequestId, TransactionCall, TransactionRequest,
 };
+use crate::program::MemberCall;
 use crate::time::{Micros, Time};
 use crate::transaction::{Identity, TransactionKey};
 use crate::types::{NodeId, PartitionId, ProducerId};
@@ -91,7 +92,8 @@ fn writes(
             (request.transaction?, producer, &request.partitions[..], None)
         }
         Message::GroupRequest(request) => match request.call {
-            GroupCall::TxnOffsetCommit(_, key, producer) => {
+            GroupCall::TxnOffsetCommit(_, key, producer)
+            | GroupCall::Program(MemberCall::Commit(_, Some((key, producer)))) => {
                 (key, producer, &[][..], request.group.partition)
             }
             _ => return None,

@@ -104,7 +104,7 @@ config! {
         /// `offsets.commit.timeout.ms`: how long a coordinator waits for the high watermark.
         offsets_commit_timeout_ms: Micros = ms(5_000),
         group_initial_rebalance_delay_ms: Micros = ms(3_000),
-        /// No rule reads it: a script is warned of a shorter session.
+        /// A program's shorter session is refused. A script is only warned of one.
         group_min_session_timeout_ms: Micros = ms(6_000),
         group_consumer_session_timeout_ms: Micros = ms(45_000),
         group_consumer_heartbeat_interval_ms: Micros = ms(5_000),

@@ -1,24 +1,25 @@
 //! The classic protocol: every member joins again, and the leader assigns (class `ClassicGroup`;
 //! R10.10).
 
-use super::state::{Effects, Group, InitialDelay, State};
+use super::state::{Effects, Group, InitialDelay, Member, State};
 use super::{Departure, GroupProtocol, MemberId};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::message::{GroupAnswer, GroupResponse, Joining, RequestId};
-use crate::types::PartitionId;
+use crate::program::{MemberAnswer, Offer};
 
 impl Group {
     pub(super) fn join(
         &mut self,
         to: RequestId,
         id: MemberId,
-        joining: Joining,
+        (joining, offer): (Joining, Option<&Offer>),
         effects: &mut Effects,
     ) {
         let (known, was_empty) = (self.index(id).ok(), self.members.is_empty());
         // A member that has only missed an answer gets it again. The leader may have news.
         if let Some(index) = known
+            && self.members[index].offer.as_ref() == offer
             && (self.state == State::CompletingRebalance
                 || self.state == State::Stable && index > 0)
         {
@@ -27,6 +28,10 @@ impl Group {
         }
         self.protocol = GroupProtocol::Classic;
         let index = known.unwrap_or_else(|| self.add(id, joining, effects.out));
+        let member = &mut self.members[index];
+        (member.session_timeout, member.rebalance_timeout) =
+            (joining.session_timeout, joining.rebalance_timeout);
+        member.offer = offer.cloned();
         if let (State::PreparingRebalance { delay: Some(delay), .. }, None) =
             (&mut self.state, known)
         {
@@ -70,7 +75,7 @@ impl Group {
             let until = now + effects.config.group_initial_rebalance_delay_ms;
             *delay = Some(InitialDelay { until, has_grown: false }).filter(|_| until > now);
         }
-        let all_joined = self.members.iter().all(|member| member.is_waiting);
+        let all_joined = self.pending.is_empty() && self.members.iter().all(|it| it.is_waiting);
         if now < *deadline && !(all_joined && (delay.is_none() || self.members.is_empty())) {
             return;
         }
@@ -94,6 +99,9 @@ impl Group {
 
     /// The answer to a member's JoinGroup. Only the leader is told who the members are.
     fn joined(&self, index: usize) -> GroupResponse {
+        if self.members[index].offer.is_some() {
+            return self.response(GroupAnswer::Program(MemberAnswer::Joined(self.describe())));
+        }
         let members = self.members.iter().map(|member| (member.id, member.subscription));
         self.response(GroupAnswer::JoinGroup(members.filter(|_| index == 0).collect()))
     }
@@ -106,7 +114,7 @@ impl Group {
         &mut self,
         to: RequestId,
         index: usize,
-        assignments: &[(MemberId, Vec<PartitionId>)],
+        assign: impl Fn(&mut Member),
         effects: &mut Effects,
     ) {
         if let State::PreparingRebalance { .. } = self.state {
@@ -119,10 +127,7 @@ impl Group {
             if index > 0 {
                 return;
             }
-            for member in &mut self.members {
-                let own = assignments.iter().find(|(id, _)| *id == member.id);
-                member.assigned = own.map(|(_, partitions)| partitions.clone()).unwrap_or_default();
-            }
+            self.members.iter_mut().for_each(assign);
             effects.writes_members = true;
             self.become_stable(effects.out);
         }
@@ -131,7 +136,10 @@ impl Group {
             let Some(to) = member.request.take() else { continue };
             member.is_waiting = false;
             member.renew_session(effects.out.now());
-            let answer = GroupAnswer::SyncGroup(member.assigned.clone());
+            let answer = match member.offer {
+                Some(_) => GroupAnswer::Program(MemberAnswer::Synced(member.assignment)),
+                None => GroupAnswer::SyncGroup(member.assigned.clone()),
+            };
             effects.replies.push((to, self.response(answer)));
         }
     }

@@ -1,16 +1,17 @@
 //! The records of `__consumer_offsets`, and reading them back (R10.3, R10.5).
 
 use super::state::{Group, Member};
-use super::{CommittedOffset, GroupProtocol, MemberId, Subscription};
+use super::{GroupProtocol, MemberId, Subscription};
 use crate::internal::Content;
 use crate::log::Records;
+use crate::program::{Commit, Handle, Offer};
 use crate::time::{Micros, Time};
 use crate::types::{BatchKind, PartitionId};
 
 /// What one batch says about a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Record {
-    Commit(Vec<CommittedOffset>),
+    Commit(Vec<Commit>),
     /// The whole membership.
     Members {
         generation: i32,
@@ -27,6 +28,8 @@ pub(crate) struct StoredMember {
     session_timeout: Micros,
     rebalance_timeout: Micros,
     owned: Vec<PartitionId>,
+    offer: Option<Offer>,
+    assignment: Handle,
 }
 
 impl Record {
@@ -49,7 +52,16 @@ impl Group {
             let Member { id, epoch, subscription, session_timeout, rebalance_timeout, .. } =
                 *member;
             let owned = [&member.assigned[..], &member.revoking].concat();
-            StoredMember { id, epoch, subscription, session_timeout, rebalance_timeout, owned }
+            StoredMember {
+                id,
+                epoch,
+                subscription,
+                session_timeout,
+                rebalance_timeout,
+                owned,
+                offer: member.offer.clone(),
+                assignment: member.assignment,
+            }
         };
         let members = self.members.iter().map(stored).collect();
         Record::Members { generation: self.generation, protocol: self.protocol, members }
@@ -67,6 +79,8 @@ impl StoredMember {
             session_timeout,
             rebalance_timeout,
             assigned,
+            offer: self.offer.clone(),
+            assignment: self.assignment,
             ..Member::new(id)
         }
     }

@@ -9,6 +9,7 @@ use crate::event::Event;
 use crate::io::Outbox;
 use crate::message::{GroupAnswer, GroupCall, GroupRequest, GroupResponse, Joining, RequestId};
 use crate::order;
+use crate::program::{Commit, Handle, MemberCall, Offer};
 use crate::time::{Micros, Time};
 use crate::transaction::Decision;
 use crate::types::{NodeId, PartitionId, ProducerId};
@@ -33,6 +34,22 @@ pub(super) enum State {
     CompletingRebalance,
 }
 
+impl State {
+    /// An error for the JoinGroup or SyncGroup that a member waits with.
+    fn refusal(self, error: ErrorCode) -> GroupResponse {
+        let answer = match self {
+            State::PreparingRebalance { .. } => GroupAnswer::JoinGroup(Vec::new()),
+            _ => GroupAnswer::SyncGroup(Vec::new()),
+        };
+        GroupResponse { error, generation: NO_GENERATION, answer }
+    }
+}
+
+/// What the leader has assigned to a member; nothing if it has left the member out.
+fn share<T: Clone + Default>(assignments: &[(MemberId, T)], member: MemberId) -> T {
+    assignments.iter().find(|(id, _)| *id == member).map(|it| it.1.clone()).unwrap_or_default()
+}
+
 /// A group that was empty waits for further members (`group.initial.rebalance.delay.ms`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct InitialDelay {
@@ -45,15 +62,17 @@ pub(super) struct InitialDelay {
 pub(crate) struct Group {
     pub id: GroupId,
     /// Ascending by partition.
-    pub offsets: Vec<CommittedOffset>,
+    pub offsets: Vec<Commit>,
     /// Offsets that wait for the marker of their transaction (R11.8).
-    pub held: Vec<(ProducerId, CommittedOffset)>,
+    pub held: Vec<(ProducerId, Commit)>,
     pub(super) protocol: GroupProtocol,
     /// With KIP-848, the group epoch.
     pub(super) generation: i32,
     pub(super) state: State,
     /// In the order of their joining. The first one leads a classic group.
     pub(super) members: Vec<Member>,
+    /// Ids that were given out and haven't joined yet, each with the end of its session.
+    pub(super) pending: Vec<(MemberId, Time)>,
 }
 
 /// Its lists of partitions ascend.
@@ -65,6 +84,9 @@ pub(super) struct Member {
     pub rebalance_timeout: Micros,
     pub expires: Time,
     pub assigned: Vec<PartitionId>,
+    /// A program's member has these in place of `subscription` and `assigned`.
+    pub offer: Option<Offer>,
+    pub assignment: Handle,
     /// Classic: whether it has joined in this rebalance, or waits for its assignment.
     pub is_waiting: bool,
     /// Classic: the JoinGroup or SyncGroup that it waits with, unless that was refused.
@@ -85,6 +107,8 @@ impl Member {
             rebalance_timeout: Micros::ZERO,
             expires: Time::NEVER,
             assigned: Vec::new(),
+            offer: None,
+            assignment: Handle::default(),
             is_waiting: false,
             request: None,
             epoch: 0,
@@ -130,21 +154,27 @@ impl Group {
                 generation: 0,
                 state,
                 members,
+                pending: Vec::new(),
             });
             groups.len() - 1
         });
         &mut groups[index]
     }
 
-    pub fn store(&mut self, commit: CommittedOffset) {
-        match self.offsets.binary_search_by_key(&commit.partition, |own| own.partition) {
+    pub fn store(&mut self, commit: Commit) {
+        match self.offsets.binary_search_by_key(&commit.0.partition, |own| own.0.partition) {
             Ok(index) => self.offsets[index] = commit,
             Err(index) => self.offsets.insert(index, commit),
         }
     }
 
-    pub fn hold(&mut self, producer: ProducerId, offsets: &[CommittedOffset]) {
+    pub fn hold(&mut self, producer: ProducerId, offsets: &[Commit]) {
         self.held.extend(offsets.iter().map(|commit| (producer, *commit)));
+    }
+
+    /// The committed offsets without their metadata.
+    pub fn plain_offsets(&self) -> Vec<CommittedOffset> {
+        self.offsets.iter().map(|(commit, _)| *commit).collect()
     }
 
     /// The committed offsets, unless a `wanted` partition has one in an open transaction (R11.8).
@@ -153,8 +183,8 @@ impl Group {
         &self,
         wanted: &[PartitionId],
     ) -> Result<Vec<CommittedOffset>, ErrorCode> {
-        let mut offsets = self.offsets.clone();
-        for (_, held) in &self.held {
+        let mut offsets = self.plain_offsets();
+        for (_, (held, _)) in &self.held {
             if wanted.contains(&held.partition) {
                 return Err(ErrorCode::UnstableOffsetCommit);
             }
@@ -166,11 +196,7 @@ impl Group {
     }
 
     /// Takes a marker. Returns the offsets that it has committed.
-    pub fn end_transaction(
-        &mut self,
-        producer: ProducerId,
-        decision: Decision,
-    ) -> Vec<CommittedOffset> {
+    pub fn end_transaction(&mut self, producer: ProducerId, decision: Decision) -> Vec<Commit> {
         let own = self.held.extract_if(.., |it| it.0 == producer).map(|it| it.1);
         let committed: Vec<_> = own.filter(|_| decision == Decision::Commit).collect();
         committed.iter().for_each(|commit| self.store(*commit));
@@ -188,13 +214,26 @@ impl Group {
         effects: &mut Effects,
     ) -> Result<(), ErrorCode> {
         match &request.call {
-            GroupCall::JoinGroup(joining) => self.join(to, request.member, *joining, effects),
-            GroupCall::SyncGroup(assignments) => {
-                self.sync(to, self.current(request)?, assignments, effects);
+            GroupCall::JoinGroup(joining) => {
+                self.join(to, request.member, (*joining, None), effects);
+            }
+            GroupCall::Program(MemberCall::Join(join)) => {
+                self.admit(to, request.member, join, effects)?;
+            }
+            GroupCall::SyncGroup(all) => {
+                let assign = |member: &mut Member| member.assigned = share(all, member.id);
+                self.sync(to, self.current(request)?, assign, effects);
+            }
+            GroupCall::Program(MemberCall::Sync(all)) => {
+                let assign = |member: &mut Member| member.assignment = share(all, member.id);
+                self.sync(to, self.current(request)?, assign, effects);
             }
             GroupCall::Heartbeat => self.heartbeat(to, self.current(request)?, effects),
             GroupCall::ConsumerGroupHeartbeat(..) | GroupCall::LeaveGroup if request.leaves() => {
-                self.remove(self.index(request.member)?, Departure::Left, effects);
+                match self.take_pending(request.member) {
+                    true => self.try_to_complete_join(effects),
+                    false => self.remove(self.index(request.member)?, Departure::Left, effects),
+                }
                 effects.replies.push((to, request.refusal(ErrorCode::None)));
             }
             GroupCall::ConsumerGroupHeartbeat(joining, owned) => {
@@ -212,7 +251,7 @@ impl Group {
     pub fn check_commit(
         &mut self,
         request: &GroupRequest,
-        offsets: &[CommittedOffset],
+        (offsets, is_plain): (&[Commit], bool),
         now: Time,
     ) -> Result<(), ErrorCode> {
         if request.generation == NO_GENERATION && self.members.is_empty() {
@@ -220,11 +259,10 @@ impl Group {
         }
         if self.protocol == GroupProtocol::Consumer {
             let member = &self.members[self.index(request.member)?];
-            let holds_all = offsets.iter().all(|commit| member.holds(&commit.partition));
+            let holds_all = offsets.iter().all(|(commit, _)| member.holds(&commit.partition));
             return if holds_all { Ok(()) } else { Err(ErrorCode::StaleMemberEpoch) };
         }
         let index = self.current(request)?;
-        let is_plain = matches!(request.call, GroupCall::OffsetCommit(_));
         if is_plain && self.state == State::CompletingRebalance {
             return Err(ErrorCode::RebalanceInProgress);
         }
@@ -259,6 +297,11 @@ impl Group {
 
     /// Removes a member, and shares its partitions among the others.
     fn remove(&mut self, index: usize, why: Departure, effects: &mut Effects) {
+        // A program can leave on one connection while it waits on another.
+        let member = &self.members[index];
+        if let Some(to) = member.request.filter(|_| member.offer.is_some()) {
+            effects.replies.push((to, self.state.refusal(ErrorCode::UnknownMemberId)));
+        }
         self.drop_member(index, why, effects.out);
         match self.protocol {
             GroupProtocol::Classic => {
@@ -282,12 +325,14 @@ impl Group {
             }
             State::Stable | State::CompletingRebalance => Time::NEVER,
         };
-        self.members.iter().map(|member| member.departure().0).fold(rebalance, Time::min)
+        let departures = self.members.iter().map(|member| member.departure().0);
+        departures.chain(self.pending.iter().map(|it| it.1)).fold(rebalance, Time::min)
     }
 
     /// Removes members whose time is up, and ends a rebalance whose time is (R10.11).
     pub fn expire(&mut self, effects: &mut Effects) {
         let now = effects.out.now();
+        self.pending.retain(|(_, expires)| *expires > now);
         while let Some(index) = self.members.iter().position(|it| it.departure().0 <= now) {
             self.remove(index, self.members[index].departure().1, effects);
         }
@@ -304,12 +349,7 @@ impl Group {
         for member in &mut self.members {
             member.is_waiting = false;
             member.renew_session(effects.out.now());
-            let answer = match self.state {
-                State::PreparingRebalance { .. } => GroupAnswer::JoinGroup(Vec::new()),
-                _ => GroupAnswer::SyncGroup(Vec::new()),
-            };
-            let response = GroupResponse { error, generation: NO_GENERATION, answer };
-            effects.replies.extend(member.request.take().map(|to| (to, response)));
+            effects.replies.extend(member.request.take().map(|to| (to, self.state.refusal(error))));
         }
     }
 

@@ -58,11 +58,6 @@ impl BatchMetadata {
     fn last_sequence(&self) -> i32 {
         sequence_after(self.base_sequence, i64::from(self.count) - 1)
     }
-
-    /// Whether the sequences `first..=last` are among this batch's (without wrapping).
-    fn holds(&self, first: i32, last: i32) -> bool {
-        self.base_sequence <= first && first <= last && last <= self.last_sequence()
-    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -108,9 +103,11 @@ impl ProducerStates {
         if first == expected {
             return SequenceCheck::Append;
         }
-        match entry.batches.iter().find(|known| same_epoch && known.holds(first, last)) {
-            Some(known) => {
-                let base_offset = known.base_offset + Offset::from(first - known.base_sequence);
+        let is_it = |known: &&BatchMetadata| {
+            same_epoch && (known.base_sequence, known.last_sequence()) == (first, last)
+        };
+        match entry.batches.iter().find(is_it) {
+            Some(&BatchMetadata { base_offset, .. }) => {
                 let next_offset = base_offset + Offset::from(batch.count);
                 SequenceCheck::Duplicate { base_offset, next_offset }
             }
@@ -215,6 +212,7 @@ mod tests {
         let out_of_order = Refuse(ErrorCode::OutOfOrderSequenceNumber);
         assert_eq!(states.check(&batch(0, 10, 1)), out_of_order, "older than five batches");
         assert_eq!(states.check(&batch(70, 1, 1)), out_of_order, "a gap");
+        assert_eq!(states.check(&batch(22, 5, 1)), out_of_order, "a part of a batch");
         assert_eq!(states.check(&batch(60, 1, 0)), Refuse(ErrorCode::InvalidProducerEpoch));
         assert_eq!(states.check(&batch(60, 1, 2)), out_of_order, "a new epoch starts at 0");
         assert_eq!(states.check(&batch(0, 1, 2)), Append);

@@ -44,6 +44,7 @@ pub enum AdminRequest {
 
 /// A topic to be created. Its number and those of its partitions are given out by the world.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct NewTopic {
     pub topic: TopicId,
     pub partitions: Vec<PartitionId>,
@@ -53,6 +54,7 @@ pub struct NewTopic {
 
 /// Where a new topic's replicas go.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Assignment {
     /// As listed, a list a partition, the preferred leader first (R6.51).
     Manual(Vec<Vec<NodeId>>),

@@ -9,6 +9,7 @@ use crate::types::{Acks, BrokerEpoch, LeaderEpoch, NodeId, Offset, PartitionId, 
 
 /// Appends batches to partitions that the receiver leads. Carries no leader epoch (R2.2).
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ProduceRequest {
     pub acks: Acks,
     /// How long the broker may wait for replication (`request.timeout.ms` of the producer).
@@ -32,6 +33,7 @@ impl ProduceRequest {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ProducePartition {
     pub partition: PartitionId,
     pub batch: RecordBatch,
@@ -63,6 +65,7 @@ pub struct LeaderAndEpoch {
 
 /// Who fetches as a replica, and in which incarnation (KIP-903).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReplicaState {
     pub replica_id: NodeId,
     /// Its broker epoch, -1 until it has registered.
@@ -72,6 +75,7 @@ pub struct ReplicaState {
 /// What a consumer may read up to (`isolation.level`): the high watermark, or the last stable
 /// offset.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum IsolationLevel {
     #[default]
     ReadUncommitted,
@@ -80,6 +84,7 @@ pub enum IsolationLevel {
 
 /// Reads records: from a follower for replication, from a consumer to read.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct FetchRequest {
     /// The follower that fetches; `None` for a consumer.
     pub replica: Option<ReplicaState>,
@@ -97,6 +102,7 @@ pub struct FetchRequest {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct FetchPartition {
     pub partition: PartitionId,
     pub fetch_offset: Offset,
@@ -167,6 +173,7 @@ impl FetchPartitionResponse {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ListOffsetsTimestamp {
     /// -2: the log start offset.
     Earliest,
@@ -178,6 +185,7 @@ pub enum ListOffsetsTimestamp {
 
 /// Asks for the earliest or latest offset of a partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ListOffsetsRequest {
     pub from_replica: bool,
     pub partition: PartitionId,
@@ -198,6 +206,7 @@ pub struct ListOffsetsResponse {
 
 /// Asks where a leader epoch ends (KIP-101, R3.17).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct OffsetsForLeaderEpochRequest {
     pub partition: PartitionId,
     /// The leader epoch known to the asker, -1 if none.

@@ -2,11 +2,13 @@
 
 use crate::error_code::ErrorCode;
 use crate::group::{CommittedOffset, GroupKey, MemberId, NO_GENERATION, Subscription};
+use crate::program::{MemberAnswer, MemberCall};
 use crate::time::Micros;
 use crate::transaction::{Identity, TransactionKey};
 use crate::types::{NodeId, PartitionId};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct GroupRequest {
     pub group: GroupKey,
     pub member: MemberId,
@@ -16,6 +18,7 @@ pub struct GroupRequest {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum GroupCall {
     /// Any broker answers it.
     FindCoordinator,
@@ -33,10 +36,13 @@ pub enum GroupCall {
     StableOffsetFetch(Vec<PartitionId>),
     /// From the member's producer, for its open transaction.
     TxnOffsetCommit(Vec<CommittedOffset>, TransactionKey, Identity),
+    #[doc(hidden)]
+    Program(MemberCall),
 }
 
 /// What a member says about itself when it joins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Joining {
     pub subscription: Subscription,
     pub session_timeout: Micros,
@@ -66,6 +72,8 @@ pub enum GroupAnswer {
     /// All offsets of the group, ascending by partition.
     OffsetFetch(Vec<CommittedOffset>),
     TxnOffsetCommit,
+    #[doc(hidden)]
+    Program(MemberAnswer),
 }
 
 impl GroupRequest {
@@ -81,6 +89,14 @@ impl GroupRequest {
             GroupCall::OffsetCommit(_) => "OffsetCommitRequest",
             GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => "OffsetFetchRequest",
             GroupCall::TxnOffsetCommit(..) => "TxnOffsetCommitRequest",
+            GroupCall::Program(ref call) => match call {
+                MemberCall::Join(_) => "JoinGroupRequest",
+                MemberCall::Sync(_) => "SyncGroupRequest",
+                MemberCall::Commit(_, None) => "OffsetCommitRequest",
+                MemberCall::Commit(..) => "TxnOffsetCommitRequest",
+                MemberCall::FetchOffsets => "OffsetFetchRequest",
+                MemberCall::Describe => "DescribeGroupsRequest",
+            },
         }
     }
 
@@ -108,6 +124,15 @@ impl GroupRequest {
                 GroupAnswer::OffsetFetch(Vec::new())
             }
             GroupCall::TxnOffsetCommit(..) => GroupAnswer::TxnOffsetCommit,
+            GroupCall::Program(ref call) => match call {
+                MemberCall::Join(_) => GroupAnswer::JoinGroup(Vec::new()),
+                MemberCall::Sync(_) => GroupAnswer::SyncGroup(Vec::new()),
+                MemberCall::Commit(_, None) => GroupAnswer::OffsetCommit,
+                MemberCall::Commit(..) => GroupAnswer::TxnOffsetCommit,
+                MemberCall::FetchOffsets | MemberCall::Describe => {
+                    GroupAnswer::OffsetFetch(Vec::new())
+                }
+            },
         };
         GroupResponse { error, generation: NO_GENERATION, answer }
     }
@@ -126,6 +151,12 @@ impl GroupResponse {
             GroupAnswer::OffsetCommit => "OffsetCommitResponse",
             GroupAnswer::OffsetFetch(_) => "OffsetFetchResponse",
             GroupAnswer::TxnOffsetCommit => "TxnOffsetCommitResponse",
+            GroupAnswer::Program(ref answer) => match answer {
+                MemberAnswer::Joined(_) => "JoinGroupResponse",
+                MemberAnswer::Synced(_) => "SyncGroupResponse",
+                MemberAnswer::Offsets(..) => "OffsetFetchResponse",
+                MemberAnswer::Described(_) => "DescribeGroupsResponse",
+            },
         }
     }
 }

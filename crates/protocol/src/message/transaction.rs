@@ -6,6 +6,7 @@ use crate::transaction::{Decision, Identity, TransactionKey};
 use crate::types::{NodeId, PartitionId};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TransactionRequest {
     pub key: TransactionKey,
     /// `None` from a producer that has only just started.
@@ -14,6 +15,7 @@ pub struct TransactionRequest {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum TransactionCall {
     /// Any broker answers it.
     FindCoordinator,

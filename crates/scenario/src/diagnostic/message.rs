@@ -154,6 +154,8 @@ fn help_with_cluster(problem: &Problem, texts: &Texts) -> Option<String> {
     Some(match problem {
         NoOffsetsTopic { brokers, .. } => t.offsets_replicas(&brokers.to_string()),
         NeedsGroup { .. } => t.group_id.to_owned(),
+        ProgramDoesNotRun { .. } => t.run_program.to_owned(),
+        NotSeenOfProgram { .. } => t.seen_of_program.to_owned(),
         NoControllerHere { .. } => t.no_controller_here.to_owned(),
         OneLogDirHere { .. } => t.one_log_dir_here.to_owned(),
         NoZooKeeperHere { .. } => t.no_zookeeper_here.to_owned(),

@@ -90,7 +90,9 @@ fn candidates(said: &[&str], script: &Script, lang: Lang) -> Vec<Candidate> {
         ["expect", .., "of" | "in"] => subjects(said, script),
         ["expect", "records"] => measures(),
         ["kafka"] => plain(CompletionKind::Value, crate::generation::offered()),
-        [_] if ["topic", "producer", "consumer", "brokers", "broker"].contains(&said[0]) => {
+        [_] if ["topic", "producer", "consumer", "program", "brokers", "broker"]
+            .contains(&said[0]) =>
+        {
             Vec::new()
         }
         _ => key_candidates(said, script, lang),
@@ -234,6 +236,7 @@ fn names(script: &Script, kind: &str) -> Vec<Candidate> {
         Statement::Topic(topic) if kind == "topic" => vec![topic.name.value.clone()],
         Statement::Producer(client) if kind == "producer" => vec![client.name.value.clone()],
         Statement::Consumer(client) if kind == "consumer" => vec![client.name.value.clone()],
+        Statement::Program(name) if kind == "program" => vec![name.value.clone()],
         Statement::Brokers { ids, .. } if kind.starts_with("broker") => {
             ids.value.iter().map(|id| id.to_string()).collect()
         }

@@ -176,6 +176,7 @@ impl Lowering<'_> {
     fn process(&mut self, verb: ProcessVerb, node: &Spanned<NodeRef>) -> Vec<Doing> {
         match &node.value {
             NodeRef::Producer(_) | NodeRef::Consumer(_) => self.client_process(verb, node),
+            NodeRef::Program(_) => self.not_possible(verb.word(), Thing::Program, node.span),
             NodeRef::Racks(names) if verb == ProcessVerb::Wipe => {
                 let brokers = self.rack_brokers(verb.word(), names).into_iter();
                 brokers.map(Action::Wipe).map(with_undo).collect()
@@ -253,6 +254,7 @@ impl Lowering<'_> {
             NodeRef::Racks(names) => return self.rack_brokers(verb, names),
             NodeRef::Producer(_) => Thing::Producer,
             NodeRef::Consumer(_) => Thing::Consumer,
+            NodeRef::Program(_) => Thing::Program,
             _ => Thing::Node,
         };
         self.not_possible(verb, thing, node.span);
@@ -288,6 +290,11 @@ impl Lowering<'_> {
         let (thing, name, end): (_, _, fn(u16) -> Endpoint) = match &node.value {
             NodeRef::Producer(name) => (Thing::Producer, name, Endpoint::Producer),
             NodeRef::Consumer(name) => (Thing::Consumer, name, Endpoint::Consumer),
+            NodeRef::Program(name) => {
+                return Vec::from_iter(
+                    self.check_program(name, node.span).then_some(Endpoint::Program),
+                );
+            }
             NodeRef::All => return vec![Endpoint::Everyone],
             NodeRef::Racks(names) => {
                 return self.known_racks(names).into_iter().map(Endpoint::Rack).collect();

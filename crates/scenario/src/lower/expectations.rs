@@ -20,6 +20,8 @@ pub enum Subject {
     Partition(u16, u16),
     /// A consumer group, by its id.
     Group(u16),
+    #[doc(hidden)]
+    Program,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -150,6 +152,7 @@ impl Lowering<'_> {
     ) -> Option<Expectation> {
         let measure = expect.measure.value;
         let form = form(measure);
+        self.check_seen(expect, form.about)?;
         let subject = self.subject(expect, &form)?;
         let within = match &expect.within {
             Some(within)
@@ -228,6 +231,7 @@ impl Lowering<'_> {
             _ => form.about,
         };
         match about {
+            Thing::Producer if self.means_program(name) => Some(Subject::Program),
             Thing::Producer => self.index_of(about, name, span).map(Subject::Producer),
             Thing::Consumer => self.index_of(about, name, span).map(Subject::Consumer),
             Thing::Group => self.index_of(about, name, span).map(Subject::Group),

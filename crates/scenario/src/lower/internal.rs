@@ -62,12 +62,16 @@ impl Lowering<'_> {
 
     /// Adds a topic as Kafka creates it, unless the script has a line for it (R10.2, R11.1).
     pub(super) fn add_internal_topic(&mut self, role: TopicRole) {
-        let Some(span) = self.first_keys[role as usize] else { return };
-        if self.topics.iter().any(|topic| topic.spec.name == role.name()) {
+        let span = self.first_keys[role as usize];
+        if self.environment.role_of(role.name()).is_none()
+            || self.topics.iter().any(|topic| topic.spec.name == role.name())
+        {
             return;
         }
         let (factor, brokers) = (self.internal_replication_factor(role), self.brokers.len());
         if usize::from(factor) > brokers {
+            // A program is told when it looks for a coordinator.
+            let Some(span) = span else { return };
             let replication_factor = factor.into();
             return self.report(
                 span,

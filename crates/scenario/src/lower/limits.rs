@@ -9,7 +9,7 @@ use highwater_sim::schedule::{Action, ProducerSpec, TimedAction};
 
 pub(crate) const BROKERS_MAX: usize = 200;
 pub(crate) const CONTROLLERS_MAX: usize = 9;
-pub(super) const PARTITIONS_MAX: usize = 2_000;
+pub const PARTITIONS_MAX: usize = 2_000;
 pub(super) const REPLICAS_MAX: usize = 10_000;
 /// Producers, and as many consumers.
 pub(crate) const CLIENTS_MAX: usize = 200;

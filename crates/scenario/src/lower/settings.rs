@@ -94,7 +94,9 @@ impl Lowering<'_> {
     /// Notes a setting that Kafka has and the simulator doesn't use.
     pub(super) fn ignore(&mut self, key: &Spanned<String>) -> Option<&'static Key> {
         let name = &key.value;
-        if name == roles::ROLES && self.is_about_roles(name) {
+        if name == roles::ROLES && self.is_about_roles(name)
+            || name == super::program::AUTO_CREATE && self.environment.program.is_some()
+        {
             return None;
         }
         let can_decide = Unsimulated::of(name).is_some()

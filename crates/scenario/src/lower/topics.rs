@@ -44,7 +44,7 @@ impl Lowering<'_> {
             let problem = Problem::DuplicateName { thing: Thing::Topic, name, line };
             return self.report(topic.name.span, problem);
         }
-        if !is_legal(&name) {
+        if !is_legal_topic(&name) {
             self.hidden.push((Thing::Topic, name.clone()));
             let problem = Problem::IllegalName { thing: Thing::Topic, name };
             return self.report(topic.name.span, problem);
@@ -274,8 +274,8 @@ fn replicas(spec: &TopicSpec) -> usize {
     }
 }
 
-/// Kafka's rule for names of topics (class `Topic`).
-fn is_legal(name: &str) -> bool {
+/// Internal: Kafka's rule for names of topics (class `Topic`).
+pub fn is_legal_topic(name: &str) -> bool {
     let legal = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
     (1..=249).contains(&name.len()) && name.chars().all(legal) && name != "." && name != ".."
 }

@@ -7,7 +7,7 @@ use crate::literal::{Duration, is_whole};
 use crate::span::{Span, Spanned};
 
 /// What a node can begin with.
-pub(crate) const NODE_WORDS: [&str; 10] = [
+pub(crate) const NODE_WORDS: [&str; 11] = [
     "broker",
     "brokers",
     "rack",
@@ -17,6 +17,7 @@ pub(crate) const NODE_WORDS: [&str; 10] = [
     "zookeeper",
     "producer",
     "consumer",
+    "program",
     "all",
 ];
 
@@ -254,6 +255,7 @@ impl<'a> Cursor<'a> {
             "rack" | "racks" => self.racks()?,
             "producer" => self.name(Wanted::Name)?.map(NodeRef::Producer),
             "consumer" => self.name(Wanted::Name)?.map(NodeRef::Consumer),
+            "program" => self.name(Wanted::Name)?.map(NodeRef::Program),
             "controller" | "controllers" => match self.ids_if_any()? {
                 Some(ids) => ids.map(NodeRef::Controllers),
                 None => Spanned::new(NodeRef::Controller, first),

@@ -45,7 +45,7 @@ pub(super) struct InTransit {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Locations {
-    /// In the order of the schedule.
+    /// In the order of the schedule, and then the program's.
     pub(super) producers: Vec<ProducerLocations>,
     /// By partition id.
     pub(super) candidates: Vec<Candidates>,
@@ -113,7 +113,7 @@ impl Locations {
         });
         let candidates: Vec<Candidates> = candidates.collect();
         let mut locations = Locations {
-            producers: vec![ProducerLocations::default(); layout.schedule.producers.len()],
+            producers: vec![ProducerLocations::default(); layout.schedule.producers.len() + 1],
             markers: vec![ValueRuns::default(); candidates.len()],
             transactions: transactions::stored(layout, world, &candidates),
             candidates,
@@ -145,7 +145,7 @@ impl Locations {
     }
 
     fn producer(&mut self, layout: &Layout, node: NodeId) -> Option<&mut ProducerLocations> {
-        self.producers.get_mut(layout.producer_index(node)?)
+        self.producers.get_mut(writer_index(layout, node)?)
     }
 
     fn note_marker(&mut self, partition: PartitionId, batch: &RecordBatch) {
@@ -196,11 +196,14 @@ impl Locations {
             if leads {
                 self.note_marker(partition, batch);
             }
-            let Some(index) = layout.producer_index(batch.producer) else { continue };
+            let Some(index) = writer_index(layout, batch.producer) else { continue };
             let own = &mut self.producers[index];
             if leads {
                 own.led.push(range);
-                own.check_order(range, layout.schedule.producers[index].config.keys.into());
+                // Nobody knows in which order a program's application sent its records.
+                if let Some(spec) = layout.schedule.producers.get(index) {
+                    own.check_order(range, spec.config.keys.into());
+                }
             } else if may_lead {
                 own.possible.push((range, broker));
             } else {
@@ -264,6 +267,12 @@ impl Locations {
             own.in_transit.push(InTransit { first, end, is_safe });
         }
     }
+}
+
+/// A node's index in [`Locations::producers`].
+fn writer_index(layout: &Layout, node: NodeId) -> Option<usize> {
+    let roles = layout.roles(layout.process(node)?);
+    roles.producer.or(roles.program.then_some(layout.schedule.producers.len()))
 }
 
 impl ProducerLocations {

@@ -72,9 +72,13 @@ pub(crate) struct Endings(Vec<(u64, Ending)>);
 
 impl Endings {
     pub(super) fn note(&mut self, event: &Event) {
-        if let Event::TransactionEnded { end, ending } = *event
-            && self.0.last().map_or(0, |last| last.0) < end
-        {
+        if let Event::TransactionEnded { end, ending } = *event {
+            self.push(end, ending);
+        }
+    }
+
+    pub(super) fn push(&mut self, end: u64, ending: Ending) {
+        if self.0.last().map_or(0, |last| last.0) < end {
             self.0.pop_if(|last| last.1 == ending);
             self.0.push((end, ending));
         }

@@ -62,6 +62,7 @@ impl Historian {
             groups: groups::at_start(layout),
             log_starts: Vec::new(),
             holdups: Vec::new(),
+            program: Default::default(),
             transactions: transactions::at_start(layout),
             last_stable: transactions::last_stable_at_start(layout),
         };

@@ -10,10 +10,12 @@ pub use transactions::{TransactionHistory, TransactionSpan};
 
 use crate::recording::series::Series;
 use crate::schedule::{ActionKind, Schedule};
+use highwater_protocol::group::GroupId;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{
     Event, FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
 };
+use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
 pub struct History {
@@ -46,6 +48,20 @@ pub struct History {
     /// Internal: each `DiskFull`, `RecoveryStarted` and `Throttled`, with the affected broker.
     #[doc(hidden)]
     pub holdups: Vec<(Time, NodeId, Event)>,
+    #[doc(hidden)]
+    pub program: ProgramHistory,
+}
+
+/// Internal: what the brokers saw of a real program.
+#[derive(Clone, Debug, Default)]
+#[doc(hidden)]
+pub struct ProgramHistory {
+    /// Records, counted from the start of the run.
+    pub acknowledged: Series,
+    /// The same, counted again each time that they are fetched.
+    pub fetched: Series,
+    /// The committed offsets of the groups that only the program names.
+    pub commits: BTreeMap<(PartitionId, GroupId), Series>,
 }
 
 impl History {

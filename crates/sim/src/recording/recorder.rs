@@ -72,6 +72,9 @@ impl Recorder {
             {
                 self.historian.note_commit_wait(world, process, producer);
             }
+            if unlikely(layout.program == Some(process)) {
+                self.read_program(world, process);
+            }
             world.settle(layout, process);
             // No event reports the end of a start or new settings, so read the node's state.
             if (has_rare || world.outbox.settings_read) && self.recording >= Recording::History {
@@ -208,6 +211,12 @@ impl Recorder {
         if keeps {
             self.trace.facts.push((id, fact));
         }
+    }
+
+    #[cold]
+    fn read_program(&mut self, world: &World, process: usize) {
+        let input = world.program_input(process).expect("the stand-in has stepped");
+        self.notes.program.note(world.now, input, &mut self.historian.history.program);
     }
 
     #[cold]

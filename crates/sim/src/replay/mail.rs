@@ -55,6 +55,9 @@ pub enum Node {
     Consumer(u16),
     /// The client that sends the script's admin requests.
     Admin,
+    /// The real program.
+    #[doc(hidden)]
+    Program,
 }
 
 impl Run {
@@ -70,6 +73,7 @@ impl Run {
                 Roles { controller: true, .. } => Node::Controller(voter),
                 Roles { producer: Some(index), .. } => Node::Producer(index as u16),
                 Roles { consumer: Some(index), .. } => Node::Consumer(index as u16),
+                Roles { program: true, .. } => Node::Program,
                 Roles { .. } => Node::Admin,
             };
             (node, who)

@@ -75,6 +75,14 @@ impl Snapshots {
         }
     }
 
+    /// The journal has gained the entry with this index.
+    pub(crate) fn expect_input(&mut self, layout: &Layout, index: usize) {
+        for snapshot in self.taken.iter_mut().rev().take_while(|own| own.world.next_input == index)
+        {
+            Rc::make_mut(&mut snapshot.world).expect_action(layout);
+        }
+    }
+
     pub(crate) fn before_fact(&self, fact: FactId) -> &World {
         let after = self.taken.partition_point(|s| s.world.outbox.next_fact() <= fact);
         &self.taken[after.saturating_sub(1)].world

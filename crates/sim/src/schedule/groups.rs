@@ -14,11 +14,14 @@ pub struct Groups {
     pub names: Vec<String>,
     /// `offsets.topic.num.partitions`.
     pub partitions: u16,
+    /// Internal: whether a program can add names, which any partition may have to hold.
+    #[doc(hidden)]
+    pub is_open: bool,
 }
 
 impl Default for Groups {
     fn default() -> Groups {
-        Groups { names: Vec::new(), partitions: 50 }
+        Groups { names: Vec::new(), partitions: 50, is_open: false }
     }
 }
 
@@ -35,6 +38,9 @@ impl Groups {
 
     /// The numbers of the partitions that hold a group, ascending.
     pub fn used_partitions(&self) -> Vec<u16> {
+        if self.is_open {
+            return (0..self.partitions).collect();
+        }
         let of = |name: &String| offsets_partition(name, self.partitions);
         let mut used: Vec<u16> = self.names.iter().map(of).collect();
         order::sort(&mut used);
@@ -56,7 +62,9 @@ impl Schedule {
     }
 
     pub fn group_name(&self, group: GroupId) -> &str {
-        self.environment.groups.names.get(usize::from(group.0)).map_or("?", String::as_str)
+        let added = self.program().into_iter().flat_map(|program| &program.groups);
+        let mut all = self.environment.groups.names.iter().chain(added);
+        all.nth(usize::from(group.0)).map_or("?", String::as_str)
     }
 
     /// The consumers of a group, each with its index.

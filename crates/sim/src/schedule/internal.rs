@@ -18,7 +18,8 @@ impl Environment {
     /// Internal: the role of a topic. Without groups or ids to hold, it is one like any other.
     #[doc(hidden)]
     pub fn role_of(&self, topic: &str) -> Option<TopicRole> {
-        TopicRole::of_name(topic).filter(|role| !self.keys(*role).names.is_empty())
+        TopicRole::of_name(topic)
+            .filter(|role| self.keys(*role).is_open || !self.keys(*role).names.is_empty())
     }
 }
 

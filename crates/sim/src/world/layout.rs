@@ -1,6 +1,7 @@
 //! What a schedule fixes before the run: which hosts run which processes, their roles, and the ids
 //! of nodes and topics.
 
+use crate::journal::{Entry, Outside};
 use crate::schedule::{Action, BrokerSpec, Endpoint, LinkSpec, Schedule, TimedAction, TopicSpec};
 use crate::world::host::HostId;
 use highwater_protocol::group::{GroupId, GroupKey};
@@ -27,6 +28,9 @@ pub(crate) struct Layout {
     producers: Vec<usize>,
     consumers: Vec<usize>,
     admin: usize,
+    pub(crate) program: Option<usize>,
+    /// What has come from outside so far, ascending by time.
+    pub(crate) journal: Vec<Entry>,
     /// Topics in the order of their creation: the initial ones, then those that actions create.
     pub(crate) topics: Vec<Topic>,
     /// Actions that create a topic: index of the action and of the topic, ascending.
@@ -55,6 +59,8 @@ pub(crate) struct Roles {
     pub(crate) consumer: Option<usize>,
     /// Whether it is the admin client, which sends the script's admin requests.
     pub(crate) admin: bool,
+    /// Whether it stands for the real program.
+    pub(crate) program: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -75,6 +81,8 @@ impl Topic {
 const FIRST_PRODUCER: u16 = 1_000;
 /// The id of the first consumer, unless a server or producer has a higher one.
 const FIRST_CONSUMER: u16 = 2_000;
+/// The program's id, unless another node has a higher one.
+const PROGRAM: u16 = 3_000;
 
 impl Layout {
     /// Gives each node of the schedule a process and a host. A combined node has a process for each
@@ -114,6 +122,8 @@ impl Layout {
             producers,
             consumers: with(|roles| roles.consumer.is_some()),
             admin: with(|roles| roles.admin)[0],
+            program: with(|roles| roles.program).pop(),
+            journal: Vec::new(),
             has_retention: schedule.has_retention(),
             schedule,
             processes,
@@ -139,6 +149,26 @@ impl Layout {
         let (topics, creations) = number_topics(&self.schedule);
         assert!(topics == self.topics, "topics are as they were numbered");
         self.creations = creations;
+    }
+
+    /// Adds an entry to the journal, and its name to the schedule.
+    pub(crate) fn append(&mut self, entry: Entry) {
+        assert!(self.journal.last().is_none_or(|last| last.at <= entry.at), "entries ascend");
+        let program = self.schedule.environment.program.as_mut().expect("there is a program");
+        match &entry.input {
+            Outside::Topic(spec) => {
+                add_topic(&mut self.topics, spec);
+                program.topics.push(spec.clone());
+            }
+            Outside::Group(name) => program.groups.push(name.clone()),
+            Outside::Request(..) | Outside::Closed(_) => {}
+        }
+        self.journal.push(entry);
+    }
+
+    /// When the journal's entry at this index is due; never if there is none yet.
+    pub(crate) fn input_due(&self, index: usize) -> Time {
+        self.journal.get(index).map_or(Time::NEVER, |entry| entry.at)
     }
 
     pub(crate) fn processes(&self) -> Range<usize> {
@@ -297,6 +327,7 @@ impl Layout {
             Endpoint::Node(node) => self.process(node),
             Endpoint::Producer(i) => self.producers.get(usize::from(i)).copied(),
             Endpoint::Consumer(i) => self.consumers.get(usize::from(i)).copied(),
+            Endpoint::Program => self.program,
             Endpoint::Everyone => return self.processes().collect(),
             Endpoint::Rack(_) => {
                 let nodes = end.rack_nodes(&self.schedule.environment.racks);
@@ -344,6 +375,8 @@ fn number_topics(schedule: &Schedule) -> (Vec<Topic>, Vec<(u32, u16)>) {
             add_topic(&mut topics, spec);
         }
     }
+    let asked = schedule.program().into_iter().flat_map(|program| &program.topics);
+    asked.for_each(|spec| add_topic(&mut topics, spec));
     (topics, creations)
 }
 
@@ -384,5 +417,7 @@ fn nodes(schedule: &Schedule) -> Vec<(NodeId, Roles)> {
     nodes.extend((0..schedule.consumers.len()).map(consumer));
     nodes.push((NodeId(admin), Roles { admin: true, ..none }));
     nodes.extend(schedule.voters.iter().skip(1).copied().map(controller));
+    let program = NodeId(PROGRAM.max(consumers + schedule.consumers.len() as u16));
+    nodes.extend(schedule.program().map(|_| (program, Roles { program: true, ..none })));
     nodes
 }

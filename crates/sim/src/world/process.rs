@@ -158,7 +158,7 @@ impl NodeProcess {
             }
             // The admin client stores nothing, and before its first step a process hasn't touched
             // the disk.
-            Some(Node::Admin(_)) | None => {}
+            Some(Node::Admin(_) | Node::Program(_)) | None => {}
         }
     }
 }

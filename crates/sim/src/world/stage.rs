@@ -17,8 +17,9 @@ use highwater_protocol::group::place_offsets_topic;
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::{Assignment, NewTopic, SessionId};
 use highwater_protocol::metadata::{BrokerRegistration, Directories, MetadataImage};
+use highwater_protocol::program::StandIn;
 use highwater_protocol::zookeeper::ZooKeeper;
-use highwater_protocol::{Command, FactId, Node, NodeId, Outbox, Time};
+use highwater_protocol::{Command, FactId, Input, Node, NodeId, Outbox, Time};
 use std::rc::Rc;
 
 /// Builds the initial world. The first controller's events stay in the outbox, as if it had just
@@ -70,6 +71,9 @@ fn processes(layout: &Layout, outbox: &mut Outbox) -> Vec<NodeProcess> {
         nodes[process] = Some(node);
     }
     nodes[layout.admin()] = Some(admin(layout));
+    if let Some(process) = layout.program {
+        nodes[process] = Some(Node::Program(Box::new(StandIn { last: Input::Start })));
+    }
     let running = |(process, node): (usize, Option<Node>)| {
         NodeProcess::running(layout.host(process), node.expect("every process has a role"))
     };
@@ -196,7 +200,7 @@ pub(crate) fn introduce(
     if let Some(partitions) = layout.internal_partitions(TopicRole::Offsets) {
         broker = broker.with_offsets_topic(partitions);
     }
-    if schedule.has_transactions() {
+    if schedule.has_transactions() || schedule.is_live() {
         let partitions = layout.internal_partitions(TopicRole::Transactions);
         broker = broker.with_transactions(partitions.unwrap_or_default());
     }

@@ -54,7 +54,7 @@ impl Snapshot<'_> {
             Endpoint::Node(node) => names.label(node),
             Endpoint::Producer(index) => names.producer(index),
             Endpoint::Consumer(index) => names.consumer(index),
-            Endpoint::Everyone => String::new(),
+            Endpoint::Everyone | Endpoint::Program => String::new(),
             Endpoint::Rack(rack) => message::texts(self.lang).rack(schedule.rack_name(rack)),
         };
         let linked = all.get(from).zip(all.get(to));

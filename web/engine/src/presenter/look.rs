@@ -128,6 +128,7 @@ fn name(node: &NodeRef, lang: Lang) -> String {
         NodeRef::ZooKeeper => "ZooKeeper".to_owned(),
         NodeRef::Producer(name) => x.producer(name),
         NodeRef::Consumer(name) => x.consumer(name),
+        NodeRef::Program(name) => x.program(name),
         NodeRef::All => x.everyone.to_owned(),
         NodeRef::Racks(names) if names.len() == 1 => x.rack(&names[0].value),
         NodeRef::Racks(names) => x.racks(&listed(names)),

@@ -37,7 +37,17 @@ impl Historian {
     }
 
     pub(super) fn note_coordinator(&mut self, time: Time, broker: usize, event: &Event) {
+        let scripted = self.history.groups.len();
         match *event {
+            Event::OffsetCommitted { partition, group, offset }
+            | Event::OffsetLoaded { partition, group, offset }
+                if usize::from(group.0) >= scripted =>
+            {
+                let commits = &mut self.history.program.commits;
+                commits.entry((partition, group)).or_default().push(time, offset);
+            }
+            Event::RebalanceStarted { group } | Event::RebalanceCompleted { group, .. }
+                if usize::from(group.0) >= scripted => {}
             Event::CoordinatorLoaded { partition } if self.leads(partition, broker) => {
                 let groups = self.history.groups.iter_mut();
                 for group in groups.filter(|group| group.offsets_partition == Some(partition)) {

@@ -29,7 +29,11 @@ impl Historian {
         let spans = producer.map(|index| &mut self.history.producers[index].transactions);
         match (*event, spans) {
             (Event::TransactionChanged { id, state, .. }, _) => {
-                let states = &mut self.history.transactions[usize::from(id.0)].states;
+                // A program's ids have no history.
+                let Some(own) = self.history.transactions.get_mut(usize::from(id.0)) else {
+                    return;
+                };
+                let states = &mut own.states;
                 if states.last().is_none_or(|last| last.1 != state) {
                     states.push((time, state));
                 }

@@ -1,0 +1,175 @@
+//! Internal, and no part of the released interface: what a real program asks of brokers, beyond
+//! what the modelled clients do, and the node that stands for the program.
+//!
+//! The bytes of records, subscriptions and assignments stay outside. Brokers only get their names.
+
+use crate::error_code::ErrorCode;
+use crate::group::{CommittedOffset, GroupId, MemberId};
+use crate::io::{Input, Outbox};
+use crate::message::{Envelope, ListOffsetsRequest, ListOffsetsResponse, NewTopic};
+use crate::metadata::MetadataImage;
+use crate::time::Micros;
+use crate::transaction::{Identity, TransactionKey};
+use crate::types::{Offset, PartitionId, ProducerId, RecordBatch, TopicId};
+use std::rc::Rc;
+
+/// Sends the program's requests, and holds each response until the next step.
+#[derive(Clone, Debug)]
+pub struct StandIn {
+    pub last: Input,
+}
+
+impl StandIn {
+    pub(crate) fn step(&mut self, input: Input, out: &mut Outbox) {
+        match &input {
+            Input::Message(envelope) if envelope.message.is_request() => {
+                out.send(Envelope::clone(envelope));
+            }
+            Input::Disconnected(connection) => out.close(*connection),
+            _ => {}
+        }
+        self.last = input;
+    }
+}
+
+/// The name of some bytes. Equal bytes have equal handles, and the default is that of no bytes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Handle(pub u32);
+
+/// A request that any broker serves.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub enum Query {
+    Metadata,
+    /// InitProducerId without a transactional id.
+    ProducerId,
+    /// The batches up to the offset that the request asks for, to find a timestamp in them.
+    Batches(ListOffsetsRequest),
+    LastStableOffsets(Vec<PartitionId>),
+    Groups,
+    /// The broker forwards it to the controller.
+    CreateTopic(Creation),
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Creation {
+    pub topic: NewTopic,
+    /// The ids of all attempts to create a topic of this name. At most one of them succeeds.
+    pub namesakes: Vec<TopicId>,
+    pub only_validates: bool,
+    /// Nobody waits for the result (`auto.create.topics.enable`).
+    pub is_automatic: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum QueryAnswer {
+    Metadata(Rc<MetadataImage>),
+    ProducerId(ProducerId),
+    Batches(ListOffsetsResponse, Vec<RecordBatch>),
+    LastStableOffsets(Vec<Option<Offset>>),
+    Groups(Result<Vec<GroupDescription>, ErrorCode>),
+    CreateTopic(ErrorCode),
+}
+
+/// Kafka's names of a request and of its response.
+type Names = (&'static str, &'static str);
+
+const METADATA: Names = ("MetadataRequest", "MetadataResponse");
+const PRODUCER_ID: Names = ("InitProducerIdRequest", "InitProducerIdResponse");
+const OFFSETS: Names = ("ListOffsetsRequest", "ListOffsetsResponse");
+const GROUPS: Names = ("ListGroupsRequest", "ListGroupsResponse");
+const CREATE: Names = ("CreateTopicsRequest", "CreateTopicsResponse");
+
+impl Query {
+    pub(crate) fn name(&self) -> &'static str {
+        match self {
+            Self::Metadata => METADATA.0,
+            Self::ProducerId => PRODUCER_ID.0,
+            Self::Batches(_) | Self::LastStableOffsets(_) => OFFSETS.0,
+            Self::Groups => GROUPS.0,
+            Self::CreateTopic(_) => CREATE.0,
+        }
+    }
+}
+
+impl QueryAnswer {
+    pub(crate) fn name(&self) -> &'static str {
+        match self {
+            Self::Metadata(_) => METADATA.1,
+            Self::ProducerId(_) => PRODUCER_ID.1,
+            Self::Batches(..) | Self::LastStableOffsets(_) => OFFSETS.1,
+            Self::Groups(_) => GROUPS.1,
+            Self::CreateTopic(_) => CREATE.1,
+        }
+    }
+}
+
+/// A committed offset with its metadata string.
+pub type Commit = (CommittedOffset, Handle);
+
+/// A request to a group's coordinator.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub enum MemberCall {
+    Join(Join),
+    /// The leader's has the assignments.
+    Sync(Vec<(MemberId, Handle)>),
+    /// At least one offset, perhaps in a transaction.
+    Commit(Vec<Commit>, Option<(TransactionKey, Identity)>),
+    FetchOffsets,
+    Describe,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Join {
+    pub offer: Offer,
+    pub session_timeout: Micros,
+    pub rebalance_timeout: Micros,
+    pub newcomer: Option<Newcomer>,
+}
+
+/// How a client without a member id gets the one that its request was given.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub enum Newcomer {
+    /// With `MEMBER_ID_REQUIRED`, and then it joins again (KIP-394).
+    AsksForId,
+    JoinsAtOnce,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Offer {
+    pub protocol_type: Handle,
+    /// The name of each assignor with the member's subscription for it, the preferred one first.
+    pub protocols: Vec<(Handle, Handle)>,
+}
+
+impl Offer {
+    pub(crate) fn subscription(&self, assignor: Handle) -> Option<Handle> {
+        self.protocols.iter().find(|(name, _)| *name == assignor).map(|(_, own)| *own)
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum MemberAnswer {
+    Joined(GroupDescription),
+    Synced(Handle),
+    /// With the partitions that have an offset in an open transaction (R11.8).
+    Offsets(Vec<Commit>, Vec<PartitionId>),
+    Described(GroupDescription),
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct GroupDescription {
+    pub id: GroupId,
+    /// Kafka's name of the state; `None` if the coordinator knows no such group.
+    pub state: Option<&'static str>,
+    pub protocol_type: Handle,
+    pub assignor: Handle,
+    /// Each with its subscription and its assignment, the leader first.
+    pub members: Vec<(MemberId, Handle, Handle)>,
+}

@@ -1,0 +1,105 @@
+//! The real program of `highwater cluster`.
+
+use super::Lowering;
+use crate::ast::{Expect, Measure, Setting, Statement};
+use crate::diagnostic::{Problem, Thing};
+use crate::span::Span;
+use highwater_protocol::Time;
+use highwater_sim::schedule::ProgramSpec;
+
+/// A run with a program stops after a day.
+pub(super) const LIVE_END: Time = Time(24 * 3_600 * 1_000_000);
+
+pub(super) const AUTO_CREATE: &str = "auto.create.topics.enable";
+
+impl Lowering<'_> {
+    pub(super) fn name_program(&mut self, is_live: bool) {
+        let named = self.statements.iter().find_map(|(_, statement)| match statement {
+            Statement::Program(name) => Some(name),
+            _ => None,
+        });
+        if let Some(name) = named.filter(|_| !is_live) {
+            self.report(name.span, Problem::ProgramDoesNotRun { name: name.value.clone() });
+        }
+        let name = named.map(|name| name.value.clone()).or(is_live.then(|| "app".to_owned()));
+        self.environment.program = name.map(|name| ProgramSpec {
+            name,
+            default_partitions: 1,
+            creates_topics: true,
+            topics: Vec::new(),
+            groups: Vec::new(),
+        });
+    }
+
+    /// Takes the settings of the cluster that only a program feels.
+    pub(super) fn serve_program(&mut self, is_live: bool) {
+        let (Some(program), Some(broker), true) =
+            (&mut self.environment.program, self.brokers.first(), is_live)
+        else {
+            return;
+        };
+        program.default_partitions = self.num_partitions;
+        let (groups, transactions) =
+            (&mut self.environment.groups, &mut self.environment.transactions);
+        (groups.is_open, transactions.is_open) = (true, true);
+        groups.partitions = broker.config.offsets_topic_num_partitions;
+        transactions.partitions = broker.config.transaction_state_log_num_partitions;
+        for (_, statement) in &self.statements {
+            match statement {
+                Statement::Cluster(settings) | Statement::Brokers { settings, .. } => {
+                    let value =
+                        Setting::find(settings, AUTO_CREATE).and_then(|it| it.value.value.word());
+                    value.inspect(|it| program.creates_topics = !it.eq_ignore_ascii_case("false"));
+                }
+                Statement::Kafka(version) if !self.generation.features().new_group_coordinator => {
+                    let kafka = self.generation.to_string();
+                    self.sink.report(version.span, Problem::NoProgramHere { kafka });
+                }
+                _ => {}
+            }
+        }
+    }
+
+    pub(super) fn is_program(&self, name: &str) -> bool {
+        self.environment.program.as_ref().is_some_and(|program| program.name == name)
+    }
+
+    /// Whether the program has this name; reports if not.
+    pub(super) fn check_program(&mut self, name: &str, span: Span) -> bool {
+        if !self.is_program(name) {
+            let known = self.environment.program.as_ref().map(|program| program.name.clone());
+            self.unknown_name(Thing::Program, name, span, known);
+        }
+        self.is_program(name)
+    }
+
+    /// Reports a count of records that would seem to cover the program, though brokers can't see
+    /// it. `None` if the script has no client that it could be about.
+    pub(super) fn check_seen(&mut self, expect: &Expect, about: Thing) -> Option<()> {
+        let (measure, span) = (expect.measure.value, expect.measure.span);
+        let has_others = match (&expect.subject, about) {
+            _ if matches!(measure, Measure::Acknowledged | Measure::Lost | Measure::AtRisk) => {
+                return Some(());
+            }
+            (None, Thing::Producer) => !self.producers.is_empty(),
+            (None, Thing::Group) => !self.environment.groups.names.is_empty(),
+            (Some(subject), Thing::Producer) if self.means_program(&subject.value.topic) => false,
+            _ => return Some(()),
+        };
+        if self.environment.program.is_none() {
+            return Some(());
+        }
+        let words = measure.word().to_owned();
+        let problem = match has_others {
+            true => Problem::OnlyOfScript { words },
+            false => Problem::NotSeenOfProgram { words },
+        };
+        self.report(span, problem);
+        has_others.then_some(())
+    }
+
+    /// A producer of the same name comes first: it was there before the program.
+    pub(super) fn means_program(&self, name: &str) -> bool {
+        self.is_program(name) && self.producers.iter().all(|producer| producer.name != name)
+    }
+}
