@@ -60,6 +60,8 @@ pub enum Command {
     Import(Import),
     /// Say what one failure stops or loses in your own setup, and what to change
     Drill(Drill),
+    /// Run your own program against the simulated brokers, and say what became of its records
+    Cluster(crate::cluster::Arguments),
     /// Format scripts
     Fmt(Fmt),
     /// Say what happened to a real cluster, from its logs

@@ -5,13 +5,14 @@ use clap::CommandFactory;
 use std::fmt::Write as _;
 
 /// The commands, by what people bring.
-const GROUPS: [(&str, &[&str]); 6] = [
+const GROUPS: [(&str, &[&str]); 7] = [
     ("To begin", &["open", "presets"]),
     (
         "With a script",
         &["run", "why", "advise", "diff", "sweep", "search", "compare", "check", "fmt"],
     ),
     ("With your setup", &["drill", "import"]),
+    ("With your program", &["cluster"]),
     ("With logs or an error", &["incident", "lookup"]),
     ("For documents and courses", &["link", "render", "docs", "lesson", "site"]),
     ("Other", &["conform", "completions", "help"]),

@@ -4,6 +4,7 @@
 //! Elements and attributes are those of Jenkins' `junit-10.xsd`, no others. There is no `time`:
 //! equal scripts give equal bytes.
 
+use highwater_report::ExpectReport;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
@@ -21,6 +22,16 @@ pub struct Case {
     pub output: String,
     /// What is wrong, if anything is.
     pub trouble: Option<Trouble>,
+}
+
+impl Case {
+    /// The case of an expectation. `why` gives the lines that explain its failure.
+    pub fn of(expect: &ExpectReport, why: impl FnOnce() -> Vec<String>) -> Case {
+        let ExpectReport { line, text, found, held, .. } = expect;
+        let message = format!("it was {found}");
+        let trouble = (!held).then(|| Trouble { kind: "failure", message, text: why().join("\n") });
+        Case { name: format!("line {line}: {text}"), output: String::new(), trouble }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -7,6 +7,7 @@
 mod advise;
 mod arguments;
 mod check;
+mod cluster;
 mod compare;
 mod conform;
 mod diff;
@@ -23,6 +24,7 @@ mod json;
 mod junit;
 mod lesson;
 mod link;
+mod local;
 mod lookup;
 mod manual;
 mod odds;
@@ -125,6 +127,7 @@ fn carry_out(command: &Command, chosen: Option<Lang>, out: &mut Output) -> Answe
         Command::Advise(options) => advise::run(options, lang, out),
         Command::Check { files } => check::run(files, lang, out),
         Command::Import(options) => import::run(options, lang, out),
+        Command::Cluster(options) => cluster::run(options, lang, out),
         Command::Drill(options) => drill::run(options, lang, out),
         Command::Incident(options) => incident::run(options, lang, out),
         Command::Lookup(options) => lookup::run(options, chosen, out),

@@ -13,7 +13,7 @@ use highwater_explain::message::{self, Names};
 use highwater_explain::{Rolling, Verdict};
 use highwater_protocol::{FactId, Time};
 use highwater_report::{ExpectReport, Report};
-use highwater_scenario::{Lang, Plan, compile_at, has_errors};
+use highwater_scenario::{Compiled, Lang, Plan, compile_at, has_errors};
 use highwater_sim::pause::resume;
 use highwater_sim::{Limit, Progress, Recording, Run};
 use std::io::Write;
@@ -144,15 +144,10 @@ fn as_junit(options: &arguments::Run, file: &str, lang: Lang) -> Result<(Suite, 
     let (style, output) = (Style { lang, paint: Paint::none() }, report.verdict.join("\n"));
     let mut cases = vec![Case { name: RUNS.to_owned(), output, trouble: None }];
     for expect in &report.expects {
-        let ExpectReport { line, text, found, held, .. } = expect;
-        let trouble = (!held).then(|| {
+        cases.push(Case::of(expect, || {
             let (first, reasons) = reasons(&verdict, &plan, expect);
-            let mut lines = vec![first, style.expectation(expect)];
-            lines.extend(reasons);
-            let message = format!("it was {found}");
-            Trouble { kind: "failure", message, text: lines.join("\n") }
-        });
-        cases.push(Case { name: format!("line {line}: {text}"), output: String::new(), trouble });
+            [vec![first, style.expectation(expect)], reasons].concat()
+        }));
     }
     Ok((Suite { name: source.name, cases }, !failed(&report)))
 }
@@ -203,7 +198,11 @@ pub fn ran(
 
 /// Compiles a script, and prints its warnings.
 pub fn planned(source: &Source) -> Result<Plan, Failure> {
-    let compiled = compile_at(&source.text, source.first_line);
+    plan_of(compile_at(&source.text, source.first_line), source)
+}
+
+/// The plan of a compiled script, whose warnings it prints.
+pub fn plan_of(compiled: Compiled, source: &Source) -> Result<Plan, Failure> {
     let errors = has_errors(&compiled.diagnostics);
     let paint = Paint::of_stderr();
     let rendered = excerpt::render_all(&compiled.diagnostics, source, paint);

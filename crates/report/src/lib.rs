@@ -28,6 +28,8 @@ mod facts;
 mod groups;
 pub mod guarantee;
 pub mod metrics;
+#[doc(hidden)]
+pub mod program;
 mod records;
 pub mod reference;
 mod transactions;

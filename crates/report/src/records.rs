@@ -341,7 +341,7 @@ fn fates(records: &RecordRun) -> Vec<Fate> {
     fates.into_iter().filter(|(is_so, _)| *is_so).map(|(_, fate)| fate).collect()
 }
 
-fn election(election: Election) -> ElectionReport {
+pub(crate) fn election(election: Election) -> ElectionReport {
     let Election { fact, time, leader, leader_epoch, unclean } = election;
     ElectionReport { time_us: time.0, leader: leader.0, leader_epoch, unclean, fact: fact.0 }
 }

@@ -25,6 +25,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
     ("conformance", "protocol sim trials scenario"),
+    ("wire", "protocol sim scenario"),
     (
         "wasm",
         "words protocol sim scenario import search compare explain report lesson chart \
@@ -34,7 +35,7 @@ const ALLOWED: &[(&str, &str)] = &[
     (
         "cli",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident conformance wasm trials",
+         lookup incident conformance wire wasm trials",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
     (

@@ -3,10 +3,10 @@
 use super::saving::{Files, Save, address};
 use super::script_file::ScriptFile;
 use crate::failure::Failure;
+use crate::local::{self, TEXT, is_same_origin, reply};
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, State};
-use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE, HOST, ORIGIN};
 use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use highwater_scenario::link;
@@ -16,12 +16,11 @@ use include_dir::Dir;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::io;
-use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 const INDEX: &str = "index.html";
-const TEXT: &str = "text/plain; charset=utf-8";
 
 pub struct Server {
     listener: TcpListener,
@@ -45,16 +44,7 @@ impl Server {
         file: Option<ScriptFile>,
         ports: &[u16],
     ) -> Result<Server, Failure> {
-        let places = ports.iter().map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, *port)));
-        let bound = TcpListener::bind(&*places.collect::<Vec<_>>());
-        let (address, listener) =
-            bound.and_then(|it| Ok((it.local_addr()?, it))).map_err(|error| {
-                let message = format!("can't use port {}: {error}", ports[0]);
-                Failure::new(message, "choose another port, or leave out --port")
-            })?;
-        let mut secret = [0; 16];
-        getrandom::fill(&mut secret).map_err(|error| format!("can't make a secret: {error}"))?;
-        let root = format!("/{:032x}/", u128::from_ne_bytes(secret));
+        let ((address, listener), root) = (local::listen(ports)?, local::secret_root()?);
         Ok(Server { listener, address, site: Site { root, page, files: Files::new(file) } })
     }
 
@@ -144,16 +134,6 @@ fn connection((index, file): (usize, &ScriptFile)) -> Result<String, Failure> {
     Ok(format!("<script>{script}</script>"))
 }
 
-/// Whether the request is same-origin and addressed to localhost.
-fn is_same_origin(headers: &HeaderMap) -> bool {
-    let header = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
-    let host = header(HOST).unwrap_or_default();
-    // Any port: readers may forward one from another machine.
-    let name = host.rsplit_once(':').map_or(host, |(name, _)| name);
-    ["127.0.0.1", "localhost"].contains(&name)
-        && header(ORIGIN).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
-}
-
 fn kind(path: &Path) -> &'static str {
     match path.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",
@@ -165,16 +145,12 @@ fn kind(path: &Path) -> &'static str {
     }
 }
 
-fn reply(kind: &'static str, body: impl IntoResponse) -> Response {
-    ([(CONTENT_TYPE, kind), (CACHE_CONTROL, "no-store")], body).into_response()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use include_dir::{DirEntry, File};
     use std::io::{Read, Write};
-    use std::net::TcpStream;
+    use std::net::{Ipv4Addr, TcpStream};
 
     static PAGE: Dir = Dir::new("", &[DirEntry::File(File::new(INDEX, b"<head></head>"))]);
 

@@ -1,0 +1,108 @@
+//! `highwater cluster`: the simulated brokers on ports of this machine, for a real program.
+//!
+//! A run can't leave its thread, so the main thread drives it by the clock. A second thread has
+//! the sockets, the local server and the child process, and sends it events.
+
+mod child;
+mod control;
+mod driver;
+mod journal;
+mod results;
+mod script;
+mod sockets;
+mod verdict;
+
+use crate::failure::Failure;
+use crate::source::{self, Source};
+use crate::{Answer, local, progress, terminal};
+use child::Child;
+use driver::Driver;
+use highwater_words::{Lang, texts};
+use results::Results;
+use script::Script;
+use std::ffi::OsString;
+use std::io::Write;
+use std::path::PathBuf;
+use std::sync::mpsc;
+use std::thread;
+
+const HELP: &str = "\
+COMMAND gets the brokers' addresses in KAFKA_BOOTSTRAP_SERVERS, and the run ends when it does.
+Without it, the addresses are printed, and the cluster runs until Ctrl+C. The script's time starts
+at the first request. The cluster is for tests: it keeps everything in memory, and stores nothing.
+
+To cause a fault at your own moment, POST a line such as `crash broker 1 for 5s` to
+${HIGHWATER_URL}script. GET ${HIGHWATER_URL}report has the result so far.
+
+Exit status: 0 success; 1 the program or an expectation failed, or nothing connected; 2 the cluster
+could not run, or reached a limit.";
+
+#[derive(clap::Args, Debug)]
+#[command(after_help = HELP)]
+pub struct Arguments {
+    /// Script with the cluster and its faults [default: three healthy brokers]
+    #[arg(value_name = "FILE")]
+    pub file: Option<String>,
+    /// Port of the first broker; the others take the next ones [default: any free ports]
+    #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
+    port: Option<u16>,
+    /// Write the result to this file: JUnit if its name ends with .xml, otherwise JSON
+    #[arg(long, value_name = "FILE")]
+    report: Option<PathBuf>,
+    /// Write what came from outside to this file, without the contents of records
+    #[arg(long, value_name = "FILE")]
+    journal: Option<PathBuf>,
+    /// Replay a journal in place of a program, and check that it reaches the same hash
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["file", "port", "journal", "command"])]
+    replay: Option<PathBuf>,
+    /// The program to run, with its arguments
+    #[arg(last = true)]
+    command: Vec<OsString>,
+}
+
+/// The cluster without a file.
+const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.insync.replicas=2\n";
+
+pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
+    if let Some(file) = &options.replay {
+        return journal::replay(file, options, lang);
+    }
+    let script = Script::new(match &options.file {
+        Some(file) => source::read_for_search(file, lang)?,
+        None => Source::new("<cluster>", HEALTHY.to_owned(), lang),
+    })?;
+    progress::end();
+    let brokers = sockets::listen(&script.plan.schedule, options.port)?;
+    let ((address, listener), root) = (local::listen(&[0])?, local::secret_root()?);
+    let (servers, url) = (sockets::bootstrap_servers(&brokers), format!("http://{address}{root}"));
+    let results = Results::prepare(options)?;
+
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    let (runtime, (events, inbox)) = (runtime.map_err(cannot_serve)?, mpsc::channel());
+    let entered = runtime.enter();
+    let ports = brokers.into_iter().map(|broker| sockets::serve(broker, events.clone()));
+    let driver = Driver::new(script, ports.collect::<Result<_, _>>().map_err(cannot_serve)?);
+    control::serve(listener, root, events.clone()).map_err(cannot_serve)?;
+    let child = Child::start(&options.command, (&servers, &url), lang)?;
+    if options.command.is_empty() {
+        writeln!(out, "{servers}\n{url}")?;
+        out.flush()?;
+        tell(texts(lang).cluster.ready);
+    }
+    drop(entered);
+    let (over, is_over) = tokio::sync::oneshot::channel();
+    let outside = thread::spawn(move || runtime.block_on(child.supervise(events, is_over)));
+    let ended = driver.drive(&inbox);
+    drop((inbox, over));
+    outside.join().expect("the sockets' thread doesn't panic");
+    results.write(&ended?)
+}
+
+fn cannot_serve(error: std::io::Error) -> Failure {
+    format!("can't serve the cluster: {error}").into()
+}
+
+/// Says something between the lines of the program.
+fn tell(sentence: &str) {
+    terminal::complain(&format!("highwater: {sentence}\n"));
+}

@@ -1,0 +1,227 @@
+//! Drives the simulation by the clock: lets time pass, writes the responses, and takes what came.
+
+use super::script::Script;
+use super::sockets::{Peer, PeerId, Port};
+use super::verdict::{self, Circumstances};
+use crate::failure::Failure;
+use bytes::Bytes;
+use highwater_protocol::{Micros, Time};
+use highwater_report::program::ProgramReport;
+use highwater_sim::journal::Socket;
+use highwater_sim::{Recording, Run};
+use highwater_wire::{Closing, Cluster, Output, SOCKETS_MAX};
+use highwater_words::{ClusterTexts, texts};
+use std::collections::BTreeMap;
+use std::process::ExitStatus;
+use std::sync::mpsc;
+use std::time::{Duration, Instant, SystemTime};
+use tokio::sync::{OwnedSemaphorePermit, oneshot};
+
+/// How long the sockets are still read after the program's end: what it wrote last is in them.
+const LAST_READS: Duration = Duration::from_millis(200);
+/// Simulated time after that, for those requests to reach their brokers.
+const LAST_REQUESTS: Micros = Micros::from_millis(100);
+/// Events that are taken at one instant.
+const EVENTS_AT_ONCE: usize = 64;
+
+pub type Events = mpsc::Sender<Event>;
+
+pub enum Event {
+    Connected(Peer),
+    /// Its connection is read further when the permit is dropped.
+    Frame(PeerId, Bytes, OwnedSemaphorePermit),
+    Closed(PeerId, Option<Closing>),
+    /// Lines of script, to be answered when they have happened.
+    Lines(String, oneshot::Sender<Result<(), Refusal>>),
+    Report(oneshot::Sender<ProgramReport>),
+    /// With the program's status, if the tool started it.
+    Ended(Option<ExitStatus>),
+    Failed(Failure),
+}
+
+/// Why lines of script didn't happen, in sentences.
+pub enum Refusal {
+    Wrong(String),
+    NoEffect(String),
+}
+
+pub struct Driver {
+    script: Script,
+    cluster: Cluster,
+    ports: Vec<Port>,
+    sockets: BTreeMap<PeerId, Socket>,
+    peers: BTreeMap<Socket, Peer>,
+    /// When the first request came.
+    started: Option<Instant>,
+    /// When the run ends at the latest, once the program has.
+    ends: Option<Instant>,
+    circumstances: Circumstances,
+}
+
+impl Driver {
+    pub fn new(script: Script, ports: Vec<Port>) -> Driver {
+        let run = Run::recording(script.plan.schedule.clone(), Recording::History);
+        let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
+        let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
+        Driver {
+            cluster: Cluster::new(run.without_snapshots(), numbers, now),
+            script,
+            ports,
+            sockets: BTreeMap::new(),
+            peers: BTreeMap::new(),
+            started: None,
+            ends: None,
+            circumstances: Circumstances::default(),
+        }
+    }
+
+    pub fn script(&self) -> &Script {
+        &self.script
+    }
+
+    pub fn run(&self) -> &Run {
+        self.cluster.run()
+    }
+
+    pub fn circumstances(&self) -> &Circumstances {
+        &self.circumstances
+    }
+
+    pub fn report(&self) -> ProgramReport {
+        verdict::report(&self.script, self.run(), &self.circumstances)
+    }
+
+    /// Runs until the program ends, or a limit is reached.
+    pub fn drive(mut self, inbox: &mpsc::Receiver<Event>) -> Result<Driver, Failure> {
+        while self.circumstances.limit.is_none() && !self.is_over() {
+            let due = self.started.map(|start| start + duration(self.run().next_time()));
+            let first = match due.into_iter().chain(self.ends).min() {
+                Some(due) => inbox.recv_timeout(due.saturating_duration_since(Instant::now())).ok(),
+                None => inbox.recv().ok(),
+            };
+            self.catch_up();
+            for event in first.into_iter().chain(inbox.try_iter().take(EVENTS_AT_ONCE)) {
+                self.take(event)?;
+            }
+            self.hand_out();
+        }
+        if self.started.is_some() && self.circumstances.limit.is_none() {
+            let next = self.run().future().first().map(|next| Time(next.at.0.saturating_sub(1)));
+            let end = self.run().now() + LAST_REQUESTS;
+            self.cluster.advance(next.map_or(end, |next| next.min(end)).max(self.run().now()));
+        }
+        self.cluster.run_mut().stop();
+        Ok(self)
+    }
+
+    fn is_over(&self) -> bool {
+        self.ends.is_some_and(|end| self.peers.is_empty() || Instant::now() >= end)
+    }
+
+    fn catch_up(&mut self) {
+        let Some(start) = self.started else { return };
+        let clock = || Time(start.elapsed().as_micros() as u64);
+        let due = self.run().next_time();
+        self.cluster.advance(clock().max(self.run().now()));
+        self.hand_out();
+        let behind = &mut self.circumstances.behind;
+        *behind = Micros(clock().0.saturating_sub(due.0)).max(*behind);
+        self.circumstances.limit = self.cluster.limit();
+    }
+
+    /// Passes on what the cluster has for the sockets and for the user.
+    fn hand_out(&mut self) {
+        for output in self.cluster.take_outputs() {
+            match output {
+                Output::Write(socket, frame) => {
+                    if self.peers.get(&socket).is_some_and(|peer| !peer.write(frame)) {
+                        self.close(socket, Some(self.texts().unread.to_owned()));
+                    }
+                }
+                Output::Close(socket, reason) => self.close(socket, self.words(reason)),
+            }
+        }
+        for notice in self.cluster.take_notices() {
+            let sentence = verdict::notice(&notice, self.texts());
+            self.circumstances.tell(&sentence, &sentence);
+        }
+        for port in &self.ports {
+            port.refuse(self.run().refuses_connections(port.broker));
+        }
+    }
+
+    fn take(&mut self, event: Event) -> Result<(), Failure> {
+        match event {
+            Event::Connected(peer) => match self.cluster.accept(peer.id.broker) {
+                Some(socket) => {
+                    self.sockets.insert(peer.id, socket);
+                    self.peers.insert(socket, peer);
+                }
+                None => {
+                    let reason = self.texts().too_many_connections(&SOCKETS_MAX.to_string());
+                    self.tell_closed(peer.id, &reason);
+                }
+            },
+            Event::Frame(id, frame, _turn) => {
+                if let Some(socket) = self.sockets.get(&id) {
+                    self.cluster.receive(*socket, frame);
+                }
+                if !self.run().journal().is_empty() {
+                    self.started.get_or_insert_with(Instant::now);
+                }
+            }
+            Event::Closed(id, reason) => {
+                if let Some(socket) = self.sockets.get(&id) {
+                    self.close(*socket, self.words(reason));
+                }
+            }
+            Event::Lines(lines, answer) => drop(answer.send(self.carry_out(&lines))),
+            Event::Report(answer) => drop(answer.send(self.report())),
+            Event::Ended(status) => {
+                self.circumstances.status = status;
+                self.ends = Some(Instant::now() + LAST_READS);
+            }
+            Event::Failed(failure) => return Err(failure),
+        }
+        Ok(())
+    }
+
+    /// Lets lines of script happen at the next whole millisecond.
+    fn carry_out(&mut self, lines: &str) -> Result<(), Refusal> {
+        let (known, time) = (self.script.lines(), Time((self.run().now().0 / 1_000 + 1) * 1_000));
+        self.script.add(lines, time, self.cluster.run_mut()).map_err(Refusal::Wrong)?;
+        self.started.get_or_insert_with(Instant::now);
+        self.cluster.advance(time);
+        self.hand_out();
+        let mut actions = ProgramReport::actions(&self.script.plan, self.run());
+        actions.retain(|action| action.line > known && action.time_us == time.0);
+        let idle = verdict::without_effect(&actions, &self.script);
+        if idle.is_empty() { Ok(()) } else { Err(Refusal::NoEffect(idle.join("\n"))) }
+    }
+
+    fn close(&mut self, socket: Socket, reason: Option<String>) {
+        self.cluster.close(socket);
+        let Some(peer) = self.peers.remove(&socket) else { return };
+        self.sockets.remove(&peer.id);
+        if let Some(reason) = reason {
+            self.tell_closed(peer.id, &reason);
+        }
+    }
+
+    fn tell_closed(&mut self, id: PeerId, reason: &str) {
+        self.circumstances.tell(reason, &self.texts().closed(&id.broker.to_string(), reason));
+    }
+
+    fn words(&self, reason: Option<Closing>) -> Option<String> {
+        reason.map(|reason| verdict::closing(&reason, self.texts()))
+    }
+
+    fn texts(&self) -> &'static ClusterTexts {
+        texts(self.script.source.lang).cluster
+    }
+}
+
+fn duration(time: Time) -> Duration {
+    // Nothing may be due at all.
+    Duration::from_micros(time.0.min(u64::from(u32::MAX) << 8))
+}

@@ -1,0 +1,77 @@
+//! The script of a running cluster. Lines that are sent to the cluster are added to its text, so
+//! the text and the journal always give the whole run.
+
+use crate::excerpt;
+use crate::failure::Failure;
+use crate::paint::{self, Paint};
+use crate::source::Source;
+use highwater_explain::message::figures::instant;
+use highwater_protocol::Time;
+use highwater_scenario::ast::{Action, Statement};
+use highwater_scenario::{Plan, Severity, compile_live};
+use highwater_sim::Run;
+use highwater_words::texts;
+
+pub struct Script {
+    pub source: Source,
+    pub plan: Plan,
+}
+
+impl Script {
+    /// Prints the script's warnings.
+    pub fn new(mut source: Source) -> Result<Script, Failure> {
+        if !source.text.ends_with('\n') {
+            source.text.push('\n');
+        }
+        let plan = crate::run::plan_of(compile_live(&source.text), &source)?;
+        Ok(Script { source, plan })
+    }
+
+    /// A line's text, by its number.
+    pub fn line(&self, number: u32) -> &str {
+        self.source.text.lines().nth(number as usize - 1).unwrap_or_default().trim()
+    }
+
+    pub fn lines(&self) -> u32 {
+        self.source.text.lines().count() as u32
+    }
+
+    /// Adds actions to the script and to its run. Those without a time happen at `time`, which is
+    /// a whole millisecond. The error says what is wrong with them.
+    pub fn add(&mut self, lines: &str, time: Time, run: &mut Run) -> Result<(), String> {
+        let at = format!("at {} ", instant(time).replace(' ', ""));
+        let lines =
+            lines.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with('#'));
+        let timed = |line: &str| match line.split_whitespace().next() {
+            Some("at") => format!("{line}\n"),
+            _ => format!("{at}{line}\n"),
+        };
+        self.extend(&lines.map(timed).collect::<String>(), run)
+    }
+
+    /// The same for lines that have their times.
+    pub fn extend(&mut self, lines: &str, run: &mut Run) -> Result<(), String> {
+        let (old, x) = (&self.source, texts(self.source.lang).cluster);
+        let source = Source::new(&old.name, format!("{}{lines}", old.text), old.lang);
+        let mut compiled = compile_live(&source.text);
+        let Some(plan) = compiled.plan else {
+            compiled.diagnostics.retain(|diagnostic| diagnostic.severity() == Severity::Error);
+            let errors = excerpt::render_all(&compiled.diagnostics, &source, Paint::none());
+            return Err(errors.replace(paint::is_mark, ""));
+        };
+        let known = self.lines();
+        let added = compiled.script.statements().filter(|(line, _)| line.number > known);
+        let is_action = |statement: &Statement| match statement {
+            Statement::At { action, .. } => !matches!(action, Action::CreateTopic(_)),
+            _ => false,
+        };
+        if lines.is_empty() || !added.map(|(_, statement)| statement).all(is_action) {
+            return Err(x.only_actions.to_owned());
+        }
+        if !run.add_actions(&plan.schedule) {
+            return Err(x.past(&instant(run.now())));
+        }
+        *self = Script { source, plan };
+        Ok(())
+    }
+}

@@ -1,0 +1,197 @@
+//! The result in sentences. They say only what the brokers saw.
+
+use super::script::Script;
+use crate::paint::Paint;
+use crate::style::Style;
+use highwater_explain::message::figures::{count, rough_duration, short_instant};
+use highwater_protocol::{Micros, Time};
+use highwater_report::ActionReport;
+use highwater_report::program::{ProgramRecordsReport, ProgramReport};
+use highwater_sim::Run;
+use highwater_sim::ledger::Fate;
+use highwater_wire::{Closing, Limit, Notice};
+use highwater_words::{ClusterTexts, Texts, texts};
+use std::collections::BTreeSet;
+use std::process::ExitStatus;
+
+/// Runs of lost records that are named.
+const PLACES_MAX: usize = 5;
+/// Notices that are printed. A program can cause any number of different ones.
+const NOTICES_MAX: usize = 20;
+/// A delay that a client's timeouts could notice.
+const BEHIND_NOTABLY: Micros = Micros::from_millis(500);
+
+/// What happened outside the simulation.
+#[derive(Default)]
+pub struct Circumstances {
+    pub status: Option<ExitStatus>,
+    pub limit: Option<Limit>,
+    /// How far the simulation was behind the clock at most.
+    pub behind: Micros,
+    notices: Vec<String>,
+    told: BTreeSet<String>,
+}
+
+impl Circumstances {
+    /// Prints a sentence, unless one about the same `subject` came before. The verdict repeats it.
+    pub fn tell(&mut self, subject: &str, sentence: &str) {
+        if self.told.len() < NOTICES_MAX && self.told.insert(subject.to_owned()) {
+            super::tell(sentence);
+            self.notices.push(sentence.to_owned());
+        }
+    }
+}
+
+/// The report so far, with its verdict.
+pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramReport {
+    let (mut report, lang) = (ProgramReport::new(&script.plan, run), script.source.lang);
+    let (x, now) = (texts(lang).cluster, short_instant(run.now()));
+    let failure = around.status.filter(|status| !status.success());
+    let mut lines = losses(&report, texts(lang));
+    lines.extend(around.limit.map(|reached| x.limit(&now, &limit(reached, x))));
+    lines.extend(failure.map(|status| x.failed(&status.to_string())));
+    let unmet = report.expects.iter().filter(|expect| !expect.held);
+    lines.extend(unmet.map(|expect| Style { lang, paint: Paint::none() }.expectation(expect)));
+    if run.now() == run.schedule().end && report.connected {
+        let too_late = |line: &u32| x.too_late(&line.to_string(), &now, script.line(*line));
+        lines.extend(report.unreached_lines.iter().map(too_late));
+    }
+    lines.extend(without_effect(&report.actions, script));
+    lines.extend(writes(&report, x).chain(reads(&report, x)).chain(scripted(run, x)));
+    lines.extend(around.notices.iter().cloned());
+    lines.extend(
+        (around.behind >= BEHIND_NOTABLY).then(|| x.behind(&rough_duration(around.behind))),
+    );
+    report.passed &= failure.is_none() && around.limit.is_none();
+    report.verdict = lines;
+    report
+}
+
+/// The answer, and where the lost records were.
+fn losses(report: &ProgramReport, t: &Texts) -> Vec<String> {
+    let (x, all) = (t.cluster, count(report.acknowledged));
+    if !report.connected {
+        return vec![x.nothing_connected.to_owned()];
+    }
+    let mut lines = Vec::new();
+    for (fate, own) in [(Fate::Lost, report.lost), (Fate::AtRisk, report.at_risk)] {
+        let runs: Vec<_> = report.records.iter().filter(|run| run.fate == fate).collect();
+        lines.extend((own > 0).then(|| match fate {
+            Fate::Lost => x.lost(&count(own), &all),
+            _ => x.undecided(&count(own), &all),
+        }));
+        lines.extend(runs.iter().take(PLACES_MAX).map(|run| place(run, t)));
+        let others: u64 = runs.iter().skip(PLACES_MAX).map(|run| run.count).sum();
+        lines.extend((others > 0).then(|| x.more_places(&count(others))));
+    }
+    if lines.is_empty() {
+        lines.push(match report.acknowledged {
+            0 => x.none_acknowledged.to_owned(),
+            _ => x.none_lost(&all),
+        });
+    }
+    lines
+}
+
+fn place(run: &ProgramRecordsReport, t: &Texts) -> String {
+    let (x, partition) = (t.cluster, format!("{}/{}", run.topic, run.partition));
+    let [from, to] = run.acknowledged_us.map(|time| short_instant(Time(time)));
+    let when = if from == to { t.why.at(&from) } else { t.why.from_to(&from, &to) };
+    let (place, cause) = match run.offset {
+        Some(offset) => {
+            let cause = run.lost_at.map(|election| {
+                let (broker, time) = (election.leader.to_string(), Time(election.time_us));
+                let say = [ClusterTexts::elected, ClusterTexts::elected_uncleanly];
+                say[usize::from(election.unclean)](x, &broker, &short_instant(time))
+            });
+            (x.place(&count(run.count), &partition, &offset.to_string(), &run.acks, &when), cause)
+        }
+        None => {
+            let cause = (run.fate == Fate::Lost).then(|| x.never_written.to_owned());
+            (x.no_place(&count(run.count), &partition, &when), cause)
+        }
+    };
+    cause.map_or_else(|| place.clone(), |cause| x.and_why(&place, &cause))
+}
+
+/// A sentence for each line of which no action was possible.
+pub fn without_effect(actions: &[ActionReport], script: &Script) -> Vec<String> {
+    let x = texts(script.source.lang).cluster;
+    let mut idle: BTreeSet<u32> = actions.iter().map(|action| action.line).collect();
+    // What undoes an action comes later, and doesn't count.
+    idle.retain(|line| {
+        let mut own = actions.iter().filter(|action| action.line == *line).peekable();
+        let first = own.peek().map(|action| action.time_us);
+        own.all(|action| !action.done || Some(action.time_us) != first)
+    });
+    idle.into_iter().map(|line| x.no_effect(&line.to_string(), script.line(line))).collect()
+}
+
+type Counted = fn(&ClusterTexts, &str) -> String;
+
+fn writes(report: &ProgramReport, x: &ClusterTexts) -> impl Iterator<Item = String> {
+    let of = |fate| report.records.iter().filter(|it| it.fate == fate).map(|it| it.count).sum();
+    let counts: [(u64, Counted); 6] = [
+        (of(Fate::Exposed), ClusterTexts::exposed),
+        (of(Fate::Hanging), ClusterTexts::hanging),
+        (of(Fate::Open), ClusterTexts::open),
+        (of(Fate::Aborted), ClusterTexts::aborted),
+        (of(Fate::Expired), ClusterTexts::expired),
+        (report.written_again, ClusterTexts::written_again),
+    ];
+    let unanswered = report.records.iter().any(|run| run.acks == "0").then(|| x.acks_0.to_owned());
+    let counts =
+        counts.into_iter().filter(|(own, _)| *own > 0).map(|(own, say)| say(x, &count(own)));
+    let refusals = report.refusals.iter().map(|it| x.refused(it.error, &count(it.batches)));
+    unanswered.into_iter().chain(counts).chain(refusals)
+}
+
+fn reads(report: &ProgramReport, x: &ClusterTexts) -> impl Iterator<Item = String> {
+    let fetched = (report.fetched > 0).then(|| x.fetched(&count(report.fetched)));
+    let again = (report.fetched_again > 0).then(|| x.fetched_again(&count(report.fetched_again)));
+    let unfetched = report.unfetched.iter();
+    let unfetched = unfetched
+        .map(|it| x.unfetched(&format!("{}/{}", it.topic, it.partition), &count(it.count)));
+    fetched.into_iter().chain(again).chain(unfetched)
+}
+
+/// The script's own producers, which the other sentences leave out.
+fn scripted(run: &Run, x: &ClusterTexts) -> Vec<String> {
+    let specs = &run.schedule().producers;
+    let outcomes = if specs.is_empty() { Vec::new() } else { run.outcome().producers };
+    let both = specs.iter().zip(outcomes);
+    both.map(|(spec, own)| x.of_producer(&spec.name, &count(own.acknowledged), &count(own.lost)))
+        .collect()
+}
+
+fn limit(limit: Limit, x: &ClusterTexts) -> String {
+    match limit {
+        Limit::Events(events) => x.limit_events(&count(events)),
+        Limit::Bytes(bytes) => format!("{} MB", count(bytes / 1_000_000)),
+        Limit::Ids(ids) => x.limit_ids(&count(ids)),
+        Limit::Records(records) => x.limit_records(&count(records)),
+        Limit::Time(time) => format!("{} h", time.0 / 3_600_000_000),
+    }
+}
+
+/// Why a connection was closed, as a part of a sentence.
+pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
+    match reason {
+        Closing::Tls => x.tls.to_owned(),
+        Closing::Sasl => x.sasl.to_owned(),
+        Closing::TooLarge { size, limit } => {
+            x.too_large(&count(*size as u64), &count(*limit as u64))
+        }
+        Closing::Unreadable => x.unreadable.to_owned(),
+        Closing::NotServed { request, version } => x.not_served(&version.to_string(), request),
+    }
+}
+
+pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
+    match notice {
+        Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
+        Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),
+        Notice::ScriptedGroup(group) => x.scripted_group(group),
+        Notice::StaticMember => x.static_member.to_owned(),
+    }
+}

@@ -1,0 +1,185 @@
+//! Internal, and no part of the released interface but as JSON: the result of `highwater cluster`.
+
+use crate::{ActionReport, ElectionReport, ExpectReport, FORMAT, changes, expect, records};
+use highwater_scenario::{Names, Plan};
+use highwater_sim::Run;
+use highwater_sim::journal::Outside;
+use highwater_sim::ledger::{Fate, ProgramRecords};
+use serde::Serialize;
+
+/// What the brokers saw of a real program.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ProgramReport {
+    /// Number of the format, 1.
+    pub format: u32,
+    /// False if the program or an expectation failed, nothing connected, or a limit was reached.
+    /// Lost records don't count, unless the script has `expect lost = 0`.
+    pub passed: bool,
+    /// The result in sentences, the answer first.
+    pub verdict: Vec<String>,
+    /// True if a request came in.
+    pub connected: bool,
+    /// How far the run has come.
+    pub end_us: u64,
+    /// Hash over everything that happened. A replay of the journal reaches the same one.
+    pub trace_hash: String,
+    /// Records that the brokers acknowledged, or that were sent with `acks=0`.
+    pub acknowledged: u64,
+    /// Those of them that are gone.
+    pub lost: u64,
+    /// Those that can still be lost.
+    pub at_risk: u64,
+    /// Every acknowledged record, in runs with the same fate.
+    pub records: Vec<ProgramRecordsReport>,
+    /// Records that are in a log again, in an identical batch.
+    pub written_again: u64,
+    /// How many `batches` the brokers refused with each `error`.
+    pub refusals: Vec<RefusalReport>,
+    /// Records that the program fetched.
+    pub fetched: u64,
+    /// How often it fetched one of them again.
+    pub fetched_again: u64,
+    /// Records that it read or committed past, and never fetched: `topic`, `partition`, `count`.
+    pub unfetched: Vec<UnfetchedReport>,
+    /// The script's expectations. While the cluster runs, only those whose time has come.
+    pub expects: Vec<ExpectReport>,
+    /// The actions so far, also those that were sent to the running cluster.
+    pub actions: Vec<ActionReport>,
+    /// Lines of the script with an action whose time hasn't come.
+    pub unreached_lines: Vec<u32>,
+}
+
+/// Acknowledged records at successive offsets, with the same fate.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ProgramRecordsReport {
+    /// Name of the topic.
+    pub topic: String,
+    /// Number within the topic.
+    pub partition: u16,
+    /// Offset of the first record. After a loss, other records can have the same offsets. Null if
+    /// no log ever had them.
+    pub offset: Option<i64>,
+    /// Number of records.
+    pub count: u64,
+    /// Epoch in which they were appended.
+    pub leader_epoch: Option<i32>,
+    /// `0`, `1` or `all`.
+    pub acks: String,
+    /// When the first and the last one were acknowledged.
+    pub acknowledged_us: [u64; 2],
+    /// `kept`, `lost`, `at_risk`, or `expired` by retention. In a transaction also `aborted`,
+    /// `open`, `hanging` without a coordinator, or `exposed` to readers although aborted.
+    #[serde(with = "ProgramFate")]
+    pub fate: Fate,
+    /// Election that lost them: `time_us`, `leader`, `leader_epoch`, `unclean`, `fact`.
+    pub lost_at: Option<ElectionReport>,
+}
+
+/// What became of a program's records.
+#[derive(Serialize)]
+#[serde(remote = "Fate", rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+enum ProgramFate {
+    Kept,
+    Lost,
+    AtRisk,
+    Expired,
+    Aborted,
+    Open,
+    Hanging,
+    Exposed,
+}
+
+/// Batches that were refused with one error.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct RefusalReport {
+    /// Kafka's name of the error.
+    pub error: &'static str,
+    /// How many.
+    pub batches: u64,
+}
+
+/// Records that a program went past.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct UnfetchedReport {
+    /// Name of the topic.
+    pub topic: String,
+    /// Number within the topic.
+    pub partition: u16,
+    /// Number of records.
+    pub count: u64,
+}
+
+impl ProgramReport {
+    /// The actions whose time has come.
+    pub fn actions(plan: &Plan, run: &Run) -> Vec<ActionReport> {
+        changes::actions(run, &plan.action_lines, &Names::new(run.schedule()))
+    }
+
+    /// The report so far, without a verdict. `passed` doesn't know of the program's exit status.
+    pub fn new(plan: &Plan, run: &Run) -> ProgramReport {
+        let (ledger, names) = (run.program_ledger(), Names::new(run.schedule()));
+        let place = |id: highwater_protocol::PartitionId| {
+            let own = &run.history().partitions[usize::from(id.0)];
+            (names.topic(own.topic).to_owned(), own.index)
+        };
+        let records = |own: &ProgramRecords| ProgramRecordsReport {
+            topic: place(own.partition).0,
+            partition: place(own.partition).1,
+            offset: own.offset,
+            count: own.count,
+            leader_epoch: own.leader_epoch,
+            acks: own.acks.to_string(),
+            acknowledged_us: [own.acknowledged.0.0, own.acknowledged.1.0],
+            fate: own.fate,
+            lost_at: own.election.map(records::election),
+        };
+        let unfetched = ledger.unfetched.iter().map(|&(id, count)| {
+            let (topic, partition) = place(id);
+            UnfetchedReport { topic, partition, count }
+        });
+        let refusals = ledger.refusals.iter();
+        let connected = run.journal().iter().any(|it| matches!(it.input, Outside::Request(..)));
+        let expects = expects(plan, run);
+        let actions = ProgramReport::actions(plan, run);
+        let mut unreached_lines = plan.action_lines[actions.len()..].to_vec();
+        // The end of a fault that has begun doesn't count.
+        unreached_lines.retain(|line| actions.iter().all(|action| action.line != *line));
+        unreached_lines.sort_unstable();
+        unreached_lines.dedup();
+        ProgramReport {
+            format: FORMAT,
+            passed: connected && expects.iter().all(|expect| expect.held),
+            verdict: Vec::new(),
+            connected,
+            end_us: run.now().0,
+            trace_hash: crate::trace_hash(run),
+            acknowledged: ledger.acknowledged(),
+            lost: ledger.count(Fate::Lost),
+            at_risk: ledger.count(Fate::AtRisk),
+            records: ledger.runs.iter().map(records).collect(),
+            written_again: ledger.written_again,
+            refusals: refusals
+                .map(|&(error, batches)| RefusalReport { error: error.name(), batches })
+                .collect(),
+            fetched: ledger.fetched,
+            fetched_again: ledger.fetched_again,
+            unfetched: unfetched.collect(),
+            expects,
+            actions,
+            unreached_lines,
+        }
+    }
+}
+
+fn expects(plan: &Plan, run: &Run) -> Vec<ExpectReport> {
+    let mut due = plan.expectations.clone();
+    if run.now() < run.schedule().end {
+        due.retain(|expectation| expectation.at.is_some_and(|time| time <= run.now()));
+    }
+    if due.is_empty() { Vec::new() } else { expect::check(&due, run) }
+}

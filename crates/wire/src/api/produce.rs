@@ -1,0 +1,114 @@
+//! Produce.
+
+use super::{Reply, response};
+use crate::call::{Answers, Call, HOST, State, broker_id, code, millis, next};
+use crate::payloads;
+use crate::topics::Slot;
+use highwater_protocol::message::{self as ours, Message, ProducePartition};
+use highwater_protocol::{Acks, ErrorCode};
+use highwater_sim::journal::Request;
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
+use kafka_protocol::messages::produce_response::{
+    LeaderIdAndEpoch, NodeEndpoint, PartitionProduceResponse, TopicProduceResponse,
+};
+use kafka_protocol::messages::{ProduceRequest, ProduceResponse};
+use std::collections::BTreeSet;
+
+/// Each topic of the response, with the number of the first record for each of its partitions.
+type Sent = Vec<(TopicProduceResponse, Vec<Slot<u64>>)>;
+
+pub(super) fn produce(call: &mut Call, request: ProduceRequest, id: (i32, i16)) -> Reply {
+    let acks = match request.acks {
+        -1 => Some(Acks::All),
+        count @ (0 | 1) => Some(Acks::replicas(count as u8)),
+        _ => None,
+    };
+    let (state, version, socket) = (&mut *call.state, call.version, call.socket);
+    let program = state.run.program_node().expect("the run is live");
+    let (mut batches, mut seen) = (Vec::<ProducePartition>::new(), BTreeSet::new());
+    let mut take = |topic: &TopicProduceData, data: &PartitionProduceData| {
+        let acks = acks.ok_or(code(ErrorCode::InvalidRequiredAcks))?;
+        let id = state.topics.once((&topic.name, topic.topic_id), data.index, &mut seen)?;
+        let partition = state.topics.with_bytes(id)?;
+        let checked = payloads::check(data.records.clone().unwrap_or_default());
+        let (bytes, info) = checked.map_err(|error| error.code())?;
+        // The leader asks the coordinator about one producer for the whole request.
+        let producer = info.transactional.then_some((info.producer_id, info.producer_epoch));
+        let is_alike = batches.first().is_none_or(|ProducePartition { batch, .. }| {
+            let own = (batch.producer_id.0.into(), batch.producer_epoch);
+            batch.kind.is_transactional().then_some(own) == producer
+        });
+        if !is_alike || info.transactional && request.transactional_id.is_none() {
+            return Err(ResponseError::InvalidRecord.code());
+        }
+        let batch = state.payloads.add((bytes, info), (program, partition));
+        if acks != Acks::None {
+            state.payloads.sent(&batch, (socket, partition));
+        }
+        batches.push(ProducePartition { partition, batch });
+        Ok(batch.first_value)
+    };
+    let topic = |topic: &TopicProduceData| {
+        let slots = topic.partition_data.iter().map(|data| (data.index, take(topic, data)));
+        let named = TopicProduceResponse::default().with_name(topic.name.clone());
+        (named.with_topic_id(topic.topic_id), slots.collect())
+    };
+    let sent: Sent = request.topic_data.iter().map(topic).collect();
+    let is_asked = !batches.is_empty();
+    if let (Some(acks), Some(first)) = (acks, batches.first()) {
+        let name = request.transactional_id.filter(|_| first.batch.kind.is_transactional());
+        let transaction = name.map(|name| call.state.transaction(&name, version >= 12));
+        let (timeout, partitions) = (millis(request.timeout_ms), batches.into());
+        call.ask(Request::Produce(ours::ProduceRequest { acks, timeout, partitions, transaction }));
+    }
+    match acks {
+        Some(Acks::None) if sent.iter().flat_map(|it| &it.1).any(|it| it.1.is_err()) => {
+            Reply::Close
+        }
+        Some(Acks::None) => Reply::Nothing,
+        _ => {
+            let later = move |state: &mut State, answers: &mut Answers| {
+                let own = is_asked.then(|| next!(answers, Message::ProduceResponse(it) => it));
+                finish(state, sent, own.as_ref().map_or(&[], |it| &it.partitions), version)
+            };
+            response(later, id)
+        }
+    }
+}
+
+fn finish(
+    state: &mut State,
+    sent: Sent,
+    answers: &[ours::ProducePartitionResponse],
+    version: i16,
+) -> ProduceResponse {
+    let (mut answers, mut leaders) = (answers.iter(), BTreeSet::new());
+    let mut partition = |(index, slot): Slot<u64>| {
+        let own = PartitionProduceResponse::default().with_index(index).with_base_offset(-1);
+        let (first, answer) = match slot {
+            Ok(first) => (first, answers.next().expect("each batch has an answer")),
+            Err(error) => return own.with_error_code(error),
+        };
+        state.payloads.answered(first, !answer.error.is_none());
+        let error = match answer.error {
+            ErrorCode::KafkaStorageError if version < 4 => ErrorCode::NotLeaderOrFollower,
+            error => error,
+        };
+        let own = own.with_error_code(code(error)).with_base_offset(answer.base_offset);
+        let Some(hint) = answer.current_leader.filter(|_| version >= 10) else { return own };
+        leaders.extend(hint.leader);
+        let leader = LeaderIdAndEpoch::default().with_leader_id(broker_id(hint.leader));
+        own.with_current_leader(leader.with_leader_epoch(hint.leader_epoch))
+    };
+    let topic = |(topic, slots): (TopicProduceResponse, Vec<Slot<u64>>)| {
+        topic.with_partition_responses(slots.into_iter().map(&mut partition).collect())
+    };
+    let responses = sent.into_iter().map(topic).collect();
+    let endpoint = |id| {
+        let own = NodeEndpoint::default().with_node_id(broker_id(id)).with_host(HOST);
+        own.with_port(state.port(id)).with_rack(state.rack(id))
+    };
+    let endpoints = leaders.into_iter().map(endpoint).collect();
+    ProduceResponse::default().with_responses(responses).with_node_endpoints(endpoints)
+}

@@ -1,0 +1,194 @@
+//! The program's connections, and the requests that wait on each.
+
+use crate::call::{Answers, Call, Finish, State};
+use crate::frame::{Closing, Frame};
+use crate::names::{IDS_MAX, Names};
+use crate::payloads::{Payloads, RECORDS_MAX};
+use crate::topics::Topics;
+use crate::{Notice, api};
+use bytes::Bytes;
+use highwater_protocol::message::Message;
+use highwater_protocol::{Acks, Input, NodeId, Time};
+use highwater_sim::journal::{Outside, Request, Socket};
+use highwater_sim::{BYTES_MAX, EVENTS_MAX, Run};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// Connections that can be open at once.
+pub const SOCKETS_MAX: usize = 1_000;
+
+/// What to do with a socket.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Output {
+    Write(Socket, Bytes),
+    /// Without a reason, the simulated broker has closed it.
+    Close(Socket, Option<Closing>),
+}
+
+/// What the cluster has used up, so that it can't go on.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Limit {
+    Events(u64),
+    Bytes(u64),
+    Ids(u64),
+    Records(u64),
+    Time(Time),
+}
+
+pub struct Cluster {
+    state: State,
+    sockets: BTreeMap<Socket, Accepted>,
+    accepted: u32,
+    outputs: Vec<Output>,
+    told: BTreeSet<Notice>,
+}
+
+#[derive(Default)]
+struct Accepted {
+    /// Messages so far. A broker answers those of one connection in order.
+    sent: u32,
+    waiting: VecDeque<Waiting>,
+    /// To the first of the waiting requests.
+    answers: Vec<Message>,
+}
+
+struct Waiting {
+    answers: usize,
+    /// Without it, the connection is closed in place of a response.
+    finish: Option<Finish>,
+}
+
+impl Cluster {
+    /// `run` must be live. `made` is the time of day in milliseconds since 1970, for the ids of the
+    /// cluster and its topics, and for records that the script writes.
+    pub fn new(run: Run, ports: Vec<(NodeId, u16)>, made: i64) -> Cluster {
+        let (topics, names) = (Topics::new(&run, made), Names::new(&run));
+        let (payloads, notices) = (Payloads::default(), BTreeSet::new());
+        Cluster {
+            state: State { run, topics, names, payloads, ports, made, notices },
+            sockets: BTreeMap::new(),
+            accepted: 0,
+            outputs: Vec::new(),
+            told: BTreeSet::new(),
+        }
+    }
+
+    pub fn run(&self) -> &Run {
+        &self.state.run
+    }
+
+    /// To change the run's future, or to stop it. Only [`Cluster::advance`] may let time pass.
+    pub fn run_mut(&mut self) -> &mut Run {
+        &mut self.state.run
+    }
+
+    pub fn open_sockets(&self) -> usize {
+        self.sockets.len()
+    }
+
+    /// A new connection to a broker; `None` if there are too many.
+    pub fn accept(&mut self, broker: NodeId) -> Option<Socket> {
+        let taken: BTreeSet<u16> = self.sockets.keys().map(|socket| socket.slot).collect();
+        let slot = (0..SOCKETS_MAX as u16).find(|slot| !taken.contains(slot))?;
+        let socket = Socket { broker, slot, serial: self.accepted };
+        self.accepted += 1;
+        self.sockets.insert(socket, Accepted::default());
+        Some(socket)
+    }
+
+    /// Closes a connection from the program's side.
+    pub fn close(&mut self, socket: Socket) {
+        if self.sockets.remove(&socket).is_some_and(|own| own.sent > 0) {
+            self.state.append(Outside::Closed(socket));
+        }
+        self.state.payloads.closed(socket);
+    }
+
+    fn refuse(&mut self, socket: Socket, reason: Option<Closing>) {
+        self.close(socket);
+        self.outputs.push(Output::Close(socket, reason));
+    }
+
+    /// Takes a request, without its length. It sets off just after the run's present.
+    pub fn receive(&mut self, socket: Socket, frame: Bytes) {
+        let Some(own) = self.sockets.get_mut(&socket) else { return };
+        let (state, client, requests) = (&mut self.state, String::new(), Vec::new());
+        let mut call = Call { state, socket, version: 0, client, requests };
+        let reply = match Frame::new(frame).and_then(|frame| api::serve(&mut call, frame)) {
+            Ok(reply) => reply,
+            Err(reason) => return self.refuse(socket, Some(reason)),
+        };
+        let mut requests = call.requests;
+        let is_answered =
+            |it: &&Request| !matches!(it, Request::Produce(it) if it.acks == Acks::None);
+        let mut answers = requests.iter().filter(is_answered).count();
+        let finish = match reply {
+            api::Reply::Response(finish) => Some(Some(finish)),
+            api::Reply::Close => Some(None),
+            api::Reply::Nothing => None,
+        };
+        // Even a refusal needs a broker that runs, and a link that works.
+        if finish.is_some() && answers == 0 {
+            requests.push(Request::ApiVersions);
+            answers = 1;
+        }
+        own.waiting.extend(finish.map(|finish| Waiting { answers, finish }));
+        for request in requests {
+            own.sent += 1;
+            self.state.append(Outside::Request(socket, own.sent, request));
+        }
+    }
+
+    /// Lets the time pass until `time`.
+    pub fn advance(&mut self, time: Time) {
+        let mut arrived = Vec::new();
+        self.state.run.advance_showing(time, |input| match input {
+            Input::Message(envelope) if envelope.message.is_request() => {}
+            Input::Message(it) => arrived.push((it.connection.into(), Some(it.message.clone()))),
+            Input::Disconnected(connection) => arrived.push((Socket::from(*connection), None)),
+            Input::Start | Input::Timeout | Input::Command(_) => {}
+        });
+        for (socket, answer) in arrived {
+            match answer {
+                Some(answer) => self.answered(socket, answer),
+                None if self.sockets.remove(&socket).is_some() => self.refuse(socket, None),
+                None => {}
+            }
+        }
+    }
+
+    fn answered(&mut self, socket: Socket, answer: Message) {
+        let Some(own) = self.sockets.get_mut(&socket) else { return };
+        own.answers.push(answer);
+        let Some(waiting) = own.waiting.pop_front_if(|it| it.answers == own.answers.len()) else {
+            return;
+        };
+        let mut answers = Answers(std::mem::take(&mut own.answers).into_iter());
+        match waiting.finish.map(|finish| finish(&mut self.state, &mut answers)) {
+            Some(Ok(frame)) => self.outputs.push(Output::Write(socket, frame)),
+            other => self.refuse(socket, other.and_then(Result::err)),
+        }
+    }
+
+    pub fn take_outputs(&mut self) -> Vec<Output> {
+        std::mem::take(&mut self.outputs)
+    }
+
+    /// Each notice comes once.
+    pub fn take_notices(&mut self) -> Vec<Notice> {
+        let new = std::mem::take(&mut self.state.notices).into_iter();
+        new.filter(|notice| self.told.insert(notice.clone())).collect()
+    }
+
+    /// The limit that the cluster has reached, if any.
+    pub fn limit(&mut self) -> Option<Limit> {
+        let State { run, names, payloads, .. } = &mut self.state;
+        run.limit(EVENTS_MAX, BYTES_MAX.saturating_sub(payloads.bytes() + names.bytes()));
+        match run.cut_short() {
+            Some(highwater_sim::Limit::Events(events)) => Some(Limit::Events(events)),
+            Some(highwater_sim::Limit::Bytes(_)) => Some(Limit::Bytes(BYTES_MAX)),
+            None if names.ids() >= IDS_MAX => Some(Limit::Ids(IDS_MAX as u64)),
+            None if payloads.records() >= RECORDS_MAX => Some(Limit::Records(RECORDS_MAX)),
+            None => (run.now() >= run.schedule().end).then_some(Limit::Time(run.now())),
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! Internal, and no part of the released interface: a simulated cluster that speaks Kafka's wire
+//! protocol.
+//!
+//! [`Cluster`] turns a client's frames into entries of a run's journal, and the brokers' answers
+//! into frames. It keeps the bytes of records and gives them names. It has no sockets, no clock
+//! and none of a broker's rules: each request crosses the simulated link to its broker.
+#![doc(hidden)]
+
+mod api;
+mod call;
+mod cluster;
+mod frame;
+mod names;
+mod payloads;
+mod topics;
+
+pub use cluster::{Cluster, Limit, Output, SOCKETS_MAX};
+pub use frame::{Closing, frame_length};
+
+/// Something that the program asked for and doesn't get, which its user should hear of.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Notice {
+    NotSimulated {
+        topic: String,
+        key: String,
+    },
+    /// This internal topic needs more brokers, unless this setting is lowered.
+    NoCoordinator {
+        topic: &'static str,
+        key: &'static str,
+    },
+    ScriptedGroup(String),
+    StaticMember,
+}

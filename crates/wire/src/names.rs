@@ -1,0 +1,152 @@
+//! Numbers for the names and the bytes of groups and transactions.
+
+use crate::Notice;
+use crate::call::{Call, State, text};
+use bytes::Bytes;
+use highwater_protocol::PartitionId;
+use highwater_protocol::group::{GroupId, GroupKey, MemberId, offsets_partition};
+use highwater_protocol::internal::TopicRole;
+use highwater_protocol::program::Handle;
+use highwater_protocol::transaction::{TransactionKey, TransactionalId};
+use highwater_sim::Run;
+use highwater_sim::journal::Outside;
+use kafka_protocol::indexmap::IndexSet;
+use kafka_protocol::protocol::StrBytes;
+
+/// Producers, groups and transactional ids together. Each kind has numbers of 16 bits.
+pub(crate) const IDS_MAX: usize = 60_000;
+
+/// The number of every name that is only looked up, and was never used.
+const UNKNOWN: u16 = u16::MAX;
+
+/// In each table, the place of an entry is its number.
+pub(crate) struct Names {
+    groups: IndexSet<String>,
+    transactional_ids: IndexSet<String>,
+    /// The first is the empty id, which no member has.
+    members: IndexSet<String>,
+    handles: IndexSet<Bytes>,
+    /// Requests for the id of a producer without transactions.
+    pub producers: usize,
+    bytes: u64,
+}
+
+/// Bytes of an entry in a table, beside its content.
+const ENTRY: u64 = 80;
+
+impl Names {
+    pub fn new(run: &Run) -> Names {
+        let of = |role| run.schedule().environment.keys(role).names.iter().cloned().collect();
+        Names {
+            groups: of(TopicRole::Offsets),
+            transactional_ids: of(TopicRole::Transactions),
+            members: [String::new()].into(),
+            handles: [Bytes::new()].into(),
+            producers: 0,
+            bytes: 0,
+        }
+    }
+
+    pub fn ids(&self) -> usize {
+        self.groups.len() + self.transactional_ids.len() + self.producers
+    }
+
+    pub fn bytes(&self) -> u64 {
+        self.bytes
+    }
+
+    pub fn has_transactions(&self) -> bool {
+        !self.transactional_ids.is_empty()
+    }
+
+    pub fn handle(&mut self, bytes: &[u8]) -> Handle {
+        let index = self.handles.get_index_of(bytes).unwrap_or_else(|| {
+            self.bytes += ENTRY + bytes.len() as u64;
+            self.handles.insert_full(Bytes::copy_from_slice(bytes)).0
+        });
+        Handle(index as u32)
+    }
+
+    pub fn content(&self, handle: Handle) -> Bytes {
+        self.handles[handle.0 as usize].clone()
+    }
+
+    /// The content of a handle that was made of a text.
+    pub fn text(&self, handle: Handle) -> StrBytes {
+        self.content(handle).try_into().unwrap_or_default()
+    }
+}
+
+impl State {
+    /// The partition of an internal topic that holds a name.
+    fn holder(&self, role: TopicRole, name: &str) -> Option<PartitionId> {
+        let schedule = self.run.schedule();
+        let first = self.run.partition_ids(schedule.internal_topic(role)?).start;
+        Some(PartitionId(
+            first + offsets_partition(name, schedule.environment.keys(role).partitions),
+        ))
+    }
+
+    pub fn group(&self, name: &str) -> GroupKey {
+        let id = GroupId(self.names.groups.get_index_of(name).map_or(UNKNOWN, |it| it as u16));
+        GroupKey { id, partition: self.holder(TopicRole::Offsets, name) }
+    }
+
+    /// `is_new_version` says whether the request's version implies version 2 of transactions.
+    pub fn transaction(&self, name: &str, is_new_version: bool) -> TransactionKey {
+        let index = self.names.transactional_ids.get_index_of(name);
+        TransactionKey {
+            id: TransactionalId(index.map_or(UNKNOWN, |it| it as u16)),
+            partition: self.holder(TopicRole::Transactions, name),
+            bumps_epoch: is_new_version && self.run.schedule().features.transactions_bump_epochs,
+        }
+    }
+
+    pub fn add_transactional_id(&mut self, name: &str) {
+        if self.names.transactional_ids.insert(name.to_owned()) {
+            self.names.bytes += ENTRY + name.len() as u64;
+        }
+    }
+
+    /// An id that was never given out is nobody's.
+    pub fn member(&self, id: &str) -> MemberId {
+        let consumer = self.run.program_node().expect("the run is live");
+        MemberId { consumer, incarnation: self.names.members.get_index_of(id).unwrap_or(0) as u32 }
+    }
+
+    /// A new id. Like Kafka's, it consists of the client's id and a UUID.
+    pub fn new_member(&mut self, client: &str) -> StrBytes {
+        let uuid = uuid::Uuid::from_u64_pair(self.made as u64, self.names.members.len() as u64);
+        let id = format!("{client}-{uuid}");
+        self.names.bytes += ENTRY + id.len() as u64;
+        self.names.members.insert(id.clone());
+        id.into()
+    }
+
+    /// A member's id, and that of its client.
+    pub fn member_name(&self, member: MemberId) -> (StrBytes, StrBytes) {
+        if let Some(index) = self.run.consumer_index(member.consumer) {
+            let name = &self.run.schedule().consumers[index].name;
+            return (format!("{name}-{}", member.incarnation).into(), text(name));
+        }
+        let id = &self.names.members[member.incarnation as usize];
+        (text(id), text(&id[..id.len().saturating_sub(1 + uuid::fmt::Hyphenated::LENGTH)]))
+    }
+}
+
+impl Call<'_> {
+    /// A group that the program joins or commits for. `None` if the script's consumers have it.
+    pub fn own_group(&mut self, name: &str) -> Option<GroupKey> {
+        let state = &mut *self.state;
+        if state.names.groups.insert(name.to_owned()) {
+            state.names.bytes += 3 * (ENTRY + name.len() as u64);
+            state.append(Outside::Group(name.to_owned()));
+        }
+        let key = state.group(name);
+        if usize::from(key.id.0) < state.run.schedule().environment.groups.names.len() {
+            self.notice(Notice::ScriptedGroup(name.to_owned()));
+            return None;
+        }
+        Some(key)
+    }
+}
