@@ -27,6 +27,7 @@ const MAGIC: usize = 16;
 const CHECKSUM: usize = 17;
 const LAST_OFFSET_DELTA: usize = 23;
 const MAX_TIMESTAMP: usize = 35;
+const PRODUCER_ID: usize = 43;
 
 #[derive(Default)]
 pub(crate) struct Payloads {
@@ -34,9 +35,9 @@ pub(crate) struct Payloads {
     batches: Vec<(u64, Bytes)>,
     next: u64,
     bytes: u64,
-    /// The batches that a retry can repeat, by partition and checksum: those of idempotent
+    /// The batches that a retry can repeat, by partition and [`identity`]: those of idempotent
     /// producers, and those that failed. Any other equal batch has records of its own.
-    repeatable: HashMap<(PartitionId, u32), u64>,
+    repeatable: HashMap<(PartitionId, u64), u64>,
     /// Batches without idempotence that wait for a response.
     unanswered: BTreeMap<u64, (Socket, PartitionId)>,
 }
@@ -63,10 +64,13 @@ impl Payloads {
         (bytes, info): (Bytes, BatchDecodeInfo),
         (producer, partition): (NodeId, PartitionId),
     ) -> RecordBatch {
-        let (key, count) = ((partition, checksum(&bytes)), info.record_count.unsigned_abs());
+        let (key, count) = ((partition, identity(&bytes)), info.record_count.unsigned_abs());
         let record_size = (bytes.len() as u32 - BATCH_OVERHEAD) / count;
         let earlier = self.repeatable.remove(&key);
-        let earlier = earlier.filter(|first| self.get(*first)[CHECKSUM..] == bytes[CHECKSUM..]);
+        let is_idempotent = info.producer_id >= 0;
+        // KafkaJS gives a retry new timestamps. It is the same batch, and keeps the first ones.
+        let compared = if is_idempotent { PRODUCER_ID } else { CHECKSUM };
+        let earlier = earlier.filter(|first| self.get(*first)[compared..] == bytes[compared..]);
         let first_value = earlier.unwrap_or_else(|| {
             // A slice would keep its whole frame.
             self.batches.push((self.next, Bytes::copy_from_slice(&bytes)));
@@ -74,7 +78,6 @@ impl Payloads {
             self.next += u64::from(count);
             self.next - u64::from(count)
         });
-        let is_idempotent = info.producer_id >= 0;
         if is_idempotent {
             self.repeatable.insert(key, first_value);
         }
@@ -102,7 +105,7 @@ impl Payloads {
 
     pub fn answered(&mut self, first: u64, has_failed: bool) {
         if let Some((_, partition)) = self.unanswered.remove(&first).filter(|_| has_failed) {
-            self.repeatable.insert((partition, checksum(self.get(first))), first);
+            self.repeatable.insert((partition, identity(self.get(first))), first);
         }
     }
 
@@ -112,8 +115,13 @@ impl Payloads {
     }
 }
 
-fn checksum(batch: &[u8]) -> u32 {
-    (&batch[CHECKSUM..]).get_u32()
+/// A batch's producer id, epoch and sequence, or without idempotence its checksum.
+fn identity(batch: &[u8]) -> u64 {
+    match (&batch[PRODUCER_ID..]).get_i64() {
+        ..=-1 => (&batch[CHECKSUM..]).get_u32().into(),
+        // An id has only its last two bytes.
+        _ => (&batch[PRODUCER_ID + 6..]).get_u64(),
+    }
 }
 
 /// The one batch that a request has for a partition, as a leader checks it (class `LogValidator`).

@@ -1,0 +1,9 @@
+//! The cluster as a client meets it, without sockets: frames in, frames out. Every test ends with a
+//! replay of its journal. `e2e/clients` has other people's clients.
+
+mod bench;
+mod frames;
+mod fuzz;
+mod groups;
+mod records;
+mod samples;

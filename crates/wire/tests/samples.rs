@@ -1,0 +1,197 @@
+//! A request of each kind, about partition 0 of `orders` and the group `audit`.
+
+use bytes::{Bytes, BytesMut};
+use kafka_protocol::messages::*;
+use kafka_protocol::protocol::StrBytes;
+use kafka_protocol::records::{
+    Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
+};
+use uuid::Uuid;
+
+pub const TOPIC: TopicName = TopicName(StrBytes::from_static_str("orders"));
+pub const GROUP: GroupId = GroupId(StrBytes::from_static_str("audit"));
+pub const TRANSACTION: TransactionalId = TransactionalId(StrBytes::from_static_str("till"));
+
+/// A default with some fields set.
+macro_rules! with {
+    ($kind:ty { $($field:ident: $value:expr),* $(,)? }) => {{
+        let mut own = <$kind>::default();
+        $(own.$field = $value;)*
+        own
+    }};
+}
+pub(crate) use with;
+
+#[derive(Clone, Copy)]
+pub struct Batch {
+    /// The producer's id and epoch, and the first sequence.
+    pub producer: (i64, i16, i32),
+    pub is_transactional: bool,
+    pub timestamp: i64,
+    pub values: &'static [&'static str],
+}
+
+impl Batch {
+    pub fn of(values: &'static [&'static str]) -> Batch {
+        Batch { producer: (-1, -1, -1), is_transactional: false, timestamp: 5_000, values }
+    }
+
+    pub fn bytes(self) -> Bytes {
+        let (producer_id, producer_epoch, sequence) = self.producer;
+        let record = |(index, value): (i32, &&'static str)| Record {
+            transactional: self.is_transactional,
+            control: false,
+            delete_horizon: false,
+            partition_leader_epoch: -1,
+            producer_id,
+            producer_epoch,
+            timestamp_type: TimestampType::Creation,
+            offset: index.into(),
+            sequence: sequence + index,
+            timestamp: self.timestamp + i64::from(index),
+            key: Some(Bytes::from_static(b"\0key\xff")),
+            value: Some(Bytes::from(*value)),
+            headers: [("trace".into(), Some(Bytes::from("7")))].into_iter().collect(),
+        };
+        let (records, mut bytes) =
+            (Vec::from_iter((0..).zip(self.values).map(record)), BytesMut::new());
+        let options = RecordEncodeOptions { version: 2, compression: Compression::None };
+        RecordBatchEncoder::encode(&mut bytes, &records, &options).expect("they are records");
+        bytes.freeze()
+    }
+}
+
+pub fn produce(acks: i16, batch: Bytes) -> ProduceRequest {
+    let partition = with!(produce_request::PartitionProduceData { records: Some(batch) });
+    let topic =
+        with!(produce_request::TopicProduceData { name: TOPIC, partition_data: vec![partition] });
+    with!(ProduceRequest { acks: acks, timeout_ms: 10_000, topic_data: vec![topic] })
+}
+
+pub fn fetch(offset: i64, id: Uuid) -> FetchRequest {
+    let partition =
+        with!(fetch_request::FetchPartition { fetch_offset: offset, partition_max_bytes: 1 << 20 });
+    let topic = with!(fetch_request::FetchTopic {
+        topic: TOPIC,
+        topic_id: id,
+        partitions: vec![partition]
+    });
+    with!(FetchRequest { max_wait_ms: 5, min_bytes: 1, topics: vec![topic] })
+}
+
+pub fn metadata(name: &'static str) -> MetadataRequest {
+    let topic =
+        with!(metadata_request::MetadataRequestTopic { name: Some(TopicName(name.into())) });
+    with!(MetadataRequest { topics: Some(vec![topic]) })
+}
+
+pub fn list_offsets(timestamp: i64) -> ListOffsetsRequest {
+    let partition = with!(list_offsets_request::ListOffsetsPartition { timestamp: timestamp });
+    let topic =
+        with!(list_offsets_request::ListOffsetsTopic { name: TOPIC, partitions: vec![partition] });
+    with!(ListOffsetsRequest { replica_id: BrokerId(-1), topics: vec![topic] })
+}
+
+pub fn create(name: &'static str, replication_factor: i16) -> CreateTopicsRequest {
+    let topic = with!(create_topics_request::CreatableTopic {
+        name: TopicName(name.into()),
+        num_partitions: 2,
+        replication_factor: replication_factor,
+    });
+    with!(CreateTopicsRequest { topics: vec![topic] })
+}
+
+pub fn find_coordinator(key_type: i8, version: i16) -> FindCoordinatorRequest {
+    let key = if key_type == 0 { GROUP.0 } else { TRANSACTION.0 };
+    match version {
+        ..=3 => with!(FindCoordinatorRequest { key_type: key_type, key: key }),
+        _ => with!(FindCoordinatorRequest { key_type: key_type, coordinator_keys: vec![key] }),
+    }
+}
+
+/// Offers assignors, each with the same subscription.
+pub fn join(
+    member: &StrBytes,
+    assignors: &[&'static str],
+    owned: &'static str,
+) -> JoinGroupRequest {
+    let offer = |name: &&'static str| {
+        with!(join_group_request::JoinGroupRequestProtocol {
+            name: (*name).into(),
+            metadata: owned.into(),
+        })
+    };
+    with!(JoinGroupRequest {
+        group_id: GROUP,
+        session_timeout_ms: 30_000,
+        rebalance_timeout_ms: 10_000,
+        member_id: member.clone(),
+        protocol_type: "consumer".into(),
+        protocols: assignors.iter().map(offer).collect(),
+    })
+}
+
+pub type Member<'a> = (&'a StrBytes, i32);
+
+pub fn sync((member, generation): Member, parts: &[(&StrBytes, &'static str)]) -> SyncGroupRequest {
+    let part = |&(member, part): &(&StrBytes, &'static str)| {
+        with!(sync_group_request::SyncGroupRequestAssignment {
+            member_id: member.clone(),
+            assignment: part.into(),
+        })
+    };
+    with!(SyncGroupRequest {
+        group_id: GROUP,
+        generation_id: generation,
+        member_id: member.clone(),
+        assignments: parts.iter().map(part).collect(),
+    })
+}
+
+pub fn heartbeat((member, generation): Member) -> HeartbeatRequest {
+    with!(HeartbeatRequest {
+        group_id: GROUP,
+        generation_id: generation,
+        member_id: member.clone()
+    })
+}
+
+pub fn commit((member, generation): Member, offset: i64) -> OffsetCommitRequest {
+    let partition = with!(offset_commit_request::OffsetCommitRequestPartition {
+        committed_offset: offset,
+        committed_metadata: Some("note".into()),
+    });
+    let topic = with!(offset_commit_request::OffsetCommitRequestTopic {
+        name: TOPIC,
+        partitions: vec![partition],
+    });
+    with!(OffsetCommitRequest {
+        group_id: GROUP,
+        generation_id_or_member_epoch: generation,
+        member_id: member.clone(),
+        topics: vec![topic],
+    })
+}
+
+pub fn committed(version: i16) -> OffsetFetchRequest {
+    use offset_fetch_request::*;
+    if version < 8 {
+        let topic = with!(OffsetFetchRequestTopic { name: TOPIC, partition_indexes: vec![0] });
+        return with!(OffsetFetchRequest { group_id: GROUP, topics: Some(vec![topic]) });
+    }
+    let group = with!(OffsetFetchRequestGroup { group_id: GROUP, topics: None });
+    with!(OffsetFetchRequest { groups: vec![group] })
+}
+
+pub fn init(id: Option<TransactionalId>) -> InitProducerIdRequest {
+    with!(InitProducerIdRequest { transactional_id: id, transaction_timeout_ms: 60_000 })
+}
+
+pub fn end((id, epoch): (i64, i16), committed: bool) -> EndTxnRequest {
+    with!(EndTxnRequest {
+        transactional_id: TRANSACTION,
+        producer_id: ProducerId(id),
+        producer_epoch: epoch,
+        committed: committed,
+    })
+}
