@@ -4,11 +4,13 @@ pub(crate) mod groups;
 pub(crate) mod health;
 
 use crate::observed::Observed;
+use crate::program;
 use groups::{CoordinatorTrouble, GroupAccount};
 use health::Groups;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::ledger::{
-    Answer, DELAY, Interval, Outages, RecordRun, TransactionFate, clipped, merged,
+    Answer, DELAY, Fate, Interval, Outages, ProgramRecords, RecordRun, TransactionFate, clipped,
+    merged,
 };
 use highwater_sim::{History, Ledger, Run};
 
@@ -29,6 +31,8 @@ pub(crate) struct PartitionAccount {
     /// Ascending by `until`, as are those at risk.
     pub lost: Vec<Records>,
     pub at_risk: Vec<Records>,
+    /// How many of the lost ones are a real program's. The ledger's harms don't have those.
+    pub lost_of_program: u64,
     /// Records whose producers gave up, from the first such answer to the last.
     pub refused: Vec<Records>,
     pub timed_out: Vec<Records>,
@@ -88,6 +92,9 @@ impl Account {
                 partitions[id].enter(records, history.now);
             }
         }
+        for records in &program::ledger(run).runs {
+            partitions[usize::from(records.partition.0)].enter_program(records, history);
+        }
         let mut readers = vec![Vec::new(); partitions.len()];
         let consumers = history.consumers.iter().zip(&schedule.consumers).enumerate();
         for (index, (consumer, _)) in consumers.filter(|(_, (_, spec))| spec.group().is_none()) {
@@ -135,6 +142,24 @@ impl Account {
 }
 
 impl PartitionAccount {
+    fn enter_program(&mut self, records: &ProgramRecords, history: &History) {
+        let ProgramRecords { count, acknowledged: written, .. } = *records;
+        let (all, until) = match records.fate {
+            Fate::Lost => {
+                self.lost_of_program += count;
+                (&mut self.lost, program::lost_at(records).max(written.1))
+            }
+            Fate::AtRisk => (&mut self.at_risk, history.now),
+            Fate::Hanging => (&mut self.hanging, history.now),
+            Fate::Exposed => (&mut self.exposed, written.1),
+            Fate::Aborted => (&mut self.aborted, written.1),
+            Fate::Kept | Fate::Expired | Fate::Open => return,
+        };
+        let offsets = records.offset.map(|first| (first, first + count as Offset));
+        let leader = program::place(history, records).map(|(leader, _)| leader);
+        all.push(Records { count, offsets, leader, written, until });
+    }
+
     fn enter(&mut self, records: &RecordRun, now: Time) {
         let in_transaction = match records.transaction.filter(|_| records.presence.is_kept()) {
             Some(TransactionFate::Hanging) => Some(&mut self.hanging),

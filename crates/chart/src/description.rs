@@ -2,12 +2,13 @@
 
 use crate::frame::Frame;
 use crate::panel::groups::shown;
+use crate::program::commits;
 use crate::readout::{groups_at, leaderships};
 use crate::scale::time_label;
 use crate::scene::{Class, Shape};
 use crate::words::{listed, says};
 use highwater_protocol::{NodeId, PartitionId, Time, order};
-use highwater_words::count as thousands;
+use highwater_words::{count as thousands, texts};
 
 /// Most sentences about one kind of change.
 const SENTENCES_MAX: usize = 12;
@@ -70,7 +71,21 @@ impl Frame<'_> {
             let (acknowledged, refused) = (count(&producer.acknowledged), count(&producer.refused));
             sentences.push(words.desc_producer(&name, &acknowledged, &refused));
         }
+        sentences.extend(self.about_program(partition.partition));
         sentences.join(" ")
+    }
+
+    /// What the brokers acknowledged to a real program, and what its groups committed.
+    fn about_program(&self, partition: PartitionId) -> Vec<String> {
+        let (words, names, all) = (self.words, self.names, texts(self.options.language));
+        let acknowledged = names.history.program.acknowledged.at(self.end).map(|count| {
+            says(words, all.why.program(names.program()), all.flow.acknowledged(&thousands(count)))
+        });
+        let offsets = commits(names.history, partition).into_iter().filter_map(|(group, own)| {
+            Some(says(words, words.group_offset(names.group(group)), thousands(own.at(self.end)?)))
+        });
+        let told = acknowledged.into_iter().chain(offsets).take(SENTENCES_MAX);
+        told.map(|text| words.desc_at_end(&text)).collect()
     }
 
     /// What stopped the groups or moved their partition, and how each stands at the end.

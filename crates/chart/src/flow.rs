@@ -24,6 +24,7 @@ mod note;
 pub(crate) mod pace;
 pub(crate) mod parts;
 mod producers;
+mod program;
 mod readers;
 pub(crate) mod scene;
 pub(crate) mod sketch;
@@ -41,6 +42,7 @@ use crate::names::Names;
 use cast::Cast;
 use copies::Copies;
 use highwater_protocol::{PartitionId, Time};
+use highwater_sim::ledger::ProgramLedger;
 use highwater_sim::{Ledger, PartitionHistory, Run};
 use highwater_words::{FlowTexts, Lang};
 use losses::Losses;
@@ -48,6 +50,9 @@ use moments::{Gravity, Moment};
 use parts::Parts;
 use transactions::Decided;
 use trips::Traffic;
+
+/// That of the script's clients, and that of a real program.
+type Ledgers<'a> = (&'a Ledger, &'a ProgramLedger);
 
 /// What is needed to draw a partition at any instant. Its methods take the run that it was made of.
 pub struct Flow {
@@ -82,9 +87,9 @@ impl Flow {
     ) -> Option<Flow> {
         let own = run.history().partition(partition)?;
         let only = (!is_whole).then_some(partition);
-        let (cast, losses) =
-            (Cast::new(run, ledger, own, is_whole), Losses::new(run, ledger, only));
-        let copies = Copies::new(run, ledger, partition);
+        let both = (ledger, &crate::program::ledger(run));
+        let (cast, losses) = (Cast::new(run, both, own, is_whole), Losses::new(run, both, only));
+        let copies = Copies::new(run, both, partition);
         let moments = moments::of(run, own, (&cast, &losses, &copies), lang);
         let first = moments.iter().find(|moment| moment.gravity > Gravity::Note);
         Some(Flow {
@@ -95,7 +100,7 @@ impl Flow {
             losses,
             copies,
             grid: is_whole.then(|| grid::Grid::new(run, ledger, partition)),
-            decided: Decided::new(ledger, partition),
+            decided: Decided::new(both, partition),
             usual_backlog: backlog_until(own, first.map_or(run.now(), |moment| moment.time)),
             moments,
             traffic: Traffic::new(run, partition),

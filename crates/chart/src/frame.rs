@@ -116,7 +116,7 @@ impl<'a> Frame<'a> {
 
     /// Whether the run has consumer groups. "Committed" alone could then mean records or offsets.
     pub fn has_groups(&self) -> bool {
-        !self.names.history.groups.is_empty()
+        !self.names.history.groups.is_empty() || !self.names.history.program.commits.is_empty()
     }
 
     /// An axis below the last panel, and faint lines up through all of them.

@@ -4,7 +4,7 @@ use crate::account::Account;
 use crate::frame::{Frame, MARGIN};
 use crate::ghost::Ghost;
 use crate::options::{Options, PanelKind};
-use crate::panel::{self, CLOCK_ROW, controllers, groups, overview, replicas};
+use crate::panel::{self, CLOCK_ROW, controllers, groups, overview, producers, replicas};
 use crate::pyramid::Cache;
 use crate::scene::{Class, Panel, Picture, Rect, Shape};
 use crate::text::text_width;
@@ -158,7 +158,7 @@ impl Frame<'_> {
         let mut widest = text_width(self.words.offsets, 11.0, true).max(40.0) + 1.0 - MARGIN;
         let mut widen = |text: &str, size: f64| widest = widest.max(text_width(text, size, false));
         history.brokers.iter().for_each(|own| widen(&self.broker_name(own.broker), 12.0));
-        (0..history.producers.len()).for_each(|index| widen(&self.producer_name(index), 12.0));
+        (0..producers::rows(history)).for_each(|index| widen(&self.producer_name(index), 12.0));
         let earlier = self.extras.ghost.iter().flat_map(|it| &it.run.history().partitions);
         let logs =
             history.partitions.iter().chain(earlier).flat_map(|partition| &partition.replicas);
@@ -197,7 +197,7 @@ impl Frame<'_> {
             }
             PanelKind::Controllers => controllers::has_changes(self),
             PanelKind::Groups => !groups::shown(self).is_empty(),
-            PanelKind::Producers => !names.history.producers.is_empty(),
+            PanelKind::Producers => producers::rows(names.history) > 0,
             PanelKind::Schemes | PanelKind::Messages => false,
             _ => self.partition.is_some(),
         });

@@ -41,6 +41,7 @@ mod options;
 pub mod palette;
 mod panel;
 mod place;
+mod program;
 mod pyramid;
 mod readout;
 mod scale;

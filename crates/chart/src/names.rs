@@ -30,8 +30,9 @@ impl<'a> Names<'a> {
         found.map_or_else(|| "?".to_string(), |p| format!("{}/{}", self.topic(p.topic), p.index))
     }
 
+    /// A real program has the index after the producers'.
     pub fn producer(&self, index: usize) -> &'a str {
-        self.schedule.producers.get(index).map_or("?", |p| &p.name)
+        self.schedule.producers.get(index).map_or(self.program(), |p| &p.name)
     }
 
     pub fn consumer(&self, index: usize) -> &'a str {
@@ -187,7 +188,7 @@ impl<'a> Names<'a> {
         format!("{}{arrow}{}", self.endpoint(link.from), self.endpoint(link.to))
     }
 
-    pub(crate) fn program(&self) -> &str {
+    pub(crate) fn program(&self) -> &'a str {
         self.schedule.program().map_or("?", |program| &program.name)
     }
 

@@ -7,7 +7,7 @@ mod isr;
 mod leaders;
 mod offsets;
 pub(crate) mod overview;
-mod producers;
+pub(crate) mod producers;
 pub(crate) mod replicas;
 
 use crate::frame::Frame;

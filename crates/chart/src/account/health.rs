@@ -3,6 +3,7 @@
 
 use super::{PartitionAccount, Records};
 use crate::observed::Observed;
+use crate::topics::is_ordinary;
 use highwater_protocol::{Micros, PartitionId, Time, order};
 use highwater_sim::ledger::harms::{self, Rank};
 use highwater_sim::ledger::health::Course;
@@ -27,6 +28,8 @@ pub(crate) struct Group {
     pub at_risk: u64,
     /// How many records consumer groups skipped, and how many they repeated.
     pub misread: [u64; 2],
+    /// How many records a real program lost in the first member.
+    lost_of_program: u64,
     /// The amount of each kind of harm to the first member, the worst kind first.
     harms: Vec<(Reverse<Rank>, u64)>,
 }
@@ -84,6 +87,7 @@ impl Group {
             losses: own.lost.iter().map(|records| (records.until, records.count)).collect(),
             at_risk: own.at_risk.iter().map(count).sum(),
             misread: [0, 1].map(|i| own.groups.iter().map(|group| group.counts()[i]).sum()),
+            lost_of_program: own.lost_of_program,
             harms: Vec::new(),
         }
     }
@@ -98,6 +102,7 @@ impl Group {
             losses,
             at_risk: groups.iter().map(|it| it.at_risk).sum(),
             misread: [0, 1].map(|i| groups.iter().map(|it| it.misread[i]).sum()),
+            lost_of_program: groups.first().map_or(0, |it| it.lost_of_program),
             harms: groups.first().map(|it| it.harms.clone()).unwrap_or_default(),
         }
     }
@@ -107,9 +112,10 @@ impl Group {
     }
 
     /// Greater is worse; the default if nothing was wrong.
-    fn harm(&self) -> (&[(Reverse<Rank>, u64)], [u64; 3]) {
+    fn harm(&self) -> (u64, &[(Reverse<Rank>, u64)], [u64; 3]) {
         let time = |health| total(self.course.or_worse(health)).0;
-        (&self.harms, [Health::ProducerWaits, Health::NoLeader, Health::IsrReduced].map(time))
+        let times = [Health::ProducerWaits, Health::NoLeader, Health::IsrReduced].map(time);
+        (self.lost_of_program, &self.harms, times)
     }
 
     fn is_like(&self, other: &Group, tolerance: Micros) -> bool {
@@ -136,8 +142,7 @@ impl Groups {
         }
         let each = ledger.partitions.iter().filter_map(|of| {
             let index = usize::from(of.partition.0);
-            let partition =
-                Some(&history.partitions[index]).filter(|it| !history.is_internal(it.partition));
+            let partition = Some(&history.partitions[index]).filter(|it| is_ordinary(history, it));
             Some(Group {
                 harms: std::mem::take(&mut amounts[index]),
                 ..Group::of_one(partition?, of, &accounts[index])

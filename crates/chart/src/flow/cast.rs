@@ -1,6 +1,8 @@
 //! Who is in the picture of a partition, and what the ledger has about each client. Of a large
 //! cluster, only the nodes that matter for the partition have a place.
 
+use super::Ledgers;
+use super::program::Program;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{ErrorCode, Event, NodeId, PartitionId, order};
 use highwater_sim::ledger::{DELAY, Interval, Repeat, Skip, total};
@@ -16,6 +18,7 @@ pub(super) struct Cast {
     /// The one that fared worst first, as with the readers.
     pub writers: Vec<Writer>,
     pub readers: Vec<Reader>,
+    pub program: Option<Program>,
     /// How many producers and how many readers have no box.
     pub hidden: [usize; 2],
     pub zones: Vec<Zone>,
@@ -72,7 +75,7 @@ impl Zone {
 }
 
 impl Cast {
-    pub fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory, is_whole: bool) -> Cast {
+    pub fn new(run: &Run, (ledger, real): Ledgers, own: &PartitionHistory, is_whole: bool) -> Cast {
         let only = (!is_whole).then_some(own);
         let (mut writers, mut readers) = (writers(run, ledger, only), readers(run, ledger, only));
         order::sort_by_key(&mut writers, |it| {
@@ -84,10 +87,12 @@ impl Cast {
         let hidden = [writers.len(), readers.len()].map(|all| all.saturating_sub(CLIENTS_MAX));
         writers.truncate(CLIENTS_MAX);
         readers.truncate(CLIENTS_MAX);
-        note_refusals(run, &mut writers);
+        let mut program = run.history().program.is_live.then(|| Program::new(real));
+        note_refusals(run, &mut writers, &mut program);
         Cast {
             writers,
             readers,
+            program,
             hidden,
             is_whole,
             zones: if is_whole { Vec::new() } else { zones(run, own) },
@@ -131,22 +136,23 @@ fn writers(run: &Run, ledger: &Ledger, only: Option<&PartitionHistory>) -> Vec<W
 }
 
 /// In any partition, since a producer's figures count them all.
-fn note_refusals(run: &Run, writers: &mut [Writer]) {
+fn note_refusals(run: &Run, writers: &mut [Writer], program: &mut Option<Program>) {
     for (_, fact) in &run.trace().facts {
         let TraceEvent::Node(Event::ProduceRefused { partition, producer, error }) = fact.event
         else {
             continue;
         };
         let index = run.producer_index(producer);
-        let Some(own) = writers.iter_mut().find(|it| Some(it.producer.into()) == index) else {
-            continue;
-        };
+        let writer = writers.iter_mut().find(|it| Some(it.producer.into()) == index);
+        let program = program.as_mut().filter(|_| run.program_node() == Some(producer));
+        let own = writer.map(|it| &mut it.refusals).or(program.map(|it| &mut it.refusals));
+        let Some(own) = own else { continue };
         let during = (fact.time, fact.time + DELAY);
-        let last = own.refusals.iter_mut().rfind(|it| it.partition == partition);
+        let last = own.iter_mut().rfind(|it| it.partition == partition);
         // Retries are up to a second apart, and a little more.
         match last.filter(|it| it.error == error && fact.time <= it.during.1 + DELAY) {
             Some(last) => last.during.1 = during.1,
-            None => own.refusals.push(Refusal { during, broker: fact.node, partition, error }),
+            None => own.push(Refusal { during, broker: fact.node, partition, error }),
         }
     }
 }

@@ -1,8 +1,9 @@
 //! The ledger's records by their place in a log: acknowledged, written twice, or out of order.
 
+use super::Ledgers;
 use highwater_protocol::{Acks, NodeId, Offset, PartitionId, RecordBatch, Time, order};
-use highwater_sim::ledger::{Answer, LogPosition, RecordRun};
-use highwater_sim::{Ledger, Run};
+use highwater_sim::Run;
+use highwater_sim::ledger::{Answer, LogPosition, ProgramRecords, RecordRun};
 use std::ops::Range;
 
 /// Records of one producer that follow each other in a log.
@@ -20,6 +21,8 @@ pub(super) struct Written {
 pub(super) struct Copies {
     /// Ascending by source and offset.
     acknowledged: Vec<Written>,
+    /// What was acknowledged to a real program by the end of the run so far.
+    program: Vec<ProgramRecords>,
     /// Duplicates and records out of order, ascending by time.
     pub odd: Vec<Written>,
     /// For each producer: when its first record was out of order, its number, and the one before
@@ -43,7 +46,7 @@ fn overtaken(runs: &[RecordRun], partition: PartitionId) -> Option<(Time, u64, u
 }
 
 impl Copies {
-    pub fn new(run: &Run, ledger: &Ledger, partition: PartitionId) -> Copies {
+    pub fn new(run: &Run, (ledger, real): Ledgers, partition: PartitionId) -> Copies {
         let (mut acknowledged, mut odd) = (Vec::new(), Vec::new());
         for (producer, own) in ledger.producers.iter().enumerate() {
             for records in own.runs.iter().filter(|records| records.partition == Some(partition)) {
@@ -66,7 +69,8 @@ impl Copies {
         order::sort_by_key(&mut odd, |own| own.since);
         let overtaken =
             ledger.producers.iter().map(|own| overtaken(&own.runs, partition)).collect();
-        Copies { acknowledged, odd, overtaken }
+        let program = real.runs.iter().filter(|it| it.partition == partition).copied().collect();
+        Copies { acknowledged, program, odd, overtaken }
     }
 
     /// The offsets of a batch that are acknowledged by `time`, with this high watermark.
@@ -83,10 +87,16 @@ impl Copies {
         let near = self.acknowledged[first..]
             .iter()
             .take_while(move |own| own.source == source && own.offsets.start < end);
-        near.filter(move |own| own.since <= time).map(move |own| {
+        let real =
+            self.program.iter().filter(move |own| own.leader_epoch == Some(batch.leader_epoch));
+        let real = real.filter_map(move |own| {
+            Some(own.offset?.max(start)..(own.offset? + own.count as Offset).min(end))
+        });
+        let scripted = near.filter(move |own| own.since <= time).map(move |own| {
             let end = if own.waits_for_isr { end.min(high_watermark) } else { end };
             own.offsets.start.max(start)..own.offsets.end.min(end)
-        })
+        });
+        scripted.chain(real)
     }
 
     pub fn oddity(&self, record: &RecordBatch) -> Option<&Written> {

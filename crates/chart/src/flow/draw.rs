@@ -158,6 +158,7 @@ impl Flow {
                 drawer.waits = drawer.chains();
             }
             drawer.caption();
+            drawer.program();
             drawer.producers();
             match &self.grid {
                 Some(grid) => drawer.grid(grid),
@@ -269,6 +270,7 @@ impl Flow {
                 words.records_of(&self.name_of(run, Node::Broker(id)))
             }
             Node::Cluster => words.whole.to_owned(),
+            Node::Program => highwater_words::texts(self.lang).why.program(names.program()),
         }
     }
 
@@ -296,6 +298,7 @@ fn node_of(run: &Run, party: Party) -> Node {
         Party::Producer(index) => Node::Producer(index),
         Party::Broker(id) => Node::Broker(id),
         Party::Consumer(index) => Node::Consumer(index),
+        Party::Program => Node::Program,
         Party::Controller | Party::Tray => Node::Controller(run.schedule().controller),
     }
 }
@@ -395,6 +398,7 @@ impl<'a> Drawer<'a> {
             Node::Partition(id) => format!("partition-{}", names.partition(id)),
             Node::Log(id) | Node::Record(id, _) => format!("log-{id}"),
             Node::Cluster => "cluster".to_owned(),
+            Node::Program => format!("program-{}", names.program()),
         }
     }
 }

@@ -46,6 +46,7 @@ pub(crate) struct Layout {
     pub height: f64,
     pub is_narrow: bool,
     pub has_caption: bool,
+    pub program: Option<Rect>,
     pub producers: Vec<(u16, Rect)>,
     /// Each with its members.
     pub readers: Vec<(Vec<u16>, Rect)>,
@@ -66,6 +67,7 @@ pub(crate) struct Layout {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Part {
+    Program,
     Producer(usize),
     Reader(usize),
     Hidden(usize),
@@ -81,7 +83,7 @@ enum Part {
 impl Part {
     fn belongs_to(self) -> parts::Part {
         match self {
-            Part::Producer(_) | Part::Hidden(0) => parts::Part::Producers,
+            Part::Program | Part::Producer(_) | Part::Hidden(0) => parts::Part::Producers,
             Part::Reader(_) | Part::Hidden(_) => parts::Part::Consumers,
             Part::Vacancy => parts::Part::Details,
             Part::Controller => parts::Part::Controller,
@@ -116,7 +118,8 @@ fn columns(cast: &Cast, needs: Needs, is_narrow: bool) -> [Vec<Wish>; 3] {
             (_, false) => card(Part::Producer(index), 0, 0),
         }
     };
-    let mut left: Vec<Wish> = (0..cast.writers.len()).map(producer).chain(hidden(0)).collect();
+    let mut left = Vec::from_iter(cast.program.as_ref().map(|_| card(Part::Program, 4, 8)));
+    left.extend((0..cast.writers.len()).map(producer).chain(hidden(0)));
     let mut tray =
         needs.has_tray.then_some((Part::Tray, TRAY, if is_narrow { TRAY } else { 40.0 }));
     // Among chosen parts in one column, an empty tray would be a gap in the middle.
@@ -278,6 +281,7 @@ impl Layout {
             all.height = rect.bottom() - all.y;
         }
         match part {
+            Part::Program => self.program = Some(rect),
             Part::Producer(index) => self.producers.push((cast.writers[index].producer, rect)),
             Part::Reader(index) => self.readers.push((cast.readers[index].members.clone(), rect)),
             Part::Hidden(side) => self.hidden[side] = rect,

@@ -34,6 +34,13 @@ impl Drawer<'_> {
             let readers =
                 flow.cast.readers.iter().map(|it| Party::Consumer(self.member_at_work(it)));
             others.chain(readers).for_each(|other| add(leader, other, false));
+            let program = &self.run.history().program;
+            if program.written.contains(&flow.partition) {
+                add(Party::Program, leader, false);
+            }
+            if program.read.contains(&flow.partition) {
+                add(leader, Party::Program, false);
+            }
         }
         for trip in trips {
             let has_records = matches!(trip.kind, Kind::Send | Kind::Copy | Kind::Read);
@@ -55,6 +62,7 @@ impl Drawer<'_> {
             Party::Consumer(index) => Some(self.run.consumer_node(usize::from(index))),
             Party::Broker(id) => Some(id),
             Party::Controller => self.session_keeper(),
+            Party::Program => self.run.program_node(),
             Party::Tray => None,
         }
     }
@@ -97,9 +105,11 @@ impl Drawer<'_> {
     }
 
     fn is_refusing(&self, ends: (Party, Party)) -> bool {
-        let (Party::Producer(index), Party::Broker(id)) = ends else { return false };
-        let own = self.flow.cast.writers.iter().filter(|it| it.producer == index);
-        let mut refusals = own.flat_map(|it| &it.refusals);
+        let (cast, (from, Party::Broker(id))) = (&self.flow.cast, ends) else { return false };
+        let own = cast.writers.iter().filter(|it| Party::Producer(it.producer) == from);
+        let program = cast.program.iter().filter(|_| from == Party::Program);
+        let mut refusals =
+            own.map(|it| &it.refusals).chain(program.map(|it| &it.refusals)).flatten();
         let is_now = |(from, to)| (from..to).contains(&self.now.time);
         refusals
             .any(|it| (it.broker, it.partition) == (id, self.flow.partition) && is_now(it.during))

@@ -1,10 +1,12 @@
 //! The ledger's lost records over time: since when, and in whose log.
 
+use super::Ledgers;
 use super::scene::Party;
 use super::trips::{Kind, Trip};
+use crate::program;
 use highwater_protocol::{Micros, NodeId, Offset, PartitionId, Time, order};
-use highwater_sim::ledger::RecordRun;
-use highwater_sim::{Ledger, Run};
+use highwater_sim::Run;
+use highwater_sim::ledger::{Fate, ProgramRecords, RecordRun};
 use std::ops::Range;
 
 /// Losses that follow each other more closely are told as one.
@@ -13,7 +15,8 @@ const TOGETHER: Micros = Micros::from_secs(1);
 const FALL: Micros = Micros::from_millis(300);
 
 struct Lost {
-    producer: usize,
+    /// `None` for a real program.
+    producer: Option<usize>,
     partition: PartitionId,
     first: u64,
     count: u64,
@@ -31,7 +34,7 @@ struct Lost {
 pub(crate) struct Losses(Vec<Lost>);
 
 impl Losses {
-    pub(super) fn new(run: &Run, ledger: &Ledger, only: Option<PartitionId>) -> Losses {
+    pub(super) fn new(run: &Run, (ledger, real): Ledgers, only: Option<PartitionId>) -> Losses {
         let mut all = Vec::new();
         for (producer, own) in ledger.producers.iter().enumerate() {
             let lost = own
@@ -42,6 +45,9 @@ impl Losses {
                 Some(Lost::new(run, (producer, records.partition?), records))
             }));
         }
+        let is_wanted = |it: &&ProgramRecords| only.is_none_or(|id| id == it.partition);
+        let lost = real.runs.iter().filter(|it| it.fate == Fate::Lost).filter(is_wanted);
+        all.extend(lost.map(|records| Lost::of_program(run, records)));
         order::sort_by_key(&mut all, |lost| lost.span.0);
         Losses(all)
     }
@@ -58,7 +64,8 @@ impl Losses {
         time: Time,
         wanted: &dyn Fn(usize, PartitionId) -> bool,
     ) -> u64 {
-        let own = self.until(time).filter(|lost| wanted(lost.producer, lost.partition));
+        let index = |lost: &Lost| lost.producer.unwrap_or(usize::MAX);
+        let own = self.until(time).filter(|lost| wanted(index(lost), lost.partition));
         own.map(|lost| lost.count_at(run, time)).sum()
     }
 
@@ -75,11 +82,11 @@ impl Losses {
     pub(super) fn falls(&self) -> impl Iterator<Item = Trip> {
         self.losses().map(|together| {
             let (time, place) = (together[0].span.0, together[0].place);
+            let sender =
+                together[0].producer.map_or(Party::Program, |it| Party::Producer(it as u16));
             Trip {
                 kind: Kind::Lose,
-                from: place.map_or(Party::Producer(together[0].producer as u16), |(leader, _)| {
-                    Party::Broker(leader)
-                }),
+                from: place.map_or(sender, |(leader, _)| Party::Broker(leader)),
                 to: Party::Tray,
                 offsets: 0..together.iter().map(|lost| lost.count as Offset).sum(),
                 request: None,
@@ -116,7 +123,7 @@ impl Lost {
         let answered = records.answered.unwrap_or(records.produced);
         let since = records.lost_at().or(last_cut).map_or(answered.0, |at| at.max(answered.0));
         Lost {
-            producer,
+            producer: Some(producer),
             partition,
             first: records.first,
             count: records.count,
@@ -124,6 +131,31 @@ impl Lost {
             span: (since, since.max(answered.1)),
             place: records.place.and_then(|place| Some((place.leader?, place.offset))),
             holders,
+        }
+    }
+
+    /// Their holders are the brokers that have them at the end of the run so far.
+    fn of_program(run: &Run, records: &ProgramRecords) -> Lost {
+        let (history, partition) = (run.history(), records.partition);
+        let has = |broker: &NodeId| {
+            let at = |offset| run.probe(run.now(), |it| it.record(*broker, partition, offset));
+            records
+                .offset
+                .and_then(at)
+                .is_some_and(|it| Some(it.leader_epoch) == records.leader_epoch)
+        };
+        let replicas = history.partition(partition).into_iter().flat_map(|own| &own.replicas);
+        let holders = replicas.map(|own| own.broker).filter(has);
+        let since = program::lost_at(records);
+        Lost {
+            producer: None,
+            partition,
+            first: 0,
+            count: records.count,
+            produced: records.acknowledged.0,
+            span: (since, since.max(records.acknowledged.1)),
+            place: program::place(history, records),
+            holders: holders.map(|broker| (broker, Time::NEVER)).collect(),
         }
     }
 
@@ -139,7 +171,9 @@ impl Lost {
                 let replica = history.partition(self.partition).and_then(|own| own.replica(leader));
                 (replica.map(|replica| &replica.log_end_offset), offset)
             }
-            None => (Some(&history.producers[self.producer].acknowledged), self.first as i64),
+            None => {
+                (self.producer.map(|it| &history.producers[it].acknowledged), self.first as i64)
+            }
         };
         let reached = series.and_then(|series| series.at(time)).unwrap_or(0);
         (reached - first).clamp(0, self.count as i64) as u64

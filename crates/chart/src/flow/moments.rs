@@ -345,6 +345,7 @@ impl Teller<'_> {
 
     fn refusals(&self) -> impl Iterator<Item = Moment> {
         let all = self.cast.writers.iter().flat_map(|writer| &writer.refusals);
+        let all = all.chain(self.cast.program.iter().flat_map(|program| &program.refusals));
         all.map(|refusal| {
             let text = self.words.refuses(&refusal.broker.to_string(), refusal.error.name());
             let (gravity, text) =

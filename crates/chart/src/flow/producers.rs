@@ -45,7 +45,7 @@ impl Drawer<'_> {
                 self.target(Node::Send(*index), Rect { x, y, width: SEND, height: 19.0 });
             }
         }
-        if self.run.history().producers.is_empty() {
+        if self.run.history().producers.is_empty() && self.flow.cast.program.is_none() {
             self.say(&self.name(), &[self.flow.words().no_producer.to_owned()]);
         }
         self.hidden_clients(0, |more| self.flow.words().more_producers(more));
@@ -110,7 +110,7 @@ impl Drawer<'_> {
             notes.push(Note::new(Rank::Cause, "f-ink", text));
         }
         let lost = self.flow.losses.count_at(self.run, self.now.time, &|own, _| own == index);
-        if lost > 0 && self.now.producers.len() > 1 {
+        if lost > 0 && (self.now.producers.len() > 1 || self.flow.cast.program.is_some()) {
             notes.push(Note::new(Rank::Harm, "f-bad", words.lost(&count(lost))));
         }
         notes.extend(self.unacknowledged_notes(index));

@@ -16,6 +16,7 @@ pub enum Party {
     Controller,
     /// Where lost records are shown.
     Tray,
+    Program,
 }
 
 /// A part of the picture that has faults or settings.
@@ -41,6 +42,8 @@ pub enum Node {
     Record(NodeId, Offset),
     /// All of the cluster, as the place where parts are added.
     Cluster,
+    /// A real program.
+    Program,
 }
 
 #[derive(Clone, PartialEq, Debug)]

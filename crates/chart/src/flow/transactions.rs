@@ -1,6 +1,7 @@
 //! Transactions in the cluster's picture: the last stable offset, aborted records, the state of
 //! each producer's transaction, and who waits for it.
 
+use super::Ledgers;
 use super::cast::Reader;
 use super::draw::Drawer;
 use super::note::{Note, Rank};
@@ -8,8 +9,7 @@ use super::producers::WAIT;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::transaction::{Decision, Ending, TransactionState};
 use highwater_protocol::{Offset, PartitionId, Time};
-use highwater_sim::Ledger;
-use highwater_sim::ledger::{RecordRun, TransactionFate};
+use highwater_sim::ledger::{Fate, RecordRun, TransactionFate};
 use highwater_words::count;
 use std::ops::Range;
 
@@ -21,7 +21,7 @@ pub(super) struct Decided {
 }
 
 impl Decided {
-    pub fn new(ledger: &Ledger, partition: PartitionId) -> Decided {
+    pub fn new((ledger, real): Ledgers, partition: PartitionId) -> Decided {
         let all = ledger.producers.iter().flat_map(|own| &own.runs);
         let here = all.filter(|it| it.partition == Some(partition) && it.presence.is_kept());
         let hidden = |it: &RecordRun| {
@@ -31,7 +31,13 @@ impl Decided {
         };
         let hanging = here.clone().filter(|it| it.transaction == Some(TransactionFate::Hanging));
         let hanging = hanging.filter_map(|it| Some(it.place?.offset)).collect();
-        Decided { hidden: here.filter_map(hidden).collect(), hanging }
+        let aborted =
+            real.runs.iter().filter(|it| (it.partition, it.fate) == (partition, Fate::Aborted));
+        let aborted = aborted.filter_map(|it| {
+            let offsets = it.offset?..it.offset? + it.count as Offset;
+            Some((offsets, it.acknowledged.1, TransactionFate::Aborted))
+        });
+        Decided { hidden: here.filter_map(hidden).chain(aborted).collect(), hanging }
     }
 
     /// The offsets that are hidden by a time, among those that end after `from`: either the aborted

@@ -164,6 +164,7 @@ fn party(run: &Run, node: NodeId) -> Party {
     match (run.producer_index(node), run.consumer_index(node)) {
         (Some(index), _) => Party::Producer(index as u16),
         (_, Some(index)) => Party::Consumer(index as u16),
+        _ if run.program_node() == Some(node) => Party::Program,
         _ => Party::Broker(node),
     }
 }
@@ -187,7 +188,7 @@ fn load(message: &Message, id: PartitionId, receiver: Party) -> Option<(Kind, Ra
         Message::FetchResponse(response) => {
             let records = &response.partitions.iter().find(|it| it.partition == id)?.records;
             let (first, last) = (records.iter().next()?, records.iter().last()?);
-            let kind = if matches!(receiver, Party::Consumer(_)) { Kind::Read } else { Kind::Copy };
+            let kind = if matches!(receiver, Party::Broker(_)) { Kind::Copy } else { Kind::Read };
             Some((kind, first.base_offset..last.next_offset()))
         }
         _ => None,

@@ -24,6 +24,8 @@ impl Layout {
             (Party::Producer(index), Party::Broker(id)) => {
                 Way::across(right(producer(index)?), left(replica(id)?))
             }
+            (Party::Program, Party::Broker(id)) => self.of_program(replica(id)?, -1.0)?,
+            (Party::Broker(id), Party::Program) => self.of_program(replica(id)?, 1.0)?.reversed(),
             (Party::Broker(_), Party::Producer(_)) => self.way(to, from)?.reversed(),
             (Party::Broker(one), Party::Broker(other)) => {
                 let apart = row(one)?.abs_diff(row(other)?) as f64;
@@ -48,6 +50,7 @@ impl Layout {
                 let start = match from {
                     Party::Broker(id) => (replica(id)?.right() - 70.0, middle(replica(id)?)),
                     Party::Producer(index) => right(producer(index)?),
+                    Party::Program => right(self.program?),
                     _ => return None,
                 };
                 let tray = self.tray?;
@@ -55,6 +58,16 @@ impl Layout {
                 Way([start, (end.0, start.1), (end.0, start.1), end])
             }
             _ => return None,
+        })
+    }
+
+    /// A program's writes (`side` -1) run above its reads (1).
+    fn of_program(&self, replica: Rect, side: f64) -> Option<Way> {
+        let (own, shift) = (self.program?, side * 9.0);
+        let end = (replica.x, middle(replica) + shift);
+        Some(match self.is_narrow {
+            true => Way::bow((own.x, middle(own) - shift), end, -self.swing * 0.7 - side * 5.0),
+            false => Way::across((own.right(), middle(own) + shift), end),
         })
     }
 }

@@ -5,8 +5,7 @@ use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Rect, Shape};
 use crate::text::{shortened, text_width};
 use highwater_protocol::Time;
-use highwater_sim::Series;
-use highwater_sim::history::ProducerHistory;
+use highwater_sim::{History, Series};
 use highwater_words::count as thousands;
 
 const ROW: f64 = 34.0;
@@ -17,8 +16,36 @@ const BAR: f64 = 5.0;
 /// Most producers that get a row.
 const ROWS_MAX: usize = 6;
 
+/// The counts of a row's records.
+#[derive(Clone, Copy)]
+struct Counts<'a> {
+    produced: &'a Series,
+    acknowledged: &'a Series,
+    refused: Option<&'a Series>,
+}
+
+/// Those of each producer, and then of a real program. Nobody knows which of its records wait or
+/// have failed.
+fn counts(history: &History) -> impl Iterator<Item = Counts<'_>> {
+    let scripted = history.producers.iter().map(|own| Counts {
+        produced: &own.produced,
+        acknowledged: &own.acknowledged,
+        refused: Some(&own.refused),
+    });
+    let real = Some(&history.program.acknowledged).filter(|series| !series.is_empty());
+    scripted.chain(real.map(|own| Counts { produced: own, acknowledged: own, refused: None }))
+}
+
+pub(crate) fn rows(history: &History) -> usize {
+    counts(history).count()
+}
+
+fn at<'a>(series: impl Into<Option<&'a Series>>, time: Time) -> i64 {
+    series.into().and_then(|series| series.at(time)).unwrap_or(0)
+}
+
 pub(crate) fn heights(frame: &Frame) -> (f64, f64) {
-    let rows = frame.names.history.producers.len().min(ROWS_MAX) as f64;
+    let rows = rows(frame.names.history).min(ROWS_MAX) as f64;
     (rows * (ROW_LEAST + GAP) - GAP, rows * (ROW + GAP) - GAP)
 }
 
@@ -34,18 +61,17 @@ struct Bin {
 }
 
 /// The totals of a producer at the window's end; empty for none refused.
-fn totals(frame: &Frame, producer: &ProducerHistory) -> [(Class, String); 2] {
+fn totals(frame: &Frame, producer: Counts) -> [(Class, String); 2] {
     let words = frame.words;
     let (acknowledged, refused) = match frame.compact {
         true => (words.acknowledged_short, words.refused_short),
         false => (words.acknowledged, words.refused),
     };
-    let at = |series: &Series| series.at(frame.end).unwrap_or(0);
-    let failed = match at(&producer.refused) {
+    let failed = match at(producer.refused, frame.end) {
         0 => String::new(),
         count => format!("{refused} {}", thousands(count)),
     };
-    let done = format!("{acknowledged} {}", thousands(at(&producer.acknowledged)));
+    let done = format!("{acknowledged} {}", thousands(at(producer.acknowledged, frame.end)));
     [(Class::AcknowledgedLabel, done), (Class::RefusedLabel, failed)]
 }
 
@@ -54,11 +80,11 @@ pub(crate) fn draw(frame: &mut Frame, index: usize) {
     let history = frame.names.history;
     let axis = frame.picture.axis;
     let step = axis.step(BAR);
-    let count = history.producers.len().min(ROWS_MAX);
+    let (all, count) = (Vec::from_iter(counts(history)), rows(history).min(ROWS_MAX));
     let bins: Vec<Vec<Bin>> =
-        history.producers[..count].iter().map(|p| bins(p, axis.from, frame.end, step)).collect();
+        all[..count].iter().map(|p| bins(*p, axis.from, frame.end, step)).collect();
     let tallest = tallest(&bins);
-    let remark = match history.producers.len() - count {
+    let remark = match all.len() - count {
         0 => String::new(),
         hidden => frame.words.producers_more(&hidden.to_string()),
     };
@@ -78,7 +104,7 @@ pub(crate) fn draw(frame: &mut Frame, index: usize) {
         let rate = (i128::from(tallest) * 1_000_000 / i128::from(step)) as i64;
         draw_row(frame, row, i, scale, bins);
         if !frame.extras.has_clock {
-            write_totals(frame, row, i, if i == 0 { heading_end } else { MARGIN });
+            write_totals(frame, row, all[i], if i == 0 { heading_end } else { MARGIN });
         }
         let text = thousands(rate);
         if tallest > 0 && text_width(&text, 11.0, false) <= row.x - 8.0 {
@@ -97,22 +123,21 @@ fn tallest(bins: &[Vec<Bin>]) -> i64 {
 }
 
 /// Cuts a producer's time into intervals of `step`.
-fn bins(producer: &ProducerHistory, from: Time, end: Time, step: u64) -> Vec<Bin> {
-    let at = |series: &Series, time: Time| series.at(time).unwrap_or(0);
+fn bins(producer: Counts, from: Time, end: Time, step: u64) -> Vec<Bin> {
     let first = from.0 / step;
     let last = end.0.div_ceil(step);
     // Records that wait at an instant.
     let waits = |time: Time| {
-        let done = at(&producer.acknowledged, time) + at(&producer.refused, time);
-        at(&producer.produced, time) > done
+        let done = at(producer.acknowledged, time) + at(producer.refused, time);
+        at(producer.produced, time) > done
     };
     (first..last)
         .map(|i| {
             let (start, stop) = (Time(i * step), Time((i + 1) * step));
             let gained = |series: &Series| at(series, stop) - at(series, start);
-            let produced = gained(&producer.produced);
-            let acknowledged = gained(&producer.acknowledged);
-            let refused = gained(&producer.refused);
+            let produced = gained(producer.produced);
+            let acknowledged = gained(producer.acknowledged);
+            let refused = producer.refused.map_or(0, gained);
             let waiting = acknowledged == 0 && refused == 0 && waits(start) && waits(stop);
             let (from, to) = (start.max(from), stop.min(end));
             Bin { from, to, produced, acknowledged, refused, waiting }
@@ -133,9 +158,9 @@ fn draw_row(frame: &mut Frame, row: Rect, index: usize, scale: ValueScale, bins:
 }
 
 /// Above the row's right end, as far as there is room right of `left`.
-fn write_totals(frame: &mut Frame, row: Rect, index: usize, left: f64) {
+fn write_totals(frame: &mut Frame, row: Rect, producer: Counts, left: f64) {
     let mut x = row.right();
-    for (class, text) in totals(frame, &frame.names.history.producers[index]).into_iter().rev() {
+    for (class, text) in totals(frame, producer).into_iter().rev() {
         let width = text_width(&text, 11.0, false);
         if !text.is_empty() && x - width >= left {
             frame.text(class, x, row.y - 6.0, Anchor::End, text);

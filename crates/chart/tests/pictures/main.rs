@@ -15,6 +15,7 @@ mod losses;
 mod marks;
 mod messages;
 mod overview;
+mod program;
 mod readout;
 mod sizes;
 mod steps;

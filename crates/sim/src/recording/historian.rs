@@ -8,7 +8,8 @@ mod transactions;
 mod zookeeper;
 
 use crate::recording::history::{
-    BrokerHistory, ConsumerHistory, History, Process, ProducerHistory, ReplicaHistory,
+    BrokerHistory, ConsumerHistory, History, Process, ProducerHistory, ProgramHistory,
+    ReplicaHistory,
 };
 use crate::recording::series::Series;
 use crate::world::layout::Layout;
@@ -62,7 +63,7 @@ impl Historian {
             groups: groups::at_start(layout),
             log_starts: Vec::new(),
             holdups: Vec::new(),
-            program: Default::default(),
+            program: ProgramHistory::at_start(schedule),
             transactions: transactions::at_start(layout),
             last_stable: transactions::last_stable_at_start(layout),
         };

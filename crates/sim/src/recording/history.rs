@@ -11,11 +11,13 @@ pub use transactions::{TransactionHistory, TransactionSpan};
 use crate::recording::series::Series;
 use crate::schedule::{ActionKind, Schedule};
 use highwater_protocol::group::GroupId;
+use highwater_protocol::internal::TopicRole;
+use highwater_protocol::message::Message;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{
-    Event, FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
+    Event, FactId, Input, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]
 pub struct History {
@@ -62,6 +64,35 @@ pub struct ProgramHistory {
     pub fetched: Series,
     /// The committed offsets of the groups that only the program names.
     pub commits: BTreeMap<(PartitionId, GroupId), Series>,
+    /// The partitions that it has sent records to, and those that it has asked for records.
+    pub written: BTreeSet<PartitionId>,
+    pub read: BTreeSet<PartitionId>,
+    /// Whether it can connect at all.
+    pub is_live: bool,
+    /// If so, Kafka's own topics. Any of their partitions may hold one of its groups or ids.
+    pub internal: Vec<TopicId>,
+}
+
+impl ProgramHistory {
+    pub(crate) fn at_start(schedule: &Schedule) -> ProgramHistory {
+        let is_live = schedule.is_live();
+        let roles = TopicRole::ALL.into_iter().filter(|_| is_live);
+        let internal = roles.filter_map(|role| schedule.internal_topic(role)).collect();
+        ProgramHistory { is_live, internal, ..ProgramHistory::default() }
+    }
+
+    pub(crate) fn note_use(&mut self, input: &Input) {
+        let Input::Message(envelope) = input else { return };
+        match &envelope.message {
+            Message::ProduceRequest(request) => {
+                self.written.extend(request.partitions.iter().map(|own| own.partition));
+            }
+            Message::FetchRequest(request) => {
+                self.read.extend(request.partitions.iter().map(|own| own.partition));
+            }
+            _ => {}
+        }
+    }
 }
 
 impl History {

@@ -127,6 +127,7 @@ impl Snapshot<'_> {
                     of(&self.link_owner(one, other)?, &["latency", "bandwidth"]),
                 )
             }
+            Node::Program => return None,
             Node::NewGroup | Node::Cluster => (vec![new_group], Vec::new()),
             Node::Send(_) | Node::Partition(_) | Node::Log(_) | Node::Record(..) => return None,
         })
@@ -170,6 +171,7 @@ impl Snapshot<'_> {
         match party {
             Party::Producer(index) => Endpoint::Producer(index),
             Party::Consumer(index) => Endpoint::Consumer(index),
+            Party::Program => Endpoint::Program,
             Party::Broker(id) => Endpoint::Node(id),
             Party::Controller | Party::Tray => {
                 let active = self.done.run.probe(self.view.time, |probe| probe.session_keeper());

@@ -1,9 +1,11 @@
 //! The rows and columns of the whole cluster. They stay in their places for all of a run.
 
 use crate::flow::cast::uses;
+use crate::topics::is_ordinary;
 use highwater_protocol::{NodeId, PartitionId, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::{Ledger, PartitionHistory, Run};
+use std::collections::BTreeSet;
 
 /// No picture has more rows.
 const ROWS_MAX: usize = 32;
@@ -30,7 +32,7 @@ impl Grid {
         let shown = history
             .partitions
             .iter()
-            .filter(|own| own.partition == chosen || !history.is_internal(own.partition));
+            .filter(|own| own.partition == chosen || is_ordinary(history, own));
         let fold = |level: usize| {
             let mut rows: Vec<(Vec<u16>, Row)> = Vec::new();
             for own in shown.clone() {
@@ -98,16 +100,21 @@ pub(super) fn clients(run: &Run, row: &[PartitionId], time: highwater_protocol::
             members[usize::from(*member)] = true;
         }
     }
+    let program = |used: &BTreeSet<PartitionId>| {
+        schedule.program().filter(|_| row.iter().any(|id| used.contains(id))).map(|own| &*own.name)
+    };
     let writers: Vec<&str> = schedule
         .producers
         .iter()
         .filter(|own| is_used(own.topic, own.partition))
         .map(|own| &*own.name)
+        .chain(program(&history.program.written))
         .collect();
     let readers = schedule.consumers.iter().zip(members).filter(|(own, is_owner)| {
         *is_owner || own.group().is_none() && is_used(own.topic, own.partition)
     });
-    let readers: Vec<&str> = readers.map(|(own, _)| &*own.name).collect();
+    let readers: Vec<&str> =
+        readers.map(|(own, _)| &*own.name).chain(program(&history.program.read)).collect();
     let arrow = if readers.is_empty() { "" } else { " → " };
     [&writers.join(", "), arrow, &readers.join(", ")].concat()
 }

@@ -6,6 +6,7 @@ use super::ends::{End, Of};
 use super::lines::{Keyed, committed};
 use crate::frame::Frame;
 use crate::panel::groups::{Shown, shown};
+use crate::program::commits;
 use crate::pyramid::SeriesKey;
 use crate::scene::{Class, Shape};
 use highwater_protocol::Time;
@@ -24,7 +25,13 @@ fn log_start<'a>(frame: &Frame<'a>, of: &PartitionHistory) -> Option<Keyed<'a>> 
     Some((SeriesKey::LogStart(of.partition), frame.names.history.log_start(of.partition)?))
 }
 
-/// All series that are drawn here.
+/// The committed offsets of a real program's first groups, each with the group's index.
+fn of_program<'a>(frame: &Frame<'a>, of: &PartitionHistory) -> Vec<(usize, Keyed<'a>)> {
+    let first = commits(frame.names.history, of.partition).into_iter().take(4);
+    first.map(|(group, own)| (group, (SeriesKey::GroupOffset(group, of.partition), own))).collect()
+}
+
+/// All series that are drawn here, except a program's: it can commit any number.
 pub(super) fn series<'a>(frame: &Frame<'a>, of: &PartitionHistory) -> Vec<Keyed<'a>> {
     let groups = shown(frame).into_iter().flat_map(|own| [offset(own), position(own)]);
     groups.chain(log_start(frame, of)).collect()
@@ -104,6 +111,14 @@ impl Plot<'_, '_> {
             }
         }
         ends.reverse();
+        for (group, keyed) in of_program(self.frame, self.partition) {
+            let (name, is_first) = (self.frame.names.group(group), ends.is_empty());
+            let class = if is_first { Class::GroupOffset } else { Class::OtherGroupOffset };
+            let points = self.points(keyed, (self.frame.picture.axis.from, now), -2.5);
+            let (of, value) = (Of::Offset { group, is_first }, keyed.1.at(now));
+            ends.push(End { line: points.clone(), of, value });
+            self.line_within_scale(class, None, points, &words.group_offset(name));
+        }
         ends
     }
 }

@@ -40,5 +40,6 @@ impl History {
     pub fn is_internal(&self, id: PartitionId) -> bool {
         self.groups.iter().any(|group| group.offsets_partition == Some(id))
             || self.transactions.iter().any(|own| own.partition == Some(id))
+            || self.partition(id).is_some_and(|own| self.program.internal.contains(&own.topic))
     }
 }
