@@ -1,16 +1,19 @@
 //! `highwater cluster`: the simulated brokers on ports of this machine, for a real program.
 //!
 //! A run can't leave its thread, so the main thread drives it by the clock. A second thread has
-//! the sockets, the local server and the child process, and sends it events.
+//! the sockets, the local server and the child process, and sends it events. A third draws the
+//! live page, if one asks.
 
 mod child;
 mod control;
 mod driver;
 mod journal;
+mod page;
 mod results;
 mod script;
 mod sockets;
 mod verdict;
+mod viewer;
 
 use crate::failure::Failure;
 use crate::source::{self, Source};
@@ -18,6 +21,7 @@ use crate::{Answer, local, progress, terminal};
 use child::Child;
 use driver::Driver;
 use highwater_words::{Lang, texts};
+use page::Page;
 use results::Results;
 use script::Script;
 use std::ffi::OsString;
@@ -33,6 +37,7 @@ at the first request. The cluster is for tests: it keeps everything in memory, a
 
 To cause a fault at your own moment, POST a line such as `crash broker 1 for 5s` to
 ${HIGHWATER_URL}script. GET ${HIGHWATER_URL}report has the result so far.
+${HIGHWATER_URL} itself is a page that shows the running cluster; --open opens it.
 
 Exit status: 0 success; 1 the program or an expectation failed, or nothing connected; 2 the cluster
 could not run, or reached a limit.";
@@ -46,6 +51,9 @@ pub struct Arguments {
     /// Port of the first broker; the others take the next ones [default: any free ports]
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
     port: Option<u16>,
+    /// Show the running cluster in a browser, where a click crashes a broker
+    #[arg(long, conflicts_with = "replay")]
+    open: bool,
     /// Write the result to this file: JUnit if its name ends with .xml, otherwise JSON
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
@@ -63,7 +71,9 @@ pub struct Arguments {
 /// The cluster without a file.
 const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.insync.replicas=2\n";
 
-pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
+/// Without a `chosen` language, the page has that of the browser.
+pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
+    let lang = chosen.unwrap_or_default();
     if let Some(file) = &options.replay {
         return journal::replay(file, options, lang);
     }
@@ -82,8 +92,13 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
     let entered = runtime.enter();
     let ports = brokers.into_iter().map(|broker| sockets::serve(broker, events.clone()));
     let driver = Driver::new(script, ports.collect::<Result<_, _>>().map_err(cannot_serve)?);
-    control::serve(listener, root, events.clone()).map_err(cannot_serve)?;
+    let page = Page { servers: servers.clone(), lang: chosen };
+    let server = control::serve((listener, root), page, events.clone()).map_err(cannot_serve)?;
     let child = Child::start(&options.command, (&servers, &url), lang)?;
+    if options.open {
+        let (x, opened) = (texts(lang).open, open::that_detached(&url).is_ok());
+        terminal::complain(&(if opened { x.at(&url) } else { x.by_hand(&url) } + "\n"));
+    }
     if options.command.is_empty() {
         writeln!(out, "{servers}\n{url}")?;
         out.flush()?;
@@ -91,10 +106,18 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
     }
     drop(entered);
     let (over, is_over) = tokio::sync::oneshot::channel();
-    let outside = thread::spawn(move || runtime.block_on(child.supervise(events, is_over)));
+    let outside = thread::spawn(move || {
+        runtime.block_on(child.supervise(events, is_over));
+        runtime
+    });
     let ended = driver.drive(&inbox);
+    let was_watched = ended.as_ref().is_ok_and(|ended| ended.see_off(&inbox));
     drop((inbox, over));
-    outside.join().expect("the sockets' thread doesn't panic");
+    let runtime = outside.join().expect("the sockets' thread doesn't panic");
+    if was_watched {
+        runtime.block_on(server.close());
+    }
+    drop(runtime);
     results.write(&ended?)
 }
 

@@ -127,7 +127,7 @@ fn carry_out(command: &Command, chosen: Option<Lang>, out: &mut Output) -> Answe
         Command::Advise(options) => advise::run(options, lang, out),
         Command::Check { files } => check::run(files, lang, out),
         Command::Import(options) => import::run(options, lang, out),
-        Command::Cluster(options) => cluster::run(options, lang, out),
+        Command::Cluster(options) => cluster::run(options, chosen, out),
         Command::Drill(options) => drill::run(options, lang, out),
         Command::Incident(options) => incident::run(options, lang, out),
         Command::Lookup(options) => lookup::run(options, chosen, out),

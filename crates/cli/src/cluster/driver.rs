@@ -7,10 +7,11 @@ use crate::failure::Failure;
 use bytes::Bytes;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramReport;
-use highwater_sim::journal::Socket;
+use highwater_report::trace_hash;
+use highwater_sim::journal::{Entry, Socket};
 use highwater_sim::{Recording, Run};
-use highwater_wire::{Closing, Cluster, Output, SOCKETS_MAX};
-use highwater_words::{ClusterTexts, texts};
+use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX};
+use highwater_words::{ClusterTexts, Lang, texts};
 use std::collections::BTreeMap;
 use std::process::ExitStatus;
 use std::sync::mpsc;
@@ -23,6 +24,11 @@ const LAST_READS: Duration = Duration::from_millis(200);
 const LAST_REQUESTS: Micros = Micros::from_millis(100);
 /// Events that are taken at one instant.
 const EVENTS_AT_ONCE: usize = 64;
+/// Entries of the journal that are copied at once, so that a page never holds up the brokers.
+const ENTRIES_AT_ONCE: usize = 10_000;
+/// A page that has asked so recently is waited for at the end, and for so long.
+const WATCHED: Duration = Duration::from_secs(3);
+const LAST_LOOK: Duration = Duration::from_secs(2);
 
 pub type Events = mpsc::Sender<Event>;
 
@@ -31,9 +37,11 @@ pub enum Event {
     /// Its connection is read further when the permit is dropped.
     Frame(PeerId, Bytes, OwnedSemaphorePermit),
     Closed(PeerId, Option<Closing>),
-    /// Lines of script, to be answered when they have happened.
-    Lines(String, oneshot::Sender<Result<(), Refusal>>),
+    /// Lines of script, to be answered when they have happened; in this language, if any.
+    Lines(String, Option<Lang>, oneshot::Sender<Result<(), Refusal>>),
     Report(oneshot::Sender<ProgramReport>),
+    /// A page's replay has this many entries of the journal, and asks for the rest.
+    Follow(usize, oneshot::Sender<Stretch>),
     /// With the program's status, if the tool started it.
     Ended(Option<ExitStatus>),
     Failed(Failure),
@@ -43,6 +51,20 @@ pub enum Event {
 pub enum Refusal {
     Wrong(String),
     NoEffect(String),
+}
+
+/// What a replay needs to get as far as the run.
+pub struct Stretch {
+    pub entries: Vec<Entry>,
+    /// Whether the journal has more than these.
+    pub has_more: bool,
+    pub script: String,
+    pub now: Time,
+    pub hash: String,
+    /// After how many events a limit stopped the run, which may be within an instant.
+    pub cut_short: Option<u64>,
+    pub circumstances: Circumstances,
+    pub has_ended: bool,
 }
 
 pub struct Driver {
@@ -55,6 +77,8 @@ pub struct Driver {
     started: Option<Instant>,
     /// When the run ends at the latest, once the program has.
     ends: Option<Instant>,
+    /// When a page last asked.
+    watched: Option<Instant>,
     circumstances: Circumstances,
 }
 
@@ -71,6 +95,7 @@ impl Driver {
             peers: BTreeMap::new(),
             started: None,
             ends: None,
+            watched: None,
             circumstances: Circumstances::default(),
         }
     }
@@ -112,6 +137,39 @@ impl Driver {
         }
         self.cluster.run_mut().stop();
         Ok(self)
+    }
+
+    /// Gives the end of the run to a page that was watching. Returns whether there was one.
+    pub fn see_off(&self, inbox: &mpsc::Receiver<Event>) -> bool {
+        let deadline = Instant::now() + LAST_LOOK;
+        if self.watched.is_none_or(|last| last.elapsed() > WATCHED) {
+            return false;
+        }
+        while let Some(left) = deadline.checked_duration_since(Instant::now()) {
+            if let Ok(Event::Follow(known, answer)) = inbox.recv_timeout(left) {
+                let stretch = Stretch { has_ended: true, ..self.stretch(known) };
+                let is_last = !stretch.has_more;
+                if answer.send(stretch).is_ok() && is_last {
+                    break;
+                }
+            }
+        }
+        true
+    }
+
+    fn stretch(&self, known: usize) -> Stretch {
+        let (run, new) = (self.run(), &self.run().journal()[known..]);
+        let is_sudden = |limit: &Limit| matches!(limit, Limit::Events(_) | Limit::Bytes(_));
+        Stretch {
+            entries: new.iter().take(ENTRIES_AT_ONCE).cloned().collect(),
+            has_more: new.len() > ENTRIES_AT_ONCE,
+            script: self.script.source.text.clone(),
+            now: run.now(),
+            hash: trace_hash(run),
+            cut_short: self.circumstances.limit.filter(is_sudden).map(|_| run.events()),
+            circumstances: self.circumstances.clone(),
+            has_ended: false,
+        }
     }
 
     fn is_over(&self) -> bool {
@@ -175,8 +233,12 @@ impl Driver {
                     self.close(*socket, self.words(reason));
                 }
             }
-            Event::Lines(lines, answer) => drop(answer.send(self.carry_out(&lines))),
+            Event::Lines(lines, lang, answer) => drop(answer.send(self.carry_out(&lines, lang))),
             Event::Report(answer) => drop(answer.send(self.report())),
+            Event::Follow(known, answer) => {
+                self.watched = Some(Instant::now());
+                drop(answer.send(self.stretch(known)));
+            }
             Event::Ended(status) => {
                 self.circumstances.status = status;
                 self.ends = Some(Instant::now() + LAST_READS);
@@ -187,15 +249,18 @@ impl Driver {
     }
 
     /// Lets lines of script happen at the next whole millisecond.
-    fn carry_out(&mut self, lines: &str) -> Result<(), Refusal> {
+    fn carry_out(&mut self, lines: &str, lang: Option<Lang>) -> Result<(), Refusal> {
         let (known, time) = (self.script.lines(), Time((self.run().now().0 / 1_000 + 1) * 1_000));
-        self.script.add(lines, time, self.cluster.run_mut()).map_err(Refusal::Wrong)?;
+        let run = self.cluster.run_mut();
+        self.script
+            .speaking(lang, |script| script.add(lines, time, run))
+            .map_err(Refusal::Wrong)?;
         self.started.get_or_insert_with(Instant::now);
         self.cluster.advance(time);
         self.hand_out();
         let mut actions = ProgramReport::actions(&self.script.plan, self.run());
         actions.retain(|action| action.line > known && action.time_us == time.0);
-        let idle = verdict::without_effect(&actions, &self.script);
+        let idle = self.script.speaking(lang, |script| verdict::without_effect(&actions, script));
         if idle.is_empty() { Ok(()) } else { Err(Refusal::NoEffect(idle.join("\n"))) }
     }
 

@@ -44,6 +44,15 @@ pub fn text(script: &Script, run: &Run) -> String {
     format!("{}\n{json}\n", heading(&json))
 }
 
+/// Replays further entries of a journal, up to a time. Returns whether the run then has this hash.
+pub fn follow(run: &mut Run, entries: Vec<Entry>, until: Time, hash: &str) -> bool {
+    entries.into_iter().for_each(|entry| run.append(entry));
+    if until > Time::ZERO {
+        run.advance_to(until, u32::MAX);
+    }
+    trace_hash(run) == hash
+}
+
 /// Replays a file, and writes the verdict again.
 pub fn replay(path: &Path, options: &Arguments, lang: Lang) -> Answer {
     let name = path.display().to_string();
@@ -58,16 +67,12 @@ pub fn replay(path: &Path, options: &Arguments, lang: Lang) -> Answer {
     let results = Results::prepare(options)?;
     let run = Run::recording(script.plan.schedule.clone(), Recording::History);
     let mut run = run.without_snapshots();
-    saved.entries.into_owned().into_iter().for_each(|entry| run.append(entry));
-    if saved.end > Time::ZERO {
-        run.advance_to(saved.end, u32::MAX);
+    if !follow(&mut run, saved.entries.into_owned(), saved.end, &saved.trace_hash) {
+        let (found, wanted) = (trace_hash(&run), saved.trace_hash);
+        return Err(Failure::new(format!("the replay reached hash {found}, not {wanted}"), help));
     }
     run.stop();
     let mut report = verdict::report(&script, &run, &Circumstances::default());
-    if report.trace_hash != saved.trace_hash {
-        let (found, wanted) = (report.trace_hash, saved.trace_hash);
-        return Err(Failure::new(format!("the replay reached hash {found}, not {wanted}"), help));
-    }
     report.verdict.push(texts(lang).cluster.replayed(&report.trace_hash));
     results.write_report(&report, &name, false)
 }

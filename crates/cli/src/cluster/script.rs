@@ -10,7 +10,7 @@ use highwater_protocol::Time;
 use highwater_scenario::ast::{Action, Statement};
 use highwater_scenario::{Plan, Severity, compile_live};
 use highwater_sim::Run;
-use highwater_words::texts;
+use highwater_words::{Lang, texts};
 
 pub struct Script {
     pub source: Source,
@@ -25,6 +25,20 @@ impl Script {
         }
         let plan = crate::run::plan_of(compile_live(&source.text), &source)?;
         Ok(Script { source, plan })
+    }
+
+    /// The script of a running cluster once more, without its warnings.
+    pub fn again(source: Source) -> Option<Script> {
+        Some(Script { plan: compile_live(&source.text).plan?, source })
+    }
+
+    /// Does something whose sentences are for a reader of this language, if one is given.
+    pub fn speaking<T>(&mut self, lang: Option<Lang>, work: impl FnOnce(&mut Script) -> T) -> T {
+        let own = self.source.lang;
+        self.source.lang = lang.unwrap_or(own);
+        let result = work(self);
+        self.source.lang = own;
+        result
     }
 
     /// A line's text, by its number.

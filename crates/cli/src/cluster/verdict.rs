@@ -22,7 +22,7 @@ const NOTICES_MAX: usize = 20;
 const BEHIND_NOTABLY: Micros = Micros::from_millis(500);
 
 /// What happened outside the simulation.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Circumstances {
     pub status: Option<ExitStatus>,
     pub limit: Option<Limit>,

@@ -1,0 +1,210 @@
+//! Draws the live page on a thread of its own, from a second run that replays the driver's journal.
+
+use super::driver::{Event, Events, Stretch};
+use super::script::Script;
+use super::{journal, verdict};
+use crate::source::Source;
+use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
+use highwater_explain::message::figures::short_instant;
+use highwater_protocol::{NodeId, PartitionId, Time};
+use highwater_scenario::{Names, secrets};
+use highwater_sim::{History, PartitionHistory, Process, Recording, Run};
+use highwater_words::{Lang, PageTexts, texts};
+use serde::Serialize;
+use std::sync::mpsc;
+use std::thread;
+use tokio::sync::oneshot;
+
+/// The charts' axis grows by so many microseconds at a time, so that they mostly stand still.
+const AXIS_STEP: u64 = 10_000_000;
+/// The choice of the whole cluster.
+const WHOLE: &str = "all";
+
+pub struct Wish {
+    pub width: u32,
+    /// A partition's id, or [`WHOLE`]. Anything else leaves the choice to the viewer.
+    pub choice: String,
+    pub lang: Lang,
+}
+
+/// Each is answered with a [`View`] as JSON.
+pub type Wishes = mpsc::Sender<(Wish, oneshot::Sender<String>)>;
+
+/// `page.js` has the same type.
+#[derive(Default, Serialize)]
+struct View {
+    verdict: Vec<String>,
+    time: String,
+    notice: String,
+    ended: bool,
+    /// SVG, or nothing.
+    cluster: String,
+    charts: String,
+    /// Each with its name.
+    choices: Vec<(String, String)>,
+    choice: String,
+    /// Three for each broker: a label, and a line of script unless it would have no effect.
+    buttons: Vec<(String, Option<String>)>,
+    script: String,
+}
+
+pub fn start(events: Events) -> Wishes {
+    let (wishes, inbox): (Wishes, _) = mpsc::channel();
+    thread::spawn(move || {
+        let mut viewer = None;
+        for (wish, answer) in inbox {
+            if let Some(viewer) = Viewer::catch_up(&mut viewer, &events) {
+                let view = serde_json::to_string(&viewer.view(&wish));
+                let _ = answer.send(view.expect("a view has no maps"));
+            }
+        }
+    });
+    wishes
+}
+
+struct Viewer {
+    script: Script,
+    run: Run,
+    /// How many entries of the journal were handed over.
+    known: usize,
+    last: Stretch,
+    /// Whether the replay has reached the driver's hash each time.
+    agrees: bool,
+}
+
+/// The driver's run as it is now, with all entries after the `known` ones. `None` if it is gone.
+fn ask(events: &Events, known: usize) -> Option<Stretch> {
+    let mut entries = Vec::new();
+    loop {
+        let (answer, answered) = oneshot::channel();
+        events.send(Event::Follow(known + entries.len(), answer)).ok()?;
+        let mut stretch = answered.blocking_recv().ok()?;
+        entries.append(&mut stretch.entries);
+        if !stretch.has_more {
+            return Some(Stretch { entries, ..stretch });
+        }
+    }
+}
+
+impl Viewer {
+    fn catch_up<'a>(own: &'a mut Option<Viewer>, events: &Events) -> Option<&'a mut Viewer> {
+        if own.as_ref().is_some_and(|own| own.last.has_ended) {
+            return own.as_mut();
+        }
+        let last = ask(events, own.as_ref().map_or(0, |own| own.known))?;
+        let viewer = match own.take() {
+            Some(viewer) => own.insert(Viewer { last, ..viewer }),
+            None => own.insert(Viewer::new(last)?),
+        };
+        viewer.follow();
+        Some(viewer)
+    }
+
+    fn new(last: Stretch) -> Option<Viewer> {
+        let script = Script::again(Source::new("<cluster>", last.script.clone(), Lang::En))?;
+        let run = Run::recording(script.plan.schedule.clone(), Recording::History);
+        Some(Viewer { script, run, known: 0, last, agrees: true })
+    }
+
+    /// Replays the last stretch.
+    fn follow(&mut self) {
+        let Viewer { script, run, last, .. } = self;
+        let entries = std::mem::take(&mut last.entries);
+        let lines = &last.script[script.source.text.len()..];
+        self.known += entries.len();
+        if let Some(events) = last.cut_short {
+            run.limit(events, u64::MAX);
+        }
+        self.agrees = self.agrees
+            && (lines.is_empty() || script.extend(lines, run).is_ok())
+            && journal::follow(run, entries, last.now, &last.hash);
+        if last.has_ended {
+            run.stop();
+        }
+    }
+
+    fn view(&mut self, wish: &Wish) -> View {
+        self.script.source.lang = wish.lang;
+        let Viewer { script, run, last, .. } = &*self;
+        let (x, now) =
+            (texts(wish.lang).cluster, short_instant(Time(last.now.0 / 100_000 * 100_000)));
+        let mut view = View { ended: last.has_ended, ..View::default() };
+        view.script = secrets::mask(&last.script).into_owned();
+        match last.now {
+            _ if last.has_ended => view.notice = x.page_ended(&short_instant(last.now)),
+            Time::ZERO => view.verdict = vec![x.page_not_started.to_owned()],
+            _ => view.time = x.page_running(&now),
+        }
+        if !self.agrees {
+            return View { notice: x.page_differs.to_owned(), ..view };
+        }
+        if view.verdict.is_empty() {
+            view.verdict = verdict::report(script, run, &last.circumstances).verdict;
+        }
+        let brokers = run.history().brokers.iter();
+        let states = brokers.filter_map(|own| Some((own.broker, own.states.last()?.1)));
+        view.buttons = states.flat_map(|(id, state)| buttons(id, state, wish.lang)).collect();
+        self.draw(wish, &mut view);
+        view
+    }
+
+    /// Draws nothing while there is no partition to choose.
+    fn draw(&self, wish: &Wish, view: &mut View) -> Option<()> {
+        let (run, names) = (&self.run, Names::new(self.run.schedule()));
+        let (offered, key) = (offered(run.history()), |id: PartitionId| id.0.to_string());
+        let ids = || offered.iter().map(|own| own.partition);
+        let program = &run.history().program;
+        let partition = (ids().find(|id| key(*id) == wish.choice))
+            .or_else(|| ids().find(|id| program.written.contains(id)))
+            .or_else(|| ids().find(|id| program.read.contains(id)))
+            .or_else(|| ids().next())?;
+        let is_whole = wish.choice == WHOLE;
+        let whole = (WHOLE.to_owned(), texts(wish.lang).flow.whole.to_owned());
+        let each = offered.iter().map(|own| (key(own.partition), names.partition(own)));
+        view.choices = [whole].into_iter().chain(each).collect();
+        view.choice = if is_whole { WHOLE.to_owned() } else { key(partition) };
+
+        let end = match self.last.has_ended {
+            true => run.now(),
+            false => Time((run.now().0 + 1).next_multiple_of(AXIS_STEP)),
+        };
+        let (width, language, window) = (wish.width, wish.lang, Some((Time::ZERO, end)));
+        let options = Options { width, partition, window, language, ..Options::default() };
+        let ledger = run.ledger();
+        let flow = Flow::showing(run, &ledger, (partition, is_whole), language)?;
+        view.cluster = svg::cluster((&flow, run), run.now(), &options, Theme::Auto);
+        let options = Options { id: "hw-charts".to_owned(), ..options };
+        let (account, cache) = (Account::new(run, &ledger), &mut Cache::default());
+        let charts = Picture::with_extras((run, &account), &options, cache, Extras::default());
+        view.charts = svg::render(&charts, Theme::Auto);
+        Some(())
+    }
+}
+
+/// The partitions that were created, and after them those of Kafka's own topics that have records.
+fn offered(history: &History) -> Vec<&PartitionHistory> {
+    let created = history.partitions.iter().filter(|own| !own.changes.is_empty());
+    let (internal, mut all): (Vec<_>, Vec<_>) =
+        created.partition(|own| history.is_internal(own.partition));
+    all.extend(internal.into_iter().filter(|own| own.high_watermark.highest() > 0));
+    all
+}
+
+fn buttons(id: NodeId, state: Process, lang: Lang) -> [(String, Option<String>); 3] {
+    let (x, name) = (texts(lang).page, texts(lang).chart.broker(&id.to_string()));
+    let button = |label: fn(&PageTexts, &str) -> String, verb: &str, is_possible: bool| {
+        (label(x, &name), is_possible.then(|| format!("{verb} broker {id}")))
+    };
+    let (is_up, is_paused) = (state != Process::Down, state == Process::Paused);
+    [
+        match is_up {
+            true => button(PageTexts::do_crash, "crash", true),
+            false => button(PageTexts::do_start, "start", true),
+        },
+        match is_paused {
+            true => button(PageTexts::do_resume, "resume", true),
+            false => button(PageTexts::do_pause, "pause", is_up),
+        },
+        button(PageTexts::do_stop, "stop", is_up && state != Process::Stopping),
+    ]
+}

@@ -1,0 +1,58 @@
+// The live page of `highwater cluster`, with KafkaJS as the program.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Bench, TOOL, until } from "../clients/cluster.mjs";
+import { test } from "../harness.mjs";
+import kafkajs from "kafkajs";
+
+const AXE = readFileSync(join(import.meta.dirname, "../../node_modules/axe-core/axe.min.js"), "utf8");
+const SCRIPT = `controller broker.session.timeout.ms=1s
+brokers 1..3 broker.heartbeat.interval.ms=200ms
+cluster default.replication.factor=3
+`;
+
+test("a click crashes the leader under a running program", async ({ page }) => {
+  const bench = new Bench();
+  try {
+    writeFileSync(join(bench.folder, "live.hw"), SCRIPT);
+    const tool = bench.start([TOOL, "cluster", "live.hw"]);
+    const [servers, url] = await until("the addresses", () => tool.out.match(/^(.+)\n(.+)\n/)?.slice(1));
+    await page.goto(url);
+    await page.waitForSelector("#empty");
+    assert.equal(await page.textContent("#servers"), servers);
+
+    const retry = { retries: 60, maxRetryTime: 500 };
+    const kafka = new kafkajs.Kafka({ brokers: servers.split(","), retry, logLevel: kafkajs.logLevel.NOTHING });
+    const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner, retry });
+    bench.connections.push(producer);
+    await producer.connect();
+    const write = () => producer.send({ topic: "orders", messages: [{ value: "a" }, { value: "b" }] });
+    const picture = (text) => page.waitForSelector(`#cluster svg[aria-label*="${text}"]`, { state: "attached" });
+    const leader = () => page.evaluate(() => document.querySelector("#cluster .f-leads")?.getAttribute("data-node"));
+    await write();
+    await picture("program app: 2 acknowledged");
+
+    const first = await leader();
+    const [x, y] = await page.evaluate(() => {
+      const { x, y } = document.querySelector("#cluster .f-leads").getBoundingClientRect();
+      return [x + 40, y + 10];
+    });
+    await page.mouse.click(x, y);
+    await page.waitForSelector(`#cluster .f-leads:not([data-node=${first}])`, { state: "attached" });
+    await page.getByRole("button", { name: `Start ${first.replace("-", " ")}` }).waitFor();
+    assert.match(await page.textContent("#script"), new RegExp(`\nat \\S+ crash ${first.replace("-", " ")}\n$`));
+    await write();
+    await picture("program app: 4 acknowledged");
+    await page.evaluate(AXE);
+    assert.deepEqual(await page.evaluate("axe.run().then(({ violations }) => violations.map(({ id }) => id))"), []);
+
+    process.kill(tool.pid, "SIGTERM");
+    await page.getByText("The run ended at").waitFor();
+    assert.match(await page.textContent("h1"), /^No acknowledged record was lost.* 4 records\.$/);
+    assert.ok(await page.isDisabled("#line"));
+    assert.equal(await tool.ended, 0);
+  } finally {
+    bench.close();
+  }
+});
