@@ -16,21 +16,35 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::api_versions_response::{
     ApiVersion, FinalizedFeatureKey, SupportedFeatureKey,
 };
-use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse};
+use kafka_protocol::messages::{
+    ApiKey, ApiVersionsRequest, ApiVersionsResponse, SaslHandshakeResponse,
+};
 use kafka_protocol::protocol::{Encodable, HeaderVersion};
 
 /// What the client gets for a request.
 pub(crate) enum Reply {
     Response(Finish),
+    /// The last one on its connection.
+    Last(Finish, Closing),
     Nothing,
     /// With acks=0, that is the only way to report an error (R2.6).
     Close,
 }
 
 fn response<R: Encodable + HeaderVersion + 'static>(later: impl Later<R>, id: (i32, i16)) -> Reply {
-    Reply::Response(Box::new(move |state: &mut State, answers: &mut Answers| {
-        encode(&later(state, answers), id)
-    }))
+    Reply::Response(encoded(later, id))
+}
+
+fn encoded<R: Encodable + HeaderVersion + 'static>(later: impl Later<R>, id: (i32, i16)) -> Finish {
+    Box::new(move |state: &mut State, answers: &mut Answers| encode(&later(state, answers), id))
+}
+
+/// A plaintext listener of Kafka offers the handshake, and refuses it. If it weren't offered, some
+/// clients would report that the broker is too old.
+fn refuse_sasl(id: (i32, i16)) -> Reply {
+    let error = ResponseError::IllegalSaslState.code();
+    let refusal = SaslHandshakeResponse::default().with_error_code(error);
+    Reply::Last(encoded(move |_: &mut State, _: &mut Answers| refusal, id), Closing::Sasl)
 }
 
 macro_rules! served {
@@ -38,7 +52,7 @@ macro_rules! served {
         /// Kafka advertises Produce from version 0, and serves it from 3. Otherwise librdkafka
         /// wouldn't compress.
         const SERVED: &[(ApiKey, i16, i16)] =
-            &[(ApiKey::Produce, 0, 13), $((ApiKey::$key, $min, $max)),*];
+            &[(ApiKey::Produce, 0, 13), (ApiKey::SaslHandshake, 0, 1), $((ApiKey::$key, $min, $max)),*];
 
         /// Asks the broker what a request needs.
         pub(crate) fn serve(call: &mut Call, mut frame: Frame) -> Result<Reply, Closing> {
@@ -54,9 +68,11 @@ macro_rules! served {
                 // The client learns the versions from this refusal, and asks again.
                 (ApiKey::ApiVersions, _) => {
                     let error = ResponseError::UnsupportedVersion.code();
-                    let refusal = move |_: &mut State, _: &mut Answers| served().with_error_code(error);
-                    Ok(response(refusal, (frame.correlation, 0)))
+                    let refusal = served().with_error_code(error);
+                    Ok(response(move |_: &mut State, _: &mut Answers| refusal, (id.0, 0)))
                 }
+                (ApiKey::SaslHandshake, 0..=1) => Ok(refuse_sasl(id)),
+                (ApiKey::SaslHandshake | ApiKey::SaslAuthenticate, _) => Err(Closing::Sasl),
                 (key, _) => Err(Closing::NotServed { request: format!("{key:?}"), version }),
             }
         }

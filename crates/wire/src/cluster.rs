@@ -1,6 +1,7 @@
 //! The program's connections, and the requests that wait on each.
 
-use crate::call::{Answers, Call, Finish, State};
+use crate::api::Reply;
+use crate::call::{Answers, Call, State};
 use crate::frame::{Closing, Frame};
 use crate::names::{IDS_MAX, Names};
 use crate::payloads::{Payloads, RECORDS_MAX};
@@ -53,8 +54,7 @@ struct Accepted {
 
 struct Waiting {
     answers: usize,
-    /// Without it, the connection is closed in place of a response.
-    finish: Option<Finish>,
+    reply: Reply,
 }
 
 impl Cluster {
@@ -120,18 +120,12 @@ impl Cluster {
         let mut requests = call.requests;
         let is_answered =
             |it: &&Request| !matches!(it, Request::Produce(it) if it.acks == Acks::None);
-        let mut answers = requests.iter().filter(is_answered).count();
-        let finish = match reply {
-            api::Reply::Response(finish) => Some(Some(finish)),
-            api::Reply::Close => Some(None),
-            api::Reply::Nothing => None,
-        };
-        // Even a refusal needs a broker that runs, and a link that works.
-        if finish.is_some() && answers == 0 {
-            requests.push(Request::ApiVersions);
-            answers = 1;
+        let answers = requests.iter().filter(is_answered).count();
+        if !matches!(reply, Reply::Nothing) {
+            // Even a refusal needs a broker that runs, and a link that works.
+            requests.extend((answers == 0).then_some(Request::ApiVersions));
+            own.waiting.push_back(Waiting { answers: answers.max(1), reply });
         }
-        own.waiting.extend(finish.map(|finish| Waiting { answers, finish }));
         for request in requests {
             own.sent += 1;
             self.state.append(Outside::Request(socket, own.sent, request));
@@ -163,9 +157,17 @@ impl Cluster {
             return;
         };
         let mut answers = Answers(std::mem::take(&mut own.answers).into_iter());
-        match waiting.finish.map(|finish| finish(&mut self.state, &mut answers)) {
-            Some(Ok(frame)) => self.outputs.push(Output::Write(socket, frame)),
-            other => self.refuse(socket, other.and_then(Result::err)),
+        let (finish, mut closing) = match waiting.reply {
+            Reply::Response(finish) => (finish, None),
+            Reply::Last(finish, reason) => (finish, Some(reason)),
+            Reply::Close | Reply::Nothing => return self.refuse(socket, None),
+        };
+        match finish(&mut self.state, &mut answers) {
+            Ok(frame) => self.outputs.push(Output::Write(socket, frame)),
+            Err(reason) => closing = Some(reason),
+        }
+        if closing.is_some() {
+            self.refuse(socket, closing);
         }
     }
 

@@ -52,15 +52,10 @@ impl Frame {
         let mut start = bytes.get(..8).ok_or(Closing::Unreadable)?;
         let key = ApiKey::try_from(start.get_i16()).map_err(|()| Closing::Unreadable)?;
         let (version, correlation) = (start.get_i16(), start.get_i32());
-        match key {
-            ApiKey::SaslHandshake | ApiKey::SaslAuthenticate => Err(Closing::Sasl),
-            _ if key != ApiKey::Produce && bytes.len() > OTHERS_MAX => {
-                Err(Closing::TooLarge { size: bytes.len(), limit: OTHERS_MAX })
-            }
-            _ => {
-                Ok(Frame { key, version, correlation, rest: Guarded { bytes, left: NUMBERS_MAX } })
-            }
+        if key != ApiKey::Produce && bytes.len() > OTHERS_MAX {
+            return Err(Closing::TooLarge { size: bytes.len(), limit: OTHERS_MAX });
         }
+        Ok(Frame { key, version, correlation, rest: Guarded { bytes, left: NUMBERS_MAX } })
     }
 
     /// The client's id and the request.

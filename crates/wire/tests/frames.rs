@@ -43,6 +43,7 @@ fn of_kind(key: ApiKey, version: i16, (id, member): (Uuid, &StrBytes)) -> Sample
             let groups = vec![GROUP, GroupId("unknown".into())];
             sample(version, &with!(DescribeGroupsRequest { groups: groups }))
         }
+        ApiKey::SaslHandshake => sample(version, &SaslHandshakeRequest::default()),
         ApiKey::ListGroups => sample(version, &ListGroupsRequest::default()),
         ApiKey::ApiVersions => sample(version, &ApiVersionsRequest::default()),
         ApiKey::CreateTopics => sample(version, &samples::create("new", 1)),
@@ -133,8 +134,8 @@ fn each_offered_version_gets_a_response_from_leader_and_follower() {
     let (mut bench, all) = offered();
     assert!(all.len() > 150, "{}", all.len());
     for broker in [1, 2] {
-        let socket = bench.connect(broker);
         for (version, (request, read)) in &all {
+            let socket = bench.connect(broker);
             bench.cluster.receive(socket, request.clone());
             let answer = bench.within(20_000, socket).expect("an answer comes");
             read(*version, answer.unwrap_or_else(|why| panic!("{:?}: {why:?}", &request[..4])));
@@ -167,13 +168,17 @@ fn a_bad_frame_closes_only_its_connection() {
     for (bytes, reason) in [
         (Bytes::new(), Closing::Unreadable),
         (endless.into(), Closing::Unreadable),
-        (frame(1, &SaslHandshakeRequest::default()), Closing::Sasl),
+        (frame(1, &SaslAuthenticateRequest::default()), Closing::Sasl),
         (frame(5, &DeleteTopicsRequest::default()), deletion),
     ] {
         let socket = bench.connect(1);
         bench.cluster.receive(socket, bytes);
         assert_eq!(bench.within(10, socket), Some(Err(Some(reason))));
     }
+    let socket = bench.connect(1);
+    bench.send(socket, 1, &SaslHandshakeRequest::default());
+    assert_eq!(bench.response::<SaslHandshakeRequest>(socket, 1).error_code, 34);
+    assert_eq!(bench.within(10, socket), Some(Err(Some(Closing::Sasl))));
     // A large request that is honest passes the same guard.
     let mut large = samples::fetch(0, Uuid::nil());
     let first = large.topics[0].partitions[0].clone();
