@@ -11,7 +11,7 @@ mod template;
 use std::path::Path;
 use std::{env, fs, process};
 
-/// The tables that the page needs only when somebody brings files, and one that only the tool needs.
+/// The tables that the page needs only when somebody brings files, or never.
 const NOT_AT_START: [&str; 3] = ["import", "incident", "cluster"];
 
 fn main() {

@@ -113,11 +113,11 @@ function inFolder(name) {
 
 /** The documents under each heading of the sidebar. Those that are missing here come under `start`. */
 const GROUPS = {
-  start: ["index", "learn", "manual", "playground", "verdict", "before-after", "durability", "consumers", "exactly-once", "drill", "import", "errors", "incident", "articles"],
+  start: ["index", "learn", "manual", "playground", "verdict", "before-after", "durability", "consumers", "exactly-once", "cluster", "drill", "import", "errors", "incident", "articles"],
   lessons: inFolder("lessons"),
   stories: inFolder("stories"),
   scripts: ["language", "settings", "errors/index", "comparison", "ci", "several-machines", "glossary"],
-  embed: ["embedding", "pictures", "documentation-tools", "javascript", "json", "why-json", "before-after-json", "drill-json", "incident-json"],
+  embed: ["embedding", "pictures", "documentation-tools", "javascript", "json", "why-json", "before-after-json", "drill-json", "incident-json", "cluster-json"],
   kafka: ["fidelity", "kafka-bugs", "kafka-bugs-reports", "evidence", "protocol/index", "recorded-clusters"],
   develop: ["contributing", "architecture", "dependencies", "speed", "voice", "security", "changelog"],
 };

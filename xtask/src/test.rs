@@ -78,6 +78,8 @@ enum Step {
     /// Without the tests that have these names.
     NativeTests(&'static [&'static str]),
     ManySchedules,
+    /// Against `highwater cluster`: this client, or all.
+    RealClients(Option<&'static str>),
     WasmTests(Build),
     Journeys,
     /// ESLint, `tsc`, and Clippy for wasm.
@@ -111,6 +113,8 @@ impl Step {
         use Step::*;
         match self {
             Format | Clippy | PublicItems | QuickTests(_) | NativeTests(_) | ManySchedules => &[],
+            // KafkaJS comes with the npm packages.
+            RealClients(_) => &[Need::Wasm],
             _ => &[Need::Wasm, Need::Browser],
         }
     }
@@ -149,13 +153,20 @@ const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
 pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Result<bool> {
     use Step::*;
     let steps: &[Step] = match part {
-        None => &[Format, QuickTests(&[]), Journeys, WasmTests(Build::Development)],
+        None => &[
+            Format,
+            QuickTests(&[]),
+            RealClients(Some("kafkajs")),
+            Journeys,
+            WasmTests(Build::Development),
+        ],
         Some(Part::Quick) => &[Format, QuickTests(SLOW_TESTS)],
         Some(Part::All) => &[
             Format,
             Clippy,
             NativeTests(&[SCHEDULES_TEST]),
             ManySchedules,
+            RealClients(Some("kafkajs")),
             PublicItems,
             BrowserLints,
             Package,
@@ -165,6 +176,7 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         Some(Part::Native) => &[Format, Clippy, NativeTests(&[])],
         Some(Part::Api) => &[PublicItems],
         Some(Part::Wasm) => &[BrowserLints, Package, WasmTests(Build::Quick)],
+        Some(Part::Clients) => &[RealClients(None)],
         Some(Part::Journeys) => &[Journeys],
         Some(Part::E2e) => &[EndToEnd(Build::Quick, &[])],
         Some(Part::Release) => &[EndToEnd(Build::Release, &[])],
@@ -177,7 +189,6 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         Some(Part::Tools) => return on_request::other_tools(context, filter),
         Some(Part::Machines) => return on_request::several_machines(context),
         Some(Part::Compose) => return on_request::with_compose(context),
-        Some(Part::Clients) => return on_request::real_clients(context, filter),
     };
     let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
     let workshop = setup::run(context, &needs)?;
@@ -217,6 +228,9 @@ fn take(
         Step::WasmTests(build) => {
             let mut test = workshop.cargo_for_wasm("test", build.profile());
             tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))
+        }
+        Step::RealClients(client) => {
+            on_request::real_clients(context, workshop, client.or(filter), tally)
         }
         Step::Journeys => journeys(workshop, tally),
         Step::BrowserLints => browser_lints(workshop, tally),

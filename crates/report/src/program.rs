@@ -24,7 +24,7 @@ pub struct ProgramReport {
     pub end_us: u64,
     /// Hash over everything that happened. A replay of the journal reaches the same one.
     pub trace_hash: String,
-    /// Records that the brokers acknowledged, or that were sent with `acks=0`.
+    /// Records that the brokers acknowledged, or that arrived with `acks=0`.
     pub acknowledged: u64,
     /// Those of them that are gone.
     pub lost: u64,

@@ -51,8 +51,11 @@ macro_rules! served {
     ($($key:ident $min:literal ..= $max:literal $translate:path,)*) => {
         /// Kafka advertises Produce from version 0, and serves it from 3. Otherwise librdkafka
         /// wouldn't compress.
-        const SERVED: &[(ApiKey, i16, i16)] =
-            &[(ApiKey::Produce, 0, 13), (ApiKey::SaslHandshake, 0, 1), $((ApiKey::$key, $min, $max)),*];
+        const SERVED: &[(ApiKey, i16, i16)] = &[
+            (ApiKey::Produce, 0, 13),
+            (ApiKey::SaslHandshake, 0, 1),
+            $((ApiKey::$key, $min, $max)),*
+        ];
 
         /// Asks the broker what a request needs.
         pub(crate) fn serve(call: &mut Call, mut frame: Frame) -> Result<Reply, Closing> {

@@ -6215,8 +6215,8 @@ cluster-lost =
 cluster-undecided = { $count } of { $all } acknowledged records can still be lost: that depends on what happens next.
 cluster-none-lost =
     { $count ->
-        [one] No acknowledged record was lost in this run. The brokers acknowledged { $count } record.
-       *[other] No acknowledged record was lost in this run. The brokers acknowledged { $count } records.
+        [one] No acknowledged record of the program was lost in this run. The brokers acknowledged { $count } record.
+       *[other] No acknowledged record of the program was lost in this run. The brokers acknowledged { $count } records.
     }
 # $count, $partition, $offset, $acks, $when
 cluster-place =
@@ -6234,7 +6234,7 @@ cluster-never-written = No log ever had them.
 # $place, $why
 cluster-and-why = { $place } { $why }
 cluster-more-places = `--report` lists { $count } more.
-cluster-acks-0 = With acks=0, a record counts as acknowledged once it is sent.
+cluster-acks-0 = With acks=0, a record counts as acknowledged once it arrives here. Any that the program wrote into a closed connection aren't counted.
 cluster-aborted = Records in aborted transactions: { $count }.
 cluster-open = Records in transactions that are still open: { $count }.
 cluster-hanging = Records in transactions that no coordinator will end: { $count }.

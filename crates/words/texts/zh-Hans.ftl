@@ -4310,7 +4310,7 @@ cluster-nothing-connected = 没有程序连接到集群。请让程序使用 `KA
 cluster-none-acknowledged = broker 没有确认程序的任何消息。
 cluster-lost = { $all } 条已确认的消息中有 { $count } 条丢失。
 cluster-undecided = { $all } 条已确认的消息中有 { $count } 条仍可能丢失，取决于接下来发生的事。
-cluster-none-lost = 本次运行没有丢失已确认的消息。broker 共确认了 { $count } 条消息。
+cluster-none-lost = 本次运行中，程序的已确认消息没有丢失。broker 共确认了 { $count } 条消息。
 cluster-place = { $count } 条在 { $partition }，从偏移量 { $offset } 开始，acks={ $acks }，确认时间为 { $when }。
 cluster-no-place = { $count } 条发往 { $partition }，acks=0，发送时间为 { $when }。
 cluster-elected = broker { $broker } 在 { $time } 当选，但没有这些消息。
@@ -4318,7 +4318,7 @@ cluster-elected-uncleanly = broker { $broker } 在 { $time } 通过 unclean 选�
 cluster-never-written = 没有任何日志写入过这些消息。
 cluster-and-why = { $place }{ $why }
 cluster-more-places = `--report` 会列出其余 { $count } 处。
-cluster-acks-0 = acks=0 时，消息一经发送就算作已确认。
+cluster-acks-0 = acks=0 时，消息到达这里就算作已确认。程序写入已关闭连接的消息不计在内。
 cluster-aborted = 已中止事务中的消息：{ $count } 条。
 cluster-open = 尚未结束的事务中的消息：{ $count } 条。
 cluster-hanging = 不会再有协调器来结束的事务中的消息：{ $count } 条。

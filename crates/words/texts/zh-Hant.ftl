@@ -4310,7 +4310,7 @@ cluster-nothing-connected = 沒有程式連線到叢集。請讓程式使用 `KA
 cluster-none-acknowledged = broker 沒有確認程式的任何訊息。
 cluster-lost = { $all } 筆已確認的訊息中有 { $count } 筆遺失。
 cluster-undecided = { $all } 筆已確認的訊息中有 { $count } 筆仍可能遺失，取決於接下來發生的事。
-cluster-none-lost = 本次執行沒有遺失已確認的訊息。broker 共確認了 { $count } 筆訊息。
+cluster-none-lost = 本次執行中，程式的已確認訊息沒有遺失。broker 共確認了 { $count } 筆訊息。
 cluster-place = { $count } 筆在 { $partition }，從 offset { $offset } 開始，acks={ $acks }，確認時間為 { $when }。
 cluster-no-place = { $count } 筆送往 { $partition }，acks=0，傳送時間為 { $when }。
 cluster-elected = broker { $broker } 在 { $time } 當選，但沒有這些訊息。
@@ -4318,7 +4318,7 @@ cluster-elected-uncleanly = broker { $broker } 在 { $time } 透過 unclean 選�
 cluster-never-written = 沒有任何日誌寫入過這些訊息。
 cluster-and-why = { $place }{ $why }
 cluster-more-places = `--report` 會列出其餘 { $count } 處。
-cluster-acks-0 = acks=0 時，訊息一經傳送就算作已確認。
+cluster-acks-0 = acks=0 時，訊息到達這裡就算作已確認。程式寫入已關閉連線的訊息不計在內。
 cluster-aborted = 已中止交易中的訊息：{ $count } 筆。
 cluster-open = 尚未結束的交易中的訊息：{ $count } 筆。
 cluster-hanging = 不會再有協調器來結束的交易中的訊息：{ $count } 筆。

@@ -97,18 +97,22 @@ pub fn with_compose(context: &Context) -> Result<bool> {
 }
 
 /// Runs other people's clients against `highwater cluster`. `speed` gets a release build.
-pub fn real_clients(context: &Context, filter: Option<&str>) -> Result<bool> {
-    // KafkaJS comes with the npm packages.
-    let workshop = setup::run(context, &[Need::Wasm])?;
-    let (mut tally, mut cargo) = (Tally::default(), super::native_cargo(context));
+pub fn real_clients(
+    context: &Context,
+    workshop: &super::Workshop,
+    filter: Option<&str>,
+    tally: &mut Tally,
+) -> Result<()> {
+    let mut cargo = super::native_cargo(context);
     let (flag, tool) = match filter {
         Some("speed") => ("--release", "release/highwater"),
+        // With the features of the tests, so that nothing is built twice.
         _ => ("--examples", "debug/highwater"),
     };
     if tally.command("command line tool", cargo.args(["build", "--bin", "highwater", flag]))? {
         let mut node = workshop.command("node");
-        node.env("HIGHWATER_TOOL", package::target_folder(&workshop)?.join(tool));
+        node.env("HIGHWATER_TOOL", package::target_folder(workshop)?.join(tool));
         tally.tests("clients", node.arg("e2e/clients/run.mjs").args(filter))?;
     }
-    Ok(tally.close())
+    Ok(())
 }

@@ -60,6 +60,11 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
             let preset = presets::find(name).expect("the example is there");
             return format!("\n```hw\n{}```", preset.script_in(lang));
         }
+        "file" => {
+            let kind = name.rsplit('.').next().unwrap_or_default().replace("py", "python");
+            let text = fs::read_to_string(crate::tool::root().join(name)).expect("it is there");
+            return format!("\n```{kind}\n{text}```");
+        }
         "enums" => schema::enum_rows(),
         "fields" => schema::rows(name),
         "fixed bugs" => fixed_bugs(lang),

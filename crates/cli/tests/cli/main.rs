@@ -9,6 +9,8 @@
 mod address;
 mod answers;
 mod article;
+#[cfg(unix)]
+mod cluster;
 mod documents;
 mod enums;
 mod folder;

@@ -6,6 +6,7 @@ use crate::tool::root;
 use expect_test::expect_file;
 use highwater_import::drill::DrillReport;
 use highwater_report::diff::{DiffReport, SweepReport};
+use highwater_report::program::ProgramReport;
 use highwater_report::reference::{ErrorInfo, SettingInfo};
 use highwater_report::{
     AdviceReport, ComparisonReport, DiagnosticReport, FullWhyReport, PresetReport, Report,
@@ -25,7 +26,7 @@ use std::fs;
 use std::path::PathBuf;
 
 /// Each schema's file with its schema and the page that explains it.
-fn schemas() -> [(PathBuf, Value, PathBuf); 8] {
+fn schemas() -> [(PathBuf, Value, PathBuf); 9] {
     let docs = root().join("docs");
     [
         ("report", schema::<Report>(), "reference/json.md"),
@@ -36,6 +37,7 @@ fn schemas() -> [(PathBuf, Value, PathBuf); 8] {
         ("diff", schema::<DiffReport>(), "reference/before-after-json.md"),
         ("sweep", schema::<SweepReport>(), "reference/before-after-json.md"),
         ("drill", schema::<DrillReport>(), "reference/drill-json.md"),
+        ("cluster", schema::<ProgramReport>(), "reference/cluster-json.md"),
     ]
     .map(|(name, schema, page)| (docs.join(format!("{name}.schema.json")), schema, docs.join(page)))
 }
