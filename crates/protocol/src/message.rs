@@ -162,10 +162,13 @@ macro_rules! messages {
             }
         }
 
-        messages! { $($request($question),)* $($response($answer),)* }
+        messages! {
+            $($(#[$request_meta])* $request($question),)*
+            $($(#[$response_meta])* $response($answer),)*
+        }
     };
-    ($($variant:ident($content:ty),)*) => {
-        $(impl From<$content> for Message {
+    ($($(#[$meta:meta])* $variant:ident($content:ty),)*) => {
+        $($(#[$meta])* impl From<$content> for Message {
             #[inline(always)]
             fn from(content: $content) -> Message {
                 Message::$variant(content)

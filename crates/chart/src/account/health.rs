@@ -12,6 +12,9 @@ use highwater_sim::ledger::{Availability, Interval, merged, total};
 use highwater_sim::{History, Ledger, PartitionHistory, Run, Series};
 use std::cmp::Reverse;
 
+/// A kind of harm, and how much of it there is.
+type Amount = (Reverse<Rank>, u64);
+
 /// Most rows of an overview, that of the rest included.
 pub(crate) const ROWS_MAX: usize = 8;
 /// Histories are alike if they differ for no more than this part of the run.
@@ -31,7 +34,7 @@ pub(crate) struct Group {
     /// How many records a real program lost in the first member.
     lost_of_program: u64,
     /// The amount of each kind of harm to the first member, the worst kind first.
-    harms: Vec<(Reverse<Rank>, u64)>,
+    harms: Vec<Amount>,
 }
 
 /// The partitions of a run as rows, for any number of rows.
@@ -112,7 +115,7 @@ impl Group {
     }
 
     /// Greater is worse; the default if nothing was wrong.
-    fn harm(&self) -> (u64, &[(Reverse<Rank>, u64)], [u64; 3]) {
+    fn harm(&self) -> (u64, &[Amount], [u64; 3]) {
         let time = |health| total(self.course.or_worse(health)).0;
         let times = [Health::ProducerWaits, Health::NoLeader, Health::IsrReduced].map(time);
         (self.lost_of_program, &self.harms, times)
