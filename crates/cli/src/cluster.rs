@@ -47,7 +47,7 @@ could not run, or reached a limit.";
 pub struct Arguments {
     /// Script with the cluster and its faults [default: three healthy brokers]
     #[arg(value_name = "FILE")]
-    pub file: Option<String>,
+    file: Option<String>,
     /// Port of the first broker; the others take the next ones [default: any free ports]
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
     port: Option<u16>,
@@ -66,6 +66,13 @@ pub struct Arguments {
     /// The program to run, with its arguments
     #[arg(last = true)]
     command: Vec<OsString>,
+}
+
+impl Arguments {
+    /// Whether FILE may be meant as the command.
+    pub fn may_lack_dashes(&self) -> bool {
+        self.command.is_empty() && self.file.as_ref().is_some_and(|file| !file.ends_with(".hw"))
+    }
 }
 
 /// The cluster without a file.

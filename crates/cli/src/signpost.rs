@@ -12,6 +12,8 @@ use std::process::ExitCode;
 /// A larger file isn't read again only for a hint.
 const BYTES_MAX: usize = 4 << 20;
 
+const PROGRAM: &str = "Your program comes after `--`: highwater cluster [FILE] -- COMMAND";
+
 /// What people bring.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -41,6 +43,9 @@ pub fn after(command: &Command, status: ExitCode, lang: Lang) -> Option<String> 
         Command::Sweep(options) => (from_ref(&options.file), runs),
         Command::Diff(options) => (from_ref(&options.before), runs),
         Command::Search(options) => (options.file.as_slice(), runs),
+        Command::Cluster(options) => {
+            return (has_failed && options.may_lack_dashes()).then(|| PROGRAM.to_owned());
+        }
         Command::Check { files } => (files, &[Script]),
         Command::Fmt(options) => (&options.files, &[Script]),
         Command::Drill(_) | Command::Import(_) | Command::Incident(_) if !has_failed => {
@@ -65,16 +70,20 @@ pub fn after(command: &Command, status: ExitCode, lang: Lang) -> Option<String> 
     others.first().filter(|_| !is_beside_logs).map(|(argument, kind)| hint(argument, *kind, lang))
 }
 
-/// The hint for a file in place of a command, or for two scripts after `compare`.
+/// The hint for a file in place of a command, two scripts after `compare`, or a missing `--`.
 pub fn after_wrong_usage(error: &clap::Error) -> Option<String> {
     let context = |kind| error.get(kind).map(ToString::to_string);
     if error.kind() == ErrorKind::InvalidSubcommand {
         let argument = context(ContextKind::InvalidSubcommand)?;
         return Some(hint(&argument, kind(&argument)?, Lang::En));
     }
-    let is_second_script = error.kind() == ErrorKind::UnknownArgument
-        && !context(ContextKind::InvalidArg)?.starts_with('-')
-        && context(ContextKind::Usage)?.contains(" compare ");
+    let usage =
+        context(ContextKind::Usage).filter(|_| error.kind() == ErrorKind::UnknownArgument)?;
+    let is_word = !context(ContextKind::InvalidArg)?.starts_with('-');
+    if is_word && usage.contains(" cluster ") {
+        return Some(PROGRAM.to_owned());
+    }
+    let is_second_script = is_word && usage.contains(" compare ");
     is_second_script.then(|| "To compare two scripts, run: highwater diff BEFORE AFTER".to_owned())
 }
 

@@ -14,7 +14,7 @@ pub struct ProgramReport {
     /// Number of the format, 1.
     pub format: u32,
     /// False if the program or an expectation failed, nothing connected, or a limit was reached.
-    /// Lost records don't count, unless the script has `expect lost = 0`.
+    /// Lost records don't count, unless an expectation is about them.
     pub passed: bool,
     /// The result in sentences, the answer first.
     pub verdict: Vec<String>,
@@ -30,10 +30,18 @@ pub struct ProgramReport {
     pub lost: u64,
     /// Those that can still be lost.
     pub at_risk: u64,
+    /// Those in transactions that no coordinator will end.
+    pub hanging: u64,
+    /// Those that `read_committed` can't read yet, because an open or hanging transaction of the
+    /// program comes before them.
+    pub held_back: u64,
     /// Every acknowledged record, in runs with the same fate.
     pub records: Vec<ProgramRecordsReport>,
     /// Records that are in a log again, in an identical batch.
     pub written_again: u64,
+    /// Records that are in a log, and weren't acknowledged. If the program sent them again in other
+    /// batches, they are duplicates.
+    pub unacknowledged: u64,
     /// How many `batches` the brokers refused with each `error`.
     pub refusals: Vec<RefusalReport>,
     /// Records that the program fetched.
@@ -41,6 +49,7 @@ pub struct ProgramReport {
     /// How often it fetched one of them again.
     pub fetched_again: u64,
     /// Records that it read or committed past, and never fetched: `topic`, `partition`, `count`.
+    /// Those before its first fetch from a partition don't count.
     pub unfetched: Vec<UnfetchedReport>,
     /// The script's expectations. While the cluster runs, only those whose time has come.
     pub expects: Vec<ExpectReport>,
@@ -161,8 +170,11 @@ impl ProgramReport {
             acknowledged: ledger.acknowledged(),
             lost: ledger.count(Fate::Lost),
             at_risk: ledger.count(Fate::AtRisk),
+            hanging: ledger.count(Fate::Hanging),
+            held_back: ledger.held_back(),
             records: ledger.runs.iter().map(records).collect(),
             written_again: ledger.written_again,
+            unacknowledged: ledger.unacknowledged,
             refusals: refusals
                 .map(|&(error, batches)| RefusalReport { error: error.name(), batches })
                 .collect(),

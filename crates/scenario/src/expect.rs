@@ -24,7 +24,7 @@ pub(crate) use runs::{NumberRuns, normalise};
 /// What a run had where an expectation looks.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Observed {
-    /// The run stopped before the instant in question.
+    /// The run stopped before the instant in question, or before a program's losses were decided.
     Unknown,
     /// Nobody, or nothing known at that time.
     None,
@@ -127,21 +127,33 @@ impl<'a> Check<'a> {
         let is_order = (self.measure, self.subject) == (Measure::Reordered, Subject::Everything);
         let processed =
             self.outcome.groups.iter().filter(|_| is_order).map(|it| it.reordered as i64);
-        Observed::Number(
-            self.producers().map(of_one).chain(processed).chain(self.of_program()).sum(),
-        )
+        let (own, undecided) = self.of_program().unwrap_or_default();
+        let least = own + self.producers().map(of_one).chain(processed).sum::<i64>();
+        let holds = |count| compare(&Observed::Number(count), self.comparison, &self.value);
+        // A program can end before the election that decides, and mustn't pass for that reason.
+        match holds(least) && !holds(least + undecided) {
+            true => Observed::Unknown,
+            false => Observed::Number(least),
+        }
     }
 
-    fn of_program(&self) -> Option<i64> {
+    /// The program's count, and by how much records that are at risk can still raise it.
+    fn of_program(&self) -> Option<(i64, i64)> {
         let is_meant = matches!(self.subject, Subject::Everything | Subject::Program);
-        let count = |fate| self.run.program_ledger().count(fate) as i64;
-        match self.measure {
-            _ if !is_meant || !self.run.schedule().is_live() => None,
-            Measure::Acknowledged => self.run.history().program.acknowledged.at(self.time()),
-            Measure::Lost => Some(count(Fate::Lost)),
-            Measure::AtRisk => Some(count(Fate::AtRisk)),
-            _ => None,
-        }
+        let ledger =
+            (is_meant && self.run.schedule().is_live()).then(|| self.run.program_ledger())?;
+        let count = |fate| ledger.count(fate) as i64;
+        let own = match self.measure {
+            Measure::Acknowledged => self.run.history().program.acknowledged.at(self.time())?,
+            Measure::Lost => return Some((count(Fate::Lost), count(Fate::AtRisk))),
+            Measure::AtRisk => count(Fate::AtRisk),
+            Measure::Aborted => count(Fate::Aborted),
+            Measure::Hanging => count(Fate::Hanging),
+            Measure::Hidden => ledger.hidden as i64,
+            Measure::Exposed => count(Fate::Exposed),
+            _ => return None,
+        };
+        Some((own, 0))
     }
 
     fn producers(&self) -> impl Iterator<Item = (usize, &'a ProducerOutcome)> {

@@ -2,7 +2,7 @@
 
 use bytes::{Buf, Bytes, BytesMut};
 use highwater_protocol::{Micros, NodeId};
-use highwater_scenario::compile_live;
+use highwater_scenario::{compile_live, expect};
 use highwater_sim::journal::Socket;
 use highwater_sim::ledger::ProgramLedger;
 use highwater_sim::{Run, Schedule};
@@ -108,14 +108,28 @@ impl Bench {
         response
     }
 
+    /// Whether an expectation would hold if the run ended now, and the value that it finds.
+    pub fn check(&self, expectation: &str) -> (bool, String) {
+        let compiled = compile_live(&format!("{}expect {expectation}\n", self.script));
+        let (plan, mut replay) = (compiled.plan.expect("it compiles"), self.replay());
+        replay.advance_to(self.cluster.run().now(), u32::MAX);
+        replay.stop();
+        let checked = expect::check(&plan.expectations, &replay).remove(0);
+        (checked.holds, checked.observed.to_string())
+    }
+
+    fn replay(&self) -> Run {
+        let mut replay = Run::new(schedule(&self.script));
+        self.cluster.run().journal().iter().for_each(|entry| replay.append(entry.clone()));
+        replay
+    }
+
     /// Ends the run, and checks that its script and its journal give the same one, whose past can
     /// be visited too.
     pub fn end(mut self) -> ProgramLedger {
         self.pass(100);
-        let run = self.cluster.run_mut();
+        let (mut replay, run) = (self.replay(), self.cluster.run_mut());
         run.stop();
-        let mut replay = Run::new(schedule(&self.script));
-        run.journal().iter().for_each(|entry| replay.append(entry.clone()));
         let half = highwater_protocol::Time(run.now().0 / 2);
         replay.advance_to(half, u32::MAX);
         assert_eq!(Some(replay.view()), run.view_at(half));

@@ -53,6 +53,8 @@ fn a_new_leader_lacks_what_only_the_old_one_acknowledged() {
     assert_eq!(bench.within(100, waiting), Some(Err(None)));
     assert!(bench.cluster.run().refuses_connections(NodeId(1)));
     assert_eq!(bench.cluster.run().program_ledger().count(Fate::AtRisk), 2);
+    assert_eq!(bench.check("records lost = 0"), (false, "unknown".to_owned()));
+    assert_eq!(bench.check("records lost <= 2"), (true, "0".to_owned()));
     bench.pass(5_000);
     assert_eq!(write(&mut bench, 2, -1, Batch::of(&["later"]).bytes()), (0, 1));
     let ledger = bench.end();
@@ -167,6 +169,22 @@ fn an_aborted_transaction_is_listed_and_an_open_one_holds_readers_back() {
     let aborted = read.aborted_transactions.expect("there is a list");
     assert_eq!(Vec::from_iter(aborted.iter().map(|it| it.first_offset)), [0]);
     assert_eq!((read.last_stable_offset, read.high_watermark), (4, 5));
+    assert_eq!(bench.check("records aborted = 0"), (false, "1".to_owned()));
+    write(&mut bench, 1, -1, Batch::of(&["b", "c"]).bytes());
+    let ledger = bench.end();
     let all = [(Some(0), 1, Fate::Aborted), (Some(2), 1, Fate::Kept), (Some(4), 1, Fate::Open)];
-    assert_eq!(fates(&bench.end()), all);
+    assert_eq!((&fates(&ledger)[..3], ledger.held_back()), (&all[..], 2));
+}
+
+#[test]
+fn a_retry_in_another_batch_leaves_records_that_were_never_acknowledged() {
+    let mut bench = Bench::new(ORDERS);
+    bench.act("cut broker 1 -> program app for 1s");
+    let socket = bench.connect(1);
+    bench.send(socket, 9, &samples::produce(1, Batch::of(&["a", "b"]).bytes()));
+    bench.pass(500);
+    bench.cluster.close(socket);
+    write(&mut bench, 1, 1, Batch::of(&["a", "b", "c"]).bytes());
+    let ledger = bench.end();
+    assert_eq!((ledger.acknowledged(), ledger.unacknowledged, ledger.written_again), (3, 2, 0));
 }

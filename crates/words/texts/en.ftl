@@ -6201,7 +6201,7 @@ harm-unfinished = unfinished operations
 
 ## A real program against the simulated cluster
 
-cluster-ready = The cluster is ready. Its time starts at the first request. Press Ctrl+C to stop.
+cluster-ready = The cluster is ready: above are its bootstrap servers and `HIGHWATER_URL`. Its time starts at the first request. Press Ctrl+C to stop.
 cluster-waits-for-program = Waiting for the program to end. Press Ctrl+C again to kill it.
 cluster-nothing-connected = Nothing connected to the cluster. Give your program the address in `KAFKA_BOOTSTRAP_SERVERS`, or choose the port with `--port`.
 cluster-none-acknowledged = The brokers acknowledged no record of the program.
@@ -6241,6 +6241,10 @@ cluster-hanging = Records in transactions that no coordinator will end: { $count
 cluster-exposed = Records that consumers can read although their transaction was aborted: { $count }.
 cluster-expired = Records that retention has deleted: { $count }.
 cluster-written-again = Records that are in the log again, in identical batches: { $count }.
+cluster-held-back = Further records that `read_committed` can't read, because they come after those: { $count }.
+cluster-unacknowledged = Records that are in a log, but weren't acknowledged: { $count }. Any that the program sent again are duplicates.
+cluster-own-topics = Topics that the program created, and that aren't in the script: { $topics }.
+cluster-undeclared = The program created topic { $topic }, so a line can't name it. Declare it in the script, with a `topic` line.
 # $error, $count
 cluster-refused = Batches that the brokers refused with { $error }: { $count }.
 cluster-fetched =

@@ -4304,20 +4304,20 @@ harm-unfinished = 未完成的操作
 
 ## A real program against the simulated cluster
 
-cluster-ready = 集群已就绪，从第一个请求开始计时。按 Ctrl+C 停止。
+cluster-ready = 集群已就绪：上面是它的 bootstrap 地址和 `HIGHWATER_URL`。从第一个请求开始计时。按 Ctrl+C 停止。
 cluster-waits-for-program = 正在等待程序结束。再按一次 Ctrl+C 可强制结束。
 cluster-nothing-connected = 没有程序连接到集群。请让程序使用 `KAFKA_BOOTSTRAP_SERVERS` 中的地址，或用 `--port` 指定端口。
 cluster-none-acknowledged = broker 没有确认程序的任何消息。
 cluster-lost = { $all } 条已确认的消息中有 { $count } 条丢失。
 cluster-undecided = { $all } 条已确认的消息中有 { $count } 条仍可能丢失，取决于接下来发生的事。
 cluster-none-lost = 本次运行中，程序的已确认消息没有丢失。broker 共确认了 { $count } 条消息。
-cluster-place = { $count } 条在 { $partition }，从偏移量 { $offset } 开始，acks={ $acks }，确认时间为 { $when }。
-cluster-no-place = { $count } 条发往 { $partition }，acks=0，发送时间为 { $when }。
+cluster-place = { $count } 条在 { $partition }，从偏移量 { $offset } 开始，acks={ $acks }，{ $when } 得到确认。
+cluster-no-place = { $count } 条发往 { $partition }，acks=0，{ $when } 发送。
 cluster-elected = broker { $broker } 在 { $time } 当选，但没有这些消息。
 cluster-elected-uncleanly = broker { $broker } 在 { $time } 通过 unclean 选举当选，但没有这些消息。
 cluster-never-written = 没有任何日志写入过这些消息。
 cluster-and-why = { $place }{ $why }
-cluster-more-places = `--report` 会列出其余 { $count } 处。
+cluster-more-places = `--report` 会列出其余 { $count } 条。
 cluster-acks-0 = acks=0 时，消息到达这里就算作已确认。程序写入已关闭连接的消息不计在内。
 cluster-aborted = 已中止事务中的消息：{ $count } 条。
 cluster-open = 尚未结束的事务中的消息：{ $count } 条。
@@ -4325,6 +4325,10 @@ cluster-hanging = 不会再有协调器来结束的事务中的消息：{ $count
 cluster-exposed = 事务已中止、消费者却能读到的消息：{ $count } 条。
 cluster-expired = 按保留策略删除的消息：{ $count } 条。
 cluster-written-again = 以相同批次再次写入日志的消息：{ $count } 条。
+cluster-held-back = 排在它们之后、因而 `read_committed` 读不到的消息：{ $count } 条。
+cluster-unacknowledged = 已写入日志、但没有得到确认的消息：{ $count } 条。其中被程序重发的就是重复消息。
+cluster-own-topics = 由程序创建、脚本中没有的主题：{ $topics }。
+cluster-undeclared = 主题 { $topic } 是程序创建的，因此脚本行不能引用它。请在脚本中用 `topic` 行声明它。
 cluster-refused = 被 broker 以 { $error } 拒绝的批次：{ $count } 个。
 cluster-fetched = 程序拉取了 { $count } 条消息。
 cluster-fetched-again = 再次拉取的消息：{ $count } 条。

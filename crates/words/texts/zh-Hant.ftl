@@ -4304,20 +4304,20 @@ harm-unfinished = 未完成的操作
 
 ## A real program against the simulated cluster
 
-cluster-ready = 叢集已就緒，從第一個請求開始計時。按 Ctrl+C 停止。
+cluster-ready = 叢集已就緒：上面是它的 bootstrap 位址和 `HIGHWATER_URL`。從第一個請求開始計時。按 Ctrl+C 停止。
 cluster-waits-for-program = 正在等待程式結束。再按一次 Ctrl+C 可強制結束。
 cluster-nothing-connected = 沒有程式連線到叢集。請讓程式使用 `KAFKA_BOOTSTRAP_SERVERS` 中的位址，或用 `--port` 指定連接埠。
 cluster-none-acknowledged = broker 沒有確認程式的任何訊息。
 cluster-lost = { $all } 筆已確認的訊息中有 { $count } 筆遺失。
 cluster-undecided = { $all } 筆已確認的訊息中有 { $count } 筆仍可能遺失，取決於接下來發生的事。
 cluster-none-lost = 本次執行中，程式的已確認訊息沒有遺失。broker 共確認了 { $count } 筆訊息。
-cluster-place = { $count } 筆在 { $partition }，從 offset { $offset } 開始，acks={ $acks }，確認時間為 { $when }。
-cluster-no-place = { $count } 筆送往 { $partition }，acks=0，傳送時間為 { $when }。
+cluster-place = { $count } 筆在 { $partition }，從 offset { $offset } 開始，acks={ $acks }，{ $when } 得到確認。
+cluster-no-place = { $count } 筆送往 { $partition }，acks=0，{ $when } 傳送。
 cluster-elected = broker { $broker } 在 { $time } 當選，但沒有這些訊息。
 cluster-elected-uncleanly = broker { $broker } 在 { $time } 透過 unclean 選舉當選，但沒有這些訊息。
 cluster-never-written = 沒有任何日誌寫入過這些訊息。
 cluster-and-why = { $place }{ $why }
-cluster-more-places = `--report` 會列出其餘 { $count } 處。
+cluster-more-places = `--report` 會列出其餘 { $count } 筆。
 cluster-acks-0 = acks=0 時，訊息到達這裡就算作已確認。程式寫入已關閉連線的訊息不計在內。
 cluster-aborted = 已中止交易中的訊息：{ $count } 筆。
 cluster-open = 尚未結束的交易中的訊息：{ $count } 筆。
@@ -4325,6 +4325,10 @@ cluster-hanging = 不會再有協調器來結束的交易中的訊息：{ $count
 cluster-exposed = 交易已中止、消費者卻能讀到的訊息：{ $count } 筆。
 cluster-expired = 依保留原則刪除的訊息：{ $count } 筆。
 cluster-written-again = 以相同批次再次寫入日誌的訊息：{ $count } 筆。
+cluster-held-back = 排在它們之後、因而 `read_committed` 讀不到的訊息：{ $count } 筆。
+cluster-unacknowledged = 已寫入日誌、但沒有得到確認的訊息：{ $count } 筆。其中被程式重送的就是重複訊息。
+cluster-own-topics = 由程式建立、腳本中沒有的 topic：{ $topics }。
+cluster-undeclared = topic { $topic } 是程式建立的，因此腳本行不能引用它。請在腳本中用 `topic` 行宣告它。
 cluster-refused = 被 broker 以 { $error } 拒絕的批次：{ $count } 個。
 cluster-fetched = 程式拉取了 { $count } 筆訊息。
 cluster-fetched-again = 再次拉取的訊息：{ $count } 筆。

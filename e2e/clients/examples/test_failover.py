@@ -27,4 +27,4 @@ def test_no_order_is_lost_when_the_leader_crashes() -> None:
 
     report = json.load(urlopen(HIGHWATER + "report"))
     assert report["acknowledged"] == 200
-    assert report["lost"] == 0
+    assert report["lost"] == report["at_risk"] == 0

@@ -70,6 +70,12 @@ impl Script {
         let mut compiled = compile_live(&source.text);
         let Some(plan) = compiled.plan else {
             compiled.diagnostics.retain(|diagnostic| diagnostic.severity() == Severity::Error);
+            let own = run.schedule().program().into_iter().flat_map(|program| &program.topics);
+            let named = compiled.diagnostics.iter().map(|it| &source.text[it.span.range()]);
+            let named = Vec::from_iter(named.filter_map(|words| words.split('/').next()));
+            if let Some(topic) = own.map(|it| it.name.as_str()).find(|it| named.contains(it)) {
+                return Err(x.undeclared(topic));
+            }
             let errors = excerpt::render_all(&compiled.diagnostics, &source, Paint::none());
             return Err(errors.replace(paint::is_mark, ""));
         };

@@ -4,6 +4,7 @@ use super::script::Script;
 use crate::paint::Paint;
 use crate::style::Style;
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
+use highwater_protocol::internal::TopicRole;
 use highwater_protocol::{Micros, Time};
 use highwater_report::ActionReport;
 use highwater_report::program::{ProgramRecordsReport, ProgramReport};
@@ -14,7 +15,7 @@ use highwater_words::{ClusterTexts, Texts, texts};
 use std::collections::BTreeSet;
 use std::process::ExitStatus;
 
-/// Runs of lost records that are named.
+/// Losses, or topics, that are named.
 const PLACES_MAX: usize = 5;
 /// Notices that are printed. A program can cause any number of different ones.
 const NOTICES_MAX: usize = 20;
@@ -47,18 +48,25 @@ pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramRepo
     let (mut report, lang) = (ProgramReport::new(&script.plan, run), script.source.lang);
     let (x, now) = (texts(lang).cluster, short_instant(run.now()));
     let failure = around.status.filter(|status| !status.success());
-    let mut lines = losses(&report, texts(lang));
+    let (mut lines, mut notices) = (harms(&report, texts(lang)), around.notices.iter().cloned());
+    if !report.connected {
+        // A connection that was closed says more than that nothing connected.
+        lines = vec![notices.next().unwrap_or_else(|| x.nothing_connected.to_owned())];
+    }
     lines.extend(around.limit.map(|reached| x.limit(&now, &limit(reached, x))));
     lines.extend(failure.map(|status| x.failed(&status.to_string())));
     let unmet = report.expects.iter().filter(|expect| !expect.held);
     lines.extend(unmet.map(|expect| Style { lang, paint: Paint::none() }.expectation(expect)));
     if run.now() == run.schedule().end && report.connected {
+        // During the run, some always wait for their acknowledgement.
+        let unanswered = report.unacknowledged;
+        lines.extend((unanswered > 0).then(|| x.unacknowledged(&count(unanswered))));
         let too_late = |line: &u32| x.too_late(&line.to_string(), &now, script.line(*line));
         lines.extend(report.unreached_lines.iter().map(too_late));
     }
     lines.extend(without_effect(&report.actions, script));
     lines.extend(writes(&report, x).chain(reads(&report, x)).chain(scripted(run, x)));
-    lines.extend(around.notices.iter().cloned());
+    lines.extend(own_topics(run, texts(lang)).into_iter().chain(notices));
     lines.extend(
         (around.behind >= BEHIND_NOTABLY).then(|| x.behind(&rough_duration(around.behind))),
     );
@@ -67,15 +75,25 @@ pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramRepo
     report
 }
 
-/// The answer, and where the lost records were.
-fn losses(report: &ProgramReport, t: &Texts) -> Vec<String> {
+/// The answer: the records that came to harm, or that none did.
+fn harms(report: &ProgramReport, t: &Texts) -> Vec<String> {
     let (x, all) = (t.cluster, count(report.acknowledged));
-    if !report.connected {
-        return vec![x.nothing_connected.to_owned()];
-    }
     let mut lines = Vec::new();
     for (fate, own) in [(Fate::Lost, report.lost), (Fate::AtRisk, report.at_risk)] {
-        let runs: Vec<_> = report.records.iter().filter(|run| run.fate == fate).collect();
+        let mut runs: Vec<_> =
+            report.records.iter().filter(|it| it.fate == fate).cloned().collect();
+        // Markers and aborted records divide one loss into many runs.
+        runs.dedup_by(|next, last| {
+            let kind = |it: &ProgramRecordsReport| {
+                (it.topic.clone(), it.partition, it.leader_epoch, it.acks.clone(), it.lost_at)
+            };
+            let goes_on = kind(next) == kind(last);
+            if goes_on {
+                last.count += next.count;
+                last.acknowledged_us[1] = next.acknowledged_us[1];
+            }
+            goes_on
+        });
         lines.extend((own > 0).then(|| match fate {
             Fate::Lost => x.lost(&count(own), &all),
             _ => x.undecided(&count(own), &all),
@@ -84,12 +102,16 @@ fn losses(report: &ProgramReport, t: &Texts) -> Vec<String> {
         let others: u64 = runs.iter().skip(PLACES_MAX).map(|run| run.count).sum();
         lines.extend((others > 0).then(|| x.more_places(&count(others))));
     }
+    let exposed = (with_fate(report, Fate::Exposed), ClusterTexts::exposed as Counted);
+    lines.extend(counted([exposed, (report.hanging, ClusterTexts::hanging)], x));
     if lines.is_empty() {
         lines.push(match report.acknowledged {
             0 => x.none_acknowledged.to_owned(),
             _ => x.none_lost(&all),
         });
     }
+    let open = (with_fate(report, Fate::Open), ClusterTexts::open as Counted);
+    lines.extend(counted([open, (report.held_back, ClusterTexts::held_back)], x));
     lines
 }
 
@@ -129,21 +151,36 @@ pub fn without_effect(actions: &[ActionReport], script: &Script) -> Vec<String> 
 
 type Counted = fn(&ClusterTexts, &str) -> String;
 
+/// A sentence for each count that isn't 0.
+fn counted(counts: impl IntoIterator<Item = (u64, Counted)>, x: &ClusterTexts) -> Vec<String> {
+    counts.into_iter().filter(|(own, _)| *own > 0).map(|(own, say)| say(x, &count(own))).collect()
+}
+
+fn with_fate(report: &ProgramReport, fate: Fate) -> u64 {
+    report.records.iter().filter(|run| run.fate == fate).map(|run| run.count).sum()
+}
+
 fn writes(report: &ProgramReport, x: &ClusterTexts) -> impl Iterator<Item = String> {
-    let of = |fate| report.records.iter().filter(|it| it.fate == fate).map(|it| it.count).sum();
-    let counts: [(u64, Counted); 6] = [
-        (of(Fate::Exposed), ClusterTexts::exposed),
-        (of(Fate::Hanging), ClusterTexts::hanging),
-        (of(Fate::Open), ClusterTexts::open),
-        (of(Fate::Aborted), ClusterTexts::aborted),
-        (of(Fate::Expired), ClusterTexts::expired),
+    let counts: [(u64, Counted); 3] = [
+        (with_fate(report, Fate::Aborted), ClusterTexts::aborted),
+        (with_fate(report, Fate::Expired), ClusterTexts::expired),
         (report.written_again, ClusterTexts::written_again),
     ];
     let unanswered = report.records.iter().any(|run| run.acks == "0").then(|| x.acks_0.to_owned());
-    let counts =
-        counts.into_iter().filter(|(own, _)| *own > 0).map(|(own, say)| say(x, &count(own)));
     let refusals = report.refusals.iter().map(|it| x.refused(it.error, &count(it.batches)));
-    unanswered.into_iter().chain(counts).chain(refusals)
+    unanswered.into_iter().chain(counted(counts, x)).chain(refusals)
+}
+
+/// Beside a script's topics, one of the program's own may be misspelt, or have too few replicas.
+fn own_topics(run: &Run, t: &Texts) -> Option<String> {
+    let schedule = run.schedule();
+    let is_declared = schedule.topics.iter().any(|it| TopicRole::of_name(&it.name).is_none());
+    let names = schedule.program()?.topics.iter().map(|topic| topic.name.as_str());
+    let mut names = Vec::from_iter(BTreeSet::from_iter(names));
+    if names.len() > PLACES_MAX {
+        names.splice(PLACES_MAX.., ["…"]);
+    }
+    (is_declared && !names.is_empty()).then(|| t.cluster.own_topics(&names.join(t.verdict.list)))
 }
 
 fn reads(report: &ProgramReport, x: &ClusterTexts) -> impl Iterator<Item = String> {

@@ -141,6 +141,18 @@ fn the_program_gets_the_addresses_and_signals_and_its_failure_counts() {
 }
 
 #[test]
+fn a_topic_that_the_script_lacks_is_named() {
+    let folder = Folder::with("a.hw", "topic orders\n");
+    let cluster = Cluster::start(&folder, &["a.hw"]);
+    // Metadata, version 0, for the topic `order`.
+    assert!(cluster.responds(1, b"\0\0\0\x15\0\x03\0\0\0\0\0\x07\xff\xff\0\0\0\x01\0\x05order"));
+    let (status, answer) = cluster.post("elect preferred order/0");
+    assert!(status == 400 && answer.contains("Declare it in the script"), "{answer}");
+    let (_, told) = cluster.end();
+    assert!(told.contains("aren't in the script: order.\n"), "{told}");
+}
+
+#[test]
 fn a_port_that_is_taken_is_an_error() {
     let folder = Folder::with("empty", "");
     let cluster = Cluster::start(&folder, &[]);

@@ -10,6 +10,12 @@ use highwater_sim::schedule::ProgramSpec;
 /// A run with a program stops after a day.
 pub(super) const LIVE_END: Time = Time(24 * 3_600 * 1_000_000);
 
+/// The counts of records that brokers can see.
+const SEEN: [Measure; 7] = {
+    use Measure::*;
+    [Acknowledged, Lost, AtRisk, Aborted, Hanging, Hidden, Exposed]
+};
+
 pub(super) const AUTO_CREATE: &str = "auto.create.topics.enable";
 
 impl Lowering<'_> {
@@ -78,9 +84,7 @@ impl Lowering<'_> {
     pub(super) fn check_seen(&mut self, expect: &Expect, about: Thing) -> Option<()> {
         let (measure, span) = (expect.measure.value, expect.measure.span);
         let has_others = match (&expect.subject, about) {
-            _ if matches!(measure, Measure::Acknowledged | Measure::Lost | Measure::AtRisk) => {
-                return Some(());
-            }
+            _ if SEEN.contains(&measure) => return Some(()),
             (None, Thing::Producer) => !self.producers.is_empty(),
             (None, Thing::Group) => !self.environment.groups.names.is_empty(),
             (Some(subject), Thing::Producer) if self.means_program(&subject.value.topic) => false,

@@ -24,6 +24,10 @@ pub struct ProgramLedger {
     pub runs: Vec<ProgramRecords>,
     /// Records of identical batches that are in a log more than once: copies beyond the first.
     pub written_again: u64,
+    /// Records that are in a log, and were never acknowledged.
+    pub unacknowledged: u64,
+    /// Those of the lost records that [`TransactionFate::Hidden`] describes.
+    pub hidden: u64,
     /// How many batches were refused with each error.
     pub refusals: Vec<(ErrorCode, u64)>,
     /// Records that were sent to the program, and how often one was sent again.
@@ -90,6 +94,21 @@ impl ProgramLedger {
         self.runs.iter().filter(|run| run.fate == fate).map(|run| run.count).sum()
     }
 
+    /// Kept records that come after an open or hanging one, so `read_committed` doesn't get them.
+    pub fn held_back(&self) -> u64 {
+        let of_partition = |runs: &[ProgramRecords]| {
+            let undecided = runs.iter().filter(|it| matches!(it.fate, Fate::Open | Fate::Hanging));
+            let stable = undecided.filter_map(|run| run.offset).min()?;
+            let behind =
+                runs.iter().filter(|run| run.fate == Fate::Kept && run.offset > Some(stable));
+            Some(behind.map(|run| run.count).sum::<u64>())
+        };
+        self.runs
+            .chunk_by(|one, next| one.partition == next.partition)
+            .filter_map(of_partition)
+            .sum()
+    }
+
     pub fn acknowledged(&self) -> u64 {
         self.runs.iter().map(|run| run.count).sum()
     }
@@ -125,8 +144,15 @@ impl ProgramLedger {
             goes_on
         });
         let fetched = own.reads.values().map(|reads| reads.fetched.len()).sum();
+        let count = |is_meant: fn(&Piece) -> bool| {
+            pieces.iter().filter(|it| is_meant(it)).map(|it| it.end - it.first).sum()
+        };
         ProgramLedger {
             runs,
+            unacknowledged: count(|it| {
+                it.presence == Presence::InLog && it.response.answer != Answer::Acknowledged
+            }),
+            hidden: count(|it| it.transaction == Some(TransactionFate::Hidden)),
             written_again: pieces
                 .iter()
                 .map(|it| (it.end - it.first) * it.copies.len() as u64)

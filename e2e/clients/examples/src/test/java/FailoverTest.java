@@ -26,7 +26,7 @@ class FailoverTest {
     }
     var report = new ObjectMapper().readTree(HIGHWATER.resolve("report").toURL().openStream());
     assertEquals(200, report.get("acknowledged").asInt());
-    assertEquals(0, report.get("lost").asInt());
+    assertEquals(0, report.get("lost").asInt() + report.get("at_risk").asInt());
   }
 
   static void script(String line) throws Exception {
