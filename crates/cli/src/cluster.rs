@@ -85,7 +85,7 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
         return journal::replay(file, options, lang);
     }
     let script = Script::new(match &options.file {
-        Some(file) => source::read_for_search(file, lang)?,
+        Some(file) => without_assumed_clients(source::read_for_search(file, lang)?),
         None => Source::new("<cluster>", HEALTHY.to_owned(), lang),
     })?;
     progress::end();
@@ -126,6 +126,18 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     }
     drop(runtime);
     results.write(&ended?)
+}
+
+/// An import assumes clients, whose records would mix with those of the program.
+fn without_assumed_clients(source: Source) -> Source {
+    if !source.name.starts_with("<import ") {
+        return source;
+    }
+    let is_of_clients = |line: &str| {
+        matches!(line.split(' ').next(), Some("producer" | "consumer" | "at" | "expect"))
+    };
+    let lines = source.text.split_inclusive('\n').filter(|line| !is_of_clients(line));
+    Source { text: lines.collect(), ..source }
 }
 
 fn cannot_serve(error: std::io::Error) -> Failure {

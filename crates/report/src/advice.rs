@@ -33,7 +33,8 @@ pub struct AdviceReport {
 pub struct HarmReport {
     /// `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or
     /// `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`,
-    /// `unwritten` or `written_again`; `throttled` for the records that throttled replicas lack.
+    /// `behind`, `unwritten` or `written_again`; of transactions `aborted`; `throttled` for the
+    /// records that throttled replicas lack.
     #[serde(with = "HarmWord")]
     pub harm: HarmKind,
     /// The producer, the consumer, the group, or the partition without a working leader.

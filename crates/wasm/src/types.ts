@@ -16,7 +16,7 @@ export interface Action {
 
 /** A problem of the run, and what would have helped. */
 export interface Advice {
-  /** `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`, `unwritten` or `written_again`; `throttled` for the records that throttled replicas lack. */
+  /** `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`, `behind`, `unwritten` or `written_again`; of transactions `aborted`; `throttled` for the records that throttled replicas lack. */
   harm: HarmKind;
   /** The producer, the consumer, the group, or the partition without a working leader. */
   subject: string;

@@ -240,7 +240,8 @@ impl Driver {
                 drop(answer.send(self.stretch(known)));
             }
             Event::Ended(status) => {
-                self.circumstances.status = status;
+                let failure = status.filter(|status| !status.success());
+                self.circumstances.failure = failure.map(|status| status.to_string());
                 self.ends = Some(Instant::now() + LAST_READS);
             }
             Event::Failed(failure) => return Err(failure),

@@ -1,6 +1,7 @@
 //! A run as a file: its script and its journal, which give the same run again without the program.
 
 use super::Arguments;
+use super::driver::Driver;
 use super::results::Results;
 use super::script::Script;
 use super::verdict::{self, Circumstances};
@@ -25,6 +26,8 @@ struct Saved<'a> {
     script: Cow<'a, str>,
     end: Time,
     trace_hash: String,
+    /// The program's exit status, if it failed.
+    failure: Option<String>,
     entries: Cow<'a, [Entry]>,
 }
 
@@ -37,9 +40,10 @@ fn heading(json: &str) -> String {
     format!("{START}{} {:08x}", env!("CARGO_PKG_VERSION"), crc32fast::hash(json.as_bytes()))
 }
 
-pub fn text(script: &Script, run: &Run) -> String {
-    let (script, entries) = (secrets::mask(&script.source.text), run.journal().into());
-    let saved = Saved { script, end: run.now(), trace_hash: trace_hash(run), entries };
+pub fn text(ended: &Driver) -> String {
+    let (run, failure) = (ended.run(), ended.circumstances().failure.clone());
+    let (script, entries) = (secrets::mask(&ended.script().source.text), run.journal().into());
+    let saved = Saved { script, end: run.now(), trace_hash: trace_hash(run), failure, entries };
     let json = serde_json::to_string(&saved).expect("a journal has no maps");
     format!("{}\n{json}\n", heading(&json))
 }
@@ -72,7 +76,8 @@ pub fn replay(path: &Path, options: &Arguments, lang: Lang) -> Answer {
         return Err(Failure::new(format!("the replay reached hash {found}, not {wanted}"), help));
     }
     run.stop();
-    let mut report = verdict::report(&script, &run, &Circumstances::default());
+    let around = Circumstances::after(saved.failure);
+    let mut report = verdict::report(&script, &run, &around);
     report.verdict.push(texts(lang).cluster.replayed(&report.trace_hash));
-    results.write_report(&report, &name, false)
+    results.write_report(&report, &name, &around)
 }

@@ -1,6 +1,7 @@
 //! Where the result goes: to standard error, and to the files that were asked for.
 
 use super::driver::Driver;
+use super::verdict::Circumstances;
 use super::{Arguments, journal};
 use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
@@ -29,25 +30,27 @@ impl Results<'_> {
 
     /// Writes everything about a run that has ended.
     pub fn write(&self, ended: &Driver) -> Answer {
-        let (script, is_cut_short) = (ended.script(), ended.circumstances().limit.is_some());
-        let failed = ended.circumstances().status.is_some_and(|status| !status.success());
-        let passed =
-            self.write_report(&ended.report(), &script.source.name, failed || is_cut_short)?;
+        let (name, around) = (&ended.script().source.name, ended.circumstances());
+        let passed = self.write_report(&ended.report(), name, around)?;
         if let Some(path) = self.journal {
-            output(path, &journal::text(script, ended.run()), journal::is_ours)?;
+            output(path, &journal::text(ended), journal::is_ours)?;
         }
-        if is_cut_short { Err(Failure::Reported) } else { Ok(passed) }
+        if around.limit.is_some() { Err(Failure::Reported) } else { Ok(passed) }
     }
 
-    /// `is_broken` if the run failed apart from its expectations.
-    pub fn write_report(&self, report: &ProgramReport, name: &str, is_broken: bool) -> Answer {
+    pub fn write_report(
+        &self,
+        report: &ProgramReport,
+        name: &str,
+        around: &Circumstances,
+    ) -> Answer {
         let (answer, others) = report.verdict.split_first().expect("a verdict has an answer");
         let others: String = others.iter().map(|line| format!("  {line}\n")).collect();
         terminal::complain(&format!("\n{}\n{others}", Paint::of_stderr().bold(answer)));
         if let Some(path) = self.report {
             let mut text = Vec::new();
             match path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xml")) {
-                true => junit::write(&[suite(report, name, is_broken)], &mut text)?,
+                true => junit::write(&[suite(report, name, around.is_broken())], &mut text)?,
                 false => json::write(report, &mut text)?,
             }
             output(path, &String::from_utf8_lossy(&text), is_report)?;

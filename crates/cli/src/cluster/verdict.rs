@@ -13,7 +13,6 @@ use highwater_sim::ledger::Fate;
 use highwater_wire::{Closing, Limit, Notice};
 use highwater_words::{ClusterTexts, Texts, texts};
 use std::collections::BTreeSet;
-use std::process::ExitStatus;
 
 /// Losses, or topics, that are named.
 const PLACES_MAX: usize = 5;
@@ -25,7 +24,8 @@ const BEHIND_NOTABLY: Micros = Micros::from_millis(500);
 /// What happened outside the simulation.
 #[derive(Clone, Default)]
 pub struct Circumstances {
-    pub status: Option<ExitStatus>,
+    /// The program's exit status, if it failed.
+    pub failure: Option<String>,
     pub limit: Option<Limit>,
     /// How far the simulation was behind the clock at most.
     pub behind: Micros,
@@ -34,6 +34,15 @@ pub struct Circumstances {
 }
 
 impl Circumstances {
+    pub fn after(failure: Option<String>) -> Circumstances {
+        Circumstances { failure, ..Circumstances::default() }
+    }
+
+    /// Whether the run failed, whatever its expectations say.
+    pub fn is_broken(&self) -> bool {
+        self.failure.is_some() || self.limit.is_some()
+    }
+
     /// Prints a sentence, unless one about the same `subject` came before. The verdict repeats it.
     pub fn tell(&mut self, subject: &str, sentence: &str) {
         if self.told.len() < NOTICES_MAX && self.told.insert(subject.to_owned()) {
@@ -47,14 +56,13 @@ impl Circumstances {
 pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramReport {
     let (mut report, lang) = (ProgramReport::new(&script.plan, run), script.source.lang);
     let (x, now) = (texts(lang).cluster, short_instant(run.now()));
-    let failure = around.status.filter(|status| !status.success());
     let (mut lines, mut notices) = (harms(&report, texts(lang)), around.notices.iter().cloned());
     if !report.connected {
         // A connection that was closed says more than that nothing connected.
         lines = vec![notices.next().unwrap_or_else(|| x.nothing_connected.to_owned())];
     }
     lines.extend(around.limit.map(|reached| x.limit(&now, &limit(reached, x))));
-    lines.extend(failure.map(|status| x.failed(&status.to_string())));
+    lines.extend(around.failure.as_ref().map(|status| x.failed(status)));
     let unmet = report.expects.iter().filter(|expect| !expect.held);
     lines.extend(unmet.map(|expect| Style { lang, paint: Paint::none() }.expectation(expect)));
     if run.now() == run.schedule().end && report.connected {
@@ -70,7 +78,7 @@ pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramRepo
     lines.extend(
         (around.behind >= BEHIND_NOTABLY).then(|| x.behind(&rough_duration(around.behind))),
     );
-    report.passed &= failure.is_none() && around.limit.is_none();
+    report.passed &= !around.is_broken();
     report.verdict = lines;
     report
 }

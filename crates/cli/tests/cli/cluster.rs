@@ -129,13 +129,17 @@ fn the_program_gets_the_addresses_and_signals_and_its_failure_counts() {
     let folder =
         Folder::with("a.hw", "topic orders replicas=[1,2,3]\nexpect leader of orders/0 = 2\n");
     let program = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL; exec sleep 600";
-    let cluster =
-        Cluster::start(&folder, &["a.hw", "--report", "a.xml", "--", "sh", "-c", program]);
+    let cluster = Cluster::start(
+        &folder,
+        &["a.hw", "--report", "a.xml", "--journal", "a.journal", "--", "sh", "-c", program],
+    );
     assert!(cluster.responds(2, REQUEST));
     let (status, told) = cluster.end();
     assert!(status == 1 && told.contains("The program failed (signal: 15"), "{told}");
     assert!(told.contains("line 2: leader of orders/0 = 2, but it was 1"), "{told}");
     assert!(folder.text("a.xml").contains("tests=\"2\" failures=\"2\""));
+    let replayed = folder.call(&["cluster", "--replay", "a.journal"], 1).stderr;
+    assert!(replayed.contains("The program failed (signal: 15"), "{replayed}");
     // The next run may replace that report.
     folder.call(&["cluster", "--report", "a.xml", "--", "true"], 1);
 }
