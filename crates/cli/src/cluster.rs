@@ -35,9 +35,9 @@ COMMAND gets the brokers' addresses in KAFKA_BOOTSTRAP_SERVERS, and the run ends
 Without it, the addresses are printed, and the cluster runs until Ctrl+C. The script's time starts
 at the first request. The cluster is for tests: it keeps everything in memory, and stores nothing.
 
-To cause a fault at your own moment, POST a line such as `crash broker 1 for 5s` to
-${HIGHWATER_URL}script. GET ${HIGHWATER_URL}report has the result so far.
-${HIGHWATER_URL} itself is a page that shows the running cluster; --open opens it.
+HIGHWATER_URL is the address of a page that shows the running cluster; --open opens it. To cause a
+fault at your own moment, POST a line such as `crash broker 1 for 5s` to the path `script` below
+that address. The path `report` has the result so far.
 
 Exit status: 0 success; 1 the program or an expectation failed, or nothing connected; 2 the cluster
 could not run, or reached a limit.";

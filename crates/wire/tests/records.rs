@@ -57,6 +57,9 @@ fn a_new_leader_lacks_what_only_the_old_one_acknowledged() {
     assert_eq!(bench.check("records lost <= 2"), (true, "0".to_owned()));
     bench.pass(5_000);
     assert_eq!(write(&mut bench, 2, -1, Batch::of(&["later"]).bytes()), (0, 1));
+    let earliest =
+        bench.ask(2, 7, &samples::list_offsets(-2)).topics.remove(0).partitions.remove(0);
+    assert_eq!((earliest.offset, earliest.leader_epoch), (0, 0));
     let ledger = bench.end();
     let all = [(Some(0), 1, Fate::Kept), (Some(1), 2, Fate::Lost), (Some(1), 1, Fate::Kept)];
     assert_eq!(fates(&ledger), all);
