@@ -81,10 +81,6 @@ impl Cluster {
         &mut self.state.run
     }
 
-    pub fn open_sockets(&self) -> usize {
-        self.sockets.len()
-    }
-
     /// A new connection to a broker; `None` if there are too many.
     pub fn accept(&mut self, broker: NodeId) -> Option<Socket> {
         let taken: BTreeSet<u16> = self.sockets.keys().map(|socket| socket.slot).collect();

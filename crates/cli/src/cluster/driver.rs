@@ -8,8 +8,8 @@ use bytes::Bytes;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
+use highwater_sim::Run;
 use highwater_sim::journal::{Entry, Socket};
-use highwater_sim::{Recording, Run};
 use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX};
 use highwater_words::{ClusterTexts, Lang, texts};
 use std::collections::BTreeMap;
@@ -84,7 +84,7 @@ pub struct Driver {
 
 impl Driver {
     pub fn new(script: Script, ports: Vec<Port>) -> Driver {
-        let run = Run::recording(script.plan.schedule.clone(), Recording::History);
+        let run = script.run();
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
         Driver {

@@ -11,8 +11,8 @@ use crate::source::Source;
 use highwater_protocol::Time;
 use highwater_report::trace_hash;
 use highwater_scenario::secrets;
+use highwater_sim::Run;
 use highwater_sim::journal::Entry;
-use highwater_sim::{Recording, Run};
 use highwater_words::{Lang, texts};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -69,8 +69,7 @@ pub fn replay(path: &Path, options: &Arguments, lang: Lang) -> Answer {
 
     let script = Script::new(Source::new(&name, saved.script.into_owned(), lang))?;
     let results = Results::prepare(options)?;
-    let run = Run::recording(script.plan.schedule.clone(), Recording::History);
-    let mut run = run.without_snapshots();
+    let mut run = script.run().without_snapshots();
     if !follow(&mut run, saved.entries.into_owned(), saved.end, &saved.trace_hash) {
         let (found, wanted) = (trace_hash(&run), saved.trace_hash);
         return Err(Failure::new(format!("the replay reached hash {found}, not {wanted}"), help));

@@ -9,7 +9,7 @@ use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
 use highwater_scenario::ast::{Action, Statement};
 use highwater_scenario::{Plan, Severity, compile_live};
-use highwater_sim::Run;
+use highwater_sim::{Recording, Run};
 use highwater_words::{Lang, texts};
 
 pub struct Script {
@@ -39,6 +39,11 @@ impl Script {
         let result = work(self);
         self.source.lang = own;
         result
+    }
+
+    /// Its run at time 0.
+    pub fn run(&self) -> Run {
+        Run::recording(self.plan.schedule.clone(), Recording::History)
     }
 
     /// A line's text, by its number.

@@ -8,14 +8,14 @@ use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg
 use highwater_explain::message::figures::short_instant;
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_scenario::{Names, secrets};
-use highwater_sim::{History, PartitionHistory, Process, Recording, Run};
+use highwater_sim::{History, PartitionHistory, Process, Run};
 use highwater_words::{Lang, PageTexts, texts};
 use serde::Serialize;
 use std::sync::mpsc;
 use std::thread;
 use tokio::sync::oneshot;
 
-/// The charts' axis grows by so many microseconds at a time, so that they mostly stand still.
+/// The charts' axis grows by so many microseconds at a time, so that its scale seldom changes.
 const AXIS_STEP: u64 = 10_000_000;
 /// The choice of the whole cluster.
 const WHOLE: &str = "all";
@@ -102,7 +102,7 @@ impl Viewer {
 
     fn new(last: Stretch) -> Option<Viewer> {
         let script = Script::again(Source::new("<cluster>", last.script.clone(), Lang::En))?;
-        let run = Run::recording(script.plan.schedule.clone(), Recording::History);
+        let run = script.run();
         Some(Viewer { script, run, known: 0, last, agrees: true })
     }
 

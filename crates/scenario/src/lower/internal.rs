@@ -70,7 +70,7 @@ impl Lowering<'_> {
         }
         let (factor, brokers) = (self.internal_replication_factor(role), self.brokers.len());
         if usize::from(factor) > brokers {
-            // A program is told when it looks for a coordinator.
+            // Only a program needs this topic. The tool warns when it looks for a coordinator.
             let Some(span) = span else { return };
             let replication_factor = factor.into();
             return self.report(

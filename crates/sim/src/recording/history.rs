@@ -12,10 +12,9 @@ use crate::recording::series::Series;
 use crate::schedule::{ActionKind, Schedule};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::internal::TopicRole;
-use highwater_protocol::message::Message;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{
-    Event, FactId, Input, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
+    Event, FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -79,19 +78,6 @@ impl ProgramHistory {
         let roles = TopicRole::ALL.into_iter().filter(|_| is_live);
         let internal = roles.filter_map(|role| schedule.internal_topic(role)).collect();
         ProgramHistory { is_live, internal, ..ProgramHistory::default() }
-    }
-
-    pub(crate) fn note_use(&mut self, input: &Input) {
-        let Input::Message(envelope) = input else { return };
-        match &envelope.message {
-            Message::ProduceRequest(request) => {
-                self.written.extend(request.partitions.iter().map(|own| own.partition));
-            }
-            Message::FetchRequest(request) => {
-                self.read.extend(request.partitions.iter().map(|own| own.partition));
-            }
-            _ => {}
-        }
     }
 }
 

@@ -216,7 +216,6 @@ impl Recorder {
     #[cold]
     fn read_program(&mut self, world: &World, process: usize) {
         let input = world.program_input(process).expect("the stand-in has stepped");
-        self.historian.history.program.note_use(input);
         self.notes.program.note(world.now, input, &mut self.historian.history.program);
     }
 

@@ -1,12 +1,11 @@
 //! Finding a coordinator, and the membership of classic groups.
 
+use super::transactions;
 use crate::Notice;
 use crate::call::{Answers, Call, HOST, Later, State, broker_id, code, millis, text};
 use highwater_protocol::group::{GroupKey, MemberId, NO_GENERATION};
 use highwater_protocol::internal::TopicRole;
-use highwater_protocol::message::{
-    GroupAnswer, GroupCall, GroupRequest, TransactionCall, TransactionRequest,
-};
+use highwater_protocol::message::{GroupAnswer, GroupCall, GroupRequest, TransactionCall};
 use highwater_protocol::program::{
     GroupDescription, Handle, Join, MemberAnswer, MemberCall, Newcomer, Offer, Query, QueryAnswer,
 };
@@ -54,13 +53,8 @@ pub(super) fn find_coordinator(
         if role == Some(TopicRole::Offsets) {
             call.ask_group(call.state.group(name), NOBODY, GroupCall::FindCoordinator);
         } else {
-            let (key, find) =
-                (call.state.transaction(name, false), TransactionCall::FindCoordinator);
-            call.ask(Request::Transaction(Box::new(TransactionRequest {
-                key,
-                producer: None,
-                call: find,
-            })));
+            let key = call.state.transaction(name, false);
+            transactions::ask(call, key, None, TransactionCall::FindCoordinator);
         }
     }
     move |state: &mut State, answers: &mut Answers| {

@@ -23,7 +23,12 @@ pub(super) fn identity(id: ProducerId, epoch: i16) -> Identity {
     Identity { id: ours::ProducerId(id.0.try_into().unwrap_or(0)), epoch }
 }
 
-fn ask(call: &mut Call, key: TransactionKey, producer: Option<Identity>, what: TransactionCall) {
+pub(super) fn ask(
+    call: &mut Call,
+    key: TransactionKey,
+    producer: Option<Identity>,
+    what: TransactionCall,
+) {
     call.ask(Request::Transaction(Box::new(TransactionRequest { key, producer, call: what })));
 }
 

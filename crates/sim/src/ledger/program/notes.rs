@@ -86,6 +86,7 @@ impl ProgramNotes {
     ) -> Option<Asked> {
         match request {
             Message::ProduceRequest(request) => {
+                history.written.extend(request.partitions.iter().map(|it| it.partition));
                 let batches = self.note_batches(request);
                 if request.acks != Acks::None {
                     return Some(Asked::Produce(batches));
@@ -94,6 +95,7 @@ impl ProgramNotes {
                 None
             }
             Message::FetchRequest(request) => {
+                history.read.extend(request.partitions.iter().map(|it| it.partition));
                 Some(Asked::Fetch(request.partitions.iter().map(|it| it.fetch_offset).collect()))
             }
             Message::TransactionRequest(request) => {
