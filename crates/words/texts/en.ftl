@@ -6288,6 +6288,20 @@ cluster-static-member = Static members aren't simulated. Leave out `group.instan
 cluster-only-actions = Only actions can be added while the cluster runs, and not `create topic`. Write for example `crash broker 1 for 5s`.
 cluster-past = The run is at { $time } already. Write a later time, or leave out `at` to have it happen now.
 cluster-replayed = The replay reached the same hash, { $hash }.
+# $version, $writer
+cluster-no-verdict = There is no verdict: Highwater { $version } can't replay this journal of Highwater { $writer }.
+# $found, $wanted
+cluster-replay-differs = The simulation has changed: the replay reached hash { $found }, not { $wanted }. The program might now send other requests.
+cluster-replay-script-errors = The journal's script has errors in this version.
+cluster-replay-unknown-requests = This version can't carry out the journal's requests.
+# $version, $status
+cluster-saved-result = Highwater { $version } ended with exit status { $status } and this result, which wasn't checked again:
+cluster-no-saved-result = The journal has no saved result.
+cluster-run-again = For a verdict, run the program again with this script, or replay the journal with Highwater { $version }.
+cluster-journal-script = Script
+cluster-journal-requests = Requests
+cluster-limit-unnamed = The cluster stopped at { $time }, at one of its limits. The journal doesn't say which.
+cluster-failed-originally = The run failed in Highwater { $version }, which wrote the journal, so the replay fails too.
 cluster-box-fetched = { $count } fetched
 cluster-box-refused = batches refused: { $count }
 cluster-page-title = Live cluster
