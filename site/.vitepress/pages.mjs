@@ -30,7 +30,9 @@ const ELSEWHERE = {
 };
 
 const listing = ["ls-files", "--cached", "--others", "--exclude-standard", "*.md"];
-const files = execFileSync("git", listing, { cwd: root, encoding: "utf8" }).split("\n");
+/** A page at a path that a release printed only links to the document. The site has that document under the old address. */
+const hasMoved = (file) => /^docs\/[^/]+$/.test(file) && read(file).startsWith("# This page has moved\n");
+const files = execFileSync("git", listing, { cwd: root, encoding: "utf8" }).split("\n").filter((file) => !hasMoved(file));
 
 /** The English document of which a file is a translation, or the file itself. */
 const english = (file) => file.replace(/\.zh-(CN|TW)\.md$/, ".md").replace("docs/zh-CN/", "docs/");
