@@ -85,7 +85,7 @@ export function addSingle(folder, isRelease) {
     "worker.js": worker,
     "page.js": read(`${program}.js`),
     "page.wasm": read(`${program}_bg.wasm`),
-    ...Object.fromEntries(["engine_bg.wasm", "editor.js", ...texts].map((name) => [name, read(name)])),
+    ...Object.fromEntries(["engine_bg.wasm", "editor.js", "markdown.js", "markdown_bg.wasm", ...texts].map((name) => [name, read(name)])),
   });
   const packed = files.map(([name, bytes]) => [name, gzipSync(bytes, { level: isRelease ? 9 : 1 }).toString("base64")]);
   writeFileSync(join(folder, "single.txt"), page.replace('id="files">{}', () => `id="files">${JSON.stringify(Object.fromEntries(packed))}`));

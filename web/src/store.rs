@@ -35,6 +35,8 @@ struct Held {
     /// How many messages were sent, and how many of them the engine has handled.
     sent: Cell<u32>,
     handled: Cell<u32>,
+    /// How many messages are not ready to be sent yet.
+    coming: Cell<u32>,
     /// The number of the last message about a change of the address.
     navigated: Cell<u32>,
     /// Whether Yew has drawn every answer. It can take some frames for that.
@@ -93,6 +95,18 @@ impl Store {
             held.sought.set(sought);
             self.redraw_page();
         }
+    }
+
+    /// Keeps the page busy from now on, until the engine has handled the message.
+    pub(crate) fn send_when_ready(&self, msg: impl Future<Output = Msg> + 'static) {
+        self.0.coming.update(|count| count + 1);
+        self.tell_whether_settled();
+        let store = self.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            let msg = msg.await;
+            store.0.coming.update(|count| count - 1);
+            store.send(msg);
+        });
     }
 
     /// Requests of the same moment leave together.
@@ -166,7 +180,8 @@ impl Store {
 
     /// Whether the engine has handled every message, and every part shows the answer to its query.
     pub fn is_settled(&self) -> bool {
-        self.0.drawn.get() && self.0.open.borrow().is_empty() && self.handled() == self.sent()
+        let is_handled = self.handled() == self.sent() && self.0.coming.get() == 0;
+        self.0.drawn.get() && self.0.open.borrow().is_empty() && is_handled
     }
 
     /// Marks the page as busy until it shows the engine's answers. Tests wait for that.

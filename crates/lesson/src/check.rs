@@ -1,7 +1,7 @@
 //! Plays a lesson: its goals can be reached, and its questions have the answers that the runs give.
 
 use crate::choices::{choices, listed};
-use crate::{Code, Fault, Lesson, Problem, Step, parse};
+use crate::{Code, Fault, Lesson, Markdown, Problem, Step};
 use highwater_report::expect;
 use highwater_scenario::ast::Comparison;
 use highwater_scenario::{Diagnostic, Expectation, Lang, Plan, Question, Severity, compile};
@@ -10,13 +10,7 @@ use std::collections::BTreeMap;
 
 /// Reads a lesson and plays it. Returns the lesson if it can be read, and everything that is wrong.
 pub fn play(text: &str) -> (Option<Lesson>, Vec<Fault>) {
-    match parse(text) {
-        Ok(lesson) => {
-            let faults = check(&lesson);
-            (Some(lesson), faults)
-        }
-        Err(faults) => (None, faults),
-    }
+    Markdown::parse(text).play()
 }
 
 /// Everything that is wrong with a lesson's scripts.

@@ -7,17 +7,21 @@ mod choices;
 mod goal;
 mod markdown;
 mod problem;
+mod reader;
 
 pub use check::{check, play};
 pub use choices::{Bet, bets};
 pub use goal::Goal;
+#[doc(hidden)]
+pub use markdown::Markdown;
 pub use markdown::{LESSON_MAX, parse};
 pub use problem::{Fault, Problem};
 
 use highwater_protocol::Time;
 use highwater_scenario::ast::{Content, Line as ScriptLine, Statement};
 use highwater_scenario::{Lang, is_fence, text};
-use markdown::{FENCES, is_question};
+use markdown::FENCES;
+use reader::is_question;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Lesson {

@@ -1,241 +1,128 @@
-//! From Markdown to a lesson.
+//! From Markdown to the few tokens that lessons have. Only this file uses the parser, so the page
+//! can load the parser when a reader opens a lesson.
 
-use crate::{Block, Code, Fault, Inline, Lesson, Line, Problem, Step, Style};
-use highwater_protocol::{Time, order};
-use highwater_scenario::literal::Duration;
+use crate::{Fault, Lesson, Problem, Style, check, reader};
 use highwater_scenario::text;
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
 /// The most bytes of a lesson. A script counts once for each step that goes on with it.
 pub const LESSON_MAX: usize = 4_000_000;
+
+/// What begins and ends a block of code.
+pub const FENCES: [&str; 2] = ["```", "~~~"];
 
 /// Reads a lesson.
 ///
 /// # Errors
 /// If it isn't written as lessons are: every fault, with its line.
 pub fn parse(text: &str) -> Result<Lesson, Vec<Fault>> {
-    if text.len() > LESSON_MAX {
-        return Err(vec![Fault { line: 1, problem: Problem::TooLarge }]);
-    }
-    let text = &text::normalize(text.trim_start_matches('\u{feff}'));
-    let starts: Vec<usize> = text::lines(text).map(|line| line.start).collect();
-    let mut reader = Reader::default();
-    for (event, range) in Parser::new(text).into_offset_iter() {
-        let line = starts.partition_point(|start| *start <= range.start) as u32;
-        if event == Event::End(TagEnd::CodeBlock) && is_open(&text[range]) {
-            reader.fault(line, Problem::OpenBlock);
-        }
-        reader.take(event, line);
-    }
-    reader.finish()
+    Markdown::parse(text).lesson()
 }
 
-/// What begins and ends a block of code.
-pub const FENCES: [&str; 2] = ["```", "~~~"];
+/// A parsed text.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Markdown {
+    /// Each with its line. `None` if the text is too large.
+    tokens: Option<Vec<(u32, Token)>>,
+}
 
-/// Whether a block of code has no line that ends it.
-fn is_open(block: &str) -> bool {
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(crate) enum Token {
+    Text(String),
+    InlineCode(String),
+    Break,
+    StartStyle(Style),
+    EndStyle,
+    /// With its address.
+    StartLink(String),
+    EndLink,
+    /// With the words after its fence.
+    StartCode(String),
+    EndCode {
+        has_fence: bool,
+    },
+    StartList,
+    EndItem,
+    EndList,
+    EndParagraph,
+    /// With its level, from 1.
+    EndHeading(u8),
+    /// Markup that lessons can't show.
+    Unsupported,
+}
+
+impl Markdown {
+    pub fn parse(text: &str) -> Markdown {
+        if text.len() > LESSON_MAX {
+            return Markdown { tokens: None };
+        }
+        let text = &text::normalize(text.trim_start_matches('\u{feff}'));
+        let starts: Vec<usize> = text::lines(text).map(|line| line.start).collect();
+        let tokens = Parser::new(text).into_offset_iter().filter_map(|(event, range)| {
+            let line = starts.partition_point(|start| *start <= range.start) as u32;
+            Some((line, token(event, text.get(range).unwrap_or_default())?))
+        });
+        Markdown { tokens: Some(tokens.collect()) }
+    }
+
+    /// # Errors
+    /// If the text isn't written as lessons are: every fault, with its line.
+    pub fn lesson(&self) -> Result<Lesson, Vec<Fault>> {
+        match &self.tokens {
+            Some(tokens) => reader::read(tokens),
+            None => Err(vec![Fault { line: 1, problem: Problem::TooLarge }]),
+        }
+    }
+
+    /// Plays the lesson. Returns the lesson if it can be read, and everything that is wrong.
+    pub fn play(&self) -> (Option<Lesson>, Vec<Fault>) {
+        match self.lesson() {
+            Ok(lesson) => {
+                let faults = check(&lesson);
+                (Some(lesson), faults)
+            }
+            Err(faults) => (None, faults),
+        }
+    }
+}
+
+/// `source` is the event's stretch of the text. `None` for an event that changes no lesson.
+fn token(event: Event<'_>, source: &str) -> Option<Token> {
+    Some(match event {
+        Event::Text(text) => Token::Text(text.into_string()),
+        Event::Code(text) => Token::InlineCode(text.into_string()),
+        Event::SoftBreak | Event::HardBreak => Token::Break,
+        // Comments, which mark what is generated.
+        Event::Html(text) | Event::InlineHtml(text) if text.starts_with("<!--") => return None,
+        Event::Start(tag) => match tag {
+            Tag::Heading { .. } | Tag::Paragraph | Tag::Item | Tag::HtmlBlock => return None,
+            Tag::List(_) => Token::StartList,
+            Tag::Emphasis => Token::StartStyle(Style::Emphasis),
+            Tag::Strong => Token::StartStyle(Style::Strong),
+            Tag::Link { dest_url, .. } => Token::StartLink(dest_url.into_string()),
+            Tag::CodeBlock(CodeBlockKind::Fenced(info)) => Token::StartCode(info.into_string()),
+            _ => Token::Unsupported,
+        },
+        Event::End(tag) => match tag {
+            TagEnd::Heading(level) => Token::EndHeading(level as u8),
+            TagEnd::Emphasis | TagEnd::Strong => Token::EndStyle,
+            TagEnd::Link => Token::EndLink,
+            TagEnd::CodeBlock => Token::EndCode { has_fence: ends_with_fence(source) },
+            TagEnd::Paragraph => Token::EndParagraph,
+            TagEnd::Item => Token::EndItem,
+            TagEnd::List(_) => Token::EndList,
+            _ => return None,
+        },
+        _ => Token::Unsupported,
+    })
+}
+
+/// Whether a block of code has a line that ends it.
+fn ends_with_fence(block: &str) -> bool {
     let mut lines = block.trim_end().lines().map(str::trim_start);
     let (first, last) = (lines.next().unwrap_or_default(), lines.next_back().unwrap_or_default());
-    !FENCES.iter().any(|fence| first.starts_with(fence) && last.starts_with(fence))
-}
-
-/// Whether a line of a script asks the reader something.
-pub fn is_question(line: &str) -> bool {
-    line.trim().starts_with("ask ")
-}
-
-/// Divides a heading such as `4.5 s: Broker 2 crashes`.
-fn timed(title: String) -> (Option<Time>, String) {
-    let parts = title.split_once([':', '：']);
-    let time = parts.and_then(|(time, _)| Duration::parse(&time.replace(' ', "")));
-    match (time, parts) {
-        (Some(time), Some((_, rest))) => (Some(Time(time.micros)), rest.trim().to_owned()),
-        _ => (None, title),
-    }
-}
-
-#[derive(Default)]
-struct Reader {
-    lesson: Lesson,
-    faults: Vec<Fault>,
-    /// The line of text that is being read.
-    line: Line,
-    style: Vec<Style>,
-    link: Option<String>,
-    /// The items of the list that is being read.
-    list: Option<Vec<Line>>,
-    /// The block that is being read: its info, and the text so far.
-    code: Option<(String, Code)>,
-    /// The line of each step.
-    places: Vec<u32>,
-}
-
-impl Reader {
-    fn take(&mut self, event: Event<'_>, line: u32) {
-        match event {
-            Event::Text(text) => match &mut self.code {
-                Some((_, code)) => code.text.push_str(&text),
-                None => self.add(&text, self.style.last().copied().unwrap_or_default()),
-            },
-            Event::Code(text) => self.add(&text, Style::Code),
-            Event::SoftBreak | Event::HardBreak => self.add(" ", Style::Plain),
-            // Comments, which mark what is generated.
-            Event::Html(text) | Event::InlineHtml(text) if text.starts_with("<!--") => {}
-            Event::Start(tag) => self.start(tag, line),
-            Event::End(tag) => self.end(tag, line),
-            _ => self.fault(line, Problem::Markup),
-        }
-    }
-
-    fn start(&mut self, tag: Tag<'_>, line: u32) {
-        match tag {
-            Tag::Heading { .. } | Tag::Paragraph | Tag::Item | Tag::HtmlBlock => {}
-            Tag::List(_) if self.list.is_none() => self.list = Some(Vec::new()),
-            Tag::Emphasis => self.style.push(Style::Emphasis),
-            Tag::Strong => self.style.push(Style::Strong),
-            Tag::Link { dest_url, .. } => self.link = Some(dest_url.to_string()),
-            Tag::CodeBlock(CodeBlockKind::Fenced(info)) => {
-                let code = Code { text: String::new(), lines_before: line };
-                self.code = Some((info.to_string(), code));
-            }
-            _ => self.fault(line, Problem::Markup),
-        }
-    }
-
-    fn end(&mut self, tag: TagEnd, line: u32) {
-        match tag {
-            TagEnd::Heading(level) => self.heading(level, line),
-            TagEnd::Emphasis | TagEnd::Strong => {
-                self.style.pop();
-            }
-            TagEnd::Link => self.link = None,
-            TagEnd::CodeBlock => self.code(line),
-            // A loose list has a paragraph in each item.
-            TagEnd::Paragraph if self.list.is_none() => {
-                let is_heading = |inline: &Inline| {
-                    inline.style == Style::Plain && inline.text.starts_with(['#', '＃'])
-                };
-                if self.line.first().is_some_and(is_heading) {
-                    self.fault(line, Problem::Heading);
-                }
-                let text = Block::Paragraph(std::mem::take(&mut self.line));
-                self.put(text);
-            }
-            TagEnd::Item => {
-                let item = std::mem::take(&mut self.line);
-                self.list.get_or_insert_default().push(item);
-            }
-            TagEnd::List(_) => {
-                let items = self.list.take().unwrap_or_default();
-                let step = self.step();
-                // A list between the goal and its solution holds the hints, one directly below a
-                // question its answers.
-                if !step.goal.is_empty() && step.solution.is_empty() {
-                    step.hints.extend(items);
-                } else if step.asks() && step.goal.is_empty() && step.after.is_empty() {
-                    let text = |line: Line| line.into_iter().map(|inline| inline.text).collect();
-                    step.answers.extend(items.into_iter().map(text));
-                } else {
-                    self.put(Block::List(items));
-                }
-            }
-            _ => {}
-        }
-    }
-
-    fn add(&mut self, text: &str, style: Style) {
-        match self.line.last_mut() {
-            Some(last) if last.style == style && last.link == self.link => last.text += text,
-            _ => self.line.push(Inline { text: text.to_owned(), style, link: self.link.clone() }),
-        }
-    }
-
-    fn heading(&mut self, level: HeadingLevel, line: u32) {
-        let text = std::mem::take(&mut self.line);
-        let title: String = text.into_iter().map(|inline| inline.text).collect();
-        match level {
-            HeadingLevel::H1 if self.lesson.title.is_empty() && self.lesson.steps.is_empty() => {
-                self.lesson.title = title;
-            }
-            HeadingLevel::H1 => self.fault(line, Problem::SecondTitle),
-            HeadingLevel::H2 => {
-                let (time, title) = timed(title);
-                self.lesson.steps.push(Step { title, time, ..Step::default() });
-                self.places.push(line);
-            }
-            _ => self.fault(line, Problem::Markup),
-        }
-    }
-
-    /// The step that is being read.
-    fn step(&mut self) -> &mut Step {
-        if self.lesson.steps.is_empty() {
-            let title = self.lesson.title.clone();
-            self.lesson.steps.push(Step { title, ..Step::default() });
-            self.places.push(1);
-        }
-        self.lesson.steps.last_mut().expect("there is one now")
-    }
-
-    fn put(&mut self, block: Block) {
-        let step = self.step();
-        let is_over = if step.goal.is_empty() { step.asks() } else { !step.solution.is_empty() };
-        if is_over { &mut step.after } else { &mut step.text }.push(block);
-    }
-
-    /// Puts a block of code into its place in the step.
-    fn code(&mut self, line: u32) {
-        let Some((info, code)) = self.code.take() else { return };
-        let words: Vec<&str> = info.split_whitespace().collect();
-        let place: fn(&mut Step) -> &mut Code = match words[..] {
-            ["hw"] => |step| &mut step.script,
-            ["hw", "goal"] => |step| &mut step.goal,
-            ["hw", "solution"] => |step| &mut step.solution,
-            _ => return self.fault(line, Problem::UnknownBlock(info)),
-        };
-        let place = place(self.step());
-        if place.is_empty() {
-            *place = code;
-        } else {
-            self.fault(line, Problem::SecondBlock(info));
-        }
-    }
-
-    fn fault(&mut self, line: u32, problem: Problem) {
-        // One fault a line: markup that is not allowed comes with more of its kind inside.
-        if self.faults.last().is_none_or(|last| last.line != line) {
-            self.faults.push(Fault { line, problem });
-        }
-    }
-
-    fn finish(mut self) -> Result<Lesson, Vec<Fault>> {
-        if self.lesson.title.is_empty() {
-            self.fault(1, Problem::NoTitle);
-        }
-        if self.lesson.steps.is_empty() {
-            self.fault(1, Problem::NoScript);
-        }
-        let (mut before, mut bytes) = (Code::default(), 0);
-        for (step, line) in self.lesson.steps.iter_mut().zip(&self.places) {
-            if step.script.is_empty() {
-                (step.script, step.continues) = (before, true);
-            }
-            bytes += step.script.text.len();
-            if bytes > LESSON_MAX {
-                return Err(vec![Fault { line: *line, problem: Problem::TooLarge }]);
-            }
-            let parts = [&step.script, &step.goal, &step.solution].map(Code::is_empty);
-            let problem = match parts {
-                [true, ..] => Some(Problem::NoScript),
-                [_, true, false] => Some(Problem::NoGoal),
-                [_, false, true] => Some(Problem::NoSolution),
-                _ => None,
-            };
-            self.faults.extend(problem.map(|problem| Fault { line: *line, problem }));
-            before = if parts[2] { &step.script } else { &step.solution }.clone();
-        }
-        order::sort_by_key(&mut self.faults, |fault| fault.line);
-        if self.faults.is_empty() { Ok(self.lesson) } else { Err(self.faults) }
-    }
+    FENCES.iter().any(|fence| first.starts_with(fence) && last.starts_with(fence))
 }

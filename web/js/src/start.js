@@ -5,6 +5,7 @@ import { text, versioned } from "./start/files.js";
 import "./start/focus.js";
 import { showLink } from "./start/link.js";
 import { editor } from "./start/loading.js";
+import { markdownParser } from "./start/markdown.js";
 import { isBehindPicture } from "./start/picture.js";
 import { connectReaders } from "./start/readers.js";
 import { masked, maskWith } from "./start/secrets.js";
@@ -13,6 +14,7 @@ import { classList, keepAtTheEnd, parsed } from "./start/visit.js";
 
 window.highwaterStart = { catchFiles, connect, editor, isBehindPicture, keepAtTheEnd, masked, maskWith, text };
 window.highwaterStart.connectReaders = (...rest) => connectReaders({ text, versioned }, ...rest);
+window.highwaterStart.markdownParser = () => markdownParser(versioned);
 window.highwaterStart.webPage = (...rest) => webPage(text, ...rest);
 // On a phone, the place of notes depends on it (web/style/layout.css).
 addEventListener("scroll", () => classList.toggle("scrolled", scrollY > 8));

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::view::{Asked, Place};
 pub use highwater_chart::Node;
+pub use highwater_lesson::Markdown;
 pub use highwater_scenario::edit::{Build, Control, Owner};
 pub use highwater_scenario::link::Theme;
 pub use highwater_scenario::text::FILE_MAX;
@@ -196,9 +197,11 @@ pub enum Own {
 pub enum Learn {
     /// Open the lesson of this index, or the next unfinished one.
     Open(Option<usize>),
-    /// The file with all lessons.
-    Loaded(String),
+    /// All lessons of a language.
+    Loaded(Vec<Markdown>),
     NotLoaded,
+    /// The answer to [`Effect::ParseLesson`] with this text. `None` if the parser didn't load.
+    Parsed(String, Option<Markdown>),
     /// Answer the question of this index with this choice.
     Guess(usize, usize),
     /// Show another hint.
@@ -320,6 +323,8 @@ pub enum Effect {
     LoadTexts(Lang, Msg),
     /// Load the lessons in a language, and hand [`Learn::Loaded`] or [`Learn::NotLoaded`] back.
     LoadLessons(Lang),
+    /// Parse an author's lesson, and hand [`Learn::Parsed`] back.
+    ParseLesson(String),
 }
 
 /// The part of a fault that a hand can move.

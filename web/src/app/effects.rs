@@ -1,6 +1,8 @@
 //! Carrying out what the engine asks of the browser.
 
-use crate::browser::{address, clipboard, clock, document, dom, picture, single, storage, texts};
+use crate::browser::{
+    address, clipboard, clock, document, dom, lessons, picture, single, storage, texts,
+};
 use crate::components::editor::Port;
 use crate::i18n::Lang;
 use crate::library::{Change, Library};
@@ -74,12 +76,15 @@ impl Browser {
             Effect::NextEntry => address::next_entry(),
             Effect::Title(title) => document().set_title(&title),
             Effect::Dress(appearance) => dress(appearance),
-            Effect::LoadLessons(lang) => {
-                wasm_bindgen_futures::spawn_local(async move {
-                    let file = texts::lessons(lang).await;
-                    on.emit(Msg::Learn(file.map_or(Learn::NotLoaded, Learn::Loaded)));
-                });
-            }
+            Effect::LoadLessons(lang) => wasm_bindgen_futures::spawn_local(async move {
+                on.emit(Msg::Learn(
+                    lessons::load(lang).await.map_or(Learn::NotLoaded, Learn::Loaded),
+                ));
+            }),
+            Effect::ParseLesson(text) => store.send_when_ready(async move {
+                let markdown = lessons::parse(&text).await;
+                Msg::Learn(Learn::Parsed(text, markdown))
+            }),
             Effect::LoadTexts(lang, then) => load_texts(self.store.clone(), lang, move |loaded| {
                 Some(if loaded { then } else { Msg::NoTexts(lang) })
             }),

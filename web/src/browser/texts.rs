@@ -1,5 +1,5 @@
-//! Files beside the page that are loaded when a reader wants them: the texts of each language, and
-//! the lessons. `web/js/post-build.mjs` puts them there.
+//! The texts of each language, which load when a reader wants them. `web/js/post-build.mjs` puts
+//! their files beside the page.
 
 use crate::i18n::{Lang, load};
 use wasm_bindgen::prelude::*;
@@ -18,11 +18,6 @@ pub async fn fetch(lang: Lang) -> Option<(Lang, String)> {
     load(lang, file.clone().leak()).then_some((lang, file))
 }
 
-/// Loads the lessons in a language. `None` if that fails.
-pub async fn lessons(lang: Lang) -> Option<String> {
-    read(&format!("lessons-{}", lang.tag())).await
-}
-
-async fn read(name: &str) -> Option<String> {
+pub(super) async fn read(name: &str) -> Option<String> {
     JsFuture::from(text(name)).await.ok()?.as_string()
 }

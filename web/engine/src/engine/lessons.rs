@@ -1,22 +1,19 @@
 //! The lessons of `docs/lessons`.
 
 use crate::i18n::{self, Lang};
-use highwater_lesson::{Fault, Inline, parse, play};
+use highwater_lesson::{Fault, Inline, Markdown};
 
 pub use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
 
-/// What stands between two lessons in their file. `web/js/post-build.mjs` writes it.
-const BETWEEN: char = '\u{c}';
-
-/// Reads the file with the lessons of a language.
-pub fn lessons(file: &str) -> Vec<Lesson> {
-    file.split(BETWEEN).filter_map(|text| parse(text).ok()).collect()
+/// Reads the lessons of a language.
+pub fn lessons(all: &[Markdown]) -> Vec<Lesson> {
+    all.iter().filter_map(|markdown| markdown.lesson().ok()).collect()
 }
 
 /// Reads and plays an author's lesson. It begins with its errors, if it has any.
-pub fn authors_lesson(text: &str, lang: Lang) -> Lesson {
+pub fn authors_lesson(markdown: &Markdown, lang: Lang) -> Lesson {
     let title = || i18n::texts(lang).lesson_faults.to_owned();
-    let (lesson, faults) = play(text);
+    let (lesson, faults) = markdown.play();
     let empty = || Step { title: title(), ..Step::default() };
     let mut lesson = lesson.unwrap_or_else(|| Lesson { title: title(), steps: vec![empty()] });
     if !faults.is_empty() {

@@ -168,7 +168,7 @@ impl State {
             _ => true,
         };
         if can_be_lesson && !self.embed && engine::is_lesson(&text) {
-            return self.open_authors_lesson(text, origin);
+            return self.parse_authors_lesson(text, origin);
         }
         self.keep();
         if origin != Origin::Lesson {
@@ -182,6 +182,7 @@ impl State {
     /// Ends the lesson, if there is one: the browser leads back to it. From now on, the reader's
     /// changes are kept.
     pub(super) fn leave_lesson(&mut self) {
+        self.lessons.unparsed = None;
         if self.lessons.place.take().is_some() {
             self.effects.push(Effect::NextEntry);
             self.lessons.forget_own();
@@ -214,6 +215,7 @@ impl State {
         if self.keeping.origin == Origin::Lesson {
             return;
         }
+        self.lessons.unparsed = None;
         let goes_on = match self.keeping.origin {
             Origin::Own(id) => id.is_file() || !starts_over(&self.text, text),
             _ => false,

@@ -6,7 +6,7 @@ use super::{Arrival, State};
 use crate::AttrValue;
 use crate::engine::{self, Bet, Lesson, Step};
 use crate::library::ScriptId;
-use crate::msg::{Effect, Learn, Tab};
+use crate::msg::{Effect, Learn, Markdown, Tab};
 use crate::storage;
 use crate::view::Goal;
 use highwater_protocol::Time;
@@ -25,13 +25,21 @@ const AUTHORS: usize = usize::MAX;
 /// What [`Lessons::save`] writes before each of the reader's scripts.
 const DRAFT: char = '\u{c}';
 
+struct AuthorsLesson {
+    text: String,
+    markdown: Markdown,
+    /// The script of the library that has the lesson, if that is a file.
+    file: Option<ScriptId>,
+}
+
 #[derive(Default)]
 pub struct Lessons {
     /// Every lesson in the reader's language; empty until their file is loaded. An author's lesson
     /// is alone.
     pub all: Vec<Lesson>,
-    /// The text of an author's lesson, and the script of the library that has it, if it is a file.
-    own: Option<(String, Option<ScriptId>)>,
+    own: Option<AuthorsLesson>,
+    /// An author's lesson that opens once it is parsed, and where it comes from.
+    pub(super) unparsed: Option<(String, Origin)>,
     /// The lesson to open when the file is loaded; `None` within for the next unfinished one.
     wanted: Option<Option<usize>>,
     /// The step of it that its address names, and the answers to its questions.
@@ -107,12 +115,12 @@ impl Lessons {
     }
 
     pub(super) fn authors_text(&self) -> Option<&str> {
-        self.own.as_ref().map(|(text, _)| text.as_str())
+        self.own.as_ref().map(|own| own.text.as_str())
     }
 
     /// The file that an author's lesson comes from.
     pub fn file(&self) -> Option<ScriptId> {
-        self.own.as_ref().and_then(|(_, file)| *file)
+        self.own.as_ref().and_then(|own| own.file)
     }
 
     /// Ends an author's lesson, if there is one.
@@ -155,7 +163,8 @@ impl State {
                 self.lessons.wanted_step = None;
                 self.open_lesson(lesson);
             }
-            Learn::Loaded(file) => self.take_lessons(&file),
+            Learn::Loaded(all) => self.take_lessons(&all),
+            Learn::Parsed(text, markdown) => return self.take_parsed(&text, markdown),
             Learn::NotLoaded => {
                 // Nobody waits for them while the menu of scripts is open.
                 if self.lessons.wanted.take().is_some() || self.lessons.place.is_some() {
@@ -232,6 +241,7 @@ impl State {
         self.overlay = None;
         let lessons = &mut self.lessons;
         lessons.forget_own();
+        lessons.unparsed = None;
         if lessons.all.is_empty() {
             lessons.wanted = Some(lesson);
             return self.load_lessons();
@@ -253,11 +263,35 @@ impl State {
         }
     }
 
-    /// Opens an author's lesson, or shows what has become of it since.
-    pub(super) fn open_authors_lesson(&mut self, text: String, origin: Origin) {
+    /// Has an author's lesson parsed. The engine lacks the parser, to load sooner.
+    pub(super) fn parse_authors_lesson(&mut self, text: String, origin: Origin) {
         if self.text.is_empty() {
             self.load_preset(engine::first_preset().id);
         }
+        self.lessons.wanted = None;
+        self.effects.push(Effect::ParseLesson(text.clone()));
+        self.lessons.unparsed = Some((text, origin));
+    }
+
+    /// Opens the parsed lesson, unless the reader has turned to something else meanwhile.
+    fn take_parsed(&mut self, text: &str, markdown: Option<Markdown>) {
+        let unparsed = self.lessons.unparsed.clone().filter(|(wanted, _)| wanted == text);
+        match (unparsed, markdown) {
+            (Some((text, origin)), Some(markdown)) => {
+                self.lessons.unparsed = None;
+                self.open_authors_lesson(text, markdown, origin);
+            }
+            // The lesson stays unparsed, so that the page keeps its address for a reload.
+            (Some(_), None) => {
+                self.overlay = None;
+                self.say(self.texts().lessons_missing.to_owned(), false);
+            }
+            (None, _) => {}
+        }
+    }
+
+    /// Opens an author's lesson, or shows what has become of it since.
+    fn open_authors_lesson(&mut self, text: String, markdown: Markdown, origin: Origin) {
         let file = match origin {
             Origin::Own(id) if id.is_file() => Some(id),
             _ => None,
@@ -268,10 +302,8 @@ impl State {
             lessons.finished.retain(|(lesson, _)| *lesson != AUTHORS);
         }
         let step = lessons.place.filter(|_| goes_on).map(|(_, step)| step);
-        lessons.wanted = None;
-        lessons.all = vec![engine::authors_lesson(&text, self.lang)];
-        lessons.own = Some((text, file));
-        lessons.version += 1;
+        lessons.all = vec![engine::authors_lesson(&markdown, self.lang)];
+        lessons.own = Some(AuthorsLesson { text, markdown, file });
         let step = step.filter(|step| *step < lessons.all[0].steps.len());
         let step = step.or_else(|| lessons.unfinished(0)).unwrap_or(0);
         self.overlay = None;
@@ -279,12 +311,12 @@ impl State {
         self.remember_soon();
     }
 
-    /// The file with the lessons has come, perhaps in another language than before.
-    fn take_lessons(&mut self, file: &str) {
+    /// The lessons have come, perhaps in another language than before.
+    fn take_lessons(&mut self, all: &[Markdown]) {
         if self.lessons.own.is_some() {
             return;
         }
-        self.lessons.all = engine::lessons(file);
+        self.lessons.all = engine::lessons(all);
         self.ask_again();
         self.rename();
         if let Some(lesson) = self.lessons.wanted.take().filter(|_| !self.lessons.all.is_empty()) {
@@ -294,8 +326,8 @@ impl State {
 
     /// The reader has chosen another language.
     pub(super) fn translate_lessons(&mut self) {
-        if let Some((text, _)) = &self.lessons.own {
-            self.lessons.all = vec![engine::authors_lesson(text, self.lang)];
+        if let Some(own) = &self.lessons.own {
+            self.lessons.all = vec![engine::authors_lesson(&own.markdown, self.lang)];
             return self.ask_again();
         }
         match self.lessons.place {
@@ -327,7 +359,7 @@ impl State {
     pub(super) fn lesson_fragment(&self) -> Option<String> {
         let (lesson, _) = self.lessons.place?;
         match &self.lessons.own {
-            Some((text, _)) => link::encode_exact(&mask(text)).ok(),
+            Some(own) => link::encode_exact(&mask(&own.text)).ok(),
             None => Some(format!("#{LESSON}{}", lesson + 1)),
         }
     }

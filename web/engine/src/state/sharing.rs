@@ -307,6 +307,10 @@ impl State {
         if let Some(lesson) = self.lesson_address() {
             return self.effects.push(Effect::SetFragment(lesson));
         }
+        // The address may be the only copy of the lesson that is about to open.
+        if self.lessons.unparsed.is_some() {
+            return;
+        }
         let linked = !self.script.is_blank() && self.refresh_link().is_ok();
         self.effects.push(Effect::SetFragment(match &self.link {
             // The address can't follow the clock. Without an instant, a reload plays again.
