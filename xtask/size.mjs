@@ -1,6 +1,6 @@
-// Prints raw, gzip and brotli sizes of every file of the built page, and what the page loads first.
-// Ends with status 1 when a size is above its limit, or not the one in docs/speed.md. UPDATE_EXPECT=1 writes
-// the sizes there. kB are 1,000 bytes, compressed by brotli at level 11.
+// Prints raw, gzip and brotli sizes of the page's programs, and what the page loads first.
+// With --check, which is for the quick page, it ends with status 1 when the first load is above its limit, or a size is
+// not the one in docs/speed.md. UPDATE_EXPECT=1 writes the sizes there. kB are 1,000 bytes, compressed by brotli at level 11.
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { promisify } from "node:util";
@@ -39,7 +39,7 @@ async function measure(path) {
     brotli: await brotli(bytes),
   };
 }
-const rows = await Promise.all(files(root).map(measure));
+const rows = await Promise.all(files(root).filter((path) => /(index\.html|\ben\.txt|\.js|\.wasm)$/.test(path)).map(measure));
 rows.sort((a, b) => b.first - a.first || b.brotli - a.brotli);
 
 function total(name, some) {
@@ -57,6 +57,7 @@ print({ name: "file (bytes)", raw: "raw", gzip: "gzip", brotli: "brotli" });
 for (const row of rows) print(row);
 for (const row of [first, later]) print(row);
 
+if (!process.argv.includes("--check")) process.exit();
 const spare = LIMIT - first.brotli;
 console.log(`the first load is ${figure(Math.abs(spare)).trim()} bytes ${spare < 0 ? "above" : "below"} its limit of ${LIMIT / 1000} kB`);
 process.exitCode = holdStated(rows, FIRST) && spare >= 0 ? 0 : 1;

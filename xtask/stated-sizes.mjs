@@ -1,4 +1,4 @@
-// Holds the table of sizes in docs/speed.md against the built page. No other document states these sizes.
+// Holds the table of sizes in docs/speed.md against the quick page. No other document states these sizes.
 import { readFileSync, writeFileSync } from "node:fs";
 
 const DOCUMENT = "docs/speed.md";

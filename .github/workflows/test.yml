@@ -8,16 +8,31 @@ permissions:
 concurrency:
   group: tests-${{ github.ref }}
   cancel-in-progress: true
+env:
+  # As in .ci/run.
+  CARGO_PROFILE_DEV_DEBUG: "false"
 
 jobs:
-  everything:
-    name: cargo xtask test
+  parts:
+    name: cargo xtask test ${{ matrix.part }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # The parts of .ci/run; then the site with every link, and sample sites of other documentation tools.
+        part: [lints, native, wasm, e2e, long, recorder, site, tools]
     steps:
       - uses: actions/checkout@v5
       - uses: Swatinem/rust-cache@v2
-      - run: .ci/run
+        with:
+          key: ${{ matrix.part }}
+      - run: cargo xtask test ${{ matrix.part }}
+      - uses: actions/upload-artifact@v6
+        if: matrix.part == 'tools'
+        with:
+          name: pictures of the sample sites
+          path: target/tools/*.png
 
   systems:
     name: Build on ${{ matrix.runner }}
@@ -42,32 +57,13 @@ jobs:
       - run: cargo install --locked trunk@0.21.14
       - run: cargo xtask test trunk
 
-  site:
-    name: cargo xtask test ${{ matrix.part }}
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        # The site with every link, and sample sites of other documentation tools.
-        part: [site, tools]
-    steps:
-      - uses: actions/checkout@v5
-      - uses: Swatinem/rust-cache@v2
-      - run: cargo xtask test ${{ matrix.part }}
-      - uses: actions/upload-artifact@v6
-        if: matrix.part == 'tools'
-        with:
-          name: pictures of the sample sites
-          path: target/tools/*.png
-
   dependencies:
     name: Dependencies and workflows
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
+      # Advisories come without a commit, so the nightly workflow looks for those.
       - uses: EmbarkStudios/cargo-deny-action@v2
-      - run: npm audit --audit-level=high
-      - run: npm audit --audit-level=high
-        working-directory: site
+        with:
+          command: check bans licenses sources
       - uses: docker://rhysd/actionlint:1.7.12

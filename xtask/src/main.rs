@@ -8,7 +8,7 @@ use xtask::context::Context;
 use xtask::package::Platform;
 use xtask::setup::{self, Need};
 use xtask::test::Part;
-use xtask::{bench, binary, package, page, site, size, soak, test, tidy};
+use xtask::{bench, binary, package, page, process, site, size, soak, test, tidy};
 
 #[derive(Parser)]
 #[command(name = "cargo xtask", about = "Builds, serves, tests and measures Highwater")]
@@ -31,7 +31,7 @@ enum Command {
         #[arg(long)]
         open: bool,
     },
-    /// Set up what is missing and run `quick`, the tests in WebAssembly and `journeys`, or one part
+    /// Set up what is missing and run `quick`, KafkaJS and `journeys`, or one part
     Test {
         /// Only this part
         #[arg(value_enum)]
@@ -82,7 +82,7 @@ enum Command {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         options: Vec<String>,
     },
-    /// Print the sizes of the files in dist/ and check them against their limits
+    /// Build the quick page, and check its sizes against the limit and the manual
     Size,
     /// Check what the compiler does not: file and function lengths, order of dependencies, ...
     Tidy,
@@ -110,7 +110,9 @@ fn run(arguments: Arguments) -> Result<bool> {
     Ok(match arguments.command {
         Command::Serve { port, open } => page::serve(&context, port, open)?,
         Command::Test { part, filter } => test::run(&context, part, filter.as_deref())?,
-        Command::Build { quick: false } => page::build(&context)?,
+        Command::Build { quick: false } => {
+            page::build(&context)? && process::status(&mut size::print(&context))?.success()
+        }
         Command::Build { quick: true } => page::build_quickly(&context)?,
         Command::Binary { target, keep_page, publish } => {
             binary::run(&context, target.as_deref(), keep_page, publish)?
@@ -122,11 +124,11 @@ fn run(arguments: Arguments) -> Result<bool> {
         Command::Size => size::run(&context)?,
         Command::Tidy => tidy::run(&context)?,
         Command::Setup => {
-            setup::run(&context, &[Need::Wasm, Need::Browser])?;
+            setup::run(&context, &[Need::Wasm, Need::Browser, Need::TestRunner])?;
             true
         }
         Command::Env => {
-            setup::run(&context, &[Need::Wasm, Need::Browser])?.print_exports();
+            setup::run(&context, &[Need::Wasm, Need::Browser, Need::TestRunner])?.print_exports();
             true
         }
     })

@@ -3,7 +3,6 @@
 use crate::context::Context;
 use crate::process;
 use crate::setup::{self, Need};
-use crate::size;
 use anyhow::Result;
 use std::process::Command;
 use std::time::Instant;
@@ -16,11 +15,9 @@ pub fn serve(context: &Context, port: u16, open: bool) -> Result<bool> {
     Ok(process::status(&mut node)?.success())
 }
 
-/// Builds the page for release into dist/ and prints its sizes. A page above its limit still works,
-/// so only `size` and `test release` fail for that.
+/// Builds the page for release into dist/.
 pub fn build(context: &Context) -> Result<bool> {
-    build_with(context, &["--release"])?;
-    size::run(context).map(|_| true)
+    build_with(context, &["--release"]).map(|()| true)
 }
 
 /// The same files, with larger modules: without link-time optimisation and `wasm-opt`.

@@ -30,8 +30,10 @@ pub enum Need {
     Wasm,
     /// Chromium, if the machine has it, to draw the first picture of a release.
     Release,
-    /// Running tests in a browser: Chromium, its driver, `wasm-bindgen-test-runner`.
+    /// Running tests in a browser: Chromium and its driver.
     Browser,
+    /// `wasm-bindgen-test-runner`, which takes minutes to compile.
+    TestRunner,
 }
 
 /// Sets up what `needs` says; quick when all of it is there.
@@ -47,6 +49,8 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
     if needs.contains(&Need::Browser) {
         // The browser may be missing for good, so it comes before the runner's long build.
         step("chromium and chromedriver", || browser::set_up(context, &mut workshop))?;
+    }
+    if needs.contains(&Need::TestRunner) {
         let name = format!("wasm-bindgen-test-runner {}", context.wasm_bindgen);
         step(&name, || tools::set_up(context, &mut workshop))?;
     }

@@ -1,23 +1,25 @@
-//! Sizes of the built page, raw and compressed, against the limits of the project.
+//! Sizes of the built page, raw and compressed. Node compresses, since it has both codecs.
 
 use crate::context::Context;
-use crate::process;
-use anyhow::{Result, ensure};
+use crate::{page, process};
+use anyhow::Result;
 use std::process::Command;
 
-/// Prints the table. Node compresses, since the tool chain needs it anyway and it has both codecs.
-/// False if a limit is passed.
+/// Builds the quick page, for which the limit holds, and prints its sizes. False if the check fails.
 pub fn run(context: &Context) -> Result<bool> {
-    ensure!(
-        context.root.join("dist/index.html").exists(),
-        "dist/ holds no page: run `cargo xtask build` first"
-    );
-    Ok(process::status(&mut command(context))?.success())
+    Ok(page::build_quickly(context)? && process::status(&mut check(context))?.success())
 }
 
-/// The command behind it, which fails if a limit is passed.
-pub fn command(context: &Context) -> Command {
+/// Prints the sizes of the page in dist/.
+pub fn print(context: &Context) -> Command {
     let mut node = Command::new("node");
     node.current_dir(&context.root).args(["xtask/size.mjs", "dist"]);
+    node
+}
+
+/// Also fails if the first load is above the limit, or the manual states other sizes.
+pub fn check(context: &Context) -> Command {
+    let mut node = print(context);
+    node.arg("--check");
     node
 }

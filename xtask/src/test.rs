@@ -1,6 +1,7 @@
 //! The tests: native, wasm in the browser, end to end, and those that are only run if asked for.
 
 mod on_request;
+mod parts;
 mod tally;
 
 use crate::context::Context;
@@ -9,9 +10,12 @@ use crate::setup::{self, Need};
 use crate::size;
 use crate::workshop::Workshop;
 use anyhow::Result;
+use parts::{Build, Step};
 use std::path::PathBuf;
 use std::process::Command;
 use tally::Tally;
+
+pub use parts::Part;
 
 /// Crates for the browser. All others are the workspace's default members.
 pub const BROWSER_CRATES: [&str; 5] = [
@@ -25,103 +29,11 @@ pub const BROWSER_CRATES: [&str; 5] = [
 /// Crates for the browser that are default members too, since their tests also run natively.
 pub const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messages"];
 
-/// A part of the tests.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub enum Part {
-    /// Formatting, and the native tests but the slowest, with a tenth of the random cases
-    Quick,
-    /// `native`, `api`, `wasm`, `e2e` and `long`, each step once; CI runs this
-    All,
-    /// Formatting, lints, tidiness, unit tests, integration tests and examples in documentation
-    Native,
-    /// Lints and types of JavaScript; lints and tests of the crates for the browser, in Chromium
-    Wasm,
-    /// The main journeys in headless Chromium, on the page that `serve` builds
-    Journeys,
-    /// The whole page, built quickly, in headless Chromium
-    E2e,
-    /// The same on the fully optimised page, and its sizes; only if asked for
-    Release,
-    /// 10,000 random schedules, and the page with every example, lesson and theme
-    Long,
-    /// The first minute, a link and an embed in Firefox; only if asked for
-    Firefox,
-    /// The same in WebKit; only if asked for, needs Debian's webkit2gtk-driver and xvfb
-    Webkit,
-    /// The page as `trunk build` makes it; only if asked for, needs Trunk
-    Trunk,
-    /// The site with all documents, in headless Chromium; only if asked for
-    Site,
-    /// Figures in sites that other documentation tools make; only if asked for, needs Python
-    Tools,
-    /// Long searches with GNU parallel, Slurm and Kubernetes; only if asked for, needs their
-    /// Debian packages
-    Machines,
-    /// That the crates have the public items of releases/api, and no others
-    Api,
-    /// That Compose projects are read as `docker compose config` reads them; only if asked for,
-    /// needs Docker Compose
-    Compose,
-    /// `highwater cluster` with Kafka's clients and tools; only if asked for, needs Python, Go,
-    /// JDK 17 and Maven
-    Clients,
-}
+/// Cargo's profile for the package and the tests in WebAssembly. The quick page has it too.
+const QUICK_PROFILE: &str = "wasm-quick";
 
-/// A step of the parts that need no further programs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Step {
-    Format,
-    Clippy,
-    PublicItems,
-    /// With a tenth of the random cases, and without the tests that have these names.
-    QuickTests(&'static [&'static str]),
-    /// Without the tests that have these names.
-    NativeTests(&'static [&'static str]),
-    ManySchedules,
-    /// Against `highwater cluster`: this client, or all.
-    RealClients(Option<&'static str>),
-    WasmTests(Build),
-    Journeys,
-    /// ESLint, `tsc`, and Clippy for wasm.
-    BrowserLints,
-    Package,
-    /// With these arguments for `e2e/run.mjs`.
-    EndToEnd(Build, &'static [&'static str]),
-}
-
-/// How the crates for the browser are built. The steps of a part share one build.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Build {
-    /// As by `cargo xtask serve`.
-    Development,
-    Quick,
-    Release,
-}
-
-impl Build {
-    fn profile(self) -> &'static str {
-        match self {
-            Build::Development => "wasm-dev",
-            Build::Quick => "wasm-quick",
-            Build::Release => "wasm-release",
-        }
-    }
-}
-
-impl Step {
-    fn needs(self) -> &'static [Need] {
-        use Step::*;
-        match self {
-            Format | Clippy | PublicItems | QuickTests(_) | NativeTests(_) | ManySchedules => &[],
-            // KafkaJS comes with the npm packages.
-            RealClients(_) => &[Need::Wasm],
-            _ => &[Need::Wasm, Need::Browser],
-        }
-    }
-}
-
-/// `quick` leaves these to `cargo xtask test`. They go through every document, example, release or
-/// recorded log, or take huge inputs.
+/// Only `native` runs these. They go through every document, example, release or recorded log, or
+/// take huge inputs.
 const SLOW_TESTS: &[&str] = &[
     "a_break_fails_even_if_new_items_are_offered",
     "a_clock_that_is_off",
@@ -143,7 +55,7 @@ const SLOW_TESTS: &[&str] = &[
     "truth::found::",
 ];
 
-/// The test that `long` runs with more schedules.
+/// The test that runs by itself, with more schedules.
 const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
 
 /// Runs the README's tests, or one part; `filter` chooses tests by name. False if a test failed.
@@ -151,103 +63,105 @@ const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
 /// # Errors
 /// If something cannot be set up, or a runner cannot be started.
 pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Result<bool> {
-    use Step::*;
-    let steps: &[Step] = match part {
-        None => &[
-            Format,
-            QuickTests(&[]),
-            RealClients(Some("kafkajs")),
-            Journeys,
-            WasmTests(Build::Development),
-        ],
-        Some(Part::Quick) => &[Format, QuickTests(SLOW_TESTS)],
-        Some(Part::All) => &[
-            Format,
-            Clippy,
-            NativeTests(&[SCHEDULES_TEST]),
-            ManySchedules,
-            RealClients(Some("kafkajs")),
-            PublicItems,
-            BrowserLints,
-            Package,
-            WasmTests(Build::Quick),
-            EndToEnd(Build::Quick, &["--all"]),
-        ],
-        Some(Part::Native) => &[Format, Clippy, NativeTests(&[])],
-        Some(Part::Api) => &[PublicItems],
-        Some(Part::Wasm) => &[BrowserLints, Package, WasmTests(Build::Quick)],
-        Some(Part::Clients) => &[RealClients(None)],
-        Some(Part::Journeys) => &[Journeys],
-        Some(Part::E2e) => &[EndToEnd(Build::Quick, &[])],
-        Some(Part::Release) => &[EndToEnd(Build::Release, &[])],
-        Some(Part::Long) => &[ManySchedules, EndToEnd(Build::Quick, &["--long"])],
-        Some(part @ (Part::Firefox | Part::Webkit)) => {
-            return on_request::other_browser(context, part);
-        }
-        Some(Part::Trunk) => return on_request::with_trunk(context),
-        Some(Part::Site) => return on_request::whole_site(context, filter),
-        Some(Part::Tools) => return on_request::other_tools(context, filter),
-        Some(Part::Machines) => return on_request::several_machines(context),
-        Some(Part::Compose) => return on_request::with_compose(context),
-    };
-    let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
-    let workshop = setup::run(context, &needs)?;
-    let mut tally = Tally::default();
-    for step in steps {
-        take(*step, context, &workshop, filter, &mut tally)?;
+    match part {
+        Some(part @ (Part::Firefox | Part::Webkit)) => on_request::other_browser(context, part),
+        Some(Part::Trunk) => on_request::with_trunk(context),
+        Some(Part::Site) => on_request::whole_site(context, filter),
+        Some(Part::Tools) => on_request::other_tools(context, filter),
+        Some(Part::Machines) => on_request::several_machines(context),
+        Some(Part::Compose) => on_request::with_compose(context),
+        _ => run_steps(context, parts::steps(part), filter),
     }
-    Ok(tally.close())
 }
 
-fn take(
-    step: Step,
-    context: &Context,
-    workshop: &Workshop,
-    filter: Option<&str>,
-    tally: &mut Tally,
-) -> Result<()> {
-    let mut cargo = native_cargo(context);
-    match step {
-        Step::Format => tally.command("format", cargo.args(["fmt", "--all", "--check"])).map(drop),
-        Step::Clippy => {
-            cargo.args(["clippy", "--all-targets", "--", "-D", "warnings"]);
-            tally.command("clippy", &mut cargo).map(drop)
-        }
-        Step::PublicItems => {
-            cargo.args(["run", "--quiet", "--package", "highwater-api"]);
-            tally.command("public items", &mut cargo).map(drop)
-        }
-        Step::QuickTests(skipped) => {
-            native_tests(cargo.env("HIGHWATER_CASES_PERCENT", "10"), filter, skipped, tally)
-        }
-        Step::NativeTests(skipped) => native_tests(&mut cargo, filter, skipped, tally),
-        Step::ManySchedules => {
-            cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
-            tally.tests("random schedules", cargo.arg(SCHEDULES_TEST))
-        }
-        Step::WasmTests(build) => {
-            let mut test = workshop.cargo_for_wasm("test", build.profile());
-            tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))
-        }
-        Step::RealClients(client) => {
-            on_request::real_clients(context, workshop, client.or(filter), tally)
-        }
-        Step::Journeys => journeys(workshop, tally),
-        Step::BrowserLints => browser_lints(workshop, tally),
-        Step::Package => javascript_package(context, workshop, tally),
-        Step::EndToEnd(build, flags) => {
-            end_to_end(build, context, workshop, &[flags, filter.as_slice()].concat(), tally)
+fn run_steps(context: &Context, mut steps: Vec<Step>, filter: Option<&str>) -> Result<bool> {
+    steps.retain(|step| filter.is_none() || !step.is_left_out_by_filter());
+    let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
+    let mut tally = Tally::default();
+    let workshop = tally.prepare(|| setup::run(context, &needs))?;
+    let mut runner = Runner { context, workshop: &workshop, filter, tally, has_page: false };
+    steps.into_iter().try_for_each(|step| runner.take(step))?;
+    runner.tally.close()
+}
+
+struct Runner<'a> {
+    context: &'a Context,
+    workshop: &'a Workshop,
+    filter: Option<&'a str>,
+    tally: Tally,
+    /// Whether this run has built the page in dist/, and the tool.
+    has_page: bool,
+}
+
+impl Runner<'_> {
+    fn take(&mut self, step: Step) -> Result<()> {
+        let Runner { context, workshop, filter, ref mut tally, .. } = *self;
+        let mut cargo = native_cargo(context);
+        match step {
+            Step::Format => {
+                tally.command("format", cargo.args(["fmt", "--all", "--check"])).map(drop)
+            }
+            Step::Clippy => {
+                cargo.args(["clippy", "--all-targets", "--", "-D", "warnings"]);
+                tally.command("clippy", &mut cargo).map(drop)
+            }
+            Step::BrowserLints => browser_lints(workshop, tally),
+            Step::PublicItems => {
+                cargo.args(["run", "--quiet", "--package", "highwater-api"]);
+                tally.command("public items", &mut cargo).map(drop)
+            }
+            Step::QuickTests => {
+                cargo.env("HIGHWATER_CASES_PERCENT", "10");
+                native_tests(context, &mut cargo, filter, SLOW_TESTS, tally)
+            }
+            Step::NativeTests => {
+                native_tests(context, &mut cargo, filter, &[SCHEDULES_TEST], tally)
+            }
+            Step::ManySchedules => {
+                cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
+                tally.tests("random schedules", cargo.arg(SCHEDULES_TEST))
+            }
+            Step::OneClient => on_request::real_clients(context, workshop, Some("kafkajs"), tally),
+            Step::AllClients => on_request::real_clients(context, workshop, filter, tally),
+            Step::Package => javascript_package(context, workshop, tally),
+            Step::WasmTests => {
+                let mut test = workshop.cargo_for_wasm("test", QUICK_PROFILE);
+                tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))
+            }
+            Step::Journeys => journeys(workshop, tally),
+            // Tests compare the page with the tool.
+            Step::Page(build) => {
+                self.has_page = build_page(build, workshop, tally)? && tool(context, tally)?;
+                Ok(())
+            }
+            Step::Sizes | Step::EndToEnd(_) if !self.has_page => {
+                tally.not_run("checks of the page");
+                Ok(())
+            }
+            Step::Sizes => tally.command("sizes", &mut size::check(context)).map(drop),
+            Step::EndToEnd(flags) => end_to_end(workshop, flags, filter, tally),
+            Step::Recorder => {
+                let mut check = workshop.command("sh");
+                tally
+                    .command("recorder", check.arg("crates/conformance/recorder/check.sh"))
+                    .map(drop)
+            }
         }
     }
 }
 
 /// Tidiness is among them: xtask/tests/tidy.rs.
 fn native_tests(
+    context: &Context,
     cargo: &mut Command,
     filter: Option<&str>,
     skipped: &[&str],
     tally: &mut Tally,
 ) -> Result<()> {
+    if !tally.command("native build", native_cargo(context).args(["test", "--no-run"]))? {
+        tally.not_run("native tests");
+        return Ok(());
+    }
     cargo.args(["test", "--no-fail-fast"]);
     match filter {
         Some(filter) => cargo.args(["--tests", filter]),
@@ -303,10 +217,9 @@ fn build_page(build: Build, workshop: &Workshop, tally: &mut Tally) -> Result<bo
 
 /// Builds the package for JavaScript quickly. Returns its folder, unless that fails.
 fn package_for_tests(workshop: &Workshop, tally: &mut Tally) -> Result<Option<PathBuf>> {
-    let profile = Build::Quick.profile();
-    let mut build = workshop.cargo_for_wasm("build", profile);
+    let mut build = workshop.cargo_for_wasm("build", QUICK_PROFILE);
     let is_built = tally.command("package for JavaScript", build.arg("--lib"))?;
-    is_built.then(|| package::bind(workshop, profile, Platform::Web)).transpose()
+    is_built.then(|| package::bind(workshop, QUICK_PROFILE, Platform::Web)).transpose()
 }
 
 /// Builds the command line tool with the page in dist/. With `--examples`, the dependencies have
@@ -348,23 +261,15 @@ fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally)
     tally.tests("<high-water> in other pages", &mut node)
 }
 
-/// `choice` has the arguments of `e2e/run.mjs`.
+/// `flags` are those of `e2e/run.mjs`.
 fn end_to_end(
-    build: Build,
-    context: &Context,
     workshop: &Workshop,
-    choice: &[&str],
+    flags: &[&str],
+    filter: Option<&str>,
     tally: &mut Tally,
 ) -> Result<()> {
-    // Tests compare the page with the tool.
-    if !build_page(build, workshop, tally)? || !tool(context, tally)? {
-        tally.not_run("end to end tests");
-        return Ok(());
-    }
-    if build == Build::Release {
-        tally.command("sizes", &mut size::command(context))?;
-    }
+    let name = if flags.contains(&"--long") { "long browser tests" } else { "browser tests" };
     let mut node = workshop.command("node");
     node.env("HIGHWATER_TOOL", package::target_folder(workshop)?.join("debug/highwater"));
-    tally.tests("end to end tests", node.arg("e2e/run.mjs").args(choice))
+    tally.tests(name, node.arg("e2e/run.mjs").args(flags).args(filter))
 }

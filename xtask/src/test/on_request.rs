@@ -25,7 +25,7 @@ pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
     if build_page(Build::Release, &workshop, &mut tally)? {
         tally.tests(name, test.args(["e2e/browsers.mjs", name]).arg(program))?;
     }
-    Ok(tally.close())
+    tally.close()
 }
 
 /// Builds the page with Trunk, and plays the first minute on it.
@@ -40,21 +40,21 @@ pub fn with_trunk(context: &Context) -> Result<bool> {
         node.args(["e2e/run.mjs", "--site", "target/trunk", "three clicks"]);
         tally.tests("the page that it made", &mut node)?;
     }
-    Ok(tally.close())
+    tally.close()
 }
 
 /// Builds the site and tests it in a browser.
 pub fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
     let mut tally = Tally::default();
     if !tally.check("page for release", || page::build(context))? {
-        return Ok(tally.close());
+        return tally.close();
     }
     let folder = site::build(context, Some("https://example.org/highwater/"))?;
     let workshop = setup::run(context, &[Need::Browser])?;
     let mut node = workshop.command("node");
     node.args(["e2e/run.mjs", "--tests", "site", "--site"]).arg(folder).args(filter);
     tally.tests("tests of the site", &mut node)?;
-    Ok(tally.close())
+    tally.close()
 }
 
 /// Builds a small site with each documentation tool in the manual, and tests it in a browser.
@@ -62,9 +62,9 @@ pub fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
     let mut tally = Tally::default();
     let workshop = setup::run(context, &[Need::Wasm, Need::Browser, Need::Release])?;
     if !build_page(Build::Quick, &workshop, &mut tally)? || !tool(context, &mut tally)? {
-        return Ok(tally.close());
+        return tally.close();
     }
-    let Some(package) = package_for_tests(&workshop, &mut tally)? else { return Ok(tally.close()) };
+    let Some(package) = package_for_tests(&workshop, &mut tally)? else { return tally.close() };
     let mut node = workshop.command("node");
     node.arg("e2e/tools.mjs").arg(package::target_folder(&workshop)?.join("debug/highwater"));
     node.arg(package).arg("target/tools/site");
@@ -73,7 +73,7 @@ pub fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
         node.args(["e2e/run.mjs", "--tests", "tools", "--site", "target/tools/site"]).args(filter);
         tally.tests("figures in them", &mut node)?;
     }
-    Ok(tally.close())
+    tally.close()
 }
 
 /// Runs the examples of docs/several-machines.md on this machine.
@@ -85,7 +85,7 @@ pub fn several_machines(context: &Context) -> Result<bool> {
         let mut node = workshop.command("node");
         tally.tests("shared searches", node.args(["e2e/machines.mjs", "target/debug"]))?;
     }
-    Ok(tally.close())
+    tally.close()
 }
 
 /// Compares how Compose projects are read with what Compose makes of them.
@@ -93,7 +93,7 @@ pub fn with_compose(context: &Context) -> Result<bool> {
     let (mut tally, mut cargo) = (Tally::default(), super::native_cargo(context));
     cargo.args(["test", "--quiet", "--tests", "compose::projects", "--", "--ignored"]);
     tally.tests("Compose projects", &mut cargo)?;
-    Ok(tally.close())
+    tally.close()
 }
 
 /// Runs other people's clients against `highwater cluster`. `speed` gets a release build.

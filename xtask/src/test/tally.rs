@@ -1,8 +1,10 @@
 //! Counts what the runners report.
 
 use crate::process;
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use std::collections::VecDeque;
+use std::fs::File;
+use std::io::Write;
 use std::process::Command;
 use std::time::Instant;
 
@@ -47,6 +49,14 @@ impl Counts {
 }
 
 impl Tally {
+    /// Times what has to be done before the tests.
+    pub fn prepare<T>(&mut self, work: impl FnOnce() -> Result<T>) -> Result<T> {
+        let start = Instant::now();
+        let result = work()?;
+        self.note("setup", Counts::default(), start);
+        Ok(result)
+    }
+
     /// Runs a check of our own. Returns whether it is good.
     pub fn check(
         &mut self,
@@ -102,24 +112,39 @@ impl Tally {
         self.steps.push(Step { name, counts, seconds: start.elapsed().as_secs_f64() });
     }
 
-    /// Prints the table and, last, the total. Returns whether all is good.
-    pub fn close(self) -> bool {
-        let mut total = Counts::default();
+    /// Prints the table and, last, the total. On GitHub, the job's summary keeps the table.
+    /// Returns whether all is good.
+    pub fn close(self) -> Result<bool> {
         println!();
         for line in &self.failures {
             println!("{line}");
         }
-        for Step { name, counts, seconds } in &self.steps {
-            total.add(*counts);
+        let (table, total) = (self.table(), self.total());
+        println!("{table}{} passed, {} failed", total.passed, total.failed);
+        if let Some(summary) = std::env::var_os("GITHUB_STEP_SUMMARY") {
+            let file = File::options().append(true).create(true).open(summary);
+            let written = file.and_then(|mut file| writeln!(file, "```text\n{table}```"));
+            written.context("writing the job's summary")?;
+        }
+        Ok(total.failed == 0)
+    }
+
+    fn total(&self) -> Counts {
+        let mut total = Counts::default();
+        self.steps.iter().for_each(|step| total.add(step.counts));
+        total
+    }
+
+    /// A line for each step, and one for the time of all.
+    fn table(&self) -> String {
+        let line = |Step { name, counts, seconds }: &Step| {
             let Counts { passed, failed, ignored } = counts;
             let mark = if *failed == 0 { "ok    " } else { "FAILED" };
             let ignored = if *ignored > 0 { format!(", {ignored} ignored") } else { String::new() };
-            println!(
-                "{mark} {name:<24} {passed:>5} passed, {failed} failed{ignored} ({seconds:.1} s)"
-            );
-        }
-        println!("{} passed, {} failed", total.passed, total.failed);
-        total.failed == 0
+            format!("{mark} {seconds:>6.0} s  {name}: {passed} passed, {failed} failed{ignored}\n")
+        };
+        let seconds: f64 = self.steps.iter().map(|step| step.seconds).sum();
+        self.steps.iter().map(line).chain([format!("{seconds:>13.0} s  in all\n")]).collect()
     }
 }
 
@@ -187,6 +212,23 @@ mod tests {
         assert!(!tells_failure("test result: FAILED. 1 passed; 2 failed"));
     }
 
+    #[test]
+    fn the_table_has_the_time_of_each_step() {
+        let step = |name, failed, seconds| Step {
+            name,
+            counts: Counts { passed: 3, failed, ignored: 0 },
+            seconds,
+        };
+        let steps = vec![step("page", 0, 61.4), step("browser tests", 1, 500.3)];
+        let table = Tally { steps, failures: Vec::new() }.table();
+        let lines = [
+            "ok         61 s  page: 3 passed, 0 failed",
+            "FAILED    500 s  browser tests: 3 passed, 1 failed",
+            "          562 s  in all",
+        ];
+        assert_eq!(table.lines().collect::<Vec<_>>(), lines);
+    }
+
     /// A runner that fails without a count, or counts nothing, is a failure.
     #[cfg(unix)]
     #[test]
@@ -198,6 +240,6 @@ mod tests {
         broken.args(["-c", "echo cannot reach the browser; exit 1"]);
         tally.tests("failure", &mut broken).expect("it starts");
         assert_eq!(tally.failures, ["cannot reach the browser"]);
-        assert!(!tally.close());
+        assert_eq!(tally.total().failed, 2);
     }
 }
