@@ -1,10 +1,11 @@
 #!/bin/sh
 # Lints and type-checks the recorder's Python, Go, Java and C, and tests its commands; then the programs of e2e/clients.
-# `cargo xtask test wasm` checks their JavaScript.
+# `cargo xtask test lints` checks their JavaScript.
 set -eu
 cd "$(dirname "$0")"
 TOOLS=$PWD/../../../target/recorder
-[ -d "$TOOLS" ] || python3 -m venv "$TOOLS"
+# A cache of Cargo's target folder brings this one back empty.
+[ -x "$TOOLS/bin/pip" ] || python3 -m venv "$TOOLS"
 "$TOOLS/bin/pip" install -q --disable-pip-version-check -r clients/python/requirements.txt ruff==0.17.8 mypy==2.5.0
 "$TOOLS/bin/ruff" format --no-cache --check
 "$TOOLS/bin/ruff" check --no-cache
