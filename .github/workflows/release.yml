@@ -73,26 +73,3 @@ jobs:
       - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --generate-notes highwater-* SHA256SUMS
         env:
           GH_TOKEN: ${{ github.token }}
-
-  image:
-    name: Image for CI
-    needs: tool
-    runs-on: ubuntu-latest
-    permissions:
-      contents: read
-      packages: write
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v7
-        with:
-          name: highwater-x86_64-unknown-linux-musl
-      - run: tar -xzf highwater-x86_64-unknown-linux-musl.tar.gz
-      - name: Build and push it
-        run: |
-          image="ghcr.io/${GITHUB_REPOSITORY,,}"
-          docker build --file Containerfile --tag "$image:latest" --tag "$image:${GITHUB_REF_NAME#v}" \
-            highwater-x86_64-unknown-linux-musl
-          echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
-          docker push --all-tags "$image"
-        env:
-          GH_TOKEN: ${{ github.token }}
