@@ -16,3 +16,15 @@ jobs:
       - uses: Swatinem/rust-cache@v2
       - run: cargo xtask test release
       - run: cargo xtask test firefox
+
+  advisories:
+    name: Advisories on dependencies
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with:
+          command: check advisories
+      - run: npm audit --audit-level=high
+      - run: npm audit --audit-level=high
+        working-directory: site
