@@ -9,6 +9,7 @@ mod control;
 mod driver;
 mod journal;
 mod page;
+mod replay;
 mod results;
 mod script;
 mod sockets;
@@ -40,7 +41,7 @@ fault at your own moment, POST a line such as `crash broker 1 for 5s` to the pat
 that address. The path `report` has the result so far.
 
 Exit status: 0 success; 1 the program or an expectation failed, or nothing connected; 2 the cluster
-could not run, or reached a limit.";
+could not run or reached a limit, or a journal can't be replayed.";
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
@@ -57,10 +58,10 @@ pub struct Arguments {
     /// Write the result to this file: JUnit if its name ends with .xml, otherwise JSON
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
-    /// Write what came from outside to this file, without the contents of records
+    /// Write the requests and the result to this file, without the contents of records
     #[arg(long, value_name = "FILE")]
     journal: Option<PathBuf>,
-    /// Replay a journal in place of a program, and check that it reaches the same hash
+    /// Replay a journal in place of a program; show its contents if the run isn't the same
     #[arg(long, value_name = "FILE", conflicts_with_all = ["file", "port", "journal", "command"])]
     replay: Option<PathBuf>,
     /// The program to run, with its arguments
@@ -82,7 +83,7 @@ const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.in
 pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
     let lang = chosen.unwrap_or_default();
     if let Some(file) = &options.replay {
-        return journal::replay(file, options, lang);
+        return replay::run(file, options, lang);
     }
     let script = Script::new(match &options.file {
         Some(file) => without_assumed_clients(source::read_for_search(file, lang)?),

@@ -116,6 +116,12 @@ impl Driver {
         verdict::report(&self.script, self.run(), &self.circumstances)
     }
 
+    /// After how many events a limit stopped the run, if that may be within an instant.
+    pub fn cut_short(&self) -> Option<u64> {
+        let is_sudden = |limit: &Limit| matches!(limit, Limit::Events(_) | Limit::Bytes(_));
+        self.circumstances.limit.filter(is_sudden).map(|_| self.run().events())
+    }
+
     /// Runs until the program ends, or a limit is reached.
     pub fn drive(mut self, inbox: &mpsc::Receiver<Event>) -> Result<Driver, Failure> {
         while self.circumstances.limit.is_none() && !self.is_over() {
@@ -159,14 +165,13 @@ impl Driver {
 
     fn stretch(&self, known: usize) -> Stretch {
         let (run, new) = (self.run(), &self.run().journal()[known..]);
-        let is_sudden = |limit: &Limit| matches!(limit, Limit::Events(_) | Limit::Bytes(_));
         Stretch {
             entries: new.iter().take(ENTRIES_AT_ONCE).cloned().collect(),
             has_more: new.len() > ENTRIES_AT_ONCE,
             script: self.script.source.text.clone(),
             now: run.now(),
             hash: trace_hash(run),
-            cut_short: self.circumstances.limit.filter(is_sudden).map(|_| run.events()),
+            cut_short: self.cut_short(),
             circumstances: self.circumstances.clone(),
             has_ended: false,
         }

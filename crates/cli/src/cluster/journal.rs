@@ -1,34 +1,75 @@
-//! A run as a file: its script and its journal, which give the same run again without the program.
+//! A run as a file: its script, what came from outside, and its result.
+//!
+//! Users keep these files, so every later version must read them. [`Saved`] and [`SavedResult`]
+//! may only gain optional fields. The entries are the simulator's own types and may change, so
+//! they are read separately.
 
-use super::Arguments;
 use super::driver::Driver;
-use super::results::Results;
 use super::script::Script;
 use super::verdict::{self, Circumstances};
-use crate::Answer;
 use crate::failure::Failure;
 use crate::source::Source;
-use highwater_protocol::Time;
+use highwater_protocol::{Micros, Time};
+use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
 use highwater_sim::journal::Entry;
-use highwater_words::{Lang, texts};
+use highwater_wire::Limit;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use std::borrow::Cow;
 use std::fs;
 use std::path::Path;
 
 const START: &str = "highwater journal ";
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+/// All of a journal but its entries.
 #[derive(Serialize, Deserialize)]
-struct Saved<'a> {
-    script: Cow<'a, str>,
-    end: Time,
-    trace_hash: String,
+pub struct Saved {
+    pub script: String,
+    /// In microseconds.
+    pub end: u64,
+    pub trace_hash: String,
     /// The program's exit status, if it failed.
-    failure: Option<String>,
-    entries: Cow<'a, [Entry]>,
+    pub failure: Option<String>,
+    /// Version 0.4.0 saved none.
+    pub result: Option<SavedResult>,
+}
+
+/// How the run ended, and what no replay can work out.
+#[derive(Serialize, Deserialize)]
+pub struct SavedResult {
+    /// The tool's exit status.
+    pub status: u8,
+    pub verdict: Vec<String>,
+    /// The kind and the size of the limit that stopped the run.
+    limit: Option<(String, u64)>,
+    /// After how many events that limit stopped the run, which may be within an instant.
+    pub cut_short: Option<u64>,
+    notices: Vec<String>,
+    behind_us: u64,
+}
+
+#[derive(Serialize)]
+struct Whole<'a> {
+    #[serde(flatten)]
+    saved: Saved,
+    entries: &'a [Entry],
+}
+
+#[derive(Deserialize)]
+struct Entries<T> {
+    entries: Vec<T>,
+}
+
+/// A file whose checksum is right.
+pub struct Journal {
+    pub name: String,
+    /// The version of Highwater that wrote the file.
+    pub writer: String,
+    pub saved: Saved,
+    json: String,
 }
 
 pub fn is_ours(start: &str) -> bool {
@@ -36,16 +77,84 @@ pub fn is_ours(start: &str) -> bool {
 }
 
 /// The file's first line. The simulator trusts its journal, so a checksum keeps out a damaged one.
-fn heading(json: &str) -> String {
-    format!("{START}{} {:08x}", env!("CARGO_PKG_VERSION"), crc32fast::hash(json.as_bytes()))
+fn heading(version: &str, json: &str) -> String {
+    format!("{START}{version} {:08x}", crc32fast::hash(json.as_bytes()))
 }
 
-pub fn text(ended: &Driver) -> String {
-    let (run, failure) = (ended.run(), ended.circumstances().failure.clone());
-    let (script, entries) = (secrets::mask(&ended.script().source.text), run.journal().into());
-    let saved = Saved { script, end: run.now(), trace_hash: trace_hash(run), failure, entries };
-    let json = serde_json::to_string(&saved).expect("a journal has no maps");
-    format!("{}\n{json}\n", heading(&json))
+/// The file of a run that has ended with this report.
+pub fn text(ended: &Driver, report: &ProgramReport) -> String {
+    let (run, around, source) = (ended.run(), ended.circumstances(), &ended.script().source);
+    let script = secrets::mask(&source.text).into_owned();
+    // A verdict quotes lines of the script.
+    let verdict = match script == source.text {
+        true => report.verdict.clone(),
+        false => Script::again(Source::new(&source.name, script.clone(), source.lang))
+            .map(|masked| verdict::report(&masked, run, around).verdict)
+            .unwrap_or_default(),
+    };
+    let result = SavedResult {
+        status: around.status(report),
+        verdict,
+        limit: around.limit.map(|limit| (kind(limit).0.to_owned(), kind(limit).1)),
+        cut_short: ended.cut_short(),
+        notices: around.notices.clone(),
+        behind_us: around.behind.0,
+    };
+    let (end, failure) = (run.now().0, around.failure.clone());
+    let saved = Saved { script, end, trace_hash: trace_hash(run), failure, result: Some(result) };
+    let json = serde_json::to_string(&Whole { saved, entries: run.journal() });
+    let json = json.expect("a journal has no maps");
+    format!("{}\n{json}\n", heading(VERSION, &json))
+}
+
+fn kind(limit: Limit) -> (&'static str, u64) {
+    match limit {
+        Limit::Events(size) => ("events", size),
+        Limit::Bytes(size) => ("bytes", size),
+        Limit::Ids(size) => ("ids", size),
+        Limit::Records(size) => ("records", size),
+        Limit::Time(time) => ("time_us", time.0),
+    }
+}
+
+impl Journal {
+    pub fn read(path: &Path) -> Result<Journal, Failure> {
+        let name = path.display().to_string();
+        let text = fs::read(path).map_err(|error| format!("can't read {name}: {error}"))?;
+        let help = "a journal replays only unchanged, as --journal wrote it";
+        let journal = str::from_utf8(&text).ok().and_then(|text| Journal::parse(&name, text));
+        journal.ok_or_else(|| Failure::new(format!("can't replay {name}"), help))
+    }
+
+    fn parse(name: &str, text: &str) -> Option<Journal> {
+        let mut lines = text.lines();
+        let (first, json) = lines.next().zip(lines.next())?;
+        let (writer, _) = first.strip_prefix(START)?.split_once(' ')?;
+        let saved = (first == heading(writer, json)).then(|| serde_json::from_str(json))?.ok()?;
+        let [name, writer, json] = [name, writer, json].map(str::to_owned);
+        Some(Journal { name, writer, saved, json })
+    }
+
+    /// `None` if an entry is no `T`.
+    pub fn entries<T: DeserializeOwned>(&self) -> Option<Vec<T>> {
+        serde_json::from_str::<Entries<T>>(&self.json).ok().map(|all| all.entries)
+    }
+
+    /// What happened outside the simulation, as far as it was saved.
+    pub fn circumstances(&self) -> Circumstances {
+        let mut around = Circumstances::after(self.saved.failure.clone());
+        let Some(result) = &self.saved.result else { return around };
+        if let Some((name, size)) = &result.limit {
+            let time = |size| Limit::Time(Time(size));
+            let all: [fn(u64) -> Limit; 5] =
+                [Limit::Events, Limit::Bytes, Limit::Ids, Limit::Records, time];
+            around.limit = all.map(|new| new(*size)).into_iter().find(|it| kind(*it).0 == name);
+            around.has_unnamed_limit = around.limit.is_none();
+        }
+        around.notices.clone_from(&result.notices);
+        around.behind = Micros(result.behind_us);
+        around
+    }
 }
 
 /// Replays further entries of a journal, up to a time. Returns whether the run then has this hash.
@@ -55,28 +164,4 @@ pub fn follow(run: &mut Run, entries: Vec<Entry>, until: Time, hash: &str) -> bo
         run.advance_to(until, u32::MAX);
     }
     trace_hash(run) == hash
-}
-
-/// Replays a file, and writes the verdict again.
-pub fn replay(path: &Path, options: &Arguments, lang: Lang) -> Answer {
-    let name = path.display().to_string();
-    let text = fs::read_to_string(path).map_err(|error| format!("can't read {name}: {error}"))?;
-    let help = "a journal replays only unchanged, in the version that wrote it with --journal";
-    let mut lines = text.lines();
-    let whole = lines.next().zip(lines.next()).filter(|(first, json)| *first == heading(json));
-    let saved = whole.and_then(|(_, json)| serde_json::from_str::<Saved>(json).ok());
-    let saved = saved.ok_or_else(|| Failure::new(format!("can't replay {name}"), help))?;
-
-    let script = Script::new(Source::new(&name, saved.script.into_owned(), lang))?;
-    let results = Results::prepare(options)?;
-    let mut run = script.run().without_snapshots();
-    if !follow(&mut run, saved.entries.into_owned(), saved.end, &saved.trace_hash) {
-        let (found, wanted) = (trace_hash(&run), saved.trace_hash);
-        return Err(Failure::new(format!("the replay reached hash {found}, not {wanted}"), help));
-    }
-    run.stop();
-    let around = Circumstances::after(saved.failure);
-    let mut report = verdict::report(&script, &run, &around);
-    report.verdict.push(texts(lang).cluster.replayed(&report.trace_hash));
-    results.write_report(&report, &name, &around)
 }

@@ -31,11 +31,12 @@ impl Results<'_> {
     /// Writes everything about a run that has ended.
     pub fn write(&self, ended: &Driver) -> Answer {
         let (name, around) = (&ended.script().source.name, ended.circumstances());
-        let passed = self.write_report(&ended.report(), name, around)?;
+        let report = ended.report();
+        self.write_report(&report, name, around)?;
         if let Some(path) = self.journal {
-            output(path, &journal::text(ended), journal::is_ours)?;
+            output(path, &journal::text(ended, &report), journal::is_ours)?;
         }
-        if around.limit.is_some() { Err(Failure::Reported) } else { Ok(passed) }
+        around.answer(&report)
     }
 
     pub fn write_report(
@@ -43,7 +44,7 @@ impl Results<'_> {
         report: &ProgramReport,
         name: &str,
         around: &Circumstances,
-    ) -> Answer {
+    ) -> Result<(), Failure> {
         let (answer, others) = report.verdict.split_first().expect("a verdict has an answer");
         let others: String = others.iter().map(|line| format!("  {line}\n")).collect();
         terminal::complain(&format!("\n{}\n{others}", Paint::of_stderr().bold(answer)));
@@ -55,7 +56,7 @@ impl Results<'_> {
             }
             output(path, &String::from_utf8_lossy(&text), is_report)?;
         }
-        Ok(report.passed)
+        Ok(())
     }
 }
 

@@ -1,6 +1,8 @@
 //! The result in sentences. They say only what the brokers saw.
 
 use super::script::Script;
+use crate::Answer;
+use crate::failure::Failure;
 use crate::paint::Paint;
 use crate::style::Style;
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
@@ -27,9 +29,13 @@ pub struct Circumstances {
     /// The program's exit status, if it failed.
     pub failure: Option<String>,
     pub limit: Option<Limit>,
+    /// A limit stopped the run, and its journal doesn't say which.
+    pub has_unnamed_limit: bool,
+    /// The exit status of the original run, if its replay would have a lower one.
+    pub least_status: u8,
     /// How far the simulation was behind the clock at most.
     pub behind: Micros,
-    notices: Vec<String>,
+    pub notices: Vec<String>,
     told: BTreeSet<String>,
 }
 
@@ -40,7 +46,20 @@ impl Circumstances {
 
     /// Whether the run failed, whatever its expectations say.
     pub fn is_broken(&self) -> bool {
-        self.failure.is_some() || self.limit.is_some()
+        self.failure.is_some() || self.is_at_limit() || self.least_status > 0
+    }
+
+    fn is_at_limit(&self) -> bool {
+        self.limit.is_some() || self.has_unnamed_limit
+    }
+
+    /// The tool's exit status for a run with this report.
+    pub fn status(&self, report: &ProgramReport) -> u8 {
+        self.least_status.max(if self.is_at_limit() { 2 } else { u8::from(!report.passed) })
+    }
+
+    pub fn answer(&self, report: &ProgramReport) -> Answer {
+        if self.status(report) > 1 { Err(Failure::Reported) } else { Ok(report.passed) }
     }
 
     /// Prints a sentence, unless one about the same `subject` came before. The verdict repeats it.
@@ -62,6 +81,7 @@ pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramRepo
         lines = vec![notices.next().unwrap_or_else(|| x.nothing_connected.to_owned())];
     }
     lines.extend(around.limit.map(|reached| x.limit(&now, &limit(reached, x))));
+    lines.extend(around.has_unnamed_limit.then(|| x.limit_unnamed(&now)));
     lines.extend(around.failure.as_ref().map(|status| x.failed(status)));
     let unmet = report.expects.iter().filter(|expect| !expect.held);
     lines.extend(unmet.map(|expect| Style { lang, paint: Paint::none() }.expectation(expect)));

@@ -1,27 +1,49 @@
 //! `highwater cluster` over real sockets. `crates/wire/tests` has the protocol, and `e2e/clients`
 //! has real clients.
 
+pub mod journals;
+
 use crate::folder::Folder;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::process::{Child, Stdio};
+use std::process::{Child, Command, Stdio};
 
 /// ApiVersions, version 0, with the correlation id 7.
-const REQUEST: &[u8] = b"\0\0\0\x0a\0\x12\0\0\0\0\0\x07\xff\xff";
+pub const REQUEST: &[u8] = b"\0\0\0\x0a\0\x12\0\0\0\0\0\x07\xff\xff";
 
-struct Cluster {
-    tool: Child,
-    servers: Vec<String>,
-    url: String,
+/// Produce, version 3, with the same id: one batch for `orders/0`, of which only the header is
+/// there. The brokers don't look inside a compressed batch.
+pub fn produce(acks: i16, records: i32) -> Vec<u8> {
+    let sized = |bytes: Vec<u8>| [&(bytes.len() as u32).to_be_bytes(), &bytes[..]].concat();
+    let (last, count) = ((records - 1).to_be_bytes(), records.to_be_bytes());
+    // Gzip, the last offset, two timestamps, no producer, and the number of records.
+    let checked = [&[0, 1][..], &last, &[0; 16], &[0xff; 14], &count].concat();
+    let bit = |crc: u32, _| (crc >> 1) ^ (0x82f6_3b78 * (crc & 1));
+    let crc32c = !checked.iter().fold(!0, |crc, byte| (0..8).fold(crc ^ u32::from(*byte), bit));
+    let batch = sized([&b"\xff\xff\xff\xff\x02"[..], &crc32c.to_be_bytes(), &checked].concat());
+    let header = b"\0\0\0\x03\0\0\0\x07\xff\xff\xff\xff";
+    let to = b"\0\0\x75\x30\0\0\0\x01\0\x06orders\0\0\0\x01\0\0\0\0";
+    sized([&header[..], &acks.to_be_bytes(), to, &sized([vec![0; 8], batch].concat())].concat())
+}
+
+pub struct Cluster {
+    pub tool: Child,
+    pub servers: Vec<String>,
+    pub url: String,
 }
 
 impl Cluster {
-    /// The tool, or its program, must print the two addresses.
     fn start(folder: &Folder, arguments: &[&str]) -> Cluster {
         let mut command = folder.command(&[&["cluster"], arguments].concat());
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command.stdin(Stdio::null());
+        Cluster::of(command)
+    }
+
+    /// The tool, or its program, must print the two addresses.
+    pub fn of(mut command: Command) -> Cluster {
+        command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut tool = command.spawn().expect("the tool starts");
         let mut lines = BufReader::new(tool.stdout.as_mut().expect("it is piped")).lines();
         let mut line = || lines.next().expect("it prints two lines").expect("they are text");
@@ -30,14 +52,14 @@ impl Cluster {
     }
 
     /// Whether a broker responds to these bytes, or closes the connection.
-    fn responds(&self, broker: usize, bytes: &[u8]) -> bool {
+    pub fn responds(&self, broker: usize, bytes: &[u8]) -> bool {
         let (mut start, stream) = ([0; 8], TcpStream::connect(&self.servers[broker - 1]));
         let asked = stream.and_then(|mut it| it.write_all(bytes).and(it.read_exact(&mut start)));
         asked.is_ok() && start[7] == 7
     }
 
     /// The status and the body of the local server's response.
-    fn ask(&self, (method, path): (&str, &str), header: &str, body: &str) -> (u16, String) {
+    pub fn ask(&self, (method, path): (&str, &str), header: &str, body: &str) -> (u16, String) {
         let (host, root) = self.url["http://".len()..].split_once('/').expect("it has a path");
         let (mut stream, mut answer) =
             (TcpStream::connect(host).expect("it listens"), String::new());
@@ -54,8 +76,13 @@ impl Cluster {
     }
 
     /// Sends SIGTERM, and gives the exit status and standard error.
-    fn end(mut self) -> (i32, String) {
+    pub fn end(self) -> (i32, String) {
         kill_process(Pid::from_child(&self.tool), Signal::TERM).expect("it runs");
+        self.wait()
+    }
+
+    /// The same for a run that ends by itself.
+    pub fn wait(mut self) -> (i32, String) {
         let (mut told, stderr) = (String::new(), self.tool.stderr.as_mut().expect("it is piped"));
         stderr.read_to_string(&mut told).expect("it writes text");
         (self.tool.wait().expect("it ends").code().expect("by itself"), told)
