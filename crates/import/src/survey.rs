@@ -42,6 +42,9 @@ pub enum Source {
 #[derive(Clone, Debug)]
 struct Group {
     name: String,
+    /// Its name in a baseline of version 0.3.0, where all clusters of a folder's workloads had the
+    /// name of the first file.
+    former_name: String,
     /// Indices of inputs.
     files: Vec<usize>,
     choice: Choice,
@@ -205,8 +208,10 @@ impl<'a> Survey<'a> {
     pub fn name_from(&mut self, folder: &str) {
         let start = paths::normal(folder) + "/";
         for group in self.groups.iter_mut().filter(|_| start.len() > 1) {
-            let parts = group.name.split(" + ").map(|it| it.strip_prefix(&start).unwrap_or(it));
-            group.name = parts.collect::<Vec<_>>().join(" + ");
+            for name in [&mut group.name, &mut group.former_name] {
+                let parts = name.split(" + ").map(|it| it.strip_prefix(&start).unwrap_or(it));
+                *name = parts.collect::<Vec<_>>().join(" + ");
+            }
         }
         self.root = start;
     }
@@ -262,7 +267,8 @@ impl<'a> Survey<'a> {
         let has_cluster = !setups.iter().all(is_assumed);
         let mut reports = Vec::new();
         for (group, setup) in self.groups.iter().zip(&setups) {
-            let baseline = known.map(|known| known.of(&group.name, self.groups.len()));
+            let name = known.map_or(&*group.name, |it| it.name_of(&group.name, &group.former_name));
+            let baseline = known.map(|known| known.of(name, self.groups.len()));
             let options = Options { baseline, ..options.clone() };
             // Clients between several clusters are as safe as those, unless their topics differ.
             let is_usual = |it: &Topic| {
@@ -273,7 +279,7 @@ impl<'a> Survey<'a> {
                 && setup.topics.iter().all(is_usual)
                 && setup.files.iter().all(|it| it.format != Some(Format::Strimzi));
             let accepts = |doubt: &DrillDoubt| {
-                known.is_some_and(|it| it.accepts(doubt, &group.name, self.groups.len()))
+                known.is_some_and(|it| it.accepts(doubt, name, self.groups.len()))
             };
             let purpose = drill::Purpose::Survey { is_covered, accepts: &accepts };
             reports.push(drill::report(setup, &group.own(self.inputs), &options, purpose)?);
@@ -307,14 +313,22 @@ fn groups(files: &Files, core: &Core) -> Vec<Group> {
                 &path(own.filter(|_| clusters.len() > 1).unwrap_or(0)),
                 1,
             );
-            name.extend(profile.iter().map(|profile| format!(" --profile {profile}")));
-            let beside = || clusters.iter().filter(|it| file(it) == own);
-            name.extend(clusters.get(index).filter(|_| beside().count() > 1).map(|(own, _)| {
-                let is_unique = beside().filter(|it| it.0 == *own).count() == 1;
-                if is_unique { format!(" ({own})") } else { format!(" ({})", index + 1) }
-            }));
+            let with = profile.as_ref().map(|it| format!(" --profile {it}")).unwrap_or_default();
+            let among = |others: Vec<&(String, Place)>| match clusters.get(index) {
+                Some((own, _)) if others.len() > 1 => {
+                    let is_unique = others.iter().filter(|it| it.0 == *own).count() == 1;
+                    if is_unique {
+                        format!("{with} ({own})")
+                    } else {
+                        format!("{with} ({})", index + 1)
+                    }
+                }
+                _ => with.clone(),
+            };
+            name += &among(clusters.iter().filter(|it| file(it) == own).collect());
+            let former_name = core.name.clone() + &among(clusters.iter().collect());
             let choice = Choice { profile: profile.clone(), cluster: Some(index) };
-            groups.push(Group { name, files: core.files.clone(), choice });
+            groups.push(Group { name, former_name, files: core.files.clone(), choice });
         }
     }
     groups

@@ -37,6 +37,12 @@ impl Known {
             || all == 1 && self.setups.len() <= 1 && (ends(&one, &other) || ends(&other, &one))
     }
 
+    /// The name under which this report has a setup: today's, or the one that version 0.3.0 gave.
+    pub(super) fn name_of<'a>(&self, name: &'a str, former: &'a str) -> &'a str {
+        let has_former = self.findings.iter().any(|it| it.setup.as_deref() == Some(former));
+        if self.doubts.is_none() && has_former { former } else { name }
+    }
+
     pub(super) fn lacks_names(&self) -> bool {
         self.findings.iter().any(|it| it.setup.is_none())
     }
