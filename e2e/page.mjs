@@ -1,5 +1,6 @@
 // What tests do with the page: open it, read it, move through time, edit the script.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 
 export const by = (id) => `[data-testid="${id}"]`;
 
@@ -12,6 +13,14 @@ export async function ready(page) {
 export async function open(page, address) {
   await page.goto(address);
   await ready(page);
+}
+
+/** The fragment that holds a script as it is. */
+export const link = (text) => `#p:${encodeURIComponent(text)}`;
+
+/** Opens an example by a link, at its first change of leaders. `preset` takes the menu, after another run. */
+export function openExample(page, url, id) {
+  return open(page, url + link(readFileSync(new URL(`../crates/scenario/presets/${id}.hw`, import.meta.url), "utf8")));
 }
 
 /** Opens a tab below the charts, unless it is open. Most are in a menu. */

@@ -1,20 +1,13 @@
-// The page's texts on every example contain no internal ids, no hashes, no values as Rust prints
-// them, no placeholders, and nothing in another language.
+// The page's texts contain no internal ids, no hashes, no values as Rust prints them, no placeholders, and nothing
+// in another language. This tour shows each kind of element once, for the interface's own texts. The engine's texts
+// for every example are checked natively, by the same rules: web/engine/src/state/tests/wording.rs.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, open, preset, script, tab } from "../page.mjs";
+import { by, link, more, open, preset, seek, tab, write } from "../page.mjs";
 
-const FORBIDDEN = {
-  "a rule, a guarantee or a scenario": /(?<![\w.:/=-])(?:R\d+\.\d+\w?|[IS]\d{1,2})(?![\w.=-])/,
-  "a recorded case": /(?<![\w./-])(?:j5|u1|w1|[a-z]\d{1,2}(?:-[a-z]+){2,})(?![\w.-])/,
-  "a hash": /\b(?=\w*\d)(?=\w*[a-f])[0-9a-f]{12,}\b/,
-  "a value of the program": /\b[A-Z]\w*[a-z]\w*\([\dA-Z]|\b\w+::\w/,
-  "a place to fill in": /[{}]|undefined|\bNaN\b/,
-};
-// Kafka's words that are also used in Chinese.
-const KAFKA =
-  /^(acks|all|batch|broker|brokers|controller|elr|epoch|fetch|follower|hw|isr|kafka|leader|leo|log|offset|page|cache|partition|process|producer|quorum|raft|send|session|tick|topic|unclean|zookeeper)$/i;
+const RULES = JSON.parse(readFileSync(new URL("../../web/engine/tests/wording.json", import.meta.url), "utf8"));
 
 /** Every text of the page, visible, hidden or read out, except the script itself. */
 function texts(page) {
@@ -31,96 +24,104 @@ function texts(page) {
   });
 }
 
-/** Four words or more of English in a row that are neither names nor quoted. */
+/** Whether a stretch of Latin letters has three words that are neither names nor quoted. */
 function isEnglish(text) {
-  const plain = text.replaceAll(/`[^`]*`|\S*[\d._=/:-]\S*/g, "·");
-  return plain.split(/[^A-Za-z' ]+/).some((run) => {
-    const words = run.split(" ").filter((word) => /^[a-z']{2,}$/.test(word) && !KAFKA.test(word));
-    return words.length >= 3;
-  });
+  const plain = text.replaceAll(new RegExp(RULES["names and quotations"], "gu"), "·");
+  const isWord = (word) => /^[a-z']{2,}$/.test(word) && !RULES["words of Kafka that Chinese uses"].includes(word);
+  return plain.split(/[^A-Za-z' ]+/).some((run) => run.split(" ").filter(isWord).length >= 3);
 }
 
-function complaints(texts, lang) {
-  const found = texts.flatMap((text) =>
-    Object.entries(FORBIDDEN)
-      .filter(([, pattern]) => pattern.test(text))
-      .map(([what]) => `${what}: ${text}`),
-  );
-  if (lang === "en") return found;
-  const english = texts.filter(isEnglish).map((text) => `English: ${text}`);
-  const colons = texts.filter((text) => /\p{Script=Han}/u.test(text) && /: /.test(text));
-  return [...found, ...english, ...colons.map((text) => `a half-width colon: ${text}`)];
+const matches = (text, [first, ...rest]) => !first || (text.match(new RegExp(first, "gu")) ?? []).some((found) => matches(found, rest));
+
+function complaints(text, lang) {
+  const rules = Object.entries({ ...RULES.forbidden, ...(lang !== "en" && RULES["forbidden in Chinese"]) });
+  const found = rules.filter(([, patterns]) => matches(text, patterns)).map(([what]) => what);
+  return lang !== "en" && isEnglish(text) ? [...found, "English"] : found;
 }
 
 test("what must not be shown is recognised", async () => {
-  const bad = [
-    "Kept (I12)", "by R6.5", "S9", "see w1", "j5-dropped-replica-leads", "trace 6de3124a2b9f2049",
-    "Crash(NodeId(1))", "at { $time }", "NaN s",
-  ];
-  for (const text of bad) assert.equal(complaints([text], "en").length > 0, true, text);
-  const good = [
-    "ISR [1,2]", "KIP-903", "E0205", "1.5 s", "d1", "acks=all (KIP-966)", "Kafka (KRaft)", "send()",
-    "KAFKA-19130", "3 of 3",
-  ];
-  assert.deepEqual(complaints(good, "en"), []);
-  assert.equal(complaints(["the leader has crashed at 3 s"], "zh-Hans").length, 1);
-  assert.equal(complaints(["5 s: broker 2 暂停"], "zh-Hans").length, 1);
-  assert.deepEqual(complaints(["leader epoch 3", "unclean.leader.election.enable 为 true"], "zh-Hans"), []);
+  for (const [samples, count] of [[RULES.bad, 1], [RULES.good, 0]]) {
+    for (const [lang, texts] of Object.entries(samples)) {
+      for (const text of texts) assert.equal(complaints(text, lang).length, count, text);
+    }
+  }
 });
 
-const PARTS = 6;
-for (const [lang, part] of ["en", "zh-Hans"].flatMap((lang) => [0, 1, 2, 3, 4, 5].map((part) => [lang, part]))) {
-  test.long(`examples run as expected, and show nothing that is not for readers: ${lang}, part ${part}`, async ({ page, url }) => {
-    await open(page, `${url}?lang=${lang}`);
+const IDLE = "brokers 1..3\ntopic orders replicas=[1,2,3]\nrun 5s\n";
+const HEALTHY = `${IDLE}producer web rate=20/s\n`;
+const ZOOKEEPER = `kafka 2.6\n${HEALTHY}consumer a group.id=app\nat 1s slow disk of broker 2 latency=200ms for 10s\n`;
+const LATE = "link broker 1 <-> brokers 2..3 latency=200ms\ntopic orders replicas=[1,2,3]\nproducer web rate=50/s\nat 1s produce web 1\nrun 20s\n";
+
+/** What runs say in which nothing, or nothing bad, happens. */
+async function tourOfQuietRuns(page, look) {
+  await tab(page, "controller");
+  await page.click(by("metrics-toggle"));
+  await look("no metric moves", by("metrics-empty"));
+  await tab(page, "records");
+  await look("no producer", `${by("records")}:not(:has(.chips)) .none`);
+  await write(page, HEALTHY);
+  await look("no troubles", by("records-empty"), /^\s*No problems/);
+  await write(page, LATE);
+  await look("late records", by("why-worst"), /^Why were records late\?$/);
+  await write(page, ZOOKEEPER);
+  await look("a group", by("group-table"));
+  await seek(page, 2_000);
+  await look("totals", `${by("verdict")} dl`, /^In the whole run$/, "title");
+  await tab(page, "logs");
+  await look("a slow disk", by("slow-2"), /200 ms/, "title");
+  await tab(page, "controller");
+  await look("ZooKeeper", by("zookeeper"));
+  await look("clients", by("clients"), /up to 2\.000 s/);
+}
+
+async function tourOfExamples(page, look) {
+  await page.click(by("presets"));
+  await look("the examples", "[data-preset]");
+  const ids = await page.locator("[data-preset]").evaluateAll((items) => items.map((item) => item.dataset.preset));
+  const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
+  assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
+  await page.keyboard.press("Escape");
+  await preset(page, "five-brokers");
+  await look("many partitions", by("overview"));
+  await preset(page, "min-insync-replicas");
+  await more(page, "advise");
+  await look("advice", `${by("advice")}[data-finished="true"] .harm:has(li.fully) li.weaker`, /Weaker durability/);
+  await page.keyboard.press("Escape");
+
+  await preset(page, "sync-vs-async");
+  await page.click(by("metrics-toggle"));
+  await look("metrics", `${by("metrics")} table`);
+  await tab(page, "events");
+  await page.selectOption(by("filter"), "all");
+  await look("events", by("why"));
+  await seek(page, 12_000);
+  await tab(page, "logs");
+  await look("lost records", `${by("broker-1")} .seg.lost`, /acknowledged, but lost/, "title");
+  await page.click(by("more"));
+  await look("the verdict's menu", '[data-act="details"]');
+  await page.keyboard.press("Escape");
+  await page.click(by("help"));
+  await look("the help", "dialog.help[open]");
+  await page.keyboard.press("Escape");
+  await page.click(by("legend"));
+  await look("the legend", "dialog.legend[open]");
+}
+
+for (const lang of ["en", "zh-Hans"]) {
+  test(`each kind of element is shown, with nothing that is not for readers: ${lang}`, async ({ page, url }) => {
     const found = new Map();
-    const look = async (where) => {
-      for (const text of complaints(await texts(page), lang)) found.set(text, found.get(text) ?? where);
+    /** Waits for an element, and reads the page. In English, that element's text or attribute has these `words`. */
+    const look = async (where, selector, words, attribute) => {
+      const element = page.locator(`:root:not([data-busy]) ${selector}`).first();
+      await element.waitFor();
+      if (words && lang === "en") assert.match(await (attribute ? element.getAttribute(attribute) : element.textContent()), words);
+      for (const text of await texts(page)) {
+        if (!found.has(text)) found.set(text, complaints(text, lang).map((what) => `${where}: ${what}: ${text}`));
+      }
     };
-    await page.click(by("presets"));
-    await page.waitForSelector(by("find-script"));
-    await look("menu");
-    const menu = page.locator("[data-preset]");
-    const ids = await menu.evaluateAll((items) => items.map((item) => item.dataset.preset));
-    assert.ok(ids.length > 30, `${ids.length} examples`);
-    const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
-    assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
-    await page.keyboard.press("Escape");
-    for (const [i, id] of ids.filter((_, i) => i % PARTS === part).entries()) {
-      await preset(page, id);
-      await page.waitForSelector(`${by("problems")}[data-count="0"]`);
-      if (/^expect /m.test(await script(page))) {
-        const { held, expected } = await page.locator(by("verdict")).evaluate((element) => ({ ...element.dataset }));
-        assert.equal(held, expected, id);
-      }
-      for (const name of ["logs", "controller"]) {
-        await tab(page, name);
-        if (name === "controller") await page.click(by("metrics-toggle"));
-        await look(`${id}, ${name}`);
-      }
-      await tab(page, "events");
-      await page.selectOption(by("filter"), "all");
-      await page.waitForSelector(by("why"));
-      await look(id);
-      // Advice takes a moment, and its sentences are the same everywhere.
-      if (i < 2) {
-        await page.click(by("more"));
-        await page.waitForSelector('[data-act="details"]');
-        await look(`${id}, menu`);
-        const advise = page.locator('[data-act="advise"]');
-        if ((await advise.count()) > 0) {
-          await advise.click();
-          await page.waitForSelector(by("advice"));
-          await look(`${id}, advice`);
-        }
-        await page.keyboard.press("Escape");
-      }
-    }
-    for (const dialog of ["help", "legend"]) {
-      if ((await page.locator(by(dialog)).count()) === 0) continue;
-      await page.click(by(dialog));
-      await look(dialog);
-      await page.keyboard.press("Escape");
-    }
-    assert.deepEqual([...found].map(([text, where]) => `${where}: ${text}`), []);
+    await open(page, `${url}?lang=${lang}${link(IDLE)}`);
+    await tourOfQuietRuns(page, look);
+    await tourOfExamples(page, look);
+    assert.deepEqual([...found.values()].flat(), []);
   });
 }

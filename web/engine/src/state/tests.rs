@@ -6,6 +6,9 @@
 //! ([`Msg`]), such as `Speed 2`: the names of variants, then a value as JSON. The others are in
 //! [`Browser::run`].
 
+#[cfg(not(target_arch = "wasm32"))]
+mod wording;
+
 use super::*;
 use crate::engine::{Edit, insert_action, replaced};
 use crate::library::{Change, Library, OwnScript, ScriptId};
@@ -520,12 +523,8 @@ fn list(name: &str, value: Value, out: &mut Shown) {
         }
         value if [json!(""), json!([])].contains(&value) => {}
         Value::String(svg) if svg.starts_with("<svg") => {
-            let texts = svg.split('<').filter_map(|part| part.split_once('>'));
-            let texts =
-                texts.filter(|(tag, text)| !tag.starts_with("style") && !text.trim().is_empty());
-            let texts: Vec<&str> = texts.map(|(_, text)| text.trim()).collect();
             let mut lines: Vec<String> = Vec::new();
-            for text in texts {
+            for text in svg_texts(&svg) {
                 match lines.last_mut() {
                     Some(line) if line.len() + text.len() < 140 => *line += &format!(" | {text}"),
                     _ => lines.push(text.to_owned()),
@@ -535,6 +534,12 @@ fn list(name: &str, value: Value, out: &mut Shown) {
         }
         value => drop(out.insert(name.to_owned(), value.to_string())),
     }
+}
+
+fn svg_texts(svg: &str) -> impl Iterator<Item = &str> {
+    let parts = svg.split('<').filter_map(|part| part.split_once('>'));
+    let texts = parts.filter(|(tag, _)| !tag.starts_with("style")).map(|(_, text)| text.trim());
+    texts.filter(|text| !text.is_empty())
 }
 
 /// The lines that are gone, and those that are new.
