@@ -87,8 +87,7 @@ export function holdEngine() {
 
 /** Opens the page with the worked example of the articles, where broker 3 has just been elected. */
 export async function openWorked(page, url) {
-  await open(page, url);
-  await preset(page, "article-example");
+  await openExample(page, url, "article-example");
   await leads(page, 3);
 }
 

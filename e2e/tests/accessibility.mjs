@@ -7,14 +7,16 @@ import { bring, by, editor, fitsAcross, more, open, openWorked, preset, ready, t
 
 const AXE = readFileSync(join(import.meta.dirname, "../../node_modules/axe-core/axe.min.js"), "utf8");
 const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
+/** The rules among those that look at colours. Light and dark differ in nothing else. */
+const COLOURS = ["color-contrast", "link-in-text-block"];
 
 /** Adds to `found` what axe-core finds in the page as it stands. */
-async function look(page, state, found) {
+async function look(page, state, found, rules = TAGS) {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(AXE);
   // The editor scrolls within itself and is reached by Tab: axe-core does not see that.
   const { violations } = await page.evaluate(
-    (tags) => axe.run({ exclude: [".cm-scroller"] }, { runOnly: tags, resultTypes: ["violations"] }),
-    TAGS,
+    (runOnly) => axe.run({ exclude: [".cm-scroller"] }, { runOnly, resultTypes: ["violations"] }),
+    rules,
   );
   for (const { id, nodes } of violations) {
     for (const { target, failureSummary } of nodes.slice(0, 3)) {
@@ -23,77 +25,82 @@ async function look(page, state, found) {
   }
 }
 
-for (const colorScheme of ["light", "dark"]) {
-  (colorScheme === "light" ? test : test.long)(`no violation on a desk, ${colorScheme}`, async ({ page, url }) => {
-    const found = [];
-    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    await open(page, url);
-    await editor(page);
-    await look(page, "the opening", found);
-    await page.click('[data-node="log-1"]');
-    await look(page, "the life of a record", found);
-    await page.keyboard.press("Escape");
-    await preset(page, "three-zones");
-    await page.waitForSelector("[data-replica]");
-    await look(page, "the whole cluster", found);
-    await page.click(by("build"));
-    await look(page, "the menu that adds parts", found);
-    await preset(page, "crash-the-leader");
-    await page.click('[data-node="new-group"]');
-    await page.click('[data-node="consumer-a"]');
-    await look(page, "the menu of a member", found);
-    await page.keyboard.press("Escape");
-    await page.click(by("open-reference"));
-    await look(page, "a group, and the reference", found);
-    await page.click(by("open-reference"));
-    await page.click(by("reset"));
-    await page.waitForSelector('[data-node="new-group"]');
-    await page.click(by("crash-leader"));
-    await page.waitForSelector(by("cure"));
-    await look(page, "a loss", found);
-    await more(page, "details");
-    await look(page, "details of the verdict", found);
-    await page.keyboard.press("Escape");
-    await more(page, "losses");
-    await look(page, "the search for losses", found);
-    await page.keyboard.press("Escape");
-    await more(page, "why-worst");
-    await look(page, "its reason", found);
-    await more(page, "sweep");
-    await page.click(by("sweep-start"));
-    await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
-    await look(page, "all values of a setting", found);
-    await page.click(`${by("sweep")} td button.bad >> nth=-1`);
-    await page.waitForSelector(by("before-after"));
-    await look(page, "before and after", found);
-    await page.click(by("presets"));
-    await look(page, "the menu of examples", found);
-    await page.keyboard.press("Escape");
-    await tab(page, "logs");
-    await page.click(by("menu-2"));
-    await look(page, "the menu of a broker", found);
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("?");
-    await page.waitForSelector("dialog.help[open]");
-    await look(page, "the help", found);
-    await page.keyboard.press("Escape");
-    for (const [name, fold] of [["why", "decided-toggle"], ["requests"], ["controller", "metrics-toggle"], ["events", "charts-table"], ["records"], ["compare"]]) {
-      await tab(page, name);
-      if (fold) await page.click(by(fold));
-      await look(page, `the tab ${name}`, found);
-    }
-    await write(page, "brokers 1..3\ntopik orders\nrun 5s\n");
-    await page.waitForSelector(by("stale"));
-    await look(page, "a script with an error", found);
-    await bring(page, "header.bar", "default.replication.factor=1\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\nprocess.roles=broker,controller\n");
-    await page.waitForSelector(`${by("simulated")} ~ * ${by("charts")} svg`);
-    await look(page, "a setup", found);
-    await page.click(by("apply-fix"));
-    await page.waitForSelector(`${by("answer")}:not(.stale) ~ .applied`);
-    await look(page, "its patch", found);
-    assert.deepEqual(found, []);
-  });
+/** The same in light and in dark. */
+async function lookInBoth(page, state, found) {
+  await page.emulateMedia({ colorScheme: "dark" });
+  await look(page, `${state}, dark`, found, COLOURS);
+  await page.emulateMedia({ colorScheme: "light" });
+  await look(page, `${state}, light`, found);
 }
+
+test("no violation on a desk, light and dark", async ({ page, url }) => {
+  const found = [];
+  await open(page, url);
+  await editor(page);
+  await lookInBoth(page, "the opening", found);
+  await page.click('[data-node="log-1"]');
+  await lookInBoth(page, "the life of a record", found);
+  await page.keyboard.press("Escape");
+  await preset(page, "three-zones");
+  await page.waitForSelector("[data-replica]");
+  await lookInBoth(page, "the whole cluster", found);
+  await page.click(by("build"));
+  await lookInBoth(page, "the menu that adds parts", found);
+  await preset(page, "crash-the-leader");
+  await page.click('[data-node="new-group"]');
+  await page.click('[data-node="consumer-a"]');
+  await lookInBoth(page, "the menu of a member", found);
+  await page.keyboard.press("Escape");
+  await page.click(by("open-reference"));
+  await lookInBoth(page, "a group, and the reference", found);
+  await page.click(by("open-reference"));
+  await page.click(by("reset"));
+  await page.waitForSelector('[data-node="new-group"]');
+  await page.click(by("crash-leader"));
+  await page.waitForSelector(by("cure"));
+  await lookInBoth(page, "a loss", found);
+  await more(page, "details");
+  await lookInBoth(page, "details of the verdict", found);
+  await page.keyboard.press("Escape");
+  await more(page, "losses");
+  await lookInBoth(page, "the search for losses", found);
+  await page.keyboard.press("Escape");
+  await more(page, "why-worst");
+  await lookInBoth(page, "its reason", found);
+  await more(page, "sweep");
+  await page.click(by("sweep-start"));
+  await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
+  await lookInBoth(page, "all values of a setting", found);
+  await page.click(`${by("sweep")} td button.bad >> nth=-1`);
+  await page.waitForSelector(by("before-after"));
+  await lookInBoth(page, "before and after", found);
+  await page.click(by("presets"));
+  await lookInBoth(page, "the menu of examples", found);
+  await page.keyboard.press("Escape");
+  await tab(page, "logs");
+  await page.click(by("menu-2"));
+  await lookInBoth(page, "the menu of a broker", found);
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("?");
+  await page.waitForSelector("dialog.help[open]");
+  await lookInBoth(page, "the help", found);
+  await page.keyboard.press("Escape");
+  for (const [name, fold] of [["why", "decided-toggle"], ["requests"], ["controller", "metrics-toggle"], ["events", "charts-table"], ["records"], ["compare"]]) {
+    await tab(page, name);
+    if (fold) await page.click(by(fold));
+    await lookInBoth(page, `the tab ${name}`, found);
+  }
+  await write(page, "brokers 1..3\ntopik orders\nrun 5s\n");
+  await page.waitForSelector(by("stale"));
+  await lookInBoth(page, "a script with an error", found);
+  await bring(page, "header.bar", "default.replication.factor=1\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\nprocess.roles=broker,controller\n");
+  await page.waitForSelector(`${by("simulated")} ~ * ${by("charts")} svg`);
+  await lookInBoth(page, "a setup", found);
+  await page.click(by("apply-fix"));
+  await page.waitForSelector(`${by("answer")}:not(.stale) ~ .applied`);
+  await lookInBoth(page, "its patch", found);
+  assert.deepEqual(found, []);
+});
 
 /** Dialogs and panels by the button that opens them; `null` closes with Escape. */
 const OPENS = [["legend", null], ["zoom-in", "zoom-whole"]];
@@ -112,10 +119,7 @@ for (const [shape, width, height, query] of SHAPES) {
     for (const [opener, closer] of [...OPENS, ...(query ? [["why-worst", null]] : IN_A_PAGE)]) {
       await page.locator(by(opener)).focus();
       await page.keyboard.press("Enter");
-      for (const colorScheme of ["light", "dark"]) {
-        await page.emulateMedia({ colorScheme });
-        await look(page, `${opener}, ${colorScheme}`, found);
-      }
+      await lookInBoth(page, opener, found);
       if (closer) await page.click(by(closer));
       else await page.keyboard.press("Escape");
     }

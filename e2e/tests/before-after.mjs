@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "../harness.mjs";
-import { bring, by, fitsAcross, more, open, script, write } from "../page.mjs";
+import { bring, by, fitsAcross, link, more, open, script, write } from "../page.mjs";
 
 const LOGS = join(import.meta.dirname, "../../crates/incident/tests/cases/unclean-election");
 const service = (id) => `  kafka-${id}:
@@ -22,9 +22,10 @@ async function byKeyboard(page, selector) {
   const target = page.locator(selector).first();
   await target.waitFor();
   const key = selector.startsWith("[data-act") ? "ArrowDown" : "Tab";
-  for (let presses = 0; !(await target.evaluate((it) => it === document.activeElement)); presses++) {
+  const focus = () => target.evaluate((it, editor) => (it === document.activeElement ? "there" : document.activeElement.matches(editor) && "editor"), ".cm-content");
+  for (let presses = 0, place; (place = await focus()) !== "there"; presses++) {
     assert.ok(presses < 200, `the keyboard doesn't reach ${selector}`);
-    if (await page.locator(".cm-content:focus").count()) await page.keyboard.press("Escape");
+    if (place === "editor") await page.keyboard.press("Escape");
     await page.keyboard.press(key);
   }
   await page.keyboard.press("Enter");
@@ -105,8 +106,7 @@ for (const [screen, width, height, means, press] of WAYS) {
 const PAUSE = "topic orders replicas=[1,2,3]\nproducer web acks=1 rate=20/s\nat 5s pause broker 1 for 3s\nrun 30s\n";
 
 test("a pinned run stays through edits", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, PAUSE);
+  await open(page, url + link(PAUSE));
   await page.locator(by("verdict")).getByText("Writes stopped").first().waitFor();
   await more(page, "pin");
   for (const [length, lost] of [["10s", "201"], ["13s", "261"]]) {

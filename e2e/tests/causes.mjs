@@ -1,7 +1,7 @@
 // The causes of a harm: steps on the time axis, and the part that each fault's line plays.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, more, open, write } from "../page.mjs";
+import { by, link, more, open, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..4
 topic orders replicas=[1,2,3]
@@ -16,8 +16,7 @@ const labels = (page) =>
   page.locator(".cm-line[data-role]").evaluateAll((lines) => lines.map((line) => [line.textContent, line.dataset.label]));
 
 test("the editor marks each fault, and the steps to a loss are on the time axis", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, SCRIPT);
+  await open(page, url + link(SCRIPT));
   await page.waitForSelector('.cm-line[data-role="bystander"]');
   assert.deepEqual(await labels(page), [
     ["at 2s crash broker 4 for 3s", "plays no part"],
@@ -39,8 +38,7 @@ test("the editor marks each fault, and the steps to a loss are on the time axis"
 
 test("an outage's story stands beside the picture, and follows the clock", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await open(page, url);
-  await write(page, "topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n");
+  await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
   const steps = page.locator(`${by("story")} li`);
   await steps.filter({ hasText: "broker.session.timeout.ms" }).waitFor();
   await page.locator(by("phase")).nth(1).waitFor();

@@ -1,11 +1,9 @@
 // The charts are the page: their size on three screens, their marks, and the time axis that zooms.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, more, open, script, tab } from "../page.mjs";
+import { by, editor, link, more, open, script, tab } from "../page.mjs";
 
 const LOSS_DRAWN = ':root:not([data-busy]) [data-mark="lost"]';
-
-const link = (text) => `#p:${encodeURIComponent(text)}`;
 
 /** The first and the last instant that the charts show, in seconds. */
 const shown = (page) =>

@@ -1,7 +1,7 @@
 // The picture of the cluster: it plays by itself, and its parts offer faults and settings.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, open, preset, script, seek, tab, uncovered } from "../page.mjs";
+import { by, open, openExample, script, seek, tab, uncovered } from "../page.mjs";
 
 const node = (name) => `[data-node="${name}"]`;
 const now = async (page) => Number(await page.getAttribute(by("time"), "data-time-us"));
@@ -20,14 +20,6 @@ test("the picture plays on arrival, and the crash is watched with its verdict al
   assert.equal(await page.getAttribute(node("broker-1"), "data-state"), "down");
   await page.waitForFunction(([time, from]) => document.querySelector(time).dataset.timeUs > from, [by("time"), start]);
   await shows(page, "down, still leader");
-});
-
-test("with reduced motion nothing plays", async ({ page, url }) => {
-  await open(page, url);
-  await page.click(by("crash-leader"));
-  await page.waitForSelector(by("cure"));
-  await plays(page, false);
-  assert.equal(await now(page), 4_000_000);
 });
 
 test("the clock rests while the browser's tab is hidden", async ({ page, url }) => {
@@ -54,8 +46,7 @@ test("the clock rests while the browser's tab is hidden", async ({ page, url }) 
 
 test("on a laptop the picture and the charts are both in sight", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await open(page, url);
-  await preset(page, "two-zones");
+  await openExample(page, url, "two-zones");
   await page.waitForSelector(`${by("scrub")}[max="60000"]`);
   await seek(page, 40_000);
   await shows(page, "1 of 3 up: no majority");
@@ -103,23 +94,4 @@ test("the keyboard reaches a controller's crash, and returns to the controller",
   await page.keyboard.press("Enter");
   assert.match(await script(page), /^at 3s crash controller 101$/m);
   await page.waitForSelector(`${node("controller-101")}:focus`);
-});
-
-test("the values above the offsets follow the clock", async ({ page, url }) => {
-  await open(page, `${url}#p:${encodeURIComponent("topic orders\nproducer web rate=10/s\nrun 20s\n")}`);
-  for (const seconds of [3, 17]) {
-    await seek(page, seconds * 1_000 - 1);
-    await page.locator(by("values")).getByText(`committed: ${seconds * 10}`).waitFor();
-  }
-});
-
-test("a producer's menu ends its transaction", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "open-transaction");
-  await seek(page, 5500);
-  await page.click(node("producer-billing"));
-  await page.getByText("Abort the transaction of billing").waitFor();
-  await page.getByText("Commit the transaction of billing").click();
-  await page.waitForSelector(`${by("verdict")}:not([data-tone="fair"])`);
-  assert.match(await script(page), /^at 5\.5s\s+commit transaction billing$/m);
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, open, preset, script, tab, write } from "../page.mjs";
+import { by, fitsAcross, link, open, openExample, script, tab, write } from "../page.mjs";
 
 const stage = (page, name) => page.waitForSelector(`${by("compare")}[data-stage="${name}"]`);
 
@@ -10,8 +10,7 @@ test("the page compares as the tool does, and says when that is of an earlier sc
   page,
   url,
 }) => {
-  await open(page, url);
-  await preset(page, "compare");
+  await openExample(page, url, "compare");
   await page.keyboard.press("c");
   await page.click(by("compare-run"));
   await stage(page, "done");
@@ -73,15 +72,14 @@ test("every column is visible on a laptop, for the partition that lost records",
 });
 
 test("it is stopped with a click, and the page answers meanwhile", async ({ page, url }) => {
-  await open(page, url);
   const long = [
     "brokers 1..5",
     "topic orders partitions=2 replication.factor=3",
     "producer web acks=all rate=1000/s",
-    "run 480s",
+    "run 120s",
   ].join("\n");
-  await write(page, long);
-  await page.waitForSelector(`${by("scrub")}[max="480000"]`);
+  await open(page, url + link(long));
+  await page.waitForSelector(`${by("scrub")}[max="120000"]`);
   await tab(page, "compare");
   await page.click(by("compare-run"));
   await stage(page, "running");

@@ -1,7 +1,7 @@
 // What the controls do: each edits the script, or moves through time.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, leads, open, openWorked, script, seek, stage, tab } from "../page.mjs";
+import { by, editor, leads, open, openExample, openWorked, script, seek, stage, tab } from "../page.mjs";
 
 test("a click on a broker adds a line, runs it, and undo takes it back", async ({ page, url }) => {
   await openWorked(page, url);
@@ -24,17 +24,6 @@ test("a click on a broker adds a line, runs it, and undo takes it back", async (
     [by("plain-editor"), before],
   );
   await page.waitForSelector(`${by("broker-3")}[data-status="leader"]`);
-});
-
-test("the button beside a broker's name does the next likely thing", async ({ page, url }) => {
-  await openWorked(page, url);
-  await editor(page);
-  await seek(page, 5_000);
-  await page.click(by("quick-1"));
-  await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
-  await page.waitForSelector(by("note"));
-  await page.click(by("undo"));
-  await page.waitForSelector(`${by("broker-1")}[data-status="leader"]`);
 });
 
 test("time moves by keys, buttons, events, charts and playing", async ({ page, url }) => {
@@ -123,9 +112,7 @@ test("menus and dialogs open, close and keep the focus", async ({ page, url }) =
 });
 
 test("many partitions: choose one in the overview", async ({ page, url }) => {
-  await open(page, url);
-  await page.click(by("presets"));
-  await page.click('[data-preset="five-brokers"]');
+  await openExample(page, url, "five-brokers");
   await tab(page, "controller");
   await page.waitForSelector(by("overview"));
   await page.click(`${by("overview")} tbody tr:nth-child(4) button`);

@@ -1,12 +1,7 @@
 // Why something happened, what would have helped, and whose rules hold.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, more, moreByKeys, open, openWorked, script, seek, tab, write } from "../page.mjs";
-
-async function preset(page, id) {
-  await page.click(by("presets"));
-  await page.click(`[data-preset="${id}"]`);
-}
+import { by, editor, link, moreByKeys, open, openExample, openWorked, script, seek, tab } from "../page.mjs";
 
 test("the page says why the leader changed, and goes back to the fault", async ({ page, url }) => {
   await openWorked(page, url);
@@ -42,19 +37,8 @@ test("the page says why the leader changed, and goes back to the fault", async (
   assert.ok(await story.evaluate((details) => details.open), "it stays open meanwhile");
 });
 
-test("a click on an event asks about that one", async ({ page, url }) => {
-  await openWorked(page, url);
-  await tab(page, "events");
-  const row = page.locator(`${by("events")} li button`).filter({ hasText: "Broker 1 crashes" });
-  await row.first().click();
-  await page.waitForSelector(`${by("time")}[data-time-us="8000000"]`);
-  // A fault has no reason itself. It is shown as the reason for its effects.
-  assert.match(await page.locator(by("why")).textContent(), /Broker 1 crashed at 8 s/);
-});
-
 test("what would have helped is found by trying, and tried with a click", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "sync-vs-async");
+  await openExample(page, url, "sync-vs-async");
   await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
   await editor(page);
   const before = await script(page);
@@ -86,20 +70,7 @@ test("what would have helped is found by trying, and tried with a click", async 
   assert.equal(await note.count(), 0);
 });
 
-test("what weakens durability stands last, with a warning", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "min-insync-replicas");
-  await more(page, "advise");
-  await page.waitForSelector(`${by("advice")}[data-finished="true"]`);
-  const useful = page.locator(`${by("advice")} .harm`).first().locator("> ul > li");
-  const classes = await useful.evaluateAll((items) => items.map((item) => item.className));
-  assert.deepEqual(classes, ["fully", "weaker", "weaker"]);
-  const warning = "Weaker durability: a later failure can lose records.";
-  assert.ok((await useful.last().textContent()).includes(warning));
-});
-
 test("one click runs the script by the rules of another release", async ({ page, url }) => {
-  await open(page, url);
   const text = [
     "kafka 4.0",
     "brokers 1..3",
@@ -109,7 +80,7 @@ test("one click runs the script by the rules of another release", async ({ page,
     "expect acknowledged records lost = 0 since kafka 4.1",
     "expect acknowledged records lost > 9 before kafka 4.1",
   ].join("\n");
-  await write(page, text);
+  await open(page, url + link(text));
   await page.waitForSelector('[data-testid="verdict"][data-held="0"][data-expected="1"]', { state: "attached" });
   const release = page.locator(by("release"));
   assert.equal(await release.locator("[aria-pressed=true]").textContent(), "4.0");

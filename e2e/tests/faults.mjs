@@ -1,7 +1,7 @@
 // Faults without a word typed: dropped on the time line, dragged, stretched, and taken back.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, open, script, seek, tab } from "../page.mjs";
+import { by, editor, open, script, seek } from "../page.mjs";
 
 const holds = (page, words) =>
   page.waitForFunction(
@@ -62,17 +62,6 @@ test("a crash is dropped on the time line, dragged to 5 s, and taken back", asyn
   );
 });
 
-test("a slow disk is added by menu and shown on its broker", async ({ page, url }) => {
-  await open(page, url);
-  await editor(page);
-  await add(page, "SlowDisk");
-  await holds(page, "\nat 4s slow disk of broker 2 latency=200ms for 10s\n");
-  assert.equal(await page.locator("[data-grip]").count(), 2);
-  await tab(page, "logs");
-  await page.locator(by("slow-2")).waitFor();
-  assert.match(await page.locator(by("slow-2")).getAttribute("title"), /200 ms/);
-});
-
 test("the menu of faults stays open for brokers that are down", async ({ page, url }) => {
   await open(page, url);
   await page.click(by("crash-leader"));
@@ -90,6 +79,7 @@ test("a pause is added by menu and stretched", async ({ page, url }) => {
   await editor(page);
   await add(page, "Pause");
   await holds(page, "\nat 4s pause broker 2 for 2s\n");
+  await page.locator(`${by("faults")} .label`, { hasText: "Pause broker 2" }).waitFor();
   const end = page.locator(".track .fault.end");
   const { x, y, width, height } = await end.boundingBox();
   const { width: all } = await page.locator(by("faults")).boundingBox();

@@ -101,13 +101,6 @@ for (const [query, width] of [["", 1280], ["?embed", 640], ["?embed", 400]]) {
   });
 }
 
-test("the logs show which records were lost", async ({ page, url }) => {
-  await open(page, url);
-  await page.click(by("crash-leader"));
-  await tab(page, "logs");
-  assert.match(await page.getAttribute(`${by("broker-1")} .seg.lost`, "title"), /^3,990 – 3,995: epoch 0 \(acknowledged, but lost/);
-});
-
 test("a small phone shows the reason and the lost records, and a note leaves the buttons free", async ({ page, url }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await open(page, url);

@@ -32,6 +32,7 @@ test("a folder of logs gives a verdict, charts and a replay, and no line of it i
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.click(by("choose-folder"))]);
   await chooser.setFiles(join(CASES, "unclean-election"));
   await says(page, "Committed records were lost in orders/0.");
+  assert.match(await page.textContent(by("answer")), /unclean election/i);
   await draws(page, "broker 1 truncates to 28");
   await page.selectOption(`${WORKSPACE} .pick select`, "orders/2");
   await page.locator(CHARTS).filter({ hasNotText: "broker 1 truncates to 28" }).waitFor();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, open, script, seek, stage, write } from "../page.mjs";
+import { by, editor, fitsAcross, link, open, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic mine replicas=[3,1,2]
@@ -118,8 +118,7 @@ async function share(page, form) {
 
 test("the embed code shows the same instant", async ({ page, context, site, url, newPage }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await open(page, url);
-  await write(page, SCRIPT);
+  await open(page, url + link(SCRIPT));
   await page.waitForSelector(`${by("charts")}[data-partition="mine/0"]`);
   await seek(page, 7_125);
   await share(page, "html");
@@ -141,8 +140,7 @@ async function save(page, form) {
 }
 
 test("pictures have a heading, charts, and a background of their own", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, SCRIPT);
+  await open(page, url + link(SCRIPT));
   await page.waitForSelector(`${by("charts")}[data-partition="mine/0"]`);
   const [svgName, svg] = await save(page, "svg");
   assert.equal(svgName, "mine-3-brokers-acks-1.svg");

@@ -1,7 +1,7 @@
 // The page in other shapes: narrow, in a frame, dark, in Chinese.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, leads, open, preset, ready, seek, tab } from "../page.mjs";
+import { by, editor, fitsAcross, leads, open, openExample, preset, ready, seek, tab } from "../page.mjs";
 
 test("on a narrow screen everything is reached by tabs and fits", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -30,8 +30,7 @@ test("on a narrow screen everything is reached by tabs and fits", async ({ page,
 });
 
 test("between a phone and a desk the page fits", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "late-metadata-forgets-proposal");
+  await openExample(page, url, "late-metadata-forgets-proposal");
   for (const width of [820, 960, 1024, 1100, 1280]) {
     await page.setViewportSize({ width, height: 768 });
     await fitsAcross(page);
@@ -40,10 +39,10 @@ test("between a phone and a desk the page fits", async ({ page, url }) => {
 
 test("the verdict has room for long remedies", async ({ page, url }) => {
   await open(page, url);
-  for (const [width, height] of [[1440, 900], [1280, 680], [390, 844]]) {
-    await page.setViewportSize({ width, height });
-    for (const id of ["retries-duplicate", "min-insync-replicas", "all-replicas-die"]) {
-      await preset(page, id);
+  for (const id of ["retries-duplicate", "min-insync-replicas", "all-replicas-die"]) {
+    await preset(page, id);
+    for (const [width, height] of [[1440, 900], [1280, 680], [390, 844]]) {
+      await page.setViewportSize({ width, height });
       await page.waitForSelector(by("cure"));
       if (width < 800) await fitsAcross(page);
       const overlap = await page.locator(by("verdict")).evaluate((verdict) => {
@@ -117,14 +116,6 @@ test("in a frame, the values of an instant are all in sight", async ({ page, sit
   await frame.locator(by("readout")).waitFor();
   const [box, room] = [await frame.locator(by("readout")).boundingBox(), await canvas.boundingBox()];
   assert.ok(box.y >= room.y && box.y + box.height <= room.y + room.height, JSON.stringify([box, room]));
-});
-
-test("beside one instant, totals say what they count", async ({ page, url }) => {
-  await open(page, url);
-  await seek(page, 2_000);
-  assert.equal(await page.getAttribute(`${by("verdict")} dl`, "title"), "In the whole run");
-  await tab(page, "controller");
-  assert.match(await page.textContent(by("clients")), /up to 2\.000 s/);
 });
 
 test("dark, by the system or by choice", async ({ page, url }) => {

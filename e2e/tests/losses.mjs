@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, more, moreByKeys, open, script, tab, write } from "../page.mjs";
+import { by, fitsAcross, link, more, moreByKeys, open, script, tab, write } from "../page.mjs";
 
 const CLUSTER = "brokers 1..3\ntopic orders replicas=[1,2,3]\nproducer web acks=1 rate=100/s\nrun 30s\n";
 const DECIDED = CLUSTER.replace("run", "at 5s pause brokers 2..3 for 2s\nat 6s crash broker 1\nrun");
@@ -10,8 +10,7 @@ const DECIDED = CLUSTER.replace("run", "at 5s pause brokers 2..3 for 2s\nat 6s c
 const found = (page) => page.waitForSelector(`${by("losses-list")}[data-finished="true"]`);
 
 test("the page finds what the tool finds, and opens it beside the reader's script", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, CLUSTER);
+  await open(page, url + link(CLUSTER));
   await more(page, "losses");
   await page.fill(by("losses-pause"), "0");
   await page.press(by("losses-pause"), "Tab");
@@ -34,8 +33,8 @@ test("the page finds what the tool finds, and opens it beside the reader's scrip
 });
 
 test("what prevents the loss that was found is tried, and written into the script by a click", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, CLUSTER);
+  const light = CLUSTER.replace("100/s", "10/s");
+  await open(page, url + link(light));
   await more(page, "losses");
   await page.click(by("losses-search"));
   await page.click(by("losses-prevent"));
@@ -43,12 +42,11 @@ test("what prevents the loss that was found is tried, and written into the scrip
   await page.locator(`${by("losses-prevented")} button`).first().click({ timeout: 45_000 });
   await page.waitForFunction((id) => document.querySelector(id).value.includes("acks=all"), by("plain-editor"));
   await page.click(by("undo"));
-  assert.equal((await script(page)).trim(), CLUSTER.trim());
+  assert.equal((await script(page)).trim(), light.trim());
 });
 
 test("a search is stopped by keyboard, and the page answers meanwhile", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, CLUSTER.replace("acks=1", "acks=all"));
+  await open(page, url + link(CLUSTER.replace("acks=1", "acks=all")));
   await moreByKeys(page, "losses");
   await page.focus(by("losses-search"));
   await page.keyboard.press("Enter");
@@ -67,8 +65,7 @@ test("a search is stopped by keyboard, and the page answers meanwhile", async ({
 });
 
 test("a row below the charts shows when a loss was decided, and leads there", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, DECIDED);
+  await open(page, url + link(DECIDED));
   await tab(page, "why");
   await page.click(by("decided-toggle"));
   await page.waitForSelector(`${by("decided")}[data-finished="true"]`);
@@ -88,9 +85,7 @@ test("a row below the charts shows when a loss was decided, and leads there", as
 test("on a phone, dark and in Chinese, both fit", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: "dark" });
-  await open(page, `${url}?lang=zh-Hans`);
-  await page.click(by("tab-script"));
-  await write(page, DECIDED);
+  await open(page, `${url}?lang=zh-Hans${link(DECIDED)}`);
   await tab(page, "charts");
   await more(page, "losses");
   await page.check(by("losses-alone"));
@@ -111,7 +106,7 @@ test("on a phone, dark and in Chinese, both fit", async ({ page, url }) => {
 });
 
 test("where there are racks, the failure of one is tried by default", async ({ page, url }) => {
-  await open(page, url);
+  await open(page, url + link(CLUSTER));
   await more(page, "losses");
   await page.waitForSelector(by("losses-crash"));
   assert.equal(await page.locator(by("losses-rack")).count(), 0);

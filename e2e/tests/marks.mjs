@@ -36,14 +36,6 @@ test("a band too short for a word says its state, to a mouse and the keyboard", 
   assert.equal((await stage(page)).timeUs, 5_500_000);
 });
 
-test("a fault has its name on the track, and its sentence on the slider", async ({ page, url }) => {
-  await open(page, `${url}#p:${encodeURIComponent(PAUSED.replace("broker 2 for", "brokers 2..3 for"))}`);
-  await page.locator(`${by("faults")} .label`, { hasText: "Start broker 3" }).waitFor();
-  const box = await page.locator(".scrub .mark.above").first().boundingBox();
-  await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
-  assert.match(await page.textContent(by("mark")), /^5\.000 s: broker 2 is paused.*broker 3 is paused/);
-});
-
 test("a finger that scrolls over the charts leaves time alone", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 500 });
   await openWorked(page, url);

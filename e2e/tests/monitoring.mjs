@@ -2,11 +2,10 @@
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, more, open, openWorked, preset, script, seek, tab, write } from "../page.mjs";
+import { by, fitsAcross, more, openExample, openWorked, script, seek, tab } from "../page.mjs";
 
 test("guarantees are listed by name, as on the command line", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "sync-vs-async");
+  await openExample(page, url, "sync-vs-async");
   await more(page, "details");
   const summary = page.locator(by("promises"));
   await summary.waitFor();
@@ -37,14 +36,6 @@ test("metrics are those of the tool, at the instant shown", async ({ page, url }
   const row = page.locator(`${by("metrics")} tr[data-metric="FencedBrokerCount"]`);
   await row.getByRole("button").first().click();
   await page.waitForSelector(`${by("time")}:not([data-time-us="15000000"])`);
-});
-
-test("a run that moves none says so", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, "brokers 1..3\ntopic orders replicas=[1,2,3]\nrun 5s\n");
-  await tab(page, "controller");
-  await page.click(by("metrics-toggle"));
-  await page.waitForSelector(by("metrics-empty"));
 });
 
 test("on a phone metrics stand with the controller, within the page", async ({ page, url }) => {

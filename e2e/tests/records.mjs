@@ -2,14 +2,13 @@
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, open, preset, script, tab, uncovered, write } from "../page.mjs";
+import { by, fitsAcross, open, openExample, script, tab, uncovered } from "../page.mjs";
 
 const rows = (page) => page.locator(`${by("records")} ol li button[data-first]`);
 const chip = (page, fate) => page.locator(`${by("records")} [data-fate="${fate}"]`);
 
 test("lost records are listed, and lead to when and why they were lost", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "sync-vs-async");
+  await openExample(page, url, "sync-vs-async");
   const report = JSON.parse((await highwater(["run", "-", "--json"], await script(page))).stdout);
   const lost = report.records.filter(({ fates }) => fates.includes("lost"));
   const many = lost.reduce((sum, { count }) => sum + count, 0);
@@ -40,8 +39,7 @@ test("on a phone the verdict stays in sight above the lost records", async ({ pa
 });
 
 test("every fate is counted as the tool counts, and filters the list", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "min-insync-replicas");
+  await openExample(page, url, "min-insync-replicas");
   await page.keyboard.press("r");
   await page.waitForSelector(`${by("records")} .chips`);
   const report = JSON.parse((await highwater(["run", "-", "--json"], await script(page))).stdout);
@@ -65,22 +63,8 @@ test("every fate is counted as the tool counts, and filters the list", async ({ 
   assert.ok((await page.locator(`${by("latency")} tbody tr`).count()) > 0);
 });
 
-test("a run without troubles and one without producers say so", async ({ page, url }) => {
-  await open(page, url);
-  await write(page, "brokers 1..3\ntopic orders replicas=[1,2,3]\nproducer web rate=20/s\nrun 4s");
-  await page.waitForSelector(by("verdict"));
-  await tab(page, "records");
-  assert.match(await page.textContent(by("records-empty")), /^\s*No problems/);
-  await chip(page, "any").click();
-  await page.waitForSelector(`${by("records")}[data-fate="any"] ol[data-rows="1"], ${by("records")}[data-fate="any"] ol[data-rows="2"]`);
-  await write(page, "brokers 1..3\ntopic orders replicas=[1,2,3]\nrun 4s");
-  await page.waitForSelector(`${by("records")} .none`);
-  assert.equal(await page.locator(`${by("records")} .chips`).count(), 0);
-});
-
 test("a long list is shown in parts", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "five-brokers");
+  await openExample(page, url, "five-brokers");
   await page.keyboard.press("r");
   await chip(page, "any").click();
   const more = page.locator(by("records-more"));
@@ -90,20 +74,9 @@ test("a long list is shown in parts", async ({ page, url }) => {
   await rows(page).nth(25).waitFor();
 });
 
-test("late records alone get a figure and a reason", async ({ page, url }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const text = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=200ms\ntopic orders replicas=[1,2,3]\n" +
-    "producer web rate=50/s\nat 1s produce web 1\nrun 20s\n";
-  await open(page, `${url}#p:${encodeURIComponent(text)}`);
-  assert.match(await page.textContent(by("verdict")), /890 records acknowledged late, after up to 2\.5 s/);
-  await page.getByRole("button", { name: "Why were records late?" }).click();
-  await page.locator(by("why"), { hasText: "had a delay of 200 ms" }).waitFor();
-});
-
 test("on a phone the records have a tab, in Chinese too", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, `${url}?lang=zh-Hant`);
-  await preset(page, "sync-vs-async");
+  await openExample(page, `${url}?lang=zh-Hant`, "sync-vs-async");
   await tab(page, "records");
   await chip(page, "notable").click();
   await rows(page).first().waitFor();

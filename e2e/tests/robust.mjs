@@ -1,10 +1,7 @@
 // What breaks trust: links, heavy scripts, and pages that cannot start.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
-import { by, editor, leads, open, script, write, replaceAll } from "../page.mjs";
-
-/** The fragment that holds a script as it is. */
-const plain = (text) => `#p:${encodeURIComponent(text)}`;
+import { by, editor, leads, link, open, replaceAll, script, write } from "../page.mjs";
 
 test("a link whose run takes a while has one editor, and typing changes the run", async (tools) => {
   const { page, url } = tools;
@@ -13,7 +10,7 @@ topic orders replicas=[2,1,3]
 producer web rate=500/s
 run 60s
 `;
-  await open(page, url + plain(text));
+  await open(page, url + link(text));
   const field = await editor(page);
   await leads(page, 2);
   await field.fill(text.replace("[2,1,3]", "[3,1,2]"));
@@ -23,12 +20,12 @@ run 60s
 
 test("a frame shows what is wrong with its script, and takes it along", async ({ page, url }) => {
   const text = "topic orders replicas=[1,2,3]\nproducer web rat=10/s\n";
-  await page.goto(`${url}?embed${plain(text)}`);
+  await page.goto(`${url}?embed${link(text)}`);
   const problem = page.locator(`${by("no-run")} li[data-line="2"]`);
   assert.match(await problem.textContent(), /rat.*rate/s, "what is wrong, and what to write");
-  const link = await page.getAttribute(by("open-playground"), "href");
+  const address = await page.getAttribute(by("open-playground"), "href");
   await page.goto("about:blank");
-  await page.goto(link);
+  await page.goto(address);
   await page.waitForSelector(`${by("problems")} li[data-line="2"]`);
   assert.equal(await script(page), text);
 });
@@ -52,7 +49,7 @@ run 1200s
 `;
   for (const query of ["", "?embed"]) {
     await page.goto("about:blank");
-    await page.goto(url + query + plain(text));
+    await page.goto(url + query + link(text));
     await page.click(by("stop-run"));
     await page.waitForSelector(by("verdict"));
     await page.waitForSelector(`${by("charts")} svg`);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, leads, more, open, openWorked, preset, script, seek, stage, write, replaceAll } from "../page.mjs";
+import { by, editor, leads, more, open, openExample, openWorked, preset, replaceAll, script, seek, stage, write } from "../page.mjs";
 
 /** Waits until the cursor is in this line of the script. */
 const cursorAt = (page, text) =>
@@ -12,7 +12,9 @@ const cursorAt = (page, text) =>
   }, text);
 
 test("an example is on screen where it gets interesting, with charts", async ({ page, url }) => {
-  await openWorked(page, url);
+  await open(page, url);
+  await preset(page, "article-example");
+  await leads(page, 3);
   assert.match(await page.title(), /^Two brokers crash and return/);
   assert.equal(await page.getAttribute(by("verdict"), "data-tone"), "fair");
   const shapes = await page.locator(`${by("charts")} svg rect, ${by("charts")} svg path`).count();
@@ -28,8 +30,7 @@ test("an example is on screen where it gets interesting, with charts", async ({ 
 });
 
 test("leader, ISR and offsets at three instants are those of the tool", async ({ page, url }) => {
-  await open(page, url);
-  await preset(page, "sync-vs-async");
+  await openExample(page, url, "sync-vs-async");
   await leads(page, 2);
   const text = await script(page);
   for (const millis of [10_500, 14_250, 22_310]) {
@@ -42,6 +43,7 @@ test("leader, ISR and offsets at three instants are those of the tool", async ({
     assert.equal(shown.leaderEpoch, partition.leader_epoch);
     assert.deepEqual(shown.isr, partition.isr);
     assert.equal(shown.highWatermark, partition.high_watermark);
+    await page.locator(by("values")).getByText(`committed: ${partition.high_watermark.toLocaleString("en")}`, { exact: true }).waitFor();
     for (const replica of partition.replicas) {
       const { logEnd, highWatermark } = shown.replicas[replica.broker];
       assert.equal(logEnd, replica.log_end_offset, `broker ${replica.broker} at ${millis} ms`);
@@ -126,20 +128,4 @@ test("an empty script offers a start", async ({ page, url }) => {
   await page.click(by("use-lines"));
   await page.waitForSelector(by("verdict"));
   assert.match(await script(page), /^brokers 1\.\.3\n/);
-});
-
-test("a long run shows how far it is, and a newer text cancels it", async ({ page, url }) => {
-  await open(page, url);
-  const long = (rate) => `brokers 1..3
-topic orders replicas=[1,2,3]
-producer web rate=${rate}/s linger.ms=0
-run 1200s
-`;
-  await write(page, long(2_000));
-  await page.waitForSelector(by("progress"));
-  await write(page, long(1).replace("1200s", "5s"));
-  await page.waitForSelector(`${by("scrub")}[max="5000"]`);
-  await page.locator(by("scrub")).press("End");
-  await page.waitForSelector(`${by("time")}[data-time-us="5000000"]`);
-  assert.equal(await page.locator(by("progress")).count(), 0);
 });

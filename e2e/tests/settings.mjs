@@ -112,13 +112,13 @@ test("the settings that matter come first, and a key opens the others", async ({
   assert.equal(await page.getAttribute(by("more-settings"), "aria-expanded"), "true");
 });
 
-test("controls alone turn the first example into three zones, and one of them fails", async ({ page, url }) => {
+test("controls alone turn three brokers into three zones, and one of them fails", async ({ page, url }) => {
   const has = (words, wanted = true) =>
     page.waitForFunction(
       ([field, text, is]) => document.querySelector(field).value.includes(text) === is,
       [by("plain-editor"), words, wanted],
     );
-  await open(page, url);
+  await open(page, link(url, ["brokers 1..3", "topic orders replicas=[1,2,3]", "producer web acks=1 rate=5/s", "run 20s"]));
   await editor(page);
   await page.selectOption(by("set-acks"), "all");
   await has("acks=all");

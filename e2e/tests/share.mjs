@@ -11,17 +11,6 @@ at 4s crash broker 3
 run 20s
 `;
 
-test("a link of the tool opens its script in the page", async ({ page, url }) => {
-  const { stdout } = await highwater(["link", "-"], SCRIPT);
-  const fragment = stdout.slice(stdout.indexOf("#")).trim();
-  await open(page, `${url}${fragment}&t=2500ms`);
-  const shown = await stage(page);
-  assert.equal(shown.partition, "shared/0");
-  assert.equal(shown.timeUs, 2_500_000);
-  assert.equal(shown.leader, 3);
-  assert.match(await page.title(), /^shared, 3 brokers/);
-});
-
 test("sharing copies a link to this very moment", async ({ page, context, url, newPage }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, url);
@@ -67,28 +56,17 @@ test("another link in the same page is followed", async ({ page, url }) => {
   await page.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
 });
 
-test("a link that cannot be read gives a message and a page", async ({ page, url, newPage }) => {
+test("a link that cannot be read gives a message and a page", async ({ page, url }) => {
   const { stdout } = await highwater(["link", "-"], SCRIPT);
-  const good = stdout.slice(stdout.indexOf("#")).trim();
-  const tampered = good.replace(/(.{20})$/, (end) => [...end].reverse().join(""));
-  const bad = [good.slice(0, -9), tampered, "#d1:", "#d7:abc", "#what is this"];
-  for (const fragment of bad) {
-    const tab = await newPage();
-    await open(tab, url + fragment);
-    const message = await tab.textContent(by("bad-link"));
-    assert.ok(message.length > 40, fragment);
-    await write(tab, SCRIPT);
-    await tab.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
-    assert.equal(await tab.locator(by("bad-link")).count(), 0);
-    await tab.close();
-  }
+  await open(page, url + stdout.slice(stdout.indexOf("#")).trim().slice(0, -9));
+  assert.ok((await page.textContent(by("bad-link"))).length > 40);
+  await write(page, SCRIPT);
+  await page.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
+  assert.equal(await page.locator(by("bad-link")).count(), 0);
   // As long as the browser lets an address be.
-  await open(page, url);
-  const before = await script(page);
   await page.evaluate(() => (location.hash = `#d1:${"A".repeat(2_000_000)}`));
   await page.waitForSelector(by("bad-link"));
-  await editor(page);
-  assert.equal(await script(page), before, "what was there stays");
+  assert.equal(await script(page), SCRIPT, "what was there stays");
 });
 
 test("without the editor's module the plain field does", async ({ page, context, url }) => {

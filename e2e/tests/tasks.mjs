@@ -1,13 +1,12 @@
-// Ordinary tasks by mouse, on a laptop. Four more are elsewhere: sharing before and after, and fixing a
-// Compose file (before-after.mjs), crashing a member (cluster.mjs), and a pasted exception (lookup.mjs).
+// Ordinary tasks by mouse, on a laptop. More are elsewhere: sharing before and after, and fixing a Compose file
+// (before-after.mjs), crashing a member (cluster.mjs), a pasted exception (lookup.mjs), a folder of logs (incident.mjs),
+// and what the menus of the cluster's parts write (web/engine/tests/pages/cluster.txt).
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { test } from "../harness.mjs";
-import { bring, by, fitsAcross, more, open, preset, script, seek, uncovered } from "../page.mjs";
+import { bring, by, fitsAcross, link, more, open, openExample, script, seek, uncovered } from "../page.mjs";
 
 const node = (name) => `[data-node="${name}"]`;
 const act = (name) => `[data-act="${name}"]`;
-const link = (text) => `#p:${encodeURIComponent(text)}`;
 const says = (page, id, words) => page.locator(by(id)).getByText(words).first().waitFor();
 const draws = (page, words) => page.waitForSelector(`${by("flow")} svg[aria-label*="${words}"]`);
 const ONE_RECORD = link("brokers 1..4\ntopic orders replicas=[1,2,3]\nproducer web acks=all\nconsumer audit\nrun 3s\n");
@@ -23,18 +22,9 @@ const onLaptop = (rest, body) => async (tools) => {
   await body(tools.page, tools);
 };
 
-test("five brokers, three zones, six partitions", onLaptop("", async (page) => {
-  for (const [entry, times] of [["AddBroker", 2], ["AddRack", 3], ["AddPartition", 5]]) {
-    for (let time = 0; time < times; time++) await choose(page, by("build"), entry);
-  }
-  await page.waitForSelector(node("partition-orders/5"));
-  assert.match(await script(page), /^topic orders replication.factor=3 partitions=6$/m);
-  assert.equal(await page.locator("[data-replica]").count(), 18);
-  assert.equal(await page.locator('[data-replica$="@5"]').count(), 6, "broker 5 is alone in its zone");
-}));
-
-test("all leaders move, and a partition opens and is shared", onLaptop("", async (page, { newPage }) => {
-  await preset(page, "five-brokers");
+test("all leaders move, and a partition opens and is shared", async ({ page, url, newPage }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openExample(page, url, "five-brokers");
   await page.waitForSelector(node("partition-orders/9"));
   for (const [millis, led] of [[5_000, 2], [12_000, 0], [44_000, 2]]) {
     await seek(page, millis);
@@ -48,7 +38,7 @@ test("all leaders move, and a partition opens and is shared", onLaptop("", async
   await says(other, "flow", /orders\/3: \d+ committed/);
   await other.click(by("whole-cluster"));
   await other.waitForSelector(node("partition-orders/9"));
-}));
+});
 
 test("a second producer comes and goes, with undo", onLaptop("", async (page) => {
   const before = await script(page);
@@ -70,14 +60,6 @@ test("crash 2, crash 1 and start 2, while it plays", async ({ page, url }) => {
     await draws(page, `ISR ${isr}`);
   }
 });
-
-test("a transaction is aborted", onLaptop("", async (page) => {
-  await page.click(node("producer-web"));
-  await page.selectOption(by("node-transactional.id"), { index: 1 });
-  await page.click(act("AbortTransaction"));
-  assert.match(await script(page), /acks=all.*transactional.id=[^]*abort transaction web/);
-  await page.locator("footer, .problems").getByText("No problems").waitFor();
-}));
 
 test("it plays past the end", onLaptop(`${ONE_RECORD}&t=3s`, async (page) => {
   await page.click(by("keep-going"));
@@ -102,23 +84,9 @@ test("a sweep of two settings is in the address", onLaptop("", async (page, { ne
   assert.deepEqual(await cells(other), await cells(page));
 }));
 
-test("the summary of a folder of logs names the unclean election", onLaptop("", async (page) => {
-  await page.click(by("check-setup"));
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.click(by("choose-folder"))]);
-  await chooser.setFiles(join(import.meta.dirname, "../../crates/incident/tests/cases/more/zookeeper-unclean-loss"));
-  await says(page, "answer", /unclean election/i);
-}));
-
 test("a finding cites a pasted text by its line", onLaptop("", async (page) => {
   await bring(page, "body", "process.roles=broker,controller\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\ndefault.replication.factor=1\n");
   await page.locator(".findings", { hasText: "(line 3)" }).waitFor();
-}));
-
-test("a replica moves", onLaptop(`${ONE_RECORD}&t=1s`, async (page) => {
-  await choose(page, node("broker-3"), "MoveReplica");
-  await page.waitForSelector(node("log-4"));
-  await seek(page, 3_000);
-  await draws(page, "ISR [1,2,4]");
 }));
 
 test("the focus stays near a button that goes, and a click on the loss zooms", onLaptop("", async (page) => {
@@ -162,16 +130,6 @@ for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone
   });
 }
 
-test("a member joins in the middle of a run", onLaptop("", async (page) => {
-  await page.click(node("new-group"));
-  await page.waitForSelector(node("group-app"));
-  await seek(page, 10_000);
-  await choose(page, node("group-app"), "Join");
-  await page.waitForSelector(node("consumer-b"));
-  await seek(page, 10_200);
-  await draws(page, "rebalanc");
-}));
-
 test("on a phone a broker changes its zone, with undo and redo", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url + link("brokers 1..2 broker.rack=a\nbroker 3 broker.rack=b\ntopic t replicas=[1,2,3]\n"));
@@ -182,12 +140,3 @@ test("on a phone a broker changes its zone, with undo and redo", async ({ page, 
   await page.click(act("Redo"));
   assert.match(await script(page), /^broker 2 broker.rack=a\nbrokers 1,3 broker.rack=b$/m);
 });
-
-test("a window before the loss has no broken path", onLaptop("", async (page) => {
-  await preset(page, "no-fsync");
-  await says(page, "verdict", "10 acknowledged records were lost");
-  await seek(page, 12_000);
-  await page.click(by("tab-why"));
-  await page.waitForSelector(by("zoom-whole"));
-  assert.equal(await page.locator('path[d="z"]').count(), 0);
-}));

@@ -12,7 +12,7 @@ mod wording;
 use super::*;
 use crate::engine::{Edit, insert_action, replaced};
 use crate::library::{Change, Library, OwnScript, ScriptId};
-use crate::msg::{Learn, Own};
+use crate::msg::{Learn, Markdown, Own};
 use crate::presenter::Memo;
 use crate::view::{Query, View};
 use crate::wire::{decode, encode};
@@ -21,12 +21,11 @@ use serde_json::{Value, from_str, from_value, json, to_value};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Write as _;
 
-/// The lessons that tests open, in the form of the file that the page loads.
-const LESSONS: &str = concat!(
+/// The lessons that tests open.
+const LESSONS: [&str; 2] = [
     include_str!("../../../../docs/lessons/02-who-becomes-leader.md"),
-    "\u{c}",
     include_str!("../../../../docs/lessons/03-what-acks-waits-for.md"),
-);
+];
 
 /// What a page shows: values by their names, without those that are empty.
 type Shown = BTreeMap<String, String>;
@@ -328,7 +327,7 @@ impl Browser {
             }
             // Another page has changed the scripts that the browser keeps.
             "stored" => Msg::Own(Own::Stored(stored)),
-            "lessons" => Msg::Learn(Learn::Loaded(LESSONS.to_owned())),
+            "lessons" => Msg::Learn(Learn::Loaded(LESSONS.map(Markdown::parse).into())),
             // A change from the advice, by its label.
             "try" => {
                 let advice = answer(state, &Query::Advice);
@@ -338,6 +337,21 @@ impl Browser {
                     .find(|change| change["label"] == rest)
                     .unwrap_or_else(|| panic!("{advice}"));
                 from_value(json!({ "Try": [found["harm"], found["script"]] })).expect("a message")
+            }
+            // A click on an entry of a view's menu, by its id after `/`.
+            "choose" => {
+                let (query, id) = rest.split_once(" / ").expect("a query and an id");
+                let view = answer(state, &read(query, ""));
+                let entry = entry(&view, id).unwrap_or_else(|| panic!("{id}: not in {view}"));
+                from_value(entry["msg"].clone()).expect("a message")
+            }
+            // A click on the first event with these words.
+            "event" => {
+                let events = answer(state, &Query::Events);
+                let mut rows = events["rows"].as_array().into_iter().flatten();
+                let row = rows.find(|row| row["sentence"].to_string().contains(rest));
+                let row = row.unwrap_or_else(|| panic!("{events}"));
+                from_value(json!({ "Why": [row["time"], row["asked"]] })).expect("a message")
             }
             // A click on a row of the records.
             "row" => {
@@ -426,6 +440,10 @@ impl Browser {
             }
             match effect {
                 Effect::Store(change) => self.scripts.apply(change),
+                Effect::ParseLesson(text) => {
+                    let markdown = Some(Markdown::parse(&text));
+                    page.due.push_back(Msg::Learn(Learn::Parsed(text, markdown)));
+                }
                 Effect::Title(title) => drop(page.marks.insert("title".to_owned(), title)),
                 Effect::Now(line) => drop(page.marks.insert("line".to_owned(), line.to_string())),
                 Effect::Roles(roles) => {
@@ -471,6 +489,16 @@ fn answer(state: &State, query: &Query) -> Value {
     match to_value(view).expect("plain data") {
         Value::Object(fields) => fields.into_iter().next().expect("a variant").1,
         _ => Value::Null,
+    }
+}
+
+/// The first entry of a menu within a view that has this id.
+fn entry<'a>(view: &'a Value, id: &str) -> Option<&'a Value> {
+    match view {
+        Value::Object(_) if view["id"] == id => Some(view),
+        Value::Object(fields) => fields.values().find_map(|field| entry(field, id)),
+        Value::Array(items) => items.iter().find_map(|item| entry(item, id)),
+        _ => None,
     }
 }
 
@@ -523,6 +551,7 @@ fn list(name: &str, value: Value, out: &mut Shown) {
         }
         value if [json!(""), json!([])].contains(&value) => {}
         Value::String(svg) if svg.starts_with("<svg") => {
+            assert!(!svg.contains(" d=\"z\""), "{name} has a path that ends before it begins");
             let mut lines: Vec<String> = Vec::new();
             for text in svg_texts(&svg) {
                 match lines.last_mut() {
