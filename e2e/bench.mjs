@@ -7,7 +7,8 @@ import { extname, join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { launch } from "./browser.mjs";
 import { clicks, playWhole } from "./bench-picture.mjs";
-import { by, open, tab } from "./page.mjs";
+import { by, tab, ui, use } from "./controls.mjs";
+import { open } from "./page.mjs";
 import { serve } from "./server.mjs";
 
 const [dist = "dist", runs = "5"] = process.argv.slice(2);
@@ -66,7 +67,7 @@ async function phone(browser) {
 async function crashEarly(browser) {
   const { context, page } = await phone(browser);
   await page.goto(site.url, { waitUntil: "commit" });
-  await page.click('[data-early="crash-leader"]');
+  await use(page, ui.earlyCrash).click();
   await page.waitForSelector(".first-picture .verdict.bad");
   const answered = await page.evaluate(() => performance.now());
   await context.close();
@@ -82,7 +83,7 @@ async function start(browser) {
   const loaded = asked;
   const clicked = await page.evaluate(() => performance.now());
   // The first run of the reader's own: a crash, and its verdict.
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
   const lost = await page.evaluate(() => performance.now());
   await page.waitForSelector(`${by("charts")} [data-mark="lost"]`, { state: "attached" });
@@ -122,7 +123,7 @@ const byLink = arrive("a link's run shown (goal 10000)", LINK);
 async function linkEarly(browser) {
   const { context, page } = await phone(browser);
   await page.goto(site.url + LINK, { waitUntil: "commit" });
-  await page.waitForSelector('[data-testid="linked"]');
+  await page.waitForSelector(by("linked"));
   const shown = await page.evaluate(() => performance.now());
   await context.close();
   return { "phone: a link's script shown, ms (goal 2000)": shown };
@@ -190,14 +191,14 @@ async function scrub(browser) {
   const page = await deskPage(browser);
   await open(page, `${site.url}#p:${encodeURIComponent(LONG)}`);
   await tab(page, "logs");
-  const drag = () => page.evaluate(`(${(follow) => {
-    const [field, stage] = ["scrub", "stage"].map((id) => document.querySelector(`[data-testid="${id}"]`));
+  const drag = () => page.evaluate(`(${(follow, selectors) => {
+    const [field, stage] = selectors.map((selector) => document.querySelector(selector));
     const move = (at) => {
       field.value = String(at * 5_990);
       field.dispatchEvent(new Event("input", { bubbles: true }));
     };
     return follow(move, (at) => stage.dataset.timeUs === String(at * 5_990_000));
-  }})(${follow})`);
+  }})(${follow}, ${JSON.stringify([ui.scrub, by("stage")])})`);
   const [first, second, goals] = [await drag(), await drag(), [" (goal 1)", " (goal 17)"]];
   await page.context().close();
   return { ...figures("slider, first drag", first, goals), ...figures("slider, second drag", second, goals) };
@@ -210,8 +211,8 @@ async function zoom(browser) {
   const turn = async () => {
     await page.keyboard.press("0");
     await page.waitForSelector(`:root:not([data-busy]) ${by("charts")}[data-to-us="600000000"]`);
-    return page.evaluate(`(${(follow) => {
-      const charts = document.querySelector('[data-testid="charts"]');
+    return page.evaluate(`(${(follow, selector) => {
+      const charts = document.querySelector(selector);
       const { left, top, width } = charts.querySelector(".timeline").getBoundingClientRect();
       let before;
       const move = () => {
@@ -220,7 +221,7 @@ async function zoom(browser) {
         charts.querySelector(".canvas").dispatchEvent(new WheelEvent("wheel", turn));
       };
       return follow(move, () => charts.dataset.toUs !== before);
-    }})(${follow})`);
+    }})(${follow}, ${JSON.stringify(by("charts"))})`);
   };
   const [first, second] = [await turn(), await turn()];
   await page.context().close();
@@ -231,13 +232,13 @@ async function zoom(browser) {
 async function play(browser) {
   const page = await deskPage(browser, "no-preference");
   await open(page, site.url);
-  await page.click(by("crash-leader"));
-  await page.waitForSelector(by("cure"));
-  const frames = await page.evaluate(`(${(follow) => {
-    const now = () => document.querySelector('[data-testid="time"]').dataset.timeUs;
+  await use(page, ui.crashLeader).click();
+  await page.waitForSelector(ui.cure);
+  const frames = await page.evaluate(`(${(follow, time) => {
+    const now = () => document.querySelector(time).dataset.timeUs;
     let before;
     return follow(() => (before = now()), () => now() !== before);
-  }})(${follow})`);
+  }})(${follow}, ${JSON.stringify(by("time"))})`);
   await page.context().close();
   return figures("playing", frames);
 }

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
-import { by } from "./page.mjs";
+import { by, ui, way } from "./controls.mjs";
 import { serve } from "./server.mjs";
 
 /** Repeats a question until the answer is truthy. */
@@ -26,12 +26,12 @@ async function until(what, ask) {
 
 async function firefox(executablePath) {
   const browser = await puppeteer.launch({ browser: "firefox", executablePath, timeout: 120_000 });
-  const page = await browser.newPage();
-  await page.setViewport({ width: 1366, height: 768 });
+  const tab = await browser.newPage();
+  await tab.setViewport({ width: 1366, height: 768 });
   return {
-    go: (url) => page.goto(url, { timeout: 120_000 }),
-    evaluate: (expression) => page.evaluate(expression),
-    click: (selector) => page.click(selector),
+    go: (url) => tab.goto(url, { timeout: 120_000 }),
+    evaluate: (expression) => tab.evaluate(expression),
+    click: (selector) => tab.click(selector),
     close: () => browser.close(),
   };
 }
@@ -67,22 +67,25 @@ const [name, program] = process.argv.slice(2);
 const site = await serve("dist");
 const browser = await { firefox, webkit }[name](program);
 
-/** The text of an element, once the page has started and shows it. */
-function text(selector, document = "document") {
+/** A property of an element, once the page has started and shows it. */
+function read(selector, property, document = "document") {
   const ready = JSON.stringify(`:root:not([data-busy], :has(#placeholder)) ${selector}`);
-  return until(selector, () => browser.evaluate(`${document}.querySelector(${ready})?.textContent`));
+  return until(selector, () => browser.evaluate(`${document}.querySelector(${ready})?.${property}`));
 }
 
-async function click(selector) {
-  await text(selector);
-  await browser.click(selector);
+const text = (selector, document) => read(selector, "textContent", document);
+
+async function click(control) {
+  for (const selector of way(control)) {
+    await read(selector, "isConnected");
+    await browser.click(selector);
+  }
 }
 
 /** Saves the web page that is shown, and opens that file. Drivers have no common way to take a download. */
 async function saveAndOpen(path) {
   await browser.evaluate(`void (URL.createObjectURL = (file) => ((window.saved = file), ""), HTMLAnchorElement.prototype.click = () => {})`);
-  await browser.click(by("share-menu"));
-  await click('.share [data-act="page"]');
+  await click(ui.shareAs("page"));
   writeFileSync(path, await until("the file", () => browser.evaluate("window.saved?.text()")));
   await browser.go(`${pathToFileURL(path)}?lang=en`);
 }
@@ -93,15 +96,14 @@ const FRAGMENT = `#p:${encodeURIComponent(SCRIPT)}`;
 const tests = {
   async "three clicks lose records, explain that and keep them"() {
     await browser.go(`${site.url}?lang=en`);
-    await click(by("crash-leader"));
+    await click(ui.crashLeader);
     assert.match(await text(".verdict.bad"), /6 acknowledged records were lost/);
-    await text(by("cure"));
-    await click(by("more"));
-    await click('[data-act="why-worst"]');
+    await text(ui.cure);
+    await click(ui.explainWorst);
     assert.match(await text(by("why-reason")), /With acks=1 it acknowledged them/);
-    await click(by("cure"));
+    await click(ui.cure);
     assert.match(await text(".verdict.fair"), /No acknowledged record was lost/);
-    assert.match(await text(".cm-content"), /acks=all/);
+    assert.match(await text(ui.editor), /acks=all/);
   },
 
   async "a link opens its script, with charts"() {
@@ -136,10 +138,10 @@ const tests = {
       await browser.go(`${site.url}?lang=en#p:${encodeURIComponent(SCRIPT.replaceAll(/^at .*\n/gm, ""))}&t=6s`);
       await text(".verdict");
       await saveAndOpen(join(folder, "first.html"));
-      await click(by("crash-leader"));
-      await until("the crash", async () => (await text(".cm-content")).includes("crash"));
+      await click(ui.crashLeader);
+      await until("the crash", async () => (await text(ui.editor)).includes("crash"));
       await saveAndOpen(join(folder, "second.html"));
-      assert.match(await text(".cm-content"), /at 6s crash broker 1/);
+      assert.match(await text(ui.editor), /at 6s crash broker 1/);
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -1,8 +1,7 @@
 // What tests do with the page: open it, read it, move through time, edit the script.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-
-export const by = (id) => `[data-testid="${id}"]`;
+import { by, tab, ui, use } from "./controls.mjs";
 
 /** Waits until a run is on screen and the page (or a frame) responds. */
 export async function ready(page) {
@@ -23,34 +22,8 @@ export function openExample(page, url, id) {
   return open(page, url + link(readFileSync(new URL(`../crates/scenario/presets/${id}.hw`, import.meta.url), "utf8")));
 }
 
-/** Opens a tab below the charts, unless it is open. Most are in a menu. */
-export async function tab(page, name) {
-  const isOpen = await page.locator(`main[data-tab="${name}"]:not(.editing)`).count();
-  const button = page.locator(by(`tab-${name}`));
-  if (!isOpen) {
-    await button.waitFor({ state: "attached" });
-    // Another tab that is hidden waits for its run.
-    const isInMenu = await button.evaluate((it) => it.matches(".further") && !it.checkVisibility());
-    // A large screen has the charts in the cluster's tab.
-    const shown = name === "charts" ? page.locator(`:is(${by("tab-charts")}, ${by("tab-animation")}):visible`).first() : button;
-    await (isInMenu ? choose(page, "tab-more", `tab-${name}`) : shown.click());
-  }
-  await page.waitForSelector(":root:not([data-busy])");
-}
-
-async function choose(page, menu, entry) {
-  await page.click(by(menu));
-  await page.click(`[data-act="${entry}"]`);
-}
-
-/** Chooses an entry of the verdict's menu. */
-export const more = (page, entry) => choose(page, "more", entry);
-
-/** The same by keyboard. */
-export async function moreByKeys(page, entry) {
-  await page.locator(by("more")).press("Enter");
-  await page.locator(`[data-act="${entry}"]`).press("Enter");
-}
+/** Whether a control has the focus. */
+export const hasFocus = (page, control) => page.evaluate((control) => document.activeElement.matches(control), control);
 
 /** Pastes a text into an element, or drops files on it by their names. */
 export function bring(page, selector, brought) {
@@ -93,13 +66,13 @@ export async function openWorked(page, url) {
 
 /** Waits until the full editor has taken the place of the plain field. */
 export async function editor(page) {
-  await page.waitForSelector('.editor[data-full="true"] .cm-content');
-  return page.locator(".cm-content");
+  await page.waitForSelector(`.editor[data-full="true"] ${ui.editor}`);
+  return page.locator(ui.editor);
 }
 
 /** The script as the page has it. */
 export function script(page) {
-  return page.locator(by("plain-editor")).inputValue();
+  return page.locator(ui.plainEditor).inputValue();
 }
 
 /** `fill` selects in the document and not in the editor, which drops that selection when it redraws a line. */
@@ -114,13 +87,13 @@ export async function write(page, text) {
   await replaceAll(field, text);
   await page.waitForFunction(
     ([selector, wanted]) => document.querySelector(selector).value.trim() === wanted.trim(),
-    [by("plain-editor"), text],
+    [ui.plainEditor, text],
   );
 }
 
 /** Goes to an instant, in milliseconds. */
 export async function seek(page, millis) {
-  await page.locator(by("scrub")).fill(String(millis));
+  await use(page, ui.scrub).fill(String(millis));
   await page.waitForFunction(
     ([selector, us]) => document.querySelector(selector)?.dataset.timeUs === String(us),
     [`:root:not([data-busy]) ${by("time")}`, millis * 1000],
@@ -155,9 +128,8 @@ export async function leads(page, broker) {
 
 /** Loads an example by its id. */
 export async function preset(page, id) {
-  await page.click(by("presets"));
-  await page.click(`[data-preset="${id}"]`);
-  await page.waitForSelector(`${by("presets")}:not([aria-expanded="true"])`);
+  await use(page, ui.example(id)).click();
+  await page.waitForSelector(`${ui.examples}:not([aria-expanded="true"])`);
 }
 
 /** Fails if anything stands out at the right of the window. */

@@ -2,7 +2,8 @@
 //   eval "$(cargo xtask env)" && node e2e/screenshot.mjs
 import { join } from "node:path";
 import { launch } from "./browser.mjs";
-import { by, seek } from "./page.mjs";
+import { find, ui, use } from "./controls.mjs";
+import { seek } from "./page.mjs";
 import { serve } from "./server.mjs";
 
 const here = import.meta.dirname;
@@ -16,12 +17,12 @@ const context = await browser.newContext({
 });
 const page = await context.newPage();
 await page.goto(site.url);
-await page.locator(".cm-content").waitFor();
+await page.locator(ui.editor).waitFor();
 // The leader has crashed, and its session is running out.
-await page.click(by("crash-leader"));
-await page.locator(by("cure")).waitFor();
+await use(page, ui.crashLeader).click();
+await page.locator(ui.cure).waitFor();
 await seek(page, 8_000);
-await page.locator(by("note")).getByRole("button", { name: "Close" }).click();
+await find.closeNote(page).click();
 // Fonts and charts settle with the editor.
 await page.waitForTimeout(500);
 await page.screenshot({ path: join(here, "../docs/images/playground.png") });

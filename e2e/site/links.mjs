@@ -1,8 +1,9 @@
 // The site of `cargo xtask site`: every link, the search, and the scripts in the documents.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, open } from "../page.mjs";
+import { open } from "../page.mjs";
 
 /** The links of a page, and the anchors in it. */
 function read(html) {
@@ -51,8 +52,8 @@ test("every link leads somewhere, wherever the site stands", async ({ url }) => 
 
 /** Searches for words, and returns the first results. */
 async function search(page, words) {
-  await page.click("#local-search button");
-  await page.fill("#localsearch-input", words);
+  await use(page, ui.docsSearch).click();
+  await use(page, ui.docsSearchField).fill(words);
   const results = page.locator(".VPLocalSearchBox .result");
   await results.first().waitFor();
   return results;
@@ -71,13 +72,13 @@ test("search finds settings and Chinese words", async ({ page, url }) => {
 
 test("scripts run in the documents and open in the playground", async ({ page, url }) => {
   await page.goto(`${url}docs/manual.html`);
-  await page.locator(".vp-doc a[href$='embedding.html']").first().click();
+  await use(page, ui.docsEmbedding).click();
   await page.waitForURL(/embedding\.html$/);
   const figure = page.locator("high-water").first();
   await figure.scrollIntoViewIfNeeded();
   await figure.locator("#verdict b", { hasText: "99 acknowledged records were lost." }).waitFor();
   assert.equal(await figure.locator("picture").isVisible(), false);
-  const [opened] = await Promise.all([page.waitForEvent("popup"), figure.locator("a").click()]);
+  const [opened] = await Promise.all([page.waitForEvent("popup"), find.playgroundOf(figure).click()]);
   await opened.locator(by("verdict")).waitFor();
   assert.match(await opened.locator(by("verdict")).innerText(), /99 acknowledged records were lost/);
 });
@@ -96,7 +97,7 @@ test("figures and text are accessible, in light and dark", async ({ page, url })
 
 test("the playground leads to the documents beside it", async ({ page, url }) => {
   await open(page, url);
-  const link = page.locator("a.docs").first();
+  const link = page.locator(ui.docs).first();
   await link.hover();
   assert.equal(await link.getAttribute("href"), "docs/manual.html");
 });
@@ -112,16 +113,16 @@ test("lessons keep their answers, hints and solutions until they are wanted", as
   await page.goto(`${url}docs/lessons/02-who-becomes-leader.html`);
   const text = page.locator(".vp-doc");
   assert.doesNotMatch(await text.innerText(), /leader of orders\/0 = 2|notices the crash/);
-  await page.getByText("Who is the leader at the end?").click();
+  await find.fold(page, "Who is the leader at the end?").click();
   await page.getByText("notices the crash").waitFor();
   assert.doesNotMatch(await text.innerText(), /replicas=\[1,3,2\]/);
-  await page.getByText("Solution", { exact: true }).click();
+  await find.fold(page, "Solution", { exact: true }).click();
   await page.getByText("replicas=[1,3,2]").first().waitFor();
 });
 
 test("each instant of a story opens in the playground", async ({ page, url }) => {
   await page.goto(`${url}docs/zh-Hans/stories/01-forgotten-follower.html`);
-  const links = page.getByRole("link", { name: "在实验台里看这一刻" });
+  const links = find.link(page, "在实验台里看这一刻");
   assert.equal(await links.count(), 5);
   await links.last().click();
   await page.locator(by("verdict")).waitFor();

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { bring, by, editor, fitsAcross, more, open, openWorked, preset, ready, tab, write } from "../page.mjs";
+import { bring, editor, fitsAcross, open, openWorked, preset, ready, write } from "../page.mjs";
 
 const AXE = readFileSync(join(import.meta.dirname, "../../node_modules/axe-core/axe.min.js"), "utf8");
 const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -38,56 +39,56 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await open(page, url);
   await editor(page);
   await lookInBoth(page, "the opening", found);
-  await page.click('[data-node="log-1"]');
+  await use(page, ui.part("log-1")).click();
   await lookInBoth(page, "the life of a record", found);
   await page.keyboard.press("Escape");
   await preset(page, "three-zones");
   await page.waitForSelector("[data-replica]");
   await lookInBoth(page, "the whole cluster", found);
-  await page.click(by("build"));
+  await use(page, ui.build).click();
   await lookInBoth(page, "the menu that adds parts", found);
   await preset(page, "crash-the-leader");
-  await page.click('[data-node="new-group"]');
-  await page.click('[data-node="consumer-a"]');
+  await use(page, ui.addGroup).click();
+  await use(page, ui.menuOf("consumer-a")).click();
   await lookInBoth(page, "the menu of a member", found);
   await page.keyboard.press("Escape");
-  await page.click(by("open-reference"));
+  await use(page, ui.openReference).click();
   await lookInBoth(page, "a group, and the reference", found);
-  await page.click(by("open-reference"));
-  await page.click(by("reset"));
-  await page.waitForSelector('[data-node="new-group"]');
-  await page.click(by("crash-leader"));
-  await page.waitForSelector(by("cure"));
+  await use(page, ui.openReference).click();
+  await use(page, ui.reset).click();
+  await page.waitForSelector(ui.addGroup);
+  await use(page, ui.crashLeader).click();
+  await page.waitForSelector(ui.cure);
   await lookInBoth(page, "a loss", found);
-  await more(page, "details");
+  await use(page, ui.details).click();
   await lookInBoth(page, "details of the verdict", found);
   await page.keyboard.press("Escape");
-  await more(page, "losses");
+  await use(page, ui.losses).click();
   await lookInBoth(page, "the search for losses", found);
   await page.keyboard.press("Escape");
-  await more(page, "why-worst");
+  await use(page, ui.explainWorst).click();
   await lookInBoth(page, "its reason", found);
-  await more(page, "sweep");
-  await page.click(by("sweep-start"));
+  await use(page, ui.sweep).click();
+  await use(page, ui.sweepStart).click();
   await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
   await lookInBoth(page, "all values of a setting", found);
-  await page.click(`${by("sweep")} td button.bad >> nth=-1`);
+  await use(page, `${ui.sweepCell}.bad >> nth=-1`).click();
   await page.waitForSelector(by("before-after"));
   await lookInBoth(page, "before and after", found);
-  await page.click(by("presets"));
+  await use(page, ui.examples).click();
   await lookInBoth(page, "the menu of examples", found);
   await page.keyboard.press("Escape");
   await tab(page, "logs");
-  await page.click(by("menu-2"));
+  await use(page, ui.logMenu(2)).click();
   await lookInBoth(page, "the menu of a broker", found);
   await page.keyboard.press("Escape");
   await page.keyboard.press("?");
   await page.waitForSelector("dialog.help[open]");
   await lookInBoth(page, "the help", found);
   await page.keyboard.press("Escape");
-  for (const [name, fold] of [["why", "decided-toggle"], ["requests"], ["controller", "metrics-toggle"], ["events", "charts-table"], ["records"], ["compare"]]) {
+  for (const [name, fold] of [["why", ui.decidedToggle], ["requests"], ["controller", ui.metricsToggle], ["events", ui.chartsTable], ["records"], ["compare"]]) {
     await tab(page, name);
-    if (fold) await page.click(by(fold));
+    if (fold) await use(page, fold).click();
     await lookInBoth(page, `the tab ${name}`, found);
   }
   await write(page, "brokers 1..3\ntopik orders\nrun 5s\n");
@@ -96,15 +97,15 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await bring(page, "header.bar", "default.replication.factor=1\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\nprocess.roles=broker,controller\n");
   await page.waitForSelector(`${by("simulated")} ~ * ${by("charts")} svg`);
   await lookInBoth(page, "a setup", found);
-  await page.click(by("apply-fix"));
+  await use(page, ui.applyFix).click();
   await page.waitForSelector(`${by("answer")}:not(.stale) ~ .applied`);
   await lookInBoth(page, "its patch", found);
   assert.deepEqual(found, []);
 });
 
 /** Dialogs and panels by the button that opens them; `null` closes with Escape. */
-const OPENS = [["legend", null], ["zoom-in", "zoom-whole"]];
-const IN_A_PAGE = [["more", null], ["add-fault", null], ["share-menu", null], ["presets", null]];
+const OPENS = [[ui.legend, null], [ui.zoomIn, ui.zoomWhole]];
+const IN_A_PAGE = [[ui.more, null], [ui.addFault, null], [ui.shareMenu, null], [ui.examples, null]];
 const SHAPES = [["a desk", 1280, 680, ""], ["a phone", 390, 844, ""], ["a frame", 640, 360, "?embed"]];
 for (const [shape, width, height, query] of SHAPES) {
   test.long(`no violation in what opens on ${shape}, light and dark`, async ({ page, url }) => {
@@ -112,15 +113,15 @@ for (const [shape, width, height, query] of SHAPES) {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: "reduce" });
     await open(page, url + query);
-    await page.click(by("crash-leader"));
-    await page.waitForSelector(by("cure"));
+    await use(page, ui.crashLeader).click();
+    await page.waitForSelector(ui.cure);
     await look(page, "the cluster", found);
     await tab(page, "charts");
-    for (const [opener, closer] of [...OPENS, ...(query ? [["why-worst", null]] : IN_A_PAGE)]) {
-      await page.locator(by(opener)).focus();
+    for (const [opener, closer] of [...OPENS, ...(query ? [[ui.whyWorst, null]] : IN_A_PAGE)]) {
+      await use(page, opener).focus();
       await page.keyboard.press("Enter");
       await lookInBoth(page, opener, found);
-      if (closer) await page.click(by(closer));
+      if (closer) await use(page, closer).click();
       else await page.keyboard.press("Escape");
     }
     assert.deepEqual(found, []);
@@ -152,7 +153,7 @@ test("no violation in larger clusters, on a phone, in Chinese, in a frame", asyn
 test("letters are shortcuts only as long as the reader wants them", async ({ page, url }) => {
   await openWorked(page, url);
   await page.keyboard.press("?");
-  const choice = page.locator(by("shortcuts"));
+  const choice = page.locator(ui.shortcuts);
   assert.ok(await choice.isChecked());
   await choice.uncheck();
   await page.keyboard.press("Escape");
@@ -167,7 +168,7 @@ test("letters are shortcuts only as long as the reader wants them", async ({ pag
   await page.waitForLoadState("networkidle");
   await page.reload();
   await ready(page);
-  await page.click(by("help"));
+  await use(page, ui.help).click();
   assert.ok(!(await choice.isChecked()), "the choice is kept");
 });
 
@@ -176,7 +177,7 @@ test("magnified four times, everything can be reached and nothing stays in the w
   await page.setViewportSize({ width: 320, height: 256 });
   await open(page, url);
   await fitsAcross(page);
-  await page.locator(by("crash-leader")).scrollIntoViewIfNeeded();
+  await page.locator(ui.crashLeader).scrollIntoViewIfNeeded();
   const fixed = await page.evaluate(() =>
     [...document.querySelectorAll("body *")].filter((element) => {
       const { position } = getComputedStyle(element);
@@ -185,6 +186,6 @@ test("magnified four times, everything can be reached and nothing stays in the w
     }).length,
   );
   assert.equal(fixed, 0);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
 });

@@ -1,8 +1,9 @@
 // The article beside the playground. crates/cli/tests/cli/article.rs checks its text against the runs.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, open, ready } from "../page.mjs";
+import { fitsAcross, open, ready } from "../page.mjs";
 
 const PAGES = ["learn.html", "learn.zh-Hans.html", "learn.zh-Hant.html"];
 
@@ -20,33 +21,33 @@ test("the first screen leads to the article, whose controls do what its text say
   await open(page, url);
   const loaded = [];
   context.on("request", (request) => loaded.push(request.url()));
-  await page.click(by("article"));
+  await use(page, ui.article).click();
   await page.getByRole("heading", { name: "How Kafka replication works" }).waitFor();
 
   const log = await figure(page, "a-log");
   assert.equal(await page.locator("main > high-water #bar").count(), 1, "figures out of sight don't run");
-  await log.getByRole("button", { name: "Send a record" }).click();
+  await find.sendRecord(log).click();
   await shows(log, "at offset 4");
-  await log.getByRole("button", { name: "Send a record" }).click();
+  await find.sendRecord(log).click();
   await shows(log, "at offset 5");
-  await log.getByRole("button", { name: "Start again" }).click();
+  await find.startAgain(log).click();
   await shows(log, "at offset 1");
 
   const minimum = await figure(page, "the-minimum");
-  await minimum.getByRole("slider", { name: "min.insync.replicas" }).press("ArrowRight");
+  await find.slider(minimum, "min.insync.replicas").press("ArrowRight");
   await shows(minimum, "failed writes: 2");
 
   const lost = await figure(page, "lost-records");
-  await lost.getByRole("button", { name: "Crash both leaders" }).click();
+  await find.crashBothLeaders(lost).click();
   const [one, all] = [0, 1].map((index) => lost.locator("high-water").nth(index));
   await shows(one, "2 lost");
   await shows(all, "5 acknowledged");
   assert.equal(loaded.filter((address) => address.endsWith("highwater_figure_bg.wasm")).length, 1);
 
-  await page.goto(await one.getByRole("link").getAttribute("href"));
+  await page.goto(await find.linkOf(one).getAttribute("href"));
   await page.locator(by("verdict"), { hasText: "2 acknowledged records were lost." }).waitFor();
   await page.goto(`${url}learn.zh-Hant.html`);
-  await page.getByRole("link", { name: "acks 在等什麼？" }).click();
+  await find.link(page, "acks 在等什麼？").click();
   await ready(page);
   await page.locator(".lesson", { hasText: "acks 在等什麼？" }).waitFor();
 });
@@ -55,7 +56,7 @@ test("a figure of the article pauses while it is out of sight", async ({ page, u
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${url}learn.html`);
   const election = await figure(page, "an-election");
-  await election.getByRole("button", { name: "Crash the leader" }).click();
+  await find.crashLeader(election).click();
   await shows(election, "session ends in");
   const ticks = await election.evaluate(async (element) => {
     const frames = async (count) => {
@@ -110,9 +111,9 @@ test("a slider begins at its first value if the script has none, and the figure 
   await page.goto(site.put("slider.html", `${head}<div style="height:calc(100vh - 60px)"></div>${element}`));
   await shows(page, "acks=0");
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-  assert.equal(await page.locator("#bar").getByRole("button", { name: "Play" }).count(), 1);
+  assert.equal(await find.play(page.locator("#bar")).count(), 1);
   await page.evaluate(() => scrollTo(0, 9999));
-  await page.locator("#bar").getByRole("button", { name: "Pause" }).waitFor();
+  await find.pause(page.locator("#bar")).waitFor();
 });
 
 test("a figure says what is wrong with its control", async ({ page, site }) => {

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { by, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { bring, by, fitsAcross, link, more, open, script, write } from "../page.mjs";
+import { bring, fitsAcross, link, open, script, write } from "../page.mjs";
 
 const LOGS = join(import.meta.dirname, "../../crates/incident/tests/cases/unclean-election");
 const service = (id) => `  kafka-${id}:
@@ -19,10 +20,10 @@ const TABLE = by("before-after");
 
 /** Goes to a control with Tab, or with the arrow keys in a menu, and presses Enter. */
 async function byKeyboard(page, selector) {
-  const target = page.locator(selector).first();
+  const target = (await reach(page, selector, (opener) => byKeyboard(page, opener))).first();
   await target.waitFor();
-  const key = selector.startsWith("[data-act") ? "ArrowDown" : "Tab";
-  const focus = () => target.evaluate((it, editor) => (it === document.activeElement ? "there" : document.activeElement.matches(editor) && "editor"), ".cm-content");
+  const key = (await target.getAttribute("role")) === "menuitem" ? "ArrowDown" : "Tab";
+  const focus = () => target.evaluate((it, editor) => (it === document.activeElement ? "there" : document.activeElement.matches(editor) && "editor"), ui.editor);
   for (let presses = 0, place; (place = await focus()) !== "there"; presses++) {
     assert.ok(presses < 200, `the keyboard doesn't reach ${selector}`);
     if (place === "editor") await page.keyboard.press("Escape");
@@ -31,7 +32,7 @@ async function byKeyboard(page, selector) {
   await page.keyboard.press("Enter");
 }
 
-const byMouse = (page, selector) => page.locator(selector).first().click();
+const byMouse = (page, selector) => use(page, selector).click();
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 const rows = (page) => page.locator(`${TABLE} tr`).evaluateAll((all) => all.map((row) => [...row.cells].map((it) => it.textContent)));
 
@@ -53,19 +54,19 @@ for (const [screen, width, height, means, press] of WAYS) {
     });
 
   journey("crash, fix, compare, share both", async ({ page, newPage }) => {
-    await press(page, by("crash-leader"));
-    await press(page, by("cure"));
+    await press(page, ui.crashLeader);
+    await press(page, ui.cure);
     assert.deepEqual(await column(page, "lost"), ["6", "0"]);
     assert.deepEqual(await column(page, "producer web"), ["acks=1", "acks=all"]);
     assert.match(await page.textContent(by("fate")), /The same 6 records are safe: they were written later, from 11\.4 s on/);
     await fitsAcross(page);
-    await press(page, by("share"));
+    await press(page, ui.share);
     await page.getByText("Link copied").waitFor();
     const other = await newPage();
     await open(other, await clipboard(page));
     await other.locator(`${by("charts")} text`, { hasText: "before: 6 lost" }).waitFor();
     assert.deepEqual(await rows(other), await rows(page));
-    await other.click(by("unpin"));
+    await use(other, ui.unpin).click();
     await other.waitForFunction(() => !location.hash.includes("&b="));
     assert.equal(await other.locator(TABLE).count(), 0);
   });
@@ -73,18 +74,18 @@ for (const [screen, width, height, means, press] of WAYS) {
   journey("paste, apply, clean, copy", async ({ page }) => {
     await bring(page, "body", COMPOSE);
     await page.waitForSelector(`${by("answer")}[data-tone="fair"]`);
-    await press(page, by("apply-fix"));
+    await press(page, ui.applyFix);
     await page.waitForSelector(`${by("answer")}[data-tone="good"]`);
     assert.deepEqual(await column(page, "findings"), ["2", "0"]);
     await fitsAcross(page);
-    await press(page, by("copy-fixed"));
+    await press(page, ui.copyFixed);
     await page.locator(by("answer")).getByText("copied").waitFor();
     const fixed = await clipboard(page);
     assert.equal(fixed.match(/# pinned/g).length, 3);
     assert.equal(fixed.match(/KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3/g).length, 3);
-    await press(page, by("undo-fix"));
+    await press(page, ui.undoFix);
     await page.waitForSelector(`${by("answer")}[data-tone="fair"]`);
-    assert.equal(await page.inputValue(by("file-text")), COMPOSE);
+    assert.equal(await page.inputValue(ui.fileText), COMPOSE);
   });
 
   journey("drop logs, see the outage, try what would have helped", async ({ page }) => {
@@ -93,12 +94,12 @@ for (const [screen, width, height, means, press] of WAYS) {
     await page.locator(by("answer")).getByText("Committed records were lost in orders/0.").waitFor();
     await page.locator(`${by("setup")} ${by("charts")} text`, { hasText: "no working leader" }).first().waitFor();
     await fitsAcross(page);
-    await press(page, by("play-again"));
+    await press(page, ui.playAgain);
     await page.locator(by("clock")).getByText(/\d\d:\d\d:\d\d/).waitFor();
-    await press(page, by("cure"));
+    await press(page, ui.cure);
     const [before, after] = await column(page, "lost");
     assert.ok(Number(before) > 0 && after === "0", `${before} and ${after}`);
-    await press(page, by("back-to-files"));
+    await press(page, ui.backToFiles);
     await page.locator(by("answer")).getByText("Committed records were lost in orders/0.").waitFor();
   });
 }
@@ -108,7 +109,7 @@ const PAUSE = "topic orders replicas=[1,2,3]\nproducer web acks=1 rate=20/s\nat 
 test("a pinned run stays through edits", async ({ page, url }) => {
   await open(page, url + link(PAUSE));
   await page.locator(by("verdict")).getByText("Writes stopped").first().waitFor();
-  await more(page, "pin");
+  await use(page, ui.pinRun).click();
   for (const [length, lost] of [["10s", "201"], ["13s", "261"]]) {
     await write(page, PAUSE.replace("3s", length));
     await page.locator(TABLE).getByText(lost).waitFor();
@@ -118,24 +119,24 @@ test("a pinned run stays through edits", async ({ page, url }) => {
 
 test("a grid shows how long a pause may last, and a cell opens its run", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent(PAUSE)}`);
-  await more(page, "sweep");
-  assert.equal(await page.getAttribute(by("sweep-values-0"), "aria-label"), 'Values of length of "pause broker 1"');
-  await page.fill(by("sweep-values-0"), "1s..200s:10ms");
-  await page.click(by("sweep-start"));
+  await use(page, ui.sweep).click();
+  assert.equal(await page.getAttribute(ui.sweepValues(0), "aria-label"), 'Values of length of "pause broker 1"');
+  await use(page, ui.sweepValues(0)).fill("1s..200s:10ms");
+  await use(page, ui.sweepStart).click();
   await page.locator(by("sweep")).getByText("the limit is 10,000").waitFor();
 
-  await page.fill(by("sweep-values-0"), "1s..60s:10ms");
-  await page.click(by("sweep-start"));
-  await page.waitForSelector(`${by("sweep")} td button`);
-  await page.click(by("sweep-start"));
+  await use(page, ui.sweepValues(0)).fill("1s..60s:10ms");
+  await use(page, ui.sweepStart).click();
+  await page.waitForSelector(ui.sweepCell);
+  await use(page, ui.sweepStart).click();
   await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
-  assert.ok((await page.locator(`${by("sweep")} td button`).count()) < 5_901, "it stopped");
+  assert.ok((await page.locator(ui.sweepCell).count()) < 5_901, "it stopped");
 
-  await page.fill(by("sweep-values-0"), "5s,10s");
-  await page.selectOption(by("sweep-name-1"), "acks");
-  await page.click(by("sweep-start"));
+  await use(page, ui.sweepValues(0)).fill("5s,10s");
+  await use(page, ui.sweepName(1)).selectOption("acks");
+  await use(page, ui.sweepStart).click();
   await page.locator(by("sweep")).getByText("6 of 6 runs").waitFor();
-  const cells = page.locator(`${by("sweep")} td button`);
+  const cells = page.locator(ui.sweepCell);
   assert.deepEqual((await cells.allTextContents()).map((text) => text.includes("201 lost")), [false, false, false, true, false, true]);
   await cells.nth(3).click();
   assert.deepEqual(await column(page, "lost"), ["0", "201"]);

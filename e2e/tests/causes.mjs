@@ -1,7 +1,8 @@
 // The causes of a harm: steps on the time axis, and the part that each fault's line plays.
 import assert from "node:assert/strict";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, link, more, open, write } from "../page.mjs";
+import { link, open, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..4
 topic orders replicas=[1,2,3]
@@ -23,16 +24,16 @@ test("the editor marks each fault, and the steps to a loss are on the time axis"
     ["at 10s pause brokers 2..3 for 3s", "cause"],
     ["at 12s crash broker 1", "cause"],
   ]);
-  await page.click(`${by("pin")}[title*="Broker 1 crashed at 12 s"]`);
+  await use(page, `${ui.pin}[title*="Broker 1 crashed at 12 s"]`).click();
   await page.waitForSelector(`${by("time")}[data-time-us="12000000"]`);
-  const pinned = await page.locator(by("pin")).evaluateAll((pins) => pins.flatMap((pin) => pin.title.split("\n")));
-  await more(page, "why-worst");
-  await page.click(`${by("why-story")} summary`);
+  const pinned = await page.locator(ui.pin).evaluateAll((pins) => pins.flatMap((pin) => pin.title.split("\n")));
+  await use(page, ui.explainWorst).click();
+  await use(page, ui.storyToggle).click();
   await page.waitForSelector(by("why-steps"));
-  const listed = await page.locator(`${by("why-steps")} li button > span`).allTextContents();
+  const listed = await page.locator(`${ui.whyStep} > span`).allTextContents();
   assert.deepEqual(pinned.toSorted(), listed.map((step, place) => `${place + 1}. ${step}`));
   await write(page, SCRIPT.replace(/^at 1.*\n/gm, ""));
-  await page.waitForSelector(by("pin"), { state: "detached" });
+  await page.waitForSelector(ui.pin, { state: "detached" });
   assert.deepEqual(await labels(page), [], "without a harm there are no causes");
 });
 
@@ -43,7 +44,7 @@ test("an outage's story stands beside the picture, and follows the clock", async
   await steps.filter({ hasText: "broker.session.timeout.ms" }).waitFor();
   await page.locator(by("phase")).nth(1).waitFor();
   for (const hasText of ["broker.session.timeout.ms", "request.timeout.ms"]) {
-    await steps.filter({ hasText }).getByRole("button").click();
+    await find.buttonOf(steps.filter({ hasText })).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
     await page.waitForSelector(".f-chain", { state: "attached" });
   }

@@ -1,7 +1,8 @@
 // The charts are the page: their size on three screens, their marks, and the time axis that zooms.
 import assert from "node:assert/strict";
+import { by, tab, tabByKeys, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, link, more, open, script, tab } from "../page.mjs";
+import { editor, link, open, script } from "../page.mjs";
 
 const LOSS_DRAWN = ':root:not([data-busy]) [data-mark="lost"]';
 
@@ -18,7 +19,7 @@ function assertNear(found, wanted, within) {
 async function crash(page, address) {
   await open(page, address);
   await tab(page, "charts");
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(LOSS_DRAWN);
   const { x, y, width, height } = await page.locator('[data-chart="offsets"]').boundingBox();
   return (seconds) => [x + (width * seconds) / 20, y + height / 2];
@@ -31,9 +32,9 @@ for (const [name, width, height, query, percent] of SCREENS) {
     await open(page, url + query);
     await tab(page, "charts");
     for (const state of ["before", "after"]) {
-      if (state === "after") await page.click(by("crash-leader"));
-      await page.waitForSelector(`:root:not([data-busy]):has(${by(state === "after" ? "cure" : "crash-leader")}) [data-chart]`);
-      const parts = ['[data-chart="isr"]', '[data-chart="offsets"]', by("verdict"), by("scrub"), ".canvas svg"];
+      if (state === "after") await use(page, ui.crashLeader).click();
+      await page.waitForSelector(`:root:not([data-busy]):has(${state === "after" ? ui.cure : ui.crashLeader}) [data-chart]`);
+      const parts = ['[data-chart="isr"]', '[data-chart="offsets"]', by("verdict"), ui.scrub, ".canvas svg"];
       const boxes = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
       const canvas = await page.locator(".charts .canvas").boundingBox();
       for (const [i, box] of boxes.entries()) {
@@ -52,21 +53,21 @@ test("the first screen has at most 150 words and 30 controls, nodes aside", asyn
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url);
   await editor(page);
-  const { words, controls } = await page.evaluate(() => {
+  const { words, controls } = await page.evaluate((editor) => {
     const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".visually-hidden, .skip, title, desc, style");
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     const texts = [...document.querySelectorAll("select")].filter(isSeen).map((list) => list.selectedOptions[0].text);
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-      if (isSeen(node.parentElement) && !node.parentElement.closest("select, .cm-content")) texts.push(node.data);
+      if (isSeen(node.parentElement) && !node.parentElement.closest(`select, ${editor}`)) texts.push(node.data);
     }
     // Highlighting cuts the script's words into pieces.
-    texts.push(document.querySelector(".cm-content").innerText);
+    texts.push(document.querySelector(editor).innerText);
     const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [contenteditable=true], [tabindex='0']");
     return {
       words: texts.join(" ").split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)),
       controls: [...all].filter((it) => isSeen(it) && !it.dataset.node).map((it) => it.dataset.testid ?? it.className),
     };
-  });
+  }, ui.editor);
   assert.ok(words.length <= 150, `${words.length}: ${words.join(" ")}`);
   assert.ok(controls.length <= 30, `${controls.length}: ${controls}`);
 });
@@ -81,7 +82,7 @@ test("a mouse zooms by a drag and by the wheel, and the track and the offsets fo
   await page.mouse.up();
   assertNear(await shown(page), [3, 5], 0.05);
   assert.ok(!(await ticks()).includes("20,000"), "the offsets have a new scale");
-  const fault = await page.locator(".track .fault").boundingBox();
+  const fault = await page.locator(ui.faultHandle).boundingBox();
   assertNear([fault.x + fault.width / 2], [at(10)[0]], 30);
 
   await page.mouse.dblclick(...at(10));
@@ -91,20 +92,20 @@ test("a mouse zooms by a drag and by the wheel, and the track and the offsets fo
   await page.keyboard.down("Control");
   await page.mouse.wheel(0, -150);
   await page.keyboard.up("Control");
-  await page.waitForSelector(by("zoom-whole"));
+  await page.waitForSelector(ui.zoomWhole);
   assertNear(await shown(page), [5, 15], 0.1);
 });
 
 test("a range can be dragged on the track too, and adds no fault", async ({ page, url }) => {
   const at = await crash(page, url);
-  const { y } = await page.locator(by("faults")).boundingBox();
+  const { y } = await page.locator(ui.faultTrack).boundingBox();
   await page.mouse.move(at(10)[0], y + 10);
   await page.mouse.down();
   await page.mouse.move(at(14)[0], y + 10, { steps: 3 });
   await page.mouse.up();
   assertNear(await shown(page), [10, 14], 0.05);
   assert.equal(await page.locator(by("fault-panel")).count(), 0);
-  assert.equal(await page.locator(".track .fault").count(), 0, "the crash is outside");
+  assert.equal(await page.locator(ui.faultHandle).count(), 0, "the crash is outside");
 });
 
 test("keys zoom down to a millisecond, and the window follows the clock", async ({ page, url }) => {
@@ -113,7 +114,7 @@ test("keys zoom down to a millisecond, and the window follows the clock", async 
   assert.deepEqual(await shown(page), [3.9995, 4.0005]);
   await page.keyboard.press("Shift+ArrowRight");
   assert.equal(await now(page), 4.0001);
-  await page.locator(by("scrub")).fill("4000.25");
+  await use(page, ui.scrub).fill("4000.25");
   assert.equal(await now(page), 4.00025);
   await page.keyboard.press("End");
   assert.deepEqual(await shown(page), [19.999, 20]);
@@ -138,7 +139,7 @@ test("the page stays busy until the charts fit the room that a longer verdict le
   const heights = () => page.locator(".charts .canvas").evaluate((it) => [it.clientHeight, it.querySelector("svg").viewBox.baseVal.height]);
   const [before] = await heights();
   await page.evaluate(() => (window.holdsSizes = true));
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(LOSS_DRAWN);
   const [room, drawn] = await heights();
   assert.ok(room < before, `${room} after ${before}`);
@@ -157,14 +158,14 @@ test("two fingers zoom", async ({ page, url }) => {
   await touch("touchStart", 4, 10);
   for (const second of [12, 14, 16]) await touch("touchMove", 4, second);
   await touch("touchEnd");
-  await page.waitForSelector(by("zoom-whole"));
+  await page.waitForSelector(ui.zoomWhole);
   await page.waitForFunction(() => document.querySelector("section.charts").dataset.toUs < 12.5e6);
   assertNear(await shown(page), [2, 12], 0.4);
 });
 
 test("Why? zooms to what it explains, and a link keeps all that is in view", async ({ newPage, page, url }) => {
   await crash(page, url);
-  await more(page, "why-worst");
+  await use(page, ui.explainWorst).click();
   const [from, to] = await shown(page);
   assert.ok(from > 2 && from < 4 && to > 11.275 && to < 14, `${from} to ${to}`);
   assert.equal(await now(page), 11.275);
@@ -172,7 +173,7 @@ test("Why? zooms to what it explains, and a link keeps all that is in view", asy
   await page.waitForSelector(".reason .named");
   const colours = await page.evaluate(() => [getComputedStyle(document.querySelector(".reason .named")).color, getComputedStyle(document.querySelector(".canvas .row.r1")).fill]);
   assert.equal(colours[0], colours[1], "broker 1 has one colour");
-  await page.click(`${by("why-story")} summary`);
+  await use(page, ui.storyToggle).click();
   await page.waitForFunction(() => location.hash.includes("story"));
   const other = await newPage();
   for (const address of [page.url(), page.url().replace("#", "?embed#")]) {
@@ -182,7 +183,7 @@ test("Why? zooms to what it explains, and a link keeps all that is in view", asy
     assert.equal(await other.textContent(by("why")), await page.textContent(by("why")));
     await other.waitForSelector(`${by("why-story")}[open]`);
   }
-  await page.click(by("cure"));
+  await use(page, ui.cure).click();
   await page.waitForSelector('[data-mark="lost"]', { state: "detached" });
   assert.match(await script(page), /acks=all/);
   assert.deepEqual(await shown(page), [from, to], "the fix is seen in the same window");
@@ -191,12 +192,11 @@ test("Why? zooms to what it explains, and a link keeps all that is in view", asy
 test("every tab opens and closes by keyboard, and the time axis stays", async ({ page, url }) => {
   await crash(page, url);
   for (const [name, part] of [["why", "why"], ["logs", "stage"], ["requests", "messages"], ["controller", "controller"], ["events", "events"], ["records", "records"], ["compare", "compare"]]) {
-    await page.locator(by(name === "why" ? "tab-why" : "tab-more")).press("Enter");
-    if (name !== "why") await page.locator(`[data-act="tab-${name}"]`).press("Enter");
+    await tabByKeys(page, name);
     await page.waitForSelector(`${by("pane")} ${by(part)}`);
-    assert.ok(await page.isVisible(by("scrub")), name);
+    assert.ok(await page.isVisible(ui.scrub), name);
   }
-  await page.locator(by("close-tab")).press("Enter");
+  await use(page, ui.closeTab).press("Enter");
   await page.waitForSelector(".tabs:focus-within");
   assert.equal(await page.locator(by("pane")).count(), 0);
 });
@@ -213,7 +213,7 @@ run 40s
 test("a row of the overview opens its partition, by mouse and by keyboard", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url + link(ZONES));
-  const rows = page.locator(by("overview-row"));
+  const rows = page.locator(ui.overviewRow);
   await rows.nth(1).waitFor();
   assert.ok((await rows.count()) < 12, "equal histories are grouped");
   const partitions = await rows.evaluateAll((all) => all.map((row) => row.dataset.partition));
@@ -222,7 +222,7 @@ test("a row of the overview opens its partition, by mouse and by keyboard", asyn
   assert.ok(row.y < plot.y);
   await page.mouse.click(plot.x + plot.width / 2, row.y + row.height / 2);
   await page.waitForSelector(`${by("charts")}[data-partition="${partitions.at(-1)}"]`);
-  for (let i = 1; i < partitions.length; i += 1) await page.locator(by("overview-rows")).press("ArrowUp");
+  for (let i = 1; i < partitions.length; i += 1) await use(page, ui.overviewRows).press("ArrowUp");
   await page.waitForSelector(`${by("charts")}[data-partition="${partitions[0]}"]`);
   await tab(page, "logs");
   assert.equal(await page.getAttribute(by("stage"), "data-partition"), partitions[0]);

@@ -1,23 +1,23 @@
 // The picture of the cluster: it plays by itself, and its parts offer faults and settings.
 import assert from "node:assert/strict";
+import { by, crashPart, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, open, openExample, script, seek, tab, uncovered } from "../page.mjs";
+import { open, openExample, script, seek, uncovered } from "../page.mjs";
 
-const node = (name) => `[data-node="${name}"]`;
 const now = async (page) => Number(await page.getAttribute(by("time"), "data-time-us"));
-const plays = (page, is) => page.waitForSelector(`${by("play")}[data-playing="${is}"]`);
+const plays = (page, is) => page.waitForSelector(`${ui.play}[data-playing="${is}"]`);
 const shows = (page, words) => page.locator(`${by("flow")} .drawn svg`).getByText(words).first().waitFor();
 
 test("the picture plays on arrival, and the crash is watched with its verdict already there", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, url);
   await plays(page, true);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
   assert.match(await script(page), /^at \S+ crash broker 1$/m);
   await plays(page, true);
   const start = await now(page);
-  assert.equal(await page.getAttribute(node("broker-1"), "data-state"), "down");
+  assert.equal(await page.getAttribute(ui.part("broker-1"), "data-state"), "down");
   await page.waitForFunction(([time, from]) => document.querySelector(time).dataset.timeUs > from, [by("time"), start]);
   await shows(page, "down, still leader");
 });
@@ -35,7 +35,7 @@ test("the clock rests while the browser's tab is hidden", async ({ page, url }) 
   });
   await hide(true);
   // A frame may still be under way.
-  await page.locator(by("tab-animation")).click();
+  await use(page, ui.tab("animation")).click();
   await frames();
   const rested = await now(page);
   await frames();
@@ -47,18 +47,17 @@ test("the clock rests while the browser's tab is hidden", async ({ page, url }) 
 test("on a laptop the picture and the charts are both in sight", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openExample(page, url, "two-zones");
-  await page.waitForSelector(`${by("scrub")}[max="60000"]`);
+  await page.waitForSelector(`${ui.scrub}[max="60000"]`);
   await seek(page, 40_000);
   await shows(page, "1 of 3 up: no majority");
-  await uncovered(page, `${node("controller-101")}, ${node("rack-a")}, ${node("broker-4")}, .charts .canvas`);
+  await uncovered(page, `${ui.part("controller-101")}, ${ui.part("rack-a")}, ${ui.part("broker-4")}, .charts .canvas`);
 });
 
 for (const [name, width, height, query] of [["a phone", 390, 844, ""], ["a frame", 640, 360, "?embed"]]) {
   test(`on ${name} the picture comes first, and the charts are one tap away`, async ({ page, url }) => {
     await page.setViewportSize({ width, height });
     await open(page, url + query);
-    await page.click(node("broker-1"));
-    await page.click(by("crash-node"));
+    await crashPart(page, "broker-1");
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
     await tab(page, "charts");
     await page.locator('[data-mark="lost"]').first().waitFor();
@@ -69,29 +68,28 @@ for (const [name, width, height, query] of [["a phone", 390, 844, ""], ["a frame
 
 test("a group is built, given a client and crashed without typing", async ({ page, url }) => {
   await open(page, url);
-  await page.click(node("new-group"));
+  await use(page, ui.addGroup).click();
   const cells = page.locator(`${by("group-table")} tbody :is(th, td)`);
   await cells.first().waitFor();
   assert.deepEqual(await cells.allTextContents(), ["app", "0", "0", "0 s"]);
-  await page.click(node("consumer-a"));
-  await page.selectOption(by("node-client"), "librdkafka");
-  await page.selectOption(by("node-commit"), "after");
+  await use(page, ui.menuOf("consumer-a")).click();
+  await use(page, ui.partField("client")).selectOption("librdkafka");
+  await use(page, ui.partField("commit")).selectOption("after");
   await page.keyboard.press("Escape");
   await seek(page, 9_000);
-  await page.click(node("consumer-a"));
-  await page.click(by("crash-node"));
+  await crashPart(page, "consumer-a");
   assert.match(await script(page), /^consumer a group.id=app client=librdkafka commit=after\nat 9s crash consumer a$/m);
   await page.waitForSelector(`${by("group-table")} .hot`);
 });
 
 test("the keyboard reaches a controller's crash, and returns to the controller", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent("controllers 101..103\ntopic orders\nproducer web\nrun 20s\n")}&t=3s`);
-  await page.locator(node("producer-web")).focus();
+  await use(page, ui.part("producer-web")).focus();
   const focused = () => page.evaluate(() => document.activeElement.dataset.node);
   for (let stops = 0; stops < 12 && (await focused()) !== "controller-101"; stops += 1) await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await page.waitForSelector(`${by("crash-node")}:focus`);
+  await page.waitForSelector(`${ui.crashPart}:focus`);
   await page.keyboard.press("Enter");
   assert.match(await script(page), /^at 3s crash controller 101$/m);
-  await page.waitForSelector(`${node("controller-101")}:focus`);
+  await page.waitForSelector(`${ui.part("controller-101")}:focus`);
 });

@@ -1,8 +1,9 @@
 // The same failures under other replication schemes, beside the run.
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
+import { by, reach, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, link, open, openExample, script, tab, write } from "../page.mjs";
+import { fitsAcross, link, open, openExample, script, write } from "../page.mjs";
 
 const stage = (page, name) => page.waitForSelector(`${by("compare")}[data-stage="${name}"]`);
 
@@ -12,7 +13,7 @@ test("the page compares as the tool does, and says when that is of an earlier sc
 }) => {
   await openExample(page, url, "compare");
   await page.keyboard.press("c");
-  await page.click(by("compare-run"));
+  await use(page, ui.compareRun).click();
   await stage(page, "done");
   const text = await script(page);
   const report = JSON.parse((await highwater(["compare", "-", "--json"], text)).stdout);
@@ -26,7 +27,7 @@ test("the page compares as the tool does, and says when that is of an earlier sc
   const wanted = report.schemes.map(({ id, lost, acknowledged }) => [id, lost, acknowledged]);
   assert.deepEqual(rows, wanted);
   assert.ok(wanted.some(([, lost]) => lost > 0) && wanted.some(([, lost]) => lost === 0));
-  assert.equal(await page.locator(by("compare-run")).count(), 0, "there is nothing more to compare");
+  assert.equal(await page.locator(ui.compareRun).count(), 0, "there is nothing more to compare");
   const raft = page.locator(`${by("compare")} tr[data-scheme="majority-quorum"] td`);
   assert.equal(await raft.last().locator("span").textContent(), "3", "copies to survive a crash");
   await page.waitForSelector(`${by("compare-chart")} svg`);
@@ -36,11 +37,11 @@ test("the page compares as the tool does, and says when that is of an earlier sc
   await stage(page, "stale");
   const stale = page.locator(`${by("compare")} .results.stale tbody tr`);
   assert.equal(await stale.count(), rows.length, "still there, and marked");
-  await page.click(by("compare-run"));
+  await use(page, ui.compareRun).click();
   await stage(page, "done");
   await write(page, `${text}\nnonsense`);
   await stage(page, "stale");
-  assert.ok(await page.isDisabled(by("compare-run")));
+  assert.ok(await page.isDisabled(ui.compareRun));
 });
 
 test("every column is visible on a laptop, for the partition that lost records", async ({ page, url }) => {
@@ -56,7 +57,7 @@ test("every column is visible on a laptop, for the partition that lost records",
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, `${url}#p:${encodeURIComponent(lines.join("\n"))}&charts=compare`);
   await stage(page, "done");
-  const partition = page.locator(by("compare-partition"));
+  const partition = await reach(page, ui.comparePartition);
   assert.equal(await partition.inputValue(), "payments/1");
   const own = page.locator(`${by("compare")} tr[data-scheme="kafka"]`);
   assert.match(await own.textContent(), /acks=all\/1 by producer, min\.insync\.replicas=1/);
@@ -66,7 +67,7 @@ test("every column is visible on a laptop, for the partition that lost records",
   const [room, box] = [await panel.boundingBox(), await last.boundingBox()];
   assert.ok(box.x + box.width <= room.x + room.width, JSON.stringify([box, room]));
   await partition.selectOption("payments/0");
-  await page.click(by("compare-run"));
+  await use(page, ui.compareRun).click();
   await stage(page, "done");
   await page.waitForSelector(`${by("compare")} tr[data-scheme="kafka"][data-lost="0"]`);
 });
@@ -79,19 +80,19 @@ test("it is stopped with a click, and the page answers meanwhile", async ({ page
     "run 120s",
   ].join("\n");
   await open(page, url + link(long));
-  await page.waitForSelector(`${by("scrub")}[max="120000"]`);
+  await page.waitForSelector(`${ui.scrub}[max="120000"]`);
   await tab(page, "compare");
-  await page.click(by("compare-run"));
+  await use(page, ui.compareRun).click();
   await stage(page, "running");
   // Time goes on meanwhile.
-  await page.locator(by("scrub")).fill("5000");
+  await use(page, ui.scrub).fill("5000");
   await page.waitForSelector(`${by("time")}[data-time-us="5000000"]`);
-  await page.click(by("compare-stop"));
+  await use(page, ui.compareStop).click();
   await page.waitForFunction(
     (selector) => ["idle", "stopped"].includes(document.querySelector(selector).dataset.stage),
     by("compare"),
   );
-  assert.ok(await page.isVisible(by("compare-run")));
+  assert.ok(await page.isVisible(ui.compareRun));
 });
 
 test("on a phone the comparison has a tab, dark and in Chinese", async ({ page, url }) => {
@@ -99,7 +100,7 @@ test("on a phone the comparison has a tab, dark and in Chinese", async ({ page, 
   await page.emulateMedia({ colorScheme: "dark" });
   await open(page, `${url}?lang=zh-Hans`);
   await tab(page, "compare");
-  await page.click(by("compare-run"));
+  await use(page, ui.compareRun).click();
   await stage(page, "done");
   await page.waitForSelector(`${by("compare-chart")} svg[lang="zh-Hans"]`);
   await fitsAcross(page);

@@ -1,18 +1,18 @@
 // What the controls do: each edits the script, or moves through time.
 import assert from "node:assert/strict";
+import { actOnLog, by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, leads, open, openExample, openWorked, script, seek, stage, tab } from "../page.mjs";
+import { editor, hasFocus, leads, open, openExample, openWorked, script, seek, stage } from "../page.mjs";
 
 test("a click on a broker adds a line, runs it, and undo takes it back", async ({ page, url }) => {
   await openWorked(page, url);
   await editor(page);
   const before = await script(page);
   await seek(page, 12_500);
-  await page.click(by("menu-3"));
-  await page.click('[data-act="Crash"]');
+  await actOnLog(page, 3, "Crash");
   await page.waitForFunction(
     ([selector, old]) => document.querySelector(selector).value !== old,
-    [by("plain-editor"), before],
+    [ui.plainEditor, before],
   );
   assert.match(await script(page), /at 12500ms +crash broker 3\n|at 12\.5s +crash broker 3\n/);
   assert.equal((await stage(page)).timeUs, 12_500_000, "the page stays at its instant");
@@ -21,7 +21,7 @@ test("a click on a broker adds a line, runs it, and undo takes it back", async (
   await page.keyboard.press("Control+z");
   await page.waitForFunction(
     ([selector, old]) => document.querySelector(selector).value === old,
-    [by("plain-editor"), before],
+    [ui.plainEditor, before],
   );
   await page.waitForSelector(`${by("broker-3")}[data-status="leader"]`);
 });
@@ -40,11 +40,11 @@ test("time moves by keys, buttons, events, charts and playing", async ({ page, u
   assert.equal(await time(), 1_500_000);
   await page.keyboard.press("End");
   assert.equal(await time(), 34_000_000);
-  await page.click(by("previous"));
+  await use(page, ui.previous).click();
   assert.equal(await time(), 30_000_000);
-  await page.click(by("next"));
+  await use(page, ui.next).click();
   assert.equal(await time(), 34_000_000);
-  await page.click(`${by("events")} li button[data-time-us="8000000"]`);
+  await use(page, ui.eventAt(8_000_000)).click();
   assert.equal(await time(), 8_000_000);
   assert.equal(await page.textContent(by("time")), "8.000 s");
   assert.match(await page.textContent(`${by("events")} li.now`), /Broker 1 crashes \(kill -9\)/);
@@ -63,21 +63,21 @@ test("time moves by keys, buttons, events, charts and playing", async ({ page, u
   await later(8_000_000);
 
   // The choice of speed appears with the first playing.
-  await page.click(by("play"));
-  await page.click(`${by("play")}[data-playing="true"]`);
+  await use(page, ui.play).click();
+  await use(page, `${ui.play}[data-playing="true"]`).click();
   await page.keyboard.press("Home");
-  await page.selectOption(by("speed"), { index: 0 });
-  await page.locator(".events h2").click();
+  await use(page, ui.speed).selectOption({ index: 0 });
+  await use(page, ui.eventsHeading).click();
   await page.keyboard.press("Space");
   await later(0);
-  await page.click(`${by("play")}[data-playing="true"]`);
+  await use(page, `${ui.play}[data-playing="true"]`).click();
   const stopped = await time();
   for (let frames = 0; frames < 5; frames += 1) await page.evaluate(() => new Promise(requestAnimationFrame));
   assert.equal(await time(), stopped);
 
   // At the speed before, this would take minutes.
-  await page.selectOption(by("speed"), { label: "16×" });
-  await page.click(by("play"));
+  await use(page, ui.speed).selectOption({ label: "16×" });
+  await use(page, ui.play).click();
   await later(34_000_000 - 1);
 });
 
@@ -86,26 +86,25 @@ test("events can be filtered and searched", async ({ page, url }) => {
   await tab(page, "events");
   const count = async () => Number(await page.getAttribute(by("events"), "data-count"));
   const key = await count();
-  await page.selectOption(by("filter"), "all");
+  await use(page, ui.filter).selectOption("all");
   assert.ok((await count()) > key);
-  await page.fill(by("search"), "unfenced");
+  await use(page, ui.search).fill("unfenced");
   const found = await page.locator(`${by("events")} li span:nth-child(3)`).allTextContents();
   assert.deepEqual(found, ["Broker 2 is unfenced", "Broker 1 is unfenced"]);
 });
 
 test("menus and dialogs open, close and keep the focus", async ({ page, url }) => {
   await openWorked(page, url);
-  await page.click(by("menu-1"));
+  await use(page, ui.logMenu(1)).click();
   await page.keyboard.press("ArrowDown");
-  const act = () => page.evaluate(() => document.activeElement.dataset.act);
-  assert.equal(await act(), "Wipe", "broker 1 is down: start, then wipe");
+  assert.ok(await hasFocus(page, ui.entry("Wipe")), "broker 1 is down: start, then wipe");
   await page.keyboard.press("Escape");
-  assert.equal(await page.evaluate(() => document.activeElement.dataset.testid), "menu-1");
+  assert.ok(await hasFocus(page, ui.logMenu(1)));
   await page.keyboard.press("?");
   await page.waitForSelector("dialog.help[open]");
   await page.keyboard.press("Escape");
   await page.waitForSelector("dialog.help", { state: "detached" });
-  await page.click(by("presets"));
+  await use(page, ui.examples).click();
   await page.waitForSelector(".presets nav");
   await page.keyboard.press("Escape");
   await page.waitForSelector(".presets nav", { state: "detached" });
@@ -115,9 +114,9 @@ test("many partitions: choose one in the overview", async ({ page, url }) => {
   await openExample(page, url, "five-brokers");
   await tab(page, "controller");
   await page.waitForSelector(by("overview"));
-  await page.click(`${by("overview")} tbody tr:nth-child(4) button`);
+  await use(page, ui.partitionInTable(4)).click();
   await page.waitForSelector(`${by("charts")}[data-partition="orders/3"]`);
-  await page.selectOption(by("partition"), { label: "orders/7" });
+  await use(page, ui.partition).selectOption({ label: "orders/7" });
   await page.waitForSelector(`${by("charts")}[data-partition="orders/7"]`);
   await seek(page, 5_000);
   const leads = await page
@@ -150,13 +149,13 @@ test("the full editor offers words and explains settings", async ({ page, url })
 test("the focus stays with its entry while the others of a menu change", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent("topic orders replicas=[1,2,3]\nat 5s crash broker 1\nrun 10s")}&t=1s`);
   await tab(page, "logs");
-  await page.click(by("menu-1"));
-  await page.focus('[data-act="SlowDisk"]');
+  await use(page, ui.logMenu(1)).click();
+  await use(page, ui.entry("SlowDisk")).focus();
   // The clock passes the crash, as it does while playing.
-  await page.locator(by("scrub")).evaluate((slider) => {
+  await page.locator(ui.scrub).evaluate((slider) => {
     slider.value = 6_000;
     slider.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  await page.waitForSelector('[role="menu"] [data-act="Start"]');
-  assert.equal(await page.evaluate(() => document.activeElement.dataset.act), "SlowDisk");
+  await page.waitForSelector(`[role="menu"] ${ui.entry("Start")}`);
+  assert.ok(await hasFocus(page, ui.entry("SlowDisk")));
 });

@@ -1,7 +1,8 @@
 // Why something happened, what would have helped, and whose rules hold.
 import assert from "node:assert/strict";
+import { by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, link, moreByKeys, open, openExample, openWorked, script, seek, tab } from "../page.mjs";
+import { editor, link, open, openExample, openWorked, script, seek } from "../page.mjs";
 
 test("the page says why the leader changed, and goes back to the fault", async ({ page, url }) => {
   await openWorked(page, url);
@@ -12,14 +13,14 @@ test("the page says why the leader changed, and goes back to the fault", async (
   assert.match(await page.textContent(by("why-reason")), /^Broker 1 crashed at 8 s/);
   assert.doesNotMatch(told, /R\d+\.\d+/, "rules are for contributors");
   const story = page.locator(by("why-story"));
-  await story.locator("summary").click();
+  await use(page, ui.storyToggle).click();
   assert.match(await why.locator("a").first().getAttribute("href"), /^https:\/\//);
-  await story.getByRole("button", { name: "Broker 1 crashed at 8 s" }).click();
+  await find.storyStep(story, "Broker 1 crashed at 8 s").click();
   await page.waitForSelector(`${by("time")}[data-time-us="8000000"]`);
   const place = () => why.locator(".figures").textContent();
   await seek(page, 0);
   assert.match(await place(), /^1 \/ \d+$/);
-  const next = why.getByRole("button", { name: "What happened next" });
+  const next = find.whyNext(why);
   const places = [];
   while (await next.isEnabled()) {
     await next.click();
@@ -27,7 +28,7 @@ test("the page says why the leader changed, and goes back to the fault", async (
     assert.ok(places.length < 50, places.join());
   }
   assert.equal(new Set(places).size, places.length, "each once");
-  const previous = why.getByRole("button", { name: "What happened before" });
+  const previous = find.whyPrevious(why);
   const back = [await place()];
   while (await previous.isEnabled()) {
     await previous.click();
@@ -43,28 +44,28 @@ test("what would have helped is found by trying, and tried with a click", async 
   await editor(page);
   const before = await script(page);
   assert.deepEqual(await page.locator(by("lost-by")).allTextContents(), ["lost (acks-1)20", "lost (acks-0)20"]);
-  assert.equal(await page.textContent('[data-number="lost"] button'), "List the lost records");
-  assert.equal(await page.inputValue(by("set-acks-3")), "0");
+  assert.equal(await page.textContent(ui.listLost), "List the lost records");
+  assert.equal(await page.inputValue(ui.setting("acks-3")), "0");
   const place = () => page.locator(by("charts")).boundingBox();
-  const [button, list] = [page.locator(by("more")), page.locator(by("advice"))];
+  const [button, list] = [page.locator(ui.more), page.locator(by("advice"))];
   const charts = await place();
-  await moreByKeys(page, "advise");
+  await use(page, ui.advise).press("Enter");
   await page.waitForSelector(`${by("advice")}[data-finished="true"]`);
   assert.deepEqual(await place(), charts, "the list lies over the charts");
   await page.keyboard.press("Escape");
   await list.waitFor({ state: "detached" });
   assert.equal(await button.evaluate((node) => node === document.activeElement), true);
-  await moreByKeys(page, "advise");
+  await use(page, ui.advise).press("Enter");
   const first = list.locator(".harm li.fully").first();
   assert.match(await first.textContent(), /Prevents it: acks=all/);
-  await first.getByRole("button").press("Enter");
+  await find.buttonOf(first).press("Enter");
   await page.waitForSelector('[data-number="lost"][data-value="0"]', { state: "attached" });
   assert.equal(await list.count(), 0);
   const changed = before.replace("acks-1 acks=1", "acks-1 acks=all").replace("acks-0 acks=0", "acks-0 acks=all");
   assert.equal(await script(page), changed);
   const note = page.locator(by("note"));
   assert.match(await note.textContent(), /With acks=all for producers acks-1, acks-0: lost 40 → 0\./);
-  await page.click(by("undo"));
+  await use(page, ui.undo).click();
   await page.waitForSelector('[data-number="lost"][data-value="40"]');
   assert.equal(await script(page), before);
   assert.equal(await note.count(), 0);
@@ -81,11 +82,11 @@ test("one click runs the script by the rules of another release", async ({ page,
     "expect acknowledged records lost > 9 before kafka 4.1",
   ].join("\n");
   await open(page, url + link(text));
-  await page.waitForSelector('[data-testid="verdict"][data-held="0"][data-expected="1"]', { state: "attached" });
+  await page.waitForSelector(`${by("verdict")}[data-held="0"][data-expected="1"]`, { state: "attached" });
   const release = page.locator(by("release"));
   assert.equal(await release.locator("[aria-pressed=true]").textContent(), "4.0");
-  await release.locator('[data-release="4.1"]').click();
-  await page.waitForSelector('[data-testid="verdict"][data-held="1"][data-expected="1"]', { state: "attached" });
+  await use(page, ui.release("4.1")).click();
+  await page.waitForSelector(`${by("verdict")}[data-held="1"][data-expected="1"]`, { state: "attached" });
   assert.match(await script(page), /^kafka 4\.1\n/);
   await page.keyboard.press("Escape");
 });

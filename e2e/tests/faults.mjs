@@ -1,19 +1,19 @@
 // Faults without a word typed: dropped on the time line, dragged, stretched, and taken back.
 import assert from "node:assert/strict";
+import { by, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, open, script, seek } from "../page.mjs";
+import { editor, open, script, seek } from "../page.mjs";
 
 const holds = (page, words) =>
   page.waitForFunction(
     ([selector, part]) => document.querySelector(selector).value.includes(part),
-    [by("plain-editor"), words],
+    [ui.plainEditor, words],
   );
 
 /** Adds a fault of broker 2 by the menu. */
 async function add(page, act) {
-  await page.click(by("add-fault"));
-  await page.selectOption(by("fault-broker"), { label: "broker 2" });
-  await page.click(`${by("fault-panel")} [data-act="${act}"]`);
+  await use(page, ui.faultBroker).selectOption({ label: "broker 2" });
+  await use(page, ui.fault(act)).click();
 }
 
 test("a crash is dropped on the time line, dragged to 5 s, and taken back", async (tools) => {
@@ -21,16 +21,16 @@ test("a crash is dropped on the time line, dragged to 5 s, and taken back", asyn
   await open(page, url);
   await editor(page);
   const before = await script(page);
-  const box = await page.locator(by("faults")).boundingBox();
+  const box = await page.locator(ui.faultTrack).boundingBox();
   const middle = box.y + box.height / 2;
   const second = box.width / 20;
   await page.mouse.click(box.x + 6 * second, middle);
   const panel = await page.locator(by("fault-panel")).boundingBox();
   assert.ok(panel.x >= 0 && panel.x + panel.width <= 1440 && panel.y + panel.height <= 900);
-  await page.click(`${by("fault-panel")} [data-act="Crash"]`);
+  await use(page, ui.fault("Crash")).click();
   await holds(page, "\nat 6s crash broker 1\n");
   const dropped = await script(page);
-  const grip = page.locator("[data-grip]").first();
+  const grip = page.locator(ui.grip).first();
   const { x, y, width, height } = await grip.boundingBox();
   // A drag that ends where it began leaves no tooltip behind.
   await page.mouse.move(x + width / 2, y + height / 2);
@@ -50,27 +50,26 @@ test("a crash is dropped on the time line, dragged to 5 s, and taken back", asyn
   await holds(page, "\nat 5.1s crash broker 1\n");
   await grip.press("Control+z");
   await holds(page, "\nat 5s crash broker 1\n");
-  await page.locator("[data-grip]").first().press("Control+z");
+  await use(page, ui.grip).press("Control+z");
   await page.waitForFunction(
     ([selector, text]) => document.querySelector(selector).value === text,
-    [by("plain-editor"), dropped],
+    [ui.plainEditor, dropped],
   );
-  await page.locator("[data-grip]").first().press("Control+z");
+  await use(page, ui.grip).press("Control+z");
   await page.waitForFunction(
     ([selector, text]) => document.querySelector(selector).value === text,
-    [by("plain-editor"), before],
+    [ui.plainEditor, before],
   );
 });
 
 test("the menu of faults stays open for brokers that are down", async ({ page, url }) => {
   await open(page, url);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await seek(page, 6000);
-  await page.click(by("add-fault"));
-  const choice = page.locator(by("fault-broker"));
+  const choice = await reach(page, ui.faultBroker);
   for (const [broker, act] of [["2", "Crash"], ["1", "Start"], ["3", "Crash"]]) {
     await choice.selectOption({ label: `broker ${broker}` });
-    await page.locator(`${by("fault-panel")} [data-act="${act}"]`, { hasText: `broker ${broker}` }).waitFor();
+    await page.locator(ui.fault(act), { hasText: `broker ${broker}` }).waitFor();
   }
 });
 
@@ -79,14 +78,14 @@ test("a pause is added by menu and stretched", async ({ page, url }) => {
   await editor(page);
   await add(page, "Pause");
   await holds(page, "\nat 4s pause broker 2 for 2s\n");
-  await page.locator(`${by("faults")} .label`, { hasText: "Pause broker 2" }).waitFor();
-  const end = page.locator(".track .fault.end");
+  await page.locator(`${ui.faultTrack} .label`, { hasText: "Pause broker 2" }).waitFor();
+  const end = page.locator(`${ui.faultHandle}.end`);
   const { x, y, width, height } = await end.boundingBox();
-  const { width: all } = await page.locator(by("faults")).boundingBox();
+  const { width: all } = await page.locator(ui.faultTrack).boundingBox();
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2 + all / 20, y + height / 2, { steps: 5 });
   await page.mouse.up();
   await holds(page, "\nat 4s pause broker 2 for 3s\n");
-  assert.equal(await page.locator("[data-grip]").count(), 2);
+  assert.equal(await page.locator(ui.grip).count(), 2);
 });

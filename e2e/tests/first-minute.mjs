@@ -1,8 +1,9 @@
 // The first minute: lose records with one click, understand why with the second, prevent it with
 // the third; on a desk and on a phone, without scrolling.
 import assert from "node:assert/strict";
+import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, more, open, ready, script, seek, stage, tab, uncovered } from "../page.mjs";
+import { editor, fitsAcross, open, ready, script, seek, stage, uncovered } from "../page.mjs";
 
 /** Fails unless the element is wholly in the window as it stands. */
 async function inSight(page, selector) {
@@ -25,8 +26,8 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     await inSight(page, ".intro p");
     assert.equal((await script(page)).trim().split("\n").length, 5);
     const before = await inSight(page, by("charts"));
-    await inSight(page, by("crash-leader"));
-    await page.click(by("crash-leader"));
+    await inSight(page, ui.crashLeader);
+    await use(page, ui.crashLeader).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
     assert.match(await page.textContent(by("verdict")), /6 acknowledged records were lost\./);
     const after = await inSight(page, by("charts"));
@@ -35,21 +36,21 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     await inSight(page, by("flow"));
     await tab(page, "charts");
     await inSight(page, '[data-mark="lost"] >> nth=0');
-    await uncovered(page, ".note, .verdict .sentence, .track .fault, .transport .play");
+    await uncovered(page, `.note, .verdict .sentence, ${ui.faultHandle}, ${ui.play}`);
     // The crash causes the outage. Shown only after the fix, it would look like its price.
     await inSight(page, ".verdict .parts");
-    await uncovered(page, `${by("presets")} :text("(edited)")`);
-    await inSight(page, by("tab-why"));
-    await page.click(by("tab-why"));
+    await uncovered(page, `${ui.examples} :text("(edited)")`);
+    await inSight(page, ui.tab("why"));
+    await use(page, ui.tab("why")).click();
     await page.waitForSelector(`${by("why-reason")} .named`);
     await inSight(page, by("why-reason"));
     const reason = await page.textContent(by("why-reason"));
     const acks = "Broker 1 was the leader. With acks=1 it acknowledged them without waiting for its followers.";
     assert.equal(reason, `${acks} Only broker 1 had them, and it crashed at 4 s.`);
-    await uncovered(page, ".note, .why .reason, .transport .play, .transport output");
-    await inSight(page, by("cure"));
+    await uncovered(page, `.note, .why .reason, ${ui.play}, .transport output`);
+    await inSight(page, ui.cure);
     const loss = await inSight(page, by("verdict"));
-    await page.click(by("cure"));
+    await use(page, ui.cure).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
     assert.match(await script(page), /^producer web acks=all rate=1000\/s$/m);
     assert.match(await page.textContent(by("before-after")), /Before\s*acks=1\s*6.*After\s*acks=all\s*0/s);
@@ -57,7 +58,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     assert.equal(await page.locator('[data-mark="lost"]').count(), 0);
     const verdict = await inSight(page, by("verdict"));
     if (name === "a desk") assert.equal(verdict.height, loss.height, "the verdict keeps its height");
-    await uncovered(page, ".note, .verdict .sentence, .why .reason, .track .fault");
+    await uncovered(page, `.note, .verdict .sentence, .why .reason, ${ui.faultHandle}`);
   });
 }
 
@@ -65,23 +66,23 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
   test(`the same in a frame of ${width} by ${height}, with nothing cut off`, async ({ page, url }) => {
     await page.setViewportSize({ width, height });
     await open(page, `${url}?embed`);
-    await inSight(page, by("crash-leader"));
+    await inSight(page, ui.crashLeader);
     await tab(page, "logs");
     // The browser refuses to click what something else covers.
-    for (const broker of [1, 2, 3]) await page.click(by(`quick-${broker}`), { trial: true });
+    for (const broker of [1, 2, 3]) await use(page, ui.quick(broker)).click({ trial: true });
     await tab(page, "charts");
-    await page.click(by("crash-leader"));
+    await use(page, ui.crashLeader).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
-    await inSight(page, `${by("faults")} .fault`);
+    await inSight(page, ui.faultHandle);
     await fitsAcross(page);
-    await inSight(page, by("why-worst"));
-    await page.click(by("why-worst"));
+    await inSight(page, ui.whyWorst);
+    await use(page, ui.whyWorst).click();
     await page.waitForSelector(`${by("why-reason")} .named`);
     await inSight(page, by("why-reason"));
     await uncovered(page, ".note, .brand, .why .reason");
-    await inSight(page, by("cure"));
+    await inSight(page, ui.cure);
     await fitsAcross(page);
-    await page.click(by("cure"));
+    await use(page, ui.cure).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
     await page.waitForSelector(`${by("charts")} svg`);
     if (width >= 640) await inSight(page, `${by("charts")} .canvas`);
@@ -104,20 +105,20 @@ for (const [query, width] of [["", 1280], ["?embed", 640], ["?embed", 400]]) {
 test("a small phone shows the reason and the lost records, and a note leaves the buttons free", async ({ page, url }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await open(page, url);
-  const [play, add] = [await inSight(page, by("play")), await inSight(page, by("add-fault"))];
+  const [play, add] = [await inSight(page, ui.play), await inSight(page, ui.addFault)];
   assert.ok(add.y < play.y + play.height, "the buttons are in one row");
-  await page.click(by("crash-leader"));
-  await more(page, "why-worst");
+  await use(page, ui.crashLeader).click();
+  await use(page, ui.explainWorst).click();
   // The reason grows when its causes are found.
   await page.waitForSelector(`:root:not([data-busy]) ${by("pane")}:focus .reason .named`);
   await uncovered(page, ".note, .why .reason");
-  await page.click(by("tab-charts"));
-  await page.click(`${by("verdict")} [data-number="lost"] button`);
+  await use(page, ui.tab("charts")).click();
+  await use(page, ui.listLost).click();
   await page.waitForSelector(`${by("pane")}:focus`);
-  await uncovered(page, `${by("records")} [data-fate="lost"]`);
-  await page.click(by("tab-charts"));
+  await uncovered(page, ui.fate("lost"));
+  await use(page, ui.tab("charts")).click();
   await inSight(page, ".verdict .sentence");
-  await uncovered(page, ".transport .play");
+  await uncovered(page, ui.play);
 });
 
 test("the longest verdict fits on a phone", async ({ page, url }) => {
@@ -131,7 +132,7 @@ test("the longest verdict fits on a phone", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent(lines.join("\n"))}`);
   const sentence = page.locator(`${by("verdict")} .sentence span`).last();
   assert.match(await sentence.textContent(), /No write has succeeded since/);
-  const [{ y, height }, next] = [await sentence.boundingBox(), await inSight(page, by("more"))];
+  const [{ y, height }, next] = [await sentence.boundingBox(), await inSight(page, ui.more)];
   assert.ok(y + height <= next.y, `${y + height} reaches into the buttons at ${next.y}`);
 });
 
@@ -139,16 +140,16 @@ test("on a phone a note leaves the tabs free, and the tab Script begins with the
   const { page, url } = tools;
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   // The second half of a double click on "Crash the leader".
-  await page.dispatchEvent(by("cure"), "click", { detail: 2 });
+  await use(page, ui.cure).dispatchEvent("click", { detail: 2 });
   await seek(page, 1_000);
   assert.match(await script(page), /acks=1/);
-  await page.click(by("cure"));
+  await use(page, ui.cure).click();
   await page.waitForSelector(by("note"));
   await page.evaluate(() => scrollTo(0, 400));
   // The browser refuses to click what something else covers.
-  await page.click(by("tab-script"));
+  await use(page, ui.tab("script")).click();
   const field = await editor(page);
   const [{ y }, settings] = [await field.boundingBox(), await page.locator(".settings").boundingBox()];
   assert.ok(y < 300 && settings.y > y, `the script at ${y}, the settings at ${settings.y}`);

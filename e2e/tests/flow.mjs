@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { highwater } from "../cli.mjs";
+import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, open, seek } from "../page.mjs";
+import { open, seek } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 link broker 1 <-> brokers 2..3 latency=200ms
@@ -19,7 +20,7 @@ const FLOW = `${by("flow")} .drawn svg`;
 async function openFlow(page, url, millis) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, `${url}${LINK}&t=0s`);
-  await page.locator(by("tab-animation")).press("Enter");
+  await use(page, ui.tab("animation")).press("Enter");
   await page.waitForSelector(FLOW);
   await seek(page, millis);
 }
@@ -30,14 +31,14 @@ test("records move, slowly around a failure, and lost ones stay in sight", async
   await openFlow(page, url, 1_000);
   const [pane, picture] = await Promise.all([by("flow"), FLOW].map((it) => page.locator(it).boundingBox()));
   assert.ok(Math.abs(pane.width - picture.width) < 2 && Math.abs(pane.height - picture.height) < 2);
-  await page.selectOption(by("speed"), { label: "Follow a record" });
-  await page.locator(by("play")).press("Enter");
+  await use(page, ui.speed).selectOption({ label: "Follow a record" });
+  await use(page, ui.play).press("Enter");
   await says(page, "Producer web sends record");
   await page.waitForSelector(`${FLOW} .f-trip`);
-  await page.selectOption(by("speed"), { label: "Slow at faults" });
-  await page.locator(by("scrub")).fill("3900");
+  await use(page, ui.speed).selectOption({ label: "Slow at faults" });
+  await use(page, ui.scrub).fill("3900");
   await says(page, "broker 1 crashed");
-  await page.locator(by("play")).press("Enter");
+  await use(page, ui.play).press("Enter");
   await seek(page, 15_000);
   await page.waitForSelector(`${FLOW}[role="img"][aria-label$="Records lost so far: 10."] .f-heap`, { state: "attached" });
 });
@@ -48,17 +49,15 @@ test("with reduced motion no record travels", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await seek(page, 3_901);
   await page.waitForSelector(`${FLOW}[aria-label*="3.901 s"]:not(:has(.f-trip))`);
-  await page.selectOption(by("speed"), { label: "Slow at faults" });
-  await page.click(by("play"));
+  await use(page, ui.speed).selectOption({ label: "Slow at faults" });
+  await use(page, ui.play).click();
   await says(page, "slow motion 1/4");
   assert.equal(await page.locator(`${FLOW} .f-trip`).count(), 0);
 });
 
 /** Saves a picture by keyboard; gives the file's name and its bytes. */
 async function save(page, form) {
-  await page.locator(by("share-menu")).press("Enter");
-  if (form !== "animation") await page.locator('[data-act="formats"]').press("Enter");
-  const pressed = page.locator(`.share [data-act="${form}"]`).press("Enter");
+  const pressed = use(page, ui.shareAs(form)).press("Enter");
   const [download] = await Promise.all([page.waitForEvent("download"), pressed]);
   return [download.suggestedFilename(), await readFile(await download.path())];
 }

@@ -2,56 +2,56 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { by, find, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, more, open, script, uncovered, write } from "../page.mjs";
+import { editor, fitsAcross, open, script, uncovered, write } from "../page.mjs";
 
 test("a new reader finds the lessons and finishes the first one", async ({ page, url }) => {
   await open(page, url);
   await editor(page);
-  await page.click(by("presets"));
-  await page.click(by("learn"));
+  await use(page, ui.learn).click();
   const lesson = page.locator(by("lesson"));
   await lesson.getByRole("heading", { name: "What is a replica?" }).waitFor();
   assert.equal(await page.locator(by("verdict")).count(), 0, "the run would give the answer away");
-  await lesson.locator(by("bet")).getByRole("button", { name: "no", exact: true }).click();
+  await find.answer(lesson.locator(by("bet")), "no").click();
   await lesson.getByText("Right.", { exact: true }).waitFor();
   await page.locator(by("verdict")).getByText(/^Writes stopped.*No acknowledged record was lost/).waitFor();
-  await page.click(by("next-step"));
+  await use(page, ui.nextStep).click();
   await lesson.getByRole("heading", { name: "Add a replica" }).waitFor();
-  await page.click(by("hint"));
+  await use(page, ui.hint).click();
   assert.equal(await lesson.locator(".hints li").count(), 1);
-  await page.click(".cm-folded");
-  await page.waitForSelector(".cm-folded", { state: "detached" });
+  await use(page, ui.unfold).click();
+  await page.waitForSelector(ui.unfold, { state: "detached" });
   const start = await script(page);
   await write(page, start.replace("[1,2,3]\n", "[1,2,3,4]\n"));
   await page.waitForSelector(`${by("lesson")}[data-finished="true"]`);
   await lesson.getByText("Goal reached.").waitFor();
-  await page.click(by("reset"));
+  await use(page, ui.reset).click();
   assert.equal(await script(page), start);
   // The browser keeps what is finished.
-  await page.click(by("next-step"));
+  await use(page, ui.nextStep).click();
   await page.waitForFunction(() => location.hash === "#lesson=2");
   await page.reload();
   await lesson.getByRole("heading", { name: "Who becomes leader?" }).waitFor();
-  assert.match(await page.locator(`${by("lessons")} option`).first().textContent(), /^✓ 1\./);
+  assert.match(await page.locator(`${ui.lessons} option`).first().textContent(), /^✓ 1\./);
 });
 
 test("a step shows the cluster from its first screen, and only the controls that it needs", async ({ page, url }) => {
   await open(page, `${url}#lesson=1`);
   await page.locator(`${by("flow")} svg`).getByText("broker 1").waitFor();
-  const seen = () => Promise.all([".script", by("add-fault"), by("verdict"), by("tab-records")].map((it) => page.isVisible(it)));
+  const seen = () => Promise.all([".script", ui.addFault, by("verdict"), ui.tab("records")].map((it) => page.isVisible(it)));
   assert.deepEqual(await seen(), [false, false, false, false]);
-  await page.locator(by("bet")).getByRole("button").first().click();
+  await find.firstAnswer(page).click();
   await page.waitForSelector(by("verdict"));
   assert.deepEqual(await seen(), [false, false, true, false]);
-  await page.click(by("next-step"));
-  await page.waitForSelector(by("hint"));
+  await use(page, ui.nextStep).click();
+  await page.waitForSelector(ui.hint);
   assert.deepEqual(await seen(), [true, true, true, false]);
 });
 
 test("a reload after an answer shows the same step, with its result", async ({ page, url }) => {
   await open(page, `${url}#lesson=3`);
-  await page.locator(by("bet")).getByRole("button").first().click();
+  await find.firstAnswer(page).click();
   const shown = () => Promise.all([page.textContent(by("lesson")), page.getAttribute(by("time"), "data-time-us")]);
   const before = await shown();
   await page.reload();
@@ -61,26 +61,26 @@ test("a reload after an answer shows the same step, with its result", async ({ p
 
 test("a reload keeps what the reader wrote in a step, until it is reset", async ({ page, url }) => {
   await open(page, `${url}#lesson=1&step=2`);
-  await page.waitForSelector(by("hint"));
+  await page.waitForSelector(ui.hint);
   const start = await script(page);
   const again = async () => {
     await page.reload();
-    await page.waitForSelector(`:root:not([data-busy]) ${by("reset")}`);
+    await page.waitForSelector(`:root:not([data-busy]) ${ui.reset}`);
     return script(page);
   };
   await write(page, `# Mine.\n${start}`);
   assert.equal(await again(), `# Mine.\n${start}`);
-  await page.click(by("reset"));
-  await page.click(by("undo"));
+  await use(page, ui.reset).click();
+  await use(page, ui.undo).click();
   assert.equal(await again(), `# Mine.\n${start}`);
-  await page.click(by("reset"));
+  await use(page, ui.reset).click();
   assert.equal(await again(), start);
 });
 
 test("two pages keep each other's scripts of lessons", async ({ newPage, page, url }) => {
   const other = await newPage();
   await Promise.all([open(page, `${url}#lesson=1&step=2`), open(other, `${url}#lesson=2&step=2`)]);
-  for (const it of [page, other]) await it.waitForSelector(by("hint"));
+  for (const it of [page, other]) await it.waitForSelector(ui.hint);
   const heard = other.evaluate(
     () => new Promise((resolve) => addEventListener("storage", ({ newValue }) => newValue?.includes("# One.") && resolve())),
   );
@@ -94,11 +94,11 @@ for (const width of [688, 390]) {
   test.long(`in a frame ${width} px wide, the cluster is in sight below each lesson`, async ({ page, url }) => {
     await page.setViewportSize({ width, height: 1100 });
     await open(page, `${url}?bare#lesson=1`);
-    await page.waitForSelector(by("lessons"));
-    const count = await page.locator(`${by("lessons")} option`).count();
-    const choices = page.locator(`${by("bet")} button:enabled`);
+    await page.waitForSelector(ui.lessons);
+    const count = await page.locator(`${ui.lessons} option`).count();
+    const choices = page.locator(ui.openChoice);
     for (let index = 0; index < count; index++) {
-      await page.selectOption(by("lessons"), { index });
+      await use(page, ui.lessons).selectOption({ index });
       while (await choices.count()) await choices.first().click();
       await page.waitForSelector(`:root:not([data-busy], :has(.running)) ${by("verdict")}`);
       await uncovered(page, by("flow"));
@@ -110,11 +110,12 @@ for (const width of [688, 390]) {
 
 test("the line that counts the script's problems is in sight beside a lesson", async ({ page, url }) => {
   await open(page, `${url}#lesson=1&step=2`);
-  await page.waitForSelector(".problems .summary");
+  await page.waitForSelector(ui.problemCount);
   for (const height of [900, 680]) {
     await page.setViewportSize({ width: 1440, height });
-    const [line, panel] = await page.evaluate(() =>
-      [".problems .summary", ".script"].map((part) => document.querySelector(part).getBoundingClientRect().bottom),
+    const [line, panel] = await page.evaluate(
+      (parts) => parts.map((part) => document.querySelector(part).getBoundingClientRect().bottom),
+      [ui.problemCount, ".script"],
     );
     assert.ok(line <= panel, `${line} is below ${panel} at a height of ${height}`);
   }
@@ -122,9 +123,9 @@ test("the line that counts the script's problems is in sight beside a lesson", a
 
 test("beside a lesson, the settings are all in sight", async ({ page, url }) => {
   await open(page, `${url}#lesson=1`);
-  await page.locator(by("bet")).getByRole("button").first().click();
-  await page.click(by("next-step"));
-  await page.locator(by("hint")).waitFor();
+  await find.firstAnswer(page).click();
+  await use(page, ui.nextStep).click();
+  await page.locator(ui.hint).waitFor();
   const { clientHeight, scrollHeight } = await page.locator(by("settings")).evaluate((settings) => ({
     clientHeight: settings.clientHeight,
     scrollHeight: settings.scrollHeight,
@@ -136,15 +137,15 @@ test("in a low window, answers and the next step stay visible, and Enter twice s
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, `${url}#lesson=4`);
   for (const [place, name] of ["[1,2,3]", "[1,2]"].entries()) {
-    await page.locator(by("bet")).nth(place).getByRole("button", { name, exact: true }).click();
+    await find.answer(page.locator(by("bet")).nth(place), name).click();
   }
-  const parts = [`${by("lesson")} .bet:nth-of-type(2) [role="status"]`, by("next-step")];
+  const parts = [`${by("lesson")} .bet:nth-of-type(2) [role="status"]`, ui.nextStep];
   const within = (part) => page.evaluate(([lesson, part]) => {
     const [panel, own] = [lesson, part].map((name) => document.querySelector(name).getBoundingClientRect());
     return own.height > 0 && own.top >= panel.top && own.bottom <= panel.bottom;
   }, [by("lesson"), part]);
   for (const part of parts) assert.ok(await within(part), part);
-  await page.focus(by("next-step"));
+  await use(page, ui.nextStep).focus();
   await page.keyboard.press("Enter");
   const heading = `${by("lesson")} h2`;
   const before = await page.textContent(heading);
@@ -155,9 +156,8 @@ test("in a low window, answers and the next step stay visible, and Enter twice s
 
 test("the search of the menu finds lessons", async ({ page, url }) => {
   await open(page, url);
-  await page.click(by("presets"));
-  await page.fill(by("find-script"), "high watermark");
-  await page.locator("[data-lesson]").first().click();
+  await use(page, ui.findScript).fill("high watermark");
+  await use(page, ui.foundLesson).click();
   await page.locator(by("lesson")).getByRole("heading", { name: "What can consumers read?" }).waitFor();
 });
 
@@ -165,7 +165,7 @@ test("lessons come in the reader's language", async ({ page, url }) => {
   await open(page, `${url}?lang=zh-Hant#lesson=3`);
   const lesson = page.locator(by("lesson"));
   await lesson.getByRole("heading", { name: "acks 在等什麼？" }).waitFor();
-  await page.selectOption(by("language"), "zh-Hans");
+  await use(page, ui.language).selectOption("zh-Hans");
   await lesson.getByRole("heading", { name: "acks 在等什么？" }).waitFor();
 });
 
@@ -175,9 +175,9 @@ test("on a phone a lesson fits, beside the cluster and the script", async ({ con
   await open(page, `${url}#lesson=1`);
   await page.locator(by("bet")).waitFor();
   await fitsAcross(page);
-  await page.locator(by("bet")).getByRole("button").first().tap();
-  await page.locator(by("next-step")).tap();
-  await page.locator(by("hint")).waitFor();
+  await find.firstAnswer(page).tap();
+  await use(page, ui.nextStep).tap();
+  await page.locator(ui.hint).waitFor();
   await page.locator(".script").waitFor();
   await fitsAcross(page);
   // The lesson is far above the line that the reader changes.
@@ -187,26 +187,25 @@ test("on a phone a lesson fits, beside the cluster and the script", async ({ con
   await reached.waitFor();
   const { y, height } = await reached.boundingBox();
   assert.ok(y >= 0 && y + height <= 844, `it is at ${y}`);
-  await page.locator(by("note-next")).tap();
+  await use(page, ui.noteNext).tap();
   await page.locator(by("lesson")).getByRole("heading", { name: "Who becomes leader?" }).waitFor();
   await page.context().close();
 });
 
 test("nothing gives a lesson's answers away before it is finished", async ({ page, url }) => {
   await open(page, `${url}#lesson=3`);
-  await page.locator(by("bet")).getByRole("button").first().click();
-  const offers = page.locator([by("cure"), by("cure-ask"), ...["advise", "losses", "sweep"].map((id) => `[data-act="${id}"]`)].join(", "));
+  await find.firstAnswer(page).click();
+  const offers = page.locator([ui.cure, ui.cureAsk, ui.advise, ui.losses, ui.sweep].join(", "));
   for (const step of ["What does acks wait for?", "Lose nothing"]) {
     await page.getByRole("heading", { name: step }).waitFor();
-    await page.click(by("why-worst"));
-    await page.click(by("more"));
-    await page.waitForSelector('[data-act="details"]');
+    await use(page, ui.whyWorst).click();
+    await (await reach(page, ui.details)).waitFor();
     assert.equal(await offers.count(), 0, step);
     await page.keyboard.press("Escape");
-    if (step !== "Lose nothing") await page.click(by("next-step"));
+    if (step !== "Lose nothing") await use(page, ui.nextStep).click();
   }
-  await page.click(by("solve"));
-  await more(page, "losses");
+  await use(page, ui.solve).click();
+  await use(page, ui.losses).click();
   await page.waitForSelector(by("losses-list"));
 });
 
@@ -214,8 +213,7 @@ test("an author opens a lesson, and hands it out as a link", async ({ page, newP
   const text = readFileSync(join(import.meta.dirname, "../../docs/writing-lessons.md"), "utf8");
   const lesson = text.split("````")[1].replace(/^.*\n/, "");
   const choose = async (text) => {
-    await page.click(by("presets"));
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.click(by("open-file"))]);
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), use(page, ui.openFile).click()]);
     await chooser.setFiles({ name: "takes-over.md", mimeType: "text/markdown", buffer: Buffer.from(text) });
   };
   await open(page, url);
@@ -230,11 +228,11 @@ test("an author opens a lesson, and hands it out as a link", async ({ page, newP
   await open(other, page.url());
   await other.getByRole("heading", { name: "Who takes over?" }).waitFor();
   // What its reader writes is kept.
-  await other.locator(by("bet")).getByRole("button").first().click();
-  await other.click(by("next-step"));
+  await find.firstAnswer(other).click();
+  await use(other, ui.nextStep).click();
   await write(other, `# Mine.\n${await script(other)}`);
   await other.reload();
-  await other.locator(by("bet")).getByRole("button").first().click();
-  await other.click(by("next-step"));
+  await find.firstAnswer(other).click();
+  await use(other, ui.nextStep).click();
   assert.match(await script(other), /^# Mine/);
 });

@@ -1,8 +1,9 @@
 // The menu of scripts, the reader's own among them; and the forms in which one shares.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, link, open, script, seek, stage, write } from "../page.mjs";
+import { editor, fitsAcross, link, open, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic mine replicas=[3,1,2]
@@ -12,11 +13,11 @@ run 20s
 
 test("scripts are found by typing and chosen with the keyboard", async ({ page, url }) => {
   await open(page, url);
-  await page.click(by("presets"));
-  await page.waitForSelector(`${by("find-script")}:focus`);
+  await use(page, ui.examples).click();
+  await page.waitForSelector(`${ui.findScript}:focus`);
   await page.keyboard.type("can't write");
-  await page.waitForSelector("[data-preset][data-found]");
-  const items = page.locator("[data-preset]");
+  await page.waitForSelector(`${ui.anyExample}[data-found]`);
+  const items = page.locator(ui.anyExample);
   const found = await items.evaluateAll((all) => all.map((item) => item.dataset.preset));
   assert.equal(found[0], "two-replicas-minimum-two", found.join());
   await page.keyboard.press("ArrowDown");
@@ -24,11 +25,11 @@ test("scripts are found by typing and chosen with the keyboard", async ({ page, 
   assert.equal(await page.evaluate(() => document.activeElement.dataset.preset), found[1]);
   // A letter goes into the field, not to the page, where `e` would open the editor.
   await page.keyboard.press("e");
-  assert.equal(await page.inputValue(by("find-script")), "can't writee");
+  assert.equal(await page.inputValue(ui.findScript), "can't writee");
   await page.keyboard.press("Backspace");
   await page.keyboard.press("Enter");
-  await page.waitForSelector(by("find-script"), { state: "detached" });
-  await page.waitForSelector(`${by("presets")}:focus`);
+  await page.waitForSelector(ui.findScript, { state: "detached" });
+  await page.waitForSelector(`${ui.examples}:focus`);
   assert.match(await page.title(), /^Two replicas, min.insync.replicas=2, one broker down/);
   // It opens when writes are refused, with the answer and the thread that asks.
   const about = page.locator(by("about"));
@@ -37,13 +38,13 @@ test("scripts are found by typing and chosen with the keyboard", async ({ page, 
   await page.waitForSelector(`${by("time")}[data-time-us="6000000"]`);
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
-  await page.waitForSelector(by("find-script"), { state: "detached" });
-  await page.waitForSelector(`${by("presets")}:focus`);
+  await page.waitForSelector(ui.findScript, { state: "detached" });
+  await page.waitForSelector(`${ui.examples}:focus`);
 });
 
 test("a menu that is closed before it has opened gives the focus back", async ({ page, url }) => {
   await open(page, url);
-  const focused = await page.evaluate(async (button) => {
+  const isFocused = await page.evaluate(async (button) => {
     const presets = document.querySelector(button);
     const changed = () =>
       new Promise((then) => {
@@ -58,29 +59,27 @@ test("a menu that is closed before it has opened gives the focus back", async ({
     await closes;
     await new Promise(requestAnimationFrame);
     await new Promise(requestAnimationFrame);
-    return document.activeElement.dataset.testid;
-  }, by("presets"));
-  assert.equal(focused, "presets");
+    return document.activeElement.matches(button);
+  }, ui.examples);
+  assert.ok(isFocused);
 });
 
 test("one's own scripts are named, deleted and brought back", async ({ page, url }) => {
   await open(page, url);
   await write(page, SCRIPT);
   await page.waitForSelector(`${by("charts")}[data-partition="mine/0"]`);
-  await page.click(by("presets"));
-  await page.click(by("new"));
+  await use(page, ui.newScript).click();
   await page.waitForSelector(by("empty"));
   assert.equal(await script(page), "");
-  await page.waitForSelector(".cm-content:focus");
-  await page.click(by("presets"));
-  await page.click(by("rename"));
-  await page.waitForSelector(`${by("script-name")}:focus`);
+  await page.waitForSelector(`${ui.editor}:focus`);
+  await use(page, ui.renameScript).click();
+  await page.waitForSelector(`${ui.scriptName}:focus`);
   await page.keyboard.type("Before the upgrade");
   await page.keyboard.press("Enter");
-  const own = page.locator("[data-own]");
+  const own = page.locator(ui.ownScript);
   await own.getByText("Before the upgrade").waitFor();
-  await page.click(by("delete"));
-  await page.waitForSelector(`${by("restore")}:focus`);
+  await use(page, ui.deleteScript).click();
+  await page.waitForSelector(`${ui.restoreScript}:focus`);
   assert.equal(await own.count(), 0);
   await page.keyboard.press("Enter");
   await own.click();
@@ -92,8 +91,8 @@ test("on a phone both menus fit, and no keyboard covers them", async ({ context,
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
   const page = await (await context.browser().newContext(phone)).newPage();
   await open(page, url);
-  for (const menu of ["presets", "share-menu"]) {
-    await page.tap(by(menu));
+  for (const menu of [ui.examples, ui.shareMenu]) {
+    await use(page, menu).tap();
     const popup = page.locator(".bar .popup");
     await popup.waitFor();
     await fitsAcross(page);
@@ -109,12 +108,7 @@ test("on a phone both menus fit, and no keyboard covers them", async ({ context,
   await page.context().close();
 });
 
-/** Chooses a form in the menu beside "Share". */
-async function share(page, form) {
-  await page.click(by("share-menu"));
-  if (!["link", "html", "png", "animation"].includes(form)) await page.click('[data-act="formats"]');
-  await page.click(`.share [data-act="${form}"]`);
-}
+const share = (page, form) => use(page, ui.shareAs(form)).click();
 
 test("the embed code shows the same instant", async ({ page, context, site, url, newPage }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
@@ -123,7 +117,7 @@ test("the embed code shows the same instant", async ({ page, context, site, url,
   await seek(page, 7_125);
   await share(page, "html");
   await page.waitForSelector(by("note"));
-  await page.waitForSelector(`${by("share-menu")}:focus`);
+  await page.waitForSelector(`${ui.shareMenu}:focus`);
   const code = await page.evaluate(() => navigator.clipboard.readText());
   const book = await newPage();
   const head = '<!doctype html><title>A book</title><link rel="icon" href="data:,">';
@@ -148,7 +142,7 @@ test("pictures have a heading, charts, and a background of their own", async ({ 
   assert.match(svg.toString(), />No acknowledged record was lost\.<\/text>/);
   const grounds = { light: [255, 255, 255, 255], dark: [23, 30, 38, 255] };
   for (const [theme, ground] of Object.entries(grounds)) {
-    await page.selectOption(by("theme"), theme);
+    await use(page, ui.theme).selectOption(theme);
     const [name, png] = await save(page, "png");
     assert.equal(name, "mine-3-brokers-acks-1.png");
     const seen = await page.evaluate(async (base64) => {
@@ -178,9 +172,9 @@ test("what cannot be copied is shown to be copied by hand", async ({ page, url }
   const forms = { link: /#d1:/, mdx: /\{\{ border: 0 \}\}/, markdown: /\.svg\)\]\(http/ };
   for (const [form, words] of Object.entries(forms)) {
     await share(page, form);
-    assert.match(await page.inputValue(by("copy-text")), words);
+    assert.match(await page.inputValue(ui.copyText), words);
     await page.keyboard.press("Escape");
     await page.waitForSelector("dialog", { state: "detached" });
-    await page.waitForSelector(`${by("share-menu")}:focus`);
+    await page.waitForSelector(`${ui.shareMenu}:focus`);
   }
 });

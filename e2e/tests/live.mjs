@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Bench, TOOL, until } from "../clients/cluster.mjs";
+import { find, ui } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import kafkajs from "kafkajs";
 
@@ -40,7 +41,7 @@ test("a click crashes the leader under a running program", async ({ page }) => {
     });
     await page.mouse.click(x, y);
     await page.waitForSelector(`#cluster .f-leads:not([data-node=${first}])`, { state: "attached" });
-    await page.getByRole("button", { name: `Start ${first.replace("-", " ")}` }).waitFor();
+    await find.start(page, first.replace("-", " ")).waitFor();
     assert.match(await page.textContent("#script"), new RegExp(`\nat \\S+ crash ${first.replace("-", " ")}\n$`));
     await write();
     await picture("program app: 4 acknowledged");
@@ -50,7 +51,7 @@ test("a click crashes the leader under a running program", async ({ page }) => {
     process.kill(tool.pid, "SIGTERM");
     await page.getByText("The run ended at").waitFor();
     assert.match(await page.textContent("h1"), /^No acknowledged record of the program was lost.* 4 records\.$/);
-    assert.ok(await page.isDisabled("#line"));
+    assert.ok(await page.isDisabled(ui.liveLine));
     assert.equal(await tool.ended, 0);
   } finally {
     bench.close();

@@ -4,15 +4,16 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, hold, holdEngine, open, ready, script, seek, tab, replaceAll } from "../page.mjs";
+import { editor, hold, holdEngine, open, ready, replaceAll, script, seek } from "../page.mjs";
 
 test("the document holds the first example, for readers without scripts too", async (tools) => {
   const context = await tools.context.browser().newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(tools.url);
   assert.match(await page.textContent(".verdict"), /acknowledged .*lost/);
-  assert.match(await page.inputValue(".script textarea"), /^producer web acks=1 rate=1000\/s$/m);
+  assert.match(await page.inputValue(ui.earlyEditor), /^producer web acks=1 rate=1000\/s$/m);
   assert.match(await page.textContent(".charts svg title"), /orders\/0/);
   await context.close();
 });
@@ -57,7 +58,7 @@ test("the charts get room when all above them is there, and keep it", async ({ p
 test("the first picture answers the first click, and the page goes on from there", async ({ page, url }) => {
   const start = await hold(page);
   await page.goto(url, { waitUntil: "commit" });
-  await page.click('[data-early="crash-leader"]');
+  await use(page, ui.earlyCrash).click();
   await page.waitForSelector(".first-picture .verdict.bad");
   const answer = /6 acknowledged records were lost\./;
   assert.match(await page.textContent("#placeholder .verdict"), answer);
@@ -80,7 +81,7 @@ for (const [locale, loss] of [["zh-CN", "丢失了 6 条已确认的消息"], ["
     const page = await own.newPage();
     const start = await hold(page);
     await page.goto(url, { waitUntil: "commit" });
-    await page.click('[data-early="crash-leader"]');
+    await use(page, ui.earlyCrash).click();
     const verdict = await page.textContent("#placeholder .verdict.bad");
     assert.ok(verdict.includes(loss), verdict);
     const before = await boxes(page, PARTS.map((part) => `#placeholder ${part}`));
@@ -99,18 +100,18 @@ test("the rest of the first picture is inert, and says that the page is loading"
   const live = () => page.locator(".first-picture :is(button, input, select, textarea, summary):not([inert])").allTextContents();
   await page.waitForSelector(".first-picture .transport");
   assert.deepEqual(await live(), ["Crash the leader"]);
-  await page.click('[data-early="crash-leader"]');
+  await use(page, ui.earlyCrash).click();
   await page.waitForSelector(".first-picture .verdict.bad");
   assert.deepEqual(await live(), []);
   // The charts are scaled to fit, so a fault's handle would be at the wrong time.
-  await page.waitForSelector(".first-picture [data-grip]", { state: "hidden" });
+  await page.waitForSelector(`.first-picture ${ui.grip}`, { state: "hidden" });
 });
 
 test("the page loads one module that draws and one engine", async ({ context, page, url }) => {
   const modules = new Set();
   context.on("request", (request) => modules.add(request.url().replace(url, "").replace(/\?.*|-\w{16}/, "")));
   await open(page, url);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(":root:not([data-loading])");
   assert.deepEqual([...modules].filter((name) => name.endsWith(".wasm")).sort(), ["engine_bg.wasm", "highwater-web_bg.wasm"]);
 });
@@ -126,7 +127,7 @@ test("without its engine the page says so, and works once it comes", async ({ pa
   missing = false;
   await ready(page);
   await tab(page, "logs");
-  await page.click(by("quick-1"));
+  await use(page, ui.quick(1)).click();
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
 });
 
@@ -140,19 +141,19 @@ test("the page is busy until it is drawn, also if drawing takes several tasks", 
   });
   await open(page, url);
   await page.waitForSelector(":root:not([data-busy])");
-  const listed = await page.evaluate((button) => new Promise((then) => {
+  const listed = await page.evaluate(([button, card]) => new Promise((then) => {
     const root = document.documentElement;
-    const look = () => "busy" in root.dataset || then(document.querySelectorAll("[data-preset]").length);
+    const look = () => "busy" in root.dataset || then(document.querySelectorAll(card).length);
     new MutationObserver(look).observe(root, { attributeFilter: ["data-busy"] });
     document.querySelector(button).click();
-  }), by("presets"));
+  }), [ui.examples, ui.anyExample]);
   assert.ok(listed > 0);
 });
 
 test("typing goes on from the plain field to the editor", async ({ page, url }) => {
   const bringEditor = await hold(page, "**/editor.js*");
   await open(page, url);
-  await page.press(by("plain-editor"), "ControlOrMeta+Home");
+  await use(page, ui.plainEditor).press("ControlOrMeta+Home");
   await page.keyboard.type("\n");
   await page.keyboard.press("ArrowUp");
   await page.keyboard.type("# one two");
@@ -181,7 +182,7 @@ test("what the engine hasn't read when the page goes is there at the next visit"
     element.focus();
     document.execCommand("insertText", false, "# Mine\n");
   });
-  await page.waitForFunction((field) => document.querySelector(field).value.includes("Mine"), by("plain-editor"));
+  await page.waitForFunction((field) => document.querySelector(field).value.includes("Mine"), ui.plainEditor);
   await page.goto("about:blank");
   await open(page, url);
   assert.match(await script(page), /^# Mine\nbrokers/);
@@ -196,7 +197,7 @@ const freezeAddress = (page) =>
 
 for (const [how, change] of Object.entries({
   typing: async (page) => replaceAll(await editor(page), "brokers 1..2\ntopic mine\nrun 5s\n"),
-  "a click": (page) => page.click(by("crash-leader")),
+  "a click": (page) => use(page, ui.crashLeader).click(),
 })) {
   test(`a reload right after ${how} opens the changed script, not the one in the address`, async ({ page, url }) => {
     await open(page, url);
@@ -217,7 +218,7 @@ for (const [how, change] of Object.entries({
 /** Crashes the leader, and waits until the address has that. */
 async function crashWithAddress(page) {
   const before = await (await page.waitForFunction(() => location.hash)).jsonValue();
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForFunction((before) => location.hash !== before && !history.state, before);
 }
 
@@ -227,7 +228,7 @@ test("a reload right after an undo without the editor opens the script as it was
   await crashWithAddress(page);
   const crashed = await script(page);
   const address = page.url();
-  await page.click(by("cure"));
+  await use(page, ui.cure).click();
   await page.waitForFunction((old) => location.href !== old && !history.state, address);
   await freezeAddress(page);
   await page.keyboard.press("ControlOrMeta+z");
@@ -240,7 +241,7 @@ test("a reload right after an undo without the editor opens the script as it was
 test("a reload while a fault is dragged opens the script with its last place", async ({ page, url }) => {
   await open(page, url);
   await crashWithAddress(page);
-  const { x, y, width, height } = await page.locator("[data-grip]").boundingBox();
+  const { x, y, width, height } = await page.locator(ui.grip).boundingBox();
   const move = (by) => page.mouse.move(x + width / 2 + by, y + height / 2);
   const address = page.url();
   await move(0);
@@ -250,7 +251,7 @@ test("a reload while a fault is dragged opens the script with its last place", a
   await freezeAddress(page);
   const first = await script(page);
   await move(120);
-  await page.waitForFunction(([field, old]) => document.querySelector(field).value !== old, [by("plain-editor"), first]);
+  await page.waitForFunction(([field, old]) => document.querySelector(field).value !== old, [ui.plainEditor, first]);
   const last = await script(page);
   await page.reload();
   await ready(page);
@@ -259,7 +260,7 @@ test("a reload while a fault is dragged opens the script with its last place", a
 
 test("a page that is open during a deployment says that there is a new version", async ({ page, site, url }) => {
   await open(page, url);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(":root:not([data-loading])");
   const message = page.getByText("There is a new version of Highwater");
   assert.equal(await message.count(), 0);
@@ -267,7 +268,7 @@ test("a page that is open during a deployment says that there is a new version",
   await page.route(url, (route) => route.fulfill({ contentType: "text/html", body: newer }));
   await page.evaluate(() => dispatchEvent(new Event("visibilitychange")));
   await message.waitFor();
-  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload" }).click()]);
+  await Promise.all([page.waitForEvent("load"), find.reload(page).click()]);
   await ready(page);
   assert.match(await script(page), /crash broker 1/);
   assert.equal(await message.count(), 0);
@@ -287,13 +288,13 @@ test("a phone starts the editor with its tab, and undo leads back to before that
   await page.setViewportSize(PHONE);
   await open(page, url);
   const texts = [];
-  for (const button of ["crash-leader", "cure"]) {
+  for (const button of [ui.crashLeader, ui.cure]) {
     texts.unshift(await script(page));
-    await page.click(by(button));
+    await use(page, button).click();
   }
   await page.waitForSelector(":root:not([data-loading])");
   assert.equal(await page.locator(".cm-editor").count(), 0);
-  await page.click(by("tab-script"));
+  await use(page, ui.tab("script")).click();
   const field = await editor(page);
   for (const text of [...texts, texts.at(-1)]) {
     await field.press("ControlOrMeta+z");
@@ -346,7 +347,7 @@ for (const [name, install] of Object.entries(WORKERS)) {
   test(`with ${name} the engine runs in the page`, async ({ page, url }) => {
     await page.addInitScript(install);
     await open(page, url);
-    await page.click(by("crash-leader"));
+    await use(page, ui.crashLeader).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
     await seek(page, 5000);
   });
@@ -372,7 +373,7 @@ test("when the engine has broken down, a restart keeps what is written", async (
     element.focus();
     document.execCommand("insertText", false, "# Mine\n");
   });
-  await page.getByRole("alert").getByRole("button", { name: "Restart" }).click();
+  await find.restart(page).click();
   await ready(page);
   assert.match(await script(page), /^# Mine\nbrokers/);
 });
@@ -394,10 +395,9 @@ for (const [side, garble] of Object.entries({
     });
     await open(page, `${url}#p:${encodeURIComponent("topic mine\nrun 5s\n")}`);
     await page.evaluate(garble);
-    const message = page.getByRole("alert");
-    await message.getByText("Report the error").click();
-    assert.match(await message.getByRole("textbox").inputValue(), /panicked at .*wire\.rs.*same version.*topic mine/s);
-    await Promise.all([page.waitForEvent("load"), message.getByRole("button", { name: "Restart" }).click()]);
+    await find.reportError(page).click();
+    assert.match(await find.errorReport(page).inputValue(), /panicked at .*wire\.rs.*same version.*topic mine/s);
+    await Promise.all([page.waitForEvent("load"), find.restart(page).click()]);
     await ready(page);
     assert.match(await script(page), /^topic mine/);
     await page.close();
@@ -416,11 +416,11 @@ test("only the reader's language is loaded, another one when it is chosen", asyn
   await page.route(TEXTS, (route) =>
     missing ? route.fulfill({ contentType: "text/html", body: "Not found" }) : route.continue(),
   );
-  await page.selectOption(by("language"), "zh-Hans");
+  await use(page, ui.language).selectOption("zh-Hans");
   await page.locator(by("note")).getByText("简体中文 didn't load").waitFor();
-  assert.equal(await page.inputValue(by("language")), "en");
+  assert.equal(await page.inputValue(ui.language), "en");
   missing = false;
-  await page.selectOption(by("language"), "zh-Hans");
+  await use(page, ui.language).selectOption("zh-Hans");
   await speaks(page, "zh-Hans");
   await page.locator(by("verdict")).getByText("没有丢失任何已确认的消息。").waitFor();
   // The next visit starts in this language, or in English if its texts can't be loaded.

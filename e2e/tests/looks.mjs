@@ -1,7 +1,8 @@
 // The page in other shapes: narrow, in a frame, dark, in Chinese.
 import assert from "node:assert/strict";
+import { actOnLog, by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, fitsAcross, leads, open, openExample, preset, ready, seek, tab } from "../page.mjs";
+import { editor, fitsAcross, leads, open, openExample, preset, ready, seek } from "../page.mjs";
 
 test("on a narrow screen everything is reached by tabs and fits", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -9,24 +10,23 @@ test("on a narrow screen everything is reached by tabs and fits", async ({ page,
   for (const name of ["charts", "logs", "requests", "controller", "records", "compare", "events", "script"]) {
     await tab(page, name);
     await fitsAcross(page);
-    const small = await page.evaluate(() => {
+    const small = await page.evaluate((problemCount) => {
       const shown = (e) => e.checkVisibility({ visibilityProperty: true }) && e.offsetWidth > 0;
       const parts = document.querySelectorAll("button, .pick, input, a.button");
       const low = [...parts].filter((e) => shown(e) && e.getBoundingClientRect().height < 39.5);
       return low
-        .filter((e) => !e.closest(".overview, .verdict, .problems .summary, .skip, label:has([type=checkbox])"))
+        .filter((e) => !e.closest(`.overview, .verdict, ${problemCount}, .skip, label:has([type=checkbox])`))
         .map((e) => e.outerHTML.slice(0, 90));
-    });
+    }, ui.problemCount);
     assert.deepEqual(small, [], `large enough for fingers: ${name}`);
   }
   await editor(page);
   await tab(page, "logs");
   await seek(page, 5_000);
-  await page.click(by("menu-1"));
-  await page.click('[data-act="Stop"]');
+  await actOnLog(page, 1, "Stop");
   await page.waitForSelector(`${by("broker-1")}:not([data-status="leader"])`);
-  await page.click(by("tab-script"));
-  assert.ok(await page.isVisible(".cm-content"));
+  await use(page, ui.tab("script")).click();
+  assert.ok(await page.isVisible(ui.editor));
 });
 
 test("between a phone and a desk the page fits", async ({ page, url }) => {
@@ -43,7 +43,7 @@ test("the verdict has room for long remedies", async ({ page, url }) => {
     await preset(page, id);
     for (const [width, height] of [[1440, 900], [1280, 680], [390, 844]]) {
       await page.setViewportSize({ width, height });
-      await page.waitForSelector(by("cure"));
+      await page.waitForSelector(ui.cure);
       if (width < 800) await fitsAcross(page);
       const overlap = await page.locator(by("verdict")).evaluate((verdict) => {
         const box = (part) => verdict.querySelector(part).getBoundingClientRect();
@@ -73,11 +73,11 @@ test("in a sandboxed frame: stage, charts, transport, and no editor", async (too
   assert.equal(await frame.locator(".editor").count(), 0);
   assert.ok((await frame.locator(`${by("charts")} svg [data-chart]`).count()) === 2);
   await fitsAcross(frame);
-  await frame.locator(by("scrub")).fill("3000");
+  await use(frame, ui.scrub).fill("3000");
   await leads(frame, 1);
-  await frame.click(by("quick-1"));
+  await use(frame, ui.quick(1)).click();
   await frame.waitForSelector(`${by("broker-1")}[data-status="down"]`);
-  const link = await frame.getAttribute(by("open-playground"), "href");
+  const link = await frame.getAttribute(ui.openPlayground, "href");
   assert.match(link, /\/#d1:[\w-]+&t=3s&charts=logs$/, "the full page opens with what is shown");
   await page.goto(link);
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
@@ -90,18 +90,18 @@ test("in a frame, every mark of a fault is in sight", async ({ page, site, url }
   await ready(frame);
   await tab(frame, "charts");
   await frame.waitForSelector(".scrub .mark.above");
-  const boxes = await frame.evaluate(() => {
+  const boxes = await frame.evaluate((handle) => {
     const places = (part) => [...document.querySelectorAll(part)].map((e) => e.getBoundingClientRect());
     const meet = (a, b) => a.right > b.left && b.right > a.left && a.bottom > b.top && b.bottom > a.top;
-    const [handles, marks] = [places(".track .fault"), places(".scrub .mark.above")];
+    const [handles, marks] = [places(handle), places(".scrub .mark.above")];
     const [panel] = places("section.charts");
     const isInside = (box) => box.top >= panel.top && box.bottom <= panel.bottom;
     return {
       count: marks.length,
       outside: [...handles, ...marks].filter((box) => !isInside(box)).length,
-      covered: marks.filter((mark) => handles.some((handle) => meet(mark, handle))).length,
+      covered: marks.filter((mark) => handles.some((it) => meet(mark, it))).length,
     };
-  });
+  }, ui.faultHandle);
   assert.ok(boxes.count > 0);
   assert.deepEqual([boxes.outside, boxes.covered], [0, 0]);
 });
@@ -123,21 +123,21 @@ test("dark, by the system or by choice", async ({ page, url }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await open(page, url);
   const dark = await background();
-  await page.selectOption(by("theme"), "light");
+  await use(page, ui.theme).selectOption("light");
   const light = await background();
   assert.notEqual(dark, light);
   await page.waitForLoadState("networkidle");
   await page.reload();
   await ready(page);
   assert.equal(await background(), light, "the choice is kept");
-  await page.selectOption(by("theme"), "auto");
+  await use(page, ui.theme).selectOption("auto");
   assert.equal(await background(), dark);
 });
 
 test("in Chinese, simplified and traditional", async ({ page, url }) => {
   await open(page, url);
   for (const [tag, words] of [["zh-Hans", "没有丢失任何已确认的消息。"], ["zh-Hant", "沒有遺失任何已確認的訊息。"]]) {
-    await page.selectOption(by("language"), tag);
+    await use(page, ui.language).selectOption(tag);
     await page.waitForSelector(`html[lang="${tag}"]`);
     assert.match(await page.textContent(by("verdict")), new RegExp(words));
     const chart = await page.getAttribute(`${by("charts")} svg`, "lang");

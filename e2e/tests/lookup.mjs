@@ -1,7 +1,8 @@
 // Errors and questions that are pasted or searched for, the examples' cards, and the way back from an example.
 import assert from "node:assert/strict";
+import { by, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { bring, by, editor, fitsAcross, holdEngine, open, preset, ready, script, write } from "../page.mjs";
+import { bring, editor, fitsAcross, holdEngine, open, preset, ready, script, write } from "../page.mjs";
 
 const WORKSPACE = by("setup");
 const TRACE = `java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected
@@ -9,7 +10,7 @@ const TRACE = `java.util.concurrent.ExecutionException: org.apache.kafka.common.
 \tat java.base/java.lang.Thread.run(Thread.java:840)`;
 
 const entry = (page, name) => page.locator(by("answer")).getByText(name).first().waitFor();
-const shows = (page, part) => page.waitForFunction(([field, part]) => document.querySelector(field).value.includes(part), [by("plain-editor"), part]);
+const shows = (page, part) => page.waitForFunction(([field, part]) => document.querySelector(field).value.includes(part), [ui.plainEditor, part]);
 
 test("a pasted stack trace is explained, stays in memory, and opens its example", async ({ page, url }) => {
   const requests = [];
@@ -21,7 +22,7 @@ test("a pasted stack trace is explained, stays in memory, and opens its example"
   await entry(page, "NOT_ENOUGH_REPLICAS");
   assert.match(await page.innerText(WORKSPACE), /record written\?[^]*retry safe\?[^]*Usual causes[^]*What to check/);
   await fitsAcross(page);
-  await page.click(by("play-error"));
+  await use(page, ui.playError).click();
   await shows(page, "min.insync.replicas=2");
   const kept = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, location.href]));
   assert.doesNotMatch(kept + requests.join(), /Zq7/);
@@ -31,23 +32,23 @@ test("an error's name goes into the script only where a statement waits for it",
   await open(page, url);
   await (await editor(page)).click();
   const before = await script(page);
-  await bring(page, ".cm-content", "NOT_LEADER_OR_FOLLOWER");
+  await bring(page, ui.editor, "NOT_LEADER_OR_FOLLOWER");
   await entry(page, "NOT_LEADER_OR_FOLLOWER");
   assert.equal(await script(page), before);
 
   // The next text takes its place, pasted or typed.
-  await bring(page, `${WORKSPACE} textarea`, "How do I avoid losing messages?");
-  await page.waitForSelector(by("play-example"));
+  await bring(page, ui.question, "How do I avoid losing messages?");
+  await page.waitForSelector(ui.playExample);
   assert.doesNotMatch(await page.textContent(WORKSPACE), /NOT_LEADER_OR_FOLLOWER/);
-  await page.fill(`${WORKSPACE} textarea`, "Which colour has the logo?");
+  await use(page, ui.question).fill("Which colour has the logo?");
   await page.keyboard.press("Enter");
   await page.locator(WORKSPACE).getByText("knows no error").waitFor();
-  await page.click(by("close-setup"));
+  await use(page, ui.closeSetup).click();
 
   await (await editor(page)).click();
   await page.keyboard.press("Control+End");
   await page.keyboard.insertText("expect errors of web include ");
-  await bring(page, ".cm-content", "NOT_LEADER_OR_FOLLOWER");
+  await bring(page, ui.editor, "NOT_LEADER_OR_FOLLOWER");
   await shows(page, "include NOT_LEADER_OR_FOLLOWER");
 });
 
@@ -55,18 +56,17 @@ test("a question gets a sentence and then an example, in its own language", asyn
   await open(page, url);
   await bring(page, "body", "what is ISR in kafka");
   await entry(page, "the leader and every follower that keeps up");
-  await page.waitForSelector(by("play-example"));
-  await bring(page, `${WORKSPACE} textarea`, "三台kafka挂了一台就不能消费了");
+  await page.waitForSelector(ui.playExample);
+  await bring(page, ui.question, "三台kafka挂了一台就不能消费了");
   await entry(page, "只有一个副本");
   assert.doesNotMatch(await page.textContent(WORKSPACE), /One broker is down\. Why/);
-  await page.locator(by("play-example")).first().click();
+  await use(page, ui.playExample).click();
   await shows(page, "group.id");
 });
 
 test("a search that finds no example offers to look the text up", async ({ page, url }) => {
   await open(page, url);
-  await page.click(by("presets"));
-  await page.fill(by("find-script"), "SaslAuthenticationException");
+  await use(page, ui.findScript).fill("SaslAuthenticationException");
   await page.getByText("No example matches.").waitFor();
   await page.keyboard.press("Enter");
   await entry(page, /sasl/i);
@@ -75,8 +75,7 @@ test("a search that finds no example offers to look the text up", async ({ page,
 test("cards show outcomes, and Back returns from an example to what the reader wrote", async ({ page, url }) => {
   await open(page, url);
   await write(page, "brokers 1..2\ntopic mine\nrun 7s\n");
-  await page.click(by("presets"));
-  const card = page.locator('[data-preset="sync-vs-async"]');
+  const card = await reach(page, ui.example("sync-vs-async"));
   assert.match(await card.innerText(), /\d+ records lost/);
   assert.equal(await card.locator("svg .loss").count(), 1);
   await card.click();
@@ -89,17 +88,17 @@ test("cards show outcomes, and Back returns from an example to what the reader w
   await shows(page, "topic mine");
   await page.goForward();
   await shows(page, "acks=0");
-  await page.click(by("presets"));
-  await page.waitForSelector("[data-own]");
-  assert.equal(await page.locator("[data-own]").count(), 1);
+  await use(page, ui.examples).click();
+  await page.waitForSelector(ui.ownScript);
+  assert.equal(await page.locator(ui.ownScript).count(), 1);
 });
 
 test("Back before the engine has answered leaves the history as it was", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent("topic mine\nrun 7s\n")}`);
   await preset(page, "moving-replicas");
   await shows(page, "reassign");
-  await page.click(by("presets"));
-  const card = await page.waitForSelector('[data-preset="sync-vs-async"]');
+  await use(page, ui.examples).click();
+  const card = await page.waitForSelector(ui.example("sync-vs-async"));
   await page.evaluate(holdEngine);
   await card.evaluate((card) => card.click());
   await page.evaluate(() => new Promise((then) => (addEventListener("hashchange", () => then()), history.back())));
@@ -114,6 +113,6 @@ test("a symptom that begins like a statement is answered, and an unknown error i
   await open(page, url);
   await bring(page, "body", "consumer stops when one broker is down");
   await entry(page, "__consumer_offsets");
-  await bring(page, `${WORKSPACE} textarea`, "a.OuterException: x\nCaused by: a.OddException: no moon");
+  await bring(page, ui.question, "a.OuterException: x\nCaused by: a.OddException: no moon");
   await entry(page, "a.OddException: no moon");
 });

@@ -1,8 +1,9 @@
 // What the marks mean, where they stand: the legend, the box under the pointer, the slider, the
 // table, and what screen readers hear.
 import assert from "node:assert/strict";
+import { by, find, reach, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, open, openWorked, seek, stage, tab } from "../page.mjs";
+import { fitsAcross, open, openWorked, seek, stage } from "../page.mjs";
 
 const PAUSED = `brokers 1..3
 topic orders replicas=[1,2,3]
@@ -25,7 +26,7 @@ test("a band too short for a word says its state, to a mouse and the keyboard", 
   await readout.waitFor({ state: "detached" });
 
   await seek(page, 5_500);
-  await page.locator(by("scrub")).focus();
+  await use(page, ui.scrub).focus();
   await page.keyboard.press("Tab");
   await readout.waitFor();
   await page.keyboard.press("ArrowDown");
@@ -39,7 +40,7 @@ test("a band too short for a word says its state, to a mouse and the keyboard", 
 test("a finger that scrolls over the charts leaves time alone", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 500 });
   await openWorked(page, url);
-  await page.click(by("tab-charts"));
+  await use(page, ui.tab("charts")).click();
   const time = async () => Number(await page.getAttribute(by("time"), "data-time-us"));
   const before = await time();
   const box = await page.locator(`${by("charts")} .canvas`).boundingBox();
@@ -77,7 +78,7 @@ test("a finger that scrolls over the charts leaves time alone", async ({ page, u
 test("the slider's marks say what happened, and page keys go through them", async (tools) => {
   const { page, url } = tools;
   await open(page, `${url}#p:${encodeURIComponent(PAUSED)}`);
-  const slider = page.locator(by("scrub"));
+  const slider = await reach(page, ui.scrub);
   await slider.focus();
   await page.keyboard.press("Home");
   const seen = [];
@@ -96,27 +97,26 @@ test("the slider's marks say what happened, and page keys go through them", asyn
 test("the charts can be read as a table, and the state is heard", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent(PAUSED)}`);
   await tab(page, "events");
-  await page.click(by("charts-table"));
+  await use(page, ui.chartsTable).click();
   const rows = page.locator(`${by("charts-rows")} tbody tr`);
   assert.ok((await rows.count()) >= 4);
   const heads = await page.locator(`${by("charts-rows")} thead th`).allTextContents();
   assert.deepEqual(heads, ["time", "what changed", "leader", "ISR", "high watermark"]);
   const crash = rows.filter({ hasText: /broker 3 crashes/i });
-  await crash.locator("button").click();
+  await find.buttonOf(crash).click();
   assert.equal((await stage(page)).timeUs, 10_000_000);
   const heard = page.locator(by("state"));
   await heard.filter({ hasText: "10.000 s: leader 1" }).waitFor({ state: "attached" });
   assert.match(await heard.textContent(), /broker 3: down, still in the ISR\./);
   // What changes without a move is heard, too.
-  await page.click(by("quick-2"));
+  await use(page, ui.quick(2)).click();
   await heard.filter({ hasText: "broker 2: down" }).waitFor({ state: "attached" });
 });
 
 test("the legend fits a phone and opens from the help", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url);
-  await page.click(by("help"));
-  await page.click("dialog.help button[aria-haspopup=dialog]");
+  await use(page, ui.legendInHelp).click();
   await page.waitForSelector("dialog.legend[open]");
   await fitsAcross(page);
   await page.keyboard.press("Escape");

@@ -1,12 +1,13 @@
 // What Kafka promises, and what its metrics would have shown.
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
+import { by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, more, openExample, openWorked, script, seek, tab } from "../page.mjs";
+import { fitsAcross, openExample, openWorked, script, seek } from "../page.mjs";
 
 test("guarantees are listed by name, as on the command line", async ({ page, url }) => {
   await openExample(page, url, "sync-vs-async");
-  await more(page, "details");
+  await use(page, ui.details).click();
   const summary = page.locator(by("promises"));
   await summary.waitFor();
   const report = JSON.parse((await highwater(["run", "-", "--json"], await script(page))).stdout);
@@ -20,7 +21,7 @@ test("guarantees are listed by name, as on the command line", async ({ page, url
 test("metrics are those of the tool, at the instant shown", async ({ page, url }) => {
   await openWorked(page, url);
   await tab(page, "controller");
-  await page.click(by("metrics-toggle"));
+  await use(page, ui.metricsToggle).click();
   const report = JSON.parse((await highwater(["run", "-", "--json"], await script(page))).stdout);
   for (const millis of [0, 9000, 15000]) {
     await seek(page, millis);
@@ -34,7 +35,7 @@ test("metrics are those of the tool, at the instant shown", async ({ page, url }
     assert.deepEqual(shown, wanted, `at ${millis} ms`);
   }
   const row = page.locator(`${by("metrics")} tr[data-metric="FencedBrokerCount"]`);
-  await row.getByRole("button").first().click();
+  await find.buttonOf(row).first().click();
   await page.waitForSelector(`${by("time")}:not([data-time-us="15000000"])`);
 });
 
@@ -43,7 +44,7 @@ test("on a phone metrics stand with the controller, within the page", async ({ p
   await openWorked(page, url);
   assert.ok(!(await page.isVisible(by("metrics"))));
   await tab(page, "controller");
-  await page.click(by("metrics-toggle"));
+  await use(page, ui.metricsToggle).click();
   await page.waitForSelector(`${by("metrics")} table`);
   await fitsAcross(page);
 });

@@ -2,22 +2,22 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, open, ready, script, tab } from "../page.mjs";
+import { editor, open, ready, script } from "../page.mjs";
 import { serve } from "../server.mjs";
 
 const loaded = (page) => page.waitForSelector(":root:not([data-loading])");
 const workers = (page) => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((it) => it.active.scriptURL));
 
 async function useRareParts(page) {
-  await page.click(by("more-settings"));
-  await page.selectOption(`${by("release")} select`, "2.6");
+  await use(page, ui.releases).selectOption("2.6");
   await tab(page, "controller");
   await page.waitForSelector(by("zookeeper"));
-  await page.click(by("metrics-toggle"));
+  await use(page, ui.metricsToggle).click();
   await page.waitForSelector("[data-readings]");
   await editor(page);
-  await page.click(by("open-reference"));
+  await use(page, ui.openReference).click();
   await page.locator(by("reference")).getByText("linger.ms", { exact: true }).waitFor();
 }
 
@@ -38,7 +38,7 @@ const hosted = (body) => async ({ context, site }) => {
 test("once it has loaded, the page works offline, and stores nothing if the server says so", async (tools) => {
   const { context, page, url } = tools;
   await open(page, url);
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await loaded(page);
   await context.setOffline(true);
   await useRareParts(page);
@@ -50,9 +50,8 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   host.put("site.js", "window.isSite = true", "text/javascript");
   host.put("index.html", `${readFileSync(join(host.root, "index.html"), "utf8")}<script src="site.js"></script>`);
   await open(page, `${host.url}?lang=zh-CN`);
-  await page.click(by("crash-leader"));
-  // The runner waits for the engine only on its own pages.
-  await page.waitForSelector(by("cure"));
+  await use(page, ui.crashLeader).click();
+  await page.waitForSelector(ui.cure);
   await loaded(page);
   host.close();
   await page.reload();
@@ -61,7 +60,7 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   assert.match(await script(page), /crash broker 1/);
   assert.match(await page.textContent(by("verdict")), /丢失了 6 条已确认的消息/);
   await useRareParts(page);
-  await page.selectOption(by("language"), "zh-Hant");
+  await use(page, ui.language).selectOption("zh-Hant");
   await page.waitForSelector(':root[lang="zh-Hant"]');
 }));
 

@@ -5,8 +5,9 @@ import { Agent, get } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveFile } from "../cli.mjs";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, holdEngine, open, script, write, replaceAll } from "../page.mjs";
+import { editor, holdEngine, open, replaceAll, script, write } from "../page.mjs";
 
 const SCRIPT = `# Mine
 brokers   1..3
@@ -74,7 +75,7 @@ test("a file that has changed meanwhile stays, and a new one gets the script", a
     const note = page.locator(by("file-note"));
     await note.getByText("orders-2.hw").waitFor();
     await page.waitForFunction(() => document.title.startsWith("orders-2.hw"));
-    await note.getByRole("button").click();
+    await find.buttonOf(note).click();
     assert.equal(await note.count(), 0);
     assert.deepEqual(readdirSync(folder).sort(), ["orders-2.hw", "orders.hw"]);
     assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), mine);
@@ -187,7 +188,7 @@ test("links lead to the public address, if the page has one", async ({ page, url
     await route.fulfill({ body: text.replace("<head>", `<head>${link}`), contentType: "text/html" });
   });
   await open(page, url);
-  await page.click(by("share"));
+  await use(page, ui.share).click();
   await page.waitForSelector(by("note"));
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   assert.match(copied, /^https:\/\/example\.org\/highwater\/#d1:/);
@@ -200,7 +201,7 @@ test("a lesson is shown anew when its file changes", async ({ page }) => {
     await page.locator(by("bet")).getByText("How many are lost?").waitFor();
     writeFileSync(file, lesson("Are records lost?"));
     await page.locator(by("bet")).getByText("Are records lost?").waitFor();
-    await page.locator(by("bet")).getByRole("button").first().click();
+    await find.firstAnswer(page).click();
     assert.equal(readFileSync(file, "utf8"), lesson("Are records lost?"), "it is left as it is");
   };
   await withFile(page, lesson("How many are lost?"), body, "lesson.md");

@@ -1,11 +1,12 @@
 // What became of the records: sums, list, availability; and from a row to its instant and its why.
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
+import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, open, openExample, script, tab, uncovered } from "../page.mjs";
+import { fitsAcross, open, openExample, script, uncovered } from "../page.mjs";
 
-const rows = (page) => page.locator(`${by("records")} ol li button[data-first]`);
-const chip = (page, fate) => page.locator(`${by("records")} [data-fate="${fate}"]`);
+const rows = (page) => page.locator(ui.recordRow);
+const chip = (page, fate) => page.locator(ui.fate(fate));
 
 test("lost records are listed, and lead to when and why they were lost", async ({ page, url }) => {
   await openExample(page, url, "sync-vs-async");
@@ -13,7 +14,7 @@ test("lost records are listed, and lead to when and why they were lost", async (
   const lost = report.records.filter(({ fates }) => fates.includes("lost"));
   const many = lost.reduce((sum, { count }) => sum + count, 0);
   assert.ok(many > 0);
-  await page.click(`${by("verdict")} [data-number="lost"] button`);
+  await use(page, ui.listLost).click();
   await page.waitForSelector(`${by("records")}[data-fate="lost"]`);
   assert.equal(await chip(page, "lost").getAttribute("data-value"), String(many));
   const counts = await rows(page).evaluateAll((all) => all.map((row) => Number(row.dataset.count)));
@@ -32,10 +33,10 @@ test("lost records are listed, and lead to when and why they were lost", async (
 test("on a phone the verdict stays in sight above the lost records", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url);
-  await page.click(by("crash-leader"));
-  await page.click(`${by("verdict")} [data-number="lost"] button`);
+  await use(page, ui.crashLeader).click();
+  await use(page, ui.listLost).click();
   await page.waitForSelector(`${by("pane")}:focus`);
-  await uncovered(page, `.verdict .sentence, ${by("records")} [data-fate="lost"]`);
+  await uncovered(page, `.verdict .sentence, ${ui.fate("lost")}`);
 });
 
 test("every fate is counted as the tool counts, and filters the list", async ({ page, url }) => {
@@ -67,7 +68,7 @@ test("a long list is shown in parts", async ({ page, url }) => {
   await openExample(page, url, "five-brokers");
   await page.keyboard.press("r");
   await chip(page, "any").click();
-  const more = page.locator(by("records-more"));
+  const more = page.locator(ui.recordsMore);
   await more.waitFor();
   assert.equal(await rows(page).count(), 25);
   await more.click();

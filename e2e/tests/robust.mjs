@@ -1,7 +1,8 @@
 // What breaks trust: links, heavy scripts, and pages that cannot start.
 import assert from "node:assert/strict";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, leads, link, open, replaceAll, script, write } from "../page.mjs";
+import { editor, leads, link, open, replaceAll, script, write } from "../page.mjs";
 
 test("a link whose run takes a while has one editor, and typing changes the run", async (tools) => {
   const { page, url } = tools;
@@ -23,7 +24,7 @@ test("a frame shows what is wrong with its script, and takes it along", async ({
   await page.goto(`${url}?embed${link(text)}`);
   const problem = page.locator(`${by("no-run")} li[data-line="2"]`);
   assert.match(await problem.textContent(), /rat.*rate/s, "what is wrong, and what to write");
-  const address = await page.getAttribute(by("open-playground"), "href");
+  const address = await page.getAttribute(ui.openPlayground, "href");
   await page.goto("about:blank");
   await page.goto(address);
   await page.waitForSelector(`${by("problems")} li[data-line="2"]`);
@@ -32,10 +33,9 @@ test("a frame shows what is wrong with its script, and takes it along", async ({
 
 test("a new script that can't run says why where its run would be", async ({ page, url }) => {
   await open(page, url);
-  await page.click(by("presets"));
-  await page.click(by("new"));
+  await use(page, ui.newScript).click();
   await write(page, "brokers 1..5 rack=A\n");
-  await page.locator(by("no-run")).getByText("broker.rack").click();
+  await find.correction(page, "broker.rack").click();
   await page.waitForSelector(by("verdict"));
   assert.match(await script(page), /^brokers 1\.\.5 broker\.rack=A$/m);
 });
@@ -50,11 +50,11 @@ run 1200s
   for (const query of ["", "?embed"]) {
     await page.goto("about:blank");
     await page.goto(url + query + link(text));
-    await page.click(by("stop-run"));
+    await use(page, ui.stopRun).click();
     await page.waitForSelector(by("verdict"));
     await page.waitForSelector(`${by("charts")} svg`);
     await page.waitForSelector(by("cut-short"));
-    await page.locator(by("scrub")).press("End");
+    await use(page, ui.scrub).press("End");
     await page.waitForSelector(by("verdict"));
   }
 });
@@ -62,13 +62,13 @@ run 1200s
 for (const [width, height] of [[1440, 900], [390, 844]]) {
   test(`at ${width} by ${height} Stop is in reach over an earlier result`, async ({ page, url }) => {
     const text = "topic orders replicas=[1,2,3]\nproducer web rate=2000/s linger.ms=0\nrun 3600s\n";
-    const tab = (name) => width < 800 && page.click(by(`tab-${name}`));
+    const tab = (name) => width < 800 && use(page, ui.tab(name)).click();
     await page.setViewportSize({ width, height });
     await open(page, url);
     await tab("script");
     await replaceAll(await editor(page), text);
     await tab("charts");
-    await page.click(by("stop-run"));
+    await use(page, ui.stopRun).click();
     await page.waitForSelector(by("cut-short"));
     await tab("script");
     assert.equal(await script(page), text, "nothing below the button was clicked");

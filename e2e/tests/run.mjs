@@ -1,8 +1,9 @@
 // A script runs in the page: what is on screen, at any instant, is what the tool says.
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, leads, more, open, openExample, openWorked, preset, replaceAll, script, seek, stage, write } from "../page.mjs";
+import { editor, leads, open, openExample, openWorked, preset, replaceAll, script, seek, stage, write } from "../page.mjs";
 
 /** Waits until the cursor is in this line of the script. */
 const cursorAt = (page, text) =>
@@ -24,8 +25,8 @@ test("an example is on screen where it gets interesting, with charts", async ({ 
   assert.equal(await expectations.getAttribute("data-expected"), "5");
   // A click on one leads to its line.
   await editor(page);
-  await more(page, "details");
-  await page.locator(`${by("verdict")} li.holds button`).nth(1).click();
+  await use(page, ui.details).click();
+  await page.locator(ui.heldExpectation).nth(1).click();
   await cursorAt(page, "expect leader of orders/0 = 3 at 12s");
 });
 
@@ -65,9 +66,9 @@ run 10s
 `,
   );
   await page.waitForSelector(`${by("charts")}[data-partition="events/0"]`);
-  await page.locator(by("scrub")).press("End");
+  await use(page, ui.scrub).press("End");
   await leads(page, 3);
-  await page.locator(by("scrub")).press("Home");
+  await use(page, ui.scrub).press("Home");
   await leads(page, 2);
 });
 
@@ -95,7 +96,7 @@ run 10s
   assert.equal(shown.length, 5);
   for (const place of shown) assert.ok(told.includes(place), `${place} in ${told}`);
   assert.ok((await page.locator(".cm-lintRange-error").count()) >= 5, "squiggles");
-  await items.nth(3).locator("button").first().click();
+  await find.buttonOf(items.nth(3)).first().click();
   // A click jumps to the place.
   await cursorAt(page, "at 5x crash broker 1");
 });
@@ -104,7 +105,7 @@ test("what was meant is written by a click or by Enter, each as one step", async
   await open(page, url);
   const lines = ["topic orders min.insync.replica=2", "producer web rat=10/s", "run 5s"];
   await write(page, lines.join("\n"));
-  const correct = page.locator(by("correct"));
+  const correct = page.locator(ui.correct);
   assert.deepEqual(await correct.allTextContents(), [
     "did you mean min.insync.replicas?",
     "did you mean rate?",
@@ -125,7 +126,7 @@ test("an empty script offers a start", async ({ page, url }) => {
   await open(page, url);
   await replaceAll(await editor(page), "");
   await page.waitForSelector(by("empty"));
-  await page.click(by("use-lines"));
+  await use(page, ui.useLines).click();
   await page.waitForSelector(by("verdict"));
   assert.match(await script(page), /^brokers 1\.\.3\n/);
 });

@@ -1,8 +1,9 @@
 // Passwords that are pasted or typed reach neither the browser's storage nor the address. `Zq7` marks them.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { bring, by, editor, open, ready, script, write } from "../page.mjs";
+import { bring, editor, open, ready, script, write } from "../page.mjs";
 
 const FOREIGN = [
   "ssl.key.password=Zq7",
@@ -21,7 +22,7 @@ const FOREIGN = [
 const OWN = ["\n# password: Zq7\n", "\nconsumer late ssl.key.password=Zq7\n"];
 const WORKSPACE = by("setup");
 
-const paste = (page, text) => bring(page, ".cm-content", text);
+const paste = (page, text) => bring(page, ui.editor, text);
 
 const stored = (page) => page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, location.href, document.title]));
 
@@ -31,7 +32,7 @@ test("no pasted password is stored or linked", async ({ page, url }) => {
   const before = await script(page);
   for (const text of FOREIGN) {
     await paste(page, text);
-    await page.click(`${WORKSPACE} ${by("close-setup")}`);
+    await use(page, `${WORKSPACE} ${ui.closeSetup}`).click();
     await page.waitForSelector(WORKSPACE, { state: "hidden" });
     assert.equal(await script(page), before, text);
     assert.doesNotMatch(await stored(page), /Zq7/, text);

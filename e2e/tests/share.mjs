@@ -1,8 +1,9 @@
 // Links, reloads, and what the browser keeps.
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
+import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, open, preset, script, seek, stage, tab, write } from "../page.mjs";
+import { editor, open, preset, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic shared replicas=[3,1,2]
@@ -17,7 +18,7 @@ test("sharing copies a link to this very moment", async ({ page, context, url, n
   await write(page, SCRIPT);
   await page.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
   await seek(page, 7_125);
-  await page.click(by("share"));
+  await use(page, ui.share).click();
   await page.waitForSelector(by("note"));
   const link = await page.evaluate(() => navigator.clipboard.readText());
   assert.ok(link.startsWith(`${url}#d1:`), link);
@@ -74,12 +75,12 @@ test("without the editor's module the plain field does", async ({ page, context,
     route.fulfill({ status: 200, contentType: "text/javascript", body: "export {};" }),
   );
   await open(page, url);
-  await page.locator(by("plain-editor")).fill(SCRIPT);
+  await use(page, ui.plainEditor).fill(SCRIPT);
   await page.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
   await tab(page, "logs");
-  await page.click(by("quick-1"));
+  await use(page, ui.quick(1)).click();
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
-  await page.click(by("undo"));
+  await use(page, ui.undo).click();
   await page.waitForSelector(`${by("broker-1")}:not([data-status="down"])`);
   assert.equal(await script(page), SCRIPT);
 });
@@ -92,13 +93,13 @@ test("a link leaves the reader's own script alone", async ({ page, url, newPage 
   await page.waitForSelector(`${by("charts")}[data-partition="other/0"]`);
   assert.match(await page.title(), /^other, 2 brokers/);
   await preset(page, "five-brokers");
-  await page.waitForSelector(by("overview-rows"));
+  await page.waitForSelector(ui.overviewRows);
   const later = await newPage();
   await open(later, url);
   assert.equal(await script(later), SCRIPT);
   // Undo leads back there too, with its name.
   await editor(page);
-  await page.focus("#cluster");
+  await use(page, ui.cluster).focus();
   await page.keyboard.press("Control+z");
   await page.waitForSelector(`${by("charts")}[data-partition="other/0"]`);
   await page.keyboard.press("Control+z");

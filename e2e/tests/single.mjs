@@ -5,8 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { highwater } from "../cli.mjs";
+import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { bring, by, editor, open, ready, script, seek, tab, write } from "../page.mjs";
+import { bring, editor, open, ready, script, seek, write } from "../page.mjs";
 import { serve } from "../server.mjs";
 
 const SCRIPT = `# Odd text. </pre></script><!-- <img src="x"> &amp; $& $' \0 两次 id="files">{}
@@ -22,10 +23,7 @@ const withFolder = (body) => async (tools) => {
   await body({ ...tools, at: (name) => join(folder, name) }).finally(() => rmSync(folder, { recursive: true }));
 };
 
-async function share(page, form) {
-  await page.click(by("share-menu"));
-  await page.click(`.share [data-act="${form}"]`);
-}
+const share = (page, form) => use(page, ui.shareAs(form)).click();
 
 async function save(page, path) {
   const [download] = await Promise.all([page.waitForEvent("download"), share(page, "page")]);
@@ -50,12 +48,12 @@ test("the single file opens offline, a broker crashes, and it is saved again", w
 
   await seek(page, 4_000);
   await tab(page, "logs");
-  await page.click(by("quick-1"));
+  await use(page, ui.quick(1)).click();
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
   const crashed = await script(page);
   assert.match(await save(page, second), /^odd-text[\w-]*\.html$/);
   assert.match(readFileSync(second, "utf8"), /^at 4s crash broker 1$/m);
-  await page.click(by("share"));
+  await use(page, ui.share).click();
   await says(page, "nobody else can open it");
   await page.reload();
   await ready(page);
@@ -77,7 +75,7 @@ test("the single file opens offline, a broker crashes, and it is saved again", w
   assert.deepEqual([refused.status, /didn't make this file/.test(refused.stderr)], [2, true]);
   assert.match((await highwater(["site", "--single", first, "--script", "preset:five-brokers"])).stdout, /had another script/);
   await page.reload();
-  await page.waitForSelector(by("overview-rows"));
+  await page.waitForSelector(ui.overviewRows);
 }));
 
 test("the page saves the same file as the tool, without passwords, or says why it can't", withFolder(async ({ page, context, url, at }) => {

@@ -5,8 +5,9 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { highwater } from "../cli.mjs";
+import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, fitsAcross, hold, ready, seek, write } from "../page.mjs";
+import { fitsAcross, hold, ready, seek, write } from "../page.mjs";
 import { serve } from "../server.mjs";
 
 const SCRIPT = "# Two pauses & a <crash>. 两次暂停\nbrokers 1..3\ntopic orders replicas=[1,2,3]\nproducer web acks=1 rate=100/s\nrun 9s\n";
@@ -71,18 +72,18 @@ test("the tool writes a site with a page for each example and error, and an exam
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
     const share = async () => {
       await page.evaluate(() => navigator.clipboard.writeText(""));
-      await page.click(by("share"));
+      await use(page, ui.share).click();
       return (await page.waitForFunction(() => navigator.clipboard.readText())).jsonValue();
     };
-    await page.click("a.open");
+    await use(page, ui.openExample).click();
     await ready(page);
     await seek(page, 7_125);
     const link = await share();
     assert.ok(link.startsWith(`${site.url}zh-Hans/examples/two-zones.html#d1:`), link);
     await page.goto(link);
-    await page.click("a.open");
+    await use(page, ui.openExample).click();
     await page.waitForSelector(`${by("time")}[data-time-us="7125000"]`);
-    await page.waitForSelector(by("pin")); // the causes redraw the editor
+    await page.waitForSelector(ui.pin); // the causes redraw the editor
     await write(page, SCRIPT);
     await page.waitForFunction(() => document.title.startsWith("Two pauses"));
     assert.match(await share(), /\/(index\.html)?#d1:/);

@@ -2,19 +2,13 @@
 // (before-after.mjs), crashing a member (cluster.mjs), a pasted exception (lookup.mjs), a folder of logs (incident.mjs),
 // and what the menus of the cluster's parts write (web/engine/tests/pages/cluster.txt).
 import assert from "node:assert/strict";
+import { actOn, by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { bring, by, fitsAcross, link, more, open, openExample, script, seek, uncovered } from "../page.mjs";
+import { bring, fitsAcross, link, open, openExample, script, seek, uncovered } from "../page.mjs";
 
-const node = (name) => `[data-node="${name}"]`;
-const act = (name) => `[data-act="${name}"]`;
 const says = (page, id, words) => page.locator(by(id)).getByText(words).first().waitFor();
 const draws = (page, words) => page.waitForSelector(`${by("flow")} svg[aria-label*="${words}"]`);
 const ONE_RECORD = link("brokers 1..4\ntopic orders replicas=[1,2,3]\nproducer web acks=all\nconsumer audit\nrun 3s\n");
-
-async function choose(page, menu, entry) {
-  await page.click(menu);
-  await page.click(act(entry));
-}
 
 const onLaptop = (rest, body) => async (tools) => {
   await tools.page.setViewportSize({ width: 1366, height: 768 });
@@ -25,58 +19,58 @@ const onLaptop = (rest, body) => async (tools) => {
 test("all leaders move, and a partition opens and is shared", async ({ page, url, newPage }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openExample(page, url, "five-brokers");
-  await page.waitForSelector(node("partition-orders/9"));
+  await page.waitForSelector(ui.part("partition-orders/9"));
   for (const [millis, led] of [[5_000, 2], [12_000, 0], [44_000, 2]]) {
     await seek(page, millis);
     assert.equal(await page.locator('[data-replica$="@2"][data-role="leader"]').count(), led);
-    assert.equal(await page.locator(`${node("broker-2")}[data-state="down"], .f-moved`).count(), led ? 0 : 3);
+    assert.equal(await page.locator(`${ui.part("broker-2")}[data-state="down"], .f-moved`).count(), led ? 0 : 3);
   }
-  await page.click('[data-replica^="orders/3@"]');
+  await use(page, ui.replicaOf("orders/3")).click();
   await page.waitForURL(/r=orders\/3$/);
   const other = await newPage();
   await open(other, page.url());
   await says(other, "flow", /orders\/3: \d+ committed/);
-  await other.click(by("whole-cluster"));
-  await other.waitForSelector(node("partition-orders/9"));
+  await use(other, ui.wholeCluster).click();
+  await other.waitForSelector(ui.part("partition-orders/9"));
 });
 
 test("a second producer comes and goes, with undo", onLaptop("", async (page) => {
   const before = await script(page);
-  await uncovered(page, ["send-one", "step", "add-producer", "keep-going"].map(by).join());
-  assert.ok((await page.locator(".tabs button:visible").count()) <= 4);
-  await page.click(by("add-producer"));
-  await choose(page, node("producer-mobile"), "Remove");
+  await uncovered(page, [ui.sendOne, ui.step, ui.addProducer, ui.keepGoing].join());
+  assert.ok((await page.locator(`${ui.anyTab}:visible`).count()) <= 4);
+  await use(page, ui.addProducer).click();
+  await actOn(page, "producer-mobile", "Remove");
   assert.equal(await script(page), before);
-  await page.click(by("undo"));
-  await page.waitForSelector(node("send-mobile"));
+  await use(page, ui.undo).click();
+  await page.waitForSelector(ui.part("send-mobile"));
 }));
 
 test("crash 2, crash 1 and start 2, while it plays", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, url + link("topic orders replicas=[1,2,3]\nproducer web rate=5/s\nrun 600s"));
-  await page.selectOption(by("speed"), { label: "8×" });
+  await use(page, ui.speed).selectOption({ label: "8×" });
   for (const [broker, entry, isr] of [[2, "Crash", "[1,3]"], [1, "Crash", "[3]"], [2, "Start", "[2,3]"]]) {
-    await choose(page, node(`broker-${broker}`), entry);
+    await actOn(page, `broker-${broker}`, entry);
     await draws(page, `ISR ${isr}`);
   }
 });
 
 test("it plays past the end", onLaptop(`${ONE_RECORD}&t=3s`, async (page) => {
-  await page.click(by("keep-going"));
+  await use(page, ui.keepGoing).click();
   await page.waitForFunction((time) => document.querySelector(time).dataset.timeUs > 3_000_000, by("time"));
   assert.match(await script(page), /^run 13s$/m);
 }));
 
 test("a sweep of two settings is in the address", onLaptop("", async (page, { newPage }) => {
   const cells = async (own) => {
-    await own.waitForSelector(`${by("sweep")}[data-finished="true"] td button`);
+    await own.waitForSelector(`:root:has(${by("sweep")}[data-finished="true"]) ${ui.sweepCell}`);
     return own.locator(`${by("sweep")} td`).allTextContents();
   };
-  await page.click(by("crash-leader"));
+  await use(page, ui.crashLeader).click();
   await page.waitForSelector(by("odds"));
-  await more(page, "sweep");
-  await page.selectOption(by("sweep-name-1"), "min.insync.replicas");
-  await page.click(by("sweep-start"));
+  await use(page, ui.sweep).click();
+  await use(page, ui.sweepName(1)).selectOption("min.insync.replicas");
+  await use(page, ui.sweepStart).click();
   assert.ok(new Set(await cells(page)).size > 1);
   await page.waitForURL(/&s=/);
   const other = await newPage();
@@ -90,11 +84,11 @@ test("a finding cites a pasted text by its line", onLaptop("", async (page) => {
 }));
 
 test("the focus stays near a button that goes, and a click on the loss zooms", onLaptop("", async (page) => {
-  await page.locator(by("crash-leader")).press("Enter");
+  await use(page, ui.crashLeader).press("Enter");
   await says(page, "odds", /at \d+ of 40 instants/);
   await page.waitForSelector(".verdict:focus-within");
   assert.ok((await page.locator('[data-chart="isr"]').boundingBox()).height >= 70);
-  await page.locator(by("zoom-loss")).first().press("Enter");
+  await use(page, ui.zoomLoss).press("Enter");
   await page.waitForSelector(`${by("charts")}[data-from-us^="39"]:focus-within`);
 }));
 
@@ -102,17 +96,17 @@ for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone
   test(`one record is sent, stepped to its read, and tells its life: ${screen}`, async ({ page, url }) => {
     await page.setViewportSize({ width, height });
     await open(page, url + query + ONE_RECORD);
-    await page.click(by("send-one"));
+    await use(page, ui.sendOne).click();
     await says(page, "caption", "Producer web sends record 0 to broker 1.");
     const told = [];
     for (let step = 0; step < 8; step++) {
-      await page.click(by("step"));
+      await use(page, ui.step).click();
       told.push(await page.textContent(by("caption")));
     }
     assert.match(told.join(), /appends.*fetches record 0.*fetches again.*high watermark(?=.*acknowledges)(?=.*reads record 0)/);
-    await page.click(by("step-back"));
+    await use(page, ui.stepBack).click();
     assert.equal(await page.textContent(by("caption")), told.at(-2));
-    await page.click(node("log-2"), { position: { x: 5, y: 4 } });
+    await use(page, ui.part("log-2")).click({ position: { x: 5, y: 4 } });
     assert.match(await page.textContent(by("node-menu")), /Life of record 0.*appended by broker 1.*copied by broker 2.*committed.*read by/);
     await fitsAcross(page);
   });
@@ -134,9 +128,9 @@ test("on a phone a broker changes its zone, with undo and redo", async ({ page, 
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url + link("brokers 1..2 broker.rack=a\nbroker 3 broker.rack=b\ntopic t replicas=[1,2,3]\n"));
   const before = await script(page);
-  await choose(page, node("broker-1"), "MoveBroker");
-  await choose(page, by("build"), "Undo");
+  await actOn(page, "broker-1", "MoveBroker");
+  await use(page, ui.undoInMenu).click();
   assert.equal(await script(page), before);
-  await page.click(act("Redo"));
+  await use(page, ui.redo).click();
   assert.match(await script(page), /^broker 2 broker.rack=a\nbrokers 1,3 broker.rack=b$/m);
 });

@@ -4,16 +4,17 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { highwater } from "../cli.mjs";
+import { by, reach, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, link, more, open, preset, seek, tab, write } from "../page.mjs";
+import { link, open, preset, seek, write } from "../page.mjs";
 
 const RULES = JSON.parse(readFileSync(new URL("../../web/engine/tests/wording.json", import.meta.url), "utf8"));
 
 /** Every text of the page, visible, hidden or read out, except the script itself. */
 function texts(page) {
-  return page.evaluate(() => {
+  return page.evaluate((language) => {
     const found = new Set();
-    const own = ".editor, script, style, textarea, input, pre, code, [data-testid=language]";
+    const own = `.editor, script, style, textarea, input, pre, code, ${language}`;
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       if ((node.parentElement ?? node).closest(own)) continue;
@@ -21,7 +22,7 @@ function texts(page) {
       else for (const name of ["aria-label", "title", "placeholder"]) found.add(node.getAttribute(name)?.trim());
     }
     return [...found].filter(Boolean);
-  });
+  }, ui.language);
 }
 
 /** Whether a stretch of Latin letters has three words that are neither names nor quoted. */
@@ -55,14 +56,14 @@ const LATE = "link broker 1 <-> brokers 2..3 latency=200ms\ntopic orders replica
 /** What runs say in which nothing, or nothing bad, happens. */
 async function tourOfQuietRuns(page, look) {
   await tab(page, "controller");
-  await page.click(by("metrics-toggle"));
+  await use(page, ui.metricsToggle).click();
   await look("no metric moves", by("metrics-empty"));
   await tab(page, "records");
   await look("no producer", `${by("records")}:not(:has(.chips)) .none`);
   await write(page, HEALTHY);
   await look("no troubles", by("records-empty"), /^\s*No problems/);
   await write(page, LATE);
-  await look("late records", by("why-worst"), /^Why were records late\?$/);
+  await look("late records", ui.whyWorst, /^Why were records late\?$/);
   await write(page, ZOOKEEPER);
   await look("a group", by("group-table"));
   await seek(page, 2_000);
@@ -75,35 +76,35 @@ async function tourOfQuietRuns(page, look) {
 }
 
 async function tourOfExamples(page, look) {
-  await page.click(by("presets"));
-  await look("the examples", "[data-preset]");
-  const ids = await page.locator("[data-preset]").evaluateAll((items) => items.map((item) => item.dataset.preset));
+  await use(page, ui.examples).click();
+  await look("the examples", ui.anyExample);
+  const ids = await page.locator(ui.anyExample).evaluateAll((items) => items.map((item) => item.dataset.preset));
   const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
   assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
   await page.keyboard.press("Escape");
   await preset(page, "five-brokers");
   await look("many partitions", by("overview"));
   await preset(page, "min-insync-replicas");
-  await more(page, "advise");
+  await use(page, ui.advise).click();
   await look("advice", `${by("advice")}[data-finished="true"] .harm:has(li.fully) li.weaker`, /Weaker durability/);
   await page.keyboard.press("Escape");
 
   await preset(page, "sync-vs-async");
-  await page.click(by("metrics-toggle"));
+  await use(page, ui.metricsToggle).click();
   await look("metrics", `${by("metrics")} table`);
   await tab(page, "events");
-  await page.selectOption(by("filter"), "all");
+  await use(page, ui.filter).selectOption("all");
   await look("events", by("why"));
   await seek(page, 12_000);
   await tab(page, "logs");
   await look("lost records", `${by("broker-1")} .seg.lost`, /acknowledged, but lost/, "title");
-  await page.click(by("more"));
-  await look("the verdict's menu", '[data-act="details"]');
+  await reach(page, ui.details);
+  await look("the verdict's menu", ui.details);
   await page.keyboard.press("Escape");
-  await page.click(by("help"));
+  await use(page, ui.help).click();
   await look("the help", "dialog.help[open]");
   await page.keyboard.press("Escape");
-  await page.click(by("legend"));
+  await use(page, ui.legend).click();
   await look("the legend", "dialog.legend[open]");
 }
 

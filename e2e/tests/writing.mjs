@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { by, editor, holdEngine, open, script, uncovered, write } from "../page.mjs";
+import { editor, holdEngine, open, script, uncovered, write } from "../page.mjs";
 
 const PRESETS = join(import.meta.dirname, "../../crates/scenario/presets");
 
@@ -29,16 +30,16 @@ test("panes are resized by pointer and by keyboard, and stay so", async ({ page,
   await open(page, url);
   const box = (selector) => page.locator(selector).boundingBox();
   const sizes = async () => [(await box(".script")).width, (await box(by("flow"))).height];
-  const [[width, height], edge] = [await sizes(), await box(by("split-script"))];
+  const [[width, height], edge] = [await sizes(), await box(ui.splitScript)];
   await page.mouse.move(edge.x, 400);
   await page.mouse.down();
   await page.mouse.move(edge.x + 100, 400);
   await page.mouse.up();
-  await page.locator(by("split-cluster")).press("ArrowUp");
+  await use(page, ui.splitCluster).press("ArrowUp");
   assert.deepEqual(await sizes(), [width + 100, height - 24]);
   await open(page, url);
   assert.deepEqual(await sizes(), [width + 100, height - 24]);
-  await page.locator(by("split-script")).press("Enter");
+  await use(page, ui.splitScript).press("Enter");
   assert.equal((await sizes())[0], width);
 });
 
@@ -80,9 +81,9 @@ test("the reference opens beside the script, and is searched", async ({ page, ur
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url);
   await editor(page);
-  await page.click(by("open-reference"));
+  await use(page, ui.openReference).click();
   const reference = page.locator(by("reference"));
-  await reference.getByRole("searchbox").fill("power-loss");
+  await find.searchReference(page).fill("power-loss");
   await reference.getByText("linger.ms", { exact: true }).waitFor({ state: "detached" });
   assert.match(await reference.textContent(), /power-loss/);
   await uncovered(page, `.cm-line, ${by("reference")} header, ${by("verdict")}`);

@@ -1,0 +1,322 @@
+// Every control that tests use, and the way to it. When a control moves, only this file changes.
+//
+//   await use(page, ui.theme).selectOption("dark");   opens the menus that hide the control, then acts
+//   await page.waitForSelector(`${ui.cure}:focus`);   `ui` holds plain selectors
+//   await find.restart(page).click();                 `find` holds the controls that are known by their role and name
+//
+// What only shows something, such as the verdict, is no control: tests select that with `by`.
+// tests/controls.mjs fails if another file selects a control.
+
+export const by = (id) => `[data-testid="${id}"]`;
+const entry = (id) => `[data-act="${id}"]`;
+const part = (name) => `[data-node="${name}"]`;
+
+/** For each hidden control, the control that opens its menu, dialog or fold. */
+const openers = new Map();
+
+/** Notes that `opener` shows these controls. A control with a parameter is noted when it is asked for. */
+function behind(opener, controls) {
+  const note = (control) => (openers.set(control, opener), control);
+  const noted = (control) => (typeof control === "string" ? note(control) : (...given) => note(control(...given)));
+  return Object.fromEntries(Object.entries(controls).map(([name, control]) => [name, noted(control)]));
+}
+
+const shareForm = (form) => `.share ${entry(form)}`;
+const { usualForm, otherForms } = behind(by("share-menu"), { usualForm: shareForm, otherForms: entry("formats") });
+const { rareForm } = behind(otherForms, { rareForm: shareForm });
+
+export const ui = {
+  // The header
+  examples: by("presets"),
+  ...behind(by("presets"), {
+    findScript: by("find-script"),
+    newScript: by("new"),
+    openFile: by("open-file"),
+    learn: by("learn"),
+    example: (id) => `[data-preset="${id}"]`,
+    anyExample: "[data-preset]",
+    foundLesson: "[data-lesson]",
+    ownScript: "[data-own]",
+    renameScript: by("rename"),
+    scriptName: by("script-name"),
+    deleteScript: by("delete"),
+    restoreScript: by("restore"),
+  }),
+  checkSetup: by("check-setup"),
+  language: by("language"),
+  theme: by("theme"),
+  help: by("help"),
+  ...behind(by("help"), { shortcuts: by("shortcuts"), legendInHelp: "dialog.help button[aria-haspopup=dialog]" }),
+  article: by("article"),
+  docs: "a.docs",
+  share: by("share"),
+  shareMenu: by("share-menu"),
+  shareAs: (form) => (["link", "html", "png", "animation", "page"].includes(form) ? usualForm : rareForm)(form),
+  copyText: by("copy-text"),
+  openPlayground: by("open-playground"),
+
+  // The verdict
+  crashLeader: by("crash-leader"),
+  cure: by("cure"),
+  cureAsk: by("cure-ask"),
+  whyWorst: by("why-worst"),
+  listLost: `${by("verdict")} [data-number="lost"] button`,
+  more: by("more"),
+  ...behind(by("more"), {
+    explainWorst: entry("why-worst"),
+    advise: entry("advise"),
+    pinRun: entry("pin"),
+    sweep: entry("sweep"),
+    losses: entry("losses"),
+    details: entry("details"),
+  }),
+  heldExpectation: `${by("verdict")} li.holds button`,
+  unpin: by("unpin"),
+
+  // A sweep, and the search for losses
+  sweepName: (index) => by(`sweep-name-${index}`),
+  sweepValues: (index) => by(`sweep-values-${index}`),
+  sweepStart: by("sweep-start"),
+  sweepCell: `${by("sweep")} td button`,
+  lossesCrash: by("losses-crash"),
+  lossesPause: by("losses-pause"),
+  lossesPauseStep: `${by("losses-list")} .count:has(#losses-pause) button`,
+  lossesRack: by("losses-rack"),
+  lossesAlone: by("losses-alone"),
+  lossesSearch: by("losses-search"),
+  lossesOpen: by("losses-open"),
+  lossesPrevent: by("losses-prevent"),
+  lossesRemedy: `${by("losses-prevented")} button`,
+
+  // The script and its settings
+  editor: ".cm-content",
+  plainEditor: by("plain-editor"),
+  unfold: ".cm-folded",
+  correct: by("correct"),
+  problemCount: ".problems .summary",
+  reset: by("reset"),
+  useLines: by("use-lines"),
+  openReference: by("open-reference"),
+  settingsToggle: by("settings-toggle"),
+  moreSettings: by("more-settings"),
+  ...behind(by("more-settings"), {
+    setting: (name) => by(`set-${name}`),
+    stepBrokers: (direction) => `[aria-label="Brokers: one ${direction}"]`,
+    releases: `${by("release")} select`,
+  }),
+  release: (version) => `[data-release="${version}"]`,
+  splitScript: by("split-script"),
+  splitCluster: by("split-cluster"),
+
+  // Notes and banners
+  undo: by("undo"),
+  noteNext: by("note-next"),
+  stopRun: by("stop-run"),
+  runAgain: by("run-again"),
+
+  // The bar above the picture
+  play: by("play"),
+  speed: by("speed"),
+  step: by("step"),
+  stepBack: by("step-back"),
+  previous: by("previous"),
+  next: by("next"),
+  keepGoing: by("keep-going"),
+  partition: by("partition"),
+  zoomIn: by("zoom-in"),
+  zoomWhole: by("zoom-whole"),
+  legend: by("legend"),
+  addFault: by("add-fault"),
+  ...behind(by("add-fault"), {
+    faultBroker: by("fault-broker"),
+    faultRack: by("fault-rack"),
+    fault: (id) => `${by("fault-panel")} ${entry(id)}`,
+  }),
+
+  // The picture of the cluster
+  cluster: "#cluster",
+  part,
+  menuOf: part,
+  /** An entry of the open menu of a part, or of a broker's log. */
+  entry,
+  partField: (key) => by(`node-${key}`),
+  crashPart: by("crash-node"),
+  replicaOf: (partition) => `[data-replica^="${partition}@"]`,
+  wholeCluster: by("whole-cluster"),
+  sendOne: by("send-one"),
+  addProducer: by("add-producer"),
+  addGroup: part("new-group"),
+  build: by("build"),
+  ...behind(by("build"), { undoInMenu: entry("Undo"), redo: entry("Redo") }),
+
+  // The charts
+  scrub: by("scrub"),
+  faultTrack: by("faults"),
+  faultHandle: ".track .fault",
+  grip: "[data-grip]",
+  pin: by("pin"),
+  zoomLoss: by("zoom-loss"),
+  overviewRows: by("overview-rows"),
+  overviewRow: by("overview-row"),
+
+  // The tabs, and what is in them
+  tab: (name) => by(`tab-${name}`),
+  anyTab: ".tabs button",
+  ...behind(by("tab-more"), { tabInMenu: (name) => entry(`tab-${name}`) }),
+  closeTab: by("close-tab"),
+  storyToggle: `${by("why-story")} summary`,
+  whyStep: `${by("why-steps")} li button`,
+  decidedToggle: by("decided-toggle"),
+  decidedMoment: `${by("decided")} li button`,
+  certainMoment: `${by("decided")} li [data-percent='100']`,
+  certainStrip: `${by("decided")} .strip .certain`,
+  logMenu: (broker) => by(`menu-${broker}`),
+  quick: (broker) => by(`quick-${broker}`),
+  metricsToggle: by("metrics-toggle"),
+  partitionInTable: (row) => `${by("overview")} tbody tr:nth-child(${row}) button`,
+  eventsHeading: ".events h2",
+  filter: by("filter"),
+  search: by("search"),
+  eventAt: (micros) => `${by("events")} li button[data-time-us="${micros}"]`,
+  chartsTable: by("charts-table"),
+  fate: (name) => `${by("records")} [data-fate="${name}"]`,
+  recordRow: `${by("records")} ol li button[data-first]`,
+  recordsMore: by("records-more"),
+  comparePartition: by("compare-partition"),
+  compareRun: by("compare-run"),
+  compareStop: by("compare-stop"),
+
+  // Lessons
+  lessons: by("lessons"),
+  openChoice: `${by("bet")} button:enabled`,
+  hint: by("hint"),
+  solve: by("solve"),
+  nextStep: by("next-step"),
+
+  // Files, logs and errors that the reader brings
+  firstSetup: by("first-setup"),
+  setupExample: by("setup-example"),
+  chooseFolder: by("choose-folder"),
+  question: `${by("setup")} textarea`,
+  fileText: by("file-text"),
+  removeFile: by("remove-file"),
+  stopReading: by("stop-reading"),
+  again: by("again"),
+  showLine: by("show-line"),
+  showMoment: by("show-moment"),
+  incidentPartition: `${by("setup")} .pick select`,
+  applyFix: by("apply-fix"),
+  undoFix: by("undo-fix"),
+  copyFixed: by("copy-fixed"),
+  playFinding: by("play-finding"),
+  playError: by("play-error"),
+  playExample: by("play-example"),
+  playAgain: by("play-again"),
+  openSetup: by("open-setup"),
+  backToFiles: by("back-to-files"),
+  closeSetup: by("close-setup"),
+
+  // The first picture, before the page has started
+  earlyCrash: '[data-early="crash-leader"]',
+  earlyEditor: ".script textarea",
+
+  // The site around the page, and the live page of `highwater cluster`
+  openExample: "a.open",
+  docsSearch: "#local-search button",
+  docsSearchField: "#localsearch-input",
+  docsEmbedding: ".vp-doc a[href$='embedding.html']",
+  liveLine: "#line",
+};
+
+const button = (name) => (within) => within.getByRole("button", { name });
+
+/** Each takes the page, or the element within which to look. */
+export const find = {
+  /** The button of a row, a step or a note. */
+  buttonOf: (element) => element.getByRole("button"),
+  linkOf: (element) => element.getByRole("link"),
+  link: (page, name) => page.getByRole("link", { name }),
+  answer: (question, name) => question.getByRole("button", { name, exact: true }),
+  firstAnswer: (page) => page.locator(by("bet")).getByRole("button").first(),
+  storyStep: (story, name) => button(name)(story),
+  whyNext: button("What happened next"),
+  whyPrevious: button("What happened before"),
+  cutPowerOf: (page, rack) => button(`Cut the power of ${rack}`)(page),
+  correction: (page, word) => page.locator(by("no-run")).getByText(word),
+  searchReference: (page) => page.locator(by("reference")).getByRole("searchbox"),
+  closeNote: (page) => button("Close")(page.locator(by("note"))),
+  reload: button("Reload"),
+  restart: (page) => button("Restart")(page.getByRole("alert")),
+  reportError: (page) => page.getByRole("alert").getByText("Report the error"),
+  errorReport: (page) => page.getByRole("alert").getByRole("textbox"),
+
+  // Figures, the documents, and the live page
+  sendRecord: button("Send a record"),
+  startAgain: button("Start again"),
+  crashLeader: button("Crash the leader"),
+  crashBothLeaders: button("Crash both leaders"),
+  play: button("Play"),
+  pause: button("Pause"),
+  slider: (figure, name) => figure.getByRole("slider", { name }),
+  playgroundOf: (figure) => figure.locator("a"),
+  fold: (page, words, options) => page.getByText(words, options),
+  start: (page, broker) => button(`Start ${broker}`)(page),
+};
+
+/** The controls to press, from the page as it opens: the menus that hide `control`, and then `control`. */
+export const way = (control) => (openers.has(control) ? [...way(openers.get(control)), control] : [control]);
+
+/** Opens what hides a control, and returns the control's locator. `press` gets the selector of each opener. */
+export async function reach(page, control, press = (opener) => page.locator(opener).click()) {
+  const [opener, target] = [openers.get(control), page.locator(control)];
+  // A menu that is open may still wait for its entries.
+  if (opener && !(await target.first().isVisible()) && !(await page.locator(`${opener}[aria-expanded="true"]`).count())) {
+    await reach(page, opener, press);
+    await press(opener);
+  }
+  return target;
+}
+
+/** The actions of Playwright on the first match of a control. Keys reach the control by keys, a finger by taps. */
+export function use(page, control) {
+  const means = { press: (opener) => page.locator(opener).press("Enter"), tap: (opener) => page.locator(opener).tap() };
+  const action = (name) => async (...given) => (await reach(page, control, means[name])).first()[name](...given);
+  const names = ["check", "click", "dispatchEvent", "fill", "focus", "hover", "press", "selectOption", "tap", "uncheck"];
+  return Object.fromEntries(names.map((name) => [name, action(name)]));
+}
+
+/** Chooses an entry in the menu of a part of the picture, such as `Stop` for `broker-1`. */
+export async function actOn(page, name, id) {
+  await use(page, ui.menuOf(name)).click();
+  await use(page, entry(id)).click();
+}
+
+/** Crashes a part of the picture. */
+export async function crashPart(page, name) {
+  await use(page, ui.menuOf(name)).click();
+  await use(page, ui.crashPart).click();
+}
+
+/** Chooses an entry in a broker's menu in the tab Logs. */
+export async function actOnLog(page, broker, id) {
+  await use(page, ui.logMenu(broker)).click();
+  await use(page, entry(id)).click();
+}
+
+/** Opens a tab below the charts by keyboard, on a large screen. */
+export const tabByKeys = (page, name) => use(page, name === "why" ? ui.tab(name) : ui.tabInMenu(name)).press("Enter");
+
+/** Opens a tab below the charts, unless it is open. Most are in a menu. */
+export async function tab(page, name) {
+  const isOpen = await page.locator(`main[data-tab="${name}"]:not(.editing)`).count();
+  const own = page.locator(ui.tab(name));
+  if (!isOpen) {
+    await own.waitFor({ state: "attached" });
+    // Another tab that is hidden waits for its run.
+    const isInMenu = await own.evaluate((it) => it.matches(".further") && !it.checkVisibility());
+    // A large screen has the charts in the cluster's tab.
+    const shown = name === "charts" ? `:is(${ui.tab("charts")}, ${ui.tab("animation")}):visible` : ui.tab(name);
+    await use(page, isInMenu ? ui.tabInMenu(name) : shown).click();
+  }
+  await page.waitForSelector(":root:not([data-busy])");
+}
