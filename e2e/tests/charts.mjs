@@ -108,8 +108,10 @@ test("a range can be dragged on the track too, and adds no fault", async ({ page
   assert.equal(await page.locator(ui.faultHandle).count(), 0, "the crash is outside");
 });
 
-test("keys zoom down to a millisecond, and the window follows the clock", async ({ page, url }) => {
+test("keys zoom down to a millisecond, and the window and the values follow the clock", async ({ page, url }) => {
   await crash(page, url);
+  const values = await page.textContent(by("values"));
+  assert.match(values, /committed: \d/);
   for (let i = 0; i < 16; i += 1) await page.keyboard.press("+");
   assert.deepEqual(await shown(page), [3.9995, 4.0005]);
   await page.keyboard.press("Shift+ArrowRight");
@@ -118,6 +120,7 @@ test("keys zoom down to a millisecond, and the window follows the clock", async 
   assert.equal(await now(page), 4.00025);
   await page.keyboard.press("End");
   assert.deepEqual(await shown(page), [19.999, 20]);
+  assert.notEqual(await page.textContent(by("values")), values);
   await page.keyboard.press("-");
   assert.deepEqual(await shown(page), [19.998, 20]);
   await page.keyboard.press("0");

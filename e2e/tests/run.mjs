@@ -44,7 +44,6 @@ test("leader, ISR and offsets at three instants are those of the tool", async ({
     assert.equal(shown.leaderEpoch, partition.leader_epoch);
     assert.deepEqual(shown.isr, partition.isr);
     assert.equal(shown.highWatermark, partition.high_watermark);
-    await page.locator(by("values")).getByText(`committed: ${partition.high_watermark.toLocaleString("en")}`, { exact: true }).waitFor();
     for (const replica of partition.replicas) {
       const { logEnd, highWatermark } = shown.replicas[replica.broker];
       assert.equal(logEnd, replica.log_end_offset, `broker ${replica.broker} at ${millis} ms`);

@@ -51,11 +51,20 @@ test("what must not be shown is recognised", async () => {
 const IDLE = "brokers 1..3\ntopic orders replicas=[1,2,3]\nrun 5s\n";
 const HEALTHY = `${IDLE}producer web rate=20/s\n`;
 const ZOOKEEPER = `kafka 2.6\n${HEALTHY}consumer a group.id=app\nat 1s slow disk of broker 2 latency=200ms for 10s\n`;
-const LATE = "link broker 1 <-> brokers 2..3 latency=200ms\ntopic orders replicas=[1,2,3]\nproducer web rate=50/s\nat 1s produce web 1\nrun 20s\n";
+const LATE = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=200ms\ntopic orders replicas=[1,2,3]\nproducer web rate=50/s\nat 1s produce web 1\nrun 20s\n";
+
+/** The menu, before it quotes the scripts that the tour writes. */
+async function tourOfMenu(page, look) {
+  await reach(page, ui.anyExample);
+  await look("the examples", ui.anyExample);
+  const ids = await page.locator(ui.anyExample).evaluateAll((items) => items.map((item) => item.dataset.preset));
+  const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
+  assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
+  await page.keyboard.press("Escape");
+}
 
 /** What runs say in which nothing, or nothing bad, happens. */
 async function tourOfQuietRuns(page, look) {
-  await tab(page, "controller");
   await use(page, ui.metricsToggle).click();
   await look("no metric moves", by("metrics-empty"));
   await tab(page, "records");
@@ -76,12 +85,6 @@ async function tourOfQuietRuns(page, look) {
 }
 
 async function tourOfExamples(page, look) {
-  await use(page, ui.examples).click();
-  await look("the examples", ui.anyExample);
-  const ids = await page.locator(ui.anyExample).evaluateAll((items) => items.map((item) => item.dataset.preset));
-  const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
-  assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
-  await page.keyboard.press("Escape");
   await preset(page, "five-brokers");
   await look("many partitions", by("overview"));
   await preset(page, "min-insync-replicas");
@@ -121,8 +124,8 @@ for (const lang of ["en", "zh-Hans"]) {
       }
     };
     await open(page, `${url}?lang=${lang}${link(IDLE)}`);
-    await tourOfQuietRuns(page, look);
-    await tourOfExamples(page, look);
+    await tab(page, "controller");
+    for (const tour of [tourOfMenu, tourOfQuietRuns, tourOfExamples]) await tour(page, look);
     assert.deepEqual([...found.values()].flat(), []);
   });
 }

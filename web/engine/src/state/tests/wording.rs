@@ -103,7 +103,7 @@ fn assert_runs_as_expected(state: &State, id: &str) {
     }
 }
 
-/// The parts of a desk's page, with the tabs Logs, Controller and Events, and the advice.
+/// A desk's page, with the tabs Logs, Controller, Events and Records, and the advice.
 fn queries() -> Vec<Query> {
     let width = 1_000;
     vec![
@@ -124,6 +124,7 @@ fn queries() -> Vec<Query> {
         Query::Partitions(String::new()),
         Query::Pins(width),
         Query::Problems,
+        Query::Records,
         Query::Release,
         Query::Settings(String::new()),
         Query::Stage,
