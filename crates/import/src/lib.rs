@@ -15,6 +15,7 @@
 
 mod allowed;
 mod complete;
+mod deployment;
 pub mod drill;
 mod formats;
 mod note;

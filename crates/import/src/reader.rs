@@ -1,6 +1,7 @@
 //! What has been read so far. Each format adds to it, and `complete` makes a setup of it.
 
 use crate::allowed::{Level, is_topic_name};
+use crate::deployment::Tool;
 use crate::formats::deciding;
 use crate::note::{Doubt, Note, Problem};
 use crate::setup::*;
@@ -356,6 +357,7 @@ impl Reader {
         name: &Entry,
         counts: [Option<&Entry>; 2],
         config: &[Entry],
+        tool: Tool,
     ) -> Option<&mut Topic> {
         // The replicas count even if the name is a variable.
         let stand_in = || {
@@ -384,6 +386,7 @@ impl Reader {
             |new: &Sourced<u32>| file(new.origin) != file(old.origin) || new.value <= old.value;
         topic.replication_factor = factor.filter(counts).unwrap_or(old);
         topic.settings.set_all(settings);
+        topic.settings.deployed_by(tool);
         Some(topic)
     }
 

@@ -1,5 +1,6 @@
 //! What the files say, as plain data. It holds no password, key or host name.
 
+use crate::deployment::{Deployment, Tool};
 use crate::note::Note;
 use highwater_protocol::group::{OFFSETS_TOPIC, offsets_partition};
 use highwater_scenario::generation::Generation;
@@ -142,7 +143,14 @@ pub struct Setting {
 
 /// Settings with different names, in the order in which they were read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Settings(Vec<Setting>);
+pub struct Settings(Stored);
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+struct Stored {
+    list: Vec<Setting>,
+    /// Of a topic in its own settings, and of all nodes in [`Setup::cluster`].
+    deployment: Deployment,
+}
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Roles {
@@ -287,28 +295,28 @@ impl Setting {
 
 impl Settings {
     pub fn get(&self, name: &str) -> Option<&Setting> {
-        self.0.iter().find(|setting| setting.name == name)
+        self.0.list.iter().find(|setting| setting.name == name)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &Setting> {
-        self.0.iter()
+        self.0.list.iter()
     }
 
     pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Setting> {
-        self.0.iter_mut()
+        self.0.list.iter_mut()
     }
 
     /// Only a value from a file replaces an earlier one.
     pub fn set(&mut self, setting: Setting) {
-        match self.0.iter_mut().find(|old| old.name == setting.name) {
+        match self.0.list.iter_mut().find(|old| old.name == setting.name) {
             Some(old) if matches!(setting.origin, Origin::File(_)) => *old = setting,
             Some(_) => {}
-            None => self.0.push(setting),
+            None => self.0.list.push(setting),
         }
     }
 
     pub(crate) fn set_all(&mut self, settings: Settings) {
-        settings.0.into_iter().for_each(|setting| self.set(setting));
+        settings.0.list.into_iter().for_each(|setting| self.set(setting));
     }
 
     pub(crate) fn set_defaults(&mut self, of: &'static str, defaults: &[(&'static str, &str)]) {
@@ -318,7 +326,19 @@ impl Settings {
     }
 
     pub(crate) fn retain(&mut self, keep: impl FnMut(&Setting) -> bool) {
-        self.0.retain(keep);
+        self.0.list.retain(keep);
+    }
+
+    pub(crate) fn deployment(&self) -> &Deployment {
+        &self.0.deployment
+    }
+
+    pub(crate) fn deployed_by(&mut self, tool: Tool) {
+        self.0.deployment.tools.insert(tool);
+    }
+
+    pub(crate) fn add_fragile(&mut self, definition: u64) {
+        self.0.deployment.fragile.push(definition);
     }
 }
 

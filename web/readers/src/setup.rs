@@ -29,9 +29,12 @@ pub fn answer(all: &[Input], lang: Lang) -> Answer {
     report.warnings.retain(|warning| !report.cannot_tell.contains(warning));
     report.cannot_tell.retain(|missing| !errors.contains(missing));
     let whole = whole_script(&survey, lang);
-    let patch = patch(&survey, (&inputs, sources), whole.as_deref(), &options);
     let (t, page, script) =
         (texts(lang).drill, texts(lang).page, whole.as_deref().and_then(fragment));
+    let made = survey.patch(&options);
+    // Without an edit there is nothing to apply, and the steps say why.
+    let steps = Section::of(t.only_steps, false, steps(&made)).filter(|_| made.files.is_empty());
+    let patch = patch(made, (&inputs, sources), whole.as_deref(), lang);
     let open = script.clone().map(|it| Action::new("open-setup", t.open_script, Does::Play(it)));
     let apply = patch.as_ref().map(|_| Action::new("apply-fix", page.apply_fix, Does::ApplyPatch));
     let mut answer = Answer { errors, files, patch, script, ..of_report(&report, &inputs, lang) };
@@ -39,6 +42,7 @@ pub fn answer(all: &[Input], lang: Lang) -> Answer {
         .clone()
         .filter(|_| apply.is_some())
         .map(|it| Item { action: Some(it), ..Item::default() });
+    answer.further.splice(..0, steps);
     answer.further.extend(Section::of("", true, later.into_iter().collect()));
     Answer { next: apply.or(open), ..answer }
 }
@@ -49,26 +53,29 @@ fn whole_script(survey: &Survey, lang: Lang) -> Option<String> {
     Some(highwater_import::script(&only, Failure::Example, lang).text)
 }
 
+fn steps(patch: &survey::Patch) -> Vec<Item> {
+    let step =
+        |(text, code): &(String, Option<String>)| Item { code: code.clone(), ..Item::new(text) };
+    patch.steps.iter().map(step).collect()
+}
+
 fn patch(
-    survey: &Survey,
+    patch: survey::Patch,
     (inputs, sources): (&[Input], &[Source]),
     before: Option<&str>,
-    options: &Options,
+    lang: Lang,
 ) -> Option<Patch> {
-    let patch = Some(survey.patch(options)).filter(|patch| !patch.files.is_empty())?;
+    let patch = Some(patch).filter(|patch| !patch.files.is_empty())?;
     let patched = |input: &Input<'_>| patch.files.iter().find(|(name, ..)| name == input.name);
     let after: Vec<Input> = inputs
         .iter()
         .map(|it| Input { name: it.name, text: patched(it).map_or(it.text, |(.., new)| new) })
         .collect();
-    let after = whole_script(&Survey::new(&after, sources, None), options.lang);
+    let after = whole_script(&Survey::new(&after, sources, None), lang);
     let both = before
         .zip(after)
         .and_then(|(before, after)| Some(fragment(&after)? + &link::encode_before(before)));
-    let step =
-        |(text, code): &(String, Option<String>)| Item { code: code.clone(), ..Item::new(text) };
-    let steps =
-        Section::of(texts(options.lang).drill.steps, true, patch.steps.iter().map(step).collect());
+    let steps = Section::of(texts(lang).drill.steps, true, steps(&patch));
     Some(Patch {
         diff: patch.brief(),
         steps: steps.unwrap_or_default(),

@@ -8,7 +8,8 @@ use std::process::Command;
 fn compose(setting: &str) -> String {
     let node = |id| {
         let environment = format!("{{ <<: *node, KAFKA_NODE_ID: {id} }}");
-        format!("  n{id}: {{ image: \"apache/kafka:4.1.1\", environment: {environment} }}\n")
+        let image = format!("image: \"apache/kafka:4.1.1\", volumes: [n{id}:/tmp/kafka-logs]");
+        format!("  n{id}: {{ {image}, environment: {environment} }}\n")
     };
     format!(
         "x-node: &node\n  KAFKA_PROCESS_ROLES: broker,controller  # all of them\n  \
@@ -135,10 +136,26 @@ fn git_applies_the_patch_and_the_folder_then_passes() {
     let folder = Folder::with("dev/compose.yml", with_copies("1"));
     folder.put("prod/compose.yml", with_copies("1").replace('\n', "\r\n"));
     folder.put("prod/app/application.properties", "spring.kafka.producer.acks=1");
+    let listed =
+        |it| format!("Topic: {it}\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n");
+    folder.put("prod/topics.txt", ["bills", "__consumer_offsets"].map(listed).concat());
     apply(&folder, "", folder.call(&["drill", ".", "--diff"], 1).stdout.as_bytes());
     assert_eq!(folder.text("dev/compose.yml"), with_copies("3"));
     assert_eq!(folder.text("prod/compose.yml"), with_copies("3").replace('\n', "\r\n"));
     assert_eq!(folder.call(&["drill", ".", "--diff"], 0).stdout, "");
+}
+
+#[test]
+fn every_format_has_the_risk_of_an_edit_that_no_patch_makes() {
+    let topic = "resource \"aws_msk_topic\" \"bills\" {\n  replication_factor = 1\n}\n";
+    let (folder, risk) = (Folder::with("main.tf", topic), "Terraform deletes the topic");
+    for format in ["text", "json", "junit", "markdown"] {
+        let said = folder.call(&["drill", ".", "--format", format], 1).stdout;
+        assert!(said.contains(risk) && !said.contains("~~~diff"), "{said}");
+        assert!(!said.contains("keeps its replicas"), "{said}");
+    }
+    let said = folder.call(&["drill", ".", "--diff"], 1);
+    assert!(said.stdout.is_empty() && said.stderr.contains(risk), "{}", said.stderr);
 }
 
 #[test]

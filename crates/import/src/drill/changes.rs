@@ -6,8 +6,9 @@ use super::notation::{Files, step};
 use super::report::{DrillCause as Cause, DrillChange, DrillWhen as When};
 use super::subject::{MIN_ISR, Role, Subject, UNCLEAN, server_setting};
 use super::trials::{Key, Member, Tally};
+use crate::deployment::{self, Risk};
 use crate::script::ranges;
-use crate::setup::{Format, Notation, Origin, Roles, Setting};
+use crate::setup::{Format, Notation, Origin, Place, Roles, Topic};
 use std::collections::BTreeSet;
 
 /// The usual number of replicas, and of controllers.
@@ -145,8 +146,11 @@ impl Changes<'_> {
         clients.dedup_by_key(|client| {
             (client.origin, client.settings.get("acks").map(|it| it.origin))
         });
-        let set = |client: &&&crate::Client| self.files.set_on_producer(client, "acks", "all");
-        distinct(clients.iter().take(self.topics_max()).flat_map(set).collect())
+        let changes = |client| {
+            let risk = (!self.cluster.takes_acks_all(client)).then_some(Risk::Acks);
+            self.files.with_risk(risk, self.files.set_on_producer(client, "acks", "all"))
+        };
+        distinct(clients.into_iter().take(self.topics_max()).copied().flat_map(changes).collect())
     }
 
     /// Changes a setting where each topic has it from: its own settings, or the servers'.
@@ -164,7 +168,10 @@ impl Changes<'_> {
             let is_created = subject.topic.origin.place().is_some();
             let own = subject.topic.settings.get(name).filter(|_| is_created);
             match own.and_then(|setting| files.edit(setting, value)) {
-                Some(edit) => files.replace([edit]),
+                Some(edit) => {
+                    let risk = subject.topic.settings.deployment().risk(name);
+                    files.with_risk(risk, files.replace([edit]))
+                }
                 None if own.is_some() || is_created && setup.home.is_none() => {
                     vec![step(files.texts.run, alter(subject))]
                 }
@@ -211,25 +218,37 @@ impl Changes<'_> {
         if subjects.clone().any(|it| it.is_listed() || !is_declared(&it)) {
             changes.extend(self.reassignment(members, &|_| factor));
         }
-        if may_exist
-            && !cluster.shows_all_topics()
-            && others.iter().any(|subject| !subject.is_listed())
-        {
+        let stays = |subject: &&Subject| {
+            let is_managed = subject.topic.settings.deployment().manages_replicas();
+            !subject.is_listed() && (!is_managed || self.own_factor(subject).is_none())
+        };
+        if may_exist && !cluster.shows_all_topics() && others.iter().any(stays) {
             changes.push(step(files.texts.existing_topics, None));
         }
         changes
     }
 
+    /// Where to change a topic's number of replicas, unless the servers' default decides.
+    fn own_factor(&self, subject: &Subject) -> Option<Place> {
+        let default = server_setting(self.cluster.setup, subject.role.factor_setting());
+        let (files, origin) = (&self.files, subject.topic.replication_factor.origin);
+        let is_default = origin == default.origin || origin == Origin::Default("Kafka");
+        files.editable(origin).or(files.editable(subject.topic.origin)).filter(|_| !is_default)
+    }
+
     /// Changes the number of replicas with which a topic is created.
     fn set_factor(&self, subject: &Subject, factor: usize) -> Vec<DrillChange> {
-        let (files, topic, value) = (&self.files, &subject.topic, factor.to_string());
-        let default: Setting = server_setting(self.cluster.setup, subject.role.factor_setting());
-        let origin = topic.replication_factor.origin;
-        let is_default = origin == default.origin || origin == Origin::Default("Kafka");
-        let place = files.editable(origin).or(files.editable(topic.origin));
-        let Some(place) = place.filter(|_| !is_default) else {
-            return files.set_on_servers(default.name, &value);
+        let (files, topic) = (&self.files, &subject.topic);
+        let Some(place) = self.own_factor(subject) else {
+            return files.set_on_servers(subject.role.factor_setting(), &factor.to_string());
         };
+        let edit = deployment::replicas(topic.replication_factor.value as usize, factor);
+        let risk = topic.settings.deployment().risk(edit);
+        files.with_risk(risk, self.write_factor(topic, place, factor.to_string()))
+    }
+
+    fn write_factor(&self, topic: &Topic, place: Place, value: String) -> Vec<DrillChange> {
+        let (files, origin) = (&self.files, topic.replication_factor.origin);
         let own = |key: &str| Edit::value(place, key, &value);
         let listed = format!("{}:{}:", topic.name, topic.partition_count.value);
         let is_written = origin.place().is_some();
@@ -391,7 +410,7 @@ impl Changes<'_> {
     fn more_nodes(&self, node: usize) -> Vec<DrillChange> {
         let (files, node, value) = (&self.files, self.cluster.node(node), USUAL.to_string());
         // The list of voters and the subnets would have to grow too.
-        let is_counted = |place: &crate::Place| {
+        let is_counted = |place: &Place| {
             matches!(files.format(*place), Some(Format::Strimzi | Format::HelmValues))
         };
         let Some(place) = files.editable(node.origin).filter(is_counted) else { return Vec::new() };

@@ -3,7 +3,8 @@
 //! Nodes are named by their index in [`Setup::nodes`].
 
 use super::subject::{self, Role, Subject};
-use crate::setup::{Node, Notation, Partition, Roles, Setup};
+use crate::note::Problem;
+use crate::setup::{Client, Format, Node, Notation, Partition, Roles, Setup};
 use highwater_protocol::config::Features;
 use std::collections::BTreeMap;
 
@@ -95,8 +96,29 @@ impl<'a> Cluster<'a> {
     /// `__consumer_offsets`, and a script starts a new cluster.
     pub fn shows_all_topics(&self) -> bool {
         let mut offsets = self.subjects.iter().filter(|subject| subject.role == Role::Offsets);
-        self.setup.home.is_some_and(|home| home.notation == Notation::Script)
+        let mut problems = self.setup.notes.iter().map(|note| &note.problem);
+        self.is_script()
             || offsets.any(Subject::is_listed)
+                && !problems.any(|it| matches!(it, Problem::CutShort { .. }))
+    }
+
+    fn is_script(&self) -> bool {
+        self.setup.home.is_some_and(|home| home.notation == Notation::Script)
+    }
+
+    /// Whether a listing shows that a weak producer's topics would take its writes with `acks=all`,
+    /// also with a follower down. A minimum that no listing shows may be 2.
+    pub fn takes_acks_all(&self, producer: &Client) -> bool {
+        let is_own = |it: &&Subject| it.is_listed() && it.weak.contains(&producer);
+        let has_room = |subject: &Subject| {
+            let source = subject.minimum.origin.place().map(|at| &self.setup.files[at.file]);
+            let is_seen = source.is_some_and(|it| it.format == Some(Format::Listing));
+            let minimum = subject.minimum().max(if is_seen { 1 } else { 2 });
+            let mut states = subject.topic.partitions.iter().map(|it| it.state.as_ref());
+            states.all(|state| state.is_some_and(|it| minimum == 1 || it.isr.len() > minimum))
+        };
+        let mut own = self.subjects.iter().filter(is_own).peekable();
+        self.is_script() || self.shows_all_topics() && own.peek().is_some() && own.all(has_room)
     }
 
     pub fn node(&self, index: usize) -> &'a Node {

@@ -5,6 +5,7 @@
 use super::edit::{Edit, Kind, Leaf};
 use super::report::DrillChange;
 use crate::Input;
+use crate::deployment::{Risk, Tool};
 use crate::note::{Note, Problem};
 use crate::script::shortened;
 use crate::setup::*;
@@ -30,6 +31,7 @@ pub fn step(message: impl Into<String>, text: Option<String>) -> DrillChange {
         lines: Vec::new(),
         edits: Vec::new(),
         needs_replicas: false,
+        risk: None,
     }
 }
 
@@ -151,6 +153,20 @@ impl<'a> Files<'a> {
         DrillChange { file: Some(file.to_owned()), ..step(message(file), Some(text)) }
     }
 
+    /// With a risk, the changes of files become steps that begin with that risk.
+    pub fn with_risk(&self, risk: Option<Risk>, changes: Vec<DrillChange>) -> Vec<DrillChange> {
+        let held = |mut change: DrillChange| match risk {
+            Some(own) if change.file.is_some() || own == Risk::Acks => {
+                let message = own.before(&change.message, self.texts);
+                // These edits still show whether the step would harm another setup.
+                change.edits.retain(|_| own == Risk::Of(Tool::WithoutVolume));
+                DrillChange { message, risk, ..change }
+            }
+            _ => change,
+        };
+        changes.into_iter().map(held).collect()
+    }
+
     /// Gives every node another value for a setting.
     pub fn set_on_servers(&self, name: &'static str, value: &str) -> Vec<DrillChange> {
         let setup = self.setup;
@@ -163,7 +179,7 @@ impl<'a> Files<'a> {
         if changes.is_empty() || !described.all(|node| is_written(setup.setting(node, name))) {
             changes.extend(self.add_to_servers(name, value));
         }
-        changes
+        self.with_risk(setup.cluster.deployment().risk(name), changes)
     }
 
     /// The service at `place` has its variables in a list or in a map.

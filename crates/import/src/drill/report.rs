@@ -225,6 +225,9 @@ pub struct DrillChange {
     /// Whether it stops the writes to a topic that has too few replicas.
     #[serde(skip)]
     pub(crate) needs_replicas: bool,
+    /// Why no patch makes it. The message begins with that.
+    #[serde(skip)]
+    pub(crate) risk: Option<crate::deployment::Risk>,
 }
 
 /// The state now, the state after a reassignment, or one failure.

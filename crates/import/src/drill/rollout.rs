@@ -2,13 +2,66 @@
 
 use super::changes::USUAL;
 use super::cluster::{Cluster, Health, Placed};
-use super::subject::{Role, Subject, server_setting};
+use super::subject::{Role, Subject, is_weak, server_setting};
+use crate::deployment::{self, Risk, Tool};
 use crate::note::Problem;
-use crate::setup::{Format, Origin, Setup};
+use crate::setup::{Client, Origin, Settings, Setup, Topic};
 use highwater_words::DrillTexts;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const ROLES: [Role; 3] = [Role::Data, Role::Offsets, Role::Transactions];
+
+/// The risk of a difference between two setups that isn't on the list of safe edits. One line can
+/// reach several tools, so this compares what was read, and not what an edit was meant for.
+pub fn risk(old: &Setup, new: &Setup) -> Option<Risk> {
+    let nodes = old.cluster.deployment();
+    if nodes.fragile != new.cluster.deployment().fragile {
+        return Some(Risk::Of(Tool::WithoutVolume));
+    }
+    let defaults = of_nodes(new).filter_map(|it| it.get(Role::Data.factor_setting()));
+    let defaults: BTreeSet<Origin> = defaults.map(|it| it.origin).collect();
+    let of_topic = |(old, new): (&Topic, &Topic)| {
+        let (own, [from, to]) =
+            (old.settings.deployment(), [old, new].map(|it| it.replication_factor));
+        let is_default = defaults.contains(&to.origin) && !own.tools.contains(&Tool::MskTopic);
+        let replicas = deployment::replicas(from.value as usize, to.value as usize);
+        let replicas = (from.value != to.value && !is_default).then_some(replicas);
+        changed(&old.settings, &new.settings).chain(replicas).find_map(|name| own.risk(name))
+    };
+    changed_on_nodes(old, new)
+        .find_map(|name| nodes.risk(name))
+        .or_else(|| old.topics.iter().zip(&new.topics).find_map(of_topic))
+        .or_else(|| waits_for_listing(old, new).then_some(Risk::Acks))
+}
+
+/// Whether `new` lacks a weak producer of `old` whose topics may refuse `acks=all`. Lines move with
+/// an edit, so producers are counted by their file and their topic.
+fn waits_for_listing(old: &Setup, new: &Setup) -> bool {
+    let key = |it: &Client| {
+        (it.origin.place().map(|at| at.file), it.topic.as_ref().map(|topic| topic.value.clone()))
+    };
+    let count = |setup: &Setup, like: &Client| {
+        setup.clients.iter().filter(|it| is_weak(it) && key(it) == key(like)).count()
+    };
+    let mut changed =
+        old.clients.iter().filter(|it| is_weak(it) && count(new, it) < count(old, it));
+    changed.any(|producer| !Cluster::of(old).takes_acks_all(producer))
+}
+
+fn of_nodes(setup: &Setup) -> impl Iterator<Item = &Settings> {
+    [&setup.cluster].into_iter().chain(setup.nodes.iter().map(|node| &node.settings))
+}
+
+fn changed_on_nodes<'a>(old: &'a Setup, new: &'a Setup) -> impl Iterator<Item = &'static str> {
+    of_nodes(old).zip(of_nodes(new)).flat_map(|(old, new)| changed(old, new))
+}
+
+/// The names of the settings that differ, or that only one side has.
+fn changed<'a>(old: &'a Settings, new: &'a Settings) -> impl Iterator<Item = &'static str> {
+    let value = |all: &'a Settings, name: &str| all.get(name).map(|it| &it.value);
+    let names = old.iter().chain(new.iter()).map(|it| it.name);
+    names.filter(move |name| value(old, name) != value(new, name))
+}
 
 /// Whether `new` has the same nodes and topics, and no partition fares worse under any failure that
 /// a drill tries. That must hold for the topics that exist, which keep their replicas, and also
@@ -22,6 +75,14 @@ pub fn is_safe(old: &Setup, new: &Setup) -> bool {
         return false;
     }
     let [mut before, mut existing, mut reassigned] = [old, new, new].map(Cluster::of);
+    // Another setup with the same file may have the listing that this one lacks.
+    let minimums = |it: &Cluster| {
+        BTreeMap::from_iter(it.subjects.iter().map(|it| (name(it).to_owned(), it.minimum())))
+    };
+    let (from, to) = (minimums(&before), minimums(&existing));
+    if !before.shows_all_topics() && from.iter().any(|(name, old)| to.get(name) > Some(old)) {
+        return false;
+    }
     keep_replicas(&mut existing, &before);
     if is_worse(&existing, &before) {
         return false;
@@ -52,12 +113,12 @@ fn may_lack_brokers(setup: &Setup, replicas: u64) -> bool {
 
 /// The checks before a rollout that only the operator can make.
 pub fn checks(old: &Setup, new: &Setup, adds_replicas: bool, t: &DrillTexts) -> Vec<&'static str> {
-    // Compose's nodes may have no volume at all.
-    let may_lose_data = old.files.iter().any(|it| it.format == Some(Format::Compose))
-        || old.notes.iter().any(|note| note.problem == Problem::Ephemeral);
+    let restarts_all = old.cluster.deployment().tools.contains(&Tool::Compose)
+        && old.nodes.len() > 1
+        && changed_on_nodes(old, new).next().is_some();
     let all = [
         (adds_replicas && may_lack_brokers(old, USUAL as u64), t.check_brokers),
-        (may_lose_data && settings(old) != settings(new), t.check_volumes),
+        (restarts_all, t.one_node_at_a_time),
     ];
     all.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect()
 }
@@ -139,15 +200,4 @@ fn outcomes<'a>(cluster: &'a Cluster) -> BTreeMap<(&'a str, Option<u32>), Outcom
         }
     }
     all
-}
-
-/// Whether `new` recreates containers whose data is known to be outside their volumes.
-pub fn loses_data(old: &Setup, new: &Setup) -> bool {
-    old.notes.iter().any(|note| note.problem == Problem::OutsideVolume)
-        && settings(old) != settings(new)
-}
-
-fn settings(setup: &Setup) -> Vec<(&str, &str)> {
-    let all = setup.nodes.iter().map(|node| &node.settings).chain([&setup.cluster]);
-    all.flat_map(|it| it.iter()).map(|it| (it.name, &*it.value)).collect()
 }

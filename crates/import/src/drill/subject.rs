@@ -161,7 +161,7 @@ pub fn brokers_for_groups(setup: &Setup) -> Option<u64> {
     (is_open && is_strict && factor > setup.brokers().count() as u64).then_some(factor)
 }
 
-fn is_weak(client: &Client) -> bool {
+pub fn is_weak(client: &Client) -> bool {
     client.settings.get("acks").is_some_and(|it| ["0", "1"].contains(&&*it.value))
 }
 

@@ -2,6 +2,7 @@
 
 use super::client::{self, Library};
 use super::deciding;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::{Client, ClientKind, Origin, Place};
@@ -37,6 +38,8 @@ fn create_topics(text: &str, start: Place, given: &[Entry], reader: &mut Reader)
     let mut variables: Vec<Entry> = own.map(|it| shell::assigned(it, given)).collect();
     let others = given.iter().filter(|it| find(&variables, &it.key).is_none());
     variables.extend(others.cloned().collect::<Vec<_>>());
+    // An edit can make a job run again.
+    let tool = if text.contains("--delete") { Tool::Unknown } else { Tool::Creator };
     let mut found = false;
     for call in shell::calls(text, start, &["kafka-topics"]) {
         let option = |name| Some(shell::assigned(shell::options(&call, name).pop()?, &variables));
@@ -56,7 +59,7 @@ fn create_topics(text: &str, start: Place, given: &[Entry], reader: &mut Reader)
         let config: Vec<Entry> = config.map(|it| shell::assigned(it, &variables)).collect();
         for value in shell::loop_values(text, &name.value).unwrap_or(vec![&name.value]) {
             let counts = [partitions.as_ref(), factor.as_ref()];
-            reader.create_topic(&name.with_value(value), counts, &config);
+            reader.create_topic(&name.with_value(value), counts, &config, tool);
         }
         found = true;
     }

@@ -23,10 +23,17 @@ pub fn is_compose(document: &Yaml) -> bool {
 
 /// The oldest files have their services at the top.
 fn services(document: &Yaml) -> &[(String, Yaml)] {
-    const KEYS: [&str; 7] =
-        ["image", "build", "environment", "extends", "env_file", "deploy", "profiles"];
-    let is_service =
-        |(_, it): &(String, Yaml)| it.replaces || KEYS.iter().any(|key| it.get(key).is_some());
+    const KEYS: [&str; 8] =
+        ["image", "build", "environment", "extends", "env_file", "deploy", "profiles", "tmpfs"];
+    // A file that only takes a node's disk away decides whether a patch may replace that node.
+    let drops_data = |all: &Yaml| {
+        all.replaces || all.items().iter().any(|it| it.text_at("type") == Some("tmpfs"))
+    };
+    let is_service = |(_, it): &(String, Yaml)| {
+        it.replaces
+            || KEYS.iter().any(|key| it.get(key).is_some())
+            || it.get("volumes").is_some_and(drops_data)
+    };
     let is_old =
         |(_, it): &(String, Yaml)| it.text_at("image").is_some() && it.get("environment").is_some();
     match document.get("services").map(Yaml::pairs) {
@@ -117,6 +124,11 @@ pub fn read(
     let mut missing = documents.iter().flat_map(includes).collect::<Vec<_>>();
     missing.retain(|entry| project.document(entry).is_none());
     choose_profiles(&mut services, &project, reader);
+    let named = documents.iter().filter_map(|it| it.get("volumes")).flat_map(Yaml::pairs);
+    for (name, _) in named.filter(|(_, it)| it.text_at("driver_opts.type") == Some("tmpfs")) {
+        let mounts = services.iter_mut().flat_map(|service| &mut service.volumes);
+        mounts.for_each(|it| it.is_persistent &= it.source.as_ref() != Some(name));
+    }
     let is_kafkas = containers::read(&services, reader);
     for inline in documents.iter().filter_map(|it| it.get("configs")) {
         reader.account_for(&inline.flatten());

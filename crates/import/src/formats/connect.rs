@@ -1,5 +1,6 @@
 //! The topics in which Kafka Connect keeps its offsets, its connectors and their states.
 
+use crate::deployment::Tool;
 use crate::reader::Reader;
 use crate::setup::Origin;
 use crate::syntax::{Entry, find};
@@ -17,7 +18,7 @@ pub fn topics(entries: &[Entry], reader: &mut Reader) -> bool {
         let name = setting("topic").cloned();
         let name = name.unwrap_or_else(|| factor.with_value(&format!("connect-{kind}")));
         let partitions = setting("partitions").cloned().unwrap_or(factor.with_value(partitions));
-        reader.create_topic(&name, [Some(&partitions), Some(factor)], &[]);
+        reader.create_topic(&name, [Some(&partitions), Some(factor)], &[], Tool::Creator);
         found = true;
     }
     found
@@ -41,8 +42,9 @@ pub fn topics_of_debezium(image: &Entry, variables: &[Entry], reader: &mut Reade
         }
         let name = find(variables, &format!("{start}_TOPIC")).cloned();
         let name = name.unwrap_or_else(|| image.with_value(&format!("connect-{kind}")));
+        let partitions = image.with_value(partitions);
         if let Some(topic) =
-            reader.create_topic(&name, [Some(&image.with_value(partitions)), None], &[])
+            reader.create_topic(&name, [Some(&partitions), None], &[], Tool::Creator)
             && topic.replication_factor.value == 0
         {
             topic.replication_factor = Origin::Default(DEBEZIUM).of(1);

@@ -9,6 +9,7 @@ pub use service::{Mounted, Service, Volume, command};
 use super::image::{self, Defaults, Image};
 use super::server::{self, Server};
 use super::{commands, deciding};
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
 use crate::setup::{File, Format, Metadata, Notation, Origin, Roles};
@@ -67,6 +68,10 @@ pub fn read(services: &[Service], reader: &mut Reader) -> bool {
         }
         service.hosts.iter().for_each(|host| reader.add_hosts(host));
 
+        // ZooKeeper can share an `env_file` with the nodes, and has several folders.
+        if service.is_zookeeper() {
+            reader.cluster.add_fragile(service.definition());
+        }
         if !service.is_node() {
             service.read_program(reader);
         }
@@ -232,12 +237,21 @@ impl Kafka<'_> {
                 reader,
             );
         }
+        let first_topic = reader.topics.len();
         create_listed_topics(&service.variables, image.topics, reader);
         for (text, place) in service.commands.iter().chain(&service.hooks) {
             commands::read_in_container(text, *place, &service.variables, reader);
         }
-        if copies > 0 {
-            reader.account_for(&entries);
+        if copies == 0 {
+            return;
+        }
+        reader.account_for(&entries);
+        reader.cluster.deployed_by(service.tool);
+        if !surroundings::keeps_data(self) {
+            reader.cluster.deployed_by(Tool::WithoutVolume);
+            reader.cluster.add_fragile(service.definition());
+            let own = reader.topics[first_topic..].iter_mut();
+            own.for_each(|topic| topic.settings.deployed_by(Tool::WithoutVolume));
         }
     }
 
@@ -276,7 +290,12 @@ fn create_listed_topics(variables: &[Entry], name: Option<&str>, reader: &mut Re
         let parts: Vec<Entry> = topic.split(':').map(|part| list.with_value(part)).collect();
         let policy = parts.get(3).map(|policy| policy.renamed("cleanup.policy"));
         if !topic.is_empty() {
-            reader.create_topic(&parts[0], [parts.get(1), parts.get(2)], policy.as_slice());
+            reader.create_topic(
+                &parts[0],
+                [parts.get(1), parts.get(2)],
+                policy.as_slice(),
+                Tool::Creator,
+            );
         }
     }
 }

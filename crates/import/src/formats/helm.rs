@@ -4,6 +4,7 @@ use super::deciding;
 use super::image::{self, BITNAMI};
 use super::server::Server;
 use crate::Input;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::paths;
 use crate::reader::{NODES_MAX, Reader};
@@ -258,6 +259,7 @@ pub fn read(release: Release, reader: &mut Reader) {
     let values = Values { entries, chart };
     values.note_ignored(reader);
     values.add_nodes(reader);
+    reader.cluster.deployed_by(if values.keeps_data() { Tool::Chart } else { Tool::WithoutVolume });
     values.add_topics(reader);
     let is_free = |it: &&Entry| {
         ["extraDeploy", "Commands[", "Script"].iter().any(|part| it.key.contains(part))
@@ -427,6 +429,25 @@ impl Values {
         self.count_zookeepers(reader);
     }
 
+    /// The chart's version may be a guess, so the keys of every version count.
+    fn keeps_data(&self) -> bool {
+        let mount = self.entries.iter().rfind(|it| it.key.ends_with("persistence.mountPath"));
+        let mount = mount.map_or("/bitnami/kafka", |it| &it.value);
+        let keeps = |Entry { key, value, .. }: &Entry| {
+            match key.trim_start_matches("controller.").trim_start_matches("broker.") {
+                "persistence.enabled" => value == "true",
+                // A whole file of settings without `log.dirs` has Kafka's folder in `/tmp`.
+                "config" | "logsDirs" | "KAFKA_CFG_LOG_DIRS" => value.contains(mount),
+                _ => {
+                    !key.contains("log.dir") && !value.contains("log.dir") || value.contains(mount)
+                }
+            }
+        };
+        // A later value replaces an earlier one.
+        self.entries.iter().all(|it| keeps(it) || self.get(&it.key).is_none_or(keeps))
+            && self.variables("extraEnvVars").iter().all(keeps)
+    }
+
     /// The chart's own ZooKeeper has one server by default.
     fn count_zookeepers(&self, reader: &mut Reader) {
         let is_own = self.flag("zookeeper.enabled", self.chart == Chart::Until21).value;
@@ -508,7 +529,9 @@ impl Values {
             let partitions = count("partitions", "provisioning.numPartitions");
             let factor = count("replicationFactor", "provisioning.replicationFactor");
             let config = Values { entries: topic.clone(), chart: self.chart }.below("config");
-            if let Some(topic) = reader.create_topic(name, [partitions, factor], &config) {
+            if let Some(topic) =
+                reader.create_topic(name, [partitions, factor], &config, Tool::Creator)
+            {
                 for count in [&mut topic.partition_count, &mut topic.replication_factor] {
                     if count.value == 0 {
                         *count = self.default(1);

@@ -2,6 +2,7 @@
 
 use super::containers::{self, Mounted, Service, Volume};
 use super::others::mentions_kafka;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::paths;
 use crate::reader::Reader;
@@ -80,7 +81,13 @@ pub fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
             .retain(|map| names.iter().all(|it| Some(&*it.value) != map.text_at("metadata.name")));
     }
     let found = containers::read(&services, reader);
-    beside_nodes.iter().for_each(|container| container.read_program(reader));
+    for container in &beside_nodes {
+        container.read_program(reader);
+        // A change of any container replaces the whole pod.
+        if reader.cluster.deployment().tools.contains(&Tool::WithoutVolume) {
+            reader.cluster.add_fragile(container.definition());
+        }
+    }
     for map in unused.iter().filter(|it| it.text_at("kind") == Some("ConfigMap")) {
         let (name, data) =
             (map.text_at("metadata.name").unwrap_or_default(), map.entries_at("data"));
@@ -150,6 +157,10 @@ impl Maps<'_> {
             has_unused_claim: items(resource, "spec.volumeClaimTemplates").iter().any(is_unused),
             namespace: Some(resource.text_at("metadata.namespace").unwrap_or("default").to_owned()),
             name,
+            tool: match resource.text_at("kind") {
+                Some("StatefulSet") => Tool::StatefulSet,
+                _ => Tool::Unknown,
+            },
             place: container.place,
             image: container.entry_at("image"),
             variables,
@@ -175,10 +186,17 @@ impl Maps<'_> {
         };
         let path = |mount: &Yaml| paths::normal(mount.text_at("mountPath").unwrap_or_default());
         let is_passing = |it: &Yaml| PASSING.iter().any(|key| it.get(key).is_some());
+        let is_claim = |mount: &Yaml| match source(mount) {
+            Some(volume) => volume.get("persistentVolumeClaim").is_some(),
+            None => items(self.resource, "spec.volumeClaimTemplates")
+                .iter()
+                .any(|claim| claim.text_at("metadata.name") == mount.text_at("name")),
+        };
         let volume = |it: &Yaml| Volume {
             path: path(it),
             place: it.place,
             lasts: !source(it).is_some_and(is_passing),
+            is_persistent: is_claim(it),
             is_read_only: it.text_at("readOnly") == Some("true"),
             source: None,
         };

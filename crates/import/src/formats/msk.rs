@@ -2,6 +2,7 @@
 
 use super::server::Server;
 use crate::allowed::AUTO_CREATE;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
 use crate::setup::{Metadata, Node, Notation, Origin, Place, Roles, Setting};
@@ -56,6 +57,7 @@ pub fn read(
         return;
     };
     reader.settings_are_at(place, notation);
+    reader.cluster.deployed_by(Tool::Msk);
     let is_express = cluster.is_some_and(|it| is(it.instance.as_ref(), "express."));
     if is_express {
         reader.cluster.set_defaults("Amazon MSK Express", &EXPRESS);

@@ -2,6 +2,7 @@
 
 use super::client::{self, Library};
 use super::connect;
+use crate::deployment::Tool;
 use crate::reader::Reader;
 use crate::setup::{ClientKind, Origin};
 use crate::syntax::Entry;
@@ -23,7 +24,7 @@ pub fn read(image: Option<&Entry>, variables: &[Entry], reader: &mut Reader) {
             let fits = value.parse::<usize>().map_or(true, |factor| factor <= nodes);
             let counts = [Some(&variable.with_value("1")), Some(variable)];
             if fits {
-                reader.create_topic(&variable.with_value("_schemas"), counts, &[]);
+                reader.create_topic(&variable.with_value("_schemas"), counts, &[], Tool::Creator);
             }
         } else if JAVA_ACKS.contains(&name) {
             let (entries, origin) = ([variable.renamed("acks")], Origin::File(variable.place));

@@ -4,6 +4,7 @@ use super::client::{self, Library};
 use super::connect;
 use super::server::Server;
 use crate::allowed::Level;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::{ClientKind, Notation, Origin};
@@ -58,6 +59,7 @@ pub fn read(entries: &[Entry], reader: &mut Reader) -> bool {
 pub fn read_server(entries: &[Entry], first: &Entry, reader: &mut Reader) {
     let server = Server::read(entries, &str::to_owned, reader);
     reader.settings_are_at(first.place, Notation::Properties);
+    reader.cluster.deployed_by(Tool::Properties);
     if let Some(origin) = server.id.map(|id| id.origin).or(server.roles.map(|it| it.origin)) {
         return server.add(origin, None, reader);
     }

@@ -1,6 +1,7 @@
 //! A script's cluster, topics and clients. Its actions are left out.
 
 use crate::allowed::Level;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::*;
@@ -24,6 +25,7 @@ pub fn read(text: &str, start: Place, reader: &mut Reader) -> Result<(), Problem
     let metadata = if schedule.features.kraft { Metadata::KRaft } else { Metadata::ZooKeeper };
     reader.metadata = Some(origin.of(metadata));
     reader.home = Some(Home { place: start, notation: Notation::Script });
+    reader.cluster.deployed_by(Tool::Script);
     reader.has_all_nodes = true;
     add_nodes(plan, origin, reader);
     let version = plan.generation.version();
@@ -107,6 +109,7 @@ fn read_topic(line: &TopicLine, place: Place, plan: &Plan, reader: &mut Reader) 
     if is_given("replicas") || is_given("replication.factor") || spec.name == OFFSETS_TOPIC {
         topic.replication_factor = origin.of(spec.replication_factor().into());
     }
+    topic.settings.deployed_by(Tool::Script);
     topic.settings.set_all(settings(Level::Topic, &line.settings, place));
     if let Assignment::Manual(lists) = &spec.assignment {
         let partition = |(number, list): (u32, &Vec<NodeId>)| {

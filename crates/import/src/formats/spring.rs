@@ -3,6 +3,7 @@
 use super::client::{self, Library};
 use super::deciding;
 use crate::allowed::Level;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::paths;
 use crate::reader::Reader;
@@ -215,7 +216,8 @@ fn read_binder(binder: &[Entry], mut client: Client, destinations: &[Entry], rea
     let unnamed = [factor.with_value("${}")];
     for destination in if destinations.is_empty() { &unnamed[..] } else { destinations } {
         for name in destination.value.split(',') {
-            reader.create_topic(&destination.with_value(name), [None, Some(factor)], &[]);
+            let name = destination.with_value(name);
+            reader.create_topic(&name, [None, Some(factor)], &[], Tool::Creator);
         }
     }
 }

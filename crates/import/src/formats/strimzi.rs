@@ -2,6 +2,7 @@
 
 use super::{connect, server};
 use crate::allowed::node_id;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
 use crate::setup::{Metadata, Node, Notation, Origin, Roles, Sourced};
@@ -139,6 +140,10 @@ fn add_nodes(resource: &Yaml, path: &str, roles: Sourced<Roles>, reader: &mut Re
         return;
     };
     note_storage(spec, reader);
+    let is_claim = |volume: &Yaml| volume.text_at("type") == Some("persistent-claim");
+    let volumes = spec.at("storage.volumes").or(spec.get("storage"));
+    let lasts = volumes.is_some_and(|all| all.one_or_more().iter().all(is_claim));
+    reader.cluster.deployed_by(if lasts { Tool::Strimzi } else { Tool::WithoutVolume });
     if roles.value != Roles::Broker {
         reader.metadata = Some(roles.origin.of(Metadata::KRaft));
     }
@@ -157,6 +162,7 @@ fn note_storage(spec: &Yaml, reader: &mut Reader) {
     let storage = spec.get("storage").map(Yaml::flatten).unwrap_or_default();
     if let Some(entry) = storage.iter().find(|entry| entry.value == "ephemeral") {
         reader.note(entry.place, Problem::Ephemeral);
+        reader.cluster.deployed_by(Tool::WithoutVolume);
     }
     if let Some(volumes) = spec.at("storage.volumes").filter(|it| it.items().len() > 1) {
         reader.note(volumes.place, Problem::NotTaken { name: "storage.volumes".to_owned() });
@@ -168,5 +174,10 @@ fn topic(resource: &Yaml, reader: &mut Reader) {
     let Some(name) = name else { return reader.note(resource.place, Problem::UnreadableLine) };
     let counts = ["spec.partitions", "spec.replicas"].map(|path| resource.entry_at(path));
     let config = resource.entries_at("spec.config");
-    reader.create_topic(&name, [counts[0].as_ref(), counts[1].as_ref()], &config);
+    reader.create_topic(
+        &name,
+        [counts[0].as_ref(), counts[1].as_ref()],
+        &config,
+        Tool::StrimziTopic,
+    );
 }

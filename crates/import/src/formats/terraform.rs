@@ -6,18 +6,21 @@ use super::deciding::{self, Kind};
 use super::msk::{self, Cluster, Configuration};
 use super::others::mentions_kafka;
 use crate::allowed::is_topic_name;
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::Reader;
-use crate::setup::{Notation, Place};
+use crate::setup::{Notation, Origin, Place};
 use crate::syntax::yaml::Yaml;
 use crate::syntax::{Entry, properties};
+use std::collections::{BTreeMap, BTreeSet};
 use values::{Modules, Value, blocks};
 
 const CLUSTER: &str = "resource.aws_msk_cluster.";
 const CONFIGURATION: &str = "resource.aws_msk_configuration.";
 const LOCAL_FILE: &str = "data.local_file.";
 const OWN_FOLDER: &str = "${path.module}/";
-const TOPICS: [&str; 2] = ["resource.kafka_topic.", "resource.aws_msk_topic."];
+const KAFKA_TOPIC: &str = "resource.kafka_topic.";
+const MSK_TOPIC: &str = "resource.aws_msk_topic.";
 
 pub fn is_terraform(name: &str, text: &str) -> bool {
     let is_block = |line: &str| ["resource \"", "module \""].iter().any(|it| line.starts_with(it));
@@ -70,7 +73,9 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
     let are_spare = clusters.iter().all(|it| it.configuration.is_none());
     let spare = all.blocks(CONFIGURATION).into_iter().filter(|_| are_spare);
     let spare: Vec<_> = spare.filter_map(|it| all.settings(&it, "server_properties")).collect();
-    let mut topics: Vec<Value> = TOPICS.iter().flat_map(|start| all.blocks(start)).collect();
+    let resources = [(KAFKA_TOPIC, Tool::TerraformTopic), (MSK_TOPIC, Tool::MskTopic)];
+    let of_kind = |(start, tool)| all.blocks(start).into_iter().map(move |it| (it, tool));
+    let mut topics: Vec<(Value, Tool)> = resources.into_iter().flat_map(of_kind).collect();
     if clusters.is_empty() && spare.is_empty() && topics.is_empty() {
         return false;
     }
@@ -79,14 +84,24 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
     if let Some(own) = chosen.and_then(|index| owners.get(index)) {
         // A topic in another cluster's module belongs to that one.
         let is_in = |topic: &Value, it: &Value| topic.scope.path.starts_with(&it.scope.path);
-        topics.retain(|topic| is_in(topic, own) || !owners.iter().any(|it| is_in(topic, it)));
-        match all.at(own, "topics") {
-            Some(map) if map.node.text().is_some_and(|it| !it.is_empty()) => topics.push(map),
-            map => topics.extend(map.iter().flat_map(Value::children)),
-        }
+        topics.retain(|(topic, _)| is_in(topic, own) || !owners.iter().any(|it| is_in(topic, it)));
+        let of_module = match all.at(own, "topics") {
+            Some(map) if map.node.text().is_some_and(|it| !it.is_empty()) => vec![map],
+            map => map.iter().flat_map(Value::children).collect(),
+        };
+        topics.extend(of_module.into_iter().map(|topic| (topic, Tool::MskTopic)));
     }
-    topics.into_iter().for_each(|topic| all.add_topic(topic, reader));
-    all.account_for_others(reader);
+    let (reassigns, mut uses) = (reassigns(documents, reader), Uses::new());
+    for (topic, tool) in topics {
+        let is_reassigning = tool == Tool::TerraformTopic && reassigns;
+        let tool = if is_reassigning { Tool::ReassigningTopic } else { tool };
+        all.add_topic(topic, tool, &mut uses, reader);
+    }
+    all.account_for_others(&mut uses, reader);
+    for topic in &mut reader.topics {
+        let users = topic.replication_factor.origin.place().and_then(|place| uses.get(&place));
+        users.into_iter().flatten().for_each(|tool| topic.settings.deployed_by(*tool));
+    }
     let overrides = documents.iter().filter(|it| all.name(it).ends_with("override.tf"));
     let is_provider = |key: &str| key == "terraform" || key.starts_with("provider.");
     let replaced = overrides.flat_map(Yaml::pairs).find(|(key, _)| !is_provider(key));
@@ -95,8 +110,31 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
     true
 }
 
+/// Whether the files show that `kafka_topic` changes its replicas in place. Mongey's provider does
+/// since 0.3, on Kafka 2.4 or later. Otherwise that provider replaces the topic.
+fn reassigns(documents: &[Yaml], reader: &Reader) -> bool {
+    let is_since = |version: &str, first: (u32, u32)| {
+        let mut numbers = version.trim_matches(['~', '>', '=', ' ']).split(['.', ',', '-']);
+        let mut next = || numbers.next()?.parse().ok();
+        next().zip(next()).is_some_and(|own| own >= first)
+    };
+    let is_new = |provider: &Yaml| {
+        provider.text_at("source").is_some_and(|it| it.to_lowercase().ends_with("mongey/kafka"))
+            && provider.text_at("version").is_none_or(|it| is_since(it, (0, 3)))
+    };
+    let all = documents.iter().flat_map(|file| blocks(file, "terraform"));
+    let providers: Vec<&Yaml> = all.filter_map(|it| it.1.at("required_providers.kafka")).collect();
+    let kafka = reader.kafka.as_ref().filter(|it| matches!(it.origin, Origin::File(_)));
+    kafka.is_some_and(|it| is_since(&it.value, (2, 4)))
+        && !providers.is_empty()
+        && providers.into_iter().all(is_new)
+}
+
+/// What takes its value from a line. One variable can give several resources their replicas.
+type Uses = BTreeMap<Place, BTreeSet<Tool>>;
+
 impl<'a> Modules<'a> {
-    fn add_topic(&self, topic: Value<'a>, reader: &mut Reader) {
+    fn add_topic(&self, topic: Value<'a>, tool: Tool, uses: &mut Uses, reader: &mut Reader) {
         let label = Some(topic.label()).filter(|it| is_topic_name(it)).unwrap_or("${}".into());
         let topic = &self.resolved(topic);
         if topic.node.text().is_some() {
@@ -106,20 +144,25 @@ impl<'a> Modules<'a> {
         let name = name.unwrap_or(Entry::new("name", &label, topic.node.place));
         let partitions = self.entry(topic, "partitions").or(self.entry(topic, "partition_count"));
         let factor = self.entry(topic, "replication_factor");
+        for place in factor.iter().flat_map(Entry::places) {
+            uses.entry(place).or_default().insert(tool);
+        }
         let config = self.settings(topic, "config").or(self.settings(topic, "configs"));
         if let Some(open) = config.as_ref().filter(|it| it.text.is_unresolved()) {
             let name = "min.insync.replicas".to_owned();
             reader.note(open.text.place, Problem::Unresolved { name });
         }
         let config = config.map_or(Vec::new(), |it| it.entries);
-        reader.create_topic(&name, [partitions.as_ref(), factor.as_ref()], &config);
+        reader.create_topic(&name, [partitions.as_ref(), factor.as_ref()], &config, tool);
     }
 
     /// Resources of other providers, and modules that aren't here, can have topics or clusters.
-    fn account_for_others(&self, reader: &mut Reader) {
+    fn account_for_others(&self, uses: &mut Uses, reader: &mut Reader) {
         let is_read = |it: &Value| {
             let key = format!("resource.{}", it.key);
-            [CLUSTER, CONFIGURATION].iter().chain(&TOPICS).any(|start| key.starts_with(start))
+            [CLUSTER, CONFIGURATION, KAFKA_TOPIC, MSK_TOPIC]
+                .iter()
+                .any(|start| key.starts_with(start))
                 || self.source(it.node).is_some()
                 || self.module(it).is_some()
         };
@@ -130,6 +173,9 @@ impl<'a> Modules<'a> {
                 let (key, value) = (argument.key.to_owned(), self.resolved(argument));
                 let own = Yaml::of_map(vec![(key, value.node.clone())], value.node.place);
                 entries.extend(own.flatten().into_iter().map(|it| self.filled(it, &value.scope)));
+            }
+            for place in entries.iter().flat_map(Entry::places) {
+                uses.entry(place).or_default().insert(Tool::Unknown);
             }
             let is_cluster = |it: &Entry| match it.key.rsplit('.').next() {
                 Some("chart") => it.value.ends_with("kafka"),

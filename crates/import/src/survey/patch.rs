@@ -7,6 +7,7 @@ mod tree;
 
 use super::{Group, Survey};
 use crate::Setup;
+use crate::deployment::Risk;
 use crate::drill::edit::{Edit, Kind};
 use crate::drill::{DrillCause, DrillChange, Options, rollout};
 use draft::{Draft, Refusal, changes};
@@ -36,7 +37,10 @@ type Step = (String, Option<String>);
 enum Stage {
     BeforeRollout,
     AfterRollout,
+    /// The edits that aren't on the list. Several need a reassignment first.
+    WithRisk,
     AfterReassignment,
+    Producers,
     /// The other steps of a development setup assume its one broker.
     ForProduction,
 }
@@ -101,7 +105,13 @@ fn steps(
         |it: &DrillChange| [t.existing_topics, t.check_first].contains(&&*it.message);
     for change in changes(&report).chain(pending).filter(|change| !is_added_below(change)) {
         let message = change.message.clone();
+        let stage_of = |risk| match risk {
+            _ if change.needs_replicas => Stage::AfterReassignment,
+            Risk::Acks => Stage::Producers,
+            Risk::Of(_) => Stage::WithRisk,
+        };
         let (stage, message) = match draft.try_changes(group, &report, &[change]) {
+            Err(Refusal::Unlisted(risk)) => (stage_of(risk), risk.before(&message, t)),
             Err(Refusal::UnsafeForOthers) => (Stage::AfterReassignment, t.only_here(&message)),
             Err(Refusal::Unsafe) => (Stage::AfterReassignment, message),
             _ if message == t.move_data => (Stage::BeforeRollout, message),
@@ -109,7 +119,7 @@ fn steps(
             _ if only_broker.is_some_and(|it| it.changes.contains(change)) => {
                 (Stage::ForProduction, message)
             }
-            _ => (Stage::AfterRollout, message),
+            _ => (change.risk.map_or(Stage::AfterRollout, stage_of), message),
         };
         all.push((stage, (message, change.text.clone())));
     }

@@ -6,6 +6,7 @@ mod cases;
 mod compose;
 mod drills;
 mod limits;
+mod patches;
 mod random;
 mod saving;
 mod secrets;

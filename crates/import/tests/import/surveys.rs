@@ -50,9 +50,7 @@ fn cases_have_their_answers_and_patches() {
         let after = report(&new, None);
         let causes: Vec<_> = after.findings.iter().map(|it| it.cause).collect();
         lines.extend((!diff.is_empty()).then(|| format!("then {:?} {causes:?}", after.result)));
-        let waits =
-            patch.steps.iter().any(|it| it.1.as_ref().is_some_and(|it| it.contains("acks")));
-        assert!(waits || patched(&new).0.files.is_empty(), "one patch is enough: {lines:#?}");
+        assert!(patched(&new).0.files.is_empty(), "one patch is enough: {lines:#?}");
         lines.join("\n") + "\n"
     });
 }
@@ -67,17 +65,19 @@ fn two_settings_on_one_line_are_both_patched() {
 
 #[test]
 fn every_topic_is_patched() {
-    let block = |n| format!("resource \"kafka_topic\" \"t{n}\" {{\n  replication_factor = 1\n}}\n");
+    let call = |n| format!("kafka-topics.sh --create --topic t{n} --replication-factor 1\n");
+    let in_one = vec![("topics.sh".to_owned(), (0..300).map(call).collect())];
+    for files in [in_one, (0..300).map(|n| (format!("t{n}.sh"), call(n))).collect()] {
+        let (patch, new) = patched(&within("repo", &files));
+        assert_eq!(patch.brief().matches("--replication-factor 3").count(), 300);
+        assert_eq!(report(&new, None).findings, []);
+    }
     let resource = |n| {
         let text = format!("kind: KafkaTopic\nmetadata: {{ name: t{n} }}\nspec:\n  replicas: 1\n");
         (format!("t{n}.yaml"), text)
     };
-    let in_one = vec![("main.tf".to_owned(), (0..300).map(block).collect())];
-    for files in [in_one, (0..300).map(resource).collect()] {
-        let (patch, new) = patched(&within("repo", &files));
-        assert_eq!(patch.brief().matches("\n+  replica").count(), 300);
-        assert_eq!(report(&new, None).findings, []);
-    }
+    let (patch, _) = patched(&within("repo", &(0..300).map(resource).collect()));
+    assert_eq!(patch.steps.iter().filter(|it| it.0.contains("Strimzi refuses")).count(), 300);
 }
 
 #[test]
@@ -142,7 +142,8 @@ fn cluster(format: u8, nodes: u8, set: &[(&str, String)]) -> Files {
             let set = each(&|name, value| format!("      - {}={value}\n", variable(name)));
             let node = |id| {
                 format!(
-                    "  k{id}:\n    image: confluentinc/cp-kafka:7.4.0\n    environment:\n      \
+                    "  k{id}:\n    image: confluentinc/cp-kafka:7.4.0\n    \
+                     volumes: [k{id}:/var/lib/kafka/data]\n    environment:\n      \
                      - KAFKA_BROKER_ID={id}\n{set}"
                 )
             };
@@ -154,7 +155,8 @@ fn cluster(format: u8, nodes: u8, set: &[(&str, String)]) -> Files {
                 "kafka.yaml",
                 format!(
                     "kind: Kafka\nspec:\n  zookeeper: {{}}\n  kafka:\n    version: 3.6.0\n    \
-                     replicas: {nodes}\n    config:\n{set}"
+                     replicas: {nodes}\n    storage: {{ type: persistent-claim }}\n    \
+                     config:\n{set}"
                 ),
             )
         }
@@ -170,14 +172,16 @@ fn cluster(format: u8, nodes: u8, set: &[(&str, String)]) -> Files {
                 format!(", {{ name: {}, value: \"{value}\" }}", variable(name))
             });
             let container = format!(
-                "{{ image: bitnami/kafka:3.4, env: [{{ name: A, value: b }}{}] }}",
+                "{{ image: bitnami/kafka:3.4, volumeMounts: [{{ name: d, mountPath: /bitnami }}], \
+                 env: [{{ name: A, value: b }}{}] }}",
                 set.replace("KAFKA_", "KAFKA_CFG_")
             );
             one(
                 "pods.yaml",
                 format!(
                     "kind: StatefulSet\nspec:\n  replicas: {nodes}\n  template:\n    spec:\n      \
-                     containers:\n        - {container}\n"
+                     containers:\n        - {container}\n  \
+                     volumeClaimTemplates: [{{ metadata: {{ name: d }} }}]\n"
                 ),
             )
         }
@@ -229,18 +233,22 @@ proptest! {
             let others = [2, 3].map(|id| (format!("server-{id}.properties"), text(id)));
             files.extend(others);
         }
-        let (patch, new) = patched(&within("repo", &files));
+        let (patch, mut new) = patched(&within("repo", &files));
         let (before, mut after) = (report(&within("repo", &files), None), report(&new, None));
-        // One broker's file leaves the number of brokers open, and nothing else.
-let is_open = after.result == DrillResult::CannotTell;
-let servers = files.iter().filter(|(name, _)| name.starts_with("server-")).count();
-prop_assert_eq!((is_open, after.cannot_tell.len()), (servers == 1, (servers == 1).into()));
         prop_assert_eq!(&after.setup, &before.setup, "a patch adds no node");
-        // `acks=all` can wait for a reassignment. The second patch takes that as done.
+        prop_assert!(patched(&new).0.files.is_empty(), "one patch is enough");
+        // Without a listing, `acks=all` is a step.
+        prop_assert!(!patch.brief().contains("acks"), "{}", patch.brief());
         if patch.steps.iter().any(|(_, text)| text.as_deref() == Some("acks: all")) {
-            prop_assert!(patch.steps.iter().any(|(step, _)| step.contains("Reassign the topics")));
-            after = report(&patched(&new).1, None);
+            let producer = new.iter_mut().find(|it| it.0.ends_with("application.yml")).unwrap();
+            producer.1 = producer.1.replace(['0', '1'], "all");
+            after = report(&new, None);
         }
+        // One broker's file leaves the number of brokers open, and nothing else.
+        let is_open = after.result == DrillResult::CannotTell;
+        let servers = files.iter().filter(|(name, _)| name.starts_with("server-")).count();
+        let open = (is_open, after.cannot_tell.len());
+        prop_assert_eq!(open, (servers == 1, (servers == 1).into()));
         if after.development {
             let mut causes = after.findings.iter().map(|it| it.cause);
             prop_assert!(causes.all(|it| it == DrillCause::OnlyBroker), "{after:#?}");

@@ -26,7 +26,9 @@ pub fn volume(item: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Volume> {
     let Entry { key, value: path, place, .. } = parse(item, fill)?;
     let is_read_only = item.text_at("read_only") == Some("true")
         || item.text().is_some_and(|it| it.split([':', ',']).skip(2).any(|it| it == "ro"));
-    Some(Volume { path, place, lasts: !key.is_empty(), is_read_only, source: Some(key) })
+    let lasts = !key.is_empty();
+    let is_persistent = lasts && !key.starts_with("/dev/shm");
+    Some(Volume { path, place, lasts, is_persistent, is_read_only, source: Some(key) })
 }
 
 /// The path of a volume of the type `tmpfs`, or of an item of the key `tmpfs`.

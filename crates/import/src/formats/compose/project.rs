@@ -1,6 +1,7 @@
 //! The files of a Compose project together: its variables, and each service with all its layers.
 
 use super::{COMMANDS, included_variables, includes, mounts, paths_in, services};
+use crate::deployment::Tool;
 use crate::formats::containers::{self, Mounted, Service};
 use crate::formats::deciding;
 use crate::paths;
@@ -167,6 +168,7 @@ impl<'a> Project<'a> {
         let overrides = |it: &&&Yaml| it.get("environment").is_some_and(|it| it.replaces);
         Service {
             name: name.to_owned(),
+            tool: Tool::Compose,
             place: definitions.iter().rfind(overrides).unwrap_or(&definitions[0]).place,
             image: last("image"),
             variables,

@@ -2,6 +2,7 @@
 
 use super::Kafka;
 use crate::allowed::Level;
+use crate::deployment::Tool;
 use crate::formats::image::{self, Image};
 use crate::formats::others::mentions_kafka;
 use crate::formats::{commands, programs};
@@ -11,6 +12,7 @@ use crate::reader::Reader;
 use crate::setup::Place;
 use crate::syntax::yaml::Yaml;
 use crate::syntax::{Entry, find, shell};
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// What the commands of a container with Kafka's tools contain.
 const OF_TOOLS: [&str; 9] = [
@@ -28,6 +30,7 @@ const OF_TOOLS: [&str; 9] = [
 /// A service of Compose, or a container of a pod.
 pub struct Service {
     pub name: String,
+    pub tool: Tool,
     pub place: Place,
     pub image: Option<Entry>,
     /// Of two with the same name, the later counts.
@@ -63,6 +66,8 @@ pub struct Volume {
     pub place: Place,
     /// Whether its content outlasts the container.
     pub lasts: bool,
+    /// Whether that is certain: it is a claim, or in Compose a named volume or a folder on a disk.
+    pub is_persistent: bool,
     pub is_read_only: bool,
     /// In Compose, its name or its path on the host.
     pub source: Option<String>,
@@ -119,6 +124,27 @@ impl Service {
             };
             reader.account_for(&Vec::from_iter(variables.into_iter().filter(|it| !is_nodes(it))));
         }
+    }
+
+    /// Whether a folder is known to outlast the container. The innermost mount decides.
+    pub fn keeps(&self, folder: &str) -> bool {
+        let holds = |path: &str| path.starts_with('/') && paths::is_within(folder, path);
+        let volumes = self.volumes.iter().map(|it| (&it.path, it.is_persistent));
+        let mounts = volumes.chain(self.in_memory.iter().map(|path| (path, false)));
+        let innermost = mounts.filter(|it| holds(it.0)).max_by_key(|it| (it.0.len(), !it.1));
+        let removed = self.calls(&["rm"]).concat();
+        innermost.is_some_and(|(_, is_persistent)| is_persistent)
+            && !removed.iter().any(|it| holds(it.text.trim_end_matches(['/', '*'])))
+            // Compose gives each new container another name.
+            && (self.namespace.is_some() || !folder.contains("HOSTNAME"))
+    }
+
+    /// A hash of what a patch could change, and so have the container replaced.
+    pub fn definition(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        self.variables.iter().for_each(|it| (&it.key, &it.value).hash(&mut hasher));
+        self.commands.iter().chain(&self.hooks).for_each(|(text, _)| text.hash(&mut hasher));
+        hasher.finish()
     }
 
     pub fn note_missing_files(&self, reader: &mut Reader) {

@@ -150,6 +150,12 @@ fn data_folders(node: &Kafka) -> Vec<Entry> {
         .collect()
 }
 
+/// Whether all of a node's data is known to outlast its container.
+pub fn keeps_data(node: &Kafka) -> bool {
+    let folders = data_folders(node);
+    !folders.is_empty() && folders.iter().all(|folder| node.service.keeps(&folder.value))
+}
+
 /// Notes data in a volume that a node can't write, shares with another node, or deletes.
 pub fn check_volumes(nodes: &[Kafka], reader: &mut Reader) {
     let mut taken = BTreeSet::new();

@@ -1,6 +1,8 @@
-//! The files of a patch while it grows. An edit stays only if it helps and is safe to roll out.
+//! The files of a patch while it grows. An edit stays only if it helps, is on the list of safe
+//! edits, and makes no topic fare worse.
 
 use super::edited;
+use crate::deployment::Risk;
 use crate::drill::{self, DrillChange, DrillReport, Options, rollout};
 use crate::survey::{Group, Survey};
 use crate::{Input, Setup};
@@ -12,12 +14,12 @@ pub type Texts = BTreeMap<usize, String>;
 /// Why a change is not part of the patch.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
-    /// It is no edit, can't be written, or has no effect.
+    /// It is no edit, has its risk already, can't be written, or has no effect.
     NoEdit,
     /// The cluster may have too few brokers.
     UnknownBrokers,
-    /// The data must be moved into its volume first.
-    LosesData,
+    /// It isn't on the list of safe edits, for this setup or another with the same file.
+    Unlisted(Risk),
     /// The cluster would fare worse than it does now.
     Unsafe,
     /// So would another setup that has the same file.
@@ -60,7 +62,7 @@ impl<'a> Draft<'a> {
     pub fn advance(&mut self, group: &Group, report: &DrillReport) -> bool {
         // A new line moves those below it, so it needs a drill of its own.
         let (insertions, in_place): (Vec<_>, Vec<_>) = changes(report)
-            .filter(|change| !change.edits.is_empty())
+            .filter(|change| !change.edits.is_empty() && change.risk.is_none())
             .partition(|change| change.edits.iter().any(|edit| edit.kind.adds_lines()));
         self.make(group, report, &in_place)
             || insertions.into_iter().any(|change| self.make(group, report, &[change]))
@@ -85,7 +87,7 @@ impl<'a> Draft<'a> {
     ) -> Result<Texts, Refusal> {
         let next = self.with_changes(group, made).ok_or(Refusal::NoEdit)?;
         let is_changed = |file: &usize| self.texts.get(file) != next.get(file);
-        let mut harms_another = false;
+        let (mut harms_another, is_step) = (false, made.iter().any(|it| it.risk.is_some()));
         for (other, original) in self.survey.groups.iter().zip(&self.originals) {
             if !other.files.iter().any(is_changed) {
                 continue;
@@ -94,8 +96,8 @@ impl<'a> Draft<'a> {
             if rollout::needs_unknown_brokers(original, &setup) {
                 return Err(Refusal::UnknownBrokers);
             }
-            if rollout::loses_data(original, &setup) {
-                return Err(Refusal::LosesData);
+            if let Some(risk) = rollout::risk(original, &setup).filter(|_| !is_step) {
+                return Err(Refusal::Unlisted(risk));
             }
             let is_safe = rollout::is_safe(original, &setup);
             if !std::ptr::eq(other, group) {
@@ -108,7 +110,11 @@ impl<'a> Draft<'a> {
                 return Err(Refusal::Unsafe);
             }
         }
-        if harms_another { Err(Refusal::UnsafeForOthers) } else { Ok(next) }
+        match (harms_another, is_step) {
+            (true, _) => Err(Refusal::UnsafeForOthers),
+            (_, true) => Err(Refusal::NoEdit),
+            _ => Ok(next),
+        }
     }
 
     /// `None` if there is no edit, or one can't be made.
