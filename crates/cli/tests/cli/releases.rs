@@ -3,12 +3,17 @@
 //! No test here writes to a record, with or without `UPDATE_EXPECT`.
 
 mod calls;
+#[cfg(unix)]
+mod cluster;
+mod documents;
 mod element;
 mod examples;
 mod flags;
 mod record;
 mod schemas;
+mod setups;
 mod shape;
+mod single;
 mod texts;
 mod typescript;
 
@@ -28,6 +33,13 @@ fn records() -> Vec<PathBuf> {
         .filter(|it| it.is_dir() && !it.ends_with("files") && !it.ends_with("api"))
         .collect();
     assert!(records.len() >= 2, "records are never removed");
+    records
+}
+
+/// The records of the releases that had what this file holds.
+fn records_with(name: &str) -> Vec<PathBuf> {
+    let records = Vec::from_iter(records().into_iter().filter(|it| it.join(name).exists()));
+    assert!(!records.is_empty(), "no record has {name}");
     records
 }
 
@@ -95,4 +107,5 @@ documentation! {
     crates_d7591ff9: "d7591ff9",
     crates_0_2_0: "0.2.0",
     crates_0_3_0: "0.3.0",
+    crates_0_4_0: "0.4.0",
 }

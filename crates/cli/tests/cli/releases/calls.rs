@@ -1,13 +1,14 @@
 //! Calls of the tool: their exit statuses, and the fields of the JSON that they print.
 
-use super::{TOOL, entries, hold, hold_in, records};
+use super::{TOOL, entries, hold_in, read, records, records_with};
 use crate::tool::root;
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::cell::RefCell;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Output};
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::process::{Command, ExitStatus, Output};
 
 /// What came of a list of calls, each a line with its exit status and its arguments.
 #[derive(Default)]
@@ -19,29 +20,59 @@ pub struct Played<'a> {
     pub fields: BTreeSet<String>,
 }
 
-/// Makes the calls in a folder with `releases/files` and the record's `stored` files.
-pub fn play<'a>(tool: &Path, record: &Path, calls: impl Iterator<Item = &'a str>) -> Played<'a> {
-    static FOLDERS: AtomicU32 = AtomicU32::new(0);
-    let number = FOLDERS.fetch_add(1, Ordering::Relaxed);
-    let folder = std::env::temp_dir().join(format!("highwater-{}-{number}", std::process::id()));
-    copy(&root().join("releases/files"), &folder);
+/// What came of one call.
+pub struct Answer {
+    status: ExitStatus,
+    /// `None` if it printed no JSON.
+    fields: Option<BTreeSet<String>>,
+}
+
+/// By a call's arguments, and the contents of the stored files that they name.
+pub type Answers = BTreeMap<(String, Vec<Vec<u8>>), Answer>;
+
+/// Makes the calls in a folder with `releases/files` and the record's `stored` files. A call that
+/// is among the `answers` isn't made again.
+pub fn play<'a>(
+    tool: &Path,
+    record: &Path,
+    calls: impl Iterator<Item = &'a str>,
+    answers: &mut Answers,
+) -> Played<'a> {
+    let folder = tempfile::tempdir().expect("there is room for temporary files");
+    let folder = folder.path();
+    copy(&root().join("releases/files"), folder);
     copy(&record.join("stored"), &folder.join("stored"));
     let mut played = Played::default();
     for line in calls {
         let (status, arguments) = line.split_once(' ').expect("a status and arguments");
-        let output = call(tool, &folder, arguments);
-        if output.status.code() != status.parse().ok() {
-            played.differences.push(format!("`{arguments}` had {status}, now {}", output.status));
+        let stored = arguments.split(' ').filter(|word| word.contains("stored"));
+        let stored = stored.flat_map(|path| contents(&folder.join(path))).collect();
+        let answer = answers.entry((arguments.to_owned(), stored)).or_insert_with(|| {
+            let output = call(tool, folder, arguments);
+            let fields = serde_json::from_slice(&output.stdout).ok().map(|json| {
+                let mut fields = BTreeSet::new();
+                add_fields(arguments.split(' ').next().unwrap_or_default(), &json, &mut fields);
+                fields
+            });
+            Answer { status: output.status, fields }
+        });
+        if answer.status.code() != status.parse().ok() {
+            played.differences.push(format!("`{arguments}` had {status}, now {}", answer.status));
             continue;
         }
         played.agreed.push(line);
         if prints_json(line) {
-            let json = serde_json::from_slice(&output.stdout).expect("it prints JSON");
-            add_fields(arguments.split(' ').next().unwrap_or_default(), &json, &mut played.fields);
+            played.fields.extend(answer.fields.clone().expect("it prints JSON"));
         }
     }
-    fs::remove_dir_all(&folder).expect("it was made here");
     played
+}
+
+/// A file's bytes, or those of each file in a folder.
+fn contents(path: &Path) -> Vec<Vec<u8>> {
+    let Ok(inside) = fs::read_dir(path) else { return Vec::from_iter(fs::read(path)) };
+    let paths: BTreeSet<_> = inside.map(|it| it.expect("it can be read").path()).collect();
+    paths.iter().flat_map(|path| contents(path)).collect()
 }
 
 pub fn call(tool: &Path, folder: &Path, arguments: &str) -> Output {
@@ -70,7 +101,7 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-fn add_fields(path: &str, value: &Value, fields: &mut BTreeSet<String>) {
+pub fn add_fields(path: &str, value: &Value, fields: &mut BTreeSet<String>) {
     let kind = match value {
         Value::Null => "null",
         Value::Bool(_) => "boolean",
@@ -92,7 +123,7 @@ fn add_fields(path: &str, value: &Value, fields: &mut BTreeSet<String>) {
 
 /// What is wrong with a recorded field. A run's results can change, so a field can now be `null`,
 /// or be in a list that is now empty. The schemas cover those.
-fn broken(field: &str, today: &BTreeSet<String>) -> Option<String> {
+pub fn broken(field: &str, today: &BTreeSet<String>) -> Option<String> {
     let (path, kind) = field.split_once(' ').expect("a path and a type");
     let start = format!("{path} ");
     let kinds: Vec<&str> = today.iter().filter_map(|line| line.strip_prefix(&start)).collect();
@@ -104,11 +135,14 @@ fn broken(field: &str, today: &BTreeSet<String>) -> Option<String> {
     (!fits).then(|| format!("{path} was {kind}, now {}", kinds.join(" or ")))
 }
 
-/// Each record's calls are made once, for their statuses and for their JSON.
+/// Each distinct call is made once, and held against every record that has it.
 #[test]
 fn calls_have_the_same_exit_status_and_json_fields() {
-    hold("calls.txt", |calls, record| {
-        let played = play(Path::new(TOOL), record, entries(calls));
+    let (mut records, answers) = (records(), RefCell::default());
+    // Some calls read what an earlier one wrote, so the longest list is played first, and whole.
+    records.sort_by_cached_key(|record| Reverse(read(record.join("calls.txt")).len()));
+    hold_in(&records, "calls.txt", |calls, record| {
+        let played = play(Path::new(TOOL), record, entries(calls), &mut answers.borrow_mut());
         hold_in(&[record.to_owned()], "fields.txt", |fields, _| {
             entries(fields).filter_map(|field| broken(field, &played.fields)).collect()
         });
@@ -121,9 +155,7 @@ pub const SWEEP_AS_CSV: &str = "sweep loss.hw acks=1,all --format csv";
 #[test]
 fn a_sweep_has_the_same_columns() {
     let today = call(Path::new(TOOL), &root().join("releases/files"), SWEEP_AS_CSV).stdout;
-    let mut records = records();
-    records.retain(|record| record.join("stored/sweep.csv").exists());
-    hold_in(&records, "stored/sweep.csv", |recorded, _| {
+    hold_in(&records_with("stored/sweep.csv"), "stored/sweep.csv", |recorded, _| {
         let header = recorded.lines().next().expect("it has a header");
         Vec::from_iter((!today.starts_with(header.as_bytes())).then(|| header.to_owned()))
     });

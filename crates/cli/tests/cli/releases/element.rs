@@ -9,19 +9,31 @@ use std::path::Path;
 
 /// A line for each, such as `method seek`; none if the checkout has no element.
 pub fn of(checkout: &Path) -> BTreeSet<String> {
-    let path = checkout.join("crates/wasm/element/high-water.js");
-    let source = fs::read_to_string(path).unwrap_or_default();
+    let read = |path| fs::read_to_string(checkout.join("crates").join(path)).unwrap_or_default();
+    let [source, control, pictures, parts] = [
+        "wasm/element/high-water.js",
+        "wasm/element/control.js",
+        "cli/src/docs/figure.rs",
+        "chart/src/flow/parts.rs",
+    ]
+    .map(read);
     let mut lines = BTreeSet::new();
-    for (kind, start, end) in [
-        ("element", "customElements.define(", ','),
-        ("attribute", "observedAttributes = [", ']'),
-        ("attribute", "this.getAttribute(", ')'),
-        ("attribute", "this.hasAttribute(", ')'),
-        ("show", "const PARTS = [", ']'),
-        ("show", "const PANELS = [", ']'),
-        ("event", "this.#tell(", ')'),
+    for (kind, text, start, end) in [
+        ("element", &source, "customElements.define(", ","),
+        ("attribute", &source, "observedAttributes = [", "]"),
+        ("attribute", &source, "this.getAttribute(", ")"),
+        ("attribute", &source, "this.hasAttribute(", ")"),
+        ("attribute", &source, "const CONTROLS = [", "]"),
+        ("attribute", &control, "figure.getAttribute(", ")"),
+        // Only `highwater docs` reads `still`.
+        ("attribute", &pictures, "self.time(", ")"),
+        ("show", &source, "const PARTS = [", "]"),
+        ("show", &source, "const PANELS = [", "]"),
+        ("show", &source, "![...PARTS,", "]"),
+        ("parts", &parts, "const NAMES:", "\n];"),
+        ("event", &source, "this.#tell(", ")"),
     ] {
-        for rest in source.split(start).skip(1) {
+        for rest in text.split(start).skip(1) {
             let quoted = rest.split(end).next().unwrap_or_default().split('"').skip(1).step_by(2);
             lines.extend(quoted.map(|name| format!("{kind} {name}")));
         }

@@ -1,16 +1,18 @@
 //! Makes the record of a release from its tool, its package and its source.
 
-use super::{calls, element, entries, examples, flags, read, schemas, typescript};
+use super::{calls, documents, element, entries, examples, flags, read, schemas};
+use super::{setups, single, typescript};
 use crate::tool::root;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
 /// Files that users keep, each with the call that prints it.
-const PRINTED: [(&str, &str); 5] = [
+const PRINTED: [(&str, &str); 6] = [
     ("both-link.txt", "link safe.hw --before loss.hw"),
     ("sweep.csv", calls::SWEEP_AS_CSV),
     ("baseline.json", "drill cluster.txt --plan plan.json --json"),
+    ("doubts.json", "drill doubts --json"),
     ("link.txt", "link loss.hw --at 6.5s"),
     ("plain-link.txt", "link loss.hw --codec p --at 6.5s"),
 ];
@@ -35,8 +37,15 @@ fn record_a_release() {
     write("flags.txt", lines(flags::of(&tool)));
     write("examples.txt", lines(examples::of(&tool)));
     write("element.txt", lines(element::of(&checkout)));
+    write("setups.txt", lines(setups::of(&tool)));
+    write("stored/single.html", single::of(&tool));
+    #[cfg(unix)]
+    {
+        write("cluster.txt", lines(super::cluster::of(&tool)));
+        super::cluster::store(&tool, &checkout, &record.join("stored"));
+    }
     let calls = read(root().join("releases/calls.txt"));
-    let played = calls::play(&tool, &record, entries(&calls));
+    let played = calls::play(&tool, &record, entries(&calls), &mut calls::Answers::new());
     write("calls.txt", lines(played.agreed));
     write("fields.txt", lines(played.fields));
     for file in schemas::FILES {
@@ -47,6 +56,15 @@ fn record_a_release() {
     write("crates.rs", documentation(&checkout));
     let commit = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&checkout).output();
     write("commit.txt", String::from_utf8(commit.expect("git starts").stdout).expect("a hash"));
+    add_documents(&checkout);
+}
+
+fn add_documents(checkout: &Path) {
+    let list = root().join("releases/documents.txt");
+    let listed = read(&list);
+    let new =
+        documents::of(checkout).into_iter().filter(|it| entries(&listed).all(|old| old != it));
+    fs::write(&list, format!("{listed}{}", lines(new))).expect("it can be written");
 }
 
 /// The list that `highwater site` keeps of its files. `e2e/tests/site.mjs` reads it.

@@ -6,7 +6,7 @@ use crate::enums;
 use crate::tool::root;
 use serde_json::Value;
 
-pub const FILES: [&str; 8] = [
+pub const FILES: [&str; 9] = [
     "report.schema.json",
     "why.schema.json",
     "advise.schema.json",
@@ -15,6 +15,7 @@ pub const FILES: [&str; 8] = [
     "incident.schema.json",
     "diff.schema.json",
     "sweep.schema.json",
+    "cluster.schema.json",
 ];
 
 fn shape(schema: &Value, whole: &Value) -> Shape {
