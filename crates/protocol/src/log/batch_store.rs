@@ -113,6 +113,7 @@ impl<T: Entry> BatchStore<T> {
             _ => 0,
         };
         let blocks = match (full.checked_sub(1), shelf) {
+            (None, _) if !self.full.is_empty() => 0,
             (Some(last), 0) => {
                 last * SHELF + self.full[last].partition_point(|block| is_before(&block[0]))
             }
@@ -177,7 +178,7 @@ mod tests {
                 cut.truncate(len);
                 assert_eq!(cut, batch_store(len), "{full} cut to {len}");
                 assert!(cut.iter().eq(&plain[..len]));
-                for place in lengths.into_iter().filter(|place| *place <= len) {
+                for place in lengths.into_iter().chain([0]).filter(|place| *place <= len) {
                     assert_eq!(cut.count_before(2 * place as Offset), place, "{place} of {len}");
                     assert!(cut.iter_from(place).eq(&plain[place..len]));
                 }
