@@ -150,6 +150,20 @@ mod tests {
     }
 
     #[test]
+    fn files_of_releases_are_known_with_their_scripts() {
+        const FILES: [&str; 1] = [include_str!("../../../../releases/0.4.0/stored/single.html")];
+        let script = include_str!("../../../../releases/files/single.hw");
+        let folder = tempfile::tempdir().unwrap();
+        let path = &folder.path().join("a.html");
+        for old in FILES {
+            for (new, is_another) in [(script, false), ("run 1s\n", true)] {
+                fs::write(path, old).unwrap();
+                assert_eq!(write(path, &page(new)).unwrap(), is_another);
+            }
+        }
+    }
+
+    #[test]
     fn a_file_stays_if_it_is_foreign_edited_or_saved_from_a_browser() {
         let folder = tempfile::tempdir().unwrap();
         let path = &folder.path().join("a.html");
