@@ -7,6 +7,8 @@
 //! [`Browser::run`].
 
 #[cfg(not(target_arch = "wasm32"))]
+mod parsing;
+#[cfg(not(target_arch = "wasm32"))]
 mod wording;
 
 use super::*;
