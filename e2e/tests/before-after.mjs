@@ -9,6 +9,7 @@ import { bring, fitsAcross, link, open, script, write } from "../page.mjs";
 const LOGS = join(import.meta.dirname, "../../crates/incident/tests/cases/unclean-election");
 const service = (id) => `  kafka-${id}:
     image: apache/kafka:4.1.1 # pinned
+    volumes: [kafka-${id}:/tmp/kafka-logs]
     environment:
       KAFKA_NODE_ID: ${id}
       KAFKA_PROCESS_ROLES: broker,controller

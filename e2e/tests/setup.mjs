@@ -6,6 +6,7 @@ import { bring, editor, fitsAcross, open, script } from "../page.mjs";
 
 const service = (id) => `  kafka-${id}:
     image: confluentinc/cp-kafka:7.6.0
+    volumes: [kafka-${id}:/var/lib/kafka/data]
     environment:
       KAFKA_BROKER_ID: ${id}
       KAFKA_ZOOKEEPER_CONNECT: secret-host:2181

@@ -21,10 +21,21 @@ x-node: &node
   KAFKA_PROCESS_ROLES: broker,controller
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093
   KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+  KAFKA_LOG_DIRS: /var/lib/kafka/data
 services:
-  kafka-1: { image: apache/kafka:4.1.1, environment: { <<: *node, KAFKA_NODE_ID: 1 } }
-  kafka-2: { image: apache/kafka:4.1.1, environment: { <<: *node, KAFKA_NODE_ID: 2 } }
-  kafka-3: { image: apache/kafka:4.1.1, environment: { <<: *node, KAFKA_NODE_ID: 3 } }
+  kafka-1:
+    image: apache/kafka:4.1.1
+    volumes: [kafka-1:/var/lib/kafka/data]
+    environment: { <<: *node, KAFKA_NODE_ID: 1 }
+  kafka-2:
+    image: apache/kafka:4.1.1
+    volumes: [kafka-2:/var/lib/kafka/data]
+    environment: { <<: *node, KAFKA_NODE_ID: 2 }
+  kafka-3:
+    image: apache/kafka:4.1.1
+    volumes: [kafka-3:/var/lib/kafka/data]
+    environment: { <<: *node, KAFKA_NODE_ID: 3 }
+volumes: { kafka-1: {}, kafka-2: {}, kafka-3: {} }
 ";
 
 /// A handler that changes the workspace.
