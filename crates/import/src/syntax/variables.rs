@@ -1,6 +1,6 @@
 //! Which variables have several uses. A change of one setting must leave such a variable alone.
 
-use crate::{Input, paths};
+use crate::{FILE_MAX, Input, paths};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ pub struct Shared(Rc<BTreeSet<String>>);
 impl Shared {
     pub fn of(inputs: &[Input]) -> Shared {
         let (mut first_keys, mut shared) = (BTreeMap::new(), BTreeSet::new());
-        for Input { name: file, text } in inputs {
+        for Input { name: file, text } in inputs.iter().filter(|it| it.text.len() <= FILE_MAX) {
             for (key, variable) in uses(text) {
                 let variable = scoped(file, variable);
                 if *first_keys.entry(variable.clone()).or_insert(key) != key {
