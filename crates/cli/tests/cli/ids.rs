@@ -60,13 +60,17 @@ fn no_command_prints_them() {
     let cases = concat!(env!("CARGO_MANIFEST_DIR"), "/../conformance/cases");
     let mut calls: Vec<String> = vec!["--help".to_owned(), "presets".to_owned()];
     let help = highwater("--help", "").stdout;
-    let commands = help.split("Commands:\n").nth(1).expect("the list of commands").lines();
-    let commands = commands.map_while(|line| line.split_whitespace().next());
-    calls.extend(commands.map(|command| format!("{command} --help")));
-    assert!(calls.len() > 10, "{calls:?}");
-    calls.push(format!("conform --seed 1 {cases}"));
+    let list = help.split("Commands:\n").nth(1).expect("the list of commands").lines();
+    // Commands stand below headings.
+    let list = list.take_while(|line| !line.is_empty()).filter(|line| line.starts_with("    "));
+    let commands = list.filter_map(|line| line.split_whitespace().next());
+    calls.extend(commands.map(|command| format!("help {command}")));
+    assert!(calls.len() > 20, "{calls:?}");
+    let one_seed = format!("conform --seed 1 {cases}");
+    calls.push(one_seed.clone());
     // In this case brokers are fenced in another order than recorded, so there are differences.
-    calls.push(format!("conform --strict {cases}/s1-two-die-at-once-min-isr-moves"));
+    let failing = format!("conform --strict {cases}/s1-two-die-at-once-min-isr-moves");
+    calls.push(failing.clone());
     calls.push(format!("conform --diff {cases}/a1-seed-example"));
     calls.push("search --schedules 20".to_owned());
     let languages = ["en", "zh-Hans", "zh-Hant"];
@@ -87,6 +91,10 @@ fn no_command_prints_them() {
     }
     highwater_trials::pool::map(&calls, |call| {
         let outcome = highwater(call, "");
+        // Some recordings agree only with other seeds.
+        let fails = *call == failing || *call == one_seed && !outcome.stdout.contains(" 0 failed");
+        assert_eq!(outcome.status, i32::from(fails), "{call}\n{}", outcome.stderr);
+        assert!(!outcome.stdout.is_empty(), "{call}");
         let found = ids(&(outcome.stdout + " " + &outcome.stderr));
         assert_eq!(found, [""; 0], "{call}");
     });
