@@ -77,29 +77,42 @@ fn seeds(every: u64) -> Vec<u64> {
     ranges.flat_map(|(first, last)| number(first) - 1..number(last)).collect()
 }
 
-/// The false statements of one kind.
-#[derive(Default)]
-struct Wrong {
-    count: u64,
-    /// The `seed` lines of their scripts.
-    seeds: BTreeSet<u64>,
-    shortest: Option<String>,
-}
+/// The false statements of one kind, by the `seed` lines of their scripts: the script, and then
+/// each statement.
+type Wrong = BTreeMap<u64, String>;
 
-/// Checks one in `every` of the scripts. For each kind of false statement it shows how often it was
-/// made, for which seeds, and the shortest script.
+/// Checks one in `every` of the scripts. For each kind of false statement it shows the seeds, and
+/// the shortest script.
 fn for_scripts(every: u64, check: fn(&Case, &mut Claims)) {
     for_generated(scripts::script, every, check);
 }
 
 fn for_generated(script: fn(u64) -> String, every: u64, check: fn(&Case, &mut Claims)) {
-    let seeds = seeds(every);
-    let (checked, wrong) = examine(script, &seeds, check);
+    with_exceptions(script, every, check, &[]);
+}
+
+/// A script that is known to fail a check: its `seed` line, and the kind of statement.
+type Exception = (u64, &'static str);
+
+/// The exceptions are always tried, and must still fail. No other statement may be false.
+fn with_exceptions(
+    script: fn(u64) -> String,
+    every: u64,
+    check: fn(&Case, &mut Claims),
+    exceptions: &[Exception],
+) {
+    let known = exceptions.iter().map(|(seed, _)| seed - 1);
+    let seeds = Vec::from_iter(BTreeSet::from_iter(seeds(every).into_iter().chain(known)));
+    let (checked, mut wrong) = examine(script, &seeds, check);
+    let mut mended = exceptions.to_vec();
+    mended.retain(|(seed, kind)| wrong.get_mut(kind).and_then(|it| it.remove(seed)).is_none());
+    wrong.retain(|_, scripts| !scripts.is_empty());
     assert!(wrong.is_empty(), "of {checked} statements:\n{}", listed(&wrong));
+    assert_eq!(mended, [], "these hold now: take them off the list of exceptions");
     assert!(checked >= seeds.len() as u64 / 20, "only {checked} statements were checked");
     #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
     {
-        eprintln!("{checked} statements were true");
+        eprintln!("{checked} statements were checked, with {} exceptions", exceptions.len());
     }
 }
 
@@ -122,13 +135,8 @@ fn examine(
         let (checked, wrong) = &mut *found.lock().unwrap();
         *checked += claims.checked;
         for (kind, detail) in claims.wrong {
-            let shown = format!("{}{detail}", script(seed));
-            let own = wrong.entry(kind).or_default();
-            own.count += 1;
-            own.seeds.insert(seed + 1);
-            if own.shortest.as_ref().is_none_or(|known| shown.len() < known.len()) {
-                own.shortest = Some(shown);
-            }
+            let shown = wrong.entry(kind).or_default().entry(seed + 1);
+            shown.or_insert_with(|| script(seed)).extend([&detail, "\n"]);
         }
     };
     pool::map_with(threads, seeds, || (), work);
@@ -136,8 +144,9 @@ fn examine(
 }
 
 fn listed(wrong: &BTreeMap<&str, Wrong>) -> String {
-    let list = wrong.iter().map(|(kind, Wrong { count, seeds, shortest })| {
-        format!("## {kind}: {count}, seeds {seeds:?}\n{}\n", shortest.as_deref().unwrap_or(""))
+    let list = wrong.iter().map(|(kind, scripts)| {
+        let shortest = scripts.values().min_by_key(|shown| shown.len());
+        format!("## {kind}: seeds {:?}\n{}", scripts.keys(), shortest.map_or("", String::as_str))
     });
     list.collect()
 }

@@ -111,6 +111,28 @@ pub fn with_racks(seed: u64) -> String {
     text
 }
 
+/// The same script with a transactional producer that may fail, and a reader of its records.
+pub fn with_transactions(seed: u64) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 16));
+    let script = script(seed);
+    let (release, rest) = script.split_once('\n').expect("the release comes first");
+    // Transactions came with 0.11.
+    let release = if release.starts_with("kafka 0.") { "kafka 2.5" } else { release };
+    let mut text = format!(
+        "{release}\n{rest}topic __transaction_state replication.factor=2 min.insync.replicas={}\n\
+         producer x topic=t transactional.id=x rate=10/s transaction.timeout.ms={}\n\
+         consumer r topic=t isolation.level={}\n",
+        dice.between(1, 2),
+        dice.of(&["3s", "60s"]),
+        dice.of(&["read_committed", "read_committed", "read_uncommitted"]),
+    );
+    if !dice.one_in(3) {
+        let (at, verb) = (dice.between(1_000, 25_000), dice.of(&["crash", "pause"]));
+        let _ = writeln!(text, "at {at}ms {verb} producer x for {}ms", dice.between(100, 20_000));
+    }
+    text
+}
+
 /// The same script with a full disk, slow recovery or throttles.
 pub fn with_limits(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 14));

@@ -3,17 +3,16 @@
 //! This test deletes lines from the text, runs each script to its end and adds up the ledger. The
 //! trials that it checks work on schedules, end early and compare stretches of time.
 
-use super::{Case, Claims, examine, listed, scripts, seeds};
+use super::{Case, Claims, Exception, scripts, with_exceptions};
 use highwater_explain::causes::{Cause, Kind};
 use highwater_explain::headline::Totals;
 use highwater_explain::message::figures::short_instant;
 use highwater_explain::standing::Standing;
 use highwater_explain::{Assessment, Headline, Part, Verdict};
-use highwater_protocol::Time;
-use highwater_sim::Run;
+use highwater_protocol::{Event, Time};
 use highwater_sim::ledger::harms;
-use highwater_sim::ledger::{DELAY, Outages, RecordRun, total};
-use std::collections::BTreeSet;
+use highwater_sim::ledger::{Answer, DELAY, Outages, RecordRun, TransactionFate, total};
+use highwater_sim::{Run, TraceEvent};
 
 /// How much of each harm a run has: records, microseconds or occasions.
 fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
@@ -26,7 +25,6 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
     let time = |own: &Outages| own.partitions.iter().map(|(_, times)| total(times).0).sum::<u64>();
     let of_groups = |amount: fn(&Standing) -> u64| standings.iter().map(amount).sum();
     let is_alone = |index: u16| run.schedule().consumers[usize::from(index)].group().is_none();
-    let holds_offsets = |id| history.groups.iter().any(|it| it.offsets_partition == Some(id));
     let (groups, consumers) = (ledger.groups.iter(), ledger.consumers.iter());
     let amount = |kind: &Kind| match kind {
         Kind::Lost => records(&RecordRun::is_lost),
@@ -45,7 +43,7 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
         Kind::Repeated => groups.clone().map(|it| it.sums().repeated).sum(),
         Kind::ProcessedAndGone => groups.clone().map(|it| it.sums().gone).sum(),
         Kind::Leaderless => {
-            let own = ledger.partitions.iter().filter(|it| !holds_offsets(it.partition));
+            let own = ledger.partitions.iter().filter(|it| !history.is_internal(it.partition));
             own.map(|it| it.time_without_working_leader().0).sum()
         }
         Kind::Diverged => run.divergences().iter().filter(|it| it.is_lasting).count() as u64,
@@ -58,17 +56,27 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
         Kind::Behind => of_groups(|it| it.behind.iter().map(|it| it.1).sum()),
         Kind::Slow => {
             let verdict = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
-            verdict.about(Part::Writes).any(|it| matches!(it, Headline::Waited(_))).into()
+            let longest = verdict.about(Part::Writes).filter_map(|it| match it {
+                Headline::Waited(longest) => Some(longest.0),
+                _ => None,
+            });
+            longest.max().unwrap_or(0)
         }
         Kind::Unwritten => groups.clone().map(|it| it.sums().unwritten).sum(),
         Kind::WrittenAgain => groups.clone().map(|it| it.sums().written_again).sum(),
         Kind::ProcessedOutOfOrder => groups.clone().map(|it| it.sums().reordered).sum(),
-        Kind::Exposed
-        | Kind::Hanging
-        | Kind::ProducerFailed
-        | Kind::ReadAborted
-        | Kind::Aborted => {
-            unreachable!("these scripts have no transactions")
+        Kind::Exposed => records(&|it| it.transaction == Some(TransactionFate::Exposed)),
+        Kind::Hanging => records(&|it| it.transaction == Some(TransactionFate::Hanging)),
+        Kind::ReadAborted => records(&|it| it.is_aborted() && !it.read.is_empty()),
+        Kind::Aborted => records(&|it| {
+            it.answer == Answer::Acknowledged && it.transaction == Some(TransactionFate::Failed)
+        }),
+        Kind::ProducerFailed => {
+            let events = run.trace().facts.iter().map(|(_, fact)| fact.event);
+            let is_fatal = |event: &TraceEvent| {
+                matches!(event, TraceEvent::Node(Event::TransactionFailed { is_fatal: true, .. }))
+            };
+            events.filter(is_fatal).count() as u64
         }
         Kind::Unfinished => {
             let last = history.partitions.iter().filter_map(|own| own.changes.last());
@@ -161,15 +169,16 @@ fn script(seed: u64) -> String {
     [script, with_group, with_racks, with_administrator][seed as usize % 4](seed)
 }
 
+const DISAGREEING: &[Exception] = &[];
+
 #[test]
 fn causes_agree_with_every_subset_of_the_faults() {
-    let seeds = seeds(3);
-    let (checked, wrong) = examine(script, &seeds, causes);
-    let disagree: BTreeSet<&u64> = wrong.values().flat_map(|it| &it.seeds).collect();
-    let figure = format!("{} of {} scripts disagree", disagree.len(), seeds.len());
-    #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
-    {
-        eprintln!("{figure}; {checked} statements were checked\n{}", listed(&wrong));
-    }
-    assert!(disagree.len() * 50 <= seeds.len(), "{figure}");
+    with_exceptions(script, 3, causes, DISAGREEING);
+}
+
+const DISAGREEING_ON_TRANSACTIONS: &[Exception] = &[];
+
+#[test]
+fn causes_of_harm_to_transactions_agree_too() {
+    with_exceptions(scripts::with_transactions, 15, causes, DISAGREEING_ON_TRANSACTIONS);
 }
