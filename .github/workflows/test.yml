@@ -10,7 +10,7 @@ concurrency:
   cancel-in-progress: true
 env:
   # As in .ci/run.
-  CARGO_PROFILE_DEV_DEBUG: "false"
+  CARGO_PROFILE_DEV_CODEGEN_UNITS: 1
 
 jobs:
   parts:

@@ -5,7 +5,7 @@ use crate::{page, process};
 use anyhow::Result;
 use std::process::Command;
 
-/// Builds the quick page, for which the limit holds, and prints its sizes. False if the check fails.
+/// Builds the quick page, for which the limit holds, and checks its sizes.
 pub fn run(context: &Context) -> Result<bool> {
     Ok(page::build_quickly(context)? && process::status(&mut check(context))?.success())
 }

@@ -201,9 +201,10 @@ fn browser_lints(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
         tally.command(name, workshop.command("node").arg(format!("node_modules/{script}")))?;
     }
     let mut clippy = workshop.cargo_for_wasm("clippy", "dev");
-    tally
-        .command("clippy for wasm", clippy.args(["--all-targets", "--", "-D", "warnings"]))
-        .map(drop)
+    // The other crates have no code for wasm alone, and get their lints natively.
+    clippy.args(["--package", "highwater-trials"]);
+    clippy.args(["--all-targets", "--no-deps", "--", "-D", "warnings"]);
+    tally.command("clippy for wasm", &mut clippy).map(drop)
 }
 
 fn build_page(build: Build, workshop: &Workshop, tally: &mut Tally) -> Result<bool> {

@@ -71,19 +71,21 @@ fn download(context: &Context) -> bool {
         && unless_failed_lately(context, "binstall", fetch).is_ok()
 }
 
-/// The programs only handle local files, so little optimisation and no TLS are enough, and halve
-/// the time to compile.
+/// The programs only handle local files, so they need no TLS. Their time goes into reading and
+/// writing modules, so only those crates are optimised.
 fn compile(context: &Context) -> Result<()> {
-    say("compiling wasm-bindgen's test runner, once (two to five minutes)");
+    say("compiling wasm-bindgen's test runner, once (a few minutes)");
     let mut cargo = Command::new("cargo");
-    for (setting, value) in
-        [("OPT_LEVEL", "1"), ("LTO", "off"), ("CODEGEN_UNITS", "16"), ("DEBUG", "0")]
-    {
+    for (setting, value) in [("OPT_LEVEL", "0"), ("LTO", "off"), ("DEBUG", "0")] {
         cargo.env(format!("CARGO_PROFILE_RELEASE_{setting}"), value);
     }
     for variable in ["CARGO_TARGET_DIR", "CARGO_BUILD_TARGET", "RUSTFLAGS"] {
         cargo.env_remove(variable);
     }
-    cargo.args(["install", "--locked", "--force", "--no-default-features", "--root"]);
+    cargo.args(["install", "--locked", "--force", "--no-default-features"]);
+    for package in ["walrus", "wasm-encoder", "wasmparser"] {
+        cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=1")]);
+    }
+    cargo.args(["--bin", BINDGEN, "--bin", RUNNER, "--root"]);
     process::run(cargo.arg(root(context)).arg(package(context)))
 }
