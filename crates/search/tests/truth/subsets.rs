@@ -3,7 +3,7 @@
 //! This test deletes lines from the text, runs each script to its end and adds up the ledger. The
 //! trials that it checks work on schedules, end early and compare stretches of time.
 
-use super::{Case, Claims, Exception, scripts, with_exceptions};
+use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::causes::{Cause, Kind};
 use highwater_explain::headline::Totals;
 use highwater_explain::message::figures::short_instant;
@@ -169,16 +169,12 @@ fn script(seed: u64) -> String {
     [script, with_group, with_racks, with_administrator][seed as usize % 4](seed)
 }
 
-const DISAGREEING: &[Exception] = &[];
-
 #[test]
 fn causes_agree_with_every_subset_of_the_faults() {
-    with_exceptions(script, 3, causes, DISAGREEING);
+    for_generated(script, 3, causes);
 }
-
-const DISAGREEING_ON_TRANSACTIONS: &[Exception] = &[];
 
 #[test]
 fn causes_of_harm_to_transactions_agree_too() {
-    with_exceptions(scripts::with_transactions, 15, causes, DISAGREEING_ON_TRANSACTIONS);
+    for_generated(scripts::with_transactions, 15, causes);
 }
