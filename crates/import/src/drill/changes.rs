@@ -285,7 +285,7 @@ impl Changes<'_> {
                 (own("--replication-factor"), format!("--replication-factor {value}"))
             }
             _ => {
-                let key = files.factor_key(place);
+                let key = files.factor_key(place, &topic.replication_factor.value.to_string());
                 (
                     own(&key),
                     files.rewritten(place, &key, &value).unwrap_or(format!("{key}={value}")),

@@ -109,13 +109,16 @@ impl<'a> Cluster<'a> {
     /// Whether a listing shows that a weak producer's topics would take its writes with `acks=all`,
     /// also with a follower down. A minimum that no listing shows may be 2.
     pub fn takes_acks_all(&self, producer: &Client) -> bool {
-        let is_own = |it: &&Subject| it.is_listed() && it.weak.contains(&producer);
+        let is_named = |it: &Subject| it.is_listed() || it.topic.origin.place().is_some();
+        let is_own = |it: &&Subject| is_named(it) && it.weak.contains(&producer);
         let has_room = |subject: &Subject| {
             let source = subject.minimum.origin.place().map(|at| &self.setup.files[at.file]);
             let is_seen = source.is_some_and(|it| it.format == Some(Format::Listing));
             let minimum = subject.minimum().max(if is_seen { 1 } else { 2 });
             let mut states = subject.topic.partitions.iter().map(|it| it.state.as_ref());
-            states.all(|state| state.is_some_and(|it| minimum == 1 || it.isr.len() > minimum))
+            subject.is_listed()
+                && states
+                    .all(|state| state.is_some_and(|it| minimum == 1 || it.isr.len() > minimum))
         };
         let mut own = self.subjects.iter().filter(is_own).peekable();
         self.is_script() || self.shows_all_topics() && own.peek().is_some() && own.all(has_room)

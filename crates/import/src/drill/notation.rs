@@ -101,8 +101,8 @@ impl<'a> Files<'a> {
     }
 
     /// The key on a line that has a topic's number of replicas: the one that says so, or else the
-    /// first, as where a variable is set.
-    pub fn factor_key(&self, place: Place) -> String {
+    /// one before that number, as where a variable is set.
+    pub fn factor_key(&self, place: Place, factor: &str) -> String {
         let is_part = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
         let words = self.line(place).split(|c| !is_part(c));
         let mut words =
@@ -112,7 +112,14 @@ impl<'a> Files<'a> {
                 .iter()
                 .any(|it| letters(word).ends_with(it) && !word.contains("sync"))
         };
-        words.clone().find(is_factor).or(words.next()).unwrap_or("replicas").to_owned()
+        let line = self.line(place);
+        let has_factor = |word: &&str| {
+            let rest = line.split_once(*word).unwrap_or_default().1;
+            rest.trim_start_matches([' ', '"', '=', ':']).split(|c| !is_part(c)).next()
+                == Some(factor)
+        };
+        let key = words.clone().find(is_factor).or(words.clone().find(has_factor));
+        key.or(words.next()).unwrap_or("replicas").to_owned()
     }
 
     /// The new text for the line of a setting, if people edit its file.

@@ -38,8 +38,8 @@ pub fn variables<'a>(texts: impl Iterator<Item = &'a str>) -> BTreeSet<&'a str> 
     let mut open: Vec<&str> = uses.iter().map(|(key, _)| *key).filter(decides).collect();
     let mut found = BTreeSet::new();
     while let Some(key) = open.pop() {
-        let used =
-            uses.iter().filter(|it| it.0 == key).map(|(_, it)| it.split('.').nth(1).unwrap_or(it));
+        let used = uses.iter().filter(|it| it.0 == key).map(|it| it.1.trim_start_matches("each."));
+        let used = used.map(|it| it.split('.').nth(1).unwrap_or(it));
         open.extend(used.filter(|name| found.insert(*name)));
     }
     found

@@ -102,12 +102,24 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
         let users = topic.replication_factor.origin.place().and_then(|place| uses.get(&place));
         users.into_iter().flatten().for_each(|tool| topic.settings.deployed_by(*tool));
     }
+    if documents.iter().any(has_trigger) {
+        reader.cluster.deployed_by(Tool::Unknown);
+        reader.topics.iter_mut().for_each(|topic| topic.settings.deployed_by(Tool::Unknown));
+    }
     let overrides = documents.iter().filter(|it| all.name(it).ends_with("override.tf"));
     let is_provider = |key: &str| key == "terraform" || key.starts_with("provider.");
     let replaced = overrides.flat_map(Yaml::pairs).find(|(key, _)| !is_provider(key));
     replaced.into_iter().for_each(|(key, block)| reader.not_followed(block.place, key));
     all.skipped.into_iter().for_each(|place| reader.not_followed(place, "module"));
     true
+}
+
+/// Whether a change of some other resource can have a topic or a cluster replaced.
+fn has_trigger(file: &Yaml) -> bool {
+    blocks(file, "resource.").any(|(name, resource)| {
+        ["kafka", "msk"].iter().any(|it| name.contains(it))
+            && resource.flatten().iter().any(|it| it.key.contains("replace_triggered_by"))
+    })
 }
 
 /// Whether the files show that `kafka_topic` changes its replicas in place. Mongey's provider does
@@ -173,6 +185,11 @@ impl<'a> Modules<'a> {
                 let (key, value) = (argument.key.to_owned(), self.resolved(argument));
                 let own = Yaml::of_map(vec![(key, value.node.clone())], value.node.place);
                 entries.extend(own.flatten().into_iter().map(|it| self.filled(it, &value.scope)));
+            }
+            if block.key.contains("kafka_topic") {
+                // Aiven's name for the factor.
+                let factors = entries.iter_mut().filter(|it| it.key == "replication");
+                factors.for_each(|it| *it = it.renamed("replication_factor"));
             }
             for place in entries.iter().flat_map(Entry::places) {
                 uses.entry(place).or_default().insert(Tool::Unknown);

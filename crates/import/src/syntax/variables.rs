@@ -32,7 +32,7 @@ impl Shared {
 }
 
 fn is_terraforms(word: &str) -> bool {
-    word.starts_with("var.") || word.starts_with("local.")
+    ["var.", "local.", "each.value."].iter().any(|start| word.starts_with(start))
 }
 
 /// Terraform's variables belong to a folder.

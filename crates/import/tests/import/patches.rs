@@ -175,6 +175,24 @@ fn no_topic_is_replaced() {
 }
 
 #[test]
+fn no_edit_may_trigger_a_topics_replacement() {
+    let file = |lifecycle: &str| {
+        format!(
+            "resource \"aws_msk_cluster\" \"bus\" {{\n  number_of_broker_nodes = 3\n  \
+             configuration_info {{ arn = aws_msk_configuration.bus.arn }}\n}}\n\
+             resource \"aws_msk_configuration\" \"bus\" {{\n  \
+             server_properties = \"min.insync.replicas=3\"\n}}\n\
+             resource \"aws_msk_topic\" \"bills\" {{\n  replication_factor = 3\n  \
+             lifecycle {{ {lifecycle} }}\n}}\n"
+        )
+    };
+    let trigger = "replace_triggered_by = [aws_msk_configuration.bus]";
+    for (lifecycle, risk) in [("prevent_destroy = true", MADE), (trigger, UNKNOWN)] {
+        check(&[("main.tf", &file(lifecycle))], "replicas=2", risk);
+    }
+}
+
+#[test]
 fn a_topics_own_minimum_is_altered_in_place() {
     let terraform = "resource \"kafka_topic\" \"bills\" {\n  replication_factor = 3\n  \
                      config = { \"min.insync.replicas\" = \"3\" }\n}\n";
@@ -218,4 +236,12 @@ fn acks_waits_for_a_listing_in_every_format() {
             check(&[&files[..], &[("topics.txt", &listing)]].concat(), "all", risk);
         }
     }
+    // The listing may be older than a topic that the files create.
+    let files = [
+        ("compose.yml", &*nodes),
+        ("producer.properties", "bootstrap.servers=n1:9092\nacks=1\n"),
+        ("topics.sh", "kafka-topics.sh --create --topic new --replication-factor 1\n"),
+        ("topics.txt", &(bills + &offsets)),
+    ];
+    check(&files, "all", ACKS);
 }
