@@ -99,6 +99,7 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await lookInBoth(page, "a setup", found);
   await use(page, ui.applyFix).click();
   await page.waitForSelector(`${by("answer")}:not(.stale) ~ .applied`);
+  await page.waitForSelector(`.applied ~ * ${by("fate")}`);
   await lookInBoth(page, "its patch", found);
   assert.deepEqual(found, []);
 });

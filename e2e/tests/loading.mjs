@@ -110,12 +110,10 @@ test("the rest of the first picture is inert, and says that the page is loading"
 test("the page loads one module that draws and one engine", async ({ context, page, url }) => {
   const modules = new Set();
   context.on("request", (request) => modules.add(request.url().replace(url, "").replace(/\?.*|-\w{16}/, "")));
-  const loaded = () => [...modules].filter((name) => name.endsWith(".wasm")).sort();
   await open(page, url);
-  assert.deepEqual(loaded(), ["engine_bg.wasm", "highwater-web_bg.wasm"]);
   await use(page, ui.crashLeader).click();
   await page.waitForSelector(":root:not([data-loading])");
-  assert.deepEqual(loaded(), ["engine_bg.wasm", "highwater-web_bg.wasm", "markdown_bg.wasm"], "lessons open without a connection");
+  assert.deepEqual([...modules].filter((name) => name.endsWith(".wasm")).sort(), ["engine_bg.wasm", "highwater-web_bg.wasm"]);
 });
 
 test("without its engine the page says so, and works once it comes", async ({ page, url }) => {

@@ -62,6 +62,8 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   await useRareParts(page);
   await use(page, ui.language).selectOption("zh-Hant");
   await page.waitForSelector(':root[lang="zh-Hant"]');
+  await use(page, ui.learn).click();
+  await page.waitForSelector(by("lesson"));
 }));
 
 test("a new build takes the place of the kept one", hosted(async (page, host) => {

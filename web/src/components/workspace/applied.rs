@@ -48,7 +48,7 @@ pub fn applied(Applied { patch, counts, .. }: &Applied, now: &Answer, lang: Lang
         it.undo_patch();
     });
     html! {
-        <section class="panel before-after applied" aria-label={highwater_words::diff(lang).title}>
+        <section class="panel before-after applied" aria-label={x.applied}>
             { table(&BeforeAfter { results, ..BeforeAfter::default() }, "before-after", lang) }
             <p>{ x.applied }</p>
             <div class="choices">
