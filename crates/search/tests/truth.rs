@@ -104,11 +104,11 @@ fn with_exceptions(
     let known = exceptions.iter().map(|(seed, _)| seed - 1);
     let seeds = Vec::from_iter(BTreeSet::from_iter(seeds(every).into_iter().chain(known)));
     let (checked, mut wrong) = examine(script, &seeds, check);
-    let mut mended = exceptions.to_vec();
-    mended.retain(|(seed, kind)| wrong.get_mut(kind).and_then(|it| it.remove(seed)).is_none());
+    let mut passing = exceptions.to_vec();
+    passing.retain(|(seed, kind)| wrong.get_mut(kind).and_then(|it| it.remove(seed)).is_none());
     wrong.retain(|_, scripts| !scripts.is_empty());
     assert!(wrong.is_empty(), "of {checked} statements:\n{}", listed(&wrong));
-    assert_eq!(mended, [], "these hold now: take them off the list of exceptions");
+    assert_eq!(passing, [], "these hold now: take them off the list of exceptions");
     assert!(checked >= seeds.len() as u64 / 20, "only {checked} statements were checked");
     #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]
     {
