@@ -32,7 +32,8 @@ pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
 pub fn with_trunk(context: &Context) -> Result<bool> {
     let help = "install Trunk: `cargo install --locked trunk`, or conda-forge's `trunk`";
     process::output(Command::new("trunk").arg("--version")).context(help)?;
-    let workshop = setup::run(context, &[Need::Wasm, Need::Browser])?;
+    // The runner comes with `wasm-bindgen`, which Trunk would otherwise download from GitHub.
+    let workshop = setup::run(context, &[Need::Wasm, Need::Browser, Need::TestRunner])?;
     let mut tally = Tally::default();
     let mut trunk = workshop.command("trunk");
     if tally.command("trunk build", trunk.args(["build", "--dist", "target/trunk"]))? {
