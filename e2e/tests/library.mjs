@@ -15,11 +15,11 @@ test("scripts are found by typing and chosen with the keyboard", async ({ page, 
   await open(page, url);
   await use(page, ui.examples).click();
   await page.waitForSelector(`${ui.findScript}:focus`);
-  await page.keyboard.type("can't write");
-  await page.waitForSelector(`${ui.anyExample}[data-found]`);
+  // Until the engine answers, the list shows what it found for the text before.
+  await page.keyboard.insertText("can't write");
   const items = page.locator(ui.anyExample);
+  await items.first().and(page.locator(`${ui.example("two-replicas-minimum-two")}[data-found]`)).waitFor();
   const found = await items.evaluateAll((all) => all.map((item) => item.dataset.preset));
-  assert.equal(found[0], "two-replicas-minimum-two", found.join());
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   assert.equal(await page.evaluate(() => document.activeElement.dataset.preset), found[1]);
