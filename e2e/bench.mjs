@@ -103,7 +103,7 @@ async function start(browser) {
     "phone: charts after that click, ms": charted - clicked,
     "phone: all files after that click, ms": whole - clicked,
     "phone: longest task after the first picture, ms": Math.max(0, ...after),
-    "phone: kB requested until the first own run (goal 1500)": loaded / 1000,
+    "phone: kB requested until the first own run": loaded / 1000,
   };
 }
 
