@@ -7,7 +7,9 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const GOAL = 16;
+/** The longest may take this many times as long as the anchor: this many events of a steady run. */
+const GOAL = 3;
+const ANCHOR_EVENTS = 10_000;
 const PLACES = 60;
 const ROUNDS = 2;
 const [folder, wanted = "4000000"] = process.argv.slice(2);
@@ -49,23 +51,28 @@ function timed(work) {
 /** The quickest of several rounds at each of many places: mean and longest. */
 function measured(work) {
   const best = new Array(PLACES).fill(Infinity);
+  const steady = new Simulation(SCRIPTS["3 brokers, 1 partition"]);
+  let anchors = 0;
   for (let round = 0; round < ROUNDS; round += 1) {
     for (let i = 0; i < PLACES; i += 1) {
       // In no order, as a reader jumps.
       const place = (i * 37) % PLACES;
       best[place] = Math.min(best[place], timed(() => work((place + 0.5) / PLACES)));
+      // In turn with the work, so that both meet the same machine.
+      anchors += timed(() => steady.advance(ANCHOR_EVENTS));
     }
   }
+  steady.free();
   const sum = best.reduce((a, b) => a + b);
-  return { mean: sum / PLACES, longest: Math.max(...best) };
+  return { mean: sum / PLACES, longest: Math.max(...best), anchor: anchors / (ROUNDS * PLACES) };
 }
 
 let good = true;
-function tell(what, { mean, longest }) {
-  const met = longest <= GOAL;
+function tell(what, { mean, longest, anchor }) {
+  const met = longest <= GOAL * anchor;
   good &&= met;
-  const figures = `mean ${mean.toFixed(1)} ms, longest ${longest.toFixed(1)} ms`;
-  console.log(`  ${what.padEnd(24)}${figures.padEnd(36)}goal ${GOAL} ms ${met ? "met" : "MISSED"}`);
+  const figures = `mean ${mean.toFixed(1)} ms, longest ${longest.toFixed(1)} ms, ${(longest / anchor).toFixed(1)} x anchor`;
+  console.log(`  ${what.padEnd(24)}${figures.padEnd(50)}goal ${GOAL} ${met ? "met" : "MISSED"}`);
 }
 
 // Compiled for speed only once it has run for a while.
