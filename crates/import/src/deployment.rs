@@ -3,14 +3,13 @@
 //! `docs/drill.md` has the same list. Add a row only after reading what the tool does with the
 //! edit, and name the place.
 
+use crate::setup::{MIN_ISR, UNCLEAN};
 use highwater_words::DrillTexts;
 use std::collections::BTreeSet;
 
 /// A topic's number of replicas has no setting, so these stand for the two ways to change it.
 const MORE_REPLICAS: &str = "more replicas";
 const FEWER_REPLICAS: &str = "fewer replicas";
-const MIN_ISR: &str = "min.insync.replicas";
-const UNCLEAN: &str = "unclean.leader.election.enable";
 
 const OF_NODES: &[&str] = &[
     "default.replication.factor",

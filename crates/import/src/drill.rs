@@ -6,12 +6,12 @@
 mod baseline;
 mod changes;
 mod cluster;
-mod containers;
 mod doubts;
 pub(crate) mod edit;
 mod example;
 mod findings;
 mod notation;
+mod noted;
 mod remarks;
 mod report;
 mod restart;
@@ -19,7 +19,6 @@ pub(crate) mod rollout;
 mod subject;
 mod trials;
 mod wording;
-mod zookeeper;
 
 pub use baseline::{Baseline, BaselineFinding};
 pub use report::*;
@@ -96,11 +95,11 @@ pub(crate) fn report(
         Changes { cluster: &cluster, files: Files::new(setup, inputs, options.lang), is_for_patch };
     let doubts = Doubts::of(setup);
     let mut findings = findings::of(&tallies, &trials, &changes, &words, &doubts);
-    let zookeeper = zookeeper::finding(&cluster, options.lang).filter(|_| options.down.is_empty());
+    let mut of_containers = noted::findings(&cluster, options.lang);
+    of_containers.retain(|it| options.down.is_empty() || it.cause == DrillCause::UnknownVoters);
+    let zookeeper = of_containers.extract_if(.., |it| it.cause == DrillCause::NoMajority).next();
     let zookeepers_outcome = zookeeper.as_ref().map(|finding| finding.title.clone());
     findings.extend(zookeeper);
-    let mut of_containers = containers::findings(setup, options.lang);
-    of_containers.retain(|it| options.down.is_empty() || !it.loses);
     let has_quorum = of_containers.iter().all(|it| it.cause != DrillCause::UnknownVoters);
     findings.splice(..0, of_containers);
     if let Some(baseline) = &options.baseline {

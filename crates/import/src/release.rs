@@ -57,7 +57,7 @@ fn fits(kafka: Generation, metadata: Metadata) -> bool {
 }
 
 /// The numbers at the start of `3.6.1-debian-11`, at most three.
-fn numbers(version: &str) -> Vec<u16> {
+pub fn numbers(version: &str) -> Vec<u16> {
     let end = version.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(version.len());
     version[..end].split('.').map_while(|number| number.parse().ok()).take(3).collect()
 }

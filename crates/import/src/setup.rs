@@ -1,13 +1,15 @@
 //! What the files say, as plain data. It holds no password, key or host name.
 
 use crate::deployment::{Deployment, Tool};
-use crate::note::Note;
+use crate::note::{Note, Problem};
 use highwater_protocol::group::{OFFSETS_TOPIC, offsets_partition};
 use highwater_scenario::generation::Generation;
 use highwater_scenario::libraries::Library;
 
 /// The setting that names a client's library.
 pub(crate) const CLIENT: &str = "client";
+pub(crate) const MIN_ISR: &str = "min.insync.replicas";
+pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// A cluster with its topics and clients. It has at least one broker, topic and producer.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -264,6 +266,10 @@ impl Setup {
         self.clients.iter().filter_map(|client| Some(&*client.settings.get("group.id")?.value))
     }
 
+    pub(crate) fn has_note(&self, is: impl Fn(&Problem) -> bool) -> bool {
+        self.notes.iter().any(|note| is(&note.problem))
+    }
+
     /// A node's own value, or else the cluster's.
     pub fn setting<'a>(&'a self, node: &'a Node, name: &str) -> Option<&'a Setting> {
         node.settings.get(name).or(self.cluster.get(name))
@@ -367,6 +373,11 @@ impl Topic {
     pub fn partition_of(&self, group: &str) -> Option<u32> {
         let count = u16::try_from(self.partition_count.value).ok()?;
         (self.name == OFFSETS_TOPIC).then(|| offsets_partition(group, count).into())
+    }
+
+    /// Whether a listing of the running cluster has it.
+    pub(crate) fn is_listed(&self) -> bool {
+        self.partitions.iter().any(|partition| partition.state.is_some())
     }
 
     pub fn is_internal(&self) -> bool {

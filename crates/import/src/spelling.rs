@@ -37,6 +37,23 @@ pub fn letters(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 
+/// The variable that an image makes a setting of.
+pub fn variable(prefix: &str, setting: &str) -> String {
+    prefix.to_owned() + &setting.to_ascii_uppercase().replace('.', "_")
+}
+
+/// Some images make `_` of `__`, and `-` of `___`. No setting that is read here has either.
+pub fn setting(variable: &str) -> String {
+    variable.to_ascii_lowercase().replace('_', ".")
+}
+
+/// A nested file has only the end of a dotted key on its line. In Helm's `--set`, a dot in a name
+/// has a backslash.
+pub fn forms(key: &str) -> impl Iterator<Item = String> {
+    let ends = [key].into_iter().chain(key.match_indices('.').map(|(at, _)| &key[at + 1..]));
+    ends.flat_map(|end| [end.to_owned(), end.replace('.', "\\.")])
+}
+
 /// The setting that an unknown name is meant to be. Plug-ins and vendors have settings of their
 /// own, so this is stricter than the suggestions for a script.
 pub fn meant(name: &str, level: Level) -> Option<&'static str> {

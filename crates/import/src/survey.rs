@@ -262,8 +262,7 @@ impl<'a> Survey<'a> {
         known: Option<&Known>,
     ) -> Result<DrillReport, UnknownNode> {
         let setups: Vec<Setup> = self.groups.iter().map(|it| self.setup(it, self.inputs)).collect();
-        let is_assumed =
-            |setup: &Setup| setup.notes.iter().any(|it| it.problem == Problem::NoCluster);
+        let is_assumed = |setup: &Setup| setup.has_note(|it| *it == Problem::NoCluster);
         let has_cluster = !setups.iter().all(is_assumed);
         let mut reports = Vec::new();
         for (group, setup) in self.groups.iter().zip(&setups) {

@@ -82,6 +82,11 @@ pub fn find<'a>(entries: &'a [Entry], key: &str) -> Option<&'a Entry> {
     entries.iter().rfind(|entry| entry.key == key)
 }
 
+/// The entries whose keys have this start, without it.
+pub fn below(entries: &[Entry], start: &str) -> Vec<Entry> {
+    entries.iter().filter_map(|it| Some(it.renamed(it.key.strip_prefix(start)?))).collect()
+}
+
 /// The lines of a text that begins at `start`, with their places.
 pub fn lines(text: &str, start: Place) -> impl Iterator<Item = (Place, &str)> {
     (start.line..).map(move |line| Place { line, ..start }).zip(text.lines())

@@ -131,7 +131,7 @@ fn assume_brokers(reader: &mut Reader) {
     // With only a client's file, the cluster shouldn't be the weak part.
     if says_nothing && needed == 0 {
         reader.cluster.set(Setting::new("default.replication.factor", 3, Origin::Assumed));
-        reader.cluster.set(Setting::new("min.insync.replicas", 2, Origin::Assumed));
+        reader.cluster.set(Setting::new(MIN_ISR, 2, Origin::Assumed));
     }
     let first = brokers(reader).next().map_or(1, |node| node.id.value.min(i32::MAX as u32 - 100));
     for _ in brokers(reader).count()..count {
@@ -156,7 +156,7 @@ fn assume_unresolved(reader: &mut Reader) {
     let factor = brokers(reader).count().min(BROKERS_ASSUMED);
     for (name, place) in std::mem::take(&mut reader.unresolved) {
         let value = match name {
-            "min.insync.replicas" | "transaction.state.log.min.isr" => (factor - 1).max(1),
+            MIN_ISR | "transaction.state.log.min.isr" => (factor - 1).max(1),
             _ if name.ends_with("replication.factor") => factor,
             _ => continue,
         };

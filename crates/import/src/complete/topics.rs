@@ -5,9 +5,6 @@ use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::*;
 use highwater_protocol::group::OFFSETS_TOPIC;
-use std::collections::BTreeSet;
-
-const MIN_ISR: &str = "min.insync.replicas";
 
 /// Puts listed partitions in order, and notes what a listing lacks.
 pub fn place_partitions(reader: &mut Reader) {
@@ -40,8 +37,7 @@ pub fn take_assignments(reader: &mut Reader) -> Vec<Move> {
     // In this order, each is added at the end of its topic.
     assignments.sort_by_key(|assignment| assignment.partition);
     let mut moves = Vec::new();
-    let is_listed = |topic: &Topic| topic.partitions.iter().any(|it| it.state.is_some());
-    let has_listing = reader.topics.iter().any(is_listed);
+    let has_listing = reader.topics.iter().any(Topic::is_listed);
     for assignment in assignments {
         let Move { partition: number, place, .. } = assignment;
         for id in &assignment.replicas {
@@ -134,13 +130,11 @@ pub fn complete(reader: &mut Reader) {
 
 /// What a listing of topics can't tell.
 fn ask_for_more(reader: &mut Reader) {
-    let is_listed = |topic: &&Topic| topic.partitions.iter().any(|it| it.state.is_some());
-    let listed: BTreeSet<&str> =
-        reader.topics.iter().filter(is_listed).map(|it| &*it.name).collect();
-    if listed.is_empty() {
+    let listed = || reader.topics.iter().filter(|topic| topic.is_listed());
+    if listed().next().is_none() {
         return;
     }
-    let lacks_offsets = !listed.contains(OFFSETS_TOPIC);
+    let lacks_offsets = listed().all(|topic| topic.name != OFFSETS_TOPIC);
     let has_min_isr = reader.topics.iter().any(|topic| topic.settings.get(MIN_ISR).is_some())
         || reader.cluster.get(MIN_ISR).is_some()
         || reader.nodes.values().any(|node| node.is_described);

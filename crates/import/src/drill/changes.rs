@@ -4,11 +4,11 @@ use super::cluster::{Cluster, Placed};
 use super::edit::{Edit, Kind, Leaf};
 use super::notation::{Files, step};
 use super::report::{DrillCause as Cause, DrillChange, DrillWhen as When};
-use super::subject::{MIN_ISR, Role, Subject, UNCLEAN, server_setting};
+use super::subject::{Role, Subject, server_setting};
 use super::trials::{Key, Member, Tally};
 use crate::deployment::{self, Risk};
 use crate::script::ranges;
-use crate::setup::{Format, Notation, Origin, Place, Roles, Topic};
+use crate::setup::{Format, MIN_ISR, Notation, Origin, Place, Roles, Topic, UNCLEAN};
 use std::collections::BTreeSet;
 
 /// The usual number of replicas, and of controllers.
@@ -178,7 +178,7 @@ impl Changes<'_> {
                 None if name == MIN_ISR => {
                     let mut changes = files.set_on_servers(subject.role.minimum_setting(), value);
                     if subject.role == Role::Transactions
-                        && (subject.is_listed() || !self.cluster.shows_all_topics())
+                        && (subject.topic.is_listed() || !self.cluster.shows_all_topics())
                     {
                         changes.push(step(files.texts.existing_transactions, alter(subject)));
                     }
@@ -201,7 +201,7 @@ impl Changes<'_> {
         let subjects = subjects.iter().map(|at| &cluster.subjects[*at]);
         let is_declared = |subject: &&Subject| {
             let own = subject.topic.replication_factor;
-            match subject.is_listed() {
+            match subject.topic.is_listed() {
                 true => files.editable(own.origin).is_some() && own.value as usize != factor,
                 false => subject.unplaced > 0 || files.editable(subject.topic.origin).is_some(),
             }
@@ -215,12 +215,12 @@ impl Changes<'_> {
         changes.extend(
             (others.len() > self.topics_max()).then(|| step(files.texts.other_topics, None)),
         );
-        if subjects.clone().any(|it| it.is_listed() || !is_declared(&it)) {
+        if subjects.clone().any(|it| it.topic.is_listed() || !is_declared(&it)) {
             changes.extend(self.reassignment(members, &|_| factor));
         }
         let stays = |subject: &&Subject| {
             let is_managed = subject.topic.settings.deployment().manages_replicas();
-            !subject.is_listed() && (!is_managed || self.own_factor(subject).is_none())
+            !subject.topic.is_listed() && (!is_managed || self.own_factor(subject).is_none())
         };
         if may_exist && !cluster.shows_all_topics() && others.iter().any(stays) {
             changes.push(step(files.texts.existing_topics, None));

@@ -96,27 +96,26 @@ impl<'a> Cluster<'a> {
     /// `__consumer_offsets`, and a script starts a new cluster.
     pub fn shows_all_topics(&self) -> bool {
         let mut offsets = self.subjects.iter().filter(|subject| subject.role == Role::Offsets);
-        let mut problems = self.setup.notes.iter().map(|note| &note.problem);
         self.is_script()
-            || offsets.any(Subject::is_listed)
-                && !problems.any(|it| matches!(it, Problem::CutShort { .. }))
+            || offsets.any(|it| it.topic.is_listed())
+                && !self.setup.has_note(|it| matches!(it, Problem::CutShort { .. }))
     }
 
-    fn is_script(&self) -> bool {
+    pub fn is_script(&self) -> bool {
         self.setup.home.is_some_and(|home| home.notation == Notation::Script)
     }
 
     /// Whether a listing shows that a weak producer's topics would take its writes with `acks=all`,
     /// also with a follower down. A minimum that no listing shows may be 2.
     pub fn takes_acks_all(&self, producer: &Client) -> bool {
-        let is_named = |it: &Subject| it.is_listed() || it.topic.origin.place().is_some();
+        let is_named = |it: &Subject| it.topic.is_listed() || it.topic.origin.place().is_some();
         let is_own = |it: &&Subject| is_named(it) && it.weak.contains(&producer);
         let has_room = |subject: &Subject| {
             let source = subject.minimum.origin.place().map(|at| &self.setup.files[at.file]);
             let is_seen = source.is_some_and(|it| it.format == Some(Format::Listing));
             let minimum = subject.minimum().max(if is_seen { 1 } else { 2 });
             let mut states = subject.topic.partitions.iter().map(|it| it.state.as_ref());
-            subject.is_listed()
+            subject.topic.is_listed()
                 && states
                     .all(|state| state.is_some_and(|it| minimum == 1 || it.isr.len() > minimum))
         };

@@ -82,7 +82,7 @@ fn groups<'a>(cluster: &Cluster<'a>, tally: &Tally) -> BTreeSet<&'a str> {
         return BTreeSet::new();
     };
     let topic = &cluster.subjects[subject].topic;
-    let is_listed = topic.partitions.first().is_some_and(|first| first.state.is_some());
+    let is_listed = topic.is_listed();
     let member = |group: &str| {
         let key = (subject, topic.partition_of(group)?);
         let found = cluster.partitions.binary_search_by_key(&key, |it| (it.subject, it.number));

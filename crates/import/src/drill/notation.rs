@@ -9,7 +9,7 @@ use crate::deployment::{Risk, Tool};
 use crate::note::{Note, Problem};
 use crate::script::shortened;
 use crate::setup::*;
-use crate::spelling::letters;
+use crate::spelling::{forms, letters, variable};
 use highwater_words::{DrillTexts, Lang, texts};
 
 /// Further lines are left out of a message.
@@ -82,13 +82,10 @@ impl<'a> Files<'a> {
         self.texts.source(&format!("{}={}", setting.name, setting.value), &origin)
     }
 
-    /// Gives the key on a line another value. A nested file has only the end of a dotted key there.
+    /// Gives the key on a line another value.
     pub fn rewritten(&self, place: Place, key: &str, value: &str) -> Option<String> {
         let line = self.line(place);
-        let ends = [key].into_iter().chain(key.match_indices('.').map(|(at, _)| &key[at + 1..]));
-        // In Helm's `--set`, a dot in a name has a backslash.
-        let mut forms = ends.flat_map(|end| [end.to_owned(), end.replace('.', "\\.")]);
-        forms.find_map(|key| {
+        forms(key).find_map(|key| {
             let mut rests = line.match_indices(&key).map(|(at, _)| &line[at + key.len()..]);
             rests.find_map(|rest| {
                 match rest.trim_start_matches(['"', '\'', ']', ' ']).chars().next()? {
@@ -198,7 +195,7 @@ impl<'a> Files<'a> {
 
     fn has_msk_configuration(&self, place: Place) -> bool {
         ["properties", "ServerProperties"].iter().any(|key| self.text(place).contains(key))
-            && self.setup.notes.iter().all(|note| note.problem != Problem::Unattached)
+            && !self.setup.has_note(|it| *it == Problem::Unattached)
     }
 
     fn add_to_servers(&self, name: &str, value: &str) -> Vec<DrillChange> {
@@ -371,8 +368,4 @@ impl<'a> Files<'a> {
             _ => below(property),
         }]
     }
-}
-
-fn variable(prefix: &str, setting: &str) -> String {
-    prefix.to_owned() + &setting.to_ascii_uppercase().replace('.', "_")
 }

@@ -3,9 +3,9 @@
 use super::changes::{Changes, by_hand};
 use super::cluster::Cluster;
 use super::report::{DrillCause, DrillFinding, DrillRemark};
-use super::subject::{Role, Subject, UNCLEAN, brokers_for_groups, server_setting};
+use super::subject::{Role, Subject, brokers_for_groups, server_setting};
 use crate::note::Problem;
-use crate::setup::{ClientKind, Notation, Origin, Setting, Topic};
+use crate::setup::{ClientKind, Notation, Origin, Setting, Topic, UNCLEAN};
 use highwater_words::{Lang, texts};
 
 /// A producer with fewer retries, or a shorter time limit, may not outlast a failover.
@@ -96,11 +96,10 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
     let (t, setup) = (texts(lang).drill, cluster.setup);
     let has = |kind| setup.clients.iter().any(|it| it.kind == kind && it.origin != Origin::Assumed);
     let has_offsets = cluster.subjects.iter().any(|subject| subject.role == Role::Offsets);
-    let is_script = setup.home.is_some_and(|home| home.notation == Notation::Script);
+    let is_script = cluster.is_script();
     let is_in_no_rack = |node: &usize| cluster.rack_of[*node].is_none();
-    let is_listed = |topic: &Topic| topic.partitions.iter().any(|it| it.state.is_some());
     let has_racks = !cluster.racks.is_empty();
-    let counts_zookeeper = setup.notes.iter().any(|note| note.problem == Problem::OneZooKeeper);
+    let counts_zookeeper = setup.has_note(|it| *it == Problem::OneZooKeeper);
     let resets_to = |value: &str| {
         let members = setup.clients.iter().filter(|it| it.settings.get("group.id").is_some());
         // A listing of groups doesn't show their settings.
@@ -121,7 +120,7 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
         (!has_racks, t.without_racks),
         (has_racks && cluster.voters.iter().any(is_in_no_rack), t.without_controllers_racks),
         (!cluster.unplaced.is_empty(), t.without_placement),
-        (setup.topics.iter().any(is_listed), t.without_other_topics),
+        (setup.topics.iter().any(Topic::is_listed), t.without_other_topics),
         (is_script, t.without_actions),
         (setup.nodes.iter().any(|it| it.variable_prefix.is_some()), t.without_surroundings),
         (true, t.other_failures),

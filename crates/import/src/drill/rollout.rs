@@ -106,8 +106,7 @@ fn may_lack_brokers(setup: &Setup, replicas: u64) -> bool {
         let factor = server_setting(setup, role.factor_setting());
         matches!(factor.origin, Origin::File(_)) && factor.number() >= Some(replicas)
     };
-    let mut problems = setup.notes.iter().map(|note| &note.problem);
-    problems.any(|it| matches!(it, Problem::BrokersAssumed { .. } | Problem::NoCluster))
+    setup.has_note(|it| matches!(it, Problem::BrokersAssumed { .. } | Problem::NoCluster))
         && !ROLES.into_iter().any(shows_enough)
 }
 

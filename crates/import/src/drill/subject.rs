@@ -8,8 +8,6 @@ use highwater_protocol::group::OFFSETS_TOPIC;
 use highwater_scenario::keys;
 use std::borrow::Cow;
 
-pub const MIN_ISR: &str = "min.insync.replicas";
-pub const UNCLEAN: &str = "unclean.leader.election.enable";
 const TRANSACTIONS: &str = "__transaction_state";
 const TRANSACTION_MIN_ISR: &str = "transaction.state.log.min.isr";
 /// Kafka's default for both of its own topics.
@@ -56,11 +54,6 @@ pub struct Subject<'a> {
 impl Subject<'_> {
     pub fn minimum(&self) -> usize {
         self.minimum.number().map_or(1, |minimum| minimum as usize)
-    }
-
-    /// Whether a listing of the running cluster has it.
-    pub fn is_listed(&self) -> bool {
-        self.topic.partitions.iter().any(|partition| partition.state.is_some())
     }
 
     pub fn is_unclean(&self) -> bool {
@@ -150,7 +143,7 @@ fn subject<'a>(
 }
 
 fn has_no_coordinator(setup: &Setup) -> bool {
-    setup.notes.iter().any(|note| matches!(note.problem, Problem::NoCoordinator { .. }))
+    setup.has_note(|it| matches!(it, Problem::NoCoordinator { .. }))
 }
 
 /// The brokers that `__consumer_offsets` needs, if the files show fewer but there may be more.

@@ -63,11 +63,11 @@ impl<'a> Wording<'a> {
             Origin::Assumed | Origin::Inferred(_) => t.assumed_version(&value.to_string()),
             _ => value.to_string(),
         };
-        let is_unknown = cluster.setup.notes.iter().any(|it| it.problem == Problem::UnknownImage);
+        let is_unknown = cluster.setup.has_note(|it| *it == Problem::UnknownImage);
         if has_open_nodes || is_unknown && cluster.setup.home.is_none() {
             return t.setup(&version, t.open_nodes);
         }
-        if cluster.setup.notes.iter().any(|note| note.problem == Problem::NoCluster)
+        if cluster.setup.has_note(|it| *it == Problem::NoCluster)
             && cluster.setup.cluster.iter().next().is_some()
         {
             return t.setup(&version, t.assumed_cluster);

@@ -62,7 +62,7 @@ fn includes(document: &Yaml) -> Vec<Entry> {
 /// Each included file with each file of variables that it gets in place of the `.env` beside it.
 fn included_variables(document: &Yaml) -> Vec<(Entry, Entry)> {
     let mut all = Vec::new();
-    for item in document.get("include").map_or(&[][..], Yaml::items) {
+    for item in document.items_at("include") {
         let mut files: Vec<Entry> =
             paths_in(item.get("env_file")).map(|it| it.entry("env_file")).collect();
         let folder = item.entry_at("project_directory").filter(|_| files.is_empty());
@@ -79,7 +79,7 @@ pub fn mounted(document: &Yaml) -> Vec<String> {
     let fill =
         |it: &Entry| it.with_value(&placeholders::fill(&it.value, Dialect::Compose, &|_| None));
     let of_service = |(name, service): &(String, Yaml)| {
-        let volumes = service.get("volumes").map_or(&[][..], Yaml::items).iter();
+        let volumes = service.items_at("volumes").iter();
         let volumes: Vec<Entry> = volumes.filter_map(|it| mounts::parse(it, &fill)).collect();
         let commands = COMMANDS.iter().filter_map(|key| containers::command(service.get(key)?));
         let mut files = mounts::files(&volumes, &commands.map(|it| it.0 + " ").collect::<String>());

@@ -24,15 +24,6 @@ pub fn topics(entries: &[Entry], reader: &mut Reader) -> bool {
     found
 }
 
-/// The same for a container's variables.
-pub fn topics_of_variables(variables: &[Entry], reader: &mut Reader) {
-    let setting = |variable: &Entry| {
-        let name = variable.key.strip_prefix("CONNECT_")?;
-        Some(variable.renamed(&name.to_ascii_lowercase().replace('_', ".")))
-    };
-    topics(&variables.iter().filter_map(setting).collect::<Vec<_>>(), reader);
-}
-
 /// Debezium's image has Kafka's `connect-distributed.properties`, with one replica for each topic.
 pub fn topics_of_debezium(image: &Entry, variables: &[Entry], reader: &mut Reader) {
     for (kind, partitions) in TOPICS {

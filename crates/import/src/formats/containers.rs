@@ -13,6 +13,7 @@ use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
 use crate::setup::{File, Format, Metadata, Notation, Origin, Roles};
+use crate::spelling::variable;
 use crate::syntax::{Entry, find};
 use start::Start;
 use std::collections::BTreeSet;
@@ -214,7 +215,7 @@ impl Kafka<'_> {
             |it: &&Entry| is_pod && is_id(it) && (copies > 1 || it.value.parse::<i32>().is_err());
         let entries: Vec<Entry> = entries.iter().filter(|it| !is_left_out(it)).cloned().collect();
         for _ in 0..copies {
-            let mut server = Server::read(&entries, &|name| image.variable(name), reader);
+            let mut server = Server::read(&entries, &|name| variable(image.prefix, name), reader);
             if defaults != Defaults::None {
                 server.settings.set_defaults(image.names[0], image::SHIPPED);
             }

@@ -9,7 +9,8 @@ use crate::note::Problem;
 use crate::paths;
 use crate::reader::{NODES_MAX, Reader};
 use crate::setup::{Metadata, Node, Notation, Origin, Place, Roles, Settings, Sourced};
-use crate::syntax::{Entry, find, properties, shell};
+use crate::spelling::variable;
+use crate::syntax::{Entry, below, find, properties, shell};
 use highwater_protocol::group::OFFSETS_TOPIC;
 use std::collections::BTreeMap;
 
@@ -124,8 +125,7 @@ pub fn is_values_file(name: &str) -> bool {
 impl Release {
     /// False if the entries aren't this chart's. They may be those of a chart that includes it.
     pub fn add_values(&mut self, entries: Vec<Entry>, input: &Input) -> bool {
-        let inner = |it: &Entry| Some(it.renamed(it.key.strip_prefix("kafka.")?));
-        let included: Vec<Entry> = entries.iter().filter_map(inner).collect();
+        let included = below(&entries, "kafka.");
         let names_kafka =
             [input.name, input.text].iter().any(|it| it.to_lowercase().contains("kafka"));
         // Values that change those of another file may have nothing that gives the chart away.
@@ -313,12 +313,6 @@ impl Values {
         self.get(key).map_or(self.default(default), read)
     }
 
-    /// The entries below a key, without it.
-    fn below(&self, key: &str) -> Vec<Entry> {
-        let inner = |it: &Entry| Some(it.renamed(it.key.strip_prefix(key)?.strip_prefix('.')?));
-        self.entries.iter().filter_map(inner).collect()
-    }
-
     /// The maps in the list at a key.
     fn list(&self, key: &str) -> Vec<Vec<Entry>> {
         let mut items: BTreeMap<u32, Vec<Entry>> = BTreeMap::new();
@@ -335,7 +329,7 @@ impl Values {
     /// Settings at a key, as a map or as the text of a properties file.
     fn settings(&self, key: &str) -> Vec<Entry> {
         let text = self.get(key).map(|text| properties::parse(&text.value, text.place).0);
-        text.unwrap_or_else(|| self.below(key))
+        text.unwrap_or_else(|| below(&self.entries, &format!("{key}.")))
     }
 
     fn variables(&self, key: &str) -> Vec<Entry> {
@@ -496,7 +490,8 @@ impl Values {
         let variables = self.variables("extraEnvVars");
         BITNAMI.check(&variables, reader);
         entries.extend(BITNAMI.settings(&variables));
-        let mut settings = Server::read(&entries, &|name| BITNAMI.variable(name), reader).settings;
+        let mut settings =
+            Server::read(&entries, &|it| variable(BITNAMI.prefix, it), reader).settings;
         settings.set_defaults(self.chart.name(), image::SHIPPED);
         settings.set_defaults(self.chart.name(), DEFAULTS_UNTIL_23);
         settings
@@ -528,7 +523,7 @@ impl Values {
             let count = |own, all| find(&topic, own).or(self.get(all));
             let partitions = count("partitions", "provisioning.numPartitions");
             let factor = count("replicationFactor", "provisioning.replicationFactor");
-            let config = Values { entries: topic.clone(), chart: self.chart }.below("config");
+            let config = below(&topic, "config.");
             if let Some(topic) =
                 reader.create_topic(name, [partitions, factor], &config, Tool::Creator)
             {

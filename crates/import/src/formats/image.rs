@@ -2,7 +2,8 @@
 
 use crate::allowed::Level;
 use crate::reader::Reader;
-use crate::spelling::known;
+use crate::release::numbers;
+use crate::spelling::{known, setting, variable};
 use crate::syntax::{Entry, find};
 
 pub struct Image {
@@ -102,8 +103,8 @@ const OF_SCRIPTS: [&str; 2] = ["KAFKA_CREATE_TOPICS", "KAFKA_LOGS_DIRS"];
 
 /// Confluent Platform's version for Kafka's, by Confluent's table of interoperability.
 fn in_confluent_platform(tag: &str) -> Option<String> {
-    let mut numbers = tag.split(['.', '-']).map(str::parse::<u16>);
-    Some(match (numbers.next()?.ok()?, numbers.next()?.ok()?) {
+    let [major, minor, ..] = numbers(tag)[..] else { return None };
+    Some(match (major, minor) {
         (3, minor @ 0..=2) => format!("0.10.{minor}"),
         (3, _) => "0.11".to_owned(),
         (4, minor) => format!("1.{minor}"),
@@ -116,20 +117,17 @@ fn in_confluent_platform(tag: &str) -> Option<String> {
 
 /// The first tag of Debezium's image with each version of Kafka, from its Dockerfiles.
 #[rustfmt::skip]
-const DEBEZIUM_VERSIONS: [((u16, u16), &str); 17] = [
+const DEBEZIUM_VERSIONS: [((u16, u16), &str); 18] = [
     ((0, 10), "2.3"),
     ((1, 0), "2.4"), ((1, 2), "2.5"), ((1, 3), "2.6"), ((1, 5), "2.7"),
     ((1, 7), "2.8"), ((1, 8), "3.0"), ((1, 9), "3.2"), ((2, 0), "3.3"),
     ((2, 2), "3.4"), ((2, 4), "3.5"), ((2, 5), "3.6"), ((2, 6), "3.7"),
-    ((3, 0), "3.9"), ((3, 2), "4.0"), ((3, 3), "4.1"), ((3, 5), "4.2"),
+    ((3, 0), "3.9"), ((3, 2), "4.0"), ((3, 3), "4.1"), ((3, 5), "4.2"), ((3, 6), "4.3"),
 ];
 
 fn in_debezium(tag: &str) -> Option<String> {
-    let mut numbers = tag.split(['.', '-']).map(str::parse::<u16>);
-    match (numbers.next()?.ok()?, numbers.next()?.ok()?) {
-        own if own >= (3, 6) => Some("4.3".to_owned()),
-        own => Some(DEBEZIUM_VERSIONS.iter().rfind(|row| row.0 <= own)?.1.to_owned()),
-    }
+    let [major, minor, ..] = numbers(tag)[..] else { return None };
+    Some(DEBEZIUM_VERSIONS.iter().rfind(|row| row.0 <= (major, minor))?.1.to_owned())
 }
 
 /// The settings that Debezium's script makes of its own variables. It uses ZooKeeper until it gets
@@ -175,10 +173,6 @@ impl Image {
     pub fn kafka_version(&self, tag: &str) -> Option<String> {
         let version = (self.kafka_version)(tag.trim_start_matches('v'))?;
         version.starts_with(|c: char| c.is_ascii_digit()).then_some(version)
-    }
-
-    pub fn variable(&self, setting: &str) -> String {
-        format!("{}{}", self.prefix, setting.to_ascii_uppercase().replace('.', "_"))
     }
 
     /// The variables that become settings, under the settings' names.
@@ -237,13 +231,8 @@ impl Image {
                 false => known(Level::Server).contains(&*name),
             };
             if counts && !is_read && !is_own {
-                reader.ignored(entry, self.variable(&name));
+                reader.ignored(entry, variable(self.prefix, &name));
             }
         }
     }
-}
-
-/// Some images make `_` of `__`, and `-` of `___`. No setting that is read here has either.
-fn setting(variable: &str) -> String {
-    variable.to_ascii_lowercase().replace('_', ".")
 }

@@ -49,28 +49,24 @@ fn pod_of(resource: &Yaml) -> Option<&Yaml> {
     resource.at(WORKLOADS.iter().find(|(own, _)| *own == kind)?.1)
 }
 
-fn items<'a>(node: &'a Yaml, path: &str) -> &'a [Yaml] {
-    node.at(path).map_or(&[][..], Yaml::items)
-}
-
 /// False if the resources say nothing about Kafka.
 pub fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
     let all: Vec<&Yaml> = resources.iter().filter(|it| is_map(it)).collect();
     let (mut services, mut beside_nodes, mut unused) = (Vec::new(), Vec::new(), all.clone());
     for (resource, pod) in resources.iter().filter_map(|it| Some((it, pod_of(it)?))) {
         let maps = Maps { all: &all, resource };
-        let all = items(pod, "containers").iter().chain(items(pod, "initContainers"));
+        let all = pod.items_at("containers").iter().chain(pod.items_at("initContainers"));
         let mut own: Vec<Service> = all.map(|it| maps.service(pod, it)).collect();
         // Further containers of a node's pod only prepare it.
         let Some(index) =
-            own.iter().take(items(pod, "containers").len()).position(Service::is_node)
+            own.iter().take(pod.items_at("containers").len()).position(Service::is_node)
         else {
             services.extend(own.into_iter().filter(|service| !service.is_node()));
             continue;
         };
-        let claims = !items(resource, "spec.volumeClaimTemplates").is_empty();
+        let claims = !resource.items_at("spec.volumeClaimTemplates").is_empty();
         let lasts = |it: &Yaml| it.get("persistentVolumeClaim").or(it.get("hostPath")).is_some();
-        if !claims && !items(pod, "volumes").iter().any(lasts) {
+        if !claims && !pod.items_at("volumes").iter().any(lasts) {
             reader.note(own[index].place, Problem::Ephemeral);
         }
         own[index].hosts.extend(resources.iter().filter_map(pod_service).map(str::to_owned));
@@ -144,7 +140,8 @@ impl Maps<'_> {
             ["server.properties", "/mnt/shared/config"].iter().any(|end| it.path.ends_with(end))
         };
         let is_unused = |claim: &Yaml| {
-            let mut all = items(pod, "containers").iter().flat_map(|it| items(it, "volumeMounts"));
+            let mut all =
+                pod.items_at("containers").iter().flat_map(|it| it.items_at("volumeMounts"));
             let name = claim.text_at("metadata.name");
             name.is_some() && all.all(|mount| mount.text_at("name") != name)
         };
@@ -154,7 +151,7 @@ impl Maps<'_> {
             has_other_network: pod.get("hostAliases").or(pod.at("dnsConfig.searches")).is_some(),
             networks: Vec::new(),
             in_memory: Vec::new(),
-            has_unused_claim: items(resource, "spec.volumeClaimTemplates").iter().any(is_unused),
+            has_unused_claim: resource.items_at("spec.volumeClaimTemplates").iter().any(is_unused),
             namespace: Some(resource.text_at("metadata.namespace").unwrap_or("default").to_owned()),
             name,
             tool: match resource.text_at("kind") {
@@ -182,13 +179,15 @@ impl Maps<'_> {
 
     fn mounts(&self, pod: &Yaml, container: &Yaml) -> (Vec<Volume>, Vec<Mounted>) {
         let source = |mount: &Yaml| {
-            items(pod, "volumes").iter().find(|it| it.text_at("name") == mount.text_at("name"))
+            pod.items_at("volumes").iter().find(|it| it.text_at("name") == mount.text_at("name"))
         };
         let path = |mount: &Yaml| paths::normal(mount.text_at("mountPath").unwrap_or_default());
         let is_passing = |it: &Yaml| PASSING.iter().any(|key| it.get(key).is_some());
         let is_claim = |mount: &Yaml| match source(mount) {
             Some(volume) => volume.get("persistentVolumeClaim").is_some(),
-            None => items(self.resource, "spec.volumeClaimTemplates")
+            None => self
+                .resource
+                .items_at("spec.volumeClaimTemplates")
                 .iter()
                 .any(|claim| claim.text_at("metadata.name") == mount.text_at("name")),
         };
@@ -201,17 +200,17 @@ impl Maps<'_> {
             source: None,
         };
         // An init container can copy a file from its own volume into a shared one.
-        let all = [container].into_iter().chain(items(pod, "initContainers"));
-        let all = all.flat_map(|it| items(it, "volumeMounts"));
+        let all = [container].into_iter().chain(pod.items_at("initContainers"));
+        let all = all.flat_map(|it| it.items_at("volumeMounts"));
         let files = all.filter_map(|it| self.files(source(it)?, it, &path(it))).flatten();
-        (items(container, "volumeMounts").iter().map(volume).collect(), files.collect())
+        (container.items_at("volumeMounts").iter().map(volume).collect(), files.collect())
     }
 
     /// What a ConfigMap's volume puts at `path`.
     fn files(&self, volume: &Yaml, mount: &Yaml, path: &str) -> Option<Vec<Mounted>> {
         let data = self.named("ConfigMap", Some(volume.text_at("configMap.name")?))?.get("data")?;
         let file = |(key, text): &(String, Yaml)| {
-            let name = match items(volume, "configMap.items") {
+            let name = match volume.items_at("configMap.items") {
                 [] => key,
                 listed => {
                     listed.iter().find(|it| it.text_at("key") == Some(key))?.text_at("path")?
@@ -230,7 +229,7 @@ impl Maps<'_> {
     /// anywhere but a known ConfigMap stays a placeholder.
     fn variables(&self, container: &Yaml) -> (Vec<Entry>, Vec<Entry>) {
         let (mut variables, mut missing) = (Vec::new(), Vec::new());
-        for source in items(container, "envFrom") {
+        for source in container.items_at("envFrom") {
             let secret = source.entry_at("secretRef.name");
             let kind = if secret.is_some() { "Secret" } else { "ConfigMap" };
             let Some(name) = secret.or(source.entry_at("configMapRef.name")) else { continue };
@@ -247,7 +246,7 @@ impl Maps<'_> {
                 variables.push(if kind == "Secret" { entry.with_value("${}") } else { entry });
             }
         }
-        for item in items(container, "env") {
+        for item in container.items_at("env") {
             variables.extend(self.variable(item, &variables));
         }
         (variables, missing)

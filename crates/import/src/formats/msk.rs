@@ -5,14 +5,13 @@ use crate::allowed::AUTO_CREATE;
 use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
-use crate::setup::{Metadata, Node, Notation, Origin, Place, Roles, Setting};
+use crate::setup::{MIN_ISR, Metadata, Node, Notation, Origin, Place, Roles, Setting, UNCLEAN};
 use crate::syntax::Entry;
 
 const NAME: &str = "Amazon MSK";
-const UNCLEAN: &str = "unclean.leader.election.enable";
 /// Express brokers have these, whatever a configuration or a topic asks for.
 const EXPRESS: [(&str, &str); 3] =
-    [("default.replication.factor", "3"), ("min.insync.replicas", "2"), (UNCLEAN, "false")];
+    [("default.replication.factor", "3"), (MIN_ISR, "2"), (UNCLEAN, "false")];
 
 pub struct Cluster {
     pub name: String,
@@ -83,7 +82,7 @@ pub fn read(
     let is_tiered = cluster.is_some_and(|it| is(it.storage_mode.as_ref(), "TIERED"));
     let defaults = [
         ("default.replication.factor", factor),
-        ("min.insync.replicas", min),
+        (MIN_ISR, min),
         (UNCLEAN, if is_tiered { "false" } else { "true" }),
     ];
     reader.cluster.set_defaults(NAME, &defaults);

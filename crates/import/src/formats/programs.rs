@@ -5,7 +5,8 @@ use super::connect;
 use crate::deployment::Tool;
 use crate::reader::Reader;
 use crate::setup::{ClientKind, Origin};
-use crate::syntax::Entry;
+use crate::spelling::setting;
+use crate::syntax::{Entry, below};
 
 const SCHEMAS: &str = "SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR";
 const JAVA_ACKS: [&str; 2] = ["SPRING_KAFKA_PRODUCER_ACKS", "CONNECT_PRODUCER_ACKS"];
@@ -13,7 +14,8 @@ const JAVA_ACKS: [&str; 2] = ["SPRING_KAFKA_PRODUCER_ACKS", "CONNECT_PRODUCER_AC
 /// The nodes must have been read.
 pub fn read(image: Option<&Entry>, variables: &[Entry], reader: &mut Reader) {
     let nodes = reader.nodes.len() + reader.unnumbered.len();
-    connect::topics_of_variables(variables, reader);
+    let of_connect = below(variables, "CONNECT_").into_iter();
+    connect::topics(&Vec::from_iter(of_connect.map(|it| it.renamed(&setting(&it.key)))), reader);
     if let Some(image) = image.filter(|it| it.value.contains(connect::DEBEZIUM)) {
         connect::topics_of_debezium(image, variables, reader);
     }

@@ -12,8 +12,6 @@ use highwater_scenario::ast::{self, ClientLine, Statement, TopicLine};
 use highwater_scenario::libraries::Library;
 use highwater_scenario::{Plan, Severity, compile};
 
-const MIN_ISR: &str = "min.insync.replicas";
-
 pub fn read(text: &str, start: Place, reader: &mut Reader) -> Result<(), Problem> {
     let compiled = compile(text);
     let Some(plan) = &compiled.plan else {

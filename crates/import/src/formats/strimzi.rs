@@ -147,7 +147,7 @@ fn add_nodes(resource: &Yaml, path: &str, roles: Sourced<Roles>, reader: &mut Re
     if roles.value != Roles::Broker {
         reader.metadata = Some(roles.origin.of(Metadata::KRaft));
     }
-    let known = resource.at("status.nodeIds").map_or(&[][..], Yaml::items).iter();
+    let known = resource.items_at("status.nodeIds").iter();
     let mut known = known.filter_map(|id| Some(Origin::File(id.place).of(node_id(id.text()?)?)));
     for _ in 0..count.value {
         let next =

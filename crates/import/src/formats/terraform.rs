@@ -125,19 +125,18 @@ fn has_trigger(file: &Yaml) -> bool {
 /// Whether the files show that `kafka_topic` changes its replicas in place. Mongey's provider does
 /// since 0.3, on Kafka 2.4 or later. Otherwise that provider replaces the topic.
 fn reassigns(documents: &[Yaml], reader: &Reader) -> bool {
-    let is_since = |version: &str, first: (u32, u32)| {
-        let mut numbers = version.trim_matches(['~', '>', '=', ' ']).split(['.', ',', '-']);
-        let mut next = || numbers.next()?.parse().ok();
-        next().zip(next()).is_some_and(|own| own >= first)
+    let is_since = |version: &str, first: [u16; 2]| {
+        crate::release::numbers(version.trim_matches(['~', '>', '=', ' '])).get(..2)
+            >= Some(&first[..])
     };
     let is_new = |provider: &Yaml| {
         provider.text_at("source").is_some_and(|it| it.to_lowercase().ends_with("mongey/kafka"))
-            && provider.text_at("version").is_none_or(|it| is_since(it, (0, 3)))
+            && provider.text_at("version").is_none_or(|it| is_since(it, [0, 3]))
     };
     let all = documents.iter().flat_map(|file| blocks(file, "terraform"));
     let providers: Vec<&Yaml> = all.filter_map(|it| it.1.at("required_providers.kafka")).collect();
     let kafka = reader.kafka.as_ref().filter(|it| matches!(it.origin, Origin::File(_)));
-    kafka.is_some_and(|it| is_since(&it.value, (2, 4)))
+    kafka.is_some_and(|it| is_since(&it.value, [2, 4]))
         && !providers.is_empty()
         && providers.into_iter().all(is_new)
 }

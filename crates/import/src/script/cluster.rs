@@ -4,13 +4,12 @@ use super::lines::{Lines, ranges};
 use super::selection::Selection;
 use crate::allowed::AUTO_CREATE;
 use crate::note::Problem;
-use crate::setup::{Metadata, Node, Origin, Roles, Setting};
+use crate::setup::{MIN_ISR, Metadata, Node, Origin, Roles, Setting};
 use highwater_scenario::generation::Quorum;
 use highwater_scenario::keys::{self, Levels};
 use std::collections::BTreeSet;
 
 const RACK: &str = "broker.rack";
-const MIN_ISR: &str = "min.insync.replicas";
 const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
 /// Brokers use these when they create a topic that a client asks for.
 const FOR_NEW_TOPICS: [&str; 2] = ["default.replication.factor", "num.partitions"];
@@ -27,8 +26,7 @@ pub fn write(selection: &Selection, lines: &mut Lines) {
         write_setting(name, selection, lines);
     }
     // The files may show only some of the brokers. A group can't start without enough of them.
-    let lacks_brokers =
-        setup.notes.iter().any(|it| matches!(it.problem, Problem::NoCoordinator { .. }));
+    let lacks_brokers = setup.has_note(|it| matches!(it, Problem::NoCoordinator { .. }));
     if selection.group.is_some()
         && selection.brokers.len() < 3
         && !(lacks_brokers || names.contains(OFFSETS_FACTOR))

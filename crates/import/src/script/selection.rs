@@ -1,6 +1,6 @@
 //! The part of a setup that a script shows, under ids and names that the language takes.
 
-use crate::setup::{Client, Node, Partition, Setting, Setup, Topic};
+use crate::setup::{Client, MIN_ISR, Node, Partition, Setting, Setup, Topic, UNCLEAN};
 use highwater_protocol::group::OFFSETS_TOPIC;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -174,8 +174,7 @@ fn keep_coordinators<'a>(setup: &'a Setup, group: &str, pieces: &mut Vec<Piece<'
 /// What decides how a partition takes a failure.
 fn shape<'a>(setup: &'a Setup, topic: &'a Topic, listed: Option<&Partition>) -> impl Ord + use<'a> {
     let value = |setting: &'a Setting| &setting.value;
-    let names = ["min.insync.replicas", "unclean.leader.election.enable"];
-    let settings = names.map(|name| topic.settings.get(name).map(value));
+    let settings = [MIN_ISR, UNCLEAN].map(|name| topic.settings.get(name).map(value));
     let members = listed.map(Partition::members);
     let nodes = members.iter().flatten().filter_map(|id| setup.node(*id));
     let racks: BTreeSet<_> =

@@ -40,14 +40,8 @@ enum Value {
 
 impl Yaml {
     fn new(value: Value, place: Place) -> Yaml {
-        Yaml {
-            place,
-            value: Rc::new(value),
-            size: NODE_BYTES,
-            depth: 0,
-            replaces: false,
-            is_null: false,
-        }
+        let value = Rc::new(value);
+        Yaml { place, value, size: NODE_BYTES, depth: 0, replaces: false, is_null: false }
     }
 
     pub fn of_text(text: &str, place: Place) -> Yaml {
@@ -91,6 +85,10 @@ impl Yaml {
 
     pub fn pairs(&self) -> &[(String, Yaml)] {
         if let Value::Map(pairs) = &*self.value { pairs } else { &[] }
+    }
+
+    pub fn items_at(&self, path: &str) -> &[Yaml] {
+        self.at(path).map_or(&[], Yaml::items)
     }
 
     /// The items of a list, or else the node itself.
@@ -322,10 +320,7 @@ impl Attempt {
         let size = children.iter().map(|child| child.size).sum::<usize>() + NODE_BYTES;
         let depth = children.iter().map(|child| child.depth + 1).max().unwrap_or(0);
         let value = if is_map { Value::Map(merged(&children)) } else { Value::List(children) };
-        self.add(
-            Yaml { place, value: Rc::new(value), size, depth, replaces, is_null: false },
-            anchor,
-        );
+        self.add(Yaml { size, depth, replaces, ..Yaml::new(value, place) }, anchor);
         if depth <= DEPTH_MAX { Ok(()) } else { Err(Expands) }
     }
 

@@ -58,11 +58,9 @@ fn nearby(text: &str, start: usize, key: &str, value: &str) -> Option<Splice> {
     Some((start + range.start..start + range.end, value.to_owned()))
 }
 
-/// Where a key and its value are. A nested file has only the end of a dotted key on the line.
+/// Where a key and its value are.
 fn pair(line: &str, key: &str) -> Option<(Range<usize>, Range<usize>)> {
-    let ends = [key].into_iter().chain(key.match_indices('.').map(|(at, _)| &key[at + 1..]));
-    let mut forms = ends.flat_map(|end| [end.to_owned(), end.replace('.', "\\.")]);
-    forms.find_map(|key| {
+    crate::spelling::forms(key).find_map(|key| {
         let is_word =
             |at: &usize| !line[..*at].ends_with(|c: char| c.is_alphanumeric() || c == '_');
         let mut starts = line.match_indices(&key).map(|(at, _)| at).filter(is_word);
