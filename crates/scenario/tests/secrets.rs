@@ -27,6 +27,8 @@ config.Net.SASL.Password = "Zq7"
 password: ${PASSWORD:-Zq7}
 -----BEGIN PRIVATE KEY-----Zq7
 ghp_Zq7aaaaaaaaaaaaaaaaaaaaa
+apiKey=Zq7
+apiKey=FETCH_Zq7
 # password: Zq7
 topic orders # password=Zq7
 producer web ssl.key.password=Zq7 acks=1 ssl.keystore.password="Zq7 Zq7"
@@ -36,6 +38,8 @@ producer web ssl.key.password="Zq7
 producer web sasl.jaas.config="a required password="Zq7";"
 producer web sasl.oauthbearer.token.endpoint.url=https://a:Zq7@b
 # ask the admin, password=Zq7abc
+topic orders # sasl: {password:"Zq7"}
+# Config{ tls: {}, Password = "Zq7", acks: 1 }
 producer web ssl.key.password＝Zq7
 producer web sasl.jaas.config=a.PlainLoginModule required password="Zq7";"##;
 
@@ -99,6 +103,11 @@ producer web rate=100/s client.id=web:1@eu acks=1
 producer web client.id="web:1@eu" acks=1
 default.replication.factor=1 # second pass: was 2
 # token-service: 100/s
+# RequestHeader(apiKey=FETCH, apiVersion=15) timed out
+Failed RequestHeader(apiKey=OFFSET_COMMIT,apiVersion=8) and (apiKey=PRODUCE)
+{api_key=1,api_version=3} {"requestApiKey":18,"requestApiVersion":3}
+# { user: app, password: rotated at 5s }
+# After {1, 2}, password: "unchanged" stays.
 # Password resets: the password is sent by mail.
 # https://issues.apache.org/jira/browse/KAFKA-7128
 # http://127.0.0.1:8080/#d1:G5DQRw1ncPAagUIX5HFQugUAwbJUG5DQRw1ncPAagUIX5HFQ
@@ -140,6 +149,8 @@ fn only_the_value_is_masked() {
         "# see https://admin:Zq7@example.org/a for more",
         "# sasl.jaas.config=a.PlainLoginModule required username=\"app\" password=\"Zq7\";",
         "# jdbc:postgresql://db/x?user=a&password=Zq7&ssl=true",
+        "# sasl: { mechanism: 'plain', username: 'u', password: 'Zq7' }",
+        "# RequestHeader(apiKey=SASL_AUTHENTICATE, apiVersion=2) with password=Zq7",
         "# 设置ssl.key.password=Zq7后重启",
         "# --add-config SCRAM-SHA-512=[password=Zq7]",
         "Set `ssl.key.password=Zq7`, and run again.",

@@ -13,6 +13,11 @@ const AMBIGUOUS: &str = "pass pwd secret secrets token tokens credential credent
     hmac";
 /// Last words of settings that are about a password, and hold none.
 const ABOUT: &str = "file path location name ref class length algorithm iterations ms enabled";
+/// The first words of the names of Kafka's requests, which its logs write as `apiKey=FETCH`.
+const REQUESTS: &str = "ADD ALLOCATE ALTER API ASSIGN BEGIN BROKER CONSUMER CONTROLLED CONTROLLER \
+    CREATE DELETE DESCRIBE ELECT END ENVELOPE EXPIRE FETCH FIND GET HEARTBEAT INCREMENTAL INIT \
+    INITIALIZE JOIN LEADER LEAVE LIST METADATA OFFSET PRODUCE PUSH READ REMOVE RENEW SASL SHARE \
+    STOP STREAMS SYNC TXN UNREGISTER UPDATE VOTE WRITE";
 const SIGNS: [&str; 9] = ["=>", ":=", "=", "＝", ":", ">", "(", ",", "value="];
 
 pub fn is_secret_name(name: &str, scope: Scope) -> bool {
@@ -94,8 +99,11 @@ fn value(text: &str, name: Range<usize>, scope: Scope) -> Option<Range<usize>> {
     let is_in_brackets = quote.is_none() && before.ends_with(['[', ',']);
     let value = value.strip_suffix(']').filter(|_| is_in_brackets).unwrap_or(value);
     let is_qualified = name.trim_end_matches('.').contains(['.', '_']);
+    let is_in_braces = before.matches('{').count() > before.matches('}').count()
+        && before.trim_end().ends_with(['{', ',', ';']);
     let is_key = before.trim_end_matches(['#', '-', ' ', '\t']).is_empty()
         || before.ends_with(['"', '\''])
+        || quote.is_some() && is_in_braces
         || is_qualified;
     let is_last = tail.trim_start().is_empty() || tail.trim_start().starts_with('#');
     let is_word = value.chars().all(|c| c.is_alphabetic() || ".,?-".contains(c));
@@ -110,7 +118,17 @@ fn value(text: &str, name: Range<usize>, scope: Scope) -> Option<Range<usize>> {
         _ => is_key && (quote.is_some() || is_last && (!is_word || is_qualified && sign != ":")),
     };
     let start = text.len() - inner.len();
-    (is_set && !value.is_empty()).then_some(start..start + value.len())
+    (is_set && !value.is_empty() && !is_request(name, value)).then_some(start..start + value.len())
+}
+
+/// Whether it is Kafka's own API key: the name or the number of a request.
+fn is_request(name: &str, value: &str) -> bool {
+    let is_part = |c: char| c.is_ascii_uppercase() || c == '_';
+    let value = value.split([',', ')', '}', ']']).next().unwrap_or_default();
+    let first = value.split('_').next().unwrap_or_default();
+    name.replace('_', "").to_ascii_lowercase().ends_with("apikey")
+        && (value.len() <= 2 && value.parse::<u8>().is_ok()
+            || value.chars().all(is_part) && REQUESTS.split(' ').any(|word| word == first))
 }
 
 /// Where a quoted value ends. With `is_escaped`, its own quotes have backslashes, as in nested
