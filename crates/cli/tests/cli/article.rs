@@ -169,3 +169,34 @@ fn the_pictures_of_the_article_are_as_drawn() {
     assert_eq!(done.status, 0, "{}", done.stdout);
     assert!(done.stdout.contains("Scripts checked: 39. Problems: 0."), "{}", done.stdout);
 }
+
+/// These statements have no figure.
+#[test]
+fn the_defaults_and_the_last_table_hold_in_runs() {
+    let article = fs::read_to_string(root().join("docs/learn/README.md")).expect("it is text");
+    let check = |words: &str, lines: &str, expected: &str| {
+        assert!(article.contains(words), "the article doesn't say: {words}");
+        let script =
+            format!("brokers 1..3\ntopic a replicas=[1,2,3] min.insync.replicas=2\n{lines}");
+        let done = highwater("run -", &script);
+        assert!(done.status == 0 && done.stdout.contains(expected), "{}", done.stdout);
+    };
+    for (words, client, acks) in [
+        ("is the default\nin Java's producer", "java", "acks=all"),
+        ("Sarama has 1", "sarama", "acks=1"),
+        ("kafka-go has 0", "kafka-go", "acks=0"),
+    ] {
+        check(words, &format!("producer web client={client} rate=1/s\nrun 3s"), acks);
+    }
+    let fails = |how| format!("producer web acks=all rate=10/s\nat 5s {how} broker 1\nrun 60s");
+    check("about 9 s after a broker's crash", &fails("crash"), "Writes stopped for 9.");
+    check("30 s if the leader's machine loses power", &fails("power-loss"), "stopped for 30 s");
+    for (reset, skipped) in [("earliest", "= 0"), ("latest", "> 0")] {
+        let lines = format!(
+            "producer web rate=10/s\nconsumer c group.id=app commit=after process.time=2s \
+             auto.offset.reset={reset}\nat 4s crash consumer c for 1s\nrun 70s\n\
+             expect records skipped {skipped}"
+        );
+        check("`auto.offset.reset=earliest` for the consumer", &lines, "");
+    }
+}
