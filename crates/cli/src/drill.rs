@@ -40,7 +40,8 @@ pub fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
         (Some(number), _) => out.write_script(script(&report, number)?)?,
         _ if options.diff => diff(survey.patch(&asked), &report, &options.files, lang, out)?,
         (_, DrillFormat::Text) => {
-            formats::text(&report, &command(options), lang, Paint::of_stdout(), out)?
+            let has_patch = || !survey.patch(&asked).files.is_empty();
+            formats::text(&report, has_patch, &command(options), lang, Paint::of_stdout(), out)?
         }
         (_, DrillFormat::Json) => json::write(&report, out)?,
         (_, DrillFormat::Junit) => {

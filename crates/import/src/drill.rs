@@ -121,6 +121,9 @@ pub(crate) fn report(
         (report.result, report.passed) = (DrillResult::CannotTell, false);
         report.headline = words.texts.cannot_tell_one.to_owned();
     }
+    if report.passed && report.doubts.is_empty() {
+        report.covers = vec![words.covered(), words.texts.code_can_differ.to_owned()];
+    }
     if doubts.notes.is_empty() {
         report.remarks = remarks::of(&report.findings, &changes);
         if let Some((sentence, remark)) = remarks::without_transactions(&changes) {

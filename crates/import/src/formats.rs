@@ -68,6 +68,8 @@ pub struct Outline {
     pub services: Vec<(String, bool)>,
     /// The Strimzi clusters that its resources are of.
     pub labels: Vec<String>,
+    /// Those of them whose `Kafka` it has.
+    pub kafkas: Vec<String>,
 }
 
 pub fn outline(input: &Input) -> Outline {
@@ -77,6 +79,8 @@ pub fn outline(input: &Input) -> Outline {
     let named = pending.compose.iter().flat_map(compose::references);
     let named = named.chain(pending.helm.references());
     let named = named.chain(pending.terraform.iter().flat_map(terraform::references));
+    let label = |resource| strimzi::cluster_of(resource).map(str::to_owned);
+    let is_kafka = |resource: &&Yaml| resource.text_at("kind") == Some("Kafka");
     Outline {
         format,
         references: named.map(|path| paths::beside(input.name, &path)).collect(),
@@ -88,7 +92,8 @@ pub fn outline(input: &Input) -> Outline {
             .map(|it| paths::beside(input.name, &it))
             .collect(),
         services: pending.compose.iter().flat_map(compose::names).collect(),
-        labels: pending.strimzi.iter().filter_map(strimzi::cluster_of).map(str::to_owned).collect(),
+        labels: pending.strimzi.iter().filter_map(label).collect(),
+        kafkas: pending.strimzi.iter().filter(is_kafka).filter_map(label).collect(),
     }
 }
 

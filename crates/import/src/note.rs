@@ -81,6 +81,12 @@ pub enum Problem {
     #[doc(hidden)] UnusableVolume,
     #[doc(hidden)] OtherClusterId,
     #[doc(hidden)] RemovesData,
+    #[doc(hidden)] Unrendered { commands: String },
+    #[doc(hidden)] OtherChart { name: String, command: String },
+    #[doc(hidden)] Overridden { name: String, place: String, command: Option<String> },
+    #[doc(hidden)] Unpaired { clusters: String },
+    #[doc(hidden)] PoolTwice { name: String },
+    #[doc(hidden)] NoSuchKafka { file: String, name: String },
 }
 
 /// What a note leaves open that can decide a drill. Each includes those before it.
@@ -116,11 +122,12 @@ impl Note {
             Unresolved { name } | BadValue { name } => of_name(name),
             Unsafe { .. } | NoCluster | BrokersAssumed { .. } => Some(Doubt::Beside),
             UnusableVolume | OtherClusterId | RemovesData => Some(Doubt::Beside),
+            OtherChart { .. } | Overridden { .. } | NoSuchKafka { .. } => Some(Doubt::Beside),
             CutShort { .. } => Some(Doubt::Value),
             UnknownImage | NotFollowed { .. } => Some(Doubt::Defaults),
             NeedsFile { name } if !name.contains(".y") => Some(Doubt::Defaults),
             NeedsResource { kind } if *kind != "KafkaNodePool" => Some(Doubt::Defaults),
-            NeedsFile { .. } | NeedsResource { .. } => Some(Doubt::Nodes),
+            NeedsFile { .. } | NeedsResource { .. } | PoolTwice { .. } => Some(Doubt::Nodes),
             UnreadableLine | UnreadableRest | NoVoter { .. } | Standalone => Some(Doubt::Nodes),
             _ => None,
         }
@@ -152,7 +159,8 @@ impl Note {
 impl Problem {
     /// Its kind and the name that it is about, in no language. Baselines store this.
     pub(crate) fn id(&self) -> String {
-        let written = format!("{self:?}");
+        let is_label = matches!(self, Problem::NoSuchKafka { .. });
+        let written = format!("{:?}", if is_label { &Problem::NoCluster } else { self });
         let parts = written.split([' ', '(']).take(1).chain(written.split('"').nth(1));
         parts.collect::<Vec<_>>().join(" ")
     }
@@ -224,6 +232,15 @@ impl Problem {
             Problem::Layer => t.layer.into(),
             Problem::NoVoter { node } => t.no_voter(&n(node)),
             Problem::FixedByExpress { name } => t.fixed_by_express(name),
+            Problem::Unrendered { commands } => t.unrendered(commands),
+            Problem::OtherChart { name, command } => t.other_chart(name, command),
+            Problem::Overridden { name, place, command: None } => t.overridden(name, place),
+            Problem::Overridden { name, place, command: Some(command) } => {
+                t.with_command(&t.overridden(name, place), command)
+            }
+            Problem::Unpaired { clusters } => t.unpaired(clusters),
+            Problem::PoolTwice { name } => t.pool_twice(name),
+            Problem::NoSuchKafka { file, name } => t.no_such_kafka(file, name),
         }
     }
 }

@@ -27,6 +27,8 @@ pub struct Choice {
     pub profile: Option<String>,
     /// An index into [`Reader::clusters`]. With `None`, it is the first, and the others are noted.
     pub cluster: Option<usize>,
+    /// The folder of the nearest chart that includes Kafka's, and the version that it asks for.
+    pub parent_chart: Option<(String, String)>,
 }
 
 #[derive(Default)]
@@ -36,6 +38,10 @@ pub struct Reader {
     /// The names of the clusters that the files describe, and Compose's profiles with nodes.
     pub clusters: Vec<(String, Place)>,
     pub profiles: Vec<String>,
+    /// The names of the containers that run a node or ZooKeeper.
+    pub servers: BTreeSet<String>,
+    /// The command that renders the values of Bitnami's chart.
+    pub helm: Option<String>,
     /// The addresses of the nodes' ZooKeeper or controllers.
     pub peers: BTreeSet<String>,
     /// The deciding values that are part of the setup, by where they stand.

@@ -7,6 +7,7 @@ mod cores;
 mod kustomize;
 mod merge;
 mod patch;
+mod render;
 mod unread;
 
 pub use baseline::Known;
@@ -18,7 +19,8 @@ use crate::reader::{Choice, Reader};
 use crate::setup::{Format, Place, Setup, Topic};
 use crate::syntax::shell;
 use crate::syntax::variables::Shared;
-use crate::{Input, Problem, complete, paths};
+use crate::syntax::yaml::{self, Yaml};
+use crate::{Input, Note, Problem, complete, paths};
 use cores::Core;
 use highwater_scenario::generation::Generation;
 use highwater_words::Lang;
@@ -48,6 +50,8 @@ struct Group {
     /// Indices of inputs.
     files: Vec<usize>,
     choice: Choice,
+    /// Its labels that name no `Kafka`, although the files have one.
+    strays: Vec<Note>,
 }
 
 impl Group {
@@ -84,7 +88,10 @@ pub fn sources(inputs: &[Input]) -> Vec<Source> {
 
 /// Whether a file in a folder is worth a closer look. Most files of a repository are not.
 pub fn may_matter(input: &Input) -> bool {
-    const MARKS: [&str; 14] = [
+    const MARKS: [&str; 17] = [
+        "ENV ",
+        "env:",
+        "java ",
         "docker compose ",
         "docker-compose ",
         "services:",
@@ -100,7 +107,7 @@ pub fn may_matter(input: &Input) -> bool {
         "mp.messaging",
         "CURRENT-OFFSET",
     ];
-    const STARTS: [&str; 4] = [".env", "kustomization", "application", "bootstrap"];
+    const STARTS: [&str; 5] = [".env", "Chart.", "kustomization", "application", "bootstrap"];
     let name = paths::base(input.name);
     if others::is_of_page(input.name, input.text) {
         return false;
@@ -123,7 +130,7 @@ pub fn may_matter(input: &Input) -> bool {
 
 /// The paths of the files that a Compose file, or a call of Compose or Helm, needs.
 pub fn references(input: &Input) -> Vec<String> {
-    let is_plain = ["services", "include", "helm", "environment", "aws_msk"]
+    let is_plain = ["services", "include", "helm", "environment", "aws_msk", "kafka:"]
         .iter()
         .all(|it| !input.text.contains(it));
     let outline = if is_plain { Outline::default() } else { formats::outline(input) };
@@ -167,6 +174,17 @@ impl Files<'_> {
             .filter(move |it| *it != file)
     }
 
+    /// The names of a Compose project's services that run a node or ZooKeeper.
+    fn servers(&self, project: &[usize]) -> BTreeSet<String> {
+        self.read(&compose::with_references(self, project), &Choice::default()).servers
+    }
+
+    /// The first document of a YAML file.
+    fn yaml(&self, file: usize) -> Option<Yaml> {
+        let text = crate::clean(self.inputs[file].text);
+        yaml::parse(&text, Place { file, line: 1 }).ok()?.documents.into_iter().next()
+    }
+
     fn read(&self, files: &[usize], choice: &Choice) -> Reader {
         read(self.inputs, files, choice, &Shared::default())
     }
@@ -187,21 +205,13 @@ impl<'a> Survey<'a> {
         let by_path = (0..inputs.len()).map(|file| (paths::normal(inputs[file].name), file));
         let files = Files { inputs, sources, outlines, by_path: by_path.collect() };
         let overlays = kustomize::Overlays::find(&files);
-        let mut cores = cores::find(&files, &overlays.patches);
+        let (mut cores, unpaired) = cores::find(&files, &overlays.patches);
         let plans = (0..inputs.len()).filter(|file| sources[*file] == Source::Plan);
         cores.iter_mut().for_each(|core| core.files.extend(plans.clone()));
         let groups: Vec<Group> = cores.iter().flat_map(|core| groups(&files, core)).collect();
-        let used: BTreeSet<usize> = groups.iter().flat_map(|it| &it.files).copied().collect();
-        let unread = unread::find(&files, &used, &overlays);
-        Survey {
-            inputs,
-            kafka,
-            unread,
-            root: String::new(),
-            groups,
-            sources,
-            shared: Shared::of(inputs),
-        }
+        let (unread, shared) =
+            (unread::find(&files, &groups, &overlays, &unpaired), Shared::of(inputs));
+        Survey { inputs, kafka, unread, root: String::new(), groups, sources, shared }
     }
 
     /// Names the setups from a folder on, so that a baseline fits wherever that folder is.
@@ -231,7 +241,10 @@ impl<'a> Survey<'a> {
     }
 
     fn setup(&self, group: &Group, inputs: &[Input]) -> Setup {
-        complete::complete(read(inputs, &group.files, &group.choice, &self.shared), self.kafka)
+        let reader = read(inputs, &group.files, &group.choice, &self.shared);
+        let mut setup = complete::complete(reader, self.kafka);
+        setup.notes.splice(..0, group.strays.clone());
+        setup
     }
 
     /// Why files that a person named weren't read.
@@ -290,16 +303,19 @@ impl<'a> Survey<'a> {
 
 /// One for each profile and each cluster that the same files describe.
 fn groups(files: &Files, core: &Core) -> Vec<Group> {
-    let first = Choice { profile: None, cluster: Some(0) };
-    let plain = files.read(&core.files, &first);
+    let parent_chart = render::parent_chart(files, &core.files);
+    let choice = |profile: &Option<String>, index| Choice {
+        profile: profile.clone(),
+        cluster: Some(index),
+        parent_chart: parent_chart.clone(),
+    };
+    let plain = files.read(&core.files, &choice(&None, 0));
     let others = plain.profiles.iter().filter(|it| Some(*it) != plain.choice.profile.as_ref());
     let mut groups = Vec::new();
     for profile in [plain.choice.profile.clone()].into_iter().chain(others.cloned().map(Some)) {
         let clusters = match profile == plain.choice.profile {
             true => plain.clusters.clone(),
-            false => {
-                files.read(&core.files, &Choice { profile: profile.clone(), ..first }).clusters
-            }
+            false => files.read(&core.files, &choice(&profile, 0)).clusters,
         };
         for index in 0..clusters.len().max(1) {
             // A folder's workloads are read together, and each has the name of its own file.
@@ -326,9 +342,19 @@ fn groups(files: &Files, core: &Core) -> Vec<Group> {
             };
             name += &among(clusters.iter().filter(|it| file(it) == own).collect());
             let former_name = core.name.clone() + &among(clusters.iter().collect());
-            let choice = Choice { profile: profile.clone(), cluster: Some(index) };
-            groups.push(Group { name, former_name, files: core.files.clone(), choice });
+            let (choice, strays) = (choice(&profile, index), strays(files, &core.files));
+            groups.push(Group { name, former_name, files: core.files.clone(), choice, strays });
         }
     }
     groups
+}
+
+fn strays(files: &Files, own: &[usize]) -> Vec<Note> {
+    let kafkas: BTreeSet<&String> = files.outlines.iter().flat_map(|it| &it.kafkas).collect();
+    let stray = |file: &usize| {
+        let name = files.outlines[*file].labels.iter().find(|it| !kafkas.contains(it))?.clone();
+        let problem = Problem::NoSuchKafka { file: files.name(*file).to_owned(), name };
+        Some(Note { place: None, problem })
+    };
+    own.iter().filter(|_| !kafkas.is_empty()).filter_map(stray).collect()
 }

@@ -473,6 +473,8 @@ export interface DrillReport {
   headline: string;
   /** What was read, in a few words. */
   setup: string;
+  /** For a pass, the topics that it covers and what code can change, as sentences. */
+  covers: string[];
   /** One for each cause, the worst first. */
   findings: DrillFinding[];
   /** The trials as sentences; those with the same result share one. */

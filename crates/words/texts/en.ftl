@@ -5079,10 +5079,21 @@ import-too-few-brokers = Kafka can't create `{ $topic }`: it needs { $factor } b
 import-no-coordinator = consumer groups can't start: `offsets.topic.replication.factor` is { $factor }, and the number of brokers is { $brokers }
 import-groups = the files don't say what this group reads again or skips: that depends on its committed offsets and on retention. In the script, it starts without committed offsets
 import-other-format = Highwater doesn't read this format: { $name }. Give it the `server.properties` or the client's settings that this file leads to
-import-own-keys = these keys belong to a chart or an application that Highwater doesn't know, so their effect is unknown. Give it the output of `helm template`, or the settings that the program logs at its start
+import-own-keys = these keys belong to a chart or a program that Highwater doesn't know, so their effect is unknown. Give it the output of `kafka-topics --describe`, or the settings that the program logs at its start
 import-template = this is a template. Render it first: `helm template CHART | highwater drill -`
 import-overlay = this overlay was not applied. To judge it, run `kubectl kustomize FOLDER | highwater drill -`
-import-layer = this file may override another one's values, and was not applied. Give Highwater the output of `helm template`, `docker compose config` or `aws kafka describe-cluster`
+import-layer = this file may override another one's values, and was not applied. Give Highwater the output of `kafka-topics --describe`
+import-unrendered = this file may decide the result, and Highwater doesn't apply it. Render the files first: { $commands }
+# $name, $command
+import-other-chart = `{ $name }` works only in some versions of the chart, and the files don't show that you install one of those. Render the files first, with the version that you install: { $command }
+# $name, $place
+import-overridden = `{ $name }` depends on a variable that { $place } sets, and Highwater doesn't pass variables to programs. Give it the settings that the program logs at its start
+# $advice, $command
+import-with-command = { $advice }: { $command }
+import-unpaired = the files don't say which cluster has these topics: { $clusters }. Run `highwater drill` with only the files that belong together
+import-pool-twice = the node pool `{ $name }` is defined twice. Run `highwater drill` with only the files that belong together
+# $file, $name
+import-no-such-kafka = { $file }: the label `strimzi.io/cluster: { $name }` names no `Kafka` in these files. Correct it, or add the file that has this cluster
 import-no-voter = node { $node } has the role `controller`, but is not in `controller.quorum.voters`, so Kafka won't start it. Add it there, or take the role away
 import-not-taken = `{ $name }` was not taken into the script
 import-ignored-by-strimzi = `{ $name }` has no effect: Strimzi sets that itself
@@ -5369,6 +5380,14 @@ drill-how-to-accept = To go on without these, use `--exclude`, or accept them wi
 drill-quarkus-transactions = A channel that your code uses with `KafkaTransactions` has `acks=all` already.
 drill-add-to-connect = In { $file }, add to the environment of Kafka Connect:
 drill-asks-caller = The topics that { $file } creates: whoever runs it chooses their replicas.
+# $message, $others
+drill-likewise = { $message }. Likewise: { $others }
+drill-covers = This covers { $topics }.
+drill-default-topics = new topics with the brokers' defaults
+drill-code-can-differ = Code can create other topics, and set its own `acks`. To test yours, run it with `highwater cluster`.
+drill-only-with-transactions = This matters only if a program uses transactions. No producer in the files has a `transactional.id`.
+drill-without-transactions = Transactions: they stop with their partition of `__transaction_state`, which the files don't show. If you use them, add that topic's listing.
+drill-get-steps = No edit is safe as a patch. For the changes as steps, run: { $command }
 
 ## Links to scripts that cannot be read or made
 

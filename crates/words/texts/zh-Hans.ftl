@@ -3618,10 +3618,17 @@ import-too-few-brokers = Kafka 无法创建 `{ $topic }`：它需要 { $factor }
 import-no-coordinator = 消费者组无法启动：`offsets.topic.replication.factor` 为 { $factor }，而 broker 只有 { $brokers } 个
 import-groups = 从这些文件无法判断这个组会重复读取或跳过什么：这取决于已提交的偏移量和数据保留。在脚本中，它开始时没有已提交的偏移量
 import-other-format = Highwater 不能读取这种格式：{ $name }。请提供由它得到的 `server.properties` 或客户端参数
-import-own-keys = 这些键属于 Highwater 不认识的 chart 或应用，不知道它们的作用。请提供 `helm template` 的输出，或程序启动时写入日志的参数
+import-own-keys = 这些键属于 Highwater 不认识的 chart 或程序，不知道它们的作用。请提供 `kafka-topics --describe` 的输出，或程序启动时写入日志的参数
 import-template = 这是模板。请先渲染：`helm template CHART | highwater drill -`
 import-overlay = 没有应用这个 overlay。要评估它，请运行 `kubectl kustomize FOLDER | highwater drill -`
-import-layer = 这个文件可能覆盖另一个文件的值，但没有被应用。请把 `helm template`、`docker compose config` 或 `aws kafka describe-cluster` 的输出交给 Highwater
+import-layer = 这个文件可能覆盖另一个文件的值，但没有被应用。请把 `kafka-topics --describe` 的输出交给 Highwater
+import-unrendered = 这个文件可能决定结果，但 Highwater 不会应用它。请先渲染这些文件：{ $commands }
+import-other-chart = `{ $name }` 只在 chart 的部分版本中起作用，而文件没有表明你安装的是这些版本。请先用你安装的版本渲染这些文件：{ $command }
+import-overridden = `{ $name }` 依赖 { $place } 设置的变量，而 Highwater 不会把变量传给程序。请提供程序启动时写入日志的参数
+import-with-command = { $advice }：{ $command }
+import-unpaired = 文件没有说明这些主题属于哪个集群：{ $clusters }。运行 `highwater drill` 时，请只指定属于同一套配置的文件
+import-pool-twice = 节点池 `{ $name }` 定义了两次。运行 `highwater drill` 时，请只指定属于同一套配置的文件
+import-no-such-kafka = { $file }：这些文件中没有标签 `strimzi.io/cluster: { $name }` 所指的 `Kafka`。请改正标签，或加上包含这个集群的文件
 import-no-voter = 节点 { $node } 有 `controller` 角色，却不在 `controller.quorum.voters` 中，所以 Kafka 不会启动它。请把它加进去，或者去掉这个角色
 import-not-taken = `{ $name }` 没有写入脚本
 import-ignored-by-strimzi = `{ $name }` 不起作用：Strimzi 会自己设定它
@@ -3841,6 +3848,13 @@ drill-how-to-accept = 要跳过这些内容，请使用 `--exclude`，或用 `--
 drill-quarkus-transactions = 代码中通过 `KafkaTransactions` 使用的通道已经是 `acks=all`。
 drill-add-to-connect = 在 { $file } 中，添加到 Kafka Connect 的环境变量：
 drill-asks-caller = { $file } 创建的主题：它们的副本数由运行它的人选择。
+drill-likewise = { $message }。同样的还有：{ $others }
+drill-covers = 这个结果涵盖：{ $topics }。
+drill-default-topics = 按 broker 的默认值新建的主题
+drill-code-can-differ = 代码可以创建其他主题，也可以自己设置 `acks`。要测试你的代码，请用 `highwater cluster` 运行它。
+drill-only-with-transactions = 只有程序使用事务时，这才有影响。文件中的生产者都没有 `transactional.id`。
+drill-without-transactions = 事务：它们依赖 `__transaction_state` 中各自的分区，而文件中没有这个主题。如果使用事务，请加上它的列表。
+drill-get-steps = 没有可以安全写入补丁的修改。要得到修改的步骤，请运行：{ $command }
 
 ## Links to scripts that cannot be read or made
 

@@ -3618,10 +3618,17 @@ import-too-few-brokers = Kafka 無法建立 `{ $topic }`：它需要 { $factor }
 import-no-coordinator = 消費者群組無法啟動：`offsets.topic.replication.factor` 為 { $factor }，而 broker 只有 { $brokers } 個
 import-groups = 從這些檔案無法判斷這個群組會重複讀取或略過什麼：這取決於已提交的 offset 和資料保留。在腳本中，它開始時沒有已提交的 offset
 import-other-format = Highwater 不能讀取這種格式：{ $name }。請提供由它得到的 `server.properties` 或用戶端設定
-import-own-keys = 這些鍵屬於 Highwater 不認識的 chart 或應用程式，不知道它們的作用。請提供 `helm template` 的輸出，或程式啟動時寫入日誌的設定
+import-own-keys = 這些鍵屬於 Highwater 不認識的 chart 或程式，不知道它們的作用。請提供 `kafka-topics --describe` 的輸出，或程式啟動時寫入日誌的設定
 import-template = 這是範本。請先產生內容：`helm template CHART | highwater drill -`
 import-overlay = 沒有套用這個 overlay。要評估它，請執行 `kubectl kustomize FOLDER | highwater drill -`
-import-layer = 這個檔案可能覆蓋另一個檔案的值，但沒有被應用。請把 `helm template`、`docker compose config` 或 `aws kafka describe-cluster` 的輸出交給 Highwater
+import-layer = 這個檔案可能覆蓋另一個檔案的值，但沒有被套用。請把 `kafka-topics --describe` 的輸出交給 Highwater
+import-unrendered = 這個檔案可能決定結果，但 Highwater 不會套用它。請先產生這些檔案的最終內容：{ $commands }
+import-other-chart = `{ $name }` 只在 chart 的部分版本中有作用，而檔案沒有顯示你安裝的是這些版本。請先用你安裝的版本產生最終內容：{ $command }
+import-overridden = `{ $name }` 依賴 { $place } 設定的變數，而 Highwater 不會把變數傳給程式。請提供程式啟動時寫入日誌的設定
+import-with-command = { $advice }：{ $command }
+import-unpaired = 檔案沒有說明這些 topic 屬於哪個叢集：{ $clusters }。執行 `highwater drill` 時，請只指定屬於同一套設定的檔案
+import-pool-twice = 節點池 `{ $name }` 定義了兩次。執行 `highwater drill` 時，請只指定屬於同一套設定的檔案
+import-no-such-kafka = { $file }：這些檔案中沒有標籤 `strimzi.io/cluster: { $name }` 所指的 `Kafka`。請改正標籤，或加上包含這個叢集的檔案
 import-no-voter = 節點 { $node } 有 `controller` 角色，卻不在 `controller.quorum.voters` 中，所以 Kafka 不會啟動它。請把它加進去，或者移除這個角色
 import-not-taken = `{ $name }` 沒有寫入腳本
 import-ignored-by-strimzi = `{ $name }` 沒有作用：Strimzi 會自己設定它
@@ -3841,6 +3848,13 @@ drill-how-to-accept = 要跳過這些內容，請使用 `--exclude`，或用 `--
 drill-quarkus-transactions = 程式碼中通過 `KafkaTransactions` 使用的通道已經是 `acks=all`。
 drill-add-to-connect = 在 { $file } 中，新增到 Kafka Connect 的環境變數：
 drill-asks-caller = { $file } 建立的 topic：它們的副本數由執行它的人選擇。
+drill-likewise = { $message }。同樣的還有：{ $others }
+drill-covers = 這個結果涵蓋：{ $topics }。
+drill-default-topics = 依 broker 的預設值新建的 topic
+drill-code-can-differ = 程式碼可以建立其他 topic，也可以自行設定 `acks`。要測試你的程式碼，請用 `highwater cluster` 執行它。
+drill-only-with-transactions = 只有程式使用交易時，這才有影響。檔案中的生產者都沒有 `transactional.id`。
+drill-without-transactions = 交易：它們依賴 `__transaction_state` 中各自的 partition，而檔案中沒有這個 topic。如果使用交易，請加上它的清單。
+drill-get-steps = 沒有可以安全寫入修補檔的修改。要取得修改的步驟，請執行：{ $command }
 
 ## Links to scripts that cannot be read or made
 

@@ -95,6 +95,7 @@ fn of_report(report: &DrillReport, inputs: &[Input], lang: Lang) -> Answer {
         report.setups.first().filter(|_| !is_many).map(|it| it.setup.clone()),
         report.development.then(|| t.development.to_owned()),
     ];
+    let more = report.covers.iter().chain(&report.broken);
     let setups = report.setups.iter().filter(|_| is_many).map(|it| Item {
         more: vec![Item::new(&it.setup)],
         ..Item::new([&format!("`{}`", it.name), page.colon, &it.summary].concat())
@@ -129,7 +130,7 @@ fn of_report(report: &DrillReport, inputs: &[Input], lang: Lang) -> Answer {
         subject: Subject::Setup,
         tone: tone.to_owned(),
         sentence: worst.unwrap_or_else(|| report.headline.clone()),
-        details: details.into_iter().flatten().chain(report.broken.clone()).collect(),
+        details: details.into_iter().flatten().chain(more.cloned()).collect(),
         findings: report.findings.iter().map(|it| finding(it, is_many, inputs, lang)).collect(),
         sections: sections.into_iter().flatten().collect(),
         further: further.into_iter().flatten().collect(),

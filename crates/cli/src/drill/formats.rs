@@ -8,9 +8,10 @@ use highwater_scenario::Lang;
 use highwater_words::texts;
 use std::io::{self, Write};
 
-/// `command` is the call that gave the report.
+/// `command` is the call that gave the report. `has_patch` says whether `--diff` would edit a file.
 pub fn text(
     report: &DrillReport,
+    has_patch: impl FnOnce() -> bool,
     command: &str,
     lang: Lang,
     paint: Paint,
@@ -54,7 +55,8 @@ pub fn text(
         )?;
     }
     if report.findings.iter().flat_map(|it| &it.changes).any(|change| change.file.is_some()) {
-        writeln!(out, "{}", t.get_patch(&format!("{command} --diff")))?;
+        let diff = format!("{command} --diff");
+        writeln!(out, "{}", if has_patch() { t.get_patch(&diff) } else { t.get_steps(&diff) })?;
     }
     // For several setups, these two would be longer than all the rest.
     let tried = [(t.tried, &report.outcomes), (t.restarts, &report.restart.sentences)];
@@ -73,7 +75,7 @@ fn section(heading: &str, lines: &[String], out: &mut impl Write) -> io::Result<
 /// What comes before the findings.
 pub fn lead(report: &DrillReport, lang: Lang) -> Vec<String> {
     let development = report.development.then(|| texts(lang).drill.development.to_owned());
-    development.into_iter().chain(report.broken.iter().cloned()).collect()
+    development.into_iter().chain(report.covers.iter().chain(&report.broken).cloned()).collect()
 }
 
 pub fn not_judged(report: &DrillReport, lang: Lang) -> Vec<String> {
@@ -118,7 +120,9 @@ pub fn steps(patch: &Patch) -> Vec<String> {
 /// One test for each setup, one for each finding, and an error for each thing that is missing.
 /// Only a new finding fails.
 pub fn suites(report: &DrillReport, name: &str) -> Vec<Suite> {
-    let summary = [&report.outcomes[..], &report.restart.sentences, &report.warnings].concat();
+    let summary =
+        [&report.covers[..], &report.outcomes, &report.restart.sentences, &report.warnings]
+            .concat();
     let first = Case { name: report.setup.clone(), output: summary.join("\n"), trouble: None };
     let missing = report.cannot_tell.iter().map(|text| {
         let trouble = Trouble { kind: "error", message: text.clone(), text: text.clone() };

@@ -213,3 +213,53 @@ fn unread_files_are_named_only_if_they_matter() {
     assert!(said.contains("topics.toml") && said.contains("Kafka: 2."), "{said}");
     assert!(!said.contains("board.json"), "{said}");
 }
+
+#[test]
+fn every_format_says_what_a_pass_covers() {
+    let folder = Folder::with("compose.yml", with_copies("3"));
+    folder.put("topics.sh", "kafka-topics.sh --create --topic orders --replication-factor 3\n");
+    // Neither is opened.
+    folder.put("bin/create", "kafka-topics.sh --create --topic a --replication-factor 1\n");
+    folder.put("app/Topics.java", "TopicBuilder.name(\"b\").replicas(1).build();\n");
+    for format in ["text", "json", "junit", "markdown"] {
+        let said = folder.call(&["drill", ".", "--format", format], 0).stdout;
+        assert!(said.contains("This covers `orders`, new topics with"), "{said}");
+        assert!(
+            said.contains("Code can create other topics") && said.contains("highwater cluster"),
+            "{said}"
+        );
+    }
+    folder.put("kafka.j2", "default.replication.factor={{ copies }}\n");
+    assert!(!folder.call(&["drill", "."], 2).stdout.contains("This covers"));
+}
+
+#[test]
+fn a_patch_is_promised_only_if_there_is_one() {
+    let folder = Folder::with("compose.yml", with_copies("1"));
+    assert!(folder.call(&["drill", "."], 1).stdout.contains("safe edits as a patch"));
+    folder.put("compose.yml", with_copies("1").replace("/tmp/kafka-logs", "/keys"));
+    assert!(folder.call(&["drill", "."], 1).stdout.contains("No edit is safe as a patch."));
+    assert_eq!(folder.call(&["drill", ".", "--diff"], 1).stdout, "");
+}
+
+#[test]
+fn the_chart_beside_named_values_has_their_version() {
+    let values = "kafka:\n  overrideConfiguration: { default.replication.factor: 3 }\n";
+    let folder = Folder::with("shop/values.yaml", values);
+    folder.call(&["drill", "shop/values.yaml"], 0);
+    folder.put("shop/Chart.yaml", "dependencies: [{ name: kafka, version: 31.5.0 }]\n");
+    let said = folder.call(&["drill", "shop/values.yaml"], 2).stdout;
+    assert!(
+        said.contains("`helm template kafka shop --dependency-update -f shop/values"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_listing_names_transactions_as_not_judged() {
+    let row = |topic| format!("Topic: {topic} Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n");
+    let folder = Folder::with("a.txt", row("orders"));
+    folder.put("b.txt", row("__transaction_state"));
+    assert!(folder.call(&["drill", "a.txt"], 0).stdout.contains("  Transactions: "));
+    assert!(!folder.call(&["drill", "a.txt", "b.txt"], 0).stdout.contains("  Transactions: "));
+}

@@ -36,6 +36,11 @@ pub fn of(
         let origins = settings.iter().flatten().map(|setting| setting.origin);
         let is_quarkus = origins.clone().any(|it| it == Origin::Default(SMALLRYE));
         details.extend(is_quarkus.then(|| words.texts.quarkus_transactions.to_owned()));
+        let is_used =
+            cluster.setup.clients.iter().any(|it| it.settings.get("transactional.id").is_some());
+        if key.role == Role::Transactions && !is_used {
+            details.push(words.texts.only_with_transactions.to_owned());
+        }
         let counts =
             matches!(key.cause, Cause::OneReplica | Cause::HighMinimum | Cause::TooFewBrokers);
         let factor = subject

@@ -95,7 +95,8 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
 pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
     let (t, setup) = (texts(lang).drill, cluster.setup);
     let has = |kind| setup.clients.iter().any(|it| it.kind == kind && it.origin != Origin::Assumed);
-    let has_offsets = cluster.subjects.iter().any(|subject| subject.role == Role::Offsets);
+    let lacks = |role| cluster.subjects.iter().all(|subject| subject.role != role);
+    let is_listed = setup.topics.iter().any(Topic::is_listed);
     let is_script = cluster.is_script();
     let is_in_no_rack = |node: &usize| cluster.rack_of[*node].is_none();
     let has_racks = !cluster.racks.is_empty();
@@ -112,7 +113,8 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
     };
     let all = [
         (!has(ClientKind::Producer), t.without_producer),
-        (!has_offsets && !is_script, &without_offsets),
+        (lacks(Role::Offsets) && !is_script, &without_offsets),
+        (lacks(Role::Transactions) && is_listed, t.without_transactions),
         (has(ClientKind::Consumer), t.without_positions),
         (resets_to("earliest"), t.resets_to_earliest),
         (resets_to("latest"), t.resets_to_latest),
@@ -120,7 +122,7 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
         (!has_racks, t.without_racks),
         (has_racks && cluster.voters.iter().any(is_in_no_rack), t.without_controllers_racks),
         (!cluster.unplaced.is_empty(), t.without_placement),
-        (setup.topics.iter().any(Topic::is_listed), t.without_other_topics),
+        (is_listed, t.without_other_topics),
         (is_script, t.without_actions),
         (setup.nodes.iter().any(|it| it.variable_prefix.is_some()), t.without_surroundings),
         (true, t.other_failures),

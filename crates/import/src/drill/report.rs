@@ -33,6 +33,9 @@ pub struct DrillReport {
     pub headline: String,
     /// What was read, in a few words.
     pub setup: String,
+    /// For a pass, the topics that it covers and what code can change, as sentences.
+    #[doc(hidden)]
+    pub covers: Vec<String>,
     /// One for each cause, the worst first.
     pub findings: Vec<DrillFinding>,
     /// The trials as sentences; those with the same result share one.
@@ -109,6 +112,7 @@ impl DrillReport {
             broken: Vec::new(),
             headline,
             setup,
+            covers: Vec::new(),
             findings: Vec::new(),
             outcomes: Vec::new(),
             trials: Vec::new(),

@@ -4,7 +4,7 @@ use super::cluster::Cluster;
 use super::report::{DrillActivity as Activity, DrillCause as Cause, DrillWhen as When};
 use super::report::{DrillFinding, DrillRestart, DrillTopic, DrillTrial};
 use super::restart::Groups;
-use super::subject::Role;
+use super::subject::{Role, Subject};
 use super::trials::{Effect, Key, Trial};
 use crate::note::Problem;
 use crate::script::{ranges, shortened};
@@ -194,12 +194,23 @@ impl<'a> Wording<'a> {
             "" => t.new_topics.to_owned(),
             name => t.topic(name, &t.partitions(&count(topic.partitions))),
         };
-        let mut named: Vec<String> = topics.iter().take(NAMED_MAX).map(topic).collect();
-        named.extend(
-            (topics.len() > NAMED_MAX).then(|| t.more_topics(&count(topics.len() - NAMED_MAX))),
-        );
-        let named: Vec<&str> = named.iter().map(String::as_str).collect();
-        (!named.is_empty()).then(|| t.affected(&self.list(&named)))
+        (!topics.is_empty()).then(|| t.affected(&self.topics(topics.iter().map(topic))))
+    }
+
+    /// The topics that were judged, as a sentence.
+    pub fn covered(&self) -> String {
+        let name = |it: &Subject| match it.is_default() {
+            true => self.texts.default_topics.to_owned(),
+            false => format!("`{}`", it.topic.name),
+        };
+        self.texts.covers(&self.topics(self.cluster.subjects.iter().map(name)))
+    }
+
+    fn topics(&self, all: impl ExactSizeIterator<Item = String>) -> String {
+        let more = all.len().saturating_sub(NAMED_MAX);
+        let more = (more > 0).then(|| self.texts.more_topics(&count(more)));
+        let named: Vec<String> = all.take(NAMED_MAX).chain(more).collect();
+        self.list(&Vec::from_iter(named.iter().map(String::as_str)))
     }
 
     pub fn groups(&self, groups: &BTreeSet<&str>) -> Option<String> {

@@ -155,7 +155,9 @@ fn choose_profiles(services: &mut Vec<Service>, project: &Project, reader: &mut 
     let starts = |service: &Service, on: &[String]| {
         service.profiles.is_empty() || service.profiles.iter().any(|name| on.contains(name))
     };
-    let nodes: Vec<&Service> = services.iter().filter(|service| service.is_node()).collect();
+    let guests = containers::guests(services);
+    let is_node = |service: &Service| service.is_node() && !guests.contains(&service.name);
+    let nodes: Vec<&Service> = services.iter().filter(|service| is_node(service)).collect();
     let waiting = || nodes.iter().filter(|node| !starts(node, &on));
     let profiles: BTreeSet<String> = waiting().map(|node| node.profiles[0].clone()).collect();
     let (place, is_empty) = (waiting().next().map(|it| it.place), waiting().count() == nodes.len());
@@ -170,5 +172,5 @@ fn choose_profiles(services: &mut Vec<Service>, project: &Project, reader: &mut 
         reader.note(place, Problem::Profiles { left_out: left_out.join(", ") });
     }
     // Whichever profile creates topics, they end up in the cluster.
-    services.retain(|service| starts(service, &on) || !service.is_node());
+    services.retain(|service| starts(service, &on) || !is_node(service));
 }

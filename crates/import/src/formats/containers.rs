@@ -40,7 +40,9 @@ struct Kafka<'a> {
 /// False if the services say nothing about Kafka.
 pub fn read(services: &[Service], reader: &mut Reader) -> bool {
     let before = reader.topics.len();
-    let clusters = clusters(services.iter().filter_map(Kafka::of));
+    let guests = guests(services);
+    let is_node = |service: &Service| service.is_node() && !guests.contains(&service.name);
+    let clusters = clusters(services.iter().filter(|it| is_node(it)).filter_map(Kafka::of));
     for nodes in &clusters {
         if reader.is_chosen(&nodes[0].service.name, nodes[0].service.place) {
             reader.has_all_nodes = true;
@@ -73,11 +75,21 @@ pub fn read(services: &[Service], reader: &mut Reader) -> bool {
         if service.is_zookeeper() {
             reader.cluster.add_fragile(service.definition());
         }
-        if !service.is_node() {
+        reader
+            .servers
+            .extend((is_node(service) || service.is_zookeeper()).then(|| service.name.clone()));
+        if !is_node(service) {
             service.read_program(reader);
         }
     }
     !clusters.is_empty() || is_unclear || reader.topics.len() > before
+}
+
+/// The names of the services that look like nodes only because they share a node's variables.
+pub fn guests(services: &[Service]) -> Vec<String> {
+    let all: Vec<Kafka> = services.iter().filter_map(Kafka::of).collect();
+    let guests = all.iter().filter(|it| !it.is_certain() && all.iter().any(|host| it.shares(host)));
+    guests.map(|it| it.service.name.clone()).collect()
 }
 
 /// Notes if the failure of one of the services leaves the nodes without ZooKeeper.
@@ -151,6 +163,21 @@ impl Kafka<'_> {
             && service.missing_files.is_empty();
         let tag = known.map(|(_, tag)| tag);
         (is_node && !is_other_product).then_some(Kafka { service, image, tag, start })
+    }
+
+    /// Whether more than its variables suggest that it is a node.
+    fn is_certain(&self) -> bool {
+        self.tag.is_some()
+            || self.start.is_direct
+            || self.start.file.is_some()
+            || self.service.is_unclear()
+    }
+
+    /// Whether all that makes it look like a node is a real one's, as from a common `env_file`.
+    fn shares(&self, host: &Kafka) -> bool {
+        let places = |node: &Kafka| OF_NODES.map(|key| Some(find(&node.start.entries, key)?.place));
+        let mut both = places(self).into_iter().zip(places(host));
+        host.is_certain() && both.all(|(own, other)| own.is_none() || own == other)
     }
 
     fn id(&self) -> Option<u32> {

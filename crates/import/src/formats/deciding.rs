@@ -65,8 +65,9 @@ pub fn kind(key: &str) -> Option<Kind> {
     other.or(is_acks.then_some(Kind::Acks))
 }
 
-/// Those in the forms `key=value`, `key: value` and `--key value`, and a container's variables.
-pub fn find(text: &str, start: Place) -> Vec<Entry> {
+/// The pairs with a wanted key, in the forms `key=value`, `key: value` and `--key value`, and a
+/// container's variables.
+pub fn pairs(text: &str, start: Place, is_wanted: fn(&str) -> bool) -> Vec<Entry> {
     let (mut found, mut named) = (Vec::new(), None);
     for (place, text) in lines(text, start).map(|(place, line)| (place, line.trim_start())) {
         let only_prints = text.starts_with("echo ") && !text.contains(['>', '|', '&', ';']);
@@ -79,15 +80,21 @@ pub fn find(text: &str, start: Place) -> Vec<Entry> {
             let (mut key, value) = pair(text, at);
             match key {
                 "name" => named = Some(value),
-                "value" => key = named.take().unwrap_or(key),
+                "value" | "valueFrom" => key = named.take().unwrap_or(key),
                 _ => {}
             }
-            let kind = kind(key).filter(|_| !is_in_prose(text, at));
             // In `${NAME:-1}`, the name is no key.
-            let kind = kind.filter(|_| !text[..at].trim_end_matches(key).ends_with("${"));
-            found.extend(kind.map(|_| Entry::new(key, value, place)));
+            let is_key =
+                || !is_in_prose(text, at) && !text[..at].trim_end_matches(key).ends_with("${");
+            found.extend((is_wanted(key) && is_key()).then(|| Entry::new(key, value, place)));
         }
     }
+    found
+}
+
+/// The deciding settings in a text.
+pub fn find(text: &str, start: Place) -> Vec<Entry> {
+    let mut found = pairs(text, start, |key| kind(key).is_some());
     let of_rpk = shell::calls(text, start, &["rpk"]).into_iter();
     for call in of_rpk.filter(|call| call.iter().any(|word| word.text == "create")) {
         let factors = ["-r", "--replicas"].map(|name| shell::options(&call, name)).concat();

@@ -8,12 +8,14 @@ use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::paths;
 use crate::reader::{NODES_MAX, Reader};
-use crate::setup::{Metadata, Node, Notation, Origin, Place, Roles, Settings, Sourced};
+use crate::setup::{Format, Metadata, Node, Notation, Origin, Place, Roles, Settings, Sourced};
 use crate::spelling::variable;
 use crate::syntax::{Entry, below, find, properties, shell};
 use highwater_protocol::group::OFFSETS_TOPIC;
+use highwater_scenario::secrets::is_secret;
 use std::collections::BTreeMap;
 
+const CHART: &str = "oci://registry-1.docker.io/bitnamicharts/kafka";
 /// The first version of the chart with each version of Kafka, from the history of its `Chart.yaml`.
 const KAFKA_VERSIONS: &[([u32; 3], &str)] = &[
     ([0, 0, 0], "2.1"),
@@ -80,6 +82,27 @@ pub fn value_until_23(setting: &str) -> Option<&'static str> {
 }
 
 impl Chart {
+    fn of(version: [u32; 3]) -> Chart {
+        match version[0] {
+            ..22 => Chart::Until21,
+            22..24 => Chart::Until23,
+            24..32 if version < [29, 2, 0] => Chart::Until29,
+            24..32 => Chart::Until31,
+            _ => Chart::Since32,
+        }
+    }
+
+    /// Whether a value belongs to other versions.
+    fn ignores(self, entry: &Entry) -> bool {
+        let (key, is_new) = (of_any_group(&entry.key), self > Chart::Until23);
+        let is_old = entry.key == "replicaCount" || SETTINGS_UNTIL_23.iter().any(|it| it.0 == key);
+        is_new && is_old
+            || !is_new && key != entry.key && key == "replicaCount"
+            || (!is_new || self == Chart::Since32) && key.starts_with("extraConfig")
+            || self == Chart::Until29 && key.starts_with("extraConfigYaml")
+            || self < Chart::Since32 && key.starts_with("overrideConfiguration")
+    }
+
     fn notation(self) -> Notation {
         match self {
             Chart::Until21 | Chart::Until23 => Notation::HelmUntil23,
@@ -104,8 +127,10 @@ impl Chart {
 #[derive(Default)]
 pub struct Release {
     values: Vec<Entry>,
-    /// These win over `values`.
-    set: Vec<Entry>,
+    /// The pairs of `--set` as they are written. They win over `values`.
+    set: Vec<(String, Place)>,
+    /// As the command names it.
+    chart: Option<Entry>,
     version: Option<Entry>,
     /// What the command names with `--values`.
     files: Vec<Entry>,
@@ -115,6 +140,10 @@ pub struct Release {
     is_included: bool,
     /// The parts of the commands whose values aren't read.
     unread: Vec<Entry>,
+}
+
+fn of_any_group(key: &str) -> &str {
+    key.trim_start_matches("controller.").trim_start_matches("broker.")
 }
 
 /// Such as `values.yaml`, `values-prod.yaml` and `prod.values.yml`.
@@ -144,9 +173,10 @@ impl Release {
         true
     }
 
-    /// The files that the command names.
+    /// The files that the command names, and the one with the version of an included chart.
     pub fn references(&self) -> impl Iterator<Item = String> {
-        self.files.iter().map(|file| file.value.clone())
+        let parent = self.is_included.then(|| "Chart.yaml".to_owned());
+        self.files.iter().map(|file| file.value.clone()).chain(parent)
     }
 
     /// False if the text doesn't install the chart.
@@ -170,19 +200,53 @@ impl Release {
         self.unread.extend(other.map(|other| Entry::new("helm", "", other[0].place)));
         self.unread
             .extend(["--set-file", "--set-json"].iter().flat_map(|it| shell::options(&call, it)));
-        self.version = shell::options(&call, "--version")
-            .pop()
-            .or_else(|| call.iter().find_map(archive_version));
+        self.chart =
+            call.iter().find(|it| is_chart(it)).map(|it| Entry::new("", &it.text, it.place));
+        let version = shell::options(&call, "--version").pop();
+        let version = version.map(|it| shell::assigned_in(it, text, start));
+        self.version = version.or_else(|| call.iter().find_map(archive_version));
         self.files = ["-f", "--values"].iter().flat_map(|it| shell::options(&call, it)).collect();
         for list in ["--set", "--set-string"].iter().flat_map(|it| shell::options(&call, it)) {
             // A comma that belongs to a value has a backslash, and so has a dot in a name.
-            for pair in list.value.replace("\\,", "\0").split(',') {
-                self.set
-                    .extend(Entry::split(&pair.replace('\0', ",").replace("\\.", "."), list.place));
-            }
+            let pairs = list.value.replace("\\,", "\0");
+            self.set.extend(pairs.split(',').map(|pair| (pair.replace('\0', "\\,"), list.place)));
         }
         true
     }
+
+    /// The command that renders it. Passwords decide nothing, so they are left out.
+    fn command(&self, parent: Option<&str>, reader: &Reader) -> String {
+        let name = |place: Place| &reader.files[place.file].name;
+        let chart = match (&self.chart, parent) {
+            (Some(it), _) if it.value.ends_with(".tgz") && !it.value.contains("://") => {
+                shell::quoted(&paths::beside(name(it.place), &it.value))
+            }
+            (Some(it), _) if !is_secret(&it.value) => shell::quoted(&it.value),
+            (None, Some(folder)) => shell::quoted(folder) + " --dependency-update",
+            _ => CHART.to_owned(),
+        };
+        let version =
+            self.version.iter().map(|it| format!(" --version {}", shell::quoted(&it.value)));
+        let files = reader.files.iter().filter(|it| it.format == Some(Format::HelmValues));
+        // A pasted text has no path.
+        let files = files.map(|it| if it.name.contains('.') { &it.name } else { "values.yaml" });
+        let files = files.map(|name| format!(" -f {}", shell::quoted(name)));
+        let set = self
+            .set
+            .iter()
+            .map(|it| &it.0)
+            .filter(|pair| !is_secret(&pair.replace(['[', ']'], "")));
+        let set = set.map(|pair| format!(" --set {}", shell::quoted(pair)));
+        format!("helm template kafka {chart}")
+            + &version.chain(files).chain(set).collect::<String>()
+    }
+}
+
+/// A range such as `31.x` stands for its last version.
+fn version(written: &str) -> Option<[u32; 3]> {
+    let numbers = crate::release::numbers(written.trim_start_matches(['v', '^', '~']));
+    let number = |at: usize| numbers.get(at).map_or(u32::MAX, |it| u32::from(*it));
+    (!numbers.is_empty()).then(|| [0, 1, 2].map(number))
 }
 
 /// The version in the name of a downloaded chart: `kafka-31.1.1.tgz`.
@@ -228,22 +292,19 @@ pub fn read(release: Release, reader: &mut Reader) {
     for file in release.files.iter().filter(is_missing) {
         reader.note(file.place, Problem::NeedsFile { name: file.value.clone() });
     }
-    let entries = [release.values, release.set].concat();
-    let version = release.version.and_then(|entry| {
-        let mut numbers =
-            entry.value.trim_start_matches(['v', '^', '~']).split('.').map(str::parse);
-        let major = numbers.next()?.ok()?;
-        let mut next = || numbers.next().and_then(Result::ok).unwrap_or(u32::MAX);
-        Some(Origin::File(entry.place).of([major, next(), next()]))
-    });
-    let version = version.unwrap_or(Origin::Inferred(place).of(guess_version(&entries)));
-    let chart = match version.value[0] {
-        ..22 => Chart::Until21,
-        22..24 => Chart::Until23,
-        24..32 if version.value < [29, 2, 0] => Chart::Until29,
-        24..32 => Chart::Until31,
-        _ => Chart::Since32,
-    };
+    let parent = reader.choice.parent_chart.clone().filter(|_| release.is_included);
+    let folder = release.is_included.then(|| paths::folder(&reader.files[place.file].name));
+    let folder = parent.as_ref().map(|it| &*it.0).or(folder.as_deref());
+    reader.helm = Some(release.command(folder, reader));
+    let plain = |pair: &str| pair.replace("\\,", ",").replace("\\.", ".");
+    let set = release.set.iter().filter_map(|(pair, place)| Entry::split(&plain(pair), *place));
+    let entries: Vec<Entry> = release.values.into_iter().chain(set).collect();
+    let given = release
+        .version
+        .as_ref()
+        .and_then(|it| Some(Origin::File(it.place).of(version(&it.value)?)));
+    let version = given.unwrap_or(Origin::Inferred(place).of(guess_version(&entries)));
+    let chart = Chart::of(version.value);
     let tag = find(&entries, "image.tag");
     match tag.and_then(|tag| Some((BITNAMI.kafka_version(&tag.value)?, tag.place))) {
         Some((kafka, place)) => reader.version(&kafka, Origin::File(place)),
@@ -253,10 +314,8 @@ pub fn read(release: Release, reader: &mut Reader) {
         }
     }
     reader.settings_are_at(place, chart.notation());
-    if chart == Chart::Until31 && version.origin == Origin::Inferred(place) && tag.is_none() {
-        reader.note(place, Problem::ChartGuessed);
-    }
     let values = Values { entries, chart };
+    values.check_version(release.version.map(|it| it.value).or(parent.map(|it| it.1)), reader);
     values.note_ignored(reader);
     values.add_nodes(reader);
     reader.cluster.deployed_by(if values.keeps_data() { Tool::Chart } else { Tool::WithoutVolume });
@@ -270,16 +329,11 @@ pub fn read(release: Release, reader: &mut Reader) {
 /// The newest version of the chart that has these values.
 fn guess_version(values: &[Entry]) -> [u32; 3] {
     let has = |starts: &[&str]| {
-        let keys = values.iter().flat_map(|it| {
-            [
-                Some(&*it.key),
-                it.key
-                    .split_once('.')
-                    .filter(|it| it.0 == "controller" || it.0 == "broker")
-                    .map(|it| it.1),
-            ]
-        });
-        keys.flatten().any(|key| starts.iter().any(|start| key.starts_with(start)))
+        values.iter().any(|it| {
+            starts
+                .iter()
+                .any(|own| it.key.starts_with(own) || of_any_group(&it.key).starts_with(own))
+        })
     };
     let is_old = SETTINGS_UNTIL_23.iter().any(|(key, _)| has(&[key]))
         || find(values, "replicaCount").is_some();
@@ -341,20 +395,30 @@ impl Values {
         self.list(key).into_iter().filter_map(variable).collect()
     }
 
+    /// Helm installs the version that the files name, or else the newest. Notes a value that counts
+    /// only in the version that is guessed from the keys.
+    fn check_version(&self, named: Option<String>, reader: &mut Reader) {
+        let possible = match named.as_deref().map(version) {
+            None => vec![Chart::Since32],
+            Some(Some(version)) => vec![Chart::of(version)],
+            Some(None) => vec![Chart::Until31, Chart::Since32],
+        };
+        let may_be_ignored = |entry: &&Entry| possible.iter().any(|chart| chart.ignores(entry));
+        let mut read =
+            self.entries.iter().filter(|it| !it.value.is_empty() && !self.chart.ignores(it));
+        if let Some(entry) = read.find(may_be_ignored) {
+            let name = of_any_group(&entry.key).split('.').next().unwrap_or_default().to_owned();
+            let command = shell::drilled(reader.helm.as_deref().unwrap_or_default());
+            reader.note(entry.place, Problem::OtherChart { name, command });
+        } else if named.is_none() && self.chart == Chart::Until31 {
+            reader.note(reader.home.map(|home| home.place), Problem::ChartGuessed);
+        }
+    }
+
     fn note_ignored(&self, reader: &mut Reader) {
         let is_new = self.chart > Chart::Until23;
-        let is_ignored = |entry: &&Entry| {
-            let key = entry.key.trim_start_matches("controller.").trim_start_matches("broker.");
-            let is_old =
-                entry.key == "replicaCount" || SETTINGS_UNTIL_23.iter().any(|it| it.0 == key);
-            is_new && is_old
-                || !is_new
-                    && (key != entry.key && key == "replicaCount" || key.starts_with("extraConfig"))
-                || self.chart == Chart::Since32 && key.starts_with("extraConfig")
-                || self.chart == Chart::Until29 && key.starts_with("extraConfigYaml")
-                || self.chart < Chart::Since32 && key.starts_with("overrideConfiguration")
-        };
-        let mut ignored: Vec<Entry> = self.entries.iter().filter(is_ignored).cloned().collect();
+        let mut ignored = self.entries.clone();
+        ignored.retain(|entry| self.chart.ignores(entry));
         // These versions mount `server.properties`. The image's `setup.sh` then reads no variable.
         for key in ["extraEnvVars", "controller.extraEnvVars", "broker.extraEnvVars"] {
             ignored.extend(BITNAMI.settings(&self.variables(key)).into_iter().filter(|_| is_new));
@@ -364,13 +428,12 @@ impl Values {
             reader.note(entry.place, Problem::IgnoredByChart { name, chart });
         }
         for entry in self.entries.iter().filter(|it| !it.value.is_empty()) {
-            let is_open =
-                match entry.key.trim_start_matches("controller.").trim_start_matches("broker.") {
-                    "extraEnvVarsCM" | "extraEnvVarsSecret" => !is_new,
-                    "command[0]" => entry.value != "/scripts/setup.sh",
-                    "secretConfig" => !deciding::find(&entry.value, entry.place).is_empty(),
-                    key => ["existingSecretConfig", "args[0]"].contains(&key),
-                };
+            let is_open = match of_any_group(&entry.key) {
+                "extraEnvVarsCM" | "extraEnvVarsSecret" => !is_new,
+                "command[0]" => entry.value != "/scripts/setup.sh",
+                "secretConfig" => !deciding::find(&entry.value, entry.place).is_empty(),
+                key => ["existingSecretConfig", "args[0]"].contains(&key),
+            };
             if is_open {
                 reader.not_followed(entry.place, entry.key.trim_end_matches("[0]"));
             }
@@ -404,13 +467,8 @@ impl Values {
             self.add_group(count, ("controller.minId", 0), roles, &settings, reader);
             let (roles, settings) =
                 (self.default(Roles::Broker), self.settings_since_24("broker", reader));
-            self.add_group(
-                ("broker.replicaCount", 0),
-                ("broker.minId", 100),
-                roles,
-                &settings,
-                reader,
-            );
+            let count = ("broker.replicaCount", 0);
+            self.add_group(count, ("broker.minId", 100), roles, &settings, reader);
         }
         let groups: &[&str] =
             if self.chart <= Chart::Until23 { &[""] } else { &["controller.", "broker."] };
@@ -428,7 +486,7 @@ impl Values {
         let mount = self.entries.iter().rfind(|it| it.key.ends_with("persistence.mountPath"));
         let mount = mount.map_or("/bitnami/kafka", |it| &it.value);
         let keeps = |Entry { key, value, .. }: &Entry| {
-            match key.trim_start_matches("controller.").trim_start_matches("broker.") {
+            match of_any_group(key) {
                 "persistence.enabled" => value == "true",
                 // A whole file of settings without `log.dirs` has Kafka's folder in `/tmp`.
                 "config" | "logsDirs" | "KAFKA_CFG_LOG_DIRS" => value.contains(mount),

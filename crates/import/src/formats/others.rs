@@ -2,9 +2,10 @@
 
 use super::deciding;
 use crate::note::Problem;
-use crate::paths;
 use crate::setup::Place;
 use crate::spelling::letters;
+use crate::syntax::shell;
+use crate::{Input, paths};
 
 /// What gives each away: the end of a file's name, or words in its text.
 const FORMATS: [(&str, &[&str], &[&str]); 9] = [
@@ -45,7 +46,9 @@ pub fn problem(name: &str, text: &str, is_nested: bool) -> Problem {
     };
     match FORMATS.iter().find(is_own) {
         Some((name, ..)) => Problem::OtherFormat { name },
-        None if is_template(name, text) && is_helms(text) => Problem::Template,
+        None if is_template(name, text) && is_helms(text) && !name.contains(".tf") => {
+            Problem::Template
+        }
         None if is_template(name, text) => Problem::OtherFormat { name: "Jinja" },
         None if is_nested && !deciding::find(text, START).is_empty() => Problem::OwnKeys,
         None => Problem::Unrecognised,
@@ -62,6 +65,31 @@ pub fn is_template(name: &str, text: &str) -> bool {
 /// Helm's statements begin at a dot or a variable, or trim the space before them.
 fn is_helms(text: &str) -> bool {
     ["{{-", "{{ .", "{{.", "{{ $", ".Values", "{{ include "].iter().any(|mark| text.contains(mark))
+}
+
+/// Whether a file only shows which variables there are.
+pub fn is_example(name: &str) -> bool {
+    let name = paths::base(name);
+    name.contains(".env")
+        && ["example", "sample", "template", "dist"].iter().any(|it| name.contains(it))
+}
+
+/// Whether values are for another chart: a command gives them to one from a repository, or they
+/// have the name of a well-known one with a `controller` or a `broker`.
+pub fn is_of_other_chart(Input { name, text }: Input, all: &[Input]) -> bool {
+    const CHARTS: [&str; 7] = ["nginx", "haproxy", "csi", "metallb", "jenkins", "pulsar", "druid"];
+    let (folder, base) = (paths::folder(name), paths::base(name));
+    let own = if base.starts_with("values.y") { paths::base(&folder) } else { base };
+    let is_named = own.split(['-', '_', '.']).any(|word| CHARTS.contains(&word));
+    let is_given = |call: Vec<shell::Word>| {
+        let may_be_kafkas =
+            |word: &str| word.contains("kafka") || word.starts_with(['.', '/', '$']);
+        let mut words = call.iter().map(|it| &*it.text).filter(|it| paths::base(it) != base);
+        words.clone().count() < call.len() && !words.any(may_be_kafkas)
+    };
+    let mut calls = all.iter().flat_map(|it| shell::calls(it.text, START, &["helm"]));
+    !mentions_kafka(own, text)
+        && (is_named || text.contains(" ingressClassResource:") || calls.any(is_given))
 }
 
 /// Whether a file is about Kafka at all.
@@ -100,8 +128,9 @@ pub fn weight(text: &str, has_only_tools: bool) -> Weight {
     let lines: Vec<&str> = text.lines().collect();
     let is_cluster = |(index, written): (usize, &&str)| {
         let line = written.trim().trim_start_matches("- ").replace(['"', '\''], "");
-        let is_image =
-            ["image:", "repository:", "chart:", "source"].iter().any(|it| line.starts_with(it));
+        let is_image = ["image:", "repository:", "chart:", "chart ", "source"]
+            .iter()
+            .any(|it| line.starts_with(it));
         let ends = ["kafka", "cp-server", "kafka-cluster/aws", "msk/aws"];
         let names =
             |word: &str| ends.iter().any(|end| super::image::repository(word).ends_with(end));
@@ -114,10 +143,15 @@ pub fn weight(text: &str, has_only_tools: bool) -> Weight {
             || is_image && !has_only_tools && line.split(' ').skip(1).any(names)
     };
     let is_brokers = |key: &str| OF_BROKERS.iter().any(|end| letters(key).ends_with(end));
+    let installs_kafka = |call: &Vec<shell::Word>| {
+        call.windows(2).any(|it| it[1].text == "kafka" && !it[0].text.starts_with('-'))
+    };
     let values = deciding::find(text, START);
     match values.iter().any(deciding::is_open)
         || lines.iter().enumerate().any(is_cluster)
         || deciding::assigned(text).any(is_brokers)
+        || text.contains("--repo")
+            && shell::calls(text, START, &["helm"]).iter().any(installs_kafka)
     {
         true => Weight::Deciding,
         false if values.iter().any(|it| !it.value.is_empty()) => Weight::Safe,

@@ -9,9 +9,9 @@ use crate::paths;
 use crate::reader::Reader;
 use crate::setup::{CLIENT, Client, ClientKind, Origin, Setting, Settings};
 use crate::spelling::{self, letters};
-use crate::syntax::Entry;
 use crate::syntax::placeholders::{self, Dialect};
-use std::collections::BTreeMap;
+use crate::syntax::{Entry, shell};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The fields of Spring Boot's `KafkaProperties` that are read here, and their settings.
 const FIELDS: &[(&str, &str)] = &[
@@ -184,6 +184,36 @@ pub fn account_for(all: &[&Entry], reader: &mut Reader) {
     let filled =
         |it: &&Entry| it.with_value(&placeholders::fill(&it.value, Dialect::Spring, &lookup));
     reader.account_for(&Vec::from_iter(own.iter().filter(|it| !is_used(it)).map(filled)));
+    for entry in own.iter().filter(|it| !is_used(it) && !deciding::is_open(&filled(it))) {
+        if let Some(problem) = overridden(entry, &last, reader) {
+            reader.note(entry.place, problem);
+        }
+    }
+}
+
+/// Whether another file gives one of its placeholders a value that can do harm, or no known one.
+fn overridden(entry: &Entry, own: &BTreeMap<&str, &Entry>, reader: &Reader) -> Option<Problem> {
+    let (mut open, mut seen, mut given) = (vec![entry], BTreeSet::new(), Vec::new());
+    while let Some(next) = open.pop() {
+        let names = next.value.split("${").skip(1).filter_map(|it| it.split([':', '}']).next());
+        for name in names.filter(|name| seen.insert(*name)) {
+            given.extend(reader.shared.setting(name));
+            open.extend(reader.shared.setting(name).map(|it| &it.1).chain(own.get(name).copied()));
+        }
+    }
+    let known = |(_, set): &(String, Entry)| {
+        let value = entry.with_value(&placeholders::fill(&set.value, Dialect::Compose, &|_| None));
+        (!value.value.is_empty() && !value.is_unresolved()).then_some(value)
+    };
+    let harmful = given.iter().find(|it| known(it).is_some_and(|it| deciding::is_open(&it)));
+    let (file, set) =
+        harmful.or(given.first().filter(|_| given.iter().all(|it| known(it).is_none())))?;
+    let is_logged = paths::base(file).contains("compose") && entry.key.ends_with("acks");
+    let (path, producer) = (shell::quoted(file), "grep -A 3 'ProducerConfig values'");
+    let command =
+        format!("`docker compose -f {path} logs | {producer} | highwater drill {path} -`");
+    let place = format!("{file}:{}", set.place.line);
+    Some(Problem::Overridden { name: entry.name(), place, command: is_logged.then_some(command) })
 }
 
 /// The binder's producer, and the topics that it creates. `required-acks` yields to all other ways

@@ -75,6 +75,11 @@ pub fn read(resources: &[Yaml], reader: &mut Reader) {
     }
     // The operator gives ids to the pools in the order of their names.
     pools.sort_by_key(|pool| pool.text_at("metadata.name"));
+    let names: Vec<Entry> =
+        pools.iter().filter_map(|pool| pool.entry_at("metadata.name")).collect();
+    if let Some([_, again]) = names.windows(2).find(|pair| pair[0].value == pair[1].value) {
+        reader.note(again.place, Problem::PoolTwice { name: again.value.clone() });
+    }
     for pool in &pools {
         let list = pool.at("spec.roles");
         let names = list.iter().flat_map(|list| list.items()).filter_map(Yaml::text);

@@ -1,8 +1,7 @@
 //! Which Compose files make a project together.
 
 use super::Files;
-use super::unread;
-use crate::formats::{self, deciding};
+use crate::formats::{self, deciding, others};
 use crate::paths;
 use crate::setup::Format;
 use std::collections::{BTreeMap, BTreeSet};
@@ -95,7 +94,7 @@ pub fn environments(files: &Files, own: &[usize]) -> Vec<usize> {
         let (name, mut keys) = (files.name(*file), deciding::assigned(files.inputs[*file].text));
         paths::base(name).contains(".env")
             && paths::base(name) != ".env"
-            && !unread::is_example(name)
+            && !others::is_example(name)
             && !own.contains(file)
             && paths::is_within(&files.folder(*file), &files.folder(own[0]))
             && keys.any(|key| variables.contains(key) || is_passed_on(key))

@@ -1,9 +1,10 @@
 //! Which files describe a cluster together, and which clients and topics belong to it.
 
 use super::{Files, Source, compose, unread};
+use crate::formats::{self, others};
 use crate::reader::{Choice, Reader};
-use crate::setup::{ClientKind, Format, Origin};
-use crate::{formats, paths};
+use crate::setup::{ClientKind, Format, Origin, Roles};
+use crate::{Problem, paths};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Files that belong together, with what they say.
@@ -19,8 +20,9 @@ pub struct Core {
     /// The ids of the nodes that have their settings here.
     ids: BTreeSet<u32>,
     peers: BTreeSet<String>,
-    /// The topics that they create or list.
-    topics: BTreeSet<String>,
+    brokers: u32,
+    /// The topics that they create or list, with their replicas.
+    topics: BTreeMap<String, u32>,
     labels: Vec<String>,
     has_weak_producer: bool,
 }
@@ -31,6 +33,8 @@ impl Core {
         let reader = files.read(&own, &Choice::default());
         let format = reader.files[0].format?;
         let described = reader.nodes.values().filter(|node| node.is_described);
+        let all = reader.nodes.values().chain(&reader.unnumbered);
+        let brokers = all.filter(|node| node.roles.value != Roles::Controller);
         let created =
             reader.topics.iter().filter(|it| it.replication_factor.origin != Origin::Assumed);
         let producers = reader.clients.iter().filter(|it| it.kind == ClientKind::Producer);
@@ -47,7 +51,8 @@ impl Core {
             is_named: files.is_named(own[0]),
             is_cluster: is_cluster(&reader) && !is_pool,
             ids: described.map(|node| node.id.value).collect(),
-            topics: created.map(|topic| topic.name.clone()).collect(),
+            brokers: brokers.count() as u32,
+            topics: created.map(|it| (it.name.clone(), it.replication_factor.value)).collect(),
             labels: own.iter().flat_map(|file| files.outlines[*file].labels.clone()).collect(),
             has_weak_producer: acks.any(|acks| acks.value != "all"),
             peers: reader.peers,
@@ -67,7 +72,11 @@ impl Core {
         let are_listings = self.format == Format::Listing && other.format == Format::Listing;
         self.is_loose() == other.is_loose() && !self.ids.is_disjoint(&other.ids)
             || has_peers && self.peers.is_disjoint(&other.peers)
-            || are_listings && !self.is_named && !self.topics.is_disjoint(&other.topics)
+            || are_listings && !self.is_named && self.repeats(other)
+    }
+
+    fn repeats(&self, other: &Core) -> bool {
+        other.topics.keys().any(|topic| self.topics.contains_key(topic))
     }
 
     fn take(&mut self, other: &Core) {
@@ -76,7 +85,8 @@ impl Core {
         self.files.extend(new);
         self.ids.extend(&other.ids);
         self.peers.extend(other.peers.iter().cloned());
-        self.topics.extend(other.topics.iter().cloned());
+        self.brokers += other.brokers;
+        self.topics.extend(other.topics.clone());
     }
 }
 
@@ -87,17 +97,17 @@ fn is_cluster(reader: &Reader) -> bool {
         || reader.may_have_nodes()
 }
 
-/// Each setup's files, in the order of their names.
-pub fn find(files: &Files, patches: &BTreeSet<usize>) -> Vec<Core> {
+/// Each setup's files, in the order of their names, and the files whose cluster isn't known.
+pub fn find(files: &Files, patches: &BTreeSet<usize>) -> (Vec<Core>, BTreeMap<usize, Problem>) {
     let (clusters, parts): (Vec<Core>, Vec<Core>) =
         pieces(files, patches).into_iter().partition(|it| it.is_cluster);
     let (loose, mut cores): (Vec<Core>, Vec<Core>) = clusters.into_iter().partition(Core::is_loose);
     join(loose, &mut cores);
-    attach(parts, &mut cores);
+    let unpaired = attach(parts, &mut cores);
     // Of files that were named, the later one counts.
     cores.iter_mut().filter(|core| core.is_named).for_each(|core| core.files.sort_unstable());
     cores.sort_by_cached_key(|core| (!core.is_named).then(|| core.name.clone()));
-    cores
+    (cores, unpaired)
 }
 
 /// The files that mean something only together, and then every other file by itself.
@@ -206,7 +216,8 @@ fn releases(files: &Files) -> Vec<(Vec<usize>, usize)> {
         found.into_iter().map(|it| (compose::with_references(files, &[it]), 1)).collect();
     let taken: BTreeSet<usize> = sets.iter().flat_map(|(own, _)| own.clone()).collect();
     let is_values = |file: &usize| match files.outlines[*file].format {
-        None => formats::is_values_file(files.name(*file)),
+        None if !formats::is_values_file(files.name(*file)) => false,
+        None => !others::is_of_other_chart(files.inputs[*file], &[]),
         format => format == Some(Format::HelmValues),
     };
     let all = (0..files.inputs.len()).filter(is_values).filter(|it| !taken.contains(it));
@@ -297,41 +308,64 @@ fn join(loose: Vec<Core>, cores: &mut Vec<Core>) {
 }
 
 /// Gives clients and topics to the nearest cluster. Those that are as near to several, or to none,
-/// are judged by themselves.
-fn attach(parts: Vec<Core>, cores: &mut Vec<Core>) {
-    let (mut rest, mut variants): (Vec<Core>, Vec<Core>) = Default::default();
-    for part in parts {
+/// are judged by themselves. Returns the files whose result depends on which cluster is theirs.
+fn attach(mut parts: Vec<Core>, cores: &mut Vec<Core>) -> BTreeMap<usize, Problem> {
+    let (mut rest, mut variants, mut unpaired): (Vec<Core>, Vec<Core>, BTreeMap<_, _>) =
+        Default::default();
+    // Node pools come first, so that the clusters have their sizes.
+    parts.sort_by_key(|part| part.brokers == 0);
+    for part in &parts {
         let is_meant = |core: &Core| {
             part.labels.is_empty() || part.labels.iter().any(|it| core.labels.contains(it))
         };
-        let depth = |core: &Core| {
-            (
-                paths::shared_depth(&core.folder, &part.folder),
-                paths::is_within(&part.folder, &core.folder),
-            )
-        };
+        let depth = |core: &Core| closeness(core, part);
         let best = cores.iter().filter(|core| is_meant(core)).map(depth).max();
         let mut nearest: Vec<&mut Core> =
             cores.iter_mut().filter(|it| is_meant(it) && Some(depth(it)) == best).collect();
         if part.labels.is_empty() && nearest.iter().any(|core| core.folder != nearest[0].folder) {
             nearest.clear();
         }
+        if depends_on_pairing(part, &parts, &nearest) {
+            let clusters = Vec::from_iter(nearest.iter().map(|core| &*core.name)).join(", ");
+            let problem = Problem::Unpaired { clusters };
+            unpaired.extend(part.files.iter().map(|file| (*file, problem.clone())));
+            continue;
+        }
         // One broker or one replica would hide the loss, and this cluster may not be the client's.
         let is_apart = part.has_weak_producer && !best.is_some_and(|(_, is_within)| is_within);
         let is_alone = nearest.is_empty() || is_apart;
-        nearest.into_iter().for_each(|core| add(core, &part, &mut variants));
+        nearest.into_iter().for_each(|core| add(core, part, &mut variants));
         match rest.first_mut() {
             _ if !is_alone => {}
-            Some(first) if first.labels == part.labels => add(first, &part, &mut variants),
-            _ => rest.push(part),
+            Some(first) if first.labels == part.labels => add(first, part, &mut variants),
+            _ => rest.push(part.clone()),
         }
     }
     cores.extend(variants.into_iter().chain(rest));
+    unpaired
+}
+
+fn closeness(core: &Core, part: &Core) -> (usize, bool) {
+    (paths::shared_depth(&core.folder, &part.folder), paths::is_within(&part.folder, &core.folder))
+}
+
+/// Whether a topic is too wide for only some of several clusters, or is weak in one of two files.
+fn depends_on_pairing(part: &Core, all: &[Core], clusters: &[&mut Core]) -> bool {
+    let [first, _, ..] = clusters else { return false };
+    let is_rival = |it: &&Core| {
+        it.labels.first() == part.labels.first() && closeness(first, it) == closeness(first, part)
+    };
+    part.topics.iter().any(|(name, own)| {
+        let fits = |core: &&mut Core| core.brokers == 0 || core.brokers >= *own;
+        let mut others = all.iter().filter(is_rival).filter_map(|it| it.topics.get(name));
+        clusters.iter().any(fits) && !clusters.iter().all(fits)
+            || others.any(|other| other != own && (1..3).contains(other.min(own)))
+    })
 }
 
 /// Two files that create the same topic are two setups.
 fn add(core: &mut Core, part: &Core, variants: &mut Vec<Core>) {
-    if part.is_named || core.topics.is_disjoint(&part.topics) {
+    if part.is_named || !core.repeats(part) {
         return core.take(part);
     }
     let mut variant = Core { name: format!("{} + {}", core.name, part.name), ..core.clone() };

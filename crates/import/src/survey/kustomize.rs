@@ -2,8 +2,7 @@
 
 use super::Files;
 use crate::paths;
-use crate::setup::Place;
-use crate::syntax::yaml::{self, Yaml};
+use crate::syntax::yaml::Yaml;
 use std::collections::BTreeSet;
 
 /// The keys with which a kustomization changes what it takes in.
@@ -46,10 +45,7 @@ impl Overlays {
         let mut overlays = Overlays { all: Vec::new(), names, patches: BTreeSet::new() };
         for (file, input) in files.inputs.iter().enumerate() {
             let is_own = paths::base(input.name).starts_with("kustomization.");
-            let parsed = is_own.then(|| yaml::parse(input.text, Place { file, line: 1 }).ok());
-            let Some(root) = parsed.flatten().and_then(|it| it.documents.into_iter().next()) else {
-                continue;
-            };
+            let Some(root) = is_own.then(|| files.yaml(file)).flatten() else { continue };
             let texts = |keys: &[&str]| -> Vec<String> {
                 let nodes = keys.iter().filter_map(|key| root.get(key));
                 nodes.flat_map(Yaml::flatten).map(|entry| entry.value).collect()

@@ -3,9 +3,13 @@
 use super::{Known, Source, Survey};
 use crate::drill::{DrillDoubt, DrillReport, DrillResult, DrillSetup};
 use crate::formats::others::Weight;
+use crate::script::shortened;
 use crate::{Problem, paths};
 use highwater_words::{Lang, count, texts};
 use std::collections::BTreeSet;
+
+/// Further places with the same cause are left out of a line.
+const PLACES_MAX: usize = 8;
 
 /// `has_room` says whether three replicas fit into every cluster that can pass.
 pub fn all(
@@ -70,7 +74,34 @@ pub fn all(
         whole.headline = t.cannot_tell_whole.to_owned();
     }
     whole.warnings.extend(survey.errors(lang));
-    DrillReport { setups, ..whole }
+    whole.covers.retain(|_| whole.passed);
+    let (missing, others): (Vec<_>, Vec<_>) =
+        whole.warnings.iter().cloned().partition(|it| whole.cannot_tell.contains(it));
+    let cannot_tell = by_cause(&whole.cannot_tell, lang);
+    let stands_for = |line: &&String| missing.iter().any(|it| line.starts_with(it));
+    let warnings =
+        cannot_tell.iter().filter(stands_for).cloned().chain(by_cause(&others, lang)).collect();
+    DrillReport { setups, cannot_tell, warnings, ..whole }
+}
+
+/// One line for those that differ only in their place, and in the name with which they begin.
+fn by_cause(lines: &[String], lang: Lang) -> Vec<String> {
+    let mut causes: Vec<(&str, &String, Vec<String>)> = Vec::new();
+    for line in lines {
+        let (place, said) = line.split_once(": ").unwrap_or(("", line));
+        let named = said.strip_prefix('`').and_then(|it| it.split_once('`'));
+        let cause = named.map_or(said, |(_, rest)| rest);
+        match causes.iter_mut().find(|it| it.0 == cause) {
+            Some((.., others)) => others
+                .push(place.to_owned() + &named.map_or(String::new(), |it| format!(" `{}`", it.0))),
+            None => causes.push((cause, line, Vec::new())),
+        }
+    }
+    let line = |(_, first, others): (_, &String, Vec<String>)| match others.is_empty() {
+        true => first.clone(),
+        false => texts(lang).drill.likewise(first, &shortened(others.into_iter(), PLACES_MAX)),
+    };
+    causes.into_iter().map(line).collect()
 }
 
 /// A setup's cell in the table.
@@ -105,6 +136,7 @@ fn several(reports: Vec<DrillReport>, setups: &[DrillSetup], lang: Lang) -> Dril
     let mut whole = DrillReport::empty(kafka, result, headline, t.setups(&all));
     for (report, setup) in reports.into_iter().zip(setups) {
         let named = |text: String| t.of_setup(&setup.name, &text);
+        whole.covers.extend(report.covers.into_iter().next().map(named));
         whole.findings.extend(report.findings);
         whole.doubts.extend(report.doubts);
         whole.trials.extend(report.trials);
@@ -119,6 +151,7 @@ fn several(reports: Vec<DrillReport>, setups: &[DrillSetup], lang: Lang) -> Dril
         whole.not_judged.extend(report.not_judged);
         whole.warnings.extend(report.warnings);
     }
+    whole.covers.push(t.code_can_differ.to_owned());
     for lines in [&mut whole.cannot_tell, &mut whole.not_judged, &mut whole.warnings] {
         let mut seen = BTreeSet::new();
         lines.retain(|line| seen.insert(line.clone()));

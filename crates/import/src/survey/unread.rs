@@ -1,14 +1,14 @@
 //! The files that are in no setup, and whether they can decide the result.
 
 use super::kustomize::Overlays;
-use super::{Files, Source};
-use crate::formats::{deciding, others};
+use super::{Files, Group, Source, compose, render};
+use crate::formats::{deciding, is_values_file, others};
 use crate::reader::Choice;
 use crate::setup::{Format, Place};
 use crate::syntax::placeholders::only_name;
 use crate::syntax::{Entry, shell};
 use crate::{Input, Note, Problem, paths};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The words before the path of a file with variables.
 pub const LOADING: [&str; 4] = ["--env-file", "source", ".", "include"];
@@ -19,8 +19,14 @@ pub struct Unread {
     pub weight: others::Weight,
 }
 
-/// Those that are about Kafka or were named. `used` are the files of the setups.
-pub fn find(files: &Files, used: &BTreeSet<usize>, overlays: &Overlays) -> Vec<Unread> {
+/// Those that are about Kafka or were named. `unpaired` are left out of the setups on purpose.
+pub fn find(
+    files: &Files,
+    groups: &[Group],
+    overlays: &Overlays,
+    unpaired: &BTreeMap<usize, Problem>,
+) -> Vec<Unread> {
+    let used: &BTreeSet<usize> = &groups.iter().flat_map(|it| &it.files).copied().collect();
     let overlaid = overlays.changing(used);
     let variables = [Format::Terraform, Format::Compose].map(|format| {
         let own = files.of_format(format).filter(|it| used.contains(it));
@@ -33,53 +39,54 @@ pub fn find(files: &Files, used: &BTreeSet<usize>, overlays: &Overlays) -> Vec<U
         let is_own = format == Some(Format::Script)
             || text.contains("\"not_judged\"")
             || paths::base(name).starts_with("kustomization.") && !text.contains("helmCharts");
-        let problem = match files.is_named(file) {
-            _ if overlaid.contains(&file) => Problem::Overlay,
-            false if is_own || overlays.patches.contains(&file) || is_example(name) => return None,
-            false if is_layer(files, file, used) || sets(files, file, &variables, &loaded) => {
-                Problem::Layer
+        let refused = |problem| Some(Unread { file, problem, weight: others::Weight::Deciding });
+        let rendered = |commands| Problem::Unrendered { commands };
+        let is_aside = is_own || overlays.patches.contains(&file) || others::is_example(name);
+        let lacks_variables = || !variables[1].is_empty() && lacks_variables(files, text);
+        match files.is_named(file) {
+            _ if let Some(problem) = unpaired.get(&file) => return refused(problem.clone()),
+            _ if overlaid.contains(&file) => return refused(rendered(render::overlay(name))),
+            false if is_aside => return None,
+            _ if let Some(it) = render::layer(files, file, groups) => return refused(rendered(it)),
+            false if sets(files, file, &variables, &loaded) => {
+                return refused(render::variables(files, file).map_or(Problem::Layer, rendered));
             }
-            false if !variables[1].is_empty() && lacks_variables(files, text) => Problem::Layer,
+            false if overrides(files, file, used) || lacks_variables() => {
+                return refused(Problem::Layer);
+            }
             false if !others::mentions_kafka(name, text) => return None,
-            _ => {
-                let mut notes = files.read(&[file], &Choice::default()).take_notes().into_iter();
-                notes.find(Note::is_error).map_or(Problem::Unrecognised, |note| note.problem)
-            }
-        };
-        let weight = match (&problem, files.sources[file]) {
-            (Problem::Overlay | Problem::Layer, _) | (_, Source::Named) => others::Weight::Deciding,
+            _ => {}
+        }
+        let mut notes = files.read(&[file], &Choice::default()).take_notes().into_iter();
+        let problem = notes.find(Note::is_error).map_or(Problem::Unrecognised, |note| note.problem);
+        let weight = match files.sources[file] {
+            Source::Named => others::Weight::Deciding,
             _ if is_tool(files, file) => others::Weight::Tool,
             _ => others::weight(text, matches!(format, Some(Format::Compose | Format::Kubernetes))),
         };
-        Some(Unread { file, problem, weight })
+        let is_charts =
+            problem == Problem::Template || problem == Problem::OwnKeys && is_values_file(name);
+        let commands = is_charts.then(|| render::own_chart(files, file)).flatten();
+        Some(Unread { file, problem: commands.map_or(problem, rendered), weight })
     };
     (0..files.inputs.len()).filter(|file| !used.contains(file)).filter_map(unread).collect()
 }
 
-/// Whether a file only shows which variables there are.
-pub fn is_example(name: &str) -> bool {
-    let name = paths::base(name);
-    name.contains(".env")
-        && ["example", "sample", "template", "dist"].iter().any(|it| name.contains(it))
-}
-
-/// Whether a file may be a layer of Helm's values or Terraform's variables.
-fn is_layer(files: &Files, file: usize, used: &BTreeSet<usize>) -> bool {
-    let (name, text) = (paths::base(files.name(file)), files.inputs[file].text);
-    let has = |format, is_above: bool| {
-        let is_near = |it: &usize| paths::is_within(&files.folder(file), &files.folder(*it));
-        let mut own = used.iter().filter(|it| files.outlines[**it].format == Some(format));
-        own.any(|it| !is_above || is_near(it))
-    };
-    let is_values = |line: &str| ["kafka:", "controller:", "broker:"].contains(&line.trim_end());
-    match name {
-        "terragrunt.hcl" => text.contains("inputs") && has(Format::Terraform, false),
-        _ if name.ends_with(".tfvars.json") => has(Format::Terraform, true),
-        _ => {
-            text.contains(" replicaCount:")
-                && text.lines().any(is_values)
-                && has(Format::HelmValues, true)
+/// Whether a file may override Terraform's variables, or the number of Compose's nodes.
+fn overrides(files: &Files, file: usize, used: &BTreeSet<usize>) -> bool {
+    let Input { name, text } = files.inputs[file];
+    let mut modules = files.of_format(Format::Terraform).filter(|it| used.contains(it));
+    match paths::base(name) {
+        "terragrunt.hcl" => text.contains("inputs") && modules.next().is_some(),
+        _ if name.ends_with(".tfvars.json") => {
+            modules.any(|it| paths::is_within(&files.folder(file), &files.folder(it)))
         }
+        _ if text.contains("--scale") => {
+            let text = text.replace("--scale=", "--scale ");
+            let mut nodes = compose::projects(files).into_iter().flat_map(|it| files.servers(&it));
+            nodes.any(|node| text.contains(&format!("--scale {node}=")))
+        }
+        _ => false,
     }
 }
 

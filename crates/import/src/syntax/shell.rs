@@ -167,6 +167,12 @@ pub fn assigned(option: Entry, variables: &[Entry]) -> Entry {
     if filled.is_unresolved() || other.is_some() { option } else { filled }
 }
 
+/// The same with the variables of a script or a Makefile.
+pub fn assigned_in(option: Entry, text: &str, start: Place) -> Entry {
+    let variables = assignments(&text.replace("?=", "=").replace(":=", "="), start);
+    assigned(option.with_value(&option.value.replace("$(", "${").replace(')', "}")), &variables)
+}
+
 /// The scripts and the properties that a text names.
 pub fn paths(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|c: char| c.is_whitespace() || "\"';&|<>=()".contains(c));
@@ -195,4 +201,14 @@ pub fn loaded<'a>(text: &'a str, words: &[&str]) -> Vec<&'a str> {
         }));
     }
     paths
+}
+
+/// A word as a shell takes it. An empty one is the working folder.
+pub fn quoted(word: &str) -> String {
+    shlex::try_quote(if word.is_empty() { "." } else { word }).unwrap_or_default().into_owned()
+}
+
+/// A command whose output is drilled, as code in a message.
+pub fn drilled(command: &str) -> String {
+    format!("`{command} | highwater drill -`")
 }

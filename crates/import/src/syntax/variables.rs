@@ -1,5 +1,9 @@
-//! Which variables have several uses. A change of one setting must leave such a variable alone.
+//! What all files together say of variables: which have several uses, and what they are set to.
 
+use super::Entry;
+use crate::formats::{deciding, others};
+use crate::setup::Place;
+use crate::spelling::letters;
 use crate::{FILE_MAX, Input, paths};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -7,9 +11,14 @@ use std::rc::Rc;
 /// Lines that only print or check a value.
 const READ_ONLY: [&str; 5] = ["#", "echo ", "printf ", "condition ", "error_message "];
 
-/// The variables that give their value to keys with different names.
 #[derive(Clone, Default, Debug)]
-pub struct Shared(Rc<BTreeSet<String>>);
+pub struct Shared {
+    /// The variables that give their value to keys with different names. A change of one setting
+    /// must leave them alone.
+    several: Rc<BTreeSet<String>>,
+    /// The variables and options that a program may get, each with the name of its file.
+    given: Rc<Vec<(String, Entry)>>,
+}
 
 impl Shared {
     pub fn of(inputs: &[Input]) -> Shared {
@@ -22,12 +31,25 @@ impl Shared {
                 }
             }
         }
-        Shared(Rc::new(shared))
+        let is_variable = |key: &str| key.starts_with('-') || !key.contains(char::is_lowercase);
+        let of_file = |Input { name, text }: &Input| {
+            let own = deciding::pairs(text, Place { file: 0, line: 1 }, is_variable);
+            Vec::from_iter(own.into_iter().map(|entry| ((*name).to_owned(), entry)))
+        };
+        let files =
+            inputs.iter().filter(|it| !first_keys.is_empty() && !others::is_example(it.name));
+        Shared { several: Rc::new(shared), given: Rc::new(files.flat_map(of_file).collect()) }
+    }
+
+    /// What sets a placeholder of Spring or Quarkus: `APP_ACKS` and `-Dapp.acks` are `app.acks`.
+    pub fn setting(&self, placeholder: &str) -> impl Iterator<Item = &(String, Entry)> + use<'_> {
+        let name = letters(placeholder);
+        self.given.iter().filter(move |(_, it)| letters(it.key.trim_start_matches("-D")) == name)
     }
 
     /// `variable` is a name that `file` refers to, such as `COPIES` or `var.copies`.
     pub fn contains(&self, file: &str, variable: &str) -> bool {
-        self.0.contains(&scoped(file, variable))
+        self.several.contains(&scoped(file, variable))
     }
 }
 

@@ -5,18 +5,18 @@ use crate::surveys::{patched, report, within};
 use highwater_import::drill::DrillResult;
 use highwater_import::{Input, survey};
 
-const PASS: &str = "pass";
-const OPEN: &str = "can't tell";
-const SAFE: &str = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n  KAFKA_MIN_INSYNC_REPLICAS: 2";
+pub const PASS: &str = "pass";
+pub const OPEN: &str = "can't tell";
+pub const SAFE: &str = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n  KAFKA_MIN_INSYNC_REPLICAS: 2";
 const QUORUM: &str = "controller.quorum.voters=1@n1:9093,2@n2:9093,3@n3:9093";
 
-fn repository(files: &[(&str, &str)]) -> Files {
+pub fn repository(files: &[(&str, &str)]) -> Files {
     within("repo", &files.iter().map(|(name, text)| (name.to_string(), text.to_string())).collect())
 }
 
 /// `expected` is [`PASS`], [`OPEN`], or the cause of the first finding.
 #[track_caller]
-fn check(files: &[(&str, &str)], expected: &str) {
+pub fn check(files: &[(&str, &str)], expected: &str) {
     let report = report(&repository(files), None);
     let answer = match report.result {
         DrillResult::Passed => PASS.to_owned(),
@@ -28,7 +28,7 @@ fn check(files: &[(&str, &str)], expected: &str) {
 }
 
 /// Three combined nodes. `#` in `keys` stands for a node's id.
-fn compose(variables: &str, keys: &str) -> String {
+pub fn compose(variables: &str, keys: &str) -> String {
     let node = format!(
         "  n#:\n    image: apache/kafka:4.0.0\n    {keys}\n    \
          environment: {{ <<: *all, KAFKA_NODE_ID: # }}\n"

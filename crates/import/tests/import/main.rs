@@ -8,6 +8,7 @@ mod drills;
 mod limits;
 mod patches;
 mod random;
+mod refusals;
 mod saving;
 mod secrets;
 mod skipped;

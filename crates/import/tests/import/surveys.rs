@@ -34,6 +34,7 @@ fn cases_have_their_answers_and_patches() {
         lines.extend(
             first.setups.iter().map(|it| format!("  {}: {}; {}", it.name, it.summary, it.setup)),
         );
+        lines.extend(first.covers.first().cloned());
         lines.extend(first.broken.iter().cloned());
         lines.extend(first.findings.iter().map(|it| format!("* {:?}: {}", it.cause, it.title)));
         lines.extend(first.cannot_tell.iter().map(|it| format!("? {it}")));
