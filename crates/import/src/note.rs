@@ -165,6 +165,7 @@ impl Problem {
         parts.collect::<Vec<_>>().join(" ")
     }
 
+    #[expect(clippy::too_many_lines, reason = "a flat match over all problems")]
     pub fn message(&self, lang: Lang) -> String {
         let t = texts(lang).import;
         let n = |number: &dyn ToString| number.to_string();

@@ -26,7 +26,8 @@ fn strimzi(name: &str, nodes: u8) -> String {
 
 fn pool(cluster: &str, nodes: u8) -> String {
     format!(
-        "kind: KafkaNodePool\nmetadata: {{ name: a, labels: {{ strimzi.io/cluster: {cluster} }} }}\n\
+        "kind: KafkaNodePool\n\
+         metadata: {{ name: a, labels: {{ strimzi.io/cluster: {cluster} }} }}\n\
          spec: {{ replicas: {nodes}, roles: [broker, controller] }}\n"
     )
 }
