@@ -107,6 +107,7 @@ fn script(Reply { answer, sentence, .. }: &Reply) -> Result<&str, Failure> {
 
 pub fn print(reply: &Reply, out: &mut impl Write) -> io::Result<()> {
     let (answer, headings) = (&reply.answer, &reply.answer.headings);
+    reply.closest.iter().try_for_each(|question| writeln!(out, "{question}"))?;
     if let Some(lead) = reply.lead() {
         writeln!(out, "{lead}{}", if answer.is_empty() { "" } else { "\n" })?;
     }

@@ -14,6 +14,12 @@ const EXAMPLES_MAX: usize = 5;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Answer"))]
 pub struct Reply {
+    /// The stored question that is answered. It can differ from what was asked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub question: Option<String>,
+    /// The same, as it is shown above the answer.
+    #[serde(skip)]
+    pub closest: Option<String>,
     /// The answer to a question in words.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sentence: Option<String>,
@@ -149,7 +155,10 @@ pub fn ask(text: &str, lang: Lang) -> Reply {
     let is_new = |it: &Example| entries.iter().all(|entry| entry.example.as_ref() != Some(it));
     let examples = fit.examples.into_iter().map(|preset| worked(preset, lang)).filter(is_new);
     let examples = examples.take(EXAMPLES_MAX).collect();
+    let question = fit.question.filter(|_| !is_error);
     Reply {
+        question: question.map(str::to_owned),
+        closest: question.map(|it| shared("closest", lang).replace("{}", it)),
         sentence: fit.sentence.filter(|_| !is_error),
         unknown: unknown.map(|quote| shared("unknown", lang).replace("{}", &quote)),
         answer: Answer { entries, examples, headings: headings(lang) },

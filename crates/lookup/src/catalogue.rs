@@ -22,8 +22,7 @@ const SHARED: &str = include_str!("../catalogue/shared.txt");
 
 /// Keys of spellings that give no client away.
 const SOURCES: [&str; 3] = ["any", "broker", "metric"];
-const FIELDS: [&str; 10] =
-    ["asks", "en", "hans", "hant", "weight", "write", "causes", "checks", "example", "no-example"];
+const FIELDS: &str = "question asks en hans hant weight write causes checks example no-example";
 
 pub struct Catalogue {
     pub errors: Vec<Error>,
@@ -67,7 +66,7 @@ fn read() -> Catalogue {
 
 fn spellings(section: Section) -> Vec<(Option<Client>, &'static str)> {
     let mut spellings = Vec::new();
-    for (key, value) in section.lines().filter(|(key, _)| !FIELDS.contains(key)) {
+    for (key, value) in section.lines().filter(|(key, _)| FIELDS.split(' ').all(|it| it != *key)) {
         let client = Client::from_word(key);
         assert!(client.is_some() || SOURCES.contains(&key), "[{}] has `{key}`", section.id);
         spellings.extend(value.split(" | ").map(|spelling| (client, spelling)));

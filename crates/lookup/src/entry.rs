@@ -42,6 +42,11 @@ impl Error {
         self.weight == Weight::Wrapper
     }
 
+    /// Whether it is a failure of the machine, or proves a loss.
+    pub fn is_grave(&self) -> bool {
+        self.weight >= Weight::Cause
+    }
+
     pub fn example(&self) -> Option<Demonstration> {
         self.example.ok()
     }

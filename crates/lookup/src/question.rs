@@ -4,7 +4,7 @@
 use crate::catalogue;
 use crate::entry::Error;
 use crate::sections::{Section, sections};
-use crate::vocabulary::{Kind, Term, terms};
+use crate::vocabulary::{Kind, Term, terms, with_whole_names};
 use highwater_scenario::keys;
 use highwater_scenario::presets::{self, Preset};
 use highwater_words::{Lang, is_ideograph};
@@ -21,6 +21,7 @@ const BESIDE_SETTING_MAX: usize = 3;
 
 #[derive(Default)]
 pub struct Fit {
+    pub question: Option<&'static str>,
     pub sentence: Option<String>,
     /// The entry for a symptom such as a full disk.
     pub error: Option<&'static Error>,
@@ -83,11 +84,13 @@ impl Candidate {
     }
 
     fn fit(&self, lang: Lang) -> Fit {
+        let question = self.section.needed("question").split(" | ").nth(lang as usize);
         if self.error.is_some() {
-            return Fit { error: self.error, ..Fit::default() };
+            return Fit { question, error: self.error, ..Fit::default() };
         }
         let ids = self.section.title.split_whitespace();
         Fit {
+            question,
             sentence: Some(self.section.sentence().get(lang).to_owned()),
             error: None,
             examples: ids.map(|id| presets::find(id).expect("it is an example")).collect(),
@@ -105,7 +108,8 @@ pub fn is_prose(text: &str) -> bool {
         line.contains(is_ideograph) || line.split_whitespace().count() > 3 && !line.contains('#')
     };
     let lines = || text.lines().filter(|line| !line.trim().is_empty());
-    let is_log = || ["[", "|", "{", "ERROR", "WARN", "INFO"].iter().any(|it| text.contains(it));
+    let is_log =
+        || ["[", "|", "{", "ERROR", "WARN", "INFO", "Local: "].iter().any(|it| text.contains(it));
     let is_file_name = !text.contains(' ') && (text.ends_with(".log") || text.ends_with(".txt"));
     !text.is_empty()
         && !is_file_name
@@ -114,7 +118,8 @@ pub fn is_prose(text: &str) -> bool {
         && (lines().count() == 1 || 2 * lines().filter(is_sentence).count() >= lines().count())
 }
 
-pub fn fit(text: &str, lang: Lang) -> Fit {
+pub fn fit(written: &str, lang: Lang) -> Fit {
+    let text = &with_whole_names(written);
     let mut asked = terms(text);
     // `Kafka` is the subject only of a question that has no other.
     if asked.is_empty() && text.to_ascii_lowercase().contains("kafka") {
@@ -125,7 +130,7 @@ pub fn fit(text: &str, lang: Lang) -> Fit {
         let title = preset.title.get(lang);
         let joint = if title.ends_with(['?', '？']) { " " } else { ": " };
         let sentence = [title, joint, preset.summary.get(lang)].concat().replace("？ ", "？");
-        Fit { sentence: Some(sentence), error: None, examples: vec![preset] }
+        Fit { sentence: Some(sentence), examples: vec![preset], ..Fit::default() }
     });
     let setting = setting(text, &asked, lang);
     let found = titled.or_else(|| best(text, &asked).map(|it| it.fit(lang)));
@@ -134,8 +139,10 @@ pub fn fit(text: &str, lang: Lang) -> Fit {
         (Some(found), Some((name, _))) if found.sentence.iter().any(|it| it.contains(name)) => {
             found
         }
-        (_, Some((_, said))) => Fit { sentence: Some(said), error: None, examples: searched },
-        (None, None) if is_term(text) => Fit { examples: searched, ..Fit::default() },
+        (_, Some((_, said))) => Fit { sentence: Some(said), examples: searched, ..Fit::default() },
+        (None, None) if is_term(text) && text == written => {
+            Fit { examples: searched, ..Fit::default() }
+        }
         (None, None) => Fit::default(),
     }
 }
@@ -158,7 +165,7 @@ fn best(text: &str, asked: &[Term]) -> Option<&'static Candidate> {
 }
 
 fn is_title(asked: &[Term], preset: &Preset, lang: Lang) -> bool {
-    asked.len() > 2 && terms(preset.title.get(lang)) == asked
+    asked.len() > 2 && terms(&with_whole_names(preset.title.get(lang))) == asked
 }
 
 /// The name of a setting and what it does, if the text asks for no more than that.
@@ -199,8 +206,10 @@ mod tests {
             let id = it.section.id;
             assert!(it.patterns.iter().flatten().all(|part| !part.is_empty()), "{id}");
             let [english, chinese @ ..] = Lang::ALL.map(|(lang, _)| {
-                let text = it.fit(lang).sentence.unwrap_or_default();
-                assert!(text.is_empty() || crate::language(&text, Lang::En) == lang, "{text}");
+                let Fit { question, sentence, .. } = it.fit(lang);
+                let is_entry = sentence.is_none();
+                let text = [question.expect(id), &sentence.unwrap_or_default()].join(" ");
+                assert!(is_entry || crate::language(&text, Lang::En) == lang, "{text}");
                 let code = text.split('`').skip(1).step_by(2).map(str::to_owned);
                 code.collect::<std::collections::BTreeSet<_>>()
             });

@@ -2,6 +2,7 @@
 
 use crate::chinese::simplified;
 use crate::sections::sections;
+use highwater_scenario::keys;
 use highwater_words::is_ideograph;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -56,6 +57,21 @@ static PHRASES: LazyLock<BTreeMap<String, Term>> = LazyLock::new(|| {
     }
     phrases
 });
+
+/// Makes one word of each identifier, such as `Local_Inconsistent`, since its parts are no prose.
+/// Kafka's own settings, topics and terms stay as they are.
+pub fn with_whole_names(text: &str) -> String {
+    const JOINTS: [char; 3] = ['_', '.', ':'];
+    let words = text.split_inclusive(|c: char| !c.is_ascii_alphanumeric() && !JOINTS.contains(&c));
+    let whole = |word: &str| {
+        let name = word.trim_matches(|c: char| !c.is_ascii_alphanumeric());
+        let is_term = name == name.to_lowercase() && PHRASES.contains_key(&pieces(name).join(" "));
+        let is_own = is_term || keys::find(name).is_some() || word.starts_with("__");
+        let stays = is_own || !name.starts_with(char::is_alphabetic);
+        if stays { word.to_owned() } else { word.replace(name, &name.replace(JOINTS, "")) }
+    };
+    words.map(whole).collect()
+}
 
 /// Each term of a text once, without fillers and numbers. The longest phrase counts.
 pub fn terms(text: &str) -> Vec<Term> {

@@ -115,6 +115,43 @@ fn a_long_description_is_answered() {
 }
 
 #[test]
+fn an_answer_comes_with_the_question_that_it_is_for() {
+    let restart = "We restart the brokers every Sunday, and then the consumer receives everything \
+                   instead of only new records";
+    for (text, question) in [
+        (restart, "How do I restart or upgrade brokers safely?"),
+        ("Does Kafka write to disk before it acknowledges?", "What does `acks` mean?"),
+        ("How long does a leader election take?", "Which replica is elected leader?"),
+        ("the broker's disk is full", "What if a broker's disk is full?"),
+        ("what is read_committed?", "Why does an open transaction hold consumers back?"),
+    ] {
+        let reply = ask(text, Lang::En);
+        assert_eq!(reply.question.as_deref(), Some(question));
+        assert_eq!(reply.closest, Some(format!("Closest question: {question}")));
+    }
+    assert_eq!(ask("No space left on device", Lang::En).question, None);
+}
+
+#[test]
+fn an_identifier_is_no_prose() {
+    for text in [
+        "Local_Inconsistent",
+        "What does Local_Inconsistent mean?",
+        "Local: Inconsistent state",
+        "ERR__LEADER_LAGS",
+        "shop.orders.consumer",
+        "Producer::flush",
+    ] {
+        assert!(ask(text, Lang::En).is_empty(), "{text}");
+    }
+}
+
+#[test]
+fn a_read_only_file_system_is_no_matter_of_permissions() {
+    assert_eq!(ids("java.io.IOException: Read-only file system"), ["read-only"]);
+}
+
+#[test]
 fn titles_and_settings_are_answered() {
     for preset in highwater_scenario::presets::all() {
         for (lang, _) in Lang::ALL {

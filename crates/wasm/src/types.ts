@@ -1958,6 +1958,8 @@ export interface LookupAnswer {
   /** Examples that fit a question or a term, the best first, without those of the entries. */
   examples: LookupExample[];
   headings: LookupHeadings;
+  /** The stored question that is answered. It can differ from what was asked. */
+  question?: string;
   /** The answer to a question in words. */
   sentence?: string;
   /** A sentence that quotes an innermost exception which no entry explains. */

@@ -31,6 +31,9 @@ pub fn answer(reply: &Reply, lang: Lang) -> Answer {
             answer.details.insert(0, heading);
         }
     }
+    if let Some(question) = reply.closest.clone() {
+        answer.details.insert(0, std::mem::replace(&mut answer.sentence, question));
+    }
     answer.details.extend(reply.remark().map(str::to_owned));
     answer
 }
