@@ -99,7 +99,6 @@ pub enum Kind {
     NoDisks,
     /// A follower stops fetching a partition after an error, such as a batch above its limit.
     GivesUp,
-    TooLarge,
     /// A replica's high watermark.
     Watermark,
     /// A truncation that removes nothing.
@@ -109,6 +108,8 @@ pub enum Kind {
     /// There are too few brokers to create the topic of groups, or that of transactions.
     NoOffsets,
     NoTransactions,
+    /// It follows the last line of a process, and isn't Kafka's. No row has this kind.
+    After,
     /// A warning that says nothing beyond the lines around it.
     Routine,
 }
@@ -117,7 +118,7 @@ impl Kind {
     /// Whether it reports a problem with a partition.
     pub fn is_error(self) -> bool {
         use Kind::*;
-        matches!(self, Refused | Backwards | Ahead | TooFew | NoCandidate | TooLarge)
+        matches!(self, Refused | Backwards | Ahead | TooFew | NoCandidate)
     }
 
     /// Whether a node can log it several times a second.
@@ -132,27 +133,7 @@ impl Kind {
     /// Whether it is reported as it is, and is no part of a node's or a partition's history.
     pub fn is_remark(self) -> bool {
         use Kind::*;
-        matches!(self, Keeps | Deleted | ClusterId | Missed | NoOffsets | NoTransactions)
-    }
-
-    /// Whether a cluster in which nothing fails or stops never logs it.
-    pub fn is_disturbance(self) -> bool {
-        use Kind::*;
-        matches!(
-            self,
-            Shrinks
-                | Proposes
-                | Truncates
-                | Fences
-                | Recovers
-                | Stopping
-                | AsksToStop
-                | FetchFails
-                | GivesUp
-                | NoZooKeeper
-                | Expired
-                | DiskFailed
-        )
+        matches!(self, Keeps | Deleted | ClusterId | Missed | NoOffsets | NoTransactions | After)
     }
 }
 
@@ -187,6 +168,7 @@ pub struct Values {
     pub topic_id: Option<String>,
     pub group: Option<String>,
     pub cluster: Option<String>,
+    pub text: Box<str>,
     /// The broker that the line is about, if that isn't the node that wrote it.
     pub broker: Option<u32>,
     pub leader: Leader,
@@ -283,7 +265,7 @@ pub struct File {
     pub flaw: Option<Flaw>,
     /// It has text, but no entry of a log.
     pub is_other: bool,
-    /// Its text, if it is small and has no known line. It may have settings, or a client's error.
+    /// Its text, if it is small and no log. It may have settings, or a client's error.
     pub text: Option<String>,
 }
 
@@ -298,6 +280,13 @@ pub struct Stream {
     pub activity: Vec<(Option<u32>, Activity)>,
     /// The first `KafkaConfig values:`, with its line.
     pub config: Option<(u32, String)>,
+    /// Whether it has a known line.
+    pub is_kafka: bool,
+    /// The time of Kafka's last line, and what has followed it: first what may be an ending.
+    pub last: Millis,
+    pub after: Vec<(bool, Place, String)>,
+    /// Whether an image has begun to launch the next process.
+    pub is_launching: bool,
 }
 
 /// What a [`Reader`](crate::Reader) has kept.

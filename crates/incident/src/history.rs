@@ -22,13 +22,12 @@ mod window;
 mod writers;
 
 use crate::fact::{Fact, File, Kind, Logs, Writer};
-use crate::read::Level;
+use crate::read::Notice;
 use crate::time::{DAY, Millis};
 use cluster::Cluster;
 use coverage::Coverage;
 use events::Event;
 use faults::Fault;
-use notices::Notice;
 use partitions::Partition;
 use quorum::{Election, NoMajority};
 use std::collections::{BTreeMap, BTreeSet};
@@ -53,8 +52,8 @@ pub struct Incident {
     pub(crate) coverage: Coverage,
     /// As in [`writers::Writers`].
     pub(crate) sharing: BTreeSet<u32>,
-    /// Whether a known line shows that anything failed or stopped.
-    pub(crate) is_disturbed: bool,
+    /// The times of the starts that failed.
+    pub(crate) failed: Vec<Span>,
     pub(crate) holes: Vec<holes::Hole>,
     /// Warnings and errors as they were read, and in their groups.
     pub(crate) logged: crate::read::Notices,
@@ -90,13 +89,11 @@ impl Incident {
         let partitions = partitions::of(&facts, &events, &cluster);
         let notices = notices::of(&logs.notices, &logs.files);
         let is_told = |it: &Fact| {
-            it.kind.is_remark() || matches!(it.kind, Kind::Seeks | Kind::NoMajority | Kind::Stalls)
-        };
-        let is_quoted = |it: &Notice| {
-            it.error.is_some() || it.first.exception.is_some() || it.first.level == Level::Error
+            it.kind.is_remark() && it.kind != Kind::After
+                || matches!(it.kind, Kind::Seeks | Kind::NoMajority | Kind::Stalls)
         };
         let is_empty = partitions.is_empty() && events.is_empty() && elections.is_empty();
-        if is_empty && !facts.iter().any(is_told) && !notices.iter().any(is_quoted) {
+        if is_empty && !facts.iter().any(is_told) && !notices.iter().any(Notice::is_error) {
             return None;
         }
         let times =
@@ -107,7 +104,7 @@ impl Incident {
             repeated: logs.repeated,
             unordered: logs.unordered,
             sharing: writers.sharing,
-            is_disturbed: facts.iter().any(|fact| fact.kind.is_disturbance() || fact.era > 0),
+            failed,
             holes: Vec::new(),
             logged: logs.notices,
             notices,
@@ -119,7 +116,10 @@ impl Incident {
             skews,
             anonymous: facts
                 .iter()
-                .filter(|fact| fact.writer == Writer::Unknown && fact.kind != Kind::StartFails)
+                .filter(|fact| {
+                    fact.writer == Writer::Unknown
+                        && !matches!(fact.kind, Kind::StartFails | Kind::After)
+                })
                 .count(),
             partitions,
             events,
@@ -130,8 +130,8 @@ impl Incident {
         incident.cluster.add_nodes(&incident.partitions, &incident.events, &incident.elections);
         incident.coverage.servers.retain(|node| !incident.sharing.contains(node));
         if incident.has_times() {
-            incident.holes = holes::of(&incident, &facts, &failed);
-            incident.faults = faults::of(&incident, &facts, &failed);
+            incident.holes = holes::of(&incident, &facts);
+            incident.faults = faults::of(&incident, &facts);
             incident.no_majority = quorum::without_majority(&incident, &facts);
         }
         match logs.window {
@@ -153,11 +153,6 @@ impl Incident {
     /// Whether the logs have a leader or an ISR of any partition.
     pub fn has_states(&self) -> bool {
         self.partitions.iter().any(|partition| !partition.states.is_empty())
-    }
-
-    /// Whether the lines tell no history, as those of a client.
-    pub(crate) fn is_only_errors(&self) -> bool {
-        self.files.iter().all(|file| file.known == 0)
     }
 }
 

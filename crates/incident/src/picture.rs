@@ -3,6 +3,7 @@
 use crate::fact::Leader;
 use crate::history::events::What;
 use crate::history::faults::{Cause, Fault};
+use crate::history::outages::Outage;
 use crate::history::partitions::Partition;
 use crate::history::risks::total;
 use crate::history::states::State;
@@ -59,7 +60,8 @@ impl Incident {
                 self.unclean_elections(it).len(),
                 !it.continuity.resets.is_empty(),
             );
-            let outages = [self.without_working_leader(it), self.below_minimum(it)];
+            let outages =
+                [self.outages(Outage::LeaderDown, it), self.outages(Outage::BelowMinimum, it)];
             Reverse((
                 risks,
                 outages.map(|spans| total(&spans)),
@@ -322,12 +324,12 @@ impl Charts<'_> {
     }
 
     fn availability(&self, of: &Partition, partition: PartitionId) -> Availability {
-        let stuck = self.intervals(self.incident.below_minimum(of));
+        let stuck = self.intervals(self.incident.outages(Outage::BelowMinimum, of));
         Availability {
             partition,
             lifetime: (self.time(of.states[0].time), self.time(self.end())),
-            leaderless: self.intervals(self.incident.leaderless(of)),
-            no_working_leader: self.intervals(self.incident.without_working_leader(of)),
+            leaderless: self.intervals(self.incident.outages(Outage::Leaderless, of)),
+            no_working_leader: self.intervals(self.incident.outages(Outage::LeaderDown, of)),
             stalled: stuck.clone(),
             stuck,
             writes_stopped: Vec::new(),
@@ -336,7 +338,7 @@ impl Charts<'_> {
 
     /// An outage is known even where the ISR is not.
     fn unknown(&self, of: &Partition) -> Vec<Interval> {
-        let (mut spans, known) = (Vec::new(), self.incident.without_working_leader(of));
+        let (mut spans, known) = (Vec::new(), self.incident.outages(Outage::LeaderDown, of));
         for (mut from, to) in of.gaps(self.end()) {
             let earlier = known.partition_point(|it| it.0 < to);
             for (start, end) in known[..earlier].iter().copied() {

@@ -2,6 +2,7 @@
 
 mod activity;
 mod clock;
+mod endings;
 mod entries;
 mod exports;
 mod layout;
@@ -18,6 +19,7 @@ mod zip;
 
 pub(crate) use activity::Activity;
 pub(crate) use clock::Clock;
+pub(crate) use endings::{is_ending, is_error};
 pub(crate) use layout::Level;
 pub(crate) use notices::{Notice, Notices};
 pub use quote::Quote;

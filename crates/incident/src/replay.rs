@@ -3,7 +3,6 @@
 
 mod actions;
 mod clock;
-mod guesses;
 mod matching;
 mod stage;
 

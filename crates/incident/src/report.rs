@@ -1,19 +1,22 @@
 //! An incident for people and programs: plain data, with its sentences in one language.
 
-mod causes;
+mod errors;
 mod events;
+mod lives;
+mod losses;
 mod outages;
 mod patterns;
-mod quotes;
+mod rows;
 mod verdict;
 mod writer;
 
 use crate::history::Incident;
-use crate::history::notices::{Notice, sample};
+use crate::history::notices::sample;
+use crate::history::outages::Outage;
 use crate::history::risks::total;
-use crate::read::Level;
+use crate::read::Notice;
 use highwater_report::{ChangeReport, FORMAT};
-use highwater_words::Lang;
+use highwater_words::{Lang, count};
 use serde::Serialize;
 pub(crate) use writer::{Writer, flaw};
 
@@ -24,7 +27,7 @@ pub(crate) use writer::{Writer, flaw};
 pub struct IncidentReport {
     /// Number of the format.
     pub format: u32,
-    /// What the lines say, the gravest first; then what follows from them, and the records' fate.
+    /// A proven loss or the latest failure; then harms, lives of processes and errors.
     pub verdict: Vec<String>,
     /// `bad` if committed records were lost; `fair` for other harm or risk; otherwise `neutral`.
     pub tone: String,
@@ -166,6 +169,9 @@ pub struct Account {
     pub notices: Vec<NoticeReport>,
     /// For each sentence of `verdict`, the lines that support it.
     pub evidence: Vec<Vec<LineReport>>,
+    /// Each life of a process, and what befell one that ran on, the latest first. Further
+    /// kinds: `running`, `ended` if other lines follow its last one, and `unknown`.
+    pub lives: Vec<EventReport>,
 }
 
 /// Warnings or errors that differ only in their values.
@@ -174,10 +180,14 @@ pub struct Account {
 #[non_exhaustive]
 #[doc(hidden)]
 pub struct NoticeReport {
-    /// `error` or `warning`.
+    /// `error`, `warning`, or `info` for an error that was logged below those levels.
     pub level: String,
     /// How many there are.
     pub count: u64,
+    /// When the first was logged; `null` if it has no time.
+    pub first: Option<String>,
+    /// The same for the last.
+    pub last: Option<String>,
     /// The first one's message. A long one lacks its middle.
     pub text: String,
     /// Its name for `highwater lookup`; `null` if the catalogue lacks it.
@@ -204,13 +214,13 @@ impl Incident {
     pub fn account(&self, lang: Lang) -> Account {
         let writer = Writer::new(self, lang);
         let ranked = self.ranked();
-        let micros = |spans: Vec<_>| total(&spans) as u64 * 1_000;
+        let micros = |kind, it| total(&self.outages(kind, it)) as u64 * 1_000;
         let partitions = ranked.iter().map(|it| LoggedPartitionReport {
             name: it.name(),
-            leaderless_us: micros(self.leaderless(it)),
-            no_working_leader_us: micros(self.without_working_leader(it)),
-            below_minimum_us: (!it.min_isr.is_empty()).then(|| micros(self.below_minimum(it))),
-            unknown_us: micros(it.gaps(self.span.1)),
+            leaderless_us: micros(Outage::Leaderless, it),
+            no_working_leader_us: micros(Outage::LeaderDown, it),
+            below_minimum_us: (!it.min_isr.is_empty()).then(|| micros(Outage::BelowMinimum, it)),
+            unknown_us: total(&it.gaps(self.span.1)) as u64 * 1_000,
             unclean_elections: self.unclean_elections(it).len(),
         });
         let partitions: Vec<LoggedPartitionReport> = partitions.collect();
@@ -219,27 +229,21 @@ impl Incident {
             has_logs: self.activity.contains_key(&id),
             clock_skew_ms: self.skews.get(&crate::fact::Writer::Node(id)).copied().unwrap_or(0),
         };
-        let patterns = writer.patterns();
-        let verdict = writer
-            .verdict(patterns.first().map(|(it, place)| verdict::said(it.text.clone(), [*place])));
+        let (patterns, rows) = (writer.patterns(), writer.rows());
+        let (verdict, tone, loss) =
+            writer.verdict(&rows, patterns.first().map(|(it, place)| (&*it.text, *place)));
         let cited =
             |it: &verdict::Statement| it.places.iter().map(|place| writer.source(*place)).collect();
-        let evidence = verdict.lines.iter().map(cited).collect();
-        let notice = |it @ Notice { first, error, .. }: &Notice| NoticeReport {
-            level: if first.level == Level::Error { "error" } else { "warning" }.to_owned(),
-            count: first.count,
-            text: sample(&first.text),
-            error: error.map(|error| error.name.to_owned()),
-            meaning: error.map(|error| error.meaning(lang).to_owned()),
-            understood: it.is_understood(),
-            exception: first.exception.as_ref().map(|(text, _)| sample(text)),
-            exception_line: first.exception.as_ref().map(|(_, place)| place.line),
-            source: writer.source(first.place),
-        };
+        let evidence = verdict.iter().map(cited).collect();
+        let lives = rows.iter().map(|row| {
+            let told = writer.row(row);
+            let event = writer.event((row.kind, told.text), row.time, told.places[0], row.node);
+            EventReport { inferred: row.is_inferred, ..event }
+        });
         let report = IncidentReport {
             format: FORMAT,
-            verdict: verdict.lines.into_iter().map(|it| it.text).collect(),
-            tone: verdict.tone.word().to_owned(),
+            verdict: verdict.into_iter().map(|it| it.text).collect(),
+            tone: tone.word().to_owned(),
             start: crate::time::exact(self.span.0),
             end: crate::time::exact(self.span.1),
             release: self.cluster.release.map(highwater_scenario::generation::name_of),
@@ -251,14 +255,50 @@ impl Incident {
             unknown: writer.unknown(),
             scope: writer.scope(),
         };
-        let notices = self.notices.iter().map(notice).collect();
+        let notices = self.notices.iter().map(|it| writer.notice(it)).collect();
         Account {
             report,
-            loss: verdict.loss.to_owned(),
+            loss: loss.to_owned(),
             has_times: self.has_times(),
             notices,
             evidence,
+            lives: lives.collect(),
         }
+    }
+}
+
+impl Writer<'_> {
+    fn notice(&self, notice: &Notice) -> NoticeReport {
+        let time = |time| (time > 0 && self.has_times()).then(|| crate::time::exact(time));
+        NoticeReport {
+            level: format!("{:?}", notice.level).to_lowercase(),
+            count: notice.count,
+            first: time(notice.time),
+            last: time(notice.until),
+            text: sample(&notice.text),
+            error: notice.error.map(|error| error.name.to_owned()),
+            meaning: notice.error.map(|error| error.meaning(self.lang).to_owned()),
+            understood: notice.error.is_some() || notice.kind.is_some(),
+            exception: notice.exception.as_ref().map(|(text, _)| sample(text)),
+            exception_line: notice.exception.as_ref().map(|(_, place)| place.line),
+            source: self.source(notice.place),
+        }
+    }
+}
+
+impl Account {
+    /// The lives that the verdict has no room for.
+    pub fn other_lives(&self) -> impl Iterator<Item = &EventReport> {
+        self.lives.iter().filter(|it| !self.report.verdict.contains(&it.text))
+    }
+
+    /// `3 × (03:10:12–03:11:00)`, with dates if the logs span several.
+    pub fn how_often(&self, notice: &NoticeReport) -> String {
+        let skipped = if self.report.start[..10] == self.report.end[..10] { 11 } else { 0 };
+        let mut times =
+            Vec::from_iter(notice.first.iter().chain(&notice.last).map(|it| &it[skipped..19]));
+        times.dedup();
+        format!("{} × ({})", count(notice.count), times.join("–")).replace(" ()", "")
     }
 }
 

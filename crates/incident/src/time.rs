@@ -6,6 +6,8 @@ use chrono::{DateTime, Datelike, NaiveDate, Timelike, Weekday};
 pub type Millis = i64;
 
 pub const SECOND: Millis = 1_000;
+/// The lines about one start, one failure or one deletion lie within this time.
+pub const MOMENT: Millis = 60 * SECOND;
 pub const HOUR: Millis = 3_600 * SECOND;
 pub const DAY: Millis = 24 * HOUR;
 

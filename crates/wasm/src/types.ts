@@ -1801,7 +1801,7 @@ export interface IncidentEvent {
 export interface IncidentReport {
   /** Number of the format. */
   format: number;
-  /** What the lines say, the gravest first; then what follows from them, and the records' fate. */
+  /** A proven loss or the latest failure; then harms, lives of processes and errors. */
   verdict: string[];
   /** `bad` if committed records were lost; `fair` for other harm or risk; otherwise `neutral`. */
   tone: string;
@@ -1833,6 +1833,8 @@ export interface IncidentReport {
   notices: IncidentNotice[];
   /** For each sentence of `verdict`, the lines that support it. */
   evidence: IncidentLine[][];
+  /** Each life of a process, and what befell one that ran on, the latest first. Further kinds: `running`, `ended` if other lines follow its last one, and `unknown`. */
+  lives: IncidentEvent[];
 }
 
 /** Whether the leader has recovered from an unclean election. */
@@ -1916,10 +1918,14 @@ export interface IncidentNode {
 
 /** Warnings or errors that differ only in their values. */
 export interface IncidentNotice {
-  /** `error` or `warning`. */
+  /** `error`, `warning`, or `info` for an error that was logged below those levels. */
   level: string;
   /** How many there are. */
   count: number;
+  /** When the first was logged; `null` if it has no time. */
+  first: string | null;
+  /** The same for the last. */
+  last: string | null;
   /** The first one's message. A long one lacks its middle. */
   text: string;
   /** Its name for `highwater lookup`; `null` if the catalogue lacks it. */

@@ -4810,11 +4810,11 @@ incident-at = { $what } ({ $time })
 # $what, $time
 incident-at-about = { $what } (about { $time }, inferred)
 incident-line = line { $number }
-incident-lacks-servers = These logs can't tell whether records were lost: Highwater found too little of the server.log of { $nodes }.
-incident-lacks-elections = These logs can't tell whether records were lost: Highwater found no election of a partition's leader. Those are in each broker's state-change.log.
-incident-lacks-changes = These logs can't tell whether records were lost: Highwater couldn't follow every change of leaders and ISRs. Each node's whole state-change.log may help, or a dump of the metadata log.
-incident-lacks-lines = These logs can't tell whether records were lost. The known lines show no loss, but Highwater can't judge some of the others.
-incident-lacks-failure = These logs can't tell whether records were lost: they don't say how { $node } failed. Add its older files.
+incident-lacks-servers = Can't tell whether records were lost: there is too little of the server.log of { $nodes }.
+incident-lacks-elections = Can't tell whether records were lost: the logs have no election of a leader. Add each broker's state-change.log.
+incident-lacks-changes = Can't tell whether records were lost: Highwater couldn't follow every change of leaders and ISRs. Each node's whole state-change.log may help, or a dump of the metadata log.
+incident-lacks-lines = Can't tell whether records were lost. The known lines show no loss, but Highwater can't judge some of the others.
+incident-lacks-failure = Can't tell whether records were lost: the logs don't say how { $node } failed. Add its older files.
 incident-not-understood = Warnings and errors that Highwater didn't understand: { $count }. They are listed below.
 # $time, $node, $partition, $to, $count
 incident-short-leader = At { $time }, { $node } became the leader of { $partition } with a log that ended at offset { $to }. At least { $count } later records were committed.
@@ -4956,26 +4956,12 @@ incident-more-in-page = Not shown: { $count } more. `highwater incident --all` l
 incident-nothing-in-page = None of these lines is one that Highwater knows. Add server.log, state-change.log and controller.log of each node.
 # $time, $what, $error
 incident-with-error = At { $time }, { $what }: { $error }.
-incident-more-stops = There were stops after other errors too. All errors are listed below.
 incident-quoted = The error: { $error }.
-# $time, $program, $error
-incident-logged-by = At { $time }, { $program } logged: { $error }.
-# $time, $error
-incident-logged-error = At { $time }, an error was logged: { $error }.
-# $time, $error
-incident-logged-warning = At { $time }, a warning was logged: { $error }.
-# $time, $node
-incident-emptied = At { $time }, { $node } started with an empty log directory and a new cluster id.
-# $time, $node
-incident-new-cluster = At { $time }, { $node } started with another cluster id than the one before.
 # $partition, $end, $time, $start, $later
 incident-began-again = { $partition } had reached offset { $end } by { $time }, and was at { $start } again at { $later }.
 # $partition, $end, $time
 incident-not-seen-again = { $partition } had reached offset { $end } by { $time }, and no line shows these records afterwards.
 incident-topic-deleted = the topic { $topic } was deleted
-# $time, $topic, $later
-incident-created-again = At { $time }, the topic { $topic } was deleted. At { $later }, a new topic had that name.
-incident-no-failure = No line has an error, and no node logged a stop or a failure.
 incident-start-fails = { $node } failed to start
 incident-empty = { $node } started with a log directory that had no partitions
 incident-stopped = { $node } had shut down
@@ -4984,14 +4970,12 @@ incident-for-from = for { $length } from { $time }
 # $length, $time
 incident-for-at-least = for at least { $length } from { $time }
 incident-others-too = That also happened to { $partitions }, then or at another time.
-# $partition, $time, $failures
-incident-out-meanwhile = Before or during the outage of { $partition } from { $time }: { $failures }.
-incident-lacks-file = These logs can't tell whether records were lost, since a file wasn't read in full.
-incident-lacks-own-files = These logs can't tell whether records were lost: { $nodes } wrote into the same folder, and many lines don't say whose they are. Give each node its own `LOG_DIR`.
-incident-lacks-time = These logs can't tell whether records were lost: after { $time }, they lack a start, a stop or a controller's election.
+incident-lacks-file = Can't tell whether records were lost, since a file wasn't read in full.
+incident-lacks-own-files = Can't tell whether records were lost: { $nodes } wrote into the same folder, and many lines don't say whose they are. Give each node its own `LOG_DIR`.
+incident-lacks-time = Can't tell whether records were lost: after { $time }, the logs lack a start, a stop or a controller's election.
 # $partition, $time
-incident-lacks-offsets = These logs can't tell whether records were lost: they don't show that { $partition } kept all its offsets across { $time }.
-incident-lacks-earlier = These logs can't tell whether records were lost: they don't show whether there were any before the empty directory or the new cluster at { $time }.
+incident-lacks-offsets = Can't tell whether records were lost: the logs don't show that { $partition } kept all its offsets across { $time }.
+incident-lacks-earlier = Can't tell whether records were lost: the logs don't show whether there were any before the empty directory or the new cluster at { $time }.
 incident-holes = A start, a stop or a controller's election is missing, first after { $time }. No outage is counted across such a gap.
 # $file, $program
 incident-compressed = { $file } wasn't read: it is compressed with { $program }. Unpack it first.
@@ -5000,14 +4984,47 @@ incident-not-read = { $file } couldn't be read as a log. Check its permissions, 
 incident-more-unread = Not read in full either: { $files }.
 # $time, $node, $length
 incident-found-no-majority = From { $time }, { $node } asked for votes for { $length }, and found no majority of the controllers. Without one, no leader is elected.
-# $partition, $nodes
-incident-left-isr = the ISR of { $partition } no longer had { $nodes }
-incident-alone = { $what }.
 # $first, $count
 incident-and-at-least = { $first } and at least { $count } more
-incident-clusters = These logs have at least { $count } cluster ids.
+# $partition, $length, $from, $to
+incident-no-leader-shown = These logs show no working leader of { $partition } for { $length }, from { $from } to { $to }. They lack a change in that time, so the outage may have been shorter.
+incident-no-groups = Until then, no consumer group works.
+incident-error-logged = an error was logged
+incident-error-by = { $program } logged an error
+# $what, $count, $length, $from, $to, $error
+incident-with-errors = From { $from } to { $to }, { $what } { $count } times in { $length }: { $error }.
+# $count, $time
+incident-repeats = That happened { $count } times, first at { $time }.
+# $from, $to, $what
+incident-between = Between its last line at { $from } and { $to }, { $what } (inferred).
+# $time, $what
+incident-by = By { $time }, { $what } (inferred).
+# $time, $what
+incident-about = At about { $time }, { $what } (inferred).
+incident-lasted-until = That lasted until { $time }.
+# $node, $time, $quote
+incident-ends-with = The last line of { $node }, at { $time }, is followed by { $quote }.
+# $node, $time
+incident-breaks-off = The lines of { $node } end at { $time }, and none says why.
+incident-last-line = Its last line is at { $time }.
+incident-then-came = Its last line is followed by { $quote }.
+incident-not-back = No line shows it back.
+# $length, $time
+incident-down-for = It was down for { $length }, until { $time }.
+# $time, $length
+incident-back-after = It was back at { $time }, { $length } after its last line.
+incident-next-ready = These logs next show it ready at { $time }.
+incident-empty-directory = an empty log directory
+incident-other-cluster = another cluster id
+incident-unclean-directory = logs that had not been closed cleanly
+incident-had-started = It had started at { $time }.
+# $time, $state
+incident-had-started-with = It had started at { $time } with { $state }.
+# $time, $node, $state
+incident-started-with = At { $time }, { $node } started with { $state }.
+incident-heading-lives = Other lives of processes, the latest first
+incident-to-the-end = That went on until the logs end.
 incident-zookeeper-client = ZooKeeper's client
-incident-epochs-again = By { $time }, the controller's epochs had begun again, as in a new cluster.
 
 ## Importing: comments in the script, and notes about the files
 

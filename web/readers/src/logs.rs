@@ -35,10 +35,16 @@ pub fn answer(incident: Option<&Incident>, lang: Lang) -> (Answer, Vec<Time>) {
     };
     let notices = |heading, is_known| {
         let own = account.notices.iter().filter(|it| it.understood == is_known);
-        Section::of(heading, report.partitions.is_empty(), own.map(notice).collect())
+        Section::of(
+            heading,
+            report.partitions.is_empty(),
+            own.map(|it| notice(it, &account)).collect(),
+        )
     };
+    let lives = account.other_lives().take(EVENTS_MAX).map(|it| at(&it.source, &it.text));
     let patterns = report.patterns.iter().map(|it| pattern(it, lang)).collect();
     let sections = [
+        Section::of(t.heading_lives, false, lives.collect()),
         Section::of(t.heading_patterns, report.partitions.is_empty(), patterns),
         notices(t.heading_errors, true),
         notices(t.heading_not_understood, false),
@@ -86,8 +92,8 @@ fn event(event: &EventReport, time: Time, Account { report, has_times, .. }: &Ac
     }
 }
 
-fn notice(notice: &NoticeReport) -> Item {
-    let text = format!("{} × {}", count(notice.count), notice.text.replace('`', "'"));
+fn notice(notice: &NoticeReport, account: &Account) -> Item {
+    let text = format!("{} {}", account.how_often(notice), notice.text.replace('`', "'"));
     let cause =
         notice.cause().map(|(text, line)| at(&line, &format!("`{}`", text.replace('`', "'"))));
     Item {

@@ -9,6 +9,8 @@ use std::io::{self, Write};
 
 /// Of the events that were read, and of those that were inferred.
 const EVENTS_MAX: usize = 80;
+/// Of the lives that the verdict lacks.
+const LIVES_MAX: usize = 8;
 /// Warnings fill each list of errors up to this length.
 const NOTICES_MAX: usize = 8;
 
@@ -30,6 +32,11 @@ pub fn write(account: &Account, all: bool, lang: Lang, out: &mut impl Write) -> 
         }
         lines.iter().try_for_each(|line| writeln!(out, "  {line}"))
     };
+    let (total, shown) = (account.other_lives().count(), if all { usize::MAX } else { LIVES_MAX });
+    let lives = account.other_lives().take(shown);
+    let lives = lives.map(|it| format!("{} {}", it.text, place(&it.source)));
+    let more = (shown < total).then(|| t.more_events(&count(total - shown)));
+    section(t.heading_lives, lives.chain(more).collect())?;
     let patterns = report.patterns.iter().flat_map(|it| {
         let example = t.example(&format!("highwater run preset:{}", it.example));
         [format!("{} {}", it.text, place(&it.source)), format!("  {example}")]
@@ -46,7 +53,7 @@ pub fn write(account: &Account, all: bool, lang: Lang, out: &mut impl Write) -> 
             let cause = it.cause().map(|(text, line)| format!("{text} {}", place(&line)));
             let more =
                 cause.into_iter().chain(it.meaning.clone()).chain(command.map(|it| t.look_up(&it)));
-            let first = format!("{} × {} {}", count(it.count), it.text, place(&it.source));
+            let first = format!("{} {} {}", account.how_often(it), it.text, place(&it.source));
             [first].into_iter().chain(more.map(|line| format!("  {line}")))
         });
         let more = (shown < total).then(|| t.more_events(&count(total - shown)));

@@ -53,11 +53,7 @@ fn needs_zookeeper(fact: &Fact) -> Option<bool> {
 }
 
 fn read_settings(logs: &Logs) -> Setup {
-    let mut texts: Vec<String> = logs
-        .files
-        .iter()
-        .map(|file| file.text.clone().filter(|_| file.is_other).unwrap_or_default())
-        .collect();
+    let mut texts = Vec::from_iter(logs.files.iter().map(|it| it.text.clone().unwrap_or_default()));
     let mut lines = vec![0; texts.len()];
     // A broker logs its settings at each start.
     let mut seen = BTreeSet::new();

@@ -1,9 +1,9 @@
 //! Failures that several nodes share have one cause, as a rule: the leader that drops all its
 //! followers, or the node that answers nobody.
 
+use super::Incident;
 use super::faults::{Cause, Fault};
-use super::{Incident, Span};
-use crate::fact::{Fact, Kind, Place};
+use crate::fact::{Fact, Kind};
 use crate::time::{Millis, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,16 +80,11 @@ fn blame_leaders(incident: &Incident, faults: &mut Vec<Fault>) {
     *faults = kept;
 }
 
-fn fault(node: u32, cause: Cause, (time, end): Span, place: Place) -> Fault {
-    let end = Some(end);
-    Fault { node, cause, time, earliest: None, noticed: time, end, ready: end, place }
-}
-
 /// A controller logs how long its thread has stood still.
 fn stalls(facts: &[Fact]) -> Vec<Fault> {
     let each = facts.iter().filter(|fact| fact.kind == Kind::Stalls).filter_map(|fact| {
-        let span = (fact.time - fact.values.offset?.min(fact.time), fact.time);
-        Some(fault(fact.writer.node()?, Cause::Stall, span, fact.place))
+        let time = fact.time - fact.values.offset?.min(fact.time);
+        Some(Fault::new(fact.writer.node()?, Cause::Stall, time, fact.place).until(Some(fact.time)))
     });
     each.collect()
 }
@@ -110,9 +105,9 @@ fn unanswering(incident: &Incident, facts: &[Fact]) -> Vec<Fault> {
     for (node, all) in by_node {
         for together in all.chunk_by(|one, next| next.time <= one.until + SILENCE_MIN) {
             let askers: BTreeSet<u32> = together.iter().filter_map(|it| it.writer.node()).collect();
-            let span = (together[0].time, together.iter().map(|it| it.until).max().unwrap_or(0));
-            let cause = Cause::NoAnswer(askers.len());
-            found.extend((askers.len() > 1).then(|| fault(node, cause, span, together[0].place)));
+            let (first, end) = (together[0], together.iter().map(|it| it.until).max());
+            let fault = Fault::new(node, Cause::NoAnswer(askers.len()), first.time, first.place);
+            found.extend((askers.len() > 1).then_some(fault.until(end)));
         }
     }
     found

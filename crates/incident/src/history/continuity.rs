@@ -31,7 +31,7 @@ pub struct Reset {
 #[derive(Default)]
 pub struct Continuity {
     /// Each as the truncation that its followers have to make, with the line of the watermark.
-    pub short_leaders: Vec<(Truncation, Place)>,
+    pub short_leaders: Vec<(Truncation, Mark)>,
     pub resets: Vec<Reset>,
     /// The elections and the starts across which no line shows the offsets to continue.
     pub unseen: Vec<(Millis, Place)>,
@@ -106,7 +106,7 @@ impl Continuity {
                     let (broker, committed) = (fact.writer.node(), Some(above.offset));
                     self.short_leaders.push((
                         Truncation { time, place, broker, to, from: None, committed },
-                        above.place,
+                        above,
                     ));
                 } else if let Some(reached) = higher(above, beyond) {
                     self.resets.push(Reset { reached, again: Some(start), time });

@@ -2,11 +2,9 @@
 
 use super::common;
 use crate::fact::{Fact, Kind, Place, Writer};
-use crate::time::{Millis, SECOND};
+use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A process logs that it starts several times, within this long.
-const STARTING: Millis = 60 * SECOND;
 /// A shutdown goes on for at most this long without a line about it.
 pub const STOPPING: Millis = 300 * SECOND;
 /// Timeouts this close together have one cause. A fetch waits for 30 s by default.
@@ -48,21 +46,6 @@ pub enum What {
 }
 
 impl What {
-    pub fn is_trouble(self) -> bool {
-        use What::*;
-        matches!(
-            self,
-            Halts
-                | StartFails
-                | NoDisks
-                | DiskFails
-                | GivesUp
-                | Expired
-                | NoZooKeeper
-                | Unanswered(_)
-        )
-    }
-
     pub fn ends_a_process(self) -> bool {
         matches!(self, What::Stops | What::Stopped | What::Halts | What::NoDisks)
     }
@@ -142,7 +125,7 @@ impl Events {
         let node = fact.writer.node();
         let done = self.processes.entry(node).or_default();
         let ends = [What::Ready, What::Stops, What::Halts, What::NoDisks];
-        let is_same = done.get(&What::Starts).is_some_and(|time| fact.time - time < STARTING)
+        let is_same = done.get(&What::Starts).is_some_and(|time| fact.time - time < MOMENT)
             && !done.keys().any(|what| ends.contains(what));
         if fact.kind == Kind::Launched || !is_same {
             *done = BTreeMap::from([(What::Starts, fact.time)]);

@@ -9,7 +9,7 @@ use crate::fact::{Fact, Place};
 use crate::time::{Millis, SECOND};
 
 /// A process can log for this long before it says that it starts.
-const PREAMBLE: Millis = 3 * SECOND / 2;
+pub const PREAMBLE: Millis = 3 * SECOND / 2;
 /// Lines of different nodes about one thing are this close.
 const SLACK: Millis = 2 * SECOND;
 /// A node that logs for longer than this before it is back wasn't just paused.
@@ -61,6 +61,14 @@ pub struct Fault {
 }
 
 impl Fault {
+    pub fn new(node: u32, cause: Cause, time: Millis, place: Place) -> Fault {
+        Fault { node, cause, time, earliest: None, noticed: time, end: None, ready: None, place }
+    }
+
+    pub fn until(self, end: Option<Millis>) -> Fault {
+        Fault { end, ready: end, ..self }
+    }
+
     /// Otherwise the node has logged it itself.
     pub fn is_inferred(&self) -> bool {
         !matches!(
@@ -89,8 +97,8 @@ struct Node<'a> {
     failed: &'a [Span],
 }
 
-pub fn of(incident: &Incident, facts: &[Fact], failed: &[Span]) -> Vec<Fault> {
-    let mut faults = Vec::new();
+pub fn of(incident: &Incident, facts: &[Fact]) -> Vec<Fault> {
+    let (mut faults, failed) = (Vec::new(), &incident.failed);
     for (id, signs) in &signs::by_node(incident, facts) {
         let events = incident.events.iter().filter(|event| event.node == Some(*id)).collect();
         let activity = incident.activity.get(id).filter(|_| incident.coverage.servers.contains(id));
@@ -110,16 +118,27 @@ pub fn of(incident: &Incident, facts: &[Fact], failed: &[Span]) -> Vec<Fault> {
     faults
 }
 
-impl Node<'_> {
-    /// Its last line up to a time, and its first after that.
-    fn lines_around(&self, time: Millis) -> (Option<Millis>, Option<Millis>) {
-        let after = self.activity.partition_point(|(from, _)| *from <= time);
-        match after.checked_sub(1).map(|index| self.activity[index].1) {
-            Some(last) if last > time => (Some(time), Some(time)),
-            last => (last, self.activity.get(after).map(|(from, _)| *from)),
+/// A node's last line up to a time, and its first after that.
+fn lines_around(activity: &[Span], time: Millis) -> (Option<Millis>, Option<Millis>) {
+    let after = activity.partition_point(|(from, _)| *from <= time);
+    match after.checked_sub(1).map(|index| activity[index].1) {
+        Some(last) if last > time => (Some(time), Some(time)),
+        last => (last, activity.get(after).map(|(from, _)| *from)),
+    }
+}
+
+/// The last line of the process before a start. The starts that `failed` are other processes.
+pub fn last_line(activity: &[Span], failed: &[Span], start: Millis) -> Option<Millis> {
+    let mut last = lines_around(activity, start - PREAMBLE).0?;
+    for (from, to) in failed.iter().rev() {
+        if (*from..=to + RETURN_MAX).contains(&last) {
+            last = lines_around(activity, from - PREAMBLE).0?;
         }
     }
+    Some(last)
+}
 
+impl Node<'_> {
     fn signs_within(&self, (from, to): Span) -> &[Sign] {
         let all = &self.signs.failures;
         let [start, end] = [from, to].map(|time| all.partition_point(|sign| sign.time < time));
@@ -153,7 +172,7 @@ impl Node<'_> {
             match event.what {
                 What::Stops | What::Halts | What::NoDisks if !is_down => {
                     let cause = if event.what == What::Stops { Cause::Stop } else { Cause::Halt };
-                    faults.push((self.fault(cause, event.time, event.place), event.time));
+                    faults.push((Fault::new(self.id, cause, event.time, event.place), event.time));
                     is_down = true;
                     continue;
                 }
@@ -192,33 +211,15 @@ impl Node<'_> {
         faults
     }
 
-    fn fault(&self, cause: Cause, time: Millis, place: Place) -> Fault {
-        Fault {
-            node: self.id,
-            cause,
-            time,
-            earliest: None,
-            noticed: time,
-            end: None,
-            ready: None,
-            place,
-        }
-    }
-
     /// The crash before a start, if the node is known to have run.
     fn crash(&self, start: Millis, recovery: &Event) -> Option<(Fault, Millis)> {
-        let mut last = self.lines_around(start - PREAMBLE).0?;
-        for (from, to) in self.failed.iter().rev() {
-            if (*from..=to + RETURN_MAX).contains(&last) {
-                last = self.lines_around(from - PREAMBLE).0?;
-            }
-        }
+        let last = last_line(self.activity, self.failed, start)?;
         let span = (last, start);
         let signs = self.signs_within(span);
         let time = self.onset(span, signs);
         let is_vague = signs.is_empty() && self.first_refusal(span).is_none();
         let earliest = (is_vague && time - last > SLACK).then_some(last);
-        Some((Fault { earliest, ..self.fault(Cause::Crash, time, recovery.place) }, last))
+        Some((Fault { earliest, ..Fault::new(self.id, Cause::Crash, time, recovery.place) }, last))
     }
 
     /// The failures that the signs show besides the restarts.
@@ -242,7 +243,7 @@ impl Node<'_> {
 
     /// Whether it logged nothing while the cluster waited for it.
     fn is_silent_before(&self, sign: &Sign) -> bool {
-        let (last, next) = self.lines_around(sign.time - sign.timeout / 2);
+        let (last, next) = lines_around(self.activity, sign.time - sign.timeout / 2);
         last.is_some_and(|last| last <= sign.latest_onset())
             && next.is_none_or(|next| next >= sign.time - sign.timeout / 4)
     }
@@ -256,7 +257,7 @@ impl Node<'_> {
 
     /// The failure that begins with a sign, and when it is over. It ends by `limit`.
     fn explain(&self, first: &Sign, limit: Option<Millis>) -> Option<(Fault, Option<Millis>)> {
-        let (last, next) = self.lines_around(first.time - first.timeout / 2);
+        let (last, next) = lines_around(self.activity, first.time - first.timeout / 2);
         let is_silent = self.is_silent_before(first);
         let returns = &self.signs.returns;
         let mut back = returns.get(returns.partition_point(|time| *time <= first.time)).copied();
@@ -312,7 +313,7 @@ impl Node<'_> {
         let end = if cause == Cause::Silent { woke.map(|woke| woke.min(until)) } else { back };
         let time = self.onset((earliest, first.time), signs);
         let (noticed, place) = (first.time, first.place);
-        let guess = Fault { noticed, end, ready: end, ..self.fault(cause, time, place) };
+        let guess = Fault { noticed, ..Fault::new(self.id, cause, time, place).until(end) };
         Some((
             self.logged(first).map_or(guess, |(cause, it)| Fault {
                 cause,

@@ -15,8 +15,7 @@ pub struct Hole {
     pub place: Place,
 }
 
-/// `failed` are the times of the starts that failed.
-pub fn of(incident: &Incident, facts: &[Fact], failed: &[Span]) -> Vec<Hole> {
+pub fn of(incident: &Incident, facts: &[Fact]) -> Vec<Hole> {
     let mut all = Vec::new();
     for (node, activity) in &incident.activity {
         let own = incident.events.iter().filter(|event| event.node == Some(*node));
@@ -25,7 +24,7 @@ pub fn of(incident: &Incident, facts: &[Fact], failed: &[Span]) -> Vec<Hole> {
                 && matches!(it.kind, Kind::Elected | Kind::Leads | Kind::Received)
         });
         let serves: Vec<Millis> = serves.map(|fact| fact.time).collect();
-        all.extend(of_node(&own.collect::<Vec<_>>(), activity, &serves, failed));
+        all.extend(of_node(&own.collect::<Vec<_>>(), activity, &serves, &incident.failed));
     }
     // With ZooKeeper, each epoch has a controller.
     for pair in incident.elections.windows(2).filter(|_| incident.cluster.has_zookeeper) {

@@ -2,11 +2,8 @@
 //! again.
 
 use crate::fact::{Fact, Kind, Writer};
-use crate::time::{Millis, SECOND};
+use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::BTreeMap;
-
-/// The lines about one start, or about one deletion, lie within this time.
-const MOMENT: Millis = 60 * SECOND;
 
 /// The facts of each cluster. The next one has another id, or a controller of an earlier epoch.
 pub fn eras(mut facts: Vec<Fact>, families: &[usize]) -> Vec<Vec<Fact>> {

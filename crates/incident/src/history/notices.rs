@@ -1,18 +1,10 @@
 //! The warnings and errors in groups, with their entries in the catalogue of errors.
 
-use super::Incident;
 use crate::fact::{File, Place};
-use crate::read::{self, Level, Notices};
+use crate::read::{Level, Notice, Notices};
 use highwater_lookup::{Error, errors};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-
-pub struct Notice {
-    pub first: read::Notice,
-    /// False in a text that is no log.
-    pub has_time: bool,
-    pub error: Option<&'static Error>,
-}
 
 /// A longer quote keeps so many characters of its start and of its end. Java puts the reason after
 /// the paths.
@@ -35,27 +27,11 @@ pub fn sample(text: &str) -> String {
 }
 
 /// An exception that only wraps another explains nothing.
-fn entry(text: &str) -> Option<&'static Error> {
+pub fn entry(text: &str) -> Option<&'static Error> {
     errors(text).into_iter().find(|error| !error.is_wrapper())
 }
 
-/// The entry for the innermost exception.
-pub fn root_error(notice: &read::Notice) -> Option<&'static Error> {
-    entry(&notice.exception.as_ref()?.0)
-}
-
-impl Notice {
-    fn new(first: read::Notice, has_time: bool) -> Notice {
-        let error = root_error(&first).or_else(|| entry(&first.text));
-        Notice { first, has_time, error }
-    }
-
-    pub fn is_understood(&self) -> bool {
-        self.error.is_some() || self.first.kind.is_some()
-    }
-}
-
-/// A stack trace by itself, or the lines of a client that have no level or a low one.
+/// A stack trace by itself, or the lines of a client that have no level.
 fn pasted(file: usize, text: &str) -> Option<Notice> {
     let error = entry(text);
     let is_trace = text.lines().any(|line| line.trim_start().starts_with("at "));
@@ -65,29 +41,24 @@ fn pasted(file: usize, text: &str) -> Option<Notice> {
     };
     let mut lines = (1..).map(|line| Place { file, line, entry: 0 }).zip(text.lines());
     let (place, line) = lines.find(|(_, line)| is_start(line))?;
-    let mut first = read::Notice::new(Level::Error, 0, place, line.as_bytes());
+    let mut first = Notice::new(Level::Error, 0, place, line.as_bytes());
     lines.for_each(|(place, line)| first.add_line(line.as_bytes(), place));
-    Some(Notice { first, has_time: false, error })
+    Some(Notice { error, ..first })
 }
 
 /// Errors before warnings, and then the frequent before the rare.
 pub fn of(logged: &Notices, files: &[File]) -> Vec<Notice> {
-    let mut by_shape: BTreeMap<&str, read::Notice> = BTreeMap::new();
+    let mut by_shape: BTreeMap<&str, Notice> = BTreeMap::new();
     for ((shape, _), notice) in logged {
         by_shape.entry(shape).and_modify(|it| it.absorb(notice)).or_insert_with(|| notice.clone());
     }
-    let mut all: Vec<Notice> = by_shape.into_values().map(|it| Notice::new(it, true)).collect();
-    let is_all = files.len() == 1 && logged.is_empty();
-    let texts = files.iter().enumerate().filter(|(_, file)| file.is_other || is_all);
-    all.extend(texts.filter_map(|(index, file)| pasted(index, file.text.as_ref()?)));
-    all.sort_by_key(|Notice { first, .. }| {
-        (Reverse((first.level, first.count)), first.time, first.place)
-    });
-    all
-}
-
-impl Incident {
-    pub(crate) fn errors(&self) -> impl Iterator<Item = &Notice> {
-        self.notices.iter().filter(|notice| notice.first.level == Level::Error)
+    let mut all: Vec<Notice> = by_shape.into_values().collect();
+    for notice in &mut all {
+        let exception = notice.exception.as_ref().and_then(|(text, _)| entry(text));
+        notice.error = exception.or_else(|| entry(&notice.text));
     }
+    let texts = files.iter().enumerate().filter(|(_, file)| file.is_other);
+    all.extend(texts.filter_map(|(index, file)| pasted(index, file.text.as_ref()?)));
+    all.sort_by_key(|it| (Reverse((it.level, it.count)), it.time, it.place));
+    all
 }

@@ -5,7 +5,23 @@ use super::partitions::Partition;
 use super::states::State;
 use super::{Incident, Span};
 use crate::fact::Leader;
-use crate::read::Activity;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Outage {
+    /// The controller had no leader for it.
+    Leaderless,
+    /// That, or its leader was down or silent.
+    LeaderDown,
+    /// The same, also where a change is missing that may have ended it.
+    AcrossGap,
+    /// It is known to have had fewer in-sync replicas than `min.insync.replicas`.
+    BelowMinimum,
+}
+
+impl Outage {
+    pub const ALL: [Outage; 4] =
+        [Outage::Leaderless, Outage::LeaderDown, Outage::AcrossGap, Outage::BelowMinimum];
+}
 
 impl Incident {
     /// Whether a change of a partition within this time would be in the logs, and on time.
@@ -25,24 +41,25 @@ impl Incident {
         !self.has_hole_in((from, to)) && (is_short || is_seen())
     }
 
-    /// When the controller had no leader for it.
-    pub(crate) fn leaderless(&self, partition: &Partition) -> Vec<Span> {
-        let all = partition.stretches(self.span.1).filter(|(state, span, has_gap)| {
-            state.leader == Leader::None
-                && !has_gap
-                && self.is_watched(partition, state, *span)
-                && !self.has_candidate(partition, state, *span)
-        });
-        all.map(|(_, span, _)| span).collect()
-    }
-
-    /// The same, and when its leader was down or silent.
-    pub(crate) fn without_working_leader(&self, partition: &Partition) -> Vec<Span> {
-        let mut found = self.leaderless(partition);
-        // A flapping ISR has as many faults as states, and none of them counts.
-        let counts = |it: &&Fault| it.stops_it() && it.cause != Cause::Stall;
-        let faults: Vec<&Fault> = self.faults.iter().filter(counts).collect();
-        for (state, (from, to), _) in partition.stretches(self.span.1).filter(|(.., gap)| !gap) {
+    pub(crate) fn outages(&self, kind: Outage, partition: &Partition) -> Vec<Span> {
+        if kind == Outage::BelowMinimum {
+            return self.below_minimum(partition);
+        }
+        // A flapping ISR has as many faults as states, and none of them counts. Nor does a crash
+        // that nobody saw, since only its end is known.
+        let counts = |it: &&Fault| {
+            kind != Outage::Leaderless
+                && it.stops_it()
+                && it.cause != Cause::Stall
+                && it.earliest.is_none()
+        };
+        let (faults, mut found) = (Vec::from_iter(self.faults.iter().filter(counts)), Vec::new());
+        let all = partition.stretches(self.span.1);
+        for (state, (from, to), _) in all.filter(|(.., gap)| !gap || kind == Outage::AcrossGap) {
+            let is_leaderless = state.leader == Leader::None
+                && self.is_watched(partition, state, (from, to))
+                && !self.has_candidate(partition, state, (from, to));
+            found.extend(is_leaderless.then_some((from, to)));
             let faults = faults.iter().take_while(|fault| fault.time < to);
             for fault in faults.filter(|fault| Some(fault.node) == state.leader.node()) {
                 let span = (fault.time.max(from), fault.ready.unwrap_or(to).min(to));
@@ -59,8 +76,7 @@ impl Incident {
         found
     }
 
-    /// When it is known to have had fewer in-sync replicas than `min.insync.replicas`.
-    pub(crate) fn below_minimum(&self, partition: &Partition) -> Vec<Span> {
+    fn below_minimum(&self, partition: &Partition) -> Vec<Span> {
         let mut found = Vec::new();
         for (state, (from, to), has_gap) in partition.stretches(self.span.1) {
             let is_stale =
@@ -97,12 +113,4 @@ impl Incident {
             .take_while(|it| it.time < end)
             .any(|it| it.what.is_return() && it.node.is_some_and(can_lead))
     }
-}
-
-/// The longest of some times. One outage can have several states.
-pub fn longest(spans: Vec<Span>) -> Option<Span> {
-    Activity::joined(spans)
-        .into_iter()
-        .filter(|(from, to)| from < to)
-        .max_by_key(|(from, to)| to - from)
 }

@@ -9,7 +9,7 @@ use super::lifetimes::{self, Lifetime};
 use super::risks::{self, Truncation};
 use super::states::{self, State, sorted};
 use crate::fact::{Fact, Kind, Leader, Place};
-use crate::time::{Millis, SECOND};
+use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
@@ -107,9 +107,6 @@ struct Surroundings<'a> {
     ends: BTreeMap<u32, Millis>,
 }
 
-/// A broker logs its partitions this close to the line that it is ready.
-const STARTING: Millis = 60 * SECOND;
-
 pub fn of(facts: &[Fact], events: &[Event], cluster: &Cluster) -> Vec<Partition> {
     let mut by_name: BTreeMap<(&str, u16), Vec<&Fact>> = BTreeMap::new();
     for fact in facts.iter().filter(|it| !matches!(it.kind, Kind::Settings | Kind::Recovers)) {
@@ -186,7 +183,7 @@ impl Surroundings<'_> {
         let is_own =
             |id: u32| last.is_some_and(|it| it.leader.node().is_none_or(|leader| leader == id));
         let is_back = |it: &&&Event| {
-            it.what == What::Ready && it.time > seen + STARTING && it.node.is_none_or(is_own)
+            it.what == What::Ready && it.time > seen + MOMENT && it.node.is_none_or(is_own)
         };
         let all = [
             life.deleted,

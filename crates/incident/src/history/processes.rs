@@ -4,11 +4,9 @@
 use super::Span;
 use super::writers::Writers;
 use crate::fact::{Fact, Kind, Writer};
-use crate::time::{Millis, SECOND};
+use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::BTreeMap;
 
-/// A process logs that it starts several times within this long, and ends so soon after a failure.
-const MOMENT: Millis = 60 * SECOND;
 /// A broker stops so soon after its last log directory has failed.
 const AT_ONCE: Millis = 5 * SECOND;
 

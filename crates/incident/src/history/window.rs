@@ -21,6 +21,9 @@ impl Incident {
             fault.end.take_if(|end| *end > to);
             fault.ready.take_if(|ready| *ready > to);
         }
+        for lines in self.activity.values_mut() {
+            *lines = lines.iter().filter_map(|it| overlap(*it, (i64::MIN, window.1))).collect();
+        }
         self.remarks.retain(|fact| (from..=to).contains(&fact.time));
         self.logged.retain(|_, it| overlap((it.time, it.until), window).is_some());
         self.notices = super::notices::of(&self.logged, &self.files);

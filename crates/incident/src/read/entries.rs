@@ -4,9 +4,9 @@ use super::exports::{self, Header, Record};
 use super::layout::{self, Entry, Level};
 use super::lines::LINE_MAX;
 use super::notices::Notice;
-use super::{Activity, Quote, metadata, table};
-use crate::fact::Flaw;
-use crate::fact::{Fact, File, Kind, Logs, Place, Stream, Values, Writer};
+use super::{Activity, Quote, endings, metadata, table};
+use crate::fact::{Fact, File, Flaw, Kind, Logs, Place, Stream, Values, Writer};
+use crate::history::notices;
 use crate::time::{DAY, Millis, SECOND};
 use memchr::memmem::Finder;
 use std::collections::{HashMap, HashSet};
@@ -20,6 +20,8 @@ const REPEATS_BACK: usize = 32;
 /// How Java begins to report the end of a thread, or its own.
 const FATAL: [&str; 3] =
     ["Exception in thread ", "# A fatal error has been detected", "# There is insufficient memory"];
+/// Known lines that are listed as errors too, whatever their level.
+const QUOTED: [Kind; 3] = [Kind::NoZooKeeper, Kind::Unreachable, Kind::NoOffsets];
 const CONFIG_HEADING: &str = "KafkaConfig values:";
 static HEADING: LazyLock<Finder> = LazyLock::new(|| Finder::new(CONFIG_HEADING));
 
@@ -63,6 +65,7 @@ impl Entries {
 
     pub fn close(&mut self) {
         self.end_entries(|_| true);
+        self.streams.clone().into_iter().for_each(|stream| self.keep_ending(stream, true));
     }
 
     pub fn file(&mut self) -> &mut File {
@@ -180,6 +183,7 @@ impl Entries {
     fn note_activity(&mut self, stream: usize, node: Option<u32>, time: Millis) {
         self.file().entries += 1;
         self.logs.streams[stream].entries += 1;
+        self.logs.streams[stream].last = time;
         let all = &mut self.logs.streams[stream].activity;
         match all.iter_mut().find(|(own, _)| *own == node) {
             Some((_, activity)) => activity.note(time),
@@ -200,23 +204,24 @@ impl Entries {
             None => Millis::from(self.number).min(DAY - 1),
         };
         let program = self.program.or_else(|| layout::other_program(entry.text));
-        let is_foreign = program.is_some();
-        let found = found.filter(|_| !is_foreign);
-        match is_foreign {
-            true => self.file().entries += 1,
-            false => self.note_activity(stream, node, time),
+        let (found, text) = (found.filter(|_| program.is_none()), entry.text.trim_ascii());
+        let kind = found.as_ref().map(|found| found.kind);
+        let is_foreign = program.is_some() || self.logs.streams[stream].launches(time, text);
+        if is_foreign {
+            self.file().entries += 1;
+        } else {
+            self.keep_ending(stream, matches!(kind, Some(Kind::Launched | Kind::Starting)));
+            self.note_activity(stream, node, time);
         }
         if std::mem::replace(&mut self.time, time) != time {
             self.repeats.clear();
         }
         self.file().without_level += u64::from(entry.level.is_none());
         self.end_entries(|own| own == stream);
-        let text = entry.text.trim_ascii();
         let has_heading = || HEADING.find(&text[..text.len().min(200)]);
-        if let Some(level) = entry.level.filter(|level| *level > Level::Info) {
-            let kind = found.as_ref().map(|found| found.kind);
-            let is_told = matches!(kind, None | Some(Kind::NoZooKeeper | Kind::Unreachable))
-                || level == Level::Error;
+        let level = entry.level.unwrap_or(Level::Info);
+        let is_told = level == Level::Error || kind.is_none_or(|it| QUOTED.contains(&it));
+        if level > Level::Info || is_told && endings::has_error(text) {
             let is_new = is_told && self.is_new(text);
             let notice = is_new.then(|| {
                 Box::new(Notice { kind, program, ..Notice::new(level, time, self.place(), text) })
@@ -226,7 +231,7 @@ impl Entries {
             self.logs.streams[stream].config = Some((self.number, format!("{CONFIG_HEADING}\n")));
             self.continued.push((stream, Continued::Settings));
         }
-        if let Some(found) = found {
+        if let Some(found) = found.filter(|_| !is_foreign) {
             self.known(stream, node, time, text, found);
         }
     }
@@ -238,11 +243,11 @@ impl Entries {
             self.note_activity(stream, None, time);
             for (kind, values) in said {
                 self.file().known += 1;
-                self.add(kind, time, stream, Writer::MetadataLog, values);
+                self.add(kind, (time, self.place()), stream, Writer::MetadataLog, values);
             }
             return;
         }
-        self.uncaught(label, line);
+        self.outside(label, line);
         let (place, streams) = (self.place(), &mut self.logs.streams);
         match self.continued.iter_mut().find(|(stream, _)| streams[*stream].label == label) {
             Some((stream, Continued::Settings)) => {
@@ -274,6 +279,7 @@ impl Entries {
         found: table::Found,
     ) {
         self.file().known += 1;
+        self.logs.streams[stream].is_kafka = true;
         self.logs.rows.insert(found.row);
         let table::Found { kind, values, more, .. } = found;
         let writer = node.map_or(Writer::Unknown, Writer::Node);
@@ -293,13 +299,20 @@ impl Entries {
         let hash = self.seen.hasher().hash_one((stream, time, message));
         if !is_metadata && kind != Kind::Routine && self.seen.insert(hash) {
             for values in more.into_iter().chain([values]) {
-                self.add(kind, time, stream, writer, values);
+                self.add(kind, (time, self.place()), stream, writer, values);
             }
         }
     }
 
-    fn add(&mut self, kind: Kind, time: Millis, stream: usize, writer: Writer, values: Values) {
-        let (until, place, is_old) = (time, self.place(), false);
+    fn add(
+        &mut self,
+        kind: Kind,
+        at: (Millis, Place),
+        stream: usize,
+        writer: Writer,
+        values: Values,
+    ) {
+        let (time, until, place, is_old) = (at.0, at.0, at.1, false);
         self.logs.facts.push(Fact {
             kind,
             time,
@@ -314,17 +327,49 @@ impl Entries {
         });
     }
 
-    /// Java prints an exception that nothing has caught by itself, without a time or a level.
-    fn uncaught(&mut self, label: &[u8], line: &[u8]) {
-        let is_own = |(it, _): &(usize, Continued)| self.logs.streams[*it].label == label;
-        let is_uncaught = FATAL.iter().any(|start| line.starts_with(start.as_bytes()))
-            || line.starts_with(b"java.lang.OutOfMemoryError")
-                && !self.continued.iter().any(is_own);
-        if is_uncaught && self.file().entries > 0 {
+    /// A line without a time or a level can have an error, or follow the last one of a process.
+    fn outside(&mut self, label: &[u8], bytes: &[u8]) {
+        let line = String::from_utf8_lossy(bytes);
+        if line.contains("===> ") {
             let stream = self.stream(label);
+            self.logs.streams[stream].is_launching = true;
+        }
+        let mut all =
+            self.streams.iter().rev().take(1_000).map(|it| (*it, &self.logs.streams[*it]));
+        let own = all.clone().find(|(_, it)| it.label == label);
+        let own = own.or_else(|| all.find(|(_, it)| it.is_named_by(label, bytes)));
+        // A collector may have put its time before the line.
+        let line =
+            crate::time::parse(bytes).and_then(|_| line.split_once("Z ")).map_or(&*line, |it| it.1);
+        let Some((stream, _)) = own.filter(|_| !endings::continues(line)) else { return };
+        let is_open = self
+            .continued
+            .iter()
+            .any(|(it, what)| *it == stream && matches!(what, Continued::Problem(..)));
+        let is_grave = || notices::entry(line).is_some_and(|it| it.is_grave());
+        let is_fatal = FATAL.iter().any(|start| line.starts_with(start)) || !is_open && is_grave();
+        let place = self.place();
+        // An exception at the start of a line is that of the entry before it.
+        if is_fatal || highwater_lookup::exception(line) != Some(line.trim()) {
+            self.logs.streams[stream].follow(line, place);
+        }
+        if self.file().entries > 0 && (is_fatal || !is_open && endings::is_error(line)) {
             self.end_entries(|own| own == stream);
-            let notice = Box::new(Notice::new(Level::Error, self.time, self.place(), line));
+            let level = if is_fatal { Level::Error } else { Level::Info };
+            let notice = Box::new(Notice::new(level, self.time, place, line.as_bytes()));
             self.continued.push((stream, Continued::Problem(self.time, None, Some(notice))));
+        }
+    }
+
+    /// Makes facts of the lines since a stream's last entry, if that may have been the last of its
+    /// process.
+    fn keep_ending(&mut self, stream: usize, is_last: bool) {
+        for (is_plain, place, text) in std::mem::take(&mut self.logs.streams[stream].after) {
+            if is_last || !is_plain {
+                let values = Values { text: text.into(), ..Values::default() };
+                let time = self.logs.streams[stream].last;
+                self.add(Kind::After, (time, place), stream, Writer::Unknown, values);
+            }
         }
     }
 

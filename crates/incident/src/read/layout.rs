@@ -17,8 +17,9 @@ const LEVELS: [(&[u8], Level); 8] = [
     (b"SEVERE", Level::Error),
 ];
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Level {
+    #[default]
     Info,
     Warning,
     Error,

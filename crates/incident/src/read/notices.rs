@@ -1,4 +1,4 @@
-//! Errors, and the warnings that no row knows, with their innermost exceptions.
+//! Errors of any level, and the warnings that no row knows, with their innermost exceptions.
 
 use super::layout::Level;
 use crate::fact::{Kind, Place};
@@ -15,7 +15,7 @@ const WORDS: usize = 8;
 const STRETCH: Millis = 600 * SECOND;
 
 /// The earliest of several entries that differ only in their values.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Notice {
     pub level: Level,
     /// Its message, and the lines of its exceptions without their frames.
@@ -25,6 +25,9 @@ pub struct Notice {
     /// If a row knows it.
     pub kind: Option<Kind>,
     pub program: Option<&'static str>,
+    /// Its entry in the catalogue, once the groups are complete.
+    pub error: Option<&'static highwater_lookup::Error>,
+    /// 0 in a text that is no log.
     pub time: Millis,
     pub until: Millis,
     pub count: u64,
@@ -40,18 +43,7 @@ fn plain(text: &str) -> impl Iterator<Item = &str> {
 
 impl Notice {
     pub fn new(level: Level, time: Millis, place: Place, message: &[u8]) -> Notice {
-        let (text, program) = (String::new(), None);
-        let mut notice = Notice {
-            level,
-            text,
-            place,
-            exception: None,
-            kind: None,
-            program,
-            time,
-            until: time,
-            count: 1,
-        };
+        let mut notice = Notice { level, place, time, until: time, count: 1, ..Notice::default() };
         notice.add_line(message, place);
         notice
     }
@@ -74,6 +66,11 @@ impl Notice {
         if self.text.len() < TEXT_MAX {
             self.text.extend([&line, "\n"]);
         }
+    }
+
+    /// Whether it is more than a warning in words that Highwater doesn't know.
+    pub fn is_error(&self) -> bool {
+        self.level == Level::Error || self.exception.is_some() || self.error.is_some()
     }
 
     pub fn is_about_a_disk(&self) -> bool {
@@ -117,10 +114,5 @@ impl Notice {
         self.kind.is_none()
             && self.program.is_none()
             && WORDS.iter().any(|word| text.contains(word))
-    }
-
-    /// Whether its exception is one that a broker answers a request with.
-    pub fn is_refusal(&self) -> bool {
-        self.cause().starts_with("org.apache.kafka.common.errors.")
     }
 }

@@ -8,7 +8,7 @@ use memchr::memmem;
 use std::sync::LazyLock;
 
 /// What `{name}` stands for in a row.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy)]
 enum Field {
     /// Any text up to what follows.
     Any,
@@ -28,29 +28,13 @@ enum Field {
     Cluster,
     Release,
     Leader,
-    Number(Number),
-    List(List),
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Number {
-    Node,
-    Broker,
     Index,
-    LeaderEpoch,
-    Version,
-    Epoch,
-    Offset,
-    HighWatermark,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum List {
-    Isr,
-    Before,
-    Replicas,
-    Adding,
-    Removing,
+    Count,
+    /// These name where the value goes.
+    Id(fn(&mut Found) -> &mut Option<u32>),
+    Epoch(fn(&mut Values) -> &mut Option<i32>),
+    Offset(fn(&mut Values) -> &mut Option<i64>),
+    List(fn(&mut Values, Vec<u32>)),
 }
 
 pub struct Row {
@@ -84,7 +68,7 @@ static BY_START: LazyLock<Vec<Vec<usize>>> = LazyLock::new(|| {
     for (index, row) in ROWS.iter().enumerate() {
         let starts = match row.start.bytes().next() {
             Some(byte) => usize::from(byte)..=usize::from(byte),
-            None if row.parts[0].0 == Field::Partition => 256..=256,
+            None if matches!(row.parts[0].0, Field::Partition) => 256..=256,
             None => usize::from(b'0')..=usize::from(b'9'),
         };
         all[starts].iter_mut().for_each(|rows| rows.push(index));
@@ -118,7 +102,7 @@ fn kind(name: &str) -> Kind {
         Loaded, Rewinds, Truncates, Loses, Backwards, Launched, Starting, Release, Ready, Stopping,
         Halts, Recovers, DiskFailed, Expired, Unreachable, Ahead, TooFew, NoCandidate,
         TimesOut, FetchFails, NoZooKeeper, HasZooKeeper, Stalls, Resigns, NoDisks, GivesUp,
-        TooLarge, Watermark, Keeps, Missed, NoOffsets, NoTransactions, Routine, Stopped, StartFails,
+        Watermark, Keeps, Missed, NoOffsets, NoTransactions, Routine, Stopped, StartFails,
         ClusterId, Empty, Deleting, Deleted, Removed, Reached,
     ];
     let is_named = |kind: &Kind| format!("{kind:?}").eq_ignore_ascii_case(&name.replace('-', ""));
@@ -139,19 +123,19 @@ fn field(name: &str) -> Field {
         "group" => Field::Group,
         "release" => Field::Release,
         "leader" => Field::Leader,
-        "node" => Field::Number(Number::Node),
-        "broker" => Field::Number(Number::Broker),
-        "index" => Field::Number(Number::Index),
-        "leader_epoch" => Field::Number(Number::LeaderEpoch),
-        "version" => Field::Number(Number::Version),
-        "epoch" | "count" | "log_start" => Field::Number(Number::Epoch),
-        "offset" | "size" => Field::Number(Number::Offset),
-        "high_watermark" | "limit" => Field::Number(Number::HighWatermark),
-        "isr" => Field::List(List::Isr),
-        "before" => Field::List(List::Before),
-        "replicas" | "brokers" => Field::List(List::Replicas),
-        "adding" => Field::List(List::Adding),
-        "removing" => Field::List(List::Removing),
+        "node" => Field::Id(|it| &mut it.node),
+        "broker" => Field::Id(|it| &mut it.values.broker),
+        "index" => Field::Index,
+        "leader_epoch" => Field::Epoch(|it| &mut it.leader_epoch),
+        "version" => Field::Epoch(|it| &mut it.version),
+        "epoch" | "count" | "log_start" => Field::Count,
+        "offset" | "size" => Field::Offset(|it| &mut it.offset),
+        "high_watermark" => Field::Offset(|it| &mut it.high_watermark),
+        "isr" => Field::List(|it, ids| it.isr = Some(ids)),
+        "before" => Field::List(|it, ids| it.before = Some(ids)),
+        "replicas" | "brokers" => Field::List(|it, ids| it.replicas = Some(ids)),
+        "adding" => Field::List(|it, ids| it.adding = ids),
+        "removing" => Field::List(|it, ids| it.removing = ids),
         _ => panic!("lines.txt has no value {name}"),
     }
 }
@@ -267,7 +251,7 @@ fn take<'a>(field: Field, text: &'a str, after: &str, found: &mut Found) -> Opti
         }
         Field::Topic | Field::Cluster => {
             let (name, rest) = values::name(text)?;
-            let own = if field == Field::Topic { &mut into.topic } else { &mut into.cluster };
+            let own = if let Field::Topic = field { &mut into.topic } else { &mut into.cluster };
             *own = Some(name.to_owned());
             Some(rest)
         }
@@ -285,43 +269,24 @@ fn take<'a>(field: Field, text: &'a str, after: &str, found: &mut Found) -> Opti
             into.release = Some(values::release(text)?);
             Some("")
         }
-        Field::Leader => {
-            let (id, rest) = values::number(text)?;
-            into.leader = Leader::of(id);
+        Field::List(set) => {
+            let (ids, rest) = values::list(text)?;
+            set(into, ids);
             Some(rest)
         }
-        Field::Number(which) => {
+        _ => {
             let (number, rest) = values::number(text)?;
-            set_number(which, number, found).map(|()| rest)
-        }
-        Field::List(which) => {
-            let (ids, rest) = values::list(text)?;
-            match which {
-                List::Isr => into.isr = Some(ids),
-                List::Before => into.before = Some(ids),
-                List::Replicas => into.replicas = Some(ids),
-                List::Adding => into.adding = ids,
-                List::Removing => into.removing = ids,
+            match field {
+                Field::Id(own) => *own(found) = Some(number.try_into().ok()?),
+                Field::Epoch(own) => *own(into) = values::epoch(number),
+                Field::Offset(own) => *own(into) = (0..1 << 60).contains(&number).then_some(number),
+                Field::Index => into.index = Some(number.try_into().ok()?),
+                Field::Leader => into.leader = Leader::of(number),
+                _ => into.epoch = Some(number),
             }
             Some(rest)
         }
     }
-}
-
-fn set_number(which: Number, number: i64, found: &mut Found) -> Option<()> {
-    let into = &mut found.values;
-    let offset = (0..1 << 60).contains(&number).then_some(number);
-    match which {
-        Number::Node => found.node = Some(number.try_into().ok()?),
-        Number::Broker => into.broker = Some(number.try_into().ok()?),
-        Number::Index => into.index = Some(number.try_into().ok()?),
-        Number::LeaderEpoch => into.leader_epoch = values::epoch(number),
-        Number::Version => into.version = values::epoch(number),
-        Number::Epoch => into.epoch = Some(number),
-        Number::Offset => into.offset = offset,
-        Number::HighWatermark => into.high_watermark = offset,
-    }
-    Some(())
 }
 
 #[cfg(test)]

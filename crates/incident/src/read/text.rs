@@ -7,15 +7,13 @@ use encoding_rs::{Encoding, UTF_8};
 
 /// A larger file holds no settings.
 const TEXT_MAX: usize = 4_000_000;
-/// A longer log wasn't pasted for one of its lines.
-const EXCERPT_MAX: usize = 16_000;
 
 pub struct Text {
     /// The length of the byte order mark, until that is passed.
     mark: usize,
     utf16: Option<encoding_rs::Decoder>,
     lines: Lines,
-    /// All of it so far, until it turns out to be too large.
+    /// All of it so far, until it turns out to be a log or too large.
     kept: Option<Vec<u8>>,
 }
 
@@ -34,8 +32,7 @@ impl Text {
             text = decoded.as_bytes();
         }
         self.lines.push(text, &mut |number, line| entries.line(number, line));
-        let limit = if entries.file().entries > 0 { EXCERPT_MAX } else { TEXT_MAX };
-        self.kept.take_if(|kept| kept.len() + text.len() > limit);
+        self.kept.take_if(|kept| entries.file().entries > 0 || kept.len() + text.len() > TEXT_MAX);
         self.kept.iter_mut().for_each(|kept| kept.extend_from_slice(text));
     }
 
@@ -43,11 +40,9 @@ impl Text {
     pub fn finish(self, is_whole: bool, entries: &mut Entries) -> bool {
         let is_whole = self.lines.finish(is_whole, &mut |number, line| entries.line(number, line));
         entries.close();
-        let is_first = entries.logs.files.len() == 1;
         let file = entries.file();
-        let is_kept = file.entries == 0 || file.known == 0 && is_first;
-        file.text = self.kept.filter(|_| is_kept).map(|it| highwater_import::decode(&it));
         if file.entries == 0 {
+            file.text = self.kept.map(|it| highwater_import::decode(&it));
             file.is_other = file.text.as_ref().is_none_or(|text| !text.trim().is_empty());
             if is_whole && file.is_other && file.is_own_log() {
                 file.flaw.get_or_insert(Flaw::Unreadable);

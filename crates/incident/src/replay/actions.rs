@@ -22,33 +22,10 @@ pub struct Actions {
 /// Its real time, the action, and a comment.
 type Step = (Millis, String, Option<String>);
 
-/// A fault to try, as the actions that begin and end it.
-pub struct Guess {
-    pub begin: String,
-    pub end: String,
-}
-
 impl Actions {
     pub fn of(stage: &Stage, writer: &Writer) -> Actions {
         let faults = stage.incident.faults.iter().copied().chain(earlier_faults(stage));
-        let steps = faults.flat_map(|fault| failure(stage, writer, &fault)).collect();
-        Actions::with(stage, writer, steps, Millis::MAX)
-    }
-
-    /// The first fault alone, as a guess has it.
-    pub fn until_end_of(stage: &Stage, writer: &Writer, fault: &Fault, guess: &Guess) -> Actions {
-        let earlier = earlier_faults(stage).into_iter();
-        let mut steps: Vec<Step> = earlier.flat_map(|it| failure(stage, writer, &it)).collect();
-        // Its start can be before the logs begin.
-        let lag = stage.incident.cluster.timeout("replica.lag.time.max.ms");
-        steps.push((fault.time.min(fault.noticed - lag * 3 / 2), guess.begin.clone(), None));
-        steps.extend(fault.end.map(|end| (end, guess.end.clone(), None)));
-        let next = stage.incident.faults.iter().map(|it| it.time).find(|it| *it > fault.noticed);
-        let end = fault.end.map_or(Millis::MAX, |end| end + TAIL).min(next.unwrap_or(Millis::MAX));
-        Actions::with(stage, writer, steps, end)
-    }
-
-    fn with(stage: &Stage, writer: &Writer, mut steps: Vec<Step>, end: Millis) -> Actions {
+        let mut steps: Vec<Step> = faults.flat_map(|it| failure(stage, writer, &it)).collect();
         let (incident, t) = (stage.incident, writer.t);
         steps.extend(stage.parts.iter().flat_map(|part| commands(stage, part)));
         steps.sort_by_key(|(time, ..)| *time);
@@ -57,11 +34,7 @@ impl Actions {
         let times = steps.iter().map(|step| step.0).chain(changes.map(|(_, state)| state.time));
         let cluster = &incident.cluster;
         let timeout = cluster.session_timeout().max(cluster.timeout("replica.lag.time.max.ms"));
-        let clock = Clock::new(
-            times.filter(|time| *time <= end).collect(),
-            incident.span.0,
-            (2 * timeout).max(60 * SECOND),
-        );
+        let clock = Clock::new(times.collect(), incident.span.0, (2 * timeout).max(60 * SECOND));
         let mut lines = vec![format!("# {}", t.replay_faults)];
         lines.extend(clock.is_shortened.then(|| format!("# {}", t.replay_shortened)));
         lines.extend(clock.comments());
@@ -88,17 +61,8 @@ fn earlier_faults(stage: &Stage) -> Vec<Fault> {
         let has_it = |state: &&State| state.isr.as_ref().is_some_and(|isr| isr.contains(&node));
         let back = own().flat_map(|part| &part.real.states).filter(has_it).map(|it| it.time).min();
         let time = first.time - incident.cluster.session_timeout();
-        let (cause, place) = (Cause::Unknown, first.place);
-        own().all(is_out).then_some(Fault {
-            node,
-            cause,
-            time,
-            earliest: None,
-            noticed: time,
-            end: back,
-            ready: back,
-            place,
-        })
+        let fault = Fault::new(node, Cause::Unknown, time, first.place);
+        own().all(is_out).then_some(fault.until(back))
     };
     stage.brokers.keys().copied().filter_map(fault).collect()
 }

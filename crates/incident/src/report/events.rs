@@ -1,5 +1,6 @@
 //! The lists of changes and events.
 
+use super::writer::length;
 use super::{EventReport, LoggedChangeReport, Writer};
 use crate::fact::{Kind, Leader, Place};
 use crate::history::events::{Event, What};
@@ -135,7 +136,7 @@ impl Writer<'_> {
         all
     }
 
-    fn event(
+    pub fn event(
         &self,
         (kind, text): Told,
         at: Millis,
@@ -159,7 +160,10 @@ impl Writer<'_> {
         let (kind, sentence): (_, Sentence) = match fault.cause {
             Cause::Drops(all) => return ("dropped_followers", t.drops(&node, &count(all))),
             Cause::NoAnswer(all) => return ("not_answering", t.no_answer(&node, &count(all))),
-            Cause::Stall => return ("stalled", self.stall(fault)),
+            Cause::Stall => {
+                let time = length(fault.end.unwrap_or(fault.time) - fault.time);
+                return ("stalled", t.stalled(&node, &time));
+            }
             Cause::Disk => ("disk_failed", IncidentTexts::disk_fails),
             Cause::GivesUp => ("gave_up", IncidentTexts::gives_up),
             Cause::Stop => ("stopping", IncidentTexts::stops),

@@ -1,148 +1,137 @@
-//! The verdict's sentences about outages: the longest of each kind, and the failures at that time.
+//! The verdict's sentences about outages: those of the latest incident, and the longest of all.
 
 use super::Writer;
-use super::verdict::{Statement, said};
+use super::verdict::{APART, Statement, said};
 use super::writer::length;
-use crate::history::faults::{Cause, Fault};
-use crate::history::outages::longest;
+use crate::fact::{Kind, Leader};
+use crate::history::faults::Cause;
+use crate::history::outages::Outage;
 use crate::history::partitions::Partition;
 use crate::history::{Incident, Span};
+use crate::read::Activity;
 use crate::time::{Millis, SECOND};
-use highwater_explain::message::join;
-use highwater_words::IncidentTexts;
+use highwater_words::count;
 use std::cmp::Reverse;
 
-/// So many failures are named for one outage.
-const FAULTS_MAX: usize = 3;
 /// The partitions of one broker change within this time.
 const SLACK: Millis = SECOND;
-/// Beside the outages that missing lines can hide, a shorter one would mislead.
+/// Beside a longer outage, or one that missing lines can hide, a shorter one would mislead.
 const TELLING: Millis = 60 * SECOND;
 
-struct Outage<'a> {
-    partition: &'a Partition,
-    span: Span,
-    /// The partitions that had one of its kind too, at any time.
-    others: Vec<&'a Partition>,
-}
+type Found<'a> = (Outage, &'a Partition, Span);
 
-impl Outage<'_> {
-    fn length(&self) -> Millis {
-        self.span.1 - self.span.0
-    }
+fn duration((.., (from, to)): &Found) -> Millis {
+    to - from
 }
 
 impl<'a> Writer<'a> {
-    /// The outages that the lines state, those that follow from failures, and the failures during
-    /// the worst.
-    pub(super) fn outages(&self) -> (Vec<Statement>, Vec<Statement>, Option<Statement>) {
-        let [leaderless, stopped, below] =
-            [Incident::leaderless, Incident::without_working_leader, Incident::below_minimum]
-                .map(|of| self.longest(of));
-        let adds = |it: &Outage| {
-            leaderless.as_ref().is_none_or(|other| it.length() > other.length() + SLACK)
-        };
-        let stopped = stopped.filter(adds);
-        // An ISR below 1 has no leader.
-        let below = below.filter(|it| it.partition.min_isr.iter().any(|(_, least)| *least > 1));
-        let logged = [
-            below.as_ref().map(|it| self.outage(it, IncidentTexts::below_minimum)),
-            leaderless.as_ref().map(|it| self.outage(it, IncidentTexts::leaderless)),
-        ];
-        let worst =
-            [&below, &leaderless, &stopped].into_iter().flatten().max_by_key(|it| it.length());
-        let majority =
-            self.incident.no_majority.iter().min_by_key(|it| Reverse(it.span.1 - it.span.0));
-        let inferred = [
-            stopped.as_ref().map(|it| self.outage(it, IncidentTexts::no_working_leader)),
-            majority.map(|it| said(self.without_majority(it), [it.place])),
-        ];
-        (
-            logged.into_iter().flatten().collect(),
-            inferred.into_iter().flatten().collect(),
-            worst.and_then(|it| self.meanwhile(it)),
-        )
+    /// The longest first.
+    pub(super) fn outages(&self) -> Vec<Statement> {
+        let mut all = self.all_outages();
+        let end = all.iter().map(|(.., span)| span.1).max().unwrap_or(0);
+        let earlier: Vec<Found> = all.extract_if(.., |(.., span)| span.1 < end - APART).collect();
+        let (mut told, mut most) = (Vec::<(Span, Statement)>::new(), -SLACK);
+        for same in all.chunk_by(|one, next| one.0 == next.0) {
+            let longest = same.iter().map(duration).max().unwrap_or(0);
+            // Each kind without a leader includes the one before it.
+            if same[0].0 == Outage::BelowMinimum || longest > most + SLACK {
+                let least = longest - SLACK.min(longest / 10);
+                let first = same.iter().find(|it| duration(it) >= least);
+                told.extend(first.map(|it| (it.2, self.outage(it, same))));
+            }
+            most = most.max(longest);
+        }
+        let worst = earlier.iter().min_by_key(|it| Reverse(duration(it)));
+        told.extend(worst.filter(|it| duration(it) > most).map(|it| (it.2, self.outage(it, &[]))));
+        let majority = self.incident.no_majority.iter().max_by_key(|it| it.span.1 - it.span.0);
+        told.extend(majority.map(|it| (it.span, said(self.without_majority(it), [it.place]))));
+        told.sort_by_key(|((from, to), _)| from - to);
+        let dated = told.into_iter().enumerate().map(|(index, ((from, to), it))| Statement {
+            failed: (index == 0 || to - from >= TELLING).then_some(to),
+            ..it
+        });
+        dated.chain(self.refusals()).chain(self.at_the_end()).collect()
     }
 
     fn is_patchy(&self) -> bool {
         !self.incident.sharing.is_empty() || !self.incident.holes.is_empty()
     }
 
-    fn longest(&self, of: fn(&Incident, &Partition) -> Vec<Span>) -> Option<Outage<'a>> {
+    fn all_outages(&self) -> Vec<Found<'a>> {
         let Incident { faults, span, .. } = self.incident;
         // The last moments of a cluster that is shut down are no outage.
         let last = faults
             .last()
             .filter(|it| it.cause == Cause::Stop && it.end.is_none() && span.1 - it.time < TELLING);
-        let counts = |it: &Span| last.is_none_or(|last| it.0 < last.time);
-        let all: Vec<_> = self
-            .by_name()
-            .filter_map(|it| Some((it, longest(of(self.incident, it)).filter(counts)?)))
-            .collect();
-        let most = all.iter().map(|(_, (from, to))| to - from).max();
-        let most = most.filter(|most| *most >= TELLING || !self.is_patchy())?;
-        let index =
-            all.iter().position(|(_, (from, to))| to - from >= most - SLACK.min(most / 10))?;
-        let mut others: Vec<&Partition> = all.iter().map(|(partition, _)| *partition).collect();
-        Some(Outage { partition: others.remove(index), span: all[index].1, others })
+        let least = if self.is_patchy() { TELLING } else { 1 };
+        let counts =
+            |(from, to): &Span| to - from >= least && last.is_none_or(|it| *from < it.time);
+        let mut all = Vec::new();
+        for kind in Outage::ALL {
+            // An ISR below 1 has no leader.
+            let has_minimum = |it: &Partition| it.min_isr.iter().any(|(_, least)| *least > 1);
+            for partition in
+                self.by_name().filter(|it| kind != Outage::BelowMinimum || has_minimum(it))
+            {
+                let spans = Activity::joined(self.incident.outages(kind, partition));
+                all.extend(spans.into_iter().filter(counts).map(|span| (kind, partition, span)));
+            }
+        }
+        all
     }
 
-    fn outage(
-        &self,
-        outage: &Outage,
-        sentence: fn(&IncidentTexts, &str, &str) -> String,
-    ) -> Statement {
-        let (incident, t, Outage { partition, span: (from, to), .. }) =
-            (self.incident, self.t, outage);
+    fn outage(&self, (kind, partition, (from, to)): &Found, same: &[Found]) -> Statement {
+        let (incident, t, name) = (self.incident, self.t, partition.name());
         let state_at =
             |time| partition.states.iter().rfind(|it| it.time == time).map(|it| it.place);
         let fault = incident.faults.iter().find(|it| it.time == *from);
         let back = incident.events.iter().find(|it| it.time == *to && it.what.is_return());
-        let (start, end) = (
-            state_at(*from).or(fault.map(|it| it.place)),
-            state_at(*to).or(back.map(|it| it.place)),
-        );
-        let is_whole =
-            end.is_some() && !self.is_patchy() && fault.is_none_or(|it| it.earliest.is_none());
-        let time = match is_whole {
+        let start = state_at(*from).or(fault.map(|it| it.place));
+        let end = state_at(*to).or(back.map(|it| it.place));
+        let (length, from) = (length(to - from), self.time(*from));
+        let time = match end.is_some() && !self.is_patchy() {
             _ if !self.has_times() => t.for_a_time.to_owned(),
-            true => t.for_from(&length(to - from), &self.time(*from)),
-            false => t.for_at_least(&length(to - from), &self.time(*from)),
+            true => t.for_from(&length, &from),
+            false => t.for_at_least(&length, &from),
         };
-        let text = sentence(t, &partition.name(), &time);
-        let others = self.partitions(outage.others.iter().copied());
-        let text = if others.is_empty() { text } else { join(&text, &t.others_too(&others)) };
-        said(text, start.into_iter().chain(end))
+        let text = match kind {
+            Outage::Leaderless => t.leaderless(&name, &time),
+            Outage::LeaderDown => t.no_working_leader(&name, &time),
+            Outage::AcrossGap => t.no_leader_shown(&name, &length, &from, &self.time(*to)),
+            Outage::BelowMinimum => t.below_minimum(&name, &time),
+        };
+        let others = same.chunk_by(|one, next| std::ptr::eq(one.1, next.1)).map(|own| own[0].1);
+        let others = self.partitions(others.filter(|it| !std::ptr::eq(*it, *partition)));
+        let others = if others.is_empty() { others } else { t.others_too(&others) };
+        said(text, start.into_iter().chain(end)).and(others, [])
     }
 
-    /// The failures during an outage.
-    fn meanwhile(&self, Outage { partition, span: (from, to), .. }: &Outage) -> Option<Statement> {
-        let (incident, brokers) = (self.incident, partition.brokers());
-        let matters = |it: &&Fault| {
-            (brokers.contains(&it.node) || incident.cluster.controllers.contains(&it.node))
-                && it.time < *to
-                && it.ready.is_none_or(|ready| ready > *from)
-                && it.cause != Cause::Unknown
-                && !incident.has_hole_in((it.time, *to))
-                && !partition
-                    .states
-                    .iter()
-                    .any(|state| state.ends.is_some_and(|end| (it.time..*from).contains(&end)))
-        };
-        let faults: Vec<&Fault> = incident.faults.iter().filter(matters).take(FAULTS_MAX).collect();
-        let told: Vec<String> = faults.iter().map(|fault| self.dated(fault)).collect();
-        let text = self.t.out_meanwhile(
-            &partition.name(),
-            &self.time(*from),
-            &told.join(self.semicolon()),
-        );
-        (incident.sharing.is_empty() && !faults.is_empty())
-            .then(|| said(text, faults.iter().map(|it| it.place)))
+    /// Kafka's own topics, if they couldn't be created and no later line has them.
+    fn refusals(&self) -> impl Iterator<Item = Statement> {
+        let (incident, t) = (self.incident, self.t);
+        let topics = [
+            (Kind::NoOffsets, "__consumer_offsets", t.no_groups),
+            (Kind::NoTransactions, "__transaction_state", ""),
+        ];
+        topics.into_iter().filter_map(move |(kind, topic, effect)| {
+            let fact = incident.remarks.iter().rfind(|fact| fact.kind == kind)?;
+            let own = incident.partitions.iter().filter(|it| it.topic == topic);
+            let exists = own.flat_map(|it| &it.states).any(|it| it.time >= fact.time);
+            let [brokers, factor] = [fact.values.epoch?, fact.values.offset?].map(count);
+            let text = t.too_few_brokers(topic, &factor, &brokers, &self.time(fact.time));
+            let told = said(text, [fact.place]).and(effect.to_owned(), []);
+            (!exists).then_some(Statement { failed: Some(fact.time), ..told })
+        })
     }
 
-    pub(super) fn dated(&self, fault: &Fault) -> String {
-        let since = fault.earliest.map(|time| self.time(time) + "–").unwrap_or_default();
-        let (what, time) = (self.fault(fault).1, since + &self.time(fault.time));
-        if fault.is_inferred() { self.t.at_about(&what, &time) } else { self.t.at(&what, &time) }
+    fn at_the_end(&self) -> Option<Statement> {
+        let end = self.incident.span.1;
+        let leaderless = |it: &Partition| {
+            let last = it.states.last().filter(|state| state.leader == Leader::None)?;
+            let spans = self.incident.outages(Outage::Leaderless, it);
+            (spans.last()?.1 >= end).then_some(last.place)
+        };
+        let names = self.those(|it| leaderless(it).is_some())?;
+        Some(said(self.t.ends_leaderless(&names), self.by_name().find_map(leaderless)))
     }
 }

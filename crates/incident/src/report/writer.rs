@@ -1,9 +1,10 @@
 //! Names, times and lists as a report writes them, and what it says about the logs themselves.
 
 use super::LineReport;
-use crate::fact::{self, Place};
+use crate::fact::{self, Kind, Place};
 use crate::history::Incident;
 use crate::history::partitions::Partition;
+use crate::read::Notice;
 use crate::time::{self, Millis};
 use highwater_explain::message::figures::{coarse_instant, rough_duration};
 use highwater_protocol::{Micros, Time};
@@ -17,11 +18,19 @@ pub struct Writer<'a> {
     pub incident: &'a Incident,
     pub t: &'static IncidentTexts,
     pub lang: Lang,
+    /// The errors that can be the cause of a stop, by their last time.
+    pub stops: Vec<&'a Notice>,
 }
 
 impl<'a> Writer<'a> {
     pub fn new(incident: &'a Incident, lang: Lang) -> Writer<'a> {
-        Writer { incident, t: texts(lang).incident, lang }
+        let may_stop = |it: &&Notice| {
+            matches!(it.kind, Some(Kind::StartFails | Kind::Halts | Kind::Ahead))
+                || it.is_about_a_disk()
+        };
+        let mut stops: Vec<&Notice> = incident.logged.values().filter(may_stop).collect();
+        stops.sort_by_key(|it| it.until);
+        Writer { incident, t: texts(lang).incident, lang, stops }
     }
 
     /// `broker 2`
@@ -63,8 +72,18 @@ impl<'a> Writer<'a> {
         self.list_with(all.into_iter().map(Partition::name).collect(), IncidentTexts::and_at_least)
     }
 
-    pub fn semicolon(&self) -> &'static str {
-        if self.lang == Lang::En { "; " } else { "；" }
+    /// Kafka's own topics come last.
+    pub fn by_name(&self) -> impl Iterator<Item = &'a Partition> {
+        let all = &self.incident.partitions;
+        [false, true]
+            .into_iter()
+            .flat_map(|is_own| all.iter().filter(move |it| it.topic.starts_with("__") == is_own))
+    }
+
+    /// The names of some partitions, if there are any.
+    pub fn those(&self, is: impl Fn(&Partition) -> bool) -> Option<String> {
+        let names = self.partitions(self.by_name().filter(|it| is(it)));
+        (!names.is_empty()).then_some(names)
     }
 
     /// The first file that wasn't read in full, and the names of the others.
@@ -125,8 +144,7 @@ impl<'a> Writer<'a> {
         let topics: BTreeSet<String> =
             unset.filter(|it| !it.states.is_empty()).map(|it| it.topic.clone()).collect();
         tell(self.list(topics), IncidentTexts::no_minimum);
-        let explained: BTreeSet<usize> =
-            incident.notices.iter().map(|it| it.first.place.file).collect();
+        let explained: BTreeSet<usize> = incident.notices.iter().map(|it| it.place.file).collect();
         let files = incident.files.iter().zip(&incident.cluster.setup.files).enumerate();
         let unused = files.filter(|(index, (file, read))| {
             file.is_other

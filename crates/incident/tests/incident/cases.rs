@@ -223,20 +223,41 @@ fn a_window_is_explained_by_the_lines_outside_it() {
     let whole = report(&files);
     for cut in ["23:37:52", "23:38:10", "23:38:22"] {
         let (before, after) = (part("", cut), part(cut, ""));
-        let first =
-            |it: &IncidentReport| it.verdict.iter().find(|it| it.starts_with("First")).cloned();
-        assert_eq!(
-            first(&before).expect("it is told"),
-            first(&whole).expect("it is told"),
-            "{cut}"
-        );
+        let crash = |it: &IncidentReport| {
+            let row = it.verdict.iter().find(|it| it.contains("crashed")).expect("it is told");
+            row.split(". ").next().map(str::to_owned)
+        };
+        assert_eq!(crash(&before), crash(&whole), "{cut}");
         assert_eq!(outage(&before) + outage(&after), outage(&whole), "{cut}");
     }
+}
+
+#[test]
+fn an_outage_with_a_missing_change_is_told_by_its_stretch() {
+    let mut all = files("lost-majority");
+    for (_, text) in &mut all {
+        let is_skipped = |line: &str| {
+            ["version updated to 1 ", "partition epoch 1", "partitionEpoch=1"]
+                .iter()
+                .any(|it| line.contains(it))
+        };
+        *text = text.split_inclusive('\n').filter(|it| !is_skipped(it)).collect();
+    }
+    let verdict = report(&all).verdict;
+    assert!(verdict[0].contains("show no working leader of orders/1 for 21."), "{verdict:#?}");
+}
+
+#[test]
+fn a_crash_before_a_window_is_told_while_its_node_is_down() {
+    let mut logs = crate::logs(&files("combined-kill-then-pause"));
+    logs.limit(Bound::parse("23:38:00"), None);
+    let verdict = Incident::of(logs).expect("it has that time").report(Lang::En).verdict;
+    assert!(verdict.iter().any(|it| it.contains("broker 1 crashed")), "{verdict:#?}");
 }
 
 #[test]
 fn a_crash_that_nobody_else_saw_has_a_range_of_times() {
     let alone = without(&without(&files("combined-kill-then-pause"), "kafka-2/"), "kafka-3/");
     let verdict = report(&alone).verdict.join(" ");
-    assert!(verdict.contains("First, between 23:37:4"), "{verdict}");
+    assert!(verdict.contains("Between its last line at 23:37:4"), "{verdict}");
 }

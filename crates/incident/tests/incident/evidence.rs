@@ -92,6 +92,18 @@ fn an_election_without_its_offset_gives_no_all_clear() {
 }
 
 #[test]
+fn an_only_replica_that_is_killed_gives_no_all_clear() {
+    for (last, loss) in [
+        (stop(70) + ">exited with code 143", "none"),
+        ("INFO [KafkaServer id=0] shutting down\n>exited with code 137".to_owned(), "cannot_tell"),
+        ("INFO Busy\n>Something that no rule knows".to_owned(), "cannot_tell"),
+    ] {
+        let (found, told) = answer(&[first_run(), (2, last)]);
+        assert!(found == loss && told.contains("is followed by"), "{told}");
+    }
+}
+
+#[test]
 fn a_second_process_that_fails_to_start_is_no_outage() {
     let second = format!(
         "{LAUNCH}ERROR [KafkaServer id=0] Fatal error during KafkaServer startup\n\
@@ -115,7 +127,10 @@ fn nothing_is_inferred_across_missing_hours() {
 #[test]
 fn a_second_broker_in_the_file_is_no_restart_of_the_first() {
     let (loss, told) = answer(&[first_run(), (2, start(1, RECOVERY))]);
-    assert!(told.contains("broker 1 found that") && !told.contains("crashed"), "{told}");
+    assert!(
+        told.contains("broker 1 started with logs that had not") && !told.contains("crashed"),
+        "{told}"
+    );
     assert!(loss == "cannot_tell" && told.contains("LOG_DIR"), "{told}");
 }
 
@@ -222,18 +237,17 @@ fn a_start_that_is_interrupted_ends_no_outage() {
 }
 
 #[test]
-fn a_broken_session_is_not_called_calm() {
+fn a_broken_session_is_quoted() {
     let broken = "WARN Close of session 0x1 (org.apache.zookeeper.server.NIOServerCnxn)\n\
                   >java.io.IOException: Connection reset";
-    let is_calm =
-        |last: &str| answer(&[first_run(), (2, last.to_owned())]).1.contains("No line has");
-    assert!(is_calm("") && !is_calm(broken));
+    let told = answer(&[first_run(), (2, broken.to_owned())]).1;
+    assert!(told.contains("ZooKeeper logged an error: `java.io.IOException: Connection"), "{told}");
 }
 
 #[test]
 fn an_emptied_directory_is_told_without_offsets_too() {
     let told = answer(&[first_run(), (2, stop(0)), (3, start(0, "INFO Loaded 0 logs in 1ms\n"))]).1;
-    assert!(told.starts_with("At 03:00:00, broker 0 started with a log directory"), "{told}");
+    assert!(told.starts_with("At 03:00:00, broker 0 started with an empty log"), "{told}");
 }
 
 #[test]
@@ -241,7 +255,7 @@ fn zookeepers_lines_are_no_sign_of_a_brokers_life() {
     let other = "DEBUG preRegister called. Server=a (kafka.controller)\n\
                  INFO Starting server (org.apache.zookeeper.server.ZooKeeperServerMain)";
     let told = answer(&[first_run(), (2, other.to_owned()), (3, start(0, RECOVERY))]).1;
-    assert!(told.contains("between 01:00:02 and 03:00:00: broker 0 crashed"), "{told}");
+    assert!(told.contains("line at 01:00:02 and 03:00:00, broker 0 crashed"), "{told}");
 }
 
 #[test]
@@ -297,9 +311,8 @@ fn a_last_known_leader_that_was_only_fenced_has_not_crashed() {
 }
 
 #[test]
-fn a_stopped_broker_is_not_said_to_lead_at_the_end() {
-    let deleted = "INFO Deletion of topic old successfully completed".to_owned();
-    let parts = [first_run(), (2, deleted), (3, stop(0))];
-    let is_led = |count| answer(&parts[..count]).1.contains("has a leader");
-    assert_eq!([is_led(2), is_led(3)], [true, false]);
+fn only_a_broker_that_has_stopped_is_not_back() {
+    let parts = [first_run(), (3, stop(0))];
+    let is_down = |count| answer(&parts[..count]).1.contains("No line shows it back");
+    assert_eq!([is_down(1), is_down(2)], [false, true]);
 }

@@ -5,6 +5,7 @@ mod archives;
 mod cases;
 mod evidence;
 mod forms;
+mod latest;
 mod lines;
 mod omissions;
 mod truth;

@@ -50,9 +50,9 @@ fn a_verdict_leaves_out_no_unclean_election() {
 }
 
 #[test]
-fn a_verdict_leads_with_lines_and_cites_them_for_each_inference() {
+fn a_verdict_cites_lines_for_its_first_failure_and_for_each_inference() {
     for (case, _, Account { report, evidence, .. }) in &*ALL {
-        assert!(!report.verdict[0].contains("inferred"), "{case}");
+        assert!(evidence.iter().take(2).any(|lines| !lines.is_empty()), "{case}");
         for (line, cited) in report.verdict.iter().zip(evidence) {
             assert!(!line.contains("inferred") || !cited.is_empty(), "{case}: {line}");
         }
