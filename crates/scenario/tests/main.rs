@@ -5,6 +5,7 @@ mod controls;
 mod groups;
 mod kafka;
 mod links;
+mod network;
 mod presets;
 mod properties;
 mod runs;

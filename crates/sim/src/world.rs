@@ -23,6 +23,7 @@ mod rolling;
 mod space;
 pub(crate) mod stage;
 mod traffic;
+mod unsent;
 pub mod view;
 
 use crate::recording::trace::{Fact, TraceEvent, WorldEvent};
@@ -298,6 +299,7 @@ impl World {
     /// Ends a process. If its host has power, the kernel closes the process's connections.
     pub(crate) fn end_process(&mut self, layout: &Layout, process: usize, cause: FactId) {
         self.processes[process].next_start = None;
+        let is_killed = self.processes[process].phase != Phase::Stopping;
         if self.processes[process].is_up() {
             let held = self.processes[process].replicas_on_failed_disks();
             let host = &mut self.hosts[layout.host(process).0];
@@ -312,6 +314,10 @@ impl World {
         for entry in std::mem::take(&mut self.processes[process].waiting) {
             self.discard(entry);
         }
+        if !self.host_of(process).powered {
+            self.connections.power_lost(process);
+        }
+        self.drop_unsent(is_killed.then_some(process));
         self.connections.tidy();
         self.set_deadline(process);
     }

@@ -60,6 +60,18 @@ pub(crate) enum Arrival {
     Reset,
 }
 
+/// Who is left to send the bytes that were written to a connection.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Sender {
+    Process,
+    /// The socket is closed, and the kernel goes on with what is in its send buffer.
+    Kernel,
+    /// The socket was closed before its handshake, so no bytes were ever written to it.
+    Unconnected,
+    /// The host has lost power.
+    Nobody,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     pub(crate) name: Connection,
@@ -236,6 +248,15 @@ impl Connections {
         notified
     }
 
+    /// A host has lost power, and with it the halves that its kernel was still closing.
+    pub(crate) fn power_lost(&mut self, process: usize) {
+        for record in &mut self.records {
+            let own = record.halves.iter_mut().zip(record.processes);
+            own.filter(|(half, of)| usize::from(*of) == process && **half == Half::Closed)
+                .for_each(|(half, _)| *half = Half::Lost);
+        }
+    }
+
     pub(crate) fn tidy(&mut self) {
         for head in 0..self.heads.len() {
             let mut index = self.heads[head];
@@ -312,6 +333,15 @@ impl Record {
     /// other check is needed.
     pub(crate) fn is_open(&self, direction: Direction, incarnation: u32) -> bool {
         self.halves[direction as usize] == Half::Open(incarnation)
+    }
+
+    pub(crate) fn sender(&self, direction: Direction) -> Sender {
+        match (self.halves[direction.back() as usize], self.halves[direction as usize]) {
+            (Half::Open(_) | Half::Unaccepted, _) => Sender::Process,
+            (Half::Closed, Half::Unaccepted) => Sender::Unconnected,
+            (Half::Closed, _) => Sender::Kernel,
+            (Half::Lost, _) => Sender::Nobody,
+        }
     }
 
     /// The sending and the receiving process in this direction.

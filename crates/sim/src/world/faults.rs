@@ -221,6 +221,7 @@ impl World {
     /// A host loses power, which ends all its processes.
     fn lose_power(&mut self, layout: &Layout, host: HostId, cause: FactId) {
         self.hosts[host.0].powered = false;
+        self.network.clear_lines(host.0, self.now);
         for process in layout.processes_on(host) {
             self.end_process(layout, *process, cause);
             self.lose_unflushed(layout, *process, cause);

@@ -124,6 +124,20 @@ impl Network {
         (sent + delay).min(Time(Time::NEVER.0 - 1))
     }
 
+    /// How many bytes a narrow link has yet to send, up to the end of a message that arrives at
+    /// `arrival`.
+    pub(crate) fn bytes_before(&self, link: LinkIndex, now: Time, arrival: Time) -> u64 {
+        let link = &self.links[link as usize];
+        let left = arrival.since(now + link.latency + link.jitter_max);
+        left.0.saturating_mul(link.bandwidth.unwrap_or(0)).div_ceil(1_000_000)
+    }
+
+    /// Frees the links of a host that has lost power.
+    pub(crate) fn clear_lines(&mut self, host: usize, now: Time) {
+        let own = &mut self.lines[host * self.hosts..][..self.hosts];
+        own.iter_mut().for_each(|line| line.free_at = line.free_at.min(now));
+    }
+
     /// Whether this link holds back messages that travel in this direction of their connection.
     pub fn is_cut(&self, link: LinkIndex, direction: Direction) -> bool {
         unlikely(self.has_cuts) && self.links[link as usize].cut[direction as usize]

@@ -145,6 +145,12 @@ impl Queue {
     }
 
     #[cold]
+    pub(crate) fn retain(&mut self, stays: impl Fn(&Entry) -> bool) {
+        let kept: Vec<Entry> = std::iter::from_fn(|| self.pop()).filter(stays).collect();
+        kept.into_iter().for_each(|entry| self.push(entry));
+    }
+
+    #[cold]
     fn refill(&mut self) {
         while self.len < RING / 2
             && let Some(entry) = self.rest.pop()

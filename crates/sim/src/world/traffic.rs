@@ -1,6 +1,6 @@
 //! Messages in transit: from an outbox onto a link, and from a link to a process.
 
-use crate::world::connections::{Arrival, ConnectionIndex, Direction, Receiver};
+use crate::world::connections::{Arrival, ConnectionIndex, Direction, Receiver, Sender};
 use crate::world::layout::Layout;
 use crate::world::process::Phase;
 use crate::world::queue::{Entry, Payload, Route};
@@ -49,6 +49,7 @@ impl World {
         if self.connections.close(index, direction) {
             self.dispatch_close(index, direction, cause);
         }
+        self.drop_unsent(None);
     }
 
     /// Notifies the other end that one half of a connection is closed.
@@ -132,8 +133,12 @@ impl World {
         let connection = self.connections.get(index);
         let (from, to) = (connection.ends(direction).0, entry.route.process());
         if self.network.is_cut(self.link(from, to), direction) {
+            let is_orphan = connection.sender(direction) != Sender::Process;
             let at = self.held.partition_point(|earlier| earlier.sequence < entry.sequence);
             self.held.insert(at, Entry { time: Time::NEVER, ..entry });
+            if is_orphan {
+                self.drop_unsent(None);
+            }
             return Turn::Quiet;
         }
         let process = &self.processes[to];
