@@ -3,7 +3,7 @@
 mod recordings;
 
 use highwater_conformance::{Case, check_seeds, compare, play};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::path::Path;
 
 fn read(name: &str) -> Case {
@@ -64,6 +64,24 @@ fn idle_producers_can_lose_the_recorded_records() {
     let verdict = compare(&case, &play(&case, 23).expect("it can be played"));
     let paths: Vec<&str> = verdict.differences.iter().map(|it| it.path.as_str()).collect();
     assert!(paths.len() == 4 && paths.iter().all(|path| path.ends_with("/hw/4")), "{paths:?}");
+}
+
+/// As `differing/README.md` says, only the order in which the partitions take turns is another.
+#[test]
+fn a_throttle_lets_as_much_through_as_the_recorded_one() {
+    let case = read("../differing/th4-throttle-over-many-partitions");
+    let actual = play(&case, 1).expect("it can be played");
+    let copied = |snapshots: &Value| -> Vec<i64> {
+        let sum = |snapshot: &Value| {
+            let partitions = snapshot["partitions"].as_array().expect("a list").iter();
+            partitions.filter_map(|own| own["leo"]["2"].as_i64()).sum()
+        };
+        snapshots.as_array().expect("a list").iter().map(sum).collect()
+    };
+    assert!(copied(&case.expected["snapshots"]).ends_with(&[0, 12, 24, 48]));
+    assert_eq!(copied(&actual.sections["snapshots"]), copied(&case.expected["snapshots"]));
+    let differences = compare(&case, &actual).differences;
+    assert!(differences.iter().all(|it| it.path.starts_with("/snapshots/")), "{differences:?}");
 }
 
 #[test]

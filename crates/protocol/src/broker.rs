@@ -4,6 +4,7 @@ mod alter_partition;
 mod by_partition;
 mod coordinator;
 mod fetch;
+mod fetch_limits;
 mod fetcher;
 mod forwarding;
 mod groups;
@@ -57,6 +58,7 @@ use crate::types::{NO_BROKER_EPOCH, NodeId, PartitionId};
 use std::rc::Rc;
 
 use alter_partition::AlterPartitionManager;
+use fetch_limits::Turns;
 use fetcher::Fetcher;
 use forwarding::Forwarder;
 use groups::GroupCoordinator;
@@ -69,6 +71,7 @@ use metadata::Observer;
 use purgatory::Purgatory;
 use quorum::Quorum;
 use server::Server;
+use space::DeletedFiles;
 use storage::StoredLog;
 use throttles::Throttles;
 use transactions::Transactions;
@@ -173,6 +176,7 @@ pub struct Broker {
     offline: Vec<PartitionId>,
     /// The logs of those whose disk is only full.
     stranded: Storage,
+    deleted: DeletedFiles,
     recovery: Option<Recovery>,
     /// Only present once a topic has listed throttled replicas.
     throttles: Option<Box<Throttles>>,
@@ -184,6 +188,7 @@ pub struct Broker {
     fetchers: Vec<Fetcher>,
     server: Server,
     purgatory: Purgatory,
+    turns: Turns,
     /// In ZooKeeper mode, the session that takes the place of heartbeats and of the metadata log.
     zookeeper: Option<Box<Member>>,
     /// Where there are several controllers, what it knows of them.
@@ -260,6 +265,8 @@ impl Broker {
             stranded: Storage::default(),
             recovery: None,
             throttles: None,
+            deleted: DeletedFiles::default(),
+            turns: Turns::default(),
             halted: None,
             lifecycle,
             observer: Observer::new(id, controller, incarnation),

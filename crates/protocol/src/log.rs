@@ -16,6 +16,7 @@ pub use leader_epoch_cache::LeaderEpochCache;
 pub use producer_state::{ProducerStates, SequenceCheck};
 pub use records::Records;
 pub use segments::Retention;
+pub(crate) use segments::Segments;
 pub use unified::UnifiedLog;
 
 /// Records whose values and sequences are numbered like their offsets.

@@ -51,6 +51,9 @@ pub enum ConfigKey {
     LeaderThrottledReplicas,
     #[doc(hidden)]
     FollowerThrottledReplicas,
+    /// `file.delete.delay.ms` (topic), `log.segment.delete.delay.ms` (broker).
+    #[doc(hidden)]
+    FileDeleteDelayMs,
 }
 
 impl ConfigKey {
@@ -65,6 +68,7 @@ impl ConfigKey {
             ConfigKey::RetentionBytes => "retention.bytes",
             ConfigKey::SegmentMs => "segment.ms",
             ConfigKey::SegmentBytes => "segment.bytes",
+            ConfigKey::FileDeleteDelayMs => "file.delete.delay.ms",
             ConfigKey::LeaderThrottledRate => "leader.replication.throttled.rate",
             ConfigKey::FollowerThrottledRate => "follower.replication.throttled.rate",
             ConfigKey::LeaderThrottledReplicas => "leader.replication.throttled.replicas",
@@ -74,7 +78,8 @@ impl ConfigKey {
 
     /// Whether its values are microseconds.
     pub fn is_time(self) -> bool {
-        matches!(self, ConfigKey::FlushMs | ConfigKey::RetentionMs | ConfigKey::SegmentMs)
+        use ConfigKey::{FileDeleteDelayMs, FlushMs, RetentionMs, SegmentMs};
+        matches!(self, FlushMs | RetentionMs | SegmentMs | FileDeleteDelayMs)
     }
 
     pub(crate) fn accepts(self, value: i64) -> bool {
@@ -84,6 +89,7 @@ impl ConfigKey {
             ConfigKey::FlushMs
             | ConfigKey::RetentionMs
             | ConfigKey::RetentionBytes
+            | ConfigKey::FileDeleteDelayMs
             | ConfigKey::MaxMessageBytes => value >= 0,
             ConfigKey::SegmentMs | ConfigKey::SegmentBytes => value >= 1,
             ConfigKey::LeaderThrottledRate

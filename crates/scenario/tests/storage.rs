@@ -41,13 +41,43 @@ fn the_only_copy_survives_a_full_disk() {
     }
 }
 
+/// R8.13: the disk holds 20 kB of retained records, a segment, and two seconds of deleted ones.
 #[test]
-fn retention_keeps_a_disk_from_filling_up() {
-    let run = checked(&format!(
-        "{ALONE}broker 1 disk.size=50kB log.retention.bytes=20kB log.segment.bytes=10kB
-        broker 1 log.retention.check.interval.ms=1s\nrun 20s"
+fn retention_frees_room_only_after_the_delay() {
+    let full = |delay| {
+        let run = checked(&format!(
+            "{ALONE}broker 1 disk.size=60kB log.retention.bytes=20kB log.segment.bytes=10kB
+            broker 1 log.retention.check.interval.ms=1s\n{delay}\nrun 20s"
+        ));
+        seconds(&run, "disk_full")
+    };
+    assert_eq!(full(""), [6]);
+    assert_eq!(full("broker 1 log.segment.delete.delay.ms=1s"), [0; 0]);
+    assert_eq!(full("at 1s set topic t file.delete.delay.ms=0"), [0; 0]);
+}
+
+#[test]
+fn a_replica_that_has_moved_away_takes_room_until_the_delay_is_over() {
+    let full = |second| {
+        let run = checked(&format!(
+            "brokers 1..2\nbroker 1 disk.size=50kB\ntopic t replicas=[1]\ntopic u replicas=[2]
+            producer p topic=t record.size=1kB\nproducer q topic=u record.size=1kB
+            at 1s produce p 30\nat 1s produce q 30\nat 5s reassign t/0 [2]
+            at {second}s reassign u/0 [1]\nrun 80s"
+        ));
+        seconds(&run, "disk_full")
+    };
+    assert_eq!((full(20), full(70)), (vec![20], vec![]));
+}
+
+/// R8.1.
+#[test]
+fn a_power_loss_spares_closed_segments() {
+    checked(&format!(
+        "{ALONE}broker 1 disk.size=1MB log.segment.bytes=10kB power.loss.takes=all
+        at 5550ms power-loss broker 1 for 2s\nrun 30s
+        expect acknowledged records lost < 10"
     ));
-    assert_eq!(seconds(&run, "disk_full"), [0; 0]);
 }
 
 #[test]

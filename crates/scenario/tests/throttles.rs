@@ -1,6 +1,7 @@
 //! Replication throttles.
 
 use crate::storage::{checked, seconds};
+use highwater_protocol::Time;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::throttle::{LISTS, RATES, written};
 use highwater_scenario::compile;
@@ -120,5 +121,44 @@ fn what_earlier_releases_ignored_is_no_error() {
     ] {
         let compiled = compile(&format!("topic t\n{line}"));
         assert!(compiled.plan.is_some() && !compiled.diagnostics.is_empty(), "{line}");
+    }
+}
+
+/// R3.2: a response of 10 MiB has room for eleven of the sixty batches.
+#[test]
+fn a_throttle_holds_over_many_partitions() {
+    let run = checked(&format!(
+        "brokers 1..3 leader.replication.throttled.rate=1MB/s
+        brokers 1..3 follower.replication.throttled.rate=1MB/s
+        topic t replicas=[{}] leader.replication.throttled.replicas=* \
+        follower.replication.throttled.replicas=*
+        producer p record.size=900kB buffer.memory=100MB
+        at 1s stop broker 2\nat 10s produce p 60\nat 30s start broker 2\nrun 100s",
+        ["[1,2]"; 60].join(",")
+    ));
+    let copied = |second: u64| -> i64 {
+        let ends = run.history().partitions.iter().map(|own| &own.replicas[1].log_end_offset);
+        ends.filter_map(|end| end.at(Time(second * 1_000_000))).sum()
+    };
+    assert_eq!([35, 40, 100].map(copied), [11, 11, 60]);
+    assert!(copied(60) < 60);
+}
+
+/// R3.2: t/1's batch is beyond the limit of a partition, so it comes only as a response's first.
+#[test]
+fn a_busy_partition_starves_no_other() {
+    for partitions in [2, 9] {
+        checked(&format!(
+            "brokers 1..2 replica.fetch.max.bytes=10kB
+            topic t replicas=[{}]
+            network latency=20ms
+            producer busy acks=1 rate=1000/s keys=1
+            producer large record.size=50kB
+            consumer c max.partition.fetch.bytes=10kB
+            at 2s produce large {partitions}
+            run 5s
+            expect acknowledged of large = {partitions}",
+            vec!["[1,2]"; partitions].join(",")
+        ));
     }
 }

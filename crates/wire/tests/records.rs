@@ -191,3 +191,41 @@ fn a_retry_in_another_batch_leaves_records_that_were_never_acknowledged() {
     let ledger = bench.end();
     assert_eq!((ledger.acknowledged(), ledger.unacknowledged, ledger.written_again), (3, 2, 0));
 }
+
+/// R9.3: KafkaJS names no leader epoch.
+#[test]
+fn a_follower_serves_by_the_version_of_the_fetch() {
+    let mut bench = Bench::new(ORDERS);
+    write(&mut bench, 1, -1, Batch::of(&["one"]).bytes());
+    bench.pass(1_000);
+    let mut ask = |version, epoch| {
+        let mut request = samples::fetch(0, Uuid::nil());
+        request.topics[0].partitions[0].current_leader_epoch = epoch;
+        let own = bench.ask(2, version, &request).responses.remove(0).partitions.remove(0);
+        (own.error_code, own.records.is_some_and(|records| !records.is_empty()))
+    };
+    assert_eq!(ask(11, -1), (0, true));
+    assert_eq!(ask(10, 0), (ResponseError::NotLeaderOrFollower.code(), false));
+}
+
+/// R3.2: a client drops a response that is far larger than it asked for.
+#[test]
+fn only_the_first_batch_of_a_response_may_exceed_its_limit() {
+    let mut bench = Bench::new("brokers 1..3\ntopic orders replicas=[[1],[1],[1]]\n");
+    let mut request = samples::fetch(0, Uuid::nil());
+    let first = request.topics[0].partitions.remove(0);
+    for index in 0..3 {
+        let mut produce = samples::produce(1, Batch::of(&["one"]).bytes());
+        produce.topic_data[0].partition_data[0].index = index;
+        bench.ask(1, 9, &produce);
+        request.topics[0].partitions.push(first.clone().with_partition(index));
+    }
+    let mut given = |bytes| {
+        let response = bench.ask(1, 12, &request.clone().with_max_bytes(bytes));
+        let all = response.responses[0].partitions.iter();
+        all.map(|own| own.records.as_ref().is_some_and(|it| !it.is_empty())).collect::<Vec<_>>()
+    };
+    assert_eq!(given(1), [true, false, false]);
+    assert_eq!(given(1), [true, false, false]);
+    assert_eq!(given(1_000), [true; 3]);
+}

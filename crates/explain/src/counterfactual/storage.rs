@@ -12,6 +12,7 @@ use highwater_sim::{Action, Run};
 use highwater_words::AdviceTexts;
 
 const THREADS: &str = "num.recovery.threads.per.data.dir";
+const DELETE_DELAY: &str = "file.delete.delay.ms";
 /// Since 4.0, Kafka takes no smaller segments (KIP-1030).
 const SEGMENT_LEAST: u64 = 1 << 20;
 
@@ -134,7 +135,7 @@ fn round_up(number: u64) -> u64 {
 }
 
 impl Remedy {
-    /// Those that end in `.bytes` are settings of topics.
+    /// [`DELETE_DELAY`] and those that end in `.bytes` are settings of topics.
     fn settings(&self) -> Vec<(&'static str, String)> {
         let often = |key| (key, "1s".to_owned());
         match *self {
@@ -142,6 +143,7 @@ impl Remedy {
             Remedy::Retention(size) => vec![
                 ("retention.bytes", written_size(size)),
                 ("segment.bytes", written_size(size)),
+                often(DELETE_DELAY),
                 often("log.retention.check.interval.ms"),
             ],
             Remedy::MakeRoom { .. } => vec![("free", String::new())],
@@ -187,7 +189,7 @@ impl Remedy {
             }
             _ => {
                 for (key, value) in self.settings() {
-                    if !key.ends_with(".bytes") {
+                    if !key.ends_with(".bytes") && key != DELETE_DELAY {
                         text = edit::set_on_cluster(&text, key, &value);
                         continue;
                     }

@@ -148,6 +148,9 @@ impl Setting {
             ConfigKey::RetentionMs => of_brokers(|config| config.log_retention_ms.0),
             ConfigKey::RetentionBytes => of_brokers(|config| config.log_retention_bytes),
             ConfigKey::SegmentMs => of_brokers(|config| config.log_roll_ms.0),
+            ConfigKey::FileDeleteDelayMs => {
+                of_brokers(|config| config.log_segment_delete_delay_ms.0)
+            }
             ConfigKey::SegmentBytes => of_brokers(|config| config.log_segment_bytes),
         };
         let spec = run.schedule().topic_specs().nth(usize::from(topic.0))?;

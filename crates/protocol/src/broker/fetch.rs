@@ -2,6 +2,7 @@
 //! `ReplicaManager.fetchMessages`).
 
 use super::Broker;
+use super::fetch_limits::Room;
 use super::hosted::SessionId;
 use super::purgatory::DelayedFetch;
 use crate::FactId;
@@ -9,12 +10,12 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::message::{
-    Channel, FetchPartition, FetchPartitionResponse, FetchRequest, IsolationLevel, LeaderAndEpoch,
-    ReplicaState, RequestId,
+    Channel, Connection, FetchPartition, FetchPartitionResponse, FetchRequest, IsolationLevel,
+    LeaderAndEpoch, ReplicaState, RequestId,
 };
 use crate::one_or_many::OneOrMany;
 use crate::time::{Micros, Time};
-use crate::types::{NodeId, PartitionId, UNKNOWN_EPOCH};
+use crate::types::{NodeId, Offset, PartitionId, UNKNOWN_EPOCH};
 use std::borrow::Cow;
 
 impl Broker {
@@ -81,11 +82,12 @@ impl Broker {
         let wait =
             request.max_wait > Micros::ZERO && (quiet.is_some() || !request.partitions.is_empty());
         if !(wait && self.brings_nothing(request, out)) {
-            let partitions = self.read_partitions(request, true, out);
+            let (partitions, is_short) = self.read_partitions(&to.connection, request, true, out);
             let is_enough = || partitions.iter().map(size).sum::<u64>() >= request.min_bytes.into();
             // R3.8
             if !wait || partitions.iter().any(|answer| answer.is_urgent()) || is_enough() {
                 self.count_sent(request, &partitions, out.now());
+                self.turns.note(to.connection, &partitions, is_short);
                 out.resume(quiet.unwrap_or(out.cause()));
                 return self.answer_fetch(to, session, partitions, out);
             }
@@ -137,46 +139,55 @@ impl Broker {
             let most = u64::from(request.max_bytes).max(1);
             let answer = partition.read_for_follower(follower.replica_id, one, most);
             if answer.error.is_none() {
+                self.turns.note(to.connection, std::slice::from_ref(&answer), false);
                 return self.answer_fetch(*to, fetch.session, OneOrMany::One(answer), out);
             }
         }
-        let partitions = self.read_partitions(request, false, out);
+        let (partitions, is_short) = self.read_partitions(&to.connection, request, false, out);
         self.count_sent(request, &partitions, out.now());
+        self.turns.note(to.connection, &partitions, is_short);
         self.answer_fetch(*to, fetch.session, partitions, out);
     }
 
-    /// Reads every partition of a request. `counts`: whether a follower's fetch moves the leader's
-    /// view of it.
+    /// Reads every partition of a request, and tells whether one lacked room. `counts`: whether a
+    /// follower's fetch moves the leader's view of it.
     fn read_partitions(
         &mut self,
+        to: &Connection,
         request: &FetchRequest,
         counts: bool,
         out: &mut Outbox,
-    ) -> OneOrMany<FetchPartitionResponse> {
-        let cause = out.cause();
-        let (mut left, mut is_first) = (u64::from(request.max_bytes), true);
-        let read = |fetch| {
+    ) -> (OneOrMany<FetchPartitionResponse>, bool) {
+        let (cause, now) = (out.cause(), out.now());
+        let mut by_turn = self.rooms_by_turn(to, request, now).into_iter().flatten();
+        let (mut room, mut is_short) = (Room::of(request), false);
+        let read = |fetch: &FetchPartition| {
             out.resume(cause);
-            // At least one batch comes back even if it is larger than the limits (R3.2).
-            let max_bytes = if is_first { left.max(1) } else { left };
-            let answer = self.answer_partition(request, fetch, max_bytes, counts, out);
-            let size = size(&answer);
-            is_first &= size == 0;
-            left = left.saturating_sub(size);
+            room = by_turn.next().unwrap_or(room);
+            let mut answer = self.read_partition(request, fetch, room.bytes);
+            self.note_fetch(request, fetch, &mut answer, counts, out);
+            if answer.records.is_empty() {
+                return answer;
+            }
+            if !room.admits(fetch, &answer) {
+                is_short = true;
+                answer.records.clear();
+            }
+            room.take(fetch, &answer, self.readable_end(request, fetch.partition, now));
             answer
         };
-        request.partitions.iter().map(read).collect()
+        (request.partitions.iter().map(read).collect(), is_short)
     }
 
-    fn answer_partition(
+    /// Counts a follower's fetch, and takes the records out of an answer that may not have them.
+    fn note_fetch(
         &mut self,
         request: &FetchRequest,
         fetch: &FetchPartition,
-        max_bytes: u64,
+        answer: &mut FetchPartitionResponse,
         counts: bool,
         out: &mut Outbox,
-    ) -> FetchPartitionResponse {
-        let mut answer = self.read_partition(request, fetch, max_bytes);
+    ) {
         if let Some(follower) = request.replica {
             if counts
                 && answer.error.is_none()
@@ -198,10 +209,9 @@ impl Broker {
         if !answer.error.is_none() {
             answer.current_leader = self.hint(answer.partition, answer.error);
         }
-        answer
     }
 
-    fn read_partition(
+    pub(super) fn read_partition(
         &self,
         request: &FetchRequest,
         fetch: &FetchPartition,
@@ -214,8 +224,7 @@ impl Broker {
         match request.replica {
             Some(follower) => partition.read_for_follower(follower.replica_id, fetch, max_bytes),
             None => {
-                let must_lead = fetch.current_leader_epoch == UNKNOWN_EPOCH
-                    || !self.known.features.consumers_read_from_followers;
+                let must_lead = self.must_lead(request);
                 match request.isolation {
                     IsolationLevel::ReadUncommitted => {
                         partition.read_for_consumer(fetch, must_lead, max_bytes)
@@ -225,6 +234,31 @@ impl Broker {
                     }
                 }
             }
+        }
+    }
+
+    /// `FetchParams.fetchOnlyLeader` (R9.3).
+    fn must_lead(&self, request: &FetchRequest) -> bool {
+        request.replica.is_some()
+            || request.rack == Some(FetchRequest::WITHOUT_CLIENT_METADATA)
+            || !self.known.features.consumers_read_from_followers
+    }
+
+    /// Up to where a fetch can read a partition now.
+    pub(super) fn readable_end(
+        &self,
+        request: &FetchRequest,
+        id: PartitionId,
+        now: Time,
+    ) -> Offset {
+        let Some(partition) = self.partition(id) else { return 0 };
+        match request.replica {
+            Some(own) if self.would_withhold(id, own.replica_id, now) => 0,
+            Some(_) => partition.log.log_end_offset(),
+            None if request.isolation == IsolationLevel::ReadCommitted => {
+                partition.log.last_stable_offset()
+            }
+            None => partition.log.high_watermark(),
         }
     }
 
@@ -286,15 +320,7 @@ impl Broker {
         let mut bytes = 0;
         for fetch in &request.partitions {
             let Some(partition) = self.partition(fetch.partition) else { return true };
-            let log = &partition.log;
-            let end = match request.replica {
-                Some(own) if self.would_withhold(fetch.partition, own.replica_id, now) => 0,
-                Some(_) => log.log_end_offset(),
-                None if request.isolation == IsolationLevel::ReadCommitted => {
-                    log.last_stable_offset()
-                }
-                None => log.high_watermark(),
-            };
+            let (log, end) = (&partition.log, self.readable_end(request, fetch.partition, now));
             // Mostly there are records, so they are looked for first.
             if fetch.fetch_offset < end {
                 bytes += log.records().bytes_between(fetch.fetch_offset, end, enough);
@@ -302,7 +328,7 @@ impl Broker {
                     return true;
                 }
             }
-            let must_lead = request.replica.is_some();
+            let must_lead = self.must_lead(request);
             if partition.check_leader_epoch(fetch.current_leader_epoch, must_lead).is_err() {
                 return true;
             }
@@ -322,16 +348,16 @@ impl Broker {
 
     /// The consumer's rack, if this broker may send the consumer to a replica there.
     fn other_rack(&self, request: &FetchRequest) -> Option<u16> {
-        let (config, features) = (&self.known.config, &self.known.features);
+        let config = &self.known.config;
         request.rack.filter(|rack| {
             config.rack_aware_replica_selector
-                && features.consumers_read_from_followers
+                && !self.must_lead(request)
                 && config.broker_rack != Some(*rack)
         })
     }
 
     /// Where a consumer should read instead (KIP-392, R9.8: RackAwareReplicaSelector).
-    fn preferred_read_replica(
+    pub(super) fn preferred_read_replica(
         &self,
         request: &FetchRequest,
         fetch: &FetchPartition,

@@ -4,7 +4,7 @@ mod questions;
 
 use super::requester::Requester;
 use super::retention::move_log_start;
-use super::{Broker, Throttles, Timer};
+use super::{Broker, DeletedFiles, Throttles, Timer};
 use super::{BrokerInfo, Hosted};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
@@ -127,7 +127,9 @@ impl Broker {
         let asks = !features.truncates_on_fetch && partition.log.latest_epoch().is_some();
         let at_end = features.starts_at_log_end && partition.log.latest_epoch().is_some();
         if !at_end && !asks {
-            cut(partition, out, |partition| partition.truncate(partition.log.high_watermark()));
+            cut(partition, &mut self.deleted, out, |partition| {
+                partition.truncate(partition.log.high_watermark())
+            });
         }
         let same = |f: &Fetcher| {
             let connection = f.requester.connection;
@@ -429,7 +431,7 @@ impl Broker {
     ) {
         let id = answer.partition;
         let writes = answer.diverging_epoch.is_some() || !answer.records.is_empty();
-        let lacks_room = self.lacks_room(id, &answer.records);
+        let lacks_room = self.lacks_room(id, &answer.records, out.now());
         self.count_received(answer, out.now());
         let partition = self.partitions.get_mut(id).expect("hosted");
         if writes && (lacks_room || !self.dirs[usize::from(partition.dir)].takes_writes()) {
@@ -463,7 +465,7 @@ impl Broker {
             out.emit(Event::HighWatermark { partition: id, high_watermark });
         }
         if answer.log_start_offset > partition.log.log_start_offset() {
-            move_log_start(partition, answer.log_start_offset, out); // R8.13
+            move_log_start(partition, &mut self.deleted, answer.log_start_offset, out); // R8.13
         }
         if moved {
             // R3.13: consumers that read from this follower.
@@ -478,7 +480,7 @@ impl Broker {
         let partition = self.partitions.get_mut(id).expect("hosted");
         let state = self.fetchers[i].state(id).expect("checked by the caller");
         let from = state.fetch_offset;
-        let step = cut(partition, out, |partition| {
+        let step = cut(partition, &mut self.deleted, out, |partition| {
             partition.truncate_to_diverging(leaders, from, asks_own_epochs)
         });
         state.fetch_offset = step.to;
@@ -517,11 +519,13 @@ fn delay_all(fetcher: &mut Fetcher, until: Time) {
 /// Truncates a log, and reports the removed records.
 pub(super) fn cut(
     partition: &mut Partition,
+    deleted: &mut DeletedFiles,
     out: &mut Outbox,
     cut: impl FnOnce(&mut Partition) -> TruncationStep,
 ) -> TruncationStep {
-    let held = partition.log.records().clone();
+    let (held, segments) = (partition.log.records().clone(), partition.log.segments.clone());
     let step = cut(partition);
+    deleted.note(partition, &segments, out.now());
     if step.removed > 0 || step.to != held.end() {
         let (id, removed) = (partition.id, step.removed as u32);
         let fact = out.emit(Event::Truncated { partition: id, to: step.to, removed });

@@ -79,7 +79,7 @@ impl Broker {
             base_offset: UNKNOWN_OFFSET,
             current_leader: None,
         };
-        let lacks_room = self.lacks_room(id, std::slice::from_ref(&produce.batch));
+        let lacks_room = self.lacks_room(id, std::slice::from_ref(&produce.batch), out.now());
         let hosted = self.partitions.get_mut(id);
         let features = &self.known.features;
         let known = acks.count().is_none_or(|count| count <= 1);

@@ -4,7 +4,7 @@ use super::Broker;
 use crate::error_code::ErrorCode;
 use crate::io::Outbox;
 use crate::message::{
-    Channel, EpochEndOffset, ListOffsetsRequest, ListOffsetsResponse, ListOffsetsTimestamp,
+    EpochEndOffset, ListOffsetsRequest, ListOffsetsResponse, ListOffsetsTimestamp,
     OffsetsForLeaderEpochRequest, OffsetsForLeaderEpochResponse, RequestId,
 };
 use crate::partition::Partition;
@@ -23,7 +23,7 @@ impl Broker {
             Query::Metadata => QueryAnswer::Metadata(self.known.image.clone()),
             Query::ProducerId => QueryAnswer::ProducerId(out.new_producer_id()),
             Query::Batches(request) => {
-                let end = self.list_offsets(to, *request);
+                let end = self.list_offsets(*request);
                 let log = self.partition(request.partition).filter(|_| end.error.is_none());
                 let read =
                     log.map(|it| it.log.read(it.log.log_start_offset(), end.offset, u64::MAX));
@@ -40,24 +40,17 @@ impl Broker {
     }
 
     /// ListOffsets (R9.5, KIP-207).
-    pub(super) fn list_offsets(
-        &self,
-        to: RequestId,
-        request: ListOffsetsRequest,
-    ) -> ListOffsetsResponse {
+    pub(super) fn list_offsets(&self, request: ListOffsetsRequest) -> ListOffsetsResponse {
         let answer = self.led(request.partition, request.current_leader_epoch).and_then(|p| {
             let log = &p.log;
             let epoch_start = p.leading.as_ref().map_or(0, |leading| leading.epoch_start);
             let waits = self.known.features.latest_offset_waits_for_epoch_start;
             let offset = match request.timestamp {
-                // Kafka names the epoch of the first record. A script's consumers keep no epoch
-                // with this position, and get the leader's.
-                ListOffsetsTimestamp::Earliest if to.connection.channel == Channel::Program => {
+                ListOffsetsTimestamp::Earliest => {
                     let first = log.epochs().entries().first();
                     let epoch = first.map_or(p.leader_epoch, |(epoch, _)| *epoch);
                     return Ok((log.log_start_offset(), epoch));
                 }
-                ListOffsetsTimestamp::Earliest => log.log_start_offset(),
                 ListOffsetsTimestamp::Latest if request.from_replica => log.log_end_offset(),
                 _ if waits && epoch_start > log.high_watermark() => {
                     return Err(ErrorCode::OffsetNotAvailable);

@@ -89,6 +89,8 @@ impl Broker {
     pub(super) fn delete_replica(&mut self, id: PartitionId, out: &mut Outbox) {
         if let Some(partition) = self.partitions.remove(id) {
             self.stop_fetching(id);
+            let emptied = Partition { id, dir: partition.dir, ..Partition::default() };
+            self.deleted.note(&emptied, &partition.log.segments, out.now());
             let fact = out.emit(Event::ReplicaDeleted { partition: id });
             let records = partition.log.records();
             out.removed.extend(records.iter().map(|batch| (fact, id, *batch)));

@@ -1,6 +1,6 @@
 //! Deleting old records (`LogManager.cleanupLogs`; R8.13).
 
-use super::{Broker, BrokerInfo, Timer};
+use super::{Broker, BrokerInfo, DeletedFiles, Timer};
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::log::Retention;
@@ -21,6 +21,7 @@ impl Broker {
     pub(super) fn delete_old_segments(&mut self, out: &mut Outbox) {
         let (now, cause) = (out.now(), out.cause());
         self.set(Timer::Retention, now + self.known.config.log_retention_check_interval_ms);
+        self.remove_deleted_files(now);
         let expired = |partition: &Partition| {
             Some((partition.id, partition.log.expired(now, &partition.settings.retention?)?))
         };
@@ -29,14 +30,20 @@ impl Broker {
         for (id, start) in due {
             out.resume(cause);
             if self.partition(id).is_some() && self.write_to_log(id, out) {
-                move_log_start(self.partitions.get_mut(id).expect("hosted"), start, out);
+                let partition = self.partitions.get_mut(id).expect("hosted");
+                move_log_start(partition, &mut self.deleted, start, out);
             }
         }
     }
 }
 
 /// Deletes the records before `start` as far as they are committed, and reports them.
-pub(super) fn move_log_start(partition: &mut Partition, start: Offset, out: &mut Outbox) {
+pub(super) fn move_log_start(
+    partition: &mut Partition,
+    files: &mut DeletedFiles,
+    start: Offset,
+    out: &mut Outbox,
+) {
     let (id, log) = (partition.id, &mut partition.log);
     let (before, start) = (log.log_start_offset(), start.min(log.high_watermark()));
     if start > before {
@@ -46,7 +53,9 @@ pub(super) fn move_log_start(partition: &mut Partition, start: Offset, out: &mut
         out.removed.extend(
             deleted.map(|run| (fact, id, run.slice(run.base_offset, run.next_offset().min(start)))),
         );
+        let segments = log.segments.clone();
         log.delete_before(start);
+        files.note(partition, &segments, out.now());
     }
 }
 

@@ -154,7 +154,7 @@ impl Broker {
         match request {
             Message::ApiVersionsRequest(_) => self.respond(to, ApiVersionsResponse, out),
             Message::ListOffsetsRequest(request) => {
-                self.respond(to, self.list_offsets(to, *request), out);
+                self.respond(to, self.list_offsets(*request), out);
             }
             Message::OffsetsForLeaderEpochRequest(request) => {
                 self.respond(to, self.offsets_for_leader_epoch(*request), out);

@@ -2,11 +2,14 @@
 //! logs stay, and a process that starts with room has them again.
 
 use super::storage::StoredLog;
-use super::{Broker, Storage};
+use super::{Broker, BrokerInfo, Storage};
 use crate::event::Event;
-use crate::hint::unlikely;
+use crate::hint::likely;
 use crate::io::Outbox;
+use crate::log::Segments;
+use crate::metadata::ConfigKey;
 use crate::partition::Partition;
+use crate::time::{Micros, Time};
 use crate::types::{PartitionId, RecordBatch};
 
 /// Internal: the room on the disk of one log directory.
@@ -19,6 +22,46 @@ pub struct Space {
     pub is_used_up: bool,
     /// `disk.size` no longer applies.
     pub is_enlarged: bool,
+    /// The most bytes that the logs have taken of `disk.size`.
+    pub peak: u64,
+}
+
+/// Segments that are renamed to `.deleted`, and take room for `file.delete.delay.ms` (R8.13). A
+/// start removes them.
+#[derive(Clone, Debug, Default)]
+pub(super) struct DeletedFiles(Vec<DeletedFile>);
+
+#[derive(Clone, Copy, Debug)]
+struct DeletedFile {
+    partition: PartitionId,
+    dir: u8,
+    since: Time,
+    bytes: u64,
+}
+
+impl DeletedFiles {
+    /// Notes the segments that a partition had `before`, and no longer has.
+    pub fn note(&mut self, partition: &Partition, before: &Segments, now: Time) {
+        let bytes = before.bytes_not_in(&partition.log.segments);
+        if bytes > 0 {
+            self.0.push(DeletedFile {
+                partition: partition.id,
+                dir: partition.dir,
+                since: now,
+                bytes,
+            });
+        }
+    }
+}
+
+impl BrokerInfo {
+    fn is_on_disk(&self, file: &DeletedFile, now: Time) -> bool {
+        let topic = self.image.partition(file.partition).map(|state| state.topic);
+        let set = topic.and_then(|it| self.image.topic_config(it, ConfigKey::FileDeleteDelayMs));
+        let delay =
+            set.map_or(self.config.log_segment_delete_delay_ms, |it| Micros(it.unsigned_abs()));
+        now < file.since + delay
+    }
 }
 
 impl Space {
@@ -33,7 +76,7 @@ impl Space {
     /// Deletes the other files. If there are none, or that isn't enough, the disk gets larger.
     pub fn free(&mut self) {
         let is_enlarged = self.is_enlarged || self.is_used_up || !self.is_filled;
-        *self = Space { is_enlarged, ..Space::default() };
+        *self = Space { is_enlarged, peak: self.peak, ..Space::default() };
     }
 }
 
@@ -55,10 +98,13 @@ impl Storage {
 
 #[doc(hidden)]
 impl Broker {
-    /// The room in a directory, and the bytes of its logs.
-    pub fn space(&self, dir: u8) -> Option<(Space, u64)> {
+    /// The room in a directory, and the bytes of its logs and their deleted files.
+    pub fn space(&self, dir: u8, now: Time) -> Option<(Space, u64)> {
         let hosted = self.partitions.iter().filter(|own| own.dir == dir);
-        let bytes: u64 = hosted.map(|own| own.log.segments.bytes()).sum();
+        let deleted =
+            self.deleted.0.iter().filter(|it| it.dir == dir && self.known.is_on_disk(it, now));
+        let bytes: u64 =
+            hosted.map(|own| own.log.segments.bytes()).chain(deleted.map(|it| it.bytes)).sum();
         Some((self.dirs.get(usize::from(dir))?.space, bytes + self.stranded.bytes_in(dir)))
     }
 
@@ -84,15 +130,27 @@ impl Broker {
 
     /// Whether these batches would take the logs of a directory beyond `disk.size`.
     #[inline]
-    pub(super) fn lacks_room(&self, id: PartitionId, batches: &[RecordBatch]) -> bool {
+    pub(super) fn lacks_room(
+        &mut self,
+        id: PartitionId,
+        batches: &[RecordBatch],
+        now: Time,
+    ) -> bool {
         let size = self.known.config.disk_size;
-        unlikely(size > 0)
-            && self.partition(id).and_then(|own| self.space(own.dir)).is_some_and(
-                |(space, used)| {
-                    let more: u64 = batches.iter().map(RecordBatch::bytes).sum();
-                    !space.is_enlarged && used + more > size
-                },
-            )
+        if likely(size == 0) {
+            return false;
+        }
+        let Some(dir) = self.partition(id).map(|own| own.dir) else { return false };
+        let Some((space, used)) = self.space(dir, now).filter(|it| !it.0.is_enlarged) else {
+            return false;
+        };
+        let needed = used + batches.iter().map(RecordBatch::bytes).sum::<u64>();
+        self.space_mut(dir).peak = space.peak.max(needed);
+        needed > size
+    }
+
+    pub(super) fn remove_deleted_files(&mut self, now: Time) {
+        self.deleted.0.retain(|file| self.known.is_on_disk(file, now));
     }
 
     /// A write to a log has failed, which takes its directory offline.

@@ -97,6 +97,8 @@ config! {
         log_retention_bytes: u64 = i64::MAX as u64,
         log_retention_check_interval_ms: Micros = ms(300_000),
         log_segment_bytes: u64 = 1 << 30,
+        #[doc(hidden)]
+        log_segment_delete_delay_ms: Micros = ms(60_000),
         /// `log.roll.ms` or `log.roll.hours`.
         log_roll_ms: Micros = Micros::from_secs(168 * 3_600),
         offsets_topic_replication_factor: u16 = 3,

@@ -64,6 +64,17 @@ impl Segments {
         self.all.iter().map(|segment| segment.bytes).sum()
     }
 
+    /// The bytes of the segments that `other` lacks.
+    pub fn bytes_not_in(&self, other: &Segments) -> u64 {
+        let lacks =
+            |own: &&Segment| other.all.binary_search_by_key(&own.start, |it| it.start).is_err();
+        self.all.iter().filter(lacks).map(|segment| segment.bytes).sum()
+    }
+
+    pub fn active_start(&self) -> Offset {
+        self.all.last().map_or(0, |active| active.start)
+    }
+
     pub fn checkpoint_recovery_point(&mut self, flushed: Offset) {
         self.recovery_point = self.recovery_point.max(self.rolled).max(flushed);
     }

@@ -169,6 +169,8 @@ impl UnifiedLog {
                 retention,
             );
         }
+        // R8.1: a segment is flushed when the next one begins.
+        self.flushed = self.flushed.max(self.segments.active_start());
     }
 
     /// Where the log should start by now, if that is later than it does (R8.13).

@@ -101,6 +101,12 @@ pub struct FetchRequest {
     pub partitions: OneOrMany<FetchPartition>,
 }
 
+impl FetchRequest {
+    /// Internal: the `rack` of a request before version 11, which has no field for one (R9.3).
+    #[doc(hidden)]
+    pub const WITHOUT_CLIENT_METADATA: u16 = u16::MAX;
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct FetchPartition {

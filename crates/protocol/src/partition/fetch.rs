@@ -85,8 +85,8 @@ impl Partition {
             && follower.is_none_or(is_known)
     }
 
-    /// Reads for a consumer, up to the high watermark (R9.1, R9.2). A follower may serve it too if
-    /// it is in the same epoch (R9.3).
+    /// Reads for a consumer, up to the high watermark (R9.1, R9.2). A follower may serve it too,
+    /// unless `must_lead` (R9.3).
     pub fn read_for_consumer(
         &self,
         fetch: &FetchPartition,

@@ -233,6 +233,9 @@ pub(super) fn config_key(name: &str) -> Option<ConfigKey> {
         "retention.bytes" | "log.retention.bytes" => Some(ConfigKey::RetentionBytes),
         "segment.ms" | "log.roll.ms" => Some(ConfigKey::SegmentMs),
         "segment.bytes" | "log.segment.bytes" => Some(ConfigKey::SegmentBytes),
+        "file.delete.delay.ms" | "log.segment.delete.delay.ms" => {
+            Some(ConfigKey::FileDeleteDelayMs)
+        }
         _ => throttle_key(name),
     }
 }
@@ -248,13 +251,14 @@ const LIMITS: [ConfigKey; 2] = [ConfigKey::RetentionMs, ConfigKey::RetentionByte
 /// Drops the settings of retention where it deletes nothing. They would only be more records in
 /// the metadata log, and so change the run of a script that can't feel them.
 pub(super) fn drop_idle_retention(schedule: &mut Schedule) {
+    let configs = || schedule.brokers.iter().map(|it| &it.config);
     // Recovery needs the size of segments too.
-    if schedule.has_retention() || schedule.brokers.iter().any(|it| it.config.log_recovery_rate > 0)
-    {
-        return;
-    }
-    let stays = |key: &ConfigKey| {
-        !LIMITS.contains(key) && !matches!(key, ConfigKey::SegmentMs | ConfigKey::SegmentBytes)
+    let has_segments = schedule.has_retention() || configs().any(|it| it.log_recovery_rate > 0);
+    let counts_room = schedule.is_live() || configs().any(|it| it.disk_size > 0);
+    let stays = |key: &ConfigKey| match key {
+        ConfigKey::FileDeleteDelayMs => counts_room,
+        ConfigKey::SegmentMs | ConfigKey::SegmentBytes => has_segments,
+        _ => has_segments || !LIMITS.contains(key),
     };
     let created = schedule.actions.iter_mut().filter_map(|timed| match &mut timed.action {
         highwater_sim::Action::CreateTopic(spec) => Some(spec),

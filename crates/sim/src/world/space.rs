@@ -9,7 +9,7 @@ impl World {
     /// The room in each directory of a broker, running or not, with the bytes of its logs.
     pub(crate) fn spaces(&self, at: usize) -> impl Iterator<Item = (Space, u64)> {
         (0..).map_while(move |dir| match self.processes[at].broker() {
-            Some(broker) => broker.space(dir),
+            Some(broker) => broker.space(dir, self.now),
             None => self.storage(at)?.space(dir),
         })
     }

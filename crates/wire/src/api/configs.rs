@@ -16,9 +16,10 @@ use kafka_protocol::messages::{DescribeConfigsRequest, DescribeConfigsResponse};
 /// Settings that aren't simulated, as the program wrote them.
 pub(super) type Others = Vec<(String, String)>;
 
-const KEYS: [ConfigKey; 9] = {
+const KEYS: [ConfigKey; 10] = {
     use ConfigKey::*;
     [
+        FileDeleteDelayMs,
         FlushMessages,
         FlushMs,
         MaxMessageBytes,
@@ -88,6 +89,7 @@ fn print(key: ConfigKey, value: i64) -> String {
 fn default(schedule: &Schedule, broker: NodeId, key: ConfigKey) -> i64 {
     let config = &schedule.broker(broker).expect("it has answered").config;
     let value = match key {
+        ConfigKey::FileDeleteDelayMs => config.log_segment_delete_delay_ms.0,
         ConfigKey::FlushMessages => config.log_flush_interval_messages,
         ConfigKey::FlushMs => config.log_flush_interval_ms.map_or(u64::MAX, |it| it.0),
         ConfigKey::MaxMessageBytes => config.message_max_bytes,

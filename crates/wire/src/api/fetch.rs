@@ -60,7 +60,11 @@ pub(super) fn fetch(call: &mut Call, request: FetchRequest) -> impl Later<FetchR
                 true => IsolationLevel::ReadCommitted,
                 false => IsolationLevel::ReadUncommitted,
             },
-            rack,
+            rack: if version < 11 {
+                Some(ours::FetchRequest::WITHOUT_CLIENT_METADATA)
+            } else {
+                rack
+            },
             partitions: partitions.into(),
         }));
         if asks_stable {

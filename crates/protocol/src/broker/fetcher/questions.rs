@@ -42,7 +42,8 @@ impl Broker {
                 self.begin_shutdown(out);
             }
             ListOffsetsTimestamp::Latest if response.offset < end => {
-                state.fetch_offset = cut(partition, out, |p| p.truncate(response.offset)).to;
+                state.fetch_offset =
+                    cut(partition, &mut self.deleted, out, |p| p.truncate(response.offset)).to;
                 state.asks = None;
             }
             ListOffsetsTimestamp::Latest | ListOffsetsTimestamp::LastStable => {
@@ -50,7 +51,9 @@ impl Broker {
             }
             ListOffsetsTimestamp::Earliest => {
                 if response.offset > end {
-                    cut(partition, out, |partition| partition.restart_at(response.offset));
+                    cut(partition, &mut self.deleted, out, |partition| {
+                        partition.restart_at(response.offset)
+                    });
                 }
                 state.fetch_offset = partition.log.log_end_offset();
                 state.asks = None;
@@ -91,7 +94,7 @@ impl Broker {
         let asks_own_epochs = self.known.features.truncation_asks_own_epochs;
         let partition = self.partitions.get_mut(id).expect("hosted");
         let high_watermark = partition.log.high_watermark();
-        let step = cut(partition, out, |partition| {
+        let step = cut(partition, &mut self.deleted, out, |partition| {
             let step =
                 partition.truncate_to_diverging(response.end, high_watermark, asks_own_epochs);
             if step.agreed || partition.log.latest_epoch().is_some() {
