@@ -135,7 +135,7 @@ pub enum Trouble {
     MemberFailed { member: String, error: ErrorCode },
     /// How often it processed a record again.
     Repeated(u64),
-    /// It processed nothing although there were committed records. The `client` is its id.
+    /// It processed nothing although records were waiting. The `client` is its id.
     Idle(Outage),
     /// A new coordinator had a lower committed offset, or none.
     WentBack { partition: String, from: Offset, to: Option<Offset> },

@@ -44,7 +44,7 @@ pub struct ConsumerGroupReport {
     pub repeats: Vec<RepeatReport>,
     /// The records that no longer exist: `topic`, `partition` and `offsets`.
     pub gone_offsets: Vec<OffsetsReport>,
-    /// When it processed nothing although there were committed records, as for a producer.
+    /// When it processed nothing although acknowledged records were waiting, as for a producer.
     pub outages: OutagesReport,
     /// How long a committed offset stood still because commits failed, outside of outages.
     pub commits_stuck_us: u64,

@@ -321,7 +321,7 @@ pub struct ConsumerReport {
     pub name: String,
     /// Its position in each partition: `topic`, `partition`, `position` and `behind`.
     pub positions: Vec<PositionReport>,
-    /// When it got nothing although there were committed records, as for a producer.
+    /// When it got nothing although acknowledged records were waiting, as for a producer.
     pub outages: OutagesReport,
     /// Committed records that it went past without reading them.
     pub missed: u64,

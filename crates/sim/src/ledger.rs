@@ -29,6 +29,7 @@ mod run_builder;
 mod sums;
 mod times;
 mod transactions;
+mod unread;
 mod writes;
 
 pub use crate::recording::history::{Interval, merged};
@@ -356,7 +357,7 @@ impl Ledger {
             let too_few = history.partitions[index].below_min_isr(history.now);
             unavailable[index] = merged([&own.no_working_leader[..], &too_few].concat());
         }
-        let (mut producers, mut outputs) = (Vec::new(), Vec::new());
+        let (mut producers, mut all) = (Vec::new(), Vec::new());
         for (index, spec) in layout.schedule.producers.iter().enumerate() {
             let produced = &history.producers[index].produced;
             let responses = pieces::responses(&sources, index, produced).await;
@@ -385,16 +386,18 @@ impl Ledger {
             Availability::add(&mut partitions, &outages, spec.config.acks == Acks::All);
             let usual_wait = writes::usual_wait(&sources, index);
             producers.push(ProducerLedger { runs, latency, outages, usual_wait });
-            outputs.push(if spec.config.input.is_some() { pieces } else { Vec::new() });
+            let is_read = layout.schedule.consumers.iter().any(|it| it.topic == spec.topic);
+            all.push(if is_read || spec.config.input.is_some() { pieces } else { Vec::new() });
         }
+        let records = (&all[..], &unavailable[..]);
         let mut consumers = Vec::new();
         for index in 0..history.consumers.len() {
-            consumers.push(reads::ledger(&sources, index, &unavailable, &locations.markers).await);
+            consumers.push(reads::ledger(&sources, index, records, &locations.markers).await);
         }
         let mut groups =
-            groups::Accounts { layout, world, locations: &locations, readings }.ledgers(&outputs);
+            groups::Accounts { layout, world, locations: &locations, readings }.ledgers(&all);
         for ((id, _), group) in layout.schedule.groups().zip(&mut groups) {
-            group.outages = groups::outages(&sources, id, &unavailable).await;
+            group.outages = groups::outages(&sources, id, records).await;
         }
         Ledger { producers, consumers, partitions, groups }
     }

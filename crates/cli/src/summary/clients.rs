@@ -5,7 +5,7 @@ use crate::style::Style;
 use highwater_explain::groups::FEW;
 use highwater_explain::message::figures::{count, duration, runs};
 use highwater_protocol::Micros;
-use highwater_report::{ConsumerReport, ProducerReport, Report};
+use highwater_report::{ConsumerReport, PositionReport, ProducerReport, Report};
 use std::io::{self, Write};
 
 /// More runs of records than this nobody reads; the JSON has them all.
@@ -35,7 +35,7 @@ pub fn write(
         if positions > FEW && !extras.all_partitions {
             return super::groups::consumers(consumers, style, out);
         }
-        consumers.iter().try_for_each(|own| consumer(own, style, out))?;
+        consumers.iter().try_for_each(|own| consumer(report, own, style, out))?;
     }
     Ok(())
 }
@@ -114,11 +114,30 @@ fn two_digits(time: Micros) -> Micros {
     Micros((time.0 + step / 2) / step * step)
 }
 
-fn consumer(consumer: &ConsumerReport, style: Style, out: &mut impl Write) -> io::Result<()> {
+/// The records above the high watermark, if a consumer is still waiting for them at the end.
+fn uncommitted(report: &Report, consumer: &ConsumerReport, place: &PositionReport) -> Option<i64> {
+    let is_it = |topic: &str, partition| (topic, partition) == (&place.topic[..], place.partition);
+    let outages = consumer.outages.partitions.iter().find(|it| is_it(&it.topic, it.partition))?;
+    outages.times.last().filter(|[_, to]| *to == report.end_us)?;
+    let mut partitions = report.partitions.iter();
+    let own = partitions.find(|it| is_it(&it.registration.topic, it.registration.partition))?;
+    let leader = own.replicas.iter().find(|it| i32::from(it.broker) == own.registration.leader)?;
+    Some(leader.log_end_offset - own.high_watermark).filter(|records| *records > 0)
+}
+
+fn consumer(
+    report: &Report,
+    consumer: &ConsumerReport,
+    style: Style,
+    out: &mut impl Write,
+) -> io::Result<()> {
     for place in &consumer.positions {
         let partition = format!("{}/{}", place.topic, place.partition);
         let (position, behind) = (count(place.position), count(place.behind));
         let line = style.texts().summary.position(&consumer.name, &position, &partition, &behind);
+        let more = uncommitted(report, consumer, place);
+        let line =
+            more.map(|it| style.texts().summary.uncommitted(&line, &count(it))).unwrap_or(line);
         writeln!(out, "  {line}")?;
     }
     Ok(())

@@ -315,6 +315,12 @@ fn text_name(told: &ToldPhase, wait: &Wait, partition: &str) -> &'static str {
     use WaitKind::*;
     match wait.kind {
         MinIsr if partition.starts_with("__transaction_state/") => "state_min_isr",
+        MinIsr
+            if wait.partition == Some(told.partition)
+                && matches!(told.waiter, Waiter::Consumer(_) | Waiter::Group(_)) =>
+        {
+            "read_min_isr"
+        }
         ControllerElection if told.earlier.iter().any(|known| known.kind == Quorum) => {
             "first_election"
         }

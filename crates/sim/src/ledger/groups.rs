@@ -28,7 +28,7 @@ pub struct GroupLedger {
     pub repeated: Vec<Repeat>,
     /// What was processed, and is in no replica that can still become leader.
     pub gone: Vec<Offsets>,
-    /// When there were committed records to process, and no member processed any.
+    /// When there were acknowledged or committed records to process, and no member processed any.
     pub outages: Outages,
     /// Records that were first processed after a later one: where, when, and how many.
     pub reordered: Vec<(PartitionId, Span, u64)>,
@@ -296,7 +296,7 @@ fn repeats(partition: PartitionId, reading: &Reading, ledger: &mut GroupLedger) 
 pub(super) async fn outages(
     sources: &Sources<'_>,
     group: GroupId,
-    unavailable: &[Vec<Interval>],
+    (pieces, unavailable): (&[Vec<Piece>], &[Vec<Interval>]),
 ) -> Outages {
     let (schedule, history) =
         (&sources.layout.schedule, &sources.history.groups[usize::from(group.0)]);
@@ -309,7 +309,8 @@ pub(super) async fn outages(
         }
     }
     let mut outages =
-        reads::outages(sources, &members, positions, &history.processed, &unavailable).await;
+        reads::outages(sources, &members, positions, &history.processed, (pieces, &unavailable))
+            .await;
     outages.partitions.retain_mut(|(id, waits)| {
         let failures = unavailable.get(usize::from(id.0)).map_or(&[][..], Vec::as_slice);
         waits.retain(|wait| {

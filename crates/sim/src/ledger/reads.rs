@@ -1,7 +1,9 @@
-//! What consumers experienced: when they got nothing although there were committed records, and
+//! What consumers experienced: when they got nothing although records were waiting, and
 //! which records they never got.
 
 use super::outages::{Outages, UsualWait, clipped};
+use super::pieces::Piece;
+use super::unread::{self, Standstill};
 use super::{DELAY, Interval, Sources, merged};
 use crate::pause::{self, pause};
 use crate::recording::history::{GroupHistory, GroupPartition, PartitionHistory};
@@ -20,11 +22,12 @@ pub struct ConsumerLedger {
     pub missed: Vec<(PartitionId, u64)>,
 }
 
-/// `unavailable` says for each partition when it could take no writes with acks=all.
+/// `pieces` has each producer's records. `unavailable` says for each partition when it could take
+/// no writes with acks=all.
 pub(super) async fn ledger(
     sources: &Sources<'_>,
     consumer: usize,
-    unavailable: &[Vec<Interval>],
+    (pieces, unavailable): (&[Vec<Piece>], &[Vec<Interval>]),
     markers: &[ValueRuns],
 ) -> ConsumerLedger {
     let history = sources.history;
@@ -39,17 +42,18 @@ pub(super) async fn ledger(
     });
     let missed = missed.collect();
     let positions = own.positions.iter().map(|(id, series)| (*id, series));
-    let outages = outages(sources, &[consumer], positions, &own.read, unavailable).await;
+    let outages = outages(sources, &[consumer], positions, &own.read, (pieces, unavailable)).await;
     ConsumerLedger { outages, missed }
 }
 
 /// The outages of a consumer, or of the members of a group together. `read` counts their records.
+/// A wait begins when a record is acknowledged or committed, whichever comes first.
 pub(super) async fn outages<'a>(
     sources: &Sources<'_>,
     consumers: &[usize],
     positions: impl Iterator<Item = (PartitionId, &'a Series)>,
     read: &Series,
-    unavailable: &[Vec<Interval>],
+    (pieces, unavailable): (&[Vec<Piece>], &[Vec<Interval>]),
 ) -> Outages {
     let (history, schedule) = (sources.history, &sources.layout.schedule);
     let specs = consumers.iter().map(|index| &schedule.consumers[*index]);
@@ -63,15 +67,23 @@ pub(super) async fn outages<'a>(
         Some(_) => spec.config.auto_offset_reset == AutoOffsetReset::Latest,
         None => spec.config.starts_at_latest,
     };
-    let mut partitions = Vec::new();
+    let mut standstills = Vec::new();
     for (id, positions) in positions {
         let Some(partition) = history.partition(id) else { continue };
-        let committed = &partition.high_watermark;
-        let first = committed.at(spec.start).filter(|_| starts_at_latest);
+        let first = partition.high_watermark.at(spec.start).filter(|_| starts_at_latest);
+        let own = stretches(positions, (spec.start, history.now)).await.into_iter();
+        let own = own.map(|(when, at)| Standstill { position: at.or(first).unwrap_or(0), when });
+        standstills.push((id, own.collect::<Vec<_>>()));
+    }
+    let acknowledged = unread::waits(sources, pieces, &standstills).await;
+    let mut partitions = Vec::new();
+    for (id, own) in standstills {
+        let committed = &history.partitions[usize::from(id.0)].high_watermark;
         let mut waits = Vec::new();
-        for (stretch, position) in stretches(positions, (spec.start, history.now)).await {
-            let above = above(committed, position.or(first).unwrap_or(0), stretch);
-            waits.extend(above.into_iter().flat_map(|wait| clipped(&running, wait)));
+        for Standstill { position, when } in own {
+            let mut all = above(committed, position, when);
+            all.extend(clipped(&acknowledged[usize::from(id.0)], when));
+            waits.extend(merged(all).into_iter().flat_map(|wait| clipped(&running, wait)));
         }
         // A wait that outlasts the join counts from the member's restart.
         waits.retain(|wait| {
@@ -81,16 +93,22 @@ pub(super) async fn outages<'a>(
     }
     let any = merged(partitions.iter().flat_map(|(_, waits)| waits).copied().collect());
     let idle = stretches(read, (spec.start, history.now)).await;
-    let whole = idle.into_iter().flat_map(|(stretch, _)| clipped(&any, stretch)).collect();
+    let whole: Vec<Interval> =
+        idle.into_iter().flat_map(|(stretch, _)| clipped(&any, stretch)).collect();
     let chosen = specs
         .clone()
         .map(|spec| chosen_wait(&spec.config) + usual_transaction(schedule, spec))
         .max();
     let mut usual = UsualWait::new(schedule, chosen.unwrap_or_default(), 1);
-    // Like a slow network, other work explains a wait only if the partition could have been read.
+    // Other work explains a wait only if the partition could have been read, and there was work.
+    let usual_length = DELAY + usual.chosen + usual.network;
+    let idle: Vec<_> =
+        whole.iter().filter(|(from, to)| to.since(*from) > usual_length).copied().collect();
+    let failures: Vec<_> =
+        unavailable.iter().map(|own| merged([&own[..], &idle].concat())).collect();
     let busy = specs.map(|spec| other_work(&spec.config, partitions.len())).max();
     usual.network = usual.network + busy.unwrap_or_default();
-    Outages::of(whole, partitions.into_iter(), usual, unavailable)
+    Outages::of(whole, partitions.into_iter(), usual, &failures)
 }
 
 /// How long a consumer takes from one record to the next by its own settings.

@@ -11,7 +11,9 @@ impl Series {
         (above < self.len()).then(|| self.get(above).0)
     }
 
-    pub(super) fn first_above(&self, offset: i64, from: Time) -> Option<Time> {
+    /// Internal: the first instant from `from` on at which the value is above `offset`.
+    #[doc(hidden)]
+    pub fn first_above(&self, offset: i64, from: Time) -> Option<Time> {
         if !self.has_fallen() {
             return self.only_rise_above(offset).map(|time| time.max(from));
         }

@@ -72,6 +72,14 @@ impl Probe<'_> {
         shares.max()?
     }
 
+    /// The same at its highest so far.
+    pub fn peak_disk_use(&self, broker: NodeId) -> Option<u64> {
+        let size = self.layout.schedule.broker(broker)?.config.disk_size;
+        let spaces = self.world.spaces(self.layout.process(broker)?);
+        let peak = spaces.map(|(space, _)| space.peak).max()?;
+        Some((peak * 100).checked_div(size)?.min(if peak > size { 100 } else { 99 }))
+    }
+
     pub fn recovery(&self, broker: NodeId) -> Option<Recovery> {
         self.world.processes[self.layout.process(broker)?].broker()?.recovery()
     }

@@ -54,7 +54,15 @@ impl<'a> Chain<'a> {
         let Some(wait) = consumer.wait(id, self.now) else { return false };
         let (position, isolation) =
             (wait.number as Offset, self.layout.schedule.consumers[index].config.isolation_level);
-        let read = |chain: &mut Self, server| chain.read(server, id, position, isolation);
+        let read = |chain: &mut Self, server| {
+            let is_held = chain.read(server, id, position, isolation);
+            // A leader without records to give still answers each fetch, so none times out.
+            let is_own = |own: &&mut Wait| (own.kind, own.node) == (WaitKind::Response, node);
+            if is_held && chain.cut(node, server).is_none() {
+                chain.waits.iter_mut().filter(is_own).for_each(|own| own.timeout = None);
+            }
+            is_held
+        };
         match (wait.kind, wait.peer()) {
             (WaitKind::ReadReplica, Some(replica)) => self.through(wait.clone(), |chain| {
                 let is_blocked = chain.reach(&wait, replica)

@@ -128,10 +128,7 @@ impl Snapshot<'_> {
             Part::Reads => ("reads", x.part_reads),
         };
         let whole = headline::part(assessment, part, lang);
-        let (tone, label) = match assessment.untold_stall() {
-            Some(_) if part == Part::Reads => (Tone::Fair, &*whole),
-            _ => (assessment.tone_of(part), label),
-        };
+        let tone = assessment.tone_of(part);
         let rest = assessment.about(part).filter(|statement| *statement != assessment.headline());
         let rest = rest.map(|statement| headline::sentence(statement, lang));
         let late = self.done.late.filter(|_| part == Part::Writes && tone == Tone::Good);

@@ -79,5 +79,5 @@ fn reads_are_interrupted_while_replication_stalls_under_acks_1() {
         producer p acks=1 rate=20/s
         consumer a group.id=g
         at 7s cut broker 1 <-> broker 3 for 10s";
-    ask("run", script).says(&["got no new records for"]).lacks("Reads were not");
+    ask("run", script).begins("Group g stalled for 10 s").lacks("Reads were not");
 }

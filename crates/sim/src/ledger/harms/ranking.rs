@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use highwater_protocol::order;
+use highwater_protocol::{Time, order};
 
 use super::{Harm, Kind, Part};
-use crate::ledger::RecordRun;
+use crate::ledger::{RecordRun, clipped};
 use crate::{Ledger, Run};
 
 /// The worst is the least: first the harms to the data themselves, and then the others by how many
@@ -50,9 +50,20 @@ pub fn ranked(run: &Run, ledger: &Ledger, harms: Vec<Harm>) -> Vec<(Rank, Harm)>
 fn suffering(run: &Run, ledger: &Ledger, harm: &Harm) -> u64 {
     use Kind::*;
     let history = run.history();
+    // Where writes stopped too, that is the first news.
     let unread = |part: &Part| {
-        let committed = &history.partition(part.partition?)?.high_watermark;
-        Some(committed.at(part.when.1)?.abs_diff(committed.at(part.when.0)?) + 1)
+        let (partition, (from, to)) = (history.partition(part.partition?)?, part.when);
+        let end = |time: Time| {
+            let (.., change) = partition.changes.iter().rfind(|(since, ..)| *since <= time)?;
+            let leader = change.registration.leader.and_then(|leader| partition.replica(leader));
+            let end = leader.and_then(|own| own.log_end_offset.at(time));
+            end.max(partition.high_watermark.at(time))
+        };
+        let stopped = &ledger.partitions.get(usize::from(partition.partition.0))?.writes_stopped;
+        let meanwhile = clipped(stopped, part.when)
+            .filter_map(|(from, to)| u64::try_from(end(to)? - end(from)?).ok());
+        let all = end(to)?.abs_diff(partition.high_watermark.at(from)?);
+        Some(all.saturating_sub(meanwhile.sum()) + 1)
     };
     let delayed = |parts: &[Part]| {
         let when = crate::ledger::merged(parts.iter().map(|part| part.when).collect());
