@@ -8,7 +8,7 @@ pub(crate) use borrowed::borrowed;
 
 use crate::headline::{Affected, Headline, Outage, Tone, Totals, Trouble};
 use crate::message::headline;
-use crate::notice::Notice;
+use crate::notice::{Notice, late};
 use crate::standing::Standing;
 use crate::unfinished::Unfinished;
 use highwater_protocol::message::IsolationLevel;
@@ -50,11 +50,9 @@ pub struct Assessment {
     pub(crate) harms: Vec<(Rank, Harm)>,
     has_records: bool,
     has_consumers: bool,
-    /// For how long replication stalled in the worst partition that has a consumer.
-    stall: Micros,
     /// By partition id, for how long the partition itself held up writes with acks=all.
     pub(crate) stuck: Vec<Micros>,
-    /// Whether a setting that isn't simulated could have changed how a failure went.
+    /// Whether a setting that isn't simulated, or another library, could have changed the result.
     is_doubtful: bool,
     pub unfinished: Option<Unfinished>,
     pub(crate) notices: Vec<Notice>,
@@ -77,19 +75,24 @@ impl Assessment {
         if statements.is_empty() {
             statements.push(if has_records { Headline::Good } else { Headline::Empty });
         }
-        let is_partial = !schedule.environment.omitted.not_simulated.is_empty()
-            || headline::other_follower_reads(schedule).is_some()
-            || !borrowed(schedule).is_empty();
+        let is_borrowed =
+            headline::other_follower_reads(schedule).is_some() || !borrowed(schedule).is_empty();
+        let is_doubtful = !schedule.environment.omitted.not_simulated.is_empty()
+            || is_borrowed && judge.actions().any(affects_cluster);
+        let mut notices = Notice::all(run, ledger);
+        if !statements[0].tone().is_harmful() {
+            let after_harms = notices.iter().rposition(Notice::is_harm).map_or(0, |last| last + 1);
+            notices.splice(after_harms..after_harms, late::find(run, ledger));
+        }
         Assessment {
             harms,
             statements,
             has_records,
-            stall: stall_of_readers(run, ledger),
             stuck: crate::weaker::stuck(run, ledger),
             has_consumers: !schedule.consumers.is_empty(),
-            is_doubtful: is_partial && judge.actions().any(affects_cluster),
+            is_doubtful,
             unfinished: Unfinished::of(run, totals, ledger, standings),
-            notices: Notice::all(run, ledger),
+            notices,
         }
     }
 
@@ -100,7 +103,7 @@ impl Assessment {
 
     /// The notice that is the worst news, if nothing else went wrong.
     pub(crate) fn leading_notice(&self) -> Option<&Notice> {
-        self.notices.first().filter(|_| !self.headline().tone().is_harmful())
+        self.notices.first().filter(|it| !it.is_limit() && !self.headline().tone().is_harmful())
     }
 
     /// The first line of the verdict: the worst news, and what became of the data.
@@ -147,19 +150,6 @@ impl Assessment {
         };
         self.harms.iter().filter(move |(_, harm)| is_stated(harm.kind))
     }
-
-    /// Internal: for how long consumers got nothing new, if no statement tells of an outage.
-    #[doc(hidden)]
-    pub fn untold_stall(&self) -> Option<Micros> {
-        let is_told = self.about(Part::Writes).chain(self.about(Part::Reads)).next().is_some();
-        Some(self.stall).filter(|stall| !is_told && *stall > Micros::ZERO)
-    }
-}
-
-fn stall_of_readers(run: &Run, ledger: &Ledger) -> Micros {
-    let read = run.history().consumers.iter().flat_map(|consumer| &consumer.positions);
-    let stalls = read.filter_map(|(id, _)| ledger.partitions.get(usize::from(id.0)));
-    stalls.map(|own| total(&own.stuck)).max().unwrap_or_default()
 }
 
 /// Whether an action is more than a client's own behaviour.

@@ -1,12 +1,16 @@
-//! What the script asked for and didn't get, whatever became of data, writes and reads.
+//! What the script asked for and didn't get, whatever became of data, writes and reads, and what
+//! else keeps a verdict from being an all-clear.
+
+pub(crate) mod late;
+mod limits;
 
 use crate::assessment::SLOW;
-use crate::message::figures::{count, short_instant};
+use crate::message::figures::{count, rough_duration, short_instant};
 use crate::rolling::Rolling;
 use crate::throttled::Throttled;
 use crate::unfinished::last_recovery;
 use highwater_protocol::transaction::Ending;
-use highwater_protocol::{Event, NodeId, Time};
+use highwater_protocol::{Event, Micros, NodeId, Time};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::Action;
 use highwater_sim::ledger::Ledger;
@@ -34,12 +38,22 @@ pub(crate) enum Notice {
     Throttled { partition: String, held: Throttled },
     /// When each of these brokers first found a disk full.
     DisksFull(Vec<(NodeId, Time)>),
-    /// The fullest disk at the end, if it is nearly full.
+    /// The disk that came nearest to being full, if it came near.
     DiskFills { broker: NodeId, percent: u64 },
     /// A broker that is still recovering at the end, and when it will be done.
     Recovering { broker: NodeId, until: Time },
     /// The first fault without effect, in the words of the script, and how many more there were.
     NoEffect { action: String, time: Time, is_of_disk: bool, others: usize },
+    /// Consumers never stopped, but got some records of this partition so much later.
+    LateReads { partition: String, length: Micros },
+    /// So many records with `acks=0` are in no log at the end, some of them for long.
+    OnTheirWay { records: u64 },
+    /// A power loss took records that the operating system would have flushed.
+    OldPages,
+    /// Requests may have waited behind the records of another connection.
+    SharedLink,
+    /// A broker checked large logs in no time.
+    InstantRecovery { broker: NodeId },
 }
 
 impl Notice {
@@ -51,18 +65,29 @@ impl Notice {
             filling(run),
             recovering(run),
             no_effect(run),
+            limits::old_pages(run, ledger),
+            limits::shared_link(run, ledger),
+            limits::instant_recovery(run),
         ];
         operations(run, ledger).into_iter().chain(more.into_iter().flatten()).collect()
     }
 
     pub(crate) fn is_harm(&self) -> bool {
-        !matches!(
-            self,
-            Notice::NoEffect { .. }
-                | Notice::DisksFull(_)
-                | Notice::DiskFills { .. }
-                | Notice::Recovering { .. }
-        )
+        !self.is_limit()
+            && !matches!(
+                self,
+                Notice::NoEffect { .. }
+                    | Notice::LateReads { .. }
+                    | Notice::OnTheirWay { .. }
+                    | Notice::DisksFull(_)
+                    | Notice::DiskFills { .. }
+                    | Notice::Recovering { .. }
+            )
+    }
+
+    /// Whether it is about the model, and so no news of the run.
+    pub(crate) fn is_limit(&self) -> bool {
+        matches!(self, Notice::OldPages | Notice::SharedLink | Notice::InstantRecovery { .. })
     }
 
     pub(crate) fn clause(&self, lang: Lang) -> String {
@@ -98,6 +123,13 @@ impl Notice {
             Notice::DiskFills { broker, percent } => {
                 t.disk_fills(&broker.to_string(), &count(*percent))
             }
+            Notice::LateReads { partition, length } => {
+                t.late_reads(partition, &rough_duration(*length))
+            }
+            Notice::OnTheirWay { records } => t.on_their_way(&count(*records)),
+            Notice::SharedLink => t.shared_link.to_owned(),
+            Notice::OldPages => t.old_pages.to_owned(),
+            Notice::InstantRecovery { broker } => t.instant_recovery(&broker.to_string()),
             Notice::Recovering { broker, until } => {
                 t.recovering(&broker.to_string(), &short_instant(*until))
             }
@@ -187,8 +219,9 @@ fn full_disks(run: &Run) -> Option<Notice> {
 
 fn filling(run: &Run) -> Option<Notice> {
     let limited = run.schedule().brokers.iter().filter(|spec| spec.config.disk_size > 0);
-    let used = limited
-        .filter_map(|spec| Some((run.probe(run.now(), |probe| probe.disk_use(spec.id))?, spec.id)));
+    let used = limited.filter_map(|spec| {
+        Some((run.probe(run.now(), |probe| probe.peak_disk_use(spec.id))?, spec.id))
+    });
     let (percent, broker) =
         used.filter(|(percent, _)| (NEARLY_FULL..100).contains(percent)).max()?;
     Some(Notice::DiskFills { broker, percent })

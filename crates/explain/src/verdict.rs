@@ -275,13 +275,16 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
     let open = open.map(|text| Remark { kind: RemarkKind::Unfinished, text });
     let notices =
         assessment.notices.iter().skip(usize::from(assessment.leading_notice().is_some()));
-    let notices = notices.map(|notice| headline::notice(notice, sentences.lang()));
+    let notices = notices.map(|notice| Remark {
+        kind: if notice.is_limit() { RemarkKind::NotSimulated } else { RemarkKind::Unfinished },
+        text: headline::notice(notice, sentences.lang()),
+    });
     let known = why.known_causes();
     let untried = known.and_then(|causes| {
         CauseWriter { why, ledger: &Ledger::default(), sentences, assessment, causes }.untried()
     });
-    let more = notices
-        .chain(skipped)
+    let more = skipped
+        .into_iter()
         .chain(untried)
         .map(|text| Remark { kind: RemarkKind::Unfinished, text });
     let weaker = crate::weaker::sentence(why.run(), assessment, names)
@@ -289,6 +292,7 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
     weaker
         .into_iter()
         .chain(events.into_iter().flatten())
+        .chain(notices)
         .chain(more)
         .chain(omitted)
         .chain(open)

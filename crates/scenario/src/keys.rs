@@ -5,7 +5,9 @@
 mod foreign;
 mod value;
 
-pub(crate) use foreign::last_release_with;
+#[doc(hidden)]
+pub use foreign::consequence;
+pub(crate) use foreign::{Occasion, last_release_with};
 pub use foreign::{Unsimulated, is_known_to_kafka, known_to_kafka, of_librdkafka, removed_until};
 pub use value::{Typed, read_value};
 

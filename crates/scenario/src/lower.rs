@@ -92,7 +92,8 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     lowering.check_records(&actions, end);
     lowering.check_fetch_sizes();
     lowering.check_throttles();
-    lowering.note_omitted_settings();
+    lowering.check_offsets_retention(end);
+    lowering.note_omitted_settings(&actions);
     let has_program = lowering.environment.program.is_some();
     if lowering.topics.is_empty() && !has_program && !lowering.sink.has_errors() {
         lowering.report(Span::default(), Problem::NoTopic);

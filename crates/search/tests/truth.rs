@@ -6,6 +6,7 @@
 
 mod agreement;
 mod found;
+mod green;
 mod groups;
 mod lives;
 mod phases;
@@ -91,6 +92,11 @@ fn for_generated(script: fn(u64) -> String, every: u64, check: fn(&Case, &mut Cl
     with_exceptions(script, every, check, &[]);
 }
 
+/// The same for a check that runs each script itself.
+fn for_texts(script: fn(u64) -> String, check: fn(&str, &mut Claims)) {
+    holds(script, 1, &check, &[]);
+}
+
 /// A script that is known to fail a check: its `seed` line, and the kind of statement.
 type Exception = (u64, &'static str);
 
@@ -101,6 +107,12 @@ fn with_exceptions(
     check: fn(&Case, &mut Claims),
     exceptions: &[Exception],
 ) {
+    holds(script, every, &|text, claims| check(&Case::new(text.to_owned()), claims), exceptions);
+}
+
+type Check<'a> = &'a (dyn Fn(&str, &mut Claims) + Sync);
+
+fn holds(script: fn(u64) -> String, every: u64, check: Check, exceptions: &[Exception]) {
     let known = exceptions.iter().map(|(seed, _)| seed - 1);
     let seeds = Vec::from_iter(BTreeSet::from_iter(seeds(every).into_iter().chain(known)));
     let (checked, mut wrong) = examine(script, &seeds, check);
@@ -120,7 +132,7 @@ fn with_exceptions(
 fn examine(
     script: fn(u64) -> String,
     seeds: &[u64],
-    check: fn(&Case, &mut Claims),
+    check: Check,
 ) -> (u64, BTreeMap<&'static str, Wrong>) {
     let cores = pool::cores();
     let threads =
@@ -128,7 +140,7 @@ fn examine(
     let found = Mutex::new((0, BTreeMap::<&str, Wrong>::new()));
     let work = |(): &mut (), &seed: &u64| {
         let mut claims = Claims::default();
-        let work = || check(&Case::new(script(seed)), &mut claims);
+        let work = || check(&script(seed), &mut claims);
         if catch_unwind(AssertUnwindSafe(work)).is_err() {
             claims.check("no panic", false, &seed);
         }

@@ -2084,7 +2084,19 @@ cause-weaker-elsewhere = The records above belong to another topic.
 # $broker, $time
 cause-recovering = broker { $broker } was still recovering its logs when the run ended, and needs until { $time }
 # $broker, $percent
-cause-disk-fills = a disk of broker { $broker } was { $percent }% full when the run ended
+cause-disk-fills = a disk of broker { $broker } got { $percent }% full, without the indexes and Kafka's own logs that a real one holds too
+# $partition, $length
+cause-late-reads = consumers waited up to { $length } for acknowledged records of { $partition }
+cause-on-their-way =
+    { $count ->
+        [one] { $count } record with acks=0 had not reached a log when the run ended
+       *[other] { $count } records with acks=0 had not reached a log when the run ended
+    }
+cause-shared-link = real requests can wait less: connections share a narrow link, and Highwater's sends one message at a time
+cause-old-pages = a real power loss would probably take fewer records: Linux flushes after about 30 s, and Highwater doesn't simulate that
+cause-instant-recovery = broker { $broker } checked its large logs in no time, and a real one would be back later: set log.recovery.rate
+cause-without-sizes = real records can take more or less room and time
+cause-without-timeouts = a real node can give up on a silent one sooner or later
 # $broker, $time
 cause-on-broker-at = on broker { $broker } at { $time }
 # $action, $time
@@ -2570,9 +2582,9 @@ verdict-write-outage-in = writes to { $partitions } stopped { $length }
 # $name, $partitions, $length
 verdict-write-outage-of-in = writes of { $name } to { $partitions } stopped { $length }
 # $name, $partitions, $length
-verdict-read-outage = consumer { $name } got nothing { $length }, although there were committed records
+verdict-read-outage = consumer { $name } got nothing { $length }, although records were waiting
 # $name, $partitions, $length
-verdict-read-outage-in = consumer { $name } got nothing from { $partitions } { $length }, although there were committed records
+verdict-read-outage-in = consumer { $name } got nothing from { $partitions } { $length }, although records were waiting
 # $name, $length
 verdict-held = consumer { $name } got nothing { $length }, although the high watermark was ahead of it
 # $name, $partitions, $length
@@ -2618,6 +2630,7 @@ verdict-read-and-gone =
 verdict-writes-well = Writes were not interrupted.
 verdict-writes-untested = Writes were not tested.
 verdict-reads-well = Reads were not interrupted.
+verdict-reads-late = Reads were late.
 verdict-reads-caught-up = No outage kept consumers from records that were already committed.
 verdict-reads-untested = Reads were not tested: there is no consumer.
 # $keys, $consequence
@@ -2707,7 +2720,6 @@ verdict-roll-waiting =
         [one] { $brokers } was not restarted before the run ended.
        *[other] { $brokers } were not restarted before the run ended.
     }
-verdict-reads-stalled = Consumers of a partition got no new records for at least { $time }, while its replication stalled.
 
 ## Summary of a run in the terminal
 
@@ -2743,6 +2755,8 @@ summary-latency = Latency: p50 { $half }, p95 { $most }, p99 { $nearly-all }, ma
 summary-consumers = Consumers
 # $consumer, $position, $partition, $behind
 summary-position = { $consumer } at { $position } in { $partition }, { $behind } behind
+# $position, $count
+summary-uncommitted = { $position }; { $count } more above the high watermark
 # $length, $seed
 summary-simulated = Simulated { $length } (seed { $seed })
 summary-partitions = Partitions at the end
@@ -4367,6 +4381,7 @@ setting-retention-ms = how old a segment's last record may get before the segmen
 setting-retention-bytes = how many bytes of a partition are kept at least, in whole segments; -1 for no limit
 setting-segment-ms = after how long a new segment is started
 setting-segment-bytes = how large a segment may get
+setting-file-delete-delay-ms = how long a deleted segment still takes room on the disk
 setting-log-retention-ms = retention.ms of topics that don't set it
 setting-log-retention-minutes = the same in minutes, unless log.retention.ms is set
 setting-log-retention-hours = the same in hours, unless one of the other two is set
@@ -4375,6 +4390,7 @@ setting-log-retention-check-interval-ms = how often a broker looks for segments 
 setting-log-roll-ms = segment.ms of topics that don't set it
 setting-log-roll-hours = the same in hours, unless log.roll.ms is set
 setting-log-segment-bytes = segment.bytes of topics that don't set it
+setting-log-segment-delete-delay-ms = file.delete.delay.ms of topics that don't set it
 setting-offsets-topic-replication-factor = how many replicas __consumer_offsets is created with
 setting-offsets-topic-num-partitions = how many partitions __consumer_offsets has; a group's name decides which one holds it
 setting-offsets-commit-timeout-ms = how long a coordinator waits for a group's commit to be replicated
@@ -5844,6 +5860,8 @@ wait-sending = { $who } went on sending to { $whom }: with acks=0 it expects no 
 wait-isr-write = { $who } was writing another ISR to ZooKeeper. Meanwhile a leader holds the partition's lock, and appends nothing.
 # $who, $whom, $partition, $detail, $count
 wait-state-min-isr = The ISR of { $partition } was { $whom }, but the coordinator needed { $detail } in-sync replicas for its log (transaction.state.log.min.isr).
+# $who, $whom, $partition, $detail, $count
+wait-read-min-isr = The high watermark of { $partition } stood still: its ISR was { $whom }, and min.insync.replicas is { $detail }.
 # $who, $whom, $partition, $detail, $count
 wait-takeover = { $who } asked for the transactional id that { $whom } still used. The coordinator grants that only when no transaction is open, and aborts each open one first.
 # $who, $whom, $partition, $detail, $count

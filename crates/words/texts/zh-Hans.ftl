@@ -1419,7 +1419,14 @@ cause-weaker-lost = 它有已确认的消息丢失或面临丢失的风险。
 cause-weaker-stalled = 它有一个分区的 acks=all 写入共停滞了 { $length }。
 cause-weaker-elsewhere = 上述消息属于其他主题。
 cause-recovering = 运行结束时，broker { $broker } 仍在恢复日志，要到 { $time } 才能完成
-cause-disk-fills = 运行结束时，broker { $broker } 的磁盘已用 { $percent }%
+cause-disk-fills = broker { $broker } 的磁盘最多用到 { $percent }%，这还不包括真实磁盘上的索引和 Kafka 内部日志
+cause-late-reads = { $partition } 的消息得到确认后，消费者最多等了 { $length }
+cause-on-their-way = 运行结束时，有 { $count } 条以 acks=0 发送的消息还没有写入日志
+cause-shared-link = 真实的请求可能等得更短：多个连接会分享窄链路，而 Highwater 的链路一次只发送一个请求或响应
+cause-old-pages = 真实的断电多半会丢失更少的消息：Linux 约 30 s 后会自行刷盘，而 Highwater 不模拟这一点
+cause-instant-recovery = broker { $broker } 瞬间就检查完了很大的日志，真实的 broker 会更晚恢复：请设置 log.recovery.rate
+cause-without-sizes = 真实消息占用的空间和时间可能不同
+cause-without-timeouts = 真实的节点可能更早或更晚放弃没有响应的一方
 cause-on-broker-at = broker { $broker }（{ $time }）
 cause-no-effect = { $time } 的 `{ $action }` 没有效果
 cause-no-effect-running = { $clause }，因为该 broker 仍在运行
@@ -1639,8 +1646,8 @@ verdict-write-outage = 写入中断了 { $length }
 verdict-write-outage-of = { $name } 的写入中断了 { $length }
 verdict-write-outage-in = { $partitions } 的写入中断了 { $length }
 verdict-write-outage-of-in = { $name } 对 { $partitions } 的写入中断了 { $length }
-verdict-read-outage = 消费者 { $name } 读不到已提交的消息，持续 { $length }
-verdict-read-outage-in = 消费者 { $name } 读不到 { $partitions } 已提交的消息，持续 { $length }
+verdict-read-outage = 消费者 { $name } 读不到已写入的消息，持续 { $length }
+verdict-read-outage-in = 消费者 { $name } 读不到 { $partitions } 已写入的消息，持续 { $length }
 verdict-held = 消费者 { $name } 读不到高水位以下的消息，持续 { $length }
 verdict-held-in = 消费者 { $name } 读不到 { $partitions } 高水位以下的消息，持续 { $length }
 verdict-for-once = { $length }（{ $from } 至 { $to }）
@@ -1659,6 +1666,7 @@ verdict-read-and-gone = 消费者读过的 { $count } 条消息已不在日志�
 verdict-writes-well = 写入没有中断。
 verdict-writes-untested = 没有测试写入。
 verdict-reads-well = 读取没有中断。
+verdict-reads-late = 读取有延迟。
 verdict-reads-caught-up = 中断没有妨碍消费者读到已提交的消息。
 verdict-reads-untested = 没有消费者，因此没有测试读取。
 verdict-not-simulated = Highwater 不模拟 { $keys }：{ $consequence }。
@@ -1702,7 +1710,6 @@ verdict-roll-stopped = acks=all 的写入中断 { $length }：{ $partitions }。
 verdict-roll-calm = acks=all 的写入没有中断。
 verdict-roll-more = { $partitions }，另有 { $count } 个分区
 verdict-roll-waiting = 到运行结束时，{ $brokers } 尚未重启。
-verdict-reads-stalled = 某个分区的复制停滞期间，它的消费者至少有 { $time } 没有读到新消息。
 
 ## 终端中的运行摘要
 
@@ -1721,6 +1728,7 @@ summary-duplicated = { $producer } 重复的消息：编号 { $values }
 summary-latency = 延迟：P50 { $half }，P95 { $most }，P99 { $nearly-all }，最大 { $all }
 summary-consumers = 消费者
 summary-position = { $consumer } 在 { $partition } 中位于 { $position }，落后 { $behind } 条
+summary-uncommitted = { $position }；高水位之上还有 { $count } 条
 summary-simulated = 模拟了 { $length }（种子 { $seed }）
 summary-partitions = 结束时的分区
 summary-partitions-at = { $time } 时的分区
@@ -3026,6 +3034,7 @@ setting-retention-ms = 日志段的最后一条消息超过这个时长后，该
 setting-retention-bytes = 每个分区至少保留多少字节，按整个日志段删除；-1 表示不限
 setting-segment-ms = 经过多久后开始新的日志段
 setting-segment-bytes = 一个日志段的大小上限
+setting-file-delete-delay-ms = 已删除的日志段还要占用磁盘多久
 setting-log-retention-ms = 未设置 retention.ms 的主题所用的值
 setting-log-retention-minutes = 同上，以分钟计；设置了 log.retention.ms 时不起作用
 setting-log-retention-hours = 同上，以小时计；设置了另外两者之一时不起作用
@@ -3034,6 +3043,7 @@ setting-log-retention-check-interval-ms = broker 多久检查一次要删除的�
 setting-log-roll-ms = 未设置 segment.ms 的主题所用的值
 setting-log-roll-hours = 同上，以小时计；设置了 log.roll.ms 时不起作用
 setting-log-segment-bytes = 未设置 segment.bytes 的主题所用的值
+setting-log-segment-delete-delay-ms = 未设置 file.delete.delay.ms 的主题所用的值
 setting-offsets-topic-replication-factor = 创建 __consumer_offsets 时的副本数
 setting-offsets-topic-num-partitions = __consumer_offsets 的分区数；消费者组存放在哪个分区由组名决定
 setting-offsets-commit-timeout-ms = 协调器等待偏移量提交完成复制的时长
@@ -4154,6 +4164,7 @@ wait-no-controller = 没有 broker 担任控制器，因此无法更换 leader�
 wait-sending = { $who } 继续向 { $whom } 发送：acks=0 时它不等响应，只有连接关闭才会察觉。
 wait-isr-write = { $who } 正在把新的 ISR 写入 ZooKeeper。在此期间 leader 持有分区的锁，不追加任何消息。
 wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而协调器写日志需要 { $detail } 个同步副本（transaction.state.log.min.isr）。
+wait-read-min-isr = { $partition } 的高水位停滞：ISR 是 { $whom }，而 min.insync.replicas 是 { $detail }。
 wait-takeover = { $who } 申请的事务 id 仍被 { $whom } 使用。协调器只在没有未结束的事务时才批准，并会先中止每个未结束的事务。
 wait-next-commit = 协调器已可用，但 { $who } 只按固定间隔提交（auto.commit.interval.ms）。
 wait-first-election = 控制器必须先选出活跃的控制器。

@@ -1419,7 +1419,14 @@ cause-weaker-lost = 它有已確認的訊息遺失或面臨遺失的風險。
 cause-weaker-stalled = 它有一個 partition 的 acks=all 寫入共停滯了 { $length }。
 cause-weaker-elsewhere = 上述訊息屬於其他 topic。
 cause-recovering = 執行結束時，broker { $broker } 仍在恢復日誌，要到 { $time } 才能完成
-cause-disk-fills = 執行結束時，broker { $broker } 的磁碟已用 { $percent }%
+cause-disk-fills = broker { $broker } 的磁碟最多用到 { $percent }%，這還不包括真實磁碟上的索引和 Kafka 內部日誌
+cause-late-reads = { $partition } 的訊息得到確認後，消費者最多等了 { $length }
+cause-on-their-way = 執行結束時，有 { $count } 筆以 acks=0 傳送的訊息還沒有寫入日誌
+cause-shared-link = 真實的請求可能等得更短：多個連線會分享窄鏈路，而 Highwater 的鏈路一次只傳送一個請求或回應
+cause-old-pages = 真實的斷電多半會遺失更少的訊息：Linux 約 30 s 後會自行 flush，而 Highwater 不模擬這一點
+cause-instant-recovery = broker { $broker } 瞬間就檢查完了很大的日誌，真實的 broker 會更晚恢復：請設定 log.recovery.rate
+cause-without-sizes = 真實訊息占用的空間和時間可能不同
+cause-without-timeouts = 真實的節點可能更早或更晚放棄沒有回應的一方
 cause-on-broker-at = broker { $broker }（{ $time }）
 cause-no-effect = { $time } 的 `{ $action }` 沒有效果
 cause-no-effect-running = { $clause }，因為該 broker 仍在執行
@@ -1639,8 +1646,8 @@ verdict-write-outage = 寫入中斷了 { $length }
 verdict-write-outage-of = { $name } 的寫入中斷了 { $length }
 verdict-write-outage-in = { $partitions } 的寫入中斷了 { $length }
 verdict-write-outage-of-in = { $name } 對 { $partitions } 的寫入中斷了 { $length }
-verdict-read-outage = 消費者 { $name } 讀不到已提交的訊息，持續 { $length }
-verdict-read-outage-in = 消費者 { $name } 讀不到 { $partitions } 已提交的訊息，持續 { $length }
+verdict-read-outage = 消費者 { $name } 讀不到已寫入的訊息，持續 { $length }
+verdict-read-outage-in = 消費者 { $name } 讀不到 { $partitions } 已寫入的訊息，持續 { $length }
 verdict-held = 消費者 { $name } 讀不到高水位以下的訊息，持續 { $length }
 verdict-held-in = 消費者 { $name } 讀不到 { $partitions } 高水位以下的訊息，持續 { $length }
 verdict-for-once = { $length }（{ $from } 至 { $to }）
@@ -1659,6 +1666,7 @@ verdict-read-and-gone = 消費者讀過的 { $count } 筆訊息已不在日誌�
 verdict-writes-well = 寫入沒有中斷。
 verdict-writes-untested = 沒有測試寫入。
 verdict-reads-well = 讀取沒有中斷。
+verdict-reads-late = 讀取有延遲。
 verdict-reads-caught-up = 中斷沒有妨礙消費者讀到已提交的訊息。
 verdict-reads-untested = 沒有消費者，因此沒有測試讀取。
 verdict-not-simulated = Highwater 不模擬 { $keys }：{ $consequence }。
@@ -1702,7 +1710,6 @@ verdict-roll-stopped = acks=all 的寫入中斷 { $length }：{ $partitions }。
 verdict-roll-calm = acks=all 的寫入沒有中斷。
 verdict-roll-more = { $partitions }，另有 { $count } 個 partition
 verdict-roll-waiting = 到執行結束時，{ $brokers } 尚未重新啟動。
-verdict-reads-stalled = 某個 partition 的複製停滯期間，它的消費者至少有 { $time } 沒有讀到新訊息。
 
 ## 終端機中的執行摘要
 
@@ -1721,6 +1728,7 @@ summary-duplicated = { $producer } 重複的訊息：編號 { $values }
 summary-latency = 延遲：P50 { $half }，P95 { $most }，P99 { $nearly-all }，最大 { $all }
 summary-consumers = 消費者
 summary-position = { $consumer } 在 { $partition } 中位於 { $position }，落後 { $behind } 筆
+summary-uncommitted = { $position }；高水位之上還有 { $count } 筆
 summary-simulated = 模擬了 { $length }（種子 { $seed }）
 summary-partitions = 結束時的 partition
 summary-partitions-at = { $time } 時的 partition
@@ -3026,6 +3034,7 @@ setting-retention-ms = segment 的最後一筆訊息超過這段時間後，該 
 setting-retention-bytes = 每個 partition 至少保留多少位元組，以整個 segment 為單位刪除；-1 表示不限
 setting-segment-ms = 經過多久後開始新的 segment
 setting-segment-bytes = 一個 segment 的大小上限
+setting-file-delete-delay-ms = 已刪除的 segment 還要占用磁碟多久
 setting-log-retention-ms = 未設定 retention.ms 的 topic 所用的值
 setting-log-retention-minutes = 同上，以分鐘計；設定了 log.retention.ms 時不起作用
 setting-log-retention-hours = 同上，以小時計；設定了另外兩者之一時不起作用
@@ -3034,6 +3043,7 @@ setting-log-retention-check-interval-ms = broker 多久檢查一次要刪除的 
 setting-log-roll-ms = 未設定 segment.ms 的 topic 所用的值
 setting-log-roll-hours = 同上，以小時計；設定了 log.roll.ms 時不起作用
 setting-log-segment-bytes = 未設定 segment.bytes 的 topic 所用的值
+setting-log-segment-delete-delay-ms = 未設定 file.delete.delay.ms 的 topic 所用的值
 setting-offsets-topic-replication-factor = 建立 __consumer_offsets 時的副本數
 setting-offsets-topic-num-partitions = __consumer_offsets 的 partition 數；消費者群組存放在哪一個由群組名稱決定
 setting-offsets-commit-timeout-ms = 協調器等待 offset 提交完成複製的時間
@@ -4154,6 +4164,7 @@ wait-no-controller = 沒有 broker 擔任控制器，因此無法更換 leader�
 wait-sending = { $who } 繼續向 { $whom } 傳送：acks=0 時它不等回應，只有連線關閉才會察覺。
 wait-isr-write = { $who } 正在把新的 ISR 寫入 ZooKeeper。在此期間 leader 持有 partition 的鎖，不追加任何訊息。
 wait-state-min-isr = { $partition } 的 ISR 是 { $whom }，而協調器寫日誌需要 { $detail } 個同步副本（transaction.state.log.min.isr）。
+wait-read-min-isr = { $partition } 的高水位停滯：ISR 是 { $whom }，而 min.insync.replicas 是 { $detail }。
 wait-takeover = { $who } 申請的交易 id 仍被 { $whom } 使用。協調器只在沒有未結束的交易時才批准，並會先中止每個未結束的交易。
 wait-next-commit = 協調器已可用，但 { $who } 只按固定間隔提交（auto.commit.interval.ms）。
 wait-first-election = 控制器必須先選出活躍的控制器。

@@ -3,7 +3,9 @@
 mod advice;
 mod causes;
 mod harms;
+mod limits;
 mod mechanisms;
+mod readers;
 mod records;
 mod stalls;
 mod storage;

@@ -7,8 +7,7 @@ use crate::headline::{Delivery, Headline, Outage, Tone};
 use crate::notice::Notice;
 use crate::unfinished::Unfinished;
 use highwater_protocol::{NodeId, Time};
-use highwater_scenario::Lang;
-use highwater_scenario::keys::Unsimulated;
+use highwater_scenario::{Lang, keys};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Interval, total};
 use highwater_sim::schedule::ClientVerb;
@@ -48,17 +47,18 @@ pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
         use Headline::{NoLeader, WriteOutage, WritesStopped};
         matches!(statement, WritesStopped { .. } | WriteOutage(_) | NoLeader { .. })
     });
+    let is_late = |it: &Notice| matches!(it, Notice::LateReads { .. } | Notice::OnTheirWay { .. });
+    let has_lost = assessment.about(Part::Data).any(|it| matches!(it, Headline::Lost(_)));
+    let were_late = assessment.notices.iter().any(is_late);
     sentences.reduce(|all, next| join(&all, &next)).unwrap_or_else(|| match part {
         Part::Data if is_used => sentence(&Headline::Good, lang),
         Part::Data => sentence(&Headline::Empty, lang),
         Part::Writes if is_used => t.writes_well.to_owned(),
         Part::Writes => t.writes_untested.to_owned(),
         // A consumer that has caught up misses nothing while its partition is down.
-        Part::Reads if is_used && had_outage => t.reads_caught_up.to_owned(),
-        Part::Reads if is_used => match assessment.untold_stall() {
-            Some(stall) => t.reads_stalled(&rough_duration(stall)),
-            None => t.reads_well.to_owned(),
-        },
+        Part::Reads if is_used && were_late => t.reads_late.to_owned(),
+        Part::Reads if is_used && (had_outage || has_lost) => t.reads_caught_up.to_owned(),
+        Part::Reads if is_used => t.reads_well.to_owned(),
         Part::Reads => t.reads_untested.to_owned(),
     })
 }
@@ -118,8 +118,6 @@ fn write_outage(outage: &Outage, t: &VerdictTexts) -> String {
 fn read_outage(outage: &Outage, t: &VerdictTexts) -> String {
     let (name, length) = (outage.name.as_deref().unwrap_or_default(), length(outage, t));
     let said = match outage.partitions {
-        Some(_) if outage.reads_committed => t.held_in(name, &partitions(outage, t), &length),
-        None if outage.reads_committed => t.held(name, &length),
         Some(_) => t.read_outage_in(name, &partitions(outage, t), &length),
         None => t.read_outage(name, "", &length),
     };
@@ -208,19 +206,16 @@ pub fn run_on(unfinished: &Unfinished, schedule: &Schedule, names: &Names) -> St
 /// Kafka that they belong to.
 pub fn not_simulated(schedule: &Schedule, names: &Names) -> Vec<String> {
     let words = highwater_words::texts(names.lang);
-    let mut parts: Vec<(Option<Unsimulated>, Vec<String>)> = Vec::new();
+    let mut parts: Vec<(&str, Vec<String>)> = Vec::new();
     for key in &schedule.environment.omitted.not_simulated {
-        let part = Unsimulated::of(key);
+        let part = keys::consequence(key, words).unwrap_or_default();
         match parts.iter_mut().find(|(known, _)| *known == part) {
             Some((_, keys)) => keys.push(key.clone()),
             None => parts.push((part, vec![key.clone()])),
         }
     }
-    let sentence = |(part, keys): (Option<Unsimulated>, Vec<String>)| {
-        // The one other setting that is listed is the number of network threads.
-        let consequence = part.map_or(words.cause.without_threads, |it| it.consequence(words));
-        words.verdict.not_simulated(&names.list(keys), consequence)
-    };
+    let sentence =
+        |(consequence, keys)| words.verdict.not_simulated(&names.list(keys), consequence);
     let library = other_follower_reads(schedule).map(|name| words.cause.follower_reads(name));
     parts.into_iter().map(sentence).chain(library).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::{Problem, Thing, Wanted};
 use crate::ast::Measure;
-use crate::keys::{Kind, Levels, Unsimulated};
+use crate::keys::{Kind, Levels};
 use crate::literal::is_whole;
 use crate::parse::has_large_id;
 use highwater_words::Texts;
@@ -132,7 +132,7 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         KeySince { instead: Some(instead), .. } | KeyUntil { instead: Some(instead), .. } => {
             t.instead(instead)
         }
-        IgnoredKey { key } => Unsimulated::of(key)?.consequence(texts).to_owned(),
+        IgnoredKey { key } => crate::keys::consequence(key, texts)?.to_owned(),
         OfOtherClient { .. } | OtherName { .. } => t.of_other_client.to_owned(),
 
         TwoControllers => t.three_controllers.to_owned(),

@@ -105,6 +105,37 @@ impl Unsimulated {
     }
 }
 
+/// What a script must have, so that a setting that isn't simulated can decide its result.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Occasion {
+    SlowBroker,
+    /// A limit on bytes: of a disk, a link, a log or a batch.
+    Sizes,
+    /// A cut link, a pause or a power loss.
+    Silence,
+}
+
+impl Occasion {
+    pub(crate) fn of(name: &str) -> Option<Occasion> {
+        use Occasion::*;
+        let all =
+            [(SlowBroker, "with slow brokers"), (Sizes, "with sizes"), (Silence, "with silence")];
+        all.into_iter().find(|(_, heading)| has(heading, name)).map(|(occasion, _)| occasion)
+    }
+}
+
+/// Internal: what a real cluster may do differently with a setting that isn't simulated, as a
+/// clause.
+#[doc(hidden)]
+pub fn consequence(name: &str, texts: &Texts) -> Option<&'static str> {
+    let at_times = Occasion::of(name).map(|occasion| match occasion {
+        Occasion::SlowBroker => texts.cause.without_threads,
+        Occasion::Sizes => texts.cause.without_sizes,
+        Occasion::Silence => texts.cause.without_timeouts,
+    });
+    Unsimulated::of(name).map(|part| part.consequence(texts)).or(at_times)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -131,7 +162,8 @@ mod tests {
     fn lists_name_settings_that_kafka_has() {
         let anywhere = Levels::ANY;
         let is_kafkas = |name| is_known_to_kafka(name, anywhere) || removed_until(name).is_some();
-        for name in Unsimulated::ALL.into_iter().flat_map(|(_, heading)| list(heading)) {
+        let headings = Unsimulated::ALL.map(|(_, heading)| heading).into_iter();
+        for name in headings.chain(["with slow", "with sizes", "with silence"]).flat_map(list) {
             assert!(is_kafkas(name) || keys::find(name).is_some(), "{name}");
         }
         for (_, java) in list("librdkafka").filter_map(|entry| entry.split_once('=')) {

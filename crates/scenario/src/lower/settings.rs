@@ -2,12 +2,14 @@
 
 use super::throttles::throttle_key;
 use super::{Lowering, roles};
-use crate::ast::{Action, Setting, Statement};
+use crate::ast::Setting;
 use crate::diagnostic::Problem;
 use crate::generation::name_of;
-use crate::keys::{self, Key, Levels, Typed, Unsimulated, read_value};
+use crate::keys::{self, Key, Levels, Occasion, Typed, Unsimulated, read_value};
 use crate::span::{Span, Spanned};
-use highwater_protocol::order;
+use highwater_protocol::{Micros, Time, order};
+use highwater_sim::Action;
+use highwater_sim::schedule::{ClientVerb, TimedAction};
 use std::collections::BTreeSet;
 
 #[derive(Clone)]
@@ -99,9 +101,7 @@ impl Lowering<'_> {
         {
             return None;
         }
-        let can_decide = Unsimulated::of(name).is_some()
-            || name == "num.network.threads" && self.slows_a_broker();
-        if !can_decide || self.is_about_roles(name) {
+        if Unsimulated::of(name).is_none() || self.is_about_roles(name) {
             self.harmless.push(key.clone());
             return None;
         }
@@ -117,16 +117,43 @@ impl Lowering<'_> {
         }
     }
 
-    fn slows_a_broker(&self) -> bool {
-        let is_it = |(_, statement): &(u32, &Statement)| {
-            matches!(statement, Statement::At { action: Action::SlowBroker { .. }, .. })
-        };
-        self.statements.iter().any(is_it)
+    /// By default, Kafka forgets the offsets of a group that has had no member for a week.
+    pub(super) fn check_offsets_retention(&mut self, end: Time) {
+        let has_group = self.consumers.iter().any(|spec| spec.group().is_some());
+        if has_group && end.since(Time::ZERO) > Micros::from_secs(7 * 24 * 3_600) {
+            self.note_not_simulated("offsets.retention.minutes");
+        }
+    }
+
+    fn has_occasion(&self, occasion: Occasion, actions: &[TimedAction]) -> bool {
+        let mut actions = actions.iter().map(|timed| &timed.action);
+        match occasion {
+            Occasion::SlowBroker => actions.any(|it| matches!(it, Action::SlowBroker(..))),
+            Occasion::Sizes => SIZES.iter().any(|key| self.written.contains(key)),
+            Occasion::Silence => actions.any(|it| {
+                use Action::{Client, Cut, CutConnections, Pause, PowerLoss};
+                matches!(
+                    it,
+                    Cut(_)
+                        | CutConnections(_)
+                        | Pause(_)
+                        | PowerLoss(_)
+                        | Client(_, ClientVerb::Pause)
+                )
+            }),
+        }
     }
 
     /// Reports all harmless settings at once, and notes the settings that the release lacks.
-    pub(super) fn note_omitted_settings(&mut self) {
-        let mut harmless = std::mem::take(&mut self.harmless);
+    pub(super) fn note_omitted_settings(&mut self, actions: &[TimedAction]) {
+        let can_decide = |key: &Spanned<String>| Occasion::of(&key.value);
+        let (deciding, mut harmless): (Vec<_>, Vec<_>) = std::mem::take(&mut self.harmless)
+            .into_iter()
+            .partition(|key| can_decide(key).is_some_and(|it| self.has_occasion(it, actions)));
+        for key in deciding {
+            self.note_not_simulated(&key.value);
+            self.report(key.span, Problem::IgnoredKey { key: key.value });
+        }
         order::sort_by_key(&mut harmless, |key| key.span.start);
         let mut seen = BTreeSet::new();
         let names = harmless.iter().map(|key| &key.value).filter(|name| seen.insert(*name));
@@ -156,11 +183,28 @@ impl Lowering<'_> {
     }
 }
 
+/// The settings by which the number of bytes can decide a run.
+const SIZES: [&str; 11] = [
+    "bandwidth",
+    "disk.size",
+    "follower.replication.throttled.rate",
+    "leader.replication.throttled.rate",
+    "log.recovery.rate",
+    "log.retention.bytes",
+    "max.message.bytes",
+    "max.request.size",
+    "message.max.bytes",
+    "retention.bytes",
+    "throttle",
+];
+
 /// Earlier releases took these settings with any value. Such scripts still run.
 pub(super) fn was_ignored(name: &str) -> bool {
     let others = [
         "num.recovery.threads.per.data.dir",
         "transaction.max.timeout.ms",
+        "file.delete.delay.ms",
+        "log.segment.delete.delay.ms",
         "max.request.size",
         "max.message.bytes",
         "message.max.bytes",

@@ -79,7 +79,7 @@ fn a_throttle_below_one_fetch_a_second_can_stop_writes() {
 fn the_verdict_says_what_is_still_under_way() {
     let script =
         |rest| on_three(&format!("producer p rate=10/s record.size=50kB\n{rest}\nrun 20s"));
-    verdict(&script("cluster disk.size=11MB")).says(&["% full when the run ended"]);
+    verdict(&script("cluster disk.size=11MB")).says(&["% full, without the indexes"]);
     verdict(&script("cluster disk.size=1TB")).lacks("full");
     verdict(&script("cluster log.recovery.rate=1kB/s\nat 1s crash broker 3 for 1s"))
         .says(&["Broker 3 was still recovering"]);

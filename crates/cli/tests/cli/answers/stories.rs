@@ -332,5 +332,5 @@ Leader: (highWatermark: 70, endOffset: 95).
 [2025-02-03 11:00:02,030] INFO [Partition t-0 broker=1] ISR updated to 1,2 and version updated to 4
 ";
     let answer = with_file("why FILE", ("server.log", log), "");
-    answer.says(&["The logs don't say why", "a slow disk", "are assumed"]).lacks("was checked");
+    answer.says(&["are assumed", "other faults may fit"]).lacks("was checked");
 }
