@@ -178,9 +178,12 @@ fn setting(text: &str, asked: &[Term], lang: Lang) -> Option<(&'static str, Stri
     (key.name.contains('.') && is_all).then_some((key.name, sentence))
 }
 
-/// Whether it is a word or two to search the examples for, such as `KIP-101`.
+/// Whether it is a word or two to search the examples for, such as `KIP-101`, and no class.
 fn is_term(text: &str) -> bool {
-    text.split_whitespace().count() <= 2 && text.matches(is_ideograph).count() <= 4
+    let humps = text.as_bytes().windows(2);
+    text.split_whitespace().count() <= 2
+        && text.matches(is_ideograph).count() <= 4
+        && humps.filter(|it| it[0].is_ascii_lowercase() && it[1].is_ascii_uppercase()).count() < 2
 }
 
 #[cfg(test)]

@@ -139,6 +139,7 @@ fn an_identifier_is_no_prose() {
         "What does Local_Inconsistent mean?",
         "Local: Inconsistent state",
         "ERR__LEADER_LAGS",
+        "MyLostDataHandler",
         "shop.orders.consumer",
         "Producer::flush",
     ] {

@@ -4,6 +4,7 @@ use super::{Files, Group, compose};
 use crate::formats::{is_values_file, others};
 use crate::script::shortened;
 use crate::setup::Format;
+use crate::syntax::Entry;
 use crate::syntax::shell::{drilled, quoted};
 use crate::{Input, paths};
 
@@ -71,7 +72,7 @@ fn layer_of_values(files: &Files, file: usize, groups: &[Group]) -> Option<Strin
     Some(drilled(&format!("{command} -f {}", quoted(name))))
 }
 
-/// For a file that changes a node of a Compose project, and isn't recognised as one of its files.
+/// For a file that changes a Compose project's nodes or topics, and isn't recognised.
 fn compose_override(files: &Files, file: usize) -> Option<String> {
     let document = files.inputs[file].text.contains("services:").then(|| files.yaml(file))??;
     let changes = |name: &String| {
@@ -81,7 +82,11 @@ fn compose_override(files: &Files, file: usize) -> Option<String> {
             false => OF_NODES.iter().any(|key| it.key.starts_with(key)),
         })
     };
-    with_project(files, "-f", file, |project| files.servers(project).iter().any(changes))
+    let is_of_topics = |it: &Entry| it.value.contains("topic") || it.value.contains(".sh");
+    let makes_topics = document.get("services")?.flatten().iter().any(is_of_topics);
+    with_project(files, "-f", file, |project| {
+        files.servers(project).iter().any(|name| makes_topics || changes(name))
+    })
 }
 
 /// For a plain file of variables. No command renders what a script passes on.

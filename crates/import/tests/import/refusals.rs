@@ -136,6 +136,8 @@ fn an_unread_override_counts_if_it_changes_a_node() {
         ("n3: { networks: [other] }", OPEN),
         ("n3: { volumes: ['./own:/mnt/shared/config'] }", OPEN),
         ("n3: { ports: ['1:1'], mem_limit: 1g, volumes: ['./keys:/etc/kafka/secrets'] }", PASS),
+        ("app: { command: kafka-topics --create --topic t --replication-factor 1 }", OPEN),
+        ("app: { volumes: ['./other.sh:/init.sh'] }", OPEN),
         ("app: { scale: 2, command: run, volumes: ['./data:/data'] }", PASS),
     ] {
         let text = format!("services:\n  {service}\n");

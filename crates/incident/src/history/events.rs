@@ -175,6 +175,12 @@ impl Events {
     /// Adds what a process does once, however many lines say so.
     fn once(&mut self, fact: &Fact, node: Option<u32>, what: What) {
         let done = self.processes.entry(node).or_default();
+        // A process that has halted never gets ready, so this is another one.
+        if what == What::Ready
+            && [What::Halts, What::NoDisks].iter().any(|it| done.contains_key(it))
+        {
+            done.clear();
+        }
         let is_halting = what == What::Stops
             && [What::Halts, What::NoDisks]
                 .iter()
