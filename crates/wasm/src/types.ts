@@ -241,7 +241,7 @@ export interface ConsumerGroup {
   repeats: Repeat[];
   /** The records that no longer exist: `topic`, `partition` and `offsets`. */
   gone_offsets: Offsets[];
-  /** When it processed nothing although there were committed records, as for a producer. */
+  /** When it processed nothing although acknowledged records were waiting, as for a producer. */
   outages: Outages;
   /** How long a committed offset stood still because commits failed, outside of outages. */
   commits_stuck_us: number;
@@ -261,7 +261,7 @@ export interface Consumer {
   name: string;
   /** Its position in each partition: `topic`, `partition`, `position` and `behind`. */
   positions: Position[];
-  /** When it got nothing although there were committed records, as for a producer. */
+  /** When it got nothing although acknowledged records were waiting, as for a producer. */
   outages: Outages;
   /** Committed records that it went past without reading them. */
   missed: number;
