@@ -5,7 +5,8 @@ use crate::time::{Bound, DAY, Millis};
 use highwater_scenario::generation::Version;
 
 /// What a line is about. `lines.txt` gives each its lines.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Kind {
     /// A state that a partition has had.
     State,
@@ -89,7 +90,9 @@ pub enum Kind {
     TimesOut,
     FetchFails,
     /// ZooKeeper's client gets no answer, and has a session again.
+    #[serde(rename = "no-zookeeper")]
     NoZooKeeper,
+    #[serde(rename = "has-zookeeper")]
     HasZooKeeper,
     /// The active controller's thread has stood still for so many milliseconds.
     Stalls,
@@ -115,6 +118,10 @@ pub enum Kind {
 }
 
 impl Kind {
+    pub fn is_start(self) -> bool {
+        matches!(self, Kind::Launched | Kind::Starting)
+    }
+
     /// Whether it reports a problem with a partition.
     pub fn is_error(self) -> bool {
         use Kind::*;
@@ -340,6 +347,11 @@ impl Logs {
 }
 
 impl Fact {
+    pub fn new(kind: Kind, time: Millis, place: Place, stream: usize, values: Values) -> Fact {
+        let (until, writer) = (time, Writer::Unknown);
+        Fact { kind, time, until, count: 1, place, stream, writer, is_old: false, era: 0, values }
+    }
+
     /// Whether it gives a state that a partition has had, or a part of one.
     pub fn has_state(&self) -> bool {
         use Kind::*;

@@ -42,8 +42,7 @@ pub struct Incident {
     pub(crate) cluster: Cluster,
     /// When each node has lines. A node without logs isn't here.
     pub(crate) activity: BTreeMap<u32, Vec<Span>>,
-    /// How far each clock that is off is ahead.
-    pub(crate) skews: BTreeMap<Writer, Millis>,
+    pub(crate) skews: clocks::Skews,
     /// How many known lines name no node, and are in a file that doesn't either.
     pub(crate) anonymous: usize,
     /// As in [`Logs`].
@@ -161,7 +160,7 @@ fn in_order(facts: &mut [Fact]) {
 }
 
 /// Puts each fact once, and in order. Returns how far each clock that is off is ahead.
-fn correct_clocks(facts: &mut Vec<Fact>, writers: &writers::Writers) -> BTreeMap<Writer, Millis> {
+fn correct_clocks(facts: &mut Vec<Fact>, writers: &writers::Writers) -> clocks::Skews {
     in_order(facts);
     // A container's output repeats the lines of the files.
     facts.dedup_by(|a, b| {

@@ -239,11 +239,7 @@ impl Charts<'_> {
         let mut steps: Vec<(Millis, Option<Process>, Option<bool>)> = Vec::new();
         for fault in self.incident.faults.iter().filter(|it| it.node == id && it.stops_it()) {
             let Fault { time, end, ready, .. } = *fault;
-            let process = if matches!(fault.cause, Cause::Silent | Cause::Stall) {
-                Process::Paused
-            } else {
-                Process::Down
-            };
+            let process = if fault.is_pause() { Process::Paused } else { Process::Down };
             steps.push((time, Some(process), None));
             steps.extend(end.map(|end| (end, Some(Process::Starting), None)));
             steps.extend(ready.map(|ready| (ready, Some(Process::Running), None)));

@@ -19,6 +19,8 @@ const CHANGES_MAX: usize = 2_000;
 /// A change that several nodes log: the kind of number, the partition, and the number.
 type Key<'a> = (&'static str, Option<&'a str>, Option<u16>, i64);
 type Sightings<'a> = BTreeMap<Key<'a>, Millis>;
+/// How far each clock that is off is ahead.
+pub type Skews = BTreeMap<Writer, Millis>;
 
 fn keys(fact: &Fact) -> [Option<Key<'_>>; 2] {
     use Kind::*;
@@ -30,7 +32,7 @@ fn keys(fact: &Fact) -> [Option<Key<'_>>; 2] {
     match fact.kind {
         // These reach all brokers late, so they are only compared with each other.
         Cached => [key("cached version", values.version), key("cached", values.leader_epoch)],
-        State | Received | Record | Unclean | Leads | Follows | Updated | Altered => {
+        _ if fact.has_state() => {
             [key("version", values.version), key("leader epoch", values.leader_epoch)]
         }
         Elected | Obeys => [values.epoch.map(|epoch| ("controller", None, None, epoch)), None],
@@ -73,7 +75,7 @@ fn difference(one: &Sightings, other: &Sightings) -> Option<Millis> {
 }
 
 /// The clocks that are off, and how far each is ahead of most others.
-pub fn skews(facts: &[Fact]) -> BTreeMap<Writer, Millis> {
+pub fn skews(facts: &[Fact]) -> Skews {
     let mut seen: BTreeMap<Writer, Sightings> = BTreeMap::new();
     for fact in facts.iter().filter(|fact| !fact.is_old && fact.writer != Writer::Unknown) {
         for key in keys(fact).into_iter().flatten() {

@@ -130,7 +130,7 @@ impl Continuity {
         let leads = life.facts.iter().filter(|fact| fact.kind == Kind::Leads);
         let terms: BTreeSet<_> =
             leads.clone().map(|it| (it.writer.node(), it.values.leader_epoch)).collect();
-        for [before, state] in states.windows(2).map(|pair| [&pair[0], &pair[1]]) {
+        for [before, state] in states.array_windows() {
             let leader = state.leader.node().filter(|_| state.leader != before.leader);
             if leader.is_some() && !terms.contains(&(leader, state.leader_epoch)) {
                 self.unseen.push((state.time, state.place));

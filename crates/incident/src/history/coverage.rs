@@ -1,6 +1,7 @@
 //! What the given files can show. Where they can't, silence means nothing.
 
 use super::Incident;
+use super::clocks::Skews;
 use super::events::{Event, What};
 use crate::fact::{Fact, Kind, Logs, Writer};
 use crate::read::Activity;
@@ -26,12 +27,7 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    pub fn of(
-        logs: &Logs,
-        facts: &[Fact],
-        writers: &[Writer],
-        skews: &BTreeMap<Writer, Millis>,
-    ) -> Coverage {
+    pub fn of(logs: &Logs, facts: &[Fact], writers: &[Writer], skews: &Skews) -> Coverage {
         use Kind::*;
         let lacks_levels = logs.files.iter().any(|file| file.known > 0 && file.lacks_levels());
         let mut coverage = Coverage { lacks_levels, ..Coverage::default() };

@@ -77,12 +77,13 @@ impl Fault {
         )
     }
 
+    pub fn is_pause(&self) -> bool {
+        matches!(self.cause, Cause::Silent | Cause::Stall)
+    }
+
     /// Whether its process is known not to have run.
     pub fn stops_it(&self) -> bool {
-        matches!(
-            self.cause,
-            Cause::Stop | Cause::Halt | Cause::Crash | Cause::Silent | Cause::Stall
-        )
+        self.is_pause() || matches!(self.cause, Cause::Stop | Cause::Halt | Cause::Crash)
     }
 }
 
@@ -146,7 +147,7 @@ impl Node<'_> {
     }
 
     fn first_refusal(&self, (from, to): Span) -> Option<Millis> {
-        self.signs.refusals.iter().map(|(first, _)| *first).find(|time| (from..to).contains(time))
+        self.signs.refusals.iter().copied().find(|time| (from..to).contains(time))
     }
 
     /// The likeliest start of a failure that lies within `span`.
@@ -314,29 +315,20 @@ impl Node<'_> {
         let time = self.onset((earliest, first.time), signs);
         let (noticed, place) = (first.time, first.place);
         let guess = Fault { noticed, ..Fault::new(self.id, cause, time, place).until(end) };
-        Some((
-            self.logged(first).map_or(guess, |(cause, it)| Fault {
-                cause,
-                time: it.time,
-                noticed: it.time,
-                place: it.place,
-                ..guess
-            }),
-            back,
-        ))
+        Some((self.logged(first).map_or(guess, |fault| fault.until(end)), back))
     }
 
     /// What it has logged of itself shortly before a sign, which outranks any guess.
-    fn logged(&self, sign: &Sign) -> Option<(Cause, &Event)> {
+    fn logged(&self, sign: &Sign) -> Option<Fault> {
         let span = sign.time - 2 * sign.timeout..=sign.time + SLACK;
-        let cause = |(what, cause)| {
+        let cause = |what, cause| {
             let event = self.events.iter().find(|it| it.what == what && span.contains(&it.time))?;
-            Some((cause, *event))
+            Some(Fault::new(self.id, cause, event.time, event.place))
         };
         // A fetcher that gives up ends no session: it gives up when its broker has lost one.
         let lags = matches!(sign.of, Reaction::Lag(_));
-        let gives_up = || cause((What::GivesUp, Cause::GivesUp)).filter(|_| lags);
-        cause((What::DiskFails, Cause::Disk)).or_else(gives_up)
+        let gives_up = || cause(What::GivesUp, Cause::GivesUp).filter(|_| lags);
+        cause(What::DiskFails, Cause::Disk).or_else(gives_up)
     }
 }
 

@@ -94,7 +94,7 @@ impl Found {
             Kind::Received | Kind::Leads | Kind::Follows if values.leader_epoch > belief.epoch => {
                 self.settle(belief);
                 let (epoch, version) = (values.leader_epoch, values.version);
-                let (isr, since) = (values.isr.as_deref().map(sorted), Some(fact.time));
+                let (isr, since) = (sorted(&values.isr), Some(fact.time));
                 *belief = Belief { epoch, version, isr, since, ..Belief::default() };
             }
             Kind::Proposes | Kind::Shrinks => {
@@ -104,14 +104,12 @@ impl Found {
             Kind::Refused => {
                 if let Some(proposal) = belief.pending.take().filter(|_| !belief.is_stale) {
                     self.sightings.push(start_of(proposal, belief, values.version));
-                    belief.isr = proposal.values.before.as_deref().map(sorted);
+                    belief.isr = sorted(&proposal.values.before);
                 }
                 belief.is_stale = true;
             }
             Kind::Updated => {
-                let is_its = |it: &&Fact| {
-                    it.values.isr.as_deref().map(sorted) == values.isr.as_deref().map(sorted)
-                };
+                let is_its = |it: &&Fact| sorted(&it.values.isr) == sorted(&values.isr);
                 let before = values.version.filter(|it| *it > 0).map(|version| version - 1);
                 if let Some(proposal) = belief.pending.take().filter(is_its) {
                     self.sightings.push(start_of(proposal, belief, before));
@@ -125,7 +123,7 @@ impl Found {
     /// Nothing has refused the pending proposal.
     fn settle(&mut self, belief: &mut Belief) {
         let Some(proposal) = belief.pending.take() else { return };
-        let before = proposal.values.before.as_deref().map(sorted);
+        let before = sorted(&proposal.values.before);
         let is_known = belief.isr == before;
         if self.logs_success || belief.is_stale && is_known {
             let start = start_of(proposal, belief, None);
@@ -141,7 +139,7 @@ impl Found {
             self.sightings.push(start);
         }
         belief.version = belief.version.map(|version| version + 1);
-        (belief.isr, belief.since) = (proposal.values.isr.as_deref().map(sorted), None);
+        (belief.isr, belief.since) = (sorted(&proposal.values.isr), None);
         let (leader_epoch, version) = (belief.epoch, belief.version);
         let state = State { leader_epoch, version, ..State::of(proposal) };
         let state = State { is_by_leader: true, is_inferred: true, ..state };

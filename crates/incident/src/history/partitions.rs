@@ -202,7 +202,7 @@ fn assign(states: &mut [State], first: Option<&Vec<u32>>) {
     let named = states.iter().find_map(|state| state.replicas.clone());
     let mut replicas = first.cloned().or(named);
     for state in states {
-        if state.replicas.as_deref().map(sorted) != replicas.as_deref().map(sorted) {
+        if sorted(&state.replicas) != sorted(&replicas) {
             replicas = state.replicas.take().or(replicas);
         }
         // Otherwise the partition was reassigned, and no line says where to.

@@ -28,12 +28,12 @@ pub fn assign(facts: &mut Vec<Fact>, writers: &Writers) -> Vec<Span> {
             let is_alone = open.is_none_or(|time| launch[0].time - time > MOMENT);
             let end =
                 launch.iter().position(|it| matches!(it.kind, Kind::Ready | Kind::StartFails));
-            open = (end.is_none() && is_start(launch[0])).then_some(launch[0].time);
-            match end.filter(|_| is_start(launch[0])) {
+            open = (end.is_none() && launch[0].kind.is_start()).then_some(launch[0].time);
+            match end.filter(|_| launch[0].kind.is_start()) {
                 Some(end) if launch[end].kind == Kind::StartFails => {
                     failed.push((launch[0].time, launch[end].time));
                     let begins = |it: &&mut &mut Fact| {
-                        is_start(it) || matches!(it.kind, Kind::ClusterId | Kind::Empty)
+                        it.kind.is_start() || matches!(it.kind, Kind::ClusterId | Kind::Empty)
                     };
                     launch[..end].iter_mut().filter(begins).for_each(|it| it.kind = Kind::Routine);
                 }
@@ -52,17 +52,13 @@ pub fn assign(facts: &mut Vec<Fact>, writers: &Writers) -> Vec<Span> {
     failed
 }
 
-fn is_start(fact: &Fact) -> bool {
-    matches!(fact.kind, Kind::Launched | Kind::Starting)
-}
-
 /// How many facts come before the first line of the next process.
 fn next_launch(facts: &[&mut Fact]) -> usize {
-    let mut is_starting = is_start(facts[0]);
+    let mut is_starting = facts[0].kind.is_start();
     let next = facts[1..].iter().position(|fact| {
         let passed = fact.time - facts[0].time;
         is_starting &= passed < MOMENT && !matches!(fact.kind, Kind::Ready | Kind::StartFails);
-        fact.kind == Kind::Launched && passed > 0 || is_start(fact) && !is_starting
+        fact.kind == Kind::Launched && passed > 0 || fact.kind.is_start() && !is_starting
     });
     next.map_or(facts.len(), |next| next + 1)
 }
@@ -105,15 +101,12 @@ fn drop_aftermath(facts: &mut [&mut Fact]) {
         let is_its = failure.is_some_and(|(time, writer)| {
             fact.time - time < MOMENT && [writer, Writer::Unknown].contains(&fact.writer)
         });
-        match fact.kind {
-            Kind::StartFails | Kind::Stopping | Kind::Stopped if is_its => {
-                fact.kind = Kind::Routine
-            }
-            Kind::AsksToStop if is_its && fact.values.broker == fact.writer.node() => {
-                fact.kind = Kind::Routine
-            }
-            Kind::StartFails => failure = Some((fact.time, fact.writer)),
-            _ => {}
+        let ends = matches!(fact.kind, Kind::StartFails | Kind::Stopping | Kind::Stopped)
+            || fact.kind == Kind::AsksToStop && fact.values.broker == fact.writer.node();
+        if is_its && ends {
+            fact.kind = Kind::Routine;
+        } else if fact.kind == Kind::StartFails {
+            failure = Some((fact.time, fact.writer));
         }
     }
 }

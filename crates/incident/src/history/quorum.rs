@@ -189,11 +189,9 @@ fn nobody_is_elected(incident: &Incident, facts: &[Fact]) -> Vec<NoMajority> {
             });
         }
     };
-    let has_begun = |fact: &Fact| {
-        let is_starting = |it: &Fact| matches!(it.kind, Kind::Launched | Kind::Starting);
-        let first = facts.first().is_some_and(is_starting);
-        !first || elections.first().is_none_or(|first| first.time < fact.time)
-    };
+    let is_start = facts.first().is_some_and(|it| it.kind.is_start());
+    let has_begun =
+        |fact: &Fact| !is_start || elections.first().is_none_or(|first| first.time < fact.time);
     let mut latest = None;
     for fact in facts {
         match fact.kind {

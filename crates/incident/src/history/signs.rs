@@ -57,14 +57,17 @@ pub struct Signs {
     pub timeouts: Vec<Millis>,
     /// When it logged its release or loaded a log, as a new process does.
     pub loads: Vec<Millis>,
-    /// From when to when it refused connections.
-    pub refusals: Vec<(Millis, Millis)>,
+    /// When it began to refuse connections.
+    pub refusals: Vec<Millis>,
 }
 
 impl Incident {
+    pub(crate) fn controller_at(&self, time: Millis) -> Option<u32> {
+        self.elections.iter().rfind(|election| election.time <= time).map(|it| it.node)
+    }
+
     pub(super) fn has_sessions_at(&self, time: Millis) -> bool {
-        let active = self.elections.iter().rfind(|election| election.time <= time);
-        active.is_some_and(|it| self.coverage.controllers.contains(&it.node))
+        self.controller_at(time).is_some_and(|it| self.coverage.controllers.contains(&it))
     }
 }
 
@@ -106,25 +109,21 @@ pub fn by_node(incident: &Incident, facts: &[Fact]) -> BTreeMap<u32, Signs> {
             all.entry(id).or_default().returns.push(state.time);
         }
     }
-    for pair in incident
-        .elections
-        .windows(2)
-        .filter(|pair| pair[0].node != pair[1].node && pair[0].epoch < pair[1].epoch)
-    {
+    let pairs = incident.elections.array_windows();
+    for [old, new] in pairs.filter(|[old, new]| old.node != new.node && old.epoch < new.epoch) {
         let timeout = if cluster.has_zookeeper { session } else { FETCH_TIMEOUT };
-        let deposed = sign(pair[1].time, pair[1].place, Reaction::Deposed, timeout);
-        all.entry(pair[0].node).or_default().failures.push(deposed);
+        let deposed = sign(new.time, new.place, Reaction::Deposed, timeout);
+        all.entry(old.node).or_default().failures.push(deposed);
     }
     for fact in facts {
-        match (fact.kind, fact.values.broker.and_then(|broker| all.get_mut(&broker))) {
-            (Kind::Unreachable, Some(own)) => own.refusals.push((fact.time, fact.until)),
+        let is_own = matches!(fact.kind, Kind::Release | Kind::Loaded);
+        let node = if is_own { fact.writer.node() } else { fact.values.broker };
+        match (fact.kind, node.and_then(|node| all.get_mut(&node))) {
+            (Kind::Unreachable, Some(own)) => own.refusals.push(fact.time),
             (Kind::Fences, Some(own)) => own.timeouts.push(fact.time),
+            (Kind::Release | Kind::Loaded, Some(own)) => own.loads.push(fact.time),
             _ => {}
         }
-    }
-    for fact in facts.iter().filter(|fact| matches!(fact.kind, Kind::Release | Kind::Loaded)) {
-        let own = fact.writer.node().and_then(|node| all.get_mut(&node));
-        own.into_iter().for_each(|own| own.loads.push(fact.time));
     }
     for own in all.values_mut() {
         own.failures.sort_by_key(|sign| sign.time);

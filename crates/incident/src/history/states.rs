@@ -54,10 +54,10 @@ pub struct Sighting {
     pub witness: (Writer, Kind),
 }
 
-pub fn sorted(ids: &[u32]) -> Vec<u32> {
-    let mut ids = ids.to_vec();
+pub fn sorted(ids: &Option<Vec<u32>>) -> Option<Vec<u32>> {
+    let mut ids = ids.clone()?;
     ids.sort_unstable();
-    ids
+    Some(ids)
 }
 
 fn agree<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {
@@ -88,7 +88,7 @@ impl State {
 
     /// Its leader and its ISR in ascending order, if both are known.
     pub fn whole(&self) -> Option<(Leader, Vec<u32>)> {
-        (self.leader != Leader::Unknown).then_some((self.leader, sorted(self.isr.as_ref()?)))
+        (self.leader != Leader::Unknown).then_some((self.leader, sorted(&self.isr)?))
     }
 
     fn known_leader(&self) -> Option<Leader> {
@@ -98,7 +98,7 @@ impl State {
     fn can_be(&self, other: &State) -> bool {
         agree(self.known_leader(), other.known_leader())
             && agree(self.leader_epoch, other.leader_epoch)
-            && agree(self.isr.as_deref().map(sorted), other.isr.as_deref().map(sorted))
+            && agree(sorted(&self.isr), sorted(&other.isr))
     }
 
     /// Adds what another sighting of the same state knows.

@@ -1,6 +1,7 @@
 //! Which node wrote the lines that don't name one.
 
 use super::Span;
+use super::clocks::Skews;
 use crate::fact::{Fact, Logs, Stream, Writer};
 use crate::read::Activity;
 use crate::time::Millis;
@@ -63,7 +64,7 @@ pub fn of(logs: &Logs) -> Writers {
 pub fn activity(
     logs: &Logs,
     writers: &[Writer],
-    skews: &BTreeMap<Writer, Millis>,
+    skews: &Skews,
     facts: &[Fact],
 ) -> (BTreeMap<u32, Vec<Span>>, Span) {
     // Files without a known line, such as those of the garbage collector, can span months.

@@ -4,7 +4,8 @@ use super::exports::{self, Header, Record};
 use super::layout::{self, Entry, Level};
 use super::lines::LINE_MAX;
 use super::notices::Notice;
-use super::{Activity, Quote, endings, metadata, table};
+use super::table::{self, Found};
+use super::{Activity, Quote, endings, metadata};
 use crate::fact::{Fact, File, Flaw, Kind, Logs, Place, Stream, Values, Writer};
 use crate::history::notices;
 use crate::time::{DAY, Millis, SECOND};
@@ -191,13 +192,7 @@ impl Entries {
         }
     }
 
-    fn entry(
-        &mut self,
-        label: &[u8],
-        entry: &Entry,
-        node: Option<u32>,
-        found: Option<table::Found>,
-    ) {
+    fn entry(&mut self, label: &[u8], entry: &Entry, node: Option<u32>, found: Option<Found>) {
         let stream = self.stream(label);
         let time = match entry.time {
             Some(time) => self.logs.streams[stream].clock.read(time),
@@ -210,7 +205,7 @@ impl Entries {
         if is_foreign {
             self.file().entries += 1;
         } else {
-            self.keep_ending(stream, matches!(kind, Some(Kind::Launched | Kind::Starting)));
+            self.keep_ending(stream, kind.is_some_and(Kind::is_start));
             self.note_activity(stream, node, time);
         }
         if std::mem::replace(&mut self.time, time) != time {
@@ -243,7 +238,8 @@ impl Entries {
             self.note_activity(stream, None, time);
             for (kind, values) in said {
                 self.file().known += 1;
-                self.add(kind, (time, self.place()), stream, Writer::MetadataLog, values);
+                let fact = Fact::new(kind, time, self.place(), stream, values);
+                self.logs.facts.push(Fact { writer: Writer::MetadataLog, ..fact });
             }
             return;
         }
@@ -258,13 +254,12 @@ impl Entries {
             }
             Some((stream, Continued::Problem(time, node, notice))) => {
                 let (stream, time, node) = (*stream, *time, *node);
-                notice.iter_mut().for_each(|notice| notice.add_line(line, place));
-                if let Some(found) = table::find_exception(line) {
-                    notice
-                        .iter_mut()
-                        .for_each(|notice| notice.kind = notice.kind.or(Some(found.kind)));
-                    self.known(stream, node, time, line, found);
+                let found = table::find_exception(line);
+                if let Some(notice) = notice {
+                    notice.add_line(line, place);
+                    notice.kind = notice.kind.or(found.as_ref().map(|it| it.kind));
                 }
+                found.into_iter().for_each(|found| self.known(stream, node, time, line, found));
             }
             None => {}
         }
@@ -276,12 +271,12 @@ impl Entries {
         node: Option<u32>,
         time: Millis,
         message: &[u8],
-        found: table::Found,
+        found: Found,
     ) {
         self.file().known += 1;
         self.logs.streams[stream].is_kafka = true;
         self.logs.rows.insert(found.row);
-        let table::Found { kind, values, more, .. } = found;
+        let Found { kind, values, more, .. } = found;
         let writer = node.map_or(Writer::Unknown, Writer::Node);
         if kind.is_repeated() {
             let mut earlier = self.logs.facts.iter_mut().rev().take(REPEATS_BACK);
@@ -299,32 +294,10 @@ impl Entries {
         let hash = self.seen.hasher().hash_one((stream, time, message));
         if !is_metadata && kind != Kind::Routine && self.seen.insert(hash) {
             for values in more.into_iter().chain([values]) {
-                self.add(kind, (time, self.place()), stream, writer, values);
+                let fact = Fact::new(kind, time, self.place(), stream, values);
+                self.logs.facts.push(Fact { writer, ..fact });
             }
         }
-    }
-
-    fn add(
-        &mut self,
-        kind: Kind,
-        at: (Millis, Place),
-        stream: usize,
-        writer: Writer,
-        values: Values,
-    ) {
-        let (time, until, place, is_old) = (at.0, at.0, at.1, false);
-        self.logs.facts.push(Fact {
-            kind,
-            time,
-            until,
-            count: 1,
-            place,
-            stream,
-            writer,
-            is_old,
-            era: 0,
-            values,
-        });
     }
 
     /// A line without a time or a level can have an error, or follow the last one of a process.
@@ -368,7 +341,7 @@ impl Entries {
             if is_last || !is_plain {
                 let values = Values { text: text.into(), ..Values::default() };
                 let time = self.logs.streams[stream].last;
-                self.add(Kind::After, (time, place), stream, Writer::Unknown, values);
+                self.logs.facts.push(Fact::new(Kind::After, time, place, stream, values));
             }
         }
     }

@@ -50,9 +50,7 @@ pub fn read(text: &[u8]) -> Option<Vec<Record>> {
     // `kubectl logs --timestamps` puts its own time first.
     let text = time::parse(text).map_or(text, |(_, rest)| rest.trim_ascii_start());
     let document: Value = opens(text).then(|| serde_json::from_slice(text).ok())??;
-    let mut records = Vec::new();
-    collect(&document, &mut records);
-    (!records.is_empty()).then_some(records)
+    Some(records(&document)).filter(|all| !all.is_empty())
 }
 
 /// Cuts a text before and after each whole record of a list. A document that was cut off, or an
@@ -66,9 +64,7 @@ pub fn pieces(text: &[u8]) -> Vec<&[u8]> {
         let mut values = serde_json::Deserializer::from_slice(&text[open..]).into_iter();
         let Some(Ok(value)) = values.next() else { continue };
         read_to = open + values.byte_offset();
-        let mut records = Vec::new();
-        collect(&value, &mut records);
-        if !records.is_empty() {
+        if !records(&value).is_empty() {
             pieces.extend([&text[start..open], &text[open..read_to]]);
             start = read_to;
         }
@@ -84,12 +80,12 @@ pub fn breaks_off(text: &[u8]) -> bool {
 }
 
 /// Exports wrap their records, as in `hits.hits[]._source`.
-fn collect(value: &Value, records: &mut Vec<Record>) {
+fn records(value: &Value) -> Vec<Record> {
     match (record(value), value) {
-        (Some(record), _) => records.push(record),
-        (None, Value::Array(all)) => all.iter().for_each(|it| collect(it, records)),
-        (None, Value::Object(all)) => all.values().for_each(|it| collect(it, records)),
-        _ => {}
+        (Some(record), _) => vec![record],
+        (None, Value::Array(all)) => all.iter().flat_map(records).collect(),
+        (None, Value::Object(all)) => all.values().flat_map(records).collect(),
+        _ => Vec::new(),
     }
 }
 

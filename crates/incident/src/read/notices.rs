@@ -73,6 +73,10 @@ impl Notice {
         self.level == Level::Error || self.exception.is_some() || self.error.is_some()
     }
 
+    pub fn ends_a_process(&self) -> bool {
+        matches!(self.kind, Some(Kind::StartFails | Kind::Halts | Kind::Ahead))
+    }
+
     pub fn is_about_a_disk(&self) -> bool {
         self.kind == Some(Kind::DiskFailed) || self.text.contains("LogDirFailureChannel")
     }

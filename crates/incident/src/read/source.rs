@@ -55,13 +55,7 @@ pub fn fill(head: &mut Vec<u8>, length: usize, bytes: &mut &[u8]) -> bool {
 
 /// Cuts off the first bytes, at most `count`.
 pub fn take<'a>(count: u64, bytes: &mut &'a [u8]) -> &'a [u8] {
-    let (first, rest) = bytes.split_at(count.min(bytes.len() as u64) as usize);
-    *bytes = rest;
-    first
-}
-
-fn closed_form(head: &[u8]) -> Option<&'static str> {
-    CLOSED.iter().find(|(mark, _)| head.starts_with(mark)).map(|(_, name)| *name)
+    bytes.split_off(..count.min(bytes.len() as u64) as usize).unwrap_or_default()
 }
 
 impl Layer {
@@ -112,7 +106,8 @@ impl Source {
     fn begin(&mut self, entries: &mut Entries) {
         let Form::Unknown(head) = &mut self.form else { return };
         let (head, Layer { file, depth }) = (std::mem::take(head), self.layer);
-        let flaw = closed_form(&head).map(Flaw::Compressed);
+        let closed = CLOSED.iter().find(|(mark, _)| head.starts_with(mark));
+        let flaw = closed.map(|(_, program)| Flaw::Compressed(program));
         self.form = if let Some(flaw) = flaw.or((depth > DEPTH_MAX).then_some(Flaw::Unreadable)) {
             self.layer.mark(flaw, entries);
             Form::Skipped

@@ -89,24 +89,8 @@ fn row(line: &'static str) -> Row {
     };
     let last = values::release(last).map(|(major, minor, _)| (major, minor, u16::MAX));
     let is_whole = template.ends_with('$');
-    Row { kind: kind(name), last, start, parts: pieces.map(part).collect(), is_whole }
-}
-
-fn kind(name: &str) -> Kind {
-    use Kind::*;
-    #[rustfmt::skip]
-    let all = [
-        State, Received, Cached, Record, Unclean, Leads, Follows, Proposes, Shrinks, Refused,
-        Updated, Altered, Created, Elected, Obeys, Seeks, NoMajority, Renounces, Members,
-        AsksToStop, Fences, Unfences, Fenced, Unfenced, Registered, HasElr, Settings, Setting,
-        Loaded, Rewinds, Truncates, Loses, Backwards, Launched, Starting, Release, Ready, Stopping,
-        Halts, Recovers, DiskFailed, Expired, Unreachable, Ahead, TooFew, NoCandidate,
-        TimesOut, FetchFails, NoZooKeeper, HasZooKeeper, Stalls, Resigns, NoDisks, GivesUp,
-        Watermark, Keeps, Missed, NoOffsets, NoTransactions, Routine, Stopped, StartFails,
-        ClusterId, Empty, Deleting, Deleted, Removed, Reached,
-    ];
-    let is_named = |kind: &Kind| format!("{kind:?}").eq_ignore_ascii_case(&name.replace('-', ""));
-    all.into_iter().find(is_named).unwrap_or_else(|| panic!("lines.txt has no kind {name}"))
+    let kind = serde_json::from_value(name.into()).expect("lines.txt names a kind");
+    Row { kind, last, start, parts: pieces.map(part).collect(), is_whole }
 }
 
 fn field(name: &str) -> Field {

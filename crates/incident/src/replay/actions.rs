@@ -76,14 +76,13 @@ fn failure(stage: &Stage, writer: &Writer, fault: &Fault) -> Vec<Step> {
     let link = |other: &str| broker.iter().map(|own| format!("{own} <-> {other}")).collect();
     let leaders = dropping_leaders(stage, fault);
     let (begin, end, targets): (_, _, Vec<String>) = match fault.cause {
-        Cause::Stop => ("stop", "start", processes()),
+        // The replay's brokers have one log directory, so its failure stops them.
+        Cause::Stop | Cause::Disk => ("stop", "start", processes()),
         Cause::Halt | Cause::Crash | Cause::Unknown => ("crash", "start", processes()),
         Cause::Drops(_) | Cause::NoAnswer(_) if broker.is_some() => {
             let others = stage.brokers.keys().copied().filter(|id| *id != fault.node);
             ("cut", "heal", link(&format!("brokers {}", stage.ids(others))))
         }
-        // The replay's brokers have one log directory, and lose their replicas with it.
-        Cause::Disk => ("stop", "start", processes()),
         Cause::Drops(_) | Cause::NoAnswer(_) | Cause::Silent | Cause::Stall => {
             ("pause", "resume", processes())
         }

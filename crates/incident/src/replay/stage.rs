@@ -90,7 +90,8 @@ impl<'a> Stage<'a> {
             }
         }
         // The script's first controller is active at the start, so the one that was comes first.
-        voters.sort_by_key(|id| (Some(*id) != first_controller(incident), ids[id]));
+        let active = incident.faults.first().and_then(|first| incident.controller_at(first.time));
+        voters.sort_by_key(|id| (Some(*id) != active, ids[id]));
         let in_order = Ids::of(voters.iter().map(|id| ids[id].0));
         let reorder = |line: &str| match line.split_once("  #") {
             Some((words, source)) if words.starts_with("controllers ") && !words.contains('=') => {
@@ -107,12 +108,6 @@ impl<'a> Stage<'a> {
             controllers: voters.into_iter().map(|id| (id, ids[&id])).collect(),
         })
     }
-}
-
-/// The controller that was active when the first node failed.
-fn first_controller(incident: &Incident) -> Option<u32> {
-    let failure = incident.faults.first()?.time;
-    incident.elections.iter().rfind(|election| election.time <= failure).map(|it| it.node)
 }
 
 /// The partitions by topic. In a script, those of one topic have the same number of replicas.

@@ -213,7 +213,7 @@ impl Writer<'_> {
             Leader::None => self.t.none.to_owned(),
             Leader::Unknown => self.t.not_known.to_owned(),
         };
-        let isr = state.isr.as_ref().map(|isr| format!("{:?}", sorted(isr)));
+        let isr = sorted(&state.isr).map(|isr| format!("{isr:?}"));
         self.t.state(&partition.name(), &leader, isr.as_deref().unwrap_or(self.t.not_known))
     }
 

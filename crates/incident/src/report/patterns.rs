@@ -18,8 +18,8 @@ const RESIGNS_WITHIN: Millis = 60 * SECOND;
 
 type Found = Vec<(String, Place)>;
 type OfOffsets = fn(&IncidentTexts, &str, &str, &str, &str) -> String;
-/// For each broker, its partitions with what was found in them.
-type ByBroker<'a, T> = BTreeMap<Option<u32>, Vec<(&'a Partition, T)>>;
+/// For each broker, its partitions and what was found in them.
+type ByBroker<'a, T> = BTreeMap<Option<u32>, (Vec<&'a Partition>, Vec<T>)>;
 
 impl<'a> Writer<'a> {
     pub fn patterns(&self) -> Vec<(PatternReport, Place)> {
@@ -27,13 +27,15 @@ impl<'a> Writer<'a> {
         let behind = self.two_offsets(Kind::Ahead, IncidentTexts::leader_behind);
         let no_candidate = self.first_error(Kind::NoCandidate, IncidentTexts::failed_election);
         let too_few = self.first_error(Kind::TooFew, IncidentTexts::too_few);
+        let majorities = self.incident.no_majority.iter();
+        let majorities = majorities.map(|it| (self.without_majority(it), it.place));
         let all = [
             ("unclean_election", "unclean-election", self.unclean()),
             ("diverged_replicas", "divergence-after-power-loss", diverged),
             ("leader_behind", "last-replica-standing", behind),
             ("failed_election", "all-replicas-die", no_candidate),
             ("not_enough_replicas", "min-insync-replicas", too_few),
-            ("lost_majority", "two-zones", self.lost_majority()),
+            ("lost_majority", "two-zones", majorities.collect()),
             ("stale_zk_version", "zookeeper-session-lost", self.stale_versions()),
             ("flapping_isr", "isr-flapping", self.flapping()),
             ("changing_controller", "controller-crashed", self.resignations()),
@@ -41,15 +43,8 @@ impl<'a> Writer<'a> {
         ];
         let each = all.into_iter().flat_map(|(kind, example, found)| {
             found.into_iter().take(REPEATS_MAX).map(|(text, place)| {
-                (
-                    PatternReport {
-                        kind: kind.to_owned(),
-                        text,
-                        example: example.to_owned(),
-                        source: self.source(place),
-                    },
-                    place,
-                )
+                let (kind, example) = (kind.to_owned(), example.to_owned());
+                (PatternReport { kind, text, example, source: self.source(place) }, place)
             })
         });
         each.collect()
@@ -64,11 +59,10 @@ impl<'a> Writer<'a> {
         let mut all = ByBroker::new();
         for partition in &self.incident.partitions {
             for (broker, found) in find(partition) {
-                all.entry(broker).or_default().push((partition, found));
+                all.entry(broker).or_default().extend([(partition, found)]);
             }
         }
-        let each = all.into_iter().map(|(broker, found)| {
-            let (mut partitions, found): (Vec<&Partition>, Vec<T>) = found.into_iter().unzip();
+        let each = all.into_iter().map(|(broker, (mut partitions, found))| {
             partitions.dedup_by(|a, b| std::ptr::eq(*a, *b));
             tell(&self.node(broker), &self.partitions(partitions), found)
         });
@@ -111,10 +105,6 @@ impl<'a> Writer<'a> {
         Vec::from_iter(first.map(|it| (sentence(self.t, &self.time(it.time), &names), it.place)))
     }
 
-    fn lost_majority(&self) -> Found {
-        self.incident.no_majority.iter().map(|it| (self.without_majority(it), it.place)).collect()
-    }
-
     pub(super) fn without_majority(
         &self,
         NoMajority { span: (from, to), asker, .. }: &NoMajority,
@@ -153,13 +143,9 @@ impl<'a> Writer<'a> {
     fn missed_heartbeats(&self) -> Found {
         let all = self.incident.remarks.iter().filter(|fact| fact.kind == Kind::Missed);
         let groups: BTreeSet<_> = all.clone().filter_map(|it| it.values.group.clone()).collect();
-        let first = all.clone().next().filter(|_| !groups.is_empty());
+        let Some(first) = all.clone().next().filter(|_| !groups.is_empty()) else { return vec![] };
         let (groups, times) = (self.list(groups), count(all.count()));
-        Vec::from_iter(
-            first.map(|it| {
-                (self.t.missed_heartbeats(&groups, &self.time(it.time), &times), it.place)
-            }),
-        )
+        vec![(self.t.missed_heartbeats(&groups, &self.time(first.time), &times), first.place)]
     }
 
     fn flapping(&self) -> Found {

@@ -152,10 +152,7 @@ impl<'a> Writer<'a> {
                 it.exception.is_some() && it.is_about_a_disk() && is_beside(it.place)
             }
             What::Stops | What::Stopped => false,
-            _ => {
-                time <= it.until
-                    && matches!(it.kind, Some(Kind::StartFails | Kind::Halts | Kind::Ahead))
-            }
+            _ => time <= it.until && it.ends_a_process(),
         };
         let later = &self.stops[self.stops.partition_point(|it| it.until < time - MOMENT)..];
         let near = later.iter().copied().take(1_000).filter(|it| it.time <= time);

@@ -1,7 +1,7 @@
 //! Names, times and lists as a report writes them, and what it says about the logs themselves.
 
 use super::LineReport;
-use crate::fact::{self, Kind, Place};
+use crate::fact::{self, Place};
 use crate::history::Incident;
 use crate::history::partitions::Partition;
 use crate::read::Notice;
@@ -24,10 +24,7 @@ pub struct Writer<'a> {
 
 impl<'a> Writer<'a> {
     pub fn new(incident: &'a Incident, lang: Lang) -> Writer<'a> {
-        let may_stop = |it: &&Notice| {
-            matches!(it.kind, Some(Kind::StartFails | Kind::Halts | Kind::Ahead))
-                || it.is_about_a_disk()
-        };
+        let may_stop = |it: &&Notice| it.ends_a_process() || it.is_about_a_disk();
         let mut stops: Vec<&Notice> = incident.logged.values().filter(may_stop).collect();
         stops.sort_by_key(|it| it.until);
         Writer { incident, t: texts(lang).incident, lang, stops }
