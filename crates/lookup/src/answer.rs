@@ -167,7 +167,7 @@ pub fn ask(text: &str, lang: Lang) -> Reply {
 }
 
 fn shared(id: &str, lang: Lang) -> String {
-    catalogue::get().shared(id).get(lang).to_owned()
+    catalogue::shared(id).get(lang).to_owned()
 }
 
 fn headings(lang: Lang) -> Headings {

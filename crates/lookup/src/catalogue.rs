@@ -15,10 +15,17 @@ const ENTRIES: [&str; 8] = [
     include_str!("../catalogue/others.txt"),
     include_str!("../catalogue/machine.txt"),
 ];
-const CAUSES: &str = include_str!("../catalogue/causes.txt");
-const CHECKS: &str = include_str!("../catalogue/checks.txt");
-const SCRIPTS: &str = include_str!("../catalogue/scripts.txt");
-const SHARED: &str = include_str!("../catalogue/shared.txt");
+
+/// The sections that entries refer to.
+type Parts = LazyLock<Vec<Section>>;
+static CAUSES: Parts =
+    LazyLock::new(|| sections(include_str!("../catalogue/causes.txt")).collect());
+static CHECKS: Parts =
+    LazyLock::new(|| sections(include_str!("../catalogue/checks.txt")).collect());
+static SCRIPTS: Parts =
+    LazyLock::new(|| sections(include_str!("../catalogue/scripts.txt")).collect());
+static SHARED: Parts =
+    LazyLock::new(|| sections(include_str!("../catalogue/shared.txt")).collect());
 
 /// Keys of spellings that give no client away.
 const SOURCES: [&str; 3] = ["any", "broker", "metric"];
@@ -28,7 +35,6 @@ pub struct Catalogue {
     pub errors: Vec<Error>,
     /// Words that give a client away, whichever error is in their line.
     pub marks: Vec<(Option<Client>, &'static str)>,
-    shared: Vec<Section>,
 }
 
 pub fn get() -> &'static Catalogue {
@@ -36,11 +42,9 @@ pub fn get() -> &'static Catalogue {
     &CATALOGUE
 }
 
-impl Catalogue {
-    /// A heading, or a sentence that entries share.
-    pub fn shared(&self, id: &str) -> Sentence {
-        find(&self.shared, id).sentence()
-    }
+/// A heading, or a sentence that entries share.
+pub fn shared(id: &str) -> Sentence {
+    find(&SHARED, id).sentence()
 }
 
 fn find(sections: &[Section], id: &str) -> Section {
@@ -48,20 +52,9 @@ fn find(sections: &[Section], id: &str) -> Section {
     *found.unwrap_or_else(|| panic!("the catalogue lacks [{id}]"))
 }
 
-/// The sections that entries refer to.
-struct Parts {
-    causes: Vec<Section>,
-    checks: Vec<Section>,
-    scripts: Vec<Section>,
-    shared: Vec<Section>,
-}
-
 fn read() -> Catalogue {
-    let [causes, checks, scripts, shared] =
-        [CAUSES, CHECKS, SCRIPTS, SHARED].map(|file| sections(file).collect());
-    let parts = Parts { causes, checks, scripts, shared };
-    let errors = ENTRIES.into_iter().flat_map(sections).map(|it| parts.error(it)).collect();
-    Catalogue { errors, marks: spellings(find(&parts.shared, "marks")), shared: parts.shared }
+    let errors = ENTRIES.into_iter().flat_map(sections).map(error).collect();
+    Catalogue { errors, marks: spellings(find(&SHARED, "marks")) }
 }
 
 fn spellings(section: Section) -> Vec<(Option<Client>, &'static str)> {
@@ -74,41 +67,39 @@ fn spellings(section: Section) -> Vec<(Option<Client>, &'static str)> {
     spellings
 }
 
-impl Parts {
-    fn error(&self, section: Section) -> Error {
-        let write = section.value("write").unwrap_or("not_a_write not_a_write");
-        let (written, retry) = write.split_once(' ').expect("`write` has two words");
-        let ids = |key| section.needed(key).split(' ');
-        let checks = ids("checks").map(|id| find(&self.checks, id));
-        Error {
-            id: section.id,
-            name: section.title,
-            written: Written::from_word(written).expect("it is a word of `Written`"),
-            retry: Retry::from_word(retry).expect("it is a word of `Retry`"),
-            section,
-            spellings: spellings(section),
-            weight: match section.value("weight") {
-                None => Weight::Usual,
-                Some("wrapper") => Weight::Wrapper,
-                Some("cause") => Weight::Cause,
-                Some("vague") => Weight::Vague,
-                Some("effect") => Weight::Effect,
-                Some("loss") => Weight::Loss,
-                Some(other) => panic!("[{}] has the weight `{other}`", section.id),
-            },
-            causes: ids("causes").map(|id| find(&self.causes, id).sentence()).collect(),
-            checks: checks.map(|check| (check.sentence(), check.title)).collect(),
-            example: self.example(section),
-        }
+fn error(section: Section) -> Error {
+    let write = section.value("write").unwrap_or("not_a_write not_a_write");
+    let (written, retry) = write.split_once(' ').expect("`write` has two words");
+    let ids = |key| section.needed(key).split(' ');
+    let checks = ids("checks").map(|id| find(&CHECKS, id));
+    Error {
+        id: section.id,
+        name: section.title,
+        written: Written::from_word(written).expect("it is a word of `Written`"),
+        retry: Retry::from_word(retry).expect("it is a word of `Retry`"),
+        section,
+        spellings: spellings(section),
+        weight: match section.value("weight") {
+            None => Weight::Usual,
+            Some("wrapper") => Weight::Wrapper,
+            Some("cause") => Weight::Cause,
+            Some("vague") => Weight::Vague,
+            Some("effect") => Weight::Effect,
+            Some("loss") => Weight::Loss,
+            Some(other) => panic!("[{}] has the weight `{other}`", section.id),
+        },
+        causes: ids("causes").map(|id| find(&CAUSES, id).sentence()).collect(),
+        checks: checks.map(|check| (check.sentence(), check.title)).collect(),
+        example: example(section),
     }
+}
 
-    fn example(&self, section: Section) -> Result<Demonstration, Sentence> {
-        if let Some(why) = section.value("no-example") {
-            return Err(find(&self.shared, &format!("no-example.{why}")).sentence());
-        }
-        let (id, shows) = section.needed("example").split_once(": ").expect("it shows something");
-        let preset = presets::find(id);
-        let script = preset.map_or_else(|| find(&self.scripts, id).body, |it| it.script());
-        Ok(Demonstration { preset, script, shows })
+fn example(section: Section) -> Result<Demonstration, Sentence> {
+    if let Some(why) = section.value("no-example") {
+        return Err(shared(&format!("no-example.{why}")));
     }
+    let (id, shows) = section.needed("example").split_once(": ").expect("it shows something");
+    let preset = presets::find(id);
+    let script = preset.map_or_else(|| find(&SCRIPTS, id).body, |it| it.script());
+    Ok(Demonstration { preset, script, shows })
 }
