@@ -336,14 +336,7 @@ impl Reader {
     pub fn topic(&mut self, name: &str, origin: Origin) -> &mut Topic {
         if !self.topic_indices.contains_key(name) {
             self.topic_indices.insert(name.to_owned(), self.topics.len());
-            self.topics.push(Topic {
-                name: name.to_owned(),
-                origin,
-                partition_count: Origin::Assumed.of(0),
-                replication_factor: Origin::Assumed.of(0),
-                settings: Settings::default(),
-                partitions: Vec::new(),
-            });
+            self.topics.push(Topic::new(name, origin, [Origin::Assumed.of(0); 2]));
         }
         &mut self.topics[self.topic_indices[name]]
     }

@@ -369,6 +369,13 @@ impl Client {
 }
 
 impl Topic {
+    /// One without settings, whose partitions aren't listed.
+    pub(crate) fn new(name: &str, origin: Origin, counts: [Sourced<u32>; 2]) -> Topic {
+        let [partition_count, replication_factor] = counts;
+        let (name, settings, partitions) = (name.to_owned(), Settings::default(), Vec::new());
+        Topic { name, origin, partition_count, replication_factor, settings, partitions }
+    }
+
     /// The number of the partition that holds a group, if this is `__consumer_offsets`.
     pub fn partition_of(&self, group: &str) -> Option<u32> {
         let count = u16::try_from(self.partition_count.value).ok()?;

@@ -36,7 +36,6 @@ pub struct Placed {
 pub struct Cluster<'a> {
     pub setup: &'a Setup,
     pub features: Features,
-    pub is_kraft: bool,
     pub brokers: Vec<usize>,
     /// Empty if the files don't name the controllers.
     pub voters: Vec<usize>,
@@ -73,7 +72,6 @@ impl<'a> Cluster<'a> {
         let mut cluster = Cluster {
             setup,
             features: setup.kafka.value.features(),
-            is_kraft: setup.is_kraft(),
             brokers: those(Roles::Controller),
             voters: those(Roles::Broker),
             racks: racks.into_iter().collect(),
@@ -246,7 +244,7 @@ impl<'a> Cluster<'a> {
             left => left,
         };
         let may_be_unclean = self.subjects[partition.subject].is_unclean()
-            && (!self.is_kraft || self.features.unclean_election_by_config);
+            && (!self.setup.is_kraft() || self.features.unclean_election_by_config);
         match left {
             _ if partition.leader.is_none() => Health::NoLeader,
             0 if may_be_unclean && running(&partition.replicas) > 0 => Health::Unclean,

@@ -37,13 +37,11 @@ pub enum Leaf {
     Line(String),
 }
 
-impl Kind {
-    pub fn adds_lines(&self) -> bool {
-        matches!(self, Kind::Line(_) | Kind::Insert(..) | Kind::InsertInDocument(..))
-    }
-}
-
 impl Edit {
+    pub fn adds_lines(&self) -> bool {
+        matches!(self.kind, Kind::Line(_) | Kind::Insert(..) | Kind::InsertInDocument(..))
+    }
+
     pub fn value(place: Place, key: &str, value: &str) -> Edit {
         Edit { place, kind: Kind::Value { key: key.to_owned(), value: value.to_owned() } }
     }

@@ -216,22 +216,19 @@ impl<'a> Files<'a> {
             false => under(key, text),
         };
 
-        let change = match notation {
+        let (key, text) = match notation {
             Notation::Variables(prefix) => {
-                let text = variable(prefix) + self.sign_of_variables(place, prefix) + value;
-                match self.misspelt(&variable(prefix), value, &text) {
-                    changes if changes.is_empty() => {
-                        self.add(place, |file| t.add_variable(file), text)
-                    }
-                    changes => return changes,
-                }
+                (variable(prefix), variable(prefix) + self.sign_of_variables(place, prefix) + value)
             }
-            Notation::Properties => match self.misspelt(name, value, &property) {
-                changes if changes.is_empty() => {
-                    self.add(place, |file| t.add_property(file), property)
-                }
-                changes => return changes,
-            },
+            _ => (name.to_owned(), property.clone()),
+        };
+        let corrections = self.misspelt(&key, value, &text);
+        let change = match notation {
+            Notation::Variables(_) | Notation::Properties if !corrections.is_empty() => {
+                return corrections;
+            }
+            Notation::Variables(_) => self.add(place, |file| t.add_variable(file), text),
+            Notation::Properties => self.add(place, |file| t.add_property(file), text),
             Notation::Script => {
                 self.add(place, |file| t.add_line(file), format!("cluster {property}"))
             }

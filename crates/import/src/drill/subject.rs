@@ -96,14 +96,8 @@ fn future(setup: &Setup) -> Option<Topic> {
     }) {
         return None;
     }
-    Some(Topic {
-        name: "events".to_owned(),
-        origin: Origin::Assumed,
-        partition_count: Origin::Default("Kafka").of(1),
-        replication_factor: factor.origin.of(u32::try_from(factor.number()?).ok()?.max(1)),
-        settings: Settings::default(),
-        partitions: Vec::new(),
-    })
+    let factor = factor.origin.of(u32::try_from(factor.number()?).ok()?.max(1));
+    Some(Topic::new("events", Origin::Assumed, [Origin::Default("Kafka").of(1), factor]))
 }
 
 fn subject<'a>(
@@ -235,12 +229,7 @@ fn internal(setup: &Setup, role: Role) -> Option<Topic> {
     let given = setup.brokers().find_map(|it| setup.setting(it, "offsets.topic.num.partitions"));
     let given = given.filter(|_| role == Role::Offsets);
     let count = given.and_then(|it| u32::try_from(it.number()?).ok());
-    Some(Topic {
-        name: name.to_owned(),
-        origin: Origin::Default("Kafka"),
-        partition_count: Origin::Default("Kafka").of(count.unwrap_or(INTERNAL_PARTITIONS)),
-        replication_factor: factor.origin.of(value),
-        settings,
-        partitions: Vec::new(),
-    })
+    let origin = Origin::Default("Kafka");
+    let counts = [origin.of(count.unwrap_or(INTERNAL_PARTITIONS)), factor.origin.of(value)];
+    Some(Topic { settings, ..Topic::new(name, origin, counts) })
 }

@@ -57,8 +57,6 @@ fn entry(line: &str, place: Place) -> Option<Entry> {
 }
 
 fn is_alike(one: &Client, other: &Client) -> bool {
-    let values = |client: &'_ Client| -> Vec<(&str, String)> {
-        client.settings.iter().map(|setting| (setting.name, setting.value.clone())).collect()
-    };
-    one.kind == other.kind && values(one) == values(other)
+    let [own, others] = [one, other].map(|it| it.settings.iter().map(|it| (it.name, &it.value)));
+    one.kind == other.kind && own.eq(others)
 }

@@ -230,11 +230,7 @@ fn read_binder(binder: &[Entry], mut client: Client, destinations: &[Entry], rea
     client.settings.set_all(common.map(&mut acks).unwrap_or_default());
     let writes = |it: &Entry| ["-out-", "out", "Out"].iter().any(|mark| it.key.contains(mark));
     if own.is_empty() && client.settings.get("acks").is_none() && destinations.iter().any(writes) {
-        client.settings.set(Setting::new(
-            "acks",
-            1,
-            Origin::Default("Spring Cloud Stream ≤ 5.0.1"),
-        ));
+        client.settings.set_defaults("Spring Cloud Stream ≤ 5.0.1", &[("acks", "1")]);
     }
     for settings in own {
         let mut client = client.clone();

@@ -179,10 +179,5 @@ fn topic(resource: &Yaml, reader: &mut Reader) {
     let Some(name) = name else { return reader.note(resource.place, Problem::UnreadableLine) };
     let counts = ["spec.partitions", "spec.replicas"].map(|path| resource.entry_at(path));
     let config = resource.entries_at("spec.config");
-    reader.create_topic(
-        &name,
-        [counts[0].as_ref(), counts[1].as_ref()],
-        &config,
-        Tool::StrimziTopic,
-    );
+    reader.create_topic(&name, counts.each_ref().map(Option::as_ref), &config, Tool::StrimziTopic);
 }

@@ -1,16 +1,16 @@
 //! Which Compose files make a project together.
 
 use super::Files;
+use super::cores::by_folder;
 use crate::formats::{self, deciding, others};
 use crate::paths;
 use crate::setup::Format;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Each project's files as `-f` would name them.
 pub fn projects(files: &Files) -> Vec<Vec<usize>> {
     let all: Vec<usize> = files.of_format(Format::Compose).collect();
     let included: BTreeSet<usize> = all.iter().flat_map(|file| files.named_by(*file)).collect();
-    let mut folders: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     // Files that name each other in a circle are projects all the same.
     let is_root = |file: &usize| {
         !included.contains(file)
@@ -18,9 +18,7 @@ pub fn projects(files: &Files) -> Vec<Vec<usize>> {
                 .iter()
                 .any(|it| files.named_by(*it).any(|named| named == *file))
     };
-    for file in all.into_iter().filter(is_root) {
-        folders.entry(files.folder(file)).or_default().push(file);
-    }
+    let folders = by_folder(files, all.into_iter().filter(is_root));
     folders.into_values().flat_map(|own| in_folder(files, own)).collect()
 }
 

@@ -175,7 +175,7 @@ fn applications(files: &Files) -> Vec<Vec<usize>> {
     folders.into_values().filter(|own| is_kafkas(&own[0])).collect()
 }
 
-fn by_folder(files: &Files, own: impl Iterator<Item = usize>) -> BTreeMap<String, Vec<usize>> {
+pub fn by_folder(files: &Files, own: impl Iterator<Item = usize>) -> BTreeMap<String, Vec<usize>> {
     let mut folders: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     own.for_each(|file| folders.entry(files.folder(file)).or_default().push(file));
     folders

@@ -63,7 +63,7 @@ impl<'a> Draft<'a> {
         // A new line moves those below it, so it needs a drill of its own.
         let (insertions, in_place): (Vec<_>, Vec<_>) = changes(report)
             .filter(|change| !change.edits.is_empty() && change.risk.is_none())
-            .partition(|change| change.edits.iter().any(|edit| edit.kind.adds_lines()));
+            .partition(|change| change.edits.iter().any(|edit| edit.adds_lines()));
         self.make(group, report, &in_place)
             || insertions.into_iter().any(|change| self.make(group, report, &[change]))
     }

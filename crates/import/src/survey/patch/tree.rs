@@ -113,18 +113,14 @@ impl<'a> Tree<'a> {
 
     /// The outermost map that begins on a line, or whose key is there.
     fn map_on(&self, line: u32) -> Option<usize> {
-        (0..self.nodes.len()).find_map(|index| match self.nodes[index].shape {
-            Shape::List => self.nodes[index]
-                .children
-                .iter()
-                .map(|it| self.real(*it))
-                .find(|it| self.nodes[*it].line == line && self.nodes[*it].shape == Shape::Map),
-            _ => self
-                .pairs(index)
-                .find(|(key, it)| {
-                    self.nodes[*key].line == line && self.nodes[*it].shape == Shape::Map
-                })
-                .map(|it| it.1),
+        (0..self.nodes.len()).find_map(|index| {
+            let node = &self.nodes[index];
+            let items = node.children.iter().filter(|_| node.shape == Shape::List);
+            let mut all = items.map(|it| (self.real(*it), self.real(*it))).chain(self.pairs(index));
+            let (_, map) = all.find(|(key, it)| {
+                self.nodes[*key].line == line && self.nodes[*it].shape == Shape::Map
+            })?;
+            Some(map)
         })
     }
 
