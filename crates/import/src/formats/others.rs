@@ -115,8 +115,6 @@ pub fn mentions_kafka(name: &str, text: &str) -> bool {
 #[derive(Clone, Copy, PartialEq)]
 pub enum Weight {
     Mention,
-    /// It creates topics with the replicas that a person gives it.
-    Tool,
     /// It has replicas or `acks`, and only safe ones.
     Safe,
     /// It describes brokers, or has a value that can do harm.

@@ -1,6 +1,6 @@
 //! Which files describe a cluster together, and which clients and topics belong to it.
 
-use super::{Files, Source, compose, unread};
+use super::{Files, Source, compose};
 use crate::formats::{self, others};
 use crate::reader::{Choice, Reader};
 use crate::setup::{ClientKind, Format, Origin, Roles};
@@ -148,9 +148,7 @@ fn pieces(files: &Files, patches: &BTreeSet<usize>) -> Vec<Core> {
         _ if files.sources[*file] != Source::Found => files.is_named(*file),
         // A script is often made of the files beside it, and a drill's report quotes commands.
         Some(format) => {
-            format != Format::Script
-                && !unread::is_tool(files, *file)
-                && !files.inputs[*file].text.contains("\"not_judged\"")
+            format != Format::Script && !files.inputs[*file].text.contains("\"not_judged\"")
         }
     };
     let singles = (0..files.inputs.len()).filter(|file| !taken.contains(file)).filter(is_single);

@@ -39,12 +39,9 @@ pub fn all(
     };
     for unread in &survey.unread {
         let name = survey.inputs[unread.file].name;
-        if matches!(unread.weight, Weight::Mention | Weight::Tool)
-            || unread.weight == Weight::Safe && has_room
-        {
+        if unread.weight == Weight::Mention || unread.weight == Weight::Safe && has_room {
             whole.not_read.push(name.to_owned());
             whole.not_judged.extend((unread.weight == Weight::Safe).then(|| t.looks_safe(name)));
-            whole.not_judged.extend((unread.weight == Weight::Tool).then(|| t.asks_caller(name)));
             continue;
         }
         let is_named = survey.sources[unread.file] == Source::Named;

@@ -4,9 +4,8 @@ use super::kustomize::Overlays;
 use super::{Files, Group, Source, compose, render};
 use crate::formats::{deciding, is_values_file, others};
 use crate::reader::Choice;
-use crate::setup::{Format, Place};
-use crate::syntax::placeholders::only_name;
-use crate::syntax::{Entry, shell};
+use crate::setup::Format;
+use crate::syntax::shell;
 use crate::{Input, Note, Problem, paths};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,7 +60,6 @@ pub fn find(
         let problem = notes.find(Note::is_error).map_or(Problem::Unrecognised, |note| note.problem);
         let weight = match files.sources[file] {
             Source::Named => others::Weight::Deciding,
-            _ if is_tool(files, file) => others::Weight::Tool,
             _ => others::weight(text, matches!(format, Some(Format::Compose | Format::Kubernetes))),
         };
         let is_charts =
@@ -119,36 +117,4 @@ fn sets(
         () => return false,
     };
     deciding::assigned(text).any(|key| variables.contains(key.trim_start_matches("TF_VAR_")))
-}
-
-/// Whether a script takes its replicas only from its arguments or a prompt, and no file calls it.
-pub fn is_tool(files: &Files, file: usize) -> bool {
-    let (Input { name, text }, start) = (files.inputs[file], Place { file, line: 1 });
-    if !name.ends_with(".sh")
-        || files.is_named(file)
-        || !matches!(files.outlines[file].format, Some(Format::Commands))
-    {
-        return false;
-    }
-    let (values, variables) = (deciding::find(text, start), shell::assignments(text, start));
-    // In a function, `$1` comes from the script itself.
-    let has_functions = text.contains("()") || text.contains("function ");
-    let is_argument = |it: &Entry| {
-        !has_functions
-            && it.value.starts_with('$')
-            && it.value.trim_matches(['$', '{', '}']).parse::<u8>().is_ok()
-    };
-    let is_asked = |name: &str| {
-        let mut own = variables.iter().filter(|it| it.key == name).peekable();
-        let reads = |line: &str| line.trim().starts_with("read ") && line.trim().ends_with(name);
-        (own.peek().is_some() || text.lines().any(reads)) && own.all(is_argument)
-    };
-    let is_given = |it: &Entry| {
-        is_argument(it)
-            || !it.value.contains(['-', '=']) && only_name(&it.value).is_some_and(is_asked)
-    };
-    !values.is_empty()
-        && values.iter().all(is_given)
-        && !text.contains("helm ")
-        && files.inputs.iter().all(|it| it.name == name || !it.text.contains(paths::base(name)))
 }

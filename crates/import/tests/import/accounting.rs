@@ -322,11 +322,17 @@ fn topics_count_wherever_a_file_chooses_their_replicas() {
         (compose(SAFE, ""), "kafka-topics --create --topic a --replication-factor");
     let hook = compose(SAFE, &format!("post_start: [{{ command: {create} 1 }}]"));
     check(&[("compose.yml", &hook)], "OneReplica");
-    for (value, caller, expected) in
-        [("$1", "", PASS), ("$1", "./new.sh 1", OPEN), ("${1:-1}", "", "OneReplica")]
-    {
+    for (value, caller, expected) in [
+        ("3", "", PASS),
+        ("$1", "", OPEN),
+        ("$1", "./new.sh 1", OPEN),
+        ("${1:-1}", "", "OneReplica"),
+    ] {
         let script = format!("N={value}\n{create} $N\n");
         check(&[("compose.yml", &sound), ("new.sh", &script), ("all.sh", caller)], expected);
+    }
+    for script in [format!("{create} $1\n"), format!("read N\n{create} $N\n")] {
+        check(&[("compose.yml", &sound), ("new.sh", &script)], OPEN);
     }
 }
 
