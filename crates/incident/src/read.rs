@@ -72,12 +72,11 @@ impl Reader {
 /// Whether a file of this name is read when its whole folder is given.
 pub fn is_wanted(name: &str) -> bool {
     const MARKS: &str = "log .txt .out .json .csv .properties .yml .yaml \
-        .gz .zip .tar .tgz .xz .txz .zst .bz2 .tbz .lz4 .7z .rar";
+        .gz .zip .jar .tar .tgz .xz .txz .zst .bz2 .tbz .lz4 .7z .rar";
     // Kafka's segments are called `00000000000000000000.log`, and hold records.
     let is_segment = name.bytes().take_while(u8::is_ascii_digit).count() == 20;
     let is_named = MARKS.split(' ').any(|mark| name.contains(mark)) || !name.contains('.');
-    let is_of_java = name.ends_with(".jar") || name.contains("-gc.log");
-    is_named && !is_of_java && (!is_segment || name.ends_with(".txt"))
+    is_named && !name.contains("-gc.log") && (!is_segment || name.ends_with(".txt"))
 }
 
 /// How many bytes of a file [`looks_like_log`] looks at.

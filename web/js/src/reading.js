@@ -77,16 +77,18 @@ export function start(send) {
     const own = (reading = new readers.Reading(lang));
     if (search !== undefined) return own.ofText(search);
     files = brought.filter(({ name }) => readers.isWanted(name));
+    // A folder's Java libraries are searched only beside other logs.
+    const plain = files.filter(({ name }) => !/\/.*\.jar$/.test(name));
     let hasLogs = false;
-    for (const file of files) hasLogs ||= readers.isLog(file.name, await bytes(file, 0, START));
+    for (const file of plain) hasLogs ||= readers.isLog(file.name, await bytes(file, 0, START));
     if (hasLogs) {
       const logs = readers.Logs.all();
       await stream(logs, files, (share) => (isStopped || send(share), !isStopped));
       // A quiet log can still have settings, if it isn't too large to be read whole.
-      if (own.takeLogs(logs) || size(files) > BYTES_MAX) return own.ofLogs();
+      if (own.takeLogs(logs) || size(plain) > BYTES_MAX) return own.ofLogs();
     }
-    const contents = await Promise.all(files.map((file) => bytes(file, 0, BYTES_MAX)));
-    return own.ofFiles(files.map(({ name }) => name), contents, checks);
+    const contents = await Promise.all(plain.map((file) => bytes(file, 0, BYTES_MAX)));
+    return own.ofFiles(plain.map(({ name }) => name), contents, checks);
   }
 
   /** @param {[string, number]} place A file of an archive has the archive's name before its own. */

@@ -50,6 +50,8 @@ pub fn has_logs(path: &Path) -> bool {
     if path.is_dir() {
         let mut found = Vec::new();
         walk(path, &mut BTreeSet::new(), &mut found);
+        // The names in a Java library can look like those of logs.
+        found.retain(|path| path.extension().is_none_or(|it| it != "jar"));
         return found.iter().any(|path| is_log(path));
     }
     // Scripts and lessons can quote a log.

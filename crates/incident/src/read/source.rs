@@ -67,8 +67,14 @@ impl Layer {
     pub fn member(self, path: &[u8], entries: &mut Entries) -> Option<Source> {
         let path = String::from_utf8_lossy(path);
         let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
-        let path = format!("{}/{path}", entries.logs.files[self.file].name);
-        let is_read = !name.is_empty() && !name.starts_with('.') && super::is_wanted(name);
+        let archive = &entries.logs.files[self.file].name;
+        // A library's classes, settings and licences say nothing about the cluster.
+        let is_log = name.ends_with(".log") || name.contains(".log.") || name.ends_with(".out");
+        let is_read = !name.is_empty()
+            && !name.starts_with('.')
+            && super::is_wanted(name)
+            && (is_log || !archive.ends_with(".jar"));
+        let path = format!("{archive}/{path}");
         is_read.then(|| Source::new(entries.open(&path), self.depth + 1))
     }
 }

@@ -66,6 +66,23 @@ fn an_archive_is_a_folder() {
 }
 
 #[test]
+fn of_a_jar_only_the_logs_are_read() {
+    let sound = bytes(files("stop-and-crash"));
+    let with = |name: &str| {
+        let line = b"[2026-12-27 20:51:25,000] WARN Found a stray log\n".to_vec();
+        let jar = zip(&vec![(name.to_owned(), line)], SimpleFileOptions::default());
+        read(&[&sound[..], &[("a.jar".to_owned(), jar)]].concat()).unwrap().account(Lang::En)
+    };
+    assert!(is_wanted("a.jar"));
+    for name in ["logs/server.log", "server.log.1", "kafkaServer.out"] {
+        assert_eq!(with(name).loss, "cannot_tell", "{name}");
+    }
+    for name in ["Catalog.class", "LICENSE", "log4j.properties", "org.apache.logging.Provider"] {
+        assert_eq!(with(name), read(&sound).unwrap().account(Lang::En), "{name}");
+    }
+}
+
+#[test]
 fn an_archive_is_read_before_its_end_has_come() {
     let all = bytes(logs());
     for archive in [tar(&all), zip(&all, SimpleFileOptions::default())] {
