@@ -63,7 +63,7 @@ fn reached(fact: &Fact) -> Option<Mark> {
 }
 
 impl Continuity {
-    /// `starts` are the events of starting brokers.
+    /// `starts` are the events of starting and stopping brokers.
     pub fn check(&mut self, life: &Lifetime, states: &[State], starts: &[&Event]) {
         let is_sole =
             states.iter().all(|it| it.isr.iter().chain(&it.replicas).all(|ids| ids.len() <= 1));
@@ -79,7 +79,7 @@ impl Continuity {
         let end = states.last().and_then(|last| last.ends).unwrap_or(Millis::MAX);
         for event in starts.iter().filter(|it| it.era == life.era && it.time <= end) {
             if event.node.is_some_and(|node| writers.contains(&node))
-                && !returns(life, states, event)
+                && !returns(life, states, event, starts)
             {
                 self.unseen.push((event.time, event.place));
             }
@@ -194,23 +194,28 @@ impl Continuity {
 }
 
 /// Whether a starting broker is seen to have its replica, or to get it from another.
-fn returns(life: &Lifetime, states: &[State], start: &Event) -> bool {
+fn returns(life: &Lifetime, states: &[State], start: &Event, all: &[&Event]) -> bool {
     let (earlier, later) =
         life.facts.split_at(life.facts.partition_point(|it| it.time < start.time));
     let is_own = |it: &&&Fact| it.writer.node() == start.node;
     let had_it = earlier.iter().rfind(is_own).is_some_and(|it| it.kind != Kind::Removed);
     let mut later = later.iter().filter(is_own).filter(|it| log_end(it).is_some());
+    let past = states.iter().rfind(|it| it.time < start.time && it.leader != Leader::None);
+    let role = later.clone().find(|it| it.kind != Kind::Loaded);
+    let is_vouched_for = past.is_some_and(|it| it.leader.node() != start.node)
+        || role.is_some_and(|it| it.kind == Kind::Follows)
+            && past.is_none_or(|it| it.isr.as_ref().is_some_and(|isr| isr.len() > 1));
+    // Without its offset at the stop, it can be back with another directory.
+    let stop = all
+        .iter()
+        .rfind(|it| (it.what, it.node) == (What::Stops, start.node) && it.time < start.time);
+    let last = earlier.iter().filter(is_own).filter_map(|it| reached(it)).next_back();
+    let has_end = stop.zip(last).is_some_and(|(stop, last)| stop.time <= last.time);
     match start.what {
-        What::Starts => !had_it || later.next().is_some(),
+        What::Starts => !had_it || later.next().is_some() && (has_end || is_vouched_for),
         // No line has the offset at the crash. Only another replica can vouch for it.
         What::Recovers => {
-            let is_new = !had_it && later.next().is_none_or(|it| it.kind != Kind::Loaded);
-            let past = states.iter().rfind(|it| it.time < start.time && it.leader != Leader::None);
-            let role = later.find(|it| it.kind != Kind::Loaded);
-            is_new
-                || past.is_some_and(|it| it.leader.node() != start.node)
-                || role.is_some_and(|it| it.kind == Kind::Follows)
-                    && past.is_none_or(|it| it.isr.as_ref().is_some_and(|isr| isr.len() > 1))
+            is_vouched_for || !had_it && later.next().is_none_or(|it| it.kind != Kind::Loaded)
         }
         _ => true,
     }

@@ -125,7 +125,7 @@ pub fn of(facts: &[Fact], events: &[Event], cluster: &Cluster) -> Vec<Partition>
     let around = Surroundings {
         cluster,
         fencings: those(&[What::Fenced]),
-        starts: those(&[What::Starts, What::Recovers, What::Empty, What::Ready]),
+        starts: those(&[What::Starts, What::Recovers, What::Empty, What::Ready, What::Stops]),
         ends: lasts.map(|pair| (pair[0].era, pair[0].time)).collect(),
     };
     let all = by_name.into_iter().map(|(name, facts)| partition(name, &facts, &around));

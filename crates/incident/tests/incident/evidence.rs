@@ -57,6 +57,8 @@ fn an_all_clear_needs_offsets_that_continue() {
         (stop(70), start(0, "") + &leads(0, 0, 69), "possible"),
         (stop(70), start(0, "INFO Loaded 0 logs in 1ms\n") + &leads(0, 0, 0), "possible"),
         (stop(70), start(0, ""), "cannot_tell"),
+        (stop(70).replace("Wrote", "Busy"), start(0, "") + &leads(0, 0, 0), "cannot_tell"),
+        (stop(70).replace("Wrote", "Busy"), start(0, "") + &leads(0, 0, 30), "cannot_tell"),
         (stop(70), leads(0, 0, 70), "cannot_tell"),
         (String::new(), start(0, RECOVERY) + &leads(0, 0, 70), "cannot_tell"),
         (String::new(), start(0, "") + &leads(0, 0, 70), "cannot_tell"),
