@@ -5412,7 +5412,6 @@ drill-old-baseline = The baseline doesn't say which setup its findings belong to
 drill-how-to-accept = To go on without these, use `--exclude`, or accept them with `--baseline`.
 drill-quarkus-transactions = A channel that your code uses with `KafkaTransactions` has `acks=all` already.
 drill-add-to-connect = In { $file }, add to the environment of Kafka Connect:
-drill-asks-caller = The topics that { $file } creates: whoever runs it chooses their replicas.
 # $message, $others
 drill-likewise = { $message }. Likewise: { $others }
 drill-covers = This covers { $topics }.

@@ -3870,7 +3870,6 @@ drill-old-baseline = 基线没有说明其中的问题属于哪套配置，所�
 drill-how-to-accept = 要跳过这些内容，请使用 `--exclude`，或用 `--baseline` 接受它们。
 drill-quarkus-transactions = 代码中通过 `KafkaTransactions` 使用的通道已经是 `acks=all`。
 drill-add-to-connect = 在 { $file } 中，添加到 Kafka Connect 的环境变量：
-drill-asks-caller = { $file } 创建的主题：它们的副本数由运行它的人选择。
 drill-likewise = { $message }。同样的还有：{ $others }
 drill-covers = 这个结果涵盖：{ $topics }。
 drill-default-topics = 按 broker 的默认值新建的主题

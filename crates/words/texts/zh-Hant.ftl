@@ -3870,7 +3870,6 @@ drill-old-baseline = 基線沒有說明其中的問題屬於哪套配置，所�
 drill-how-to-accept = 要跳過這些內容，請使用 `--exclude`，或用 `--baseline` 接受它們。
 drill-quarkus-transactions = 程式碼中通過 `KafkaTransactions` 使用的通道已經是 `acks=all`。
 drill-add-to-connect = 在 { $file } 中，新增到 Kafka Connect 的環境變數：
-drill-asks-caller = { $file } 建立的 topic：它們的副本數由執行它的人選擇。
 drill-likewise = { $message }。同樣的還有：{ $others }
 drill-covers = 這個結果涵蓋：{ $topics }。
 drill-default-topics = 依 broker 的預設值新建的 topic
