@@ -5,7 +5,7 @@ use super::files::File;
 
 const FOLDERS: [&str; 3] = ["crates/import/src/", "crates/incident/src/", "crates/lookup/src/"];
 /// The lines of all files in these folders together.
-const LINES_MAX: usize = 25_477;
+const LINES_MAX: usize = 25_493;
 
 pub fn problems(files: &[File]) -> Option<Problem> {
     let is_readers = |file: &&File| FOLDERS.iter().any(|folder| file.path.starts_with(folder));

@@ -29,10 +29,12 @@ fn services(document: &Yaml) -> &[(String, Yaml)] {
     let drops_data = |all: &Yaml| {
         all.replaces || all.items().iter().any(|it| it.text_at("type") == Some("tmpfs"))
     };
+    let makes_topics = |(text, _): (String, _)| text.contains("kafka-topics");
     let is_service = |(_, it): &(String, Yaml)| {
         it.replaces
             || KEYS.iter().any(|key| it.get(key).is_some())
             || it.get("volumes").is_some_and(drops_data)
+            || COMMANDS.iter().filter_map(|key| containers::command(it.get(key)?)).any(makes_topics)
     };
     let is_old =
         |(_, it): &(String, Yaml)| it.text_at("image").is_some() && it.get("environment").is_some();

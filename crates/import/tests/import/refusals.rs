@@ -136,7 +136,7 @@ fn an_unread_override_counts_if_it_changes_a_node() {
         ("n3: { networks: [other] }", OPEN),
         ("n3: { volumes: ['./own:/mnt/shared/config'] }", OPEN),
         ("n3: { ports: ['1:1'], mem_limit: 1g, volumes: ['./keys:/etc/kafka/secrets'] }", PASS),
-        ("app: { command: kafka-topics --create --topic t --replication-factor 1 }", OPEN),
+        ("app: { command: ./make-topics }", OPEN),
         ("app: { volumes: ['./other.sh:/init.sh'] }", OPEN),
         ("app: { scale: 2, command: run, volumes: ['./data:/data'] }", PASS),
     ] {
@@ -146,6 +146,17 @@ fn an_unread_override_counts_if_it_changes_a_node() {
     for (service, expected) in [("n3", OPEN), ("app", PASS)] {
         let script = format!("docker compose up --scale {service}=0");
         check(&[("compose.yml", &project), ("up.sh", &script)], expected);
+    }
+}
+
+#[test]
+fn an_override_replaces_the_command_that_creates_a_topic() {
+    let create = |factor| format!("kafka-topics --create --topic t --replication-factor {factor}");
+    let init = format!("  init: {{ image: apache/kafka:4.0.0, command: {} }}\n", create(3));
+    let project = compose(SAFE, "") + &init;
+    for (factor, expected) in [(1, "OneReplica"), (3, PASS)] {
+        let text = format!("services:\n  init: {{ command: {} }}\n", create(factor));
+        check(&[("compose.yml", &project), ("compose.override.yml", &text)], expected);
     }
 }
 

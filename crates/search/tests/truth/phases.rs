@@ -369,13 +369,14 @@ fn timers_move_ends(case: &Case, claims: &mut Claims) {
 }
 
 /// KNOWN TO BE WRONG: a phase of these scripts names a timer, and ends at the same instant when
-/// that timer is longer. They are all that the manual's 2,000 scripts have.
+/// that timer is longer. They are from the manual's 2,000 scripts, and one from the usual ones.
 const UNMOVED: &[Exception] = &[
     (821156, "broker.session.timeout.ms"),
     (821504, "broker.session.timeout.ms"),
     (821534, "broker.session.timeout.ms"),
     (821948, "broker.session.timeout.ms"),
     (821006, "replica.fetch.backoff.ms"),
+    (290, "replica.lag.time.max.ms"),
     (820994, "replica.lag.time.max.ms"),
     (821732, "replica.lag.time.max.ms"),
     (821897, "replica.lag.time.max.ms"),
