@@ -82,6 +82,8 @@ test("the page saves the same file as the tool, without passwords, or says why i
   const text = `${SCRIPT}# ssl.key.password=hunter2\n`;
   await open(page, url);
   await write(page, text);
+  // This note comes a moment after the typing, and would replace the next one.
+  await says(page, "in the browser's storage");
   await page.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
   await seek(page, 2_000);
   await context.route("**/single.txt*", (route) => route.fulfill({ contentType: "text/html", body: "Sign in" }), { times: 1 });
