@@ -354,13 +354,18 @@ impl Broker {
     }
 
     /// Internal: what the selected transaction waits for, if this broker coordinates it. A wait for
-    /// the coordinator is one for its own log.
+    /// the coordinator is one for its own log. Of the missing markers, that of `partition` counts.
     #[doc(hidden)]
-    pub fn transaction_wait(&self, is_selected: &dyn Fn(&Transaction) -> bool) -> Option<Wait> {
+    pub fn transaction_wait(
+        &self,
+        is_selected: &dyn Fn(&Transaction) -> bool,
+        partition: Option<PartitionId>,
+    ) -> Option<Wait> {
         let own = self.transactions.as_ref()?;
         let mut entries = own.coordinator.shards.iter().flat_map(|shard| &shard.state.entries);
         let entry = entries.find(|entry| is_selected(&entry.stored))?;
-        Some(match entry.unmarked.first() {
+        let awaited = entry.unmarked.iter().find(|it| Some(it.partition) == partition);
+        Some(match awaited.or(entry.unmarked.first()) {
             Some(unmarked) => Wait::new(WaitKind::Marker, self.id()).about(unmarked.partition),
             None if entry.is_busy() || entry.stored.state != TransactionState::Ongoing => {
                 Wait::new(WaitKind::TransactionCoordinator, self.id())

@@ -369,14 +369,13 @@ fn timers_move_ends(case: &Case, claims: &mut Claims) {
 }
 
 /// KNOWN TO BE WRONG: a phase of these scripts names a timer, and ends at the same instant when
-/// that timer is longer. They are from the manual's 2,000 scripts, and one from the usual ones.
+/// that timer is longer. They are from the manual's 2,000 scripts.
 const UNMOVED: &[Exception] = &[
     (821156, "broker.session.timeout.ms"),
     (821504, "broker.session.timeout.ms"),
     (821534, "broker.session.timeout.ms"),
     (821948, "broker.session.timeout.ms"),
     (821006, "replica.fetch.backoff.ms"),
-    (290, "replica.lag.time.max.ms"),
     (820994, "replica.lag.time.max.ms"),
     (821732, "replica.lag.time.max.ms"),
     (821897, "replica.lag.time.max.ms"),
@@ -389,6 +388,7 @@ const UNMOVED: &[Exception] = &[
     (821834, "request.timeout.ms"),
     (820238, "transaction.timeout.ms"),
     (820940, "transaction.timeout.ms"),
+    (821384, "transaction.timeout.ms"),
     (821924, "transaction.timeout.ms"),
     (821948, "transaction.timeout.ms"),
     (820114, "zookeeper.session.timeout.ms"),

@@ -163,7 +163,7 @@ impl<'a> Chain<'a> {
                     let coordinator =
                         key.partition.and_then(|state| chain.broker(chain.leader(state)?));
                     let own = coordinator
-                        .and_then(|broker| broker.transaction_wait(&|own| own.id == key.id));
+                        .and_then(|broker| broker.transaction_wait(&|own| own.id == key.id, None));
                     own.is_some_and(|wait| chain.marker(wait))
                 })
         };
@@ -206,7 +206,7 @@ impl<'a> Chain<'a> {
         let (mut all, found) = (
             states(),
             states().find_map(|state| {
-                Some((state, self.broker(self.leader(state)?)?.transaction_wait(&is_it)?))
+                Some((state, self.broker(self.leader(state)?)?.transaction_wait(&is_it, Some(id))?))
             }),
         );
         let log = |chain: &mut Self, state| {
