@@ -44,6 +44,8 @@ pub use program::{Fate, ProgramLedger, ProgramRecords};
 pub(crate) use readings::Readings;
 pub use readings::{Move, Start};
 pub use reads::ConsumerLedger;
+#[doc(hidden)]
+pub use reads::polling;
 pub(crate) use sums::{Answers, outcome};
 pub use transactions::TransactionFate;
 

@@ -5,9 +5,8 @@ use super::Notice;
 use crate::assessment::SLOW;
 use highwater_protocol::{Micros, Offset, PartitionId, Time};
 use highwater_scenario::Names;
-use highwater_sim::ledger::{Answer, Ledger, RecordRun};
-use highwater_sim::schedule::ClientVerb;
-use highwater_sim::{Action, ActionTarget, Run, Series};
+use highwater_sim::ledger::{Answer, Interval, Ledger, RecordRun, polling};
+use highwater_sim::{Run, Series};
 
 /// Of the records that were sent within this time, the first and the last are looked at.
 const SPACING: Micros = Micros::from_millis(500);
@@ -62,56 +61,47 @@ fn samples(records: &RecordRun, produced: &Series) -> impl Iterator<Item = (Offs
 /// A consumer or a group in one partition.
 struct Reader<'a> {
     positions: &'a Series,
-    /// From its start until the script first stops it or one of its members.
-    runs: (Time, Time),
+    /// When the script lets it, or one of its members, read.
+    runs: Vec<Interval>,
     is_group: bool,
 }
 
 impl Reader<'_> {
-    /// How long it waited for a record, unless it began beyond it.
+    /// How long it waited for a record, unless it wasn't running then or began beyond the record.
     fn wait(&self, offset: Offset, acknowledged: Time, now: Time) -> Option<Micros> {
+        let (from, to) = *self.runs.iter().find(|it| (it.0..it.1).contains(&acknowledged))?;
         let (first, start) = self.positions.first_point().unwrap_or((now, offset));
         // A group needs a while to join. Without a group, the first position is that after a read.
         let (ready, is_wanted) = match self.is_group {
-            true => (first.min(self.runs.0 + SLOW), start <= offset),
-            false => (self.runs.0, true),
+            true if first < from => (from + SLOW, start <= offset),
+            true => (first.min(from + SLOW), start <= offset),
+            false => (from, true),
         };
         let read = self.positions.first_above(offset, acknowledged).unwrap_or(now);
-        (is_wanted && self.runs.0 <= acknowledged)
-            .then(|| read.min(self.runs.1).since(acknowledged.max(ready)))
+        is_wanted.then(|| read.min(to).since(acknowledged.max(ready)))
     }
 }
 
 /// By partition id.
 fn readers(run: &Run) -> Vec<Vec<Reader<'_>>> {
     let (schedule, history) = (run.schedule(), run.history());
-    let runs = |consumers: &[u16]| {
-        let starts = consumers.iter().map(|index| schedule.consumers[usize::from(*index)].start);
-        let stops = schedule.actions.iter().filter(|timed| {
-            consumers.iter().any(|it| timed.action.target() == ActionTarget::Consumer(*it))
-                && matches!(
-                    timed.action,
-                    Action::Client(_, ClientVerb::Stop) | Action::SetConsuming { on: false, .. }
-                )
-        });
-        (starts.min().unwrap_or(Time::NEVER), stops.map(|it| it.at).min().unwrap_or(Time::NEVER))
-    };
+    let runs = |consumers: &[usize]| polling(schedule, history, consumers, Default::default());
     let mut all: Vec<Vec<Reader>> = history.partitions.iter().map(|_| Vec::new()).collect();
-    let mut add = |id: PartitionId, positions, runs, is_group| {
+    let mut add = |id: PartitionId, positions, runs: &[Interval], is_group| {
         all.get_mut(usize::from(id.0))
             .into_iter()
-            .for_each(|own| own.push(Reader { positions, runs, is_group }));
+            .for_each(|own| own.push(Reader { positions, runs: runs.to_vec(), is_group }));
     };
     for (index, (spec, own)) in (0..).zip(schedule.consumers.iter().zip(&history.consumers)) {
         let (runs, is_alone) = (runs(&[index]), spec.group().is_none());
         own.positions
             .iter()
             .filter(|_| is_alone)
-            .for_each(|(id, series)| add(*id, series, runs, false));
+            .for_each(|(id, series)| add(*id, series, &runs, false));
     }
     for ((id, _), own) in schedule.groups().zip(&history.groups) {
-        let runs = runs(&Vec::from_iter(schedule.members(id).map(|(index, _)| index)));
-        own.partitions.iter().for_each(|it| add(it.partition, &it.position, runs, true));
+        let runs = runs(&Vec::from_iter(schedule.members(id).map(|(index, _)| index.into())));
+        own.partitions.iter().for_each(|it| add(it.partition, &it.position, &runs, true));
     }
     all
 }

@@ -33,7 +33,7 @@ pub(super) fn old_pages(run: &Run, ledger: &Ledger) -> Option<Notice> {
 /// fetch requests of one then wait behind its responses to the other.
 pub(super) fn shared_link(run: &Run, ledger: &Ledger) -> Option<Notice> {
     let environment = &run.schedule().environment;
-    let is_node = |end: Endpoint| matches!(end, Endpoint::Node(_) | Endpoint::Everyone);
+    let is_node = |end| matches!(end, Endpoint::Node(_) | Endpoint::Rack(_) | Endpoint::Everyone);
     let mut links =
         environment.links.iter().filter(|it| is_node(it.link.from) && is_node(it.link.to));
     environment.bandwidth.or_else(|| links.find_map(|it| it.bandwidth))?;

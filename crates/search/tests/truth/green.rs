@@ -6,7 +6,7 @@ use highwater_explain::headline::Totals;
 use highwater_explain::{Assessment, Verdict};
 use highwater_protocol::{Acks, Event, Micros, NodeId, Offset, PartitionId, RecordBatch, Time};
 use highwater_scenario::Lang;
-use highwater_sim::schedule::ClientVerb;
+use highwater_sim::schedule::{ClientVerb, TimedAction};
 use highwater_sim::{Action, ActionTarget, ClusterView, Recording, Run, Schedule, TraceEvent};
 use std::collections::BTreeMap;
 
@@ -27,16 +27,27 @@ fn readers(schedule: &Schedule) -> Vec<Vec<u16>> {
     alone.map(|(index, _)| vec![index]).chain(groups).collect()
 }
 
-/// When the script first stops a consumer on purpose.
-fn stopped(schedule: &Schedule, consumer: u16) -> Time {
-    let stops = schedule.actions.iter().filter(|timed| {
-        timed.action.target() == ActionTarget::Consumer(consumer)
-            && matches!(
-                timed.action,
-                Action::Client(_, ClientVerb::Stop) | Action::SetConsuming { .. }
-            )
-    });
-    stops.map(|timed| timed.at).min().unwrap_or(Time::NEVER)
+/// Each time for which the script lets a consumer run.
+fn running(schedule: &Schedule, consumer: u16) -> Vec<(Time, Time)> {
+    let own = |it: &&TimedAction| it.action.target() == ActionTarget::Consumer(consumer);
+    let mut actions = Vec::from_iter(schedule.actions.iter().filter(own));
+    actions.sort_by_key(|timed| timed.at);
+    let mut all = vec![(schedule.consumers[usize::from(consumer)].start, Time::NEVER)];
+    for timed in actions {
+        let (_, end) = all.last_mut().expect("it starts");
+        match timed.action {
+            Action::Client(_, ClientVerb::Stop) | Action::SetConsuming { on: false, .. } => {
+                *end = timed.at.min(*end);
+            }
+            Action::Client(_, ClientVerb::Start) | Action::SetConsuming { on: true, .. }
+                if *end != Time::NEVER =>
+            {
+                all.push((timed.at, Time::NEVER));
+            }
+            _ => {}
+        }
+    }
+    all
 }
 
 /// The offset of each record in the leaders' logs, or among those that retention took from them.
@@ -56,7 +67,7 @@ fn offsets(run: &Run, view: &ClusterView) -> BTreeMap<(NodeId, u64), Offset> {
     batches.filter(|batch| batch.kind.is_data()).flat_map(each).collect()
 }
 
-/// Whether a reader got past an offset soon after `time`; `None` if it wasn't running until then.
+/// Whether a reader got past an offset soon after `time`; `None` if no member ran that long.
 fn has_read(
     run: &Run,
     seen: &[Positions],
@@ -64,15 +75,20 @@ fn has_read(
     (id, offset, time): (PartitionId, Offset, Time),
 ) -> Option<bool> {
     let schedule = run.schedule();
-    let spec = &schedule.consumers[usize::from(reader[0])];
-    let ready = spec.start + if spec.group().is_some() { JOINING } else { Micros::ZERO };
-    let due = time.max(ready) + SOON;
-    let runs = reader.iter().all(|member| stopped(schedule, *member) > due) && due < run.now();
+    let is_group = schedule.consumers[usize::from(reader[0])].group().is_some();
+    let joining = if is_group { JOINING } else { Micros::ZERO };
+    let lives = reader.iter().flat_map(|member| running(schedule, *member).into_iter().enumerate());
+    // After a restart, a reader may take its time over what it has missed.
+    let lives = lives.filter(|(index, (from, _))| *index == 0 || *from <= time);
+    let each = lives.filter_map(|(_, (from, to))| {
+        Some(time.max(from + joining) + SOON).filter(|due| *due < to.min(run.now()))
+    });
+    let due = each.min()?;
     let is_past = |(_, all): &Positions| {
         let mut own = reader.iter().flat_map(|member| &all[usize::from(*member)]);
         own.any(|&(partition, position)| partition == id && position > offset)
     };
-    runs.then(|| seen[..seen.partition_point(|(at, _)| *at <= due)].iter().rev().any(is_past))
+    Some(seen[..seen.partition_point(|(at, _)| *at <= due)].iter().rev().any(is_past))
 }
 
 pub fn all_clear(script: &str, claims: &mut Claims) {

@@ -6,7 +6,7 @@ use super::pieces::Piece;
 use super::unread::{self, Standstill};
 use super::{DELAY, Interval, Sources, merged};
 use crate::pause::{self, pause};
-use crate::recording::history::{GroupHistory, GroupPartition, PartitionHistory};
+use crate::recording::history::{GroupHistory, GroupPartition, History, PartitionHistory};
 use crate::recording::series::Series;
 use crate::recording::trace::TraceEvent;
 use crate::recording::value_runs::ValueRuns;
@@ -59,10 +59,8 @@ pub(super) async fn outages<'a>(
     let specs = consumers.iter().map(|index| &schedule.consumers[*index]);
     let Some(spec) = specs.clone().min_by_key(|spec| spec.start) else { return Outages::default() };
     let joining = joining(schedule, spec);
-    let [running, joined] = [Micros::ZERO, joining].map(|rejoining| {
-        let each = consumers.iter().flat_map(|index| polling(sources, *index, joining, rejoining));
-        merged(each.collect())
-    });
+    let [running, joined] = [Micros::ZERO, joining]
+        .map(|rejoining| polling(schedule, history, consumers, (joining, rejoining)));
     let starts_at_latest = match spec.group() {
         Some(_) => spec.config.auto_offset_reset == AutoOffsetReset::Latest,
         None => spec.config.starts_at_latest,
@@ -199,30 +197,33 @@ fn joining(schedule: &Schedule, spec: &ConsumerSpec) -> Micros {
     delays.max().filter(|_| spec.group().is_some()).unwrap_or_default() * 2
 }
 
-/// When the script lets the consumer read, less `joining` at its first start and `rejoining` later.
-fn polling(
-    sources: &Sources,
-    consumer: usize,
-    joining: Micros,
-    rejoining: Micros,
+/// Internal: when the script lets at least one of these consumers read, less `joining` at its first
+/// start and `rejoining` later.
+#[doc(hidden)]
+pub fn polling(
+    schedule: &Schedule,
+    history: &History,
+    consumers: &[usize],
+    (joining, rejoining): (Micros, Micros),
 ) -> Vec<Interval> {
-    let schedule = &sources.layout.schedule;
-    let mut since = Some(schedule.consumers[consumer].start + joining);
     let mut polling = Vec::new();
-    for (time, index, _) in &sources.history.actions {
-        let action = &schedule.actions[*index as usize].action;
-        match action {
-            _ if action.target() != ActionTarget::Consumer(consumer as u16) => {}
-            Action::SetConsuming { on: true, .. } | Action::Client(_, ClientVerb::Start) => {
-                since = since.or(Some(*time + rejoining));
+    for &consumer in consumers {
+        let mut since = Some(schedule.consumers[consumer].start + joining);
+        for (time, index, _) in &history.actions {
+            let action = &schedule.actions[*index as usize].action;
+            match action {
+                _ if action.target() != ActionTarget::Consumer(consumer as u16) => {}
+                Action::SetConsuming { on: true, .. } | Action::Client(_, ClientVerb::Start) => {
+                    since = since.or(Some(*time + rejoining));
+                }
+                Action::SetConsuming { .. } | Action::Client(_, ClientVerb::Stop) => {
+                    polling.extend(since.take().map(|since| (since, *time)));
+                }
+                _ => {}
             }
-            Action::SetConsuming { .. } | Action::Client(_, ClientVerb::Stop) => {
-                polling.extend(since.take().map(|since| (since, *time)));
-            }
-            _ => {}
         }
+        polling.extend(since.map(|since| (since, history.now)));
     }
-    polling.extend(since.map(|since| (since, sources.history.now)));
     merged(polling)
 }
 

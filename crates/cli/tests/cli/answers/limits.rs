@@ -64,6 +64,10 @@ fn an_outage_behind_another_connection_names_the_shared_link() {
         )
     };
     verdict(&script("[3,1]")).says(&["connections share a narrow link"]);
+    let racks = script("[3,1]")
+        .replace("brokers 1..3", "brokers 1..2 broker.rack=a\nbroker 3 broker.rack=b")
+        .replace("broker 1 -> broker 3", "rack a -> rack b");
+    verdict(&racks).says(&["connections share a narrow link"]);
     verdict(&script("[3,2]")).lacks("share a narrow link");
 }
 

@@ -84,6 +84,24 @@ fn reads_that_never_stop_can_still_be_late() {
 }
 
 #[test]
+fn an_earlier_stop_hides_no_late_reads() {
+    let restarted = "brokers 1..2 replica.fetch.max.bytes=20kB\ntopic t replicas=[1,2]
+        link broker 1 -> broker 2 bandwidth=50kB/s
+        producer p acks=1 rate=100/s record.size=1kB\nconsumer c
+        at 1s stop consumer c for 1s\nrun 25s";
+    verdict(restarted).begins("Consumers waited up to 1");
+    let group = |stopped| {
+        on_three(&format!(
+            "producer p\nconsumer c group.id=g process.time=100ms
+            consumer d group.id=g process.time=100ms
+            at 8s stop consumer d\n{stopped}\nat 20s produce p 400\nrun 70s"
+        ))
+    };
+    verdict(&group("")).begins("Consumers waited up to");
+    verdict(&group("at 15s stop consumer c")).lacks("Consumers waited");
+}
+
+#[test]
 fn records_with_acks_0_can_wait_on_their_way() {
     let cut = "producer p acks=0 rate=20/s\nconsumer c\nat 5s cut producer p -> broker 1 for 12s";
     verdict(&on_three(cut)).begins("Consumers waited up to 1").lacks("Reads were not interrupted");
