@@ -90,6 +90,21 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
   });
 }
 
+test("long advice leaves room for the verdict in a small window", async ({ page, url }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  const text = `brokers 1..3
+topic events replicas=[1,2,3] min.insync.replicas=2
+producer app acks=1 rate=30/s
+consumer dash
+at 10s stop broker 2 for 60s
+at 20s stop broker 3 for 30s
+run 90s`;
+  await open(page, `${url}#p:${encodeURIComponent(text)}`);
+  const advice = page.locator("#app .verdict .next .primary", { hasText: "Prevent it" });
+  const [button, sentence] = [await advice.boundingBox(), await page.locator("#app .verdict .sentence").boundingBox()];
+  assert.ok(sentence.width >= 240 && sentence.x + sentence.width <= button.x, JSON.stringify([sentence, button]));
+});
+
 for (const [query, width] of [["", 1280], ["?embed", 640], ["?embed", 400]]) {
   test(`the high watermark's line stands at the end of a log that ends there: ${width}${query}`, async ({ page, url }) => {
     await page.setViewportSize({ width, height: 680 });
