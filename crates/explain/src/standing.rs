@@ -206,8 +206,8 @@ impl Look<'_> {
         long.filter_map(|(start, until)| within(start, until)).collect()
     }
 
-    /// A commit that hangs reports nothing. So this is the member that read on past the time of its
-    /// next automatic commit, and that time. The member had offsets to commit from `ahead` on.
+    /// A commit that hangs reports nothing. So this is the member that read on after it must have
+    /// sent an automatic one, and when that was due. It had offsets to commit from `ahead` on.
     fn overdue(
         &self,
         own: &GroupPartition,
@@ -217,14 +217,42 @@ impl Look<'_> {
         let member = owner_at(own, ahead)?;
         let config = &self.run.schedule().consumers[usize::from(member)].config;
         let interval = config.auto_commit_interval_ms;
-        let poll = config.process_time * u64::from(config.max_poll_records);
-        let latest = ahead + interval + poll + DELAY;
-        // A member that was paused commits soon after its next record.
         let next = |time: Time| own.position.reached(own.position.at(time)? + 1, time);
-        let reads_on = next(next(latest)? + poll + DELAY)?;
+        // A commit waits for the next poll. One in the background takes what that poll has stored.
+        let (due, sent) = match config.commits_in_background {
+            true => {
+                let stored = self.end_of_poll(own, config, ahead)?;
+                (ahead.max(last_commit + interval), next(stored + interval)?)
+            }
+            false => (
+                self.end_of_poll(own, config, ahead.max(last_commit + interval))?,
+                next(self.end_of_poll(own, config, ahead + interval)?)?,
+            ),
+        };
+        let reads_on = next(sent + DELAY * 2)?;
         let has_kept = own.owners.iter().all(|(time, _)| *time <= ahead || reads_on < *time);
         (config.commit == CommitMode::Automatic && has_kept && reads_on < until)
-            .then_some((member, ahead.max(last_commit + interval)))
+            .then_some((member, due))
+    }
+
+    /// When a member is done with all records of a partition that it can have in hand at `time`.
+    fn end_of_poll(
+        &self,
+        own: &GroupPartition,
+        config: &ConsumerConfig,
+        time: Time,
+    ) -> Option<Time> {
+        if config.process_time == Micros::ZERO {
+            return Some(time);
+        }
+        let history = self.run.history();
+        let committed = history.partition(own.partition)?.high_watermark.at(time)?;
+        // Markers and aborted records don't count against `max.poll.records`.
+        let full = match history.last_stable(own.partition) {
+            Some(_) => committed,
+            None => own.position.at(time)? + Offset::from(config.max_poll_records),
+        };
+        own.position.reached(committed.min(full), time)
     }
 
     fn behind(&self, own: &GroupPartition) -> Option<(PartitionId, u64)> {

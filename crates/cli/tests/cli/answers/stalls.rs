@@ -28,14 +28,16 @@ fn a_commit_is_stuck_before_it_times_out() {
 
 #[test]
 fn a_commit_is_stuck_even_if_it_never_fails() {
-    let script = &with_minimum(
-        "topic __consumer_offsets replicas=[3,2,1]
-        producer p rate=8/s
-        consumer c group.id=g auto.offset.reset=earliest
-        at 22s cut consumer c <-> broker 3 for 20s
-        run 70s",
-    );
-    ask("why", script).says(&["No commit of group g got through"]);
+    for member in ["", "process.time=100ms", "process.time=100ms client=librdkafka"] {
+        let script = &with_minimum(&format!(
+            "topic __consumer_offsets replicas=[3,2,1]
+            producer p rate=8/s
+            consumer c group.id=g auto.offset.reset=earliest {member}
+            at 22s cut consumer c <-> broker 3 for 20s
+            run 70s"
+        ));
+        ask("why", script).says(&["No commit of group g got through"]);
+    }
 }
 
 #[test]
