@@ -7,7 +7,7 @@ use highwater_words::Lang;
 
 /// Each case, what its first sentence has, and what its verdict has or, after `!`, lacks.
 #[rustfmt::skip]
-const ANSWERS: [(&str, &[&str], &[&str]); 22] = [
+const ANSWERS: [(&str, &[&str], &[&str]); 23] = [
     ("heap.log", &["broker 1", "OutOfMemoryError: Java heap space"], &["!no loss"]),
     ("exit-137.log", &["exited with code 137", "was killed"], &["!no loss"]),
     ("offsets-topic.log", &["`__consumer_offsets` couldn't", "no consumer group"], &[]),
@@ -30,6 +30,7 @@ const ANSWERS: [(&str, &[&str], &[&str]); 22] = [
     ("nightly-stops.log", &["Read-only file system"], &["03-08 18:00:00"]),
     ("halts-again.log", &["05:00:30", "stopped itself"], &["!Its last line"]),
     ("pod.log", &["broker 0", "Killed"], &[]),
+    ("wrong-password.log", &["broker 1"], &["Failed authentication", "3 times", "!MemberId"]),
 ];
 
 fn files(name: &str) -> Files {
