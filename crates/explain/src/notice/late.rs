@@ -63,7 +63,8 @@ struct Reader<'a> {
     positions: &'a Series,
     /// When the script lets it, or one of its members, read.
     runs: Vec<Interval>,
-    is_group: bool,
+    /// A group's position moves only when a member is done with a record, which takes this long.
+    processing: Option<Micros>,
 }
 
 impl Reader<'_> {
@@ -72,13 +73,15 @@ impl Reader<'_> {
         let (from, to) = *self.runs.iter().find(|it| (it.0..it.1).contains(&acknowledged))?;
         let (first, start) = self.positions.first_point().unwrap_or((now, offset));
         // A group needs a while to join. Without a group, the first position is that after a read.
-        let (ready, is_wanted) = match self.is_group {
-            true if first < from => (from + SLOW, start <= offset),
-            true => (first.min(from + SLOW), start <= offset),
-            false => (from, true),
+        let (ready, is_wanted) = match self.processing {
+            Some(_) if first < from => (from + SLOW, start <= offset),
+            Some(_) => (first.min(from + SLOW), start <= offset),
+            None => (from, true),
         };
         let read = self.positions.first_above(offset, acknowledged).unwrap_or(now);
-        is_wanted.then(|| read.min(to).since(acknowledged.max(ready)))
+        is_wanted.then(|| {
+            read.min(to).since(acknowledged.max(ready) + self.processing.unwrap_or_default())
+        })
     }
 }
 
@@ -87,21 +90,22 @@ fn readers(run: &Run) -> Vec<Vec<Reader<'_>>> {
     let (schedule, history) = (run.schedule(), run.history());
     let runs = |consumers: &[usize]| polling(schedule, history, consumers, Default::default());
     let mut all: Vec<Vec<Reader>> = history.partitions.iter().map(|_| Vec::new()).collect();
-    let mut add = |id: PartitionId, positions, runs: &[Interval], is_group| {
+    let mut add = |id: PartitionId, positions, runs: &[Interval], processing| {
         all.get_mut(usize::from(id.0))
             .into_iter()
-            .for_each(|own| own.push(Reader { positions, runs: runs.to_vec(), is_group }));
+            .for_each(|own| own.push(Reader { positions, runs: runs.to_vec(), processing }));
     };
     for (index, (spec, own)) in (0..).zip(schedule.consumers.iter().zip(&history.consumers)) {
         let (runs, is_alone) = (runs(&[index]), spec.group().is_none());
         own.positions
             .iter()
             .filter(|_| is_alone)
-            .for_each(|(id, series)| add(*id, series, &runs, false));
+            .for_each(|(id, series)| add(*id, series, &runs, None));
     }
     for ((id, _), own) in schedule.groups().zip(&history.groups) {
         let runs = runs(&Vec::from_iter(schedule.members(id).map(|(index, _)| index.into())));
-        own.partitions.iter().for_each(|it| add(it.partition, &it.position, &runs, true));
+        let processing = schedule.members(id).map(|(_, spec)| spec.config.process_time).min();
+        own.partitions.iter().for_each(|it| add(it.partition, &it.position, &runs, processing));
     }
     all
 }

@@ -102,6 +102,13 @@ fn an_earlier_stop_hides_no_late_reads() {
 }
 
 #[test]
+fn the_work_on_a_record_is_no_wait_for_it() {
+    let slow = "producer p rate=5/m\nconsumer c group.id=g process.time=8s\nrun 100s";
+    verdict(&on_three(slow)).begins("No acknowledged record was lost.");
+    verdict(&on_three(&slow.replace("5/m", "10/m"))).lacks("Reads were not interrupted");
+}
+
+#[test]
 fn records_with_acks_0_can_wait_on_their_way() {
     let cut = "producer p acks=0 rate=20/s\nconsumer c\nat 5s cut producer p -> broker 1 for 12s";
     verdict(&on_three(cut)).begins("Consumers waited up to 1").lacks("Reads were not interrupted");
