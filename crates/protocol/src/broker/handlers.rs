@@ -8,11 +8,12 @@ use super::{Broker, BrokerState, Timer};
 use crate::event::{Event, FactId, Work};
 use crate::io::Outbox;
 use crate::message::{
-    Connection, Envelope, FetchPartition, FetchPartitionResponse, FetchRequest, Message,
-    ProducePartition, ProduceRequest,
+    Connection, Envelope, FetchPartition, FetchPartitionResponse, FetchRequest, GroupCall,
+    GroupRequest, Message, ProducePartition, ProduceRequest, TransactionCall,
 };
 use crate::metadata::MetadataRecord;
 use crate::partition::Partition;
+use crate::program::MemberCall;
 use crate::time::{Micros, Time};
 use crate::types::{NodeId, PartitionId};
 use crate::wait::{Wait, WaitKind};
@@ -222,7 +223,10 @@ impl Broker {
                     handlers.write(answer.partition, at, writes)
                 })
             }
-            _ => self.waits_for_writers(&handlers, now, begun, message),
+            _ => match self.coordinators_write(message) {
+                Some((id, count)) => handlers.write(id, begun, self.writes_for(id, count)),
+                None => self.waits_for_writers(&handlers, now, begun, message),
+            },
         };
         self.handlers = Some(handlers);
         done
@@ -242,6 +246,20 @@ impl Broker {
             let writes = self.writes_for(produce.partition, produce.batch.count);
             handlers.write(produce.partition, at, writes)
         })
+    }
+
+    /// The internal partition to which this broker appends for a request as its coordinator, and
+    /// about how many records.
+    fn coordinators_write(&self, message: &Message) -> Option<(PartitionId, u32)> {
+        let (id, count) = match message {
+            Message::GroupRequest(request) => (request.group.partition?, records_of(request)),
+            Message::TransactionRequest(request) => match request.call {
+                TransactionCall::FindCoordinator | TransactionCall::Verify(_) => return None,
+                _ => (request.key.partition?, 1),
+            },
+            _ => return None,
+        };
+        (count > 0 && self.partition(id)?.is_leader()).then_some((id, count as u32))
     }
 
     /// When a thread is done that changes roles or an ISR: it has to wait until nobody writes
@@ -306,6 +324,19 @@ impl Broker {
             _ => WaitKind::SlowBroker,
         };
         Some(Wait::new(kind, self.id()).with(write.max(handling).0))
+    }
+}
+
+/// How many records a group's coordinator appends for a request, whatever the group's state is.
+fn records_of(request: &GroupRequest) -> usize {
+    match &request.call {
+        // With KIP-848, a member joins with epoch 0, and leaves with -1.
+        GroupCall::ConsumerGroupHeartbeat(..) => usize::from(request.generation <= 0),
+        GroupCall::OffsetCommit(offsets) | GroupCall::TxnOffsetCommit(offsets, ..) => offsets.len(),
+        GroupCall::Program(MemberCall::Commit(offsets, _)) => offsets.len(),
+        GroupCall::SyncGroup(assignment) => assignment.len().min(1),
+        GroupCall::Program(MemberCall::Sync(assignment)) => assignment.len().min(1),
+        _ => 0,
     }
 }
 

@@ -40,6 +40,54 @@ fn a_commit_is_stuck_even_if_it_never_fails() {
     }
 }
 
+/// The tone of the whole verdict. Its parts have theirs further in.
+const GREEN: &str = "\n  \"tone\": \"good\"";
+
+#[test]
+fn a_slow_disk_holds_up_both_coordinators() {
+    let group = "topic __consumer_offsets replicas=[4]
+        producer p rate=5/s\nconsumer c group.id=g commit=after";
+    let transactions = "topic __transaction_state replicas=[4,1,2]
+        producer p transactional.id=p rate=5/s\nconsumer c isolation.level=read_committed";
+    for clients in [group, transactions] {
+        let script = format!(
+            "brokers 1..4\ntopic t replicas=[1,2,3]\n{clients}
+            at 20s slow disk of broker 4 latency=4s for 24s\nrun 70s"
+        );
+        ask("why", &script).says(&["disk of broker 4"]).lacks("can't tell");
+        ask("run --json", &script).lacks(GREEN);
+        ask("run --json", &script.replace("=4s", "=5ms")).says(&[GREEN]);
+    }
+}
+
+#[test]
+fn no_fault_of_a_broker_is_harmless_to_those_who_need_it() {
+    let writer = "topic t replicas=[1,2,3]\nproducer p rate=2/s";
+    let member = format!("{writer}\ntopic __consumer_offsets replicas=[4]\nconsumer c group.id=g");
+    let late = "auto.offset.reset=earliest commit=never from 12s";
+    let roles = [
+        "topic t replicas=[4,1,2]\nproducer p acks=0 rate=2/s\nconsumer c".to_owned(),
+        "topic t replicas=[1,2,4]\nproducer p acks=1 rate=2/s\nconsumer c".to_owned(),
+        format!("{member} process.time=50ms"),
+        format!("{member} {late}"),
+        format!("{member} group.protocol=consumer {late}"),
+        format!("{writer} transactional.id=p\ntopic __transaction_state replicas=[4,1,2]"),
+    ];
+    let faults = [
+        "power-loss broker 4",
+        "pause broker 4",
+        "slow disk of broker 4 latency=15s",
+        "slow broker 4 by 10000",
+        "fill disk of broker 4",
+    ];
+    for role in &roles {
+        for fault in faults {
+            let script = format!("brokers 1..4\n{role}\nat 10s {fault}\nrun 45s");
+            ask("run --json", &script).says(&["\"verdict\""]).lacks(GREEN);
+        }
+    }
+}
+
 #[test]
 fn a_long_poll_is_no_stuck_commit() {
     let script = &with_minimum(
