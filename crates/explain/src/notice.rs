@@ -54,6 +54,8 @@ pub(crate) enum Notice {
     SharedLink,
     /// A broker checked large logs in no time.
     InstantRecovery { broker: NodeId },
+    /// A coordinator had a slow disk, which not all of its writes wait for.
+    SlowCoordinator { broker: NodeId },
 }
 
 impl Notice {
@@ -68,6 +70,7 @@ impl Notice {
             limits::old_pages(run, ledger),
             limits::shared_link(run, ledger),
             limits::instant_recovery(run),
+            limits::slow_coordinator(run),
         ];
         operations(run, ledger).into_iter().chain(more.into_iter().flatten()).collect()
     }
@@ -87,7 +90,13 @@ impl Notice {
 
     /// Whether it is about the model, and so no news of the run.
     pub(crate) fn is_limit(&self) -> bool {
-        matches!(self, Notice::OldPages | Notice::SharedLink | Notice::InstantRecovery { .. })
+        matches!(
+            self,
+            Notice::OldPages
+                | Notice::SharedLink
+                | Notice::InstantRecovery { .. }
+                | Notice::SlowCoordinator { .. }
+        )
     }
 
     pub(crate) fn clause(&self, lang: Lang) -> String {
@@ -130,6 +139,7 @@ impl Notice {
             Notice::SharedLink => t.shared_link.to_owned(),
             Notice::OldPages => t.old_pages.to_owned(),
             Notice::InstantRecovery { broker } => t.instant_recovery(&broker.to_string()),
+            Notice::SlowCoordinator { broker } => t.slow_coordinator(&broker.to_string()),
             Notice::Recovering { broker, until } => {
                 t.recovering(&broker.to_string(), &short_instant(*until))
             }

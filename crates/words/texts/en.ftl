@@ -2095,6 +2095,7 @@ cause-on-their-way =
 cause-shared-link = real requests can wait less: connections share a narrow link, and Highwater's sends one message at a time
 cause-old-pages = a real power loss would probably take fewer records: Linux flushes after about 30 s, and Highwater doesn't simulate that
 cause-instant-recovery = broker { $broker } checked its large logs in no time, and a real one would be back later: set log.recovery.rate
+cause-slow-coordinator = real waits can differ: only some of a coordinator's writes wait for the slow disk of broker { $broker } here
 cause-without-sizes = real records can take more or less room and time
 cause-without-timeouts = a real node can give up on a silent one sooner or later
 # $broker, $time

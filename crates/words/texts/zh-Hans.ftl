@@ -1425,6 +1425,7 @@ cause-on-their-way = 运行结束时，有 { $count } 条以 acks=0 发送的消
 cause-shared-link = 真实的请求可能等得更短：多个连接会分享窄链路，而 Highwater 的链路一次只发送一个请求或响应
 cause-old-pages = 真实的断电多半会丢失更少的消息：Linux 约 30 s 后会自行刷盘，而 Highwater 不模拟这一点
 cause-instant-recovery = broker { $broker } 瞬间就检查完了很大的日志，真实的 broker 会更晚恢复：请设置 log.recovery.rate
+cause-slow-coordinator = 真实的等待时间可能不同：这里协调器只有部分写入会等待 broker { $broker } 的慢磁盘
 cause-without-sizes = 真实消息占用的空间和时间可能不同
 cause-without-timeouts = 真实的节点可能更早或更晚放弃没有响应的一方
 cause-on-broker-at = broker { $broker }（{ $time }）

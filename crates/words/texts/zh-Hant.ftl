@@ -1425,6 +1425,7 @@ cause-on-their-way = 執行結束時，有 { $count } 筆以 acks=0 傳送的訊
 cause-shared-link = 真實的請求可能等得更短：多個連線會分享窄鏈路，而 Highwater 的鏈路一次只傳送一個請求或回應
 cause-old-pages = 真實的斷電多半會遺失更少的訊息：Linux 約 30 s 後會自行 flush，而 Highwater 不模擬這一點
 cause-instant-recovery = broker { $broker } 瞬間就檢查完了很大的日誌，真實的 broker 會更晚恢復：請設定 log.recovery.rate
+cause-slow-coordinator = 真實的等待時間可能不同：這裡協調器只有部分寫入會等待 broker { $broker } 的慢磁碟
 cause-without-sizes = 真實訊息占用的空間和時間可能不同
 cause-without-timeouts = 真實的節點可能更早或更晚放棄沒有回應的一方
 cause-on-broker-at = broker { $broker }（{ $time }）

@@ -10,6 +10,8 @@ use highwater_sim::{Action, Run, TraceEvent, WorldEvent};
 const WRITEBACK: Micros = Micros::from_secs(30);
 /// A real broker needs several seconds to check so many bytes after a crash.
 const LARGE_LOGS: u64 = 500_000_000;
+/// A transaction or a rebalance takes about four writes, which then add up to an outage.
+const SLOW_WRITE: Micros = Micros::from_millis(250);
 
 /// A power loss took lost records that a real machine would have written back by then.
 pub(super) fn old_pages(run: &Run, ledger: &Ledger) -> Option<Notice> {
@@ -67,4 +69,28 @@ pub(super) fn instant_recovery(run: &Run) -> Option<Notice> {
             && bytes(broker, time) >= LARGE_LOGS;
         is_it.then_some(Notice::InstantRecovery { broker })
     })
+}
+
+/// A broker with a slow disk was a coordinator. A real one also waits for the writes that no
+/// request asks for, and can write for several requests at once.
+pub(super) fn slow_coordinator(run: &Run) -> Option<Notice> {
+    let (schedule, history) = (run.schedule(), run.history());
+    let groups = history.groups.iter().map(|own| own.offsets_partition);
+    let used = groups.chain(history.transactions.iter().map(|own| own.partition)).flatten();
+    let terms = used.filter_map(|id| history.partition(id));
+    let terms = Vec::from_iter(terms.flat_map(|own| own.leaderships(history.now)));
+    let mut changes = history.actions.iter().filter_map(|&(time, index, _)| {
+        let Action::SlowDisk(broker, write) = schedule.actions[index as usize].action else {
+            return None;
+        };
+        Some((time, broker, write))
+    });
+    while let Some((from, broker, write)) = changes.next() {
+        let until = changes.clone().find(|it| it.1 == broker).map_or(history.now, |it| it.0);
+        let mut own = terms.iter().filter(|(_, leader)| *leader == Some(broker));
+        if write >= SLOW_WRITE && own.any(|((began, ended), _)| *began < until && from < *ended) {
+            return Some(Notice::SlowCoordinator { broker });
+        }
+    }
+    None
 }

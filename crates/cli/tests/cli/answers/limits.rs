@@ -76,3 +76,17 @@ fn a_setting_that_is_not_simulated_keeps_a_run_without_faults_from_green() {
     let script = "topic t cleanup.policy=compact\nproducer p rate=5/s\nrun 5s";
     ask("run --json", script).says(&["\"tone\": \"neutral\""]);
 }
+
+#[test]
+fn a_coordinators_slow_disk_is_named() {
+    let script = |broker, latency| {
+        format!(
+            "brokers 1..4\ntopic t replicas=[1,2]\ntopic __consumer_offsets replicas=[4]
+            producer p rate=5/s\nconsumer c group.id=g
+            at 10s slow disk of broker {broker} latency={latency} for 10s\nrun 30s"
+        )
+    };
+    verdict(&script(4, "400ms")).says(&["only some of a coordinator's writes"]);
+    verdict(&script(4, "20ms")).lacks("coordinator's writes");
+    verdict(&script(3, "400ms")).lacks("coordinator's writes");
+}
