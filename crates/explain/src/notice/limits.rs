@@ -78,7 +78,7 @@ pub(super) fn slow_coordinator(run: &Run) -> Option<Notice> {
     let groups = history.groups.iter().map(|own| own.offsets_partition);
     let used = groups.chain(history.transactions.iter().map(|own| own.partition)).flatten();
     let terms = used.filter_map(|id| history.partition(id));
-    let terms = Vec::from_iter(terms.flat_map(|own| own.leaderships(history.now)));
+    let terms = terms.flat_map(|own| own.leaderships(history.now));
     let mut changes = history.actions.iter().filter_map(|&(time, index, _)| {
         let Action::SlowDisk(broker, write) = schedule.actions[index as usize].action else {
             return None;
@@ -87,8 +87,8 @@ pub(super) fn slow_coordinator(run: &Run) -> Option<Notice> {
     });
     while let Some((from, broker, write)) = changes.next() {
         let until = changes.clone().find(|it| it.1 == broker).map_or(history.now, |it| it.0);
-        let mut own = terms.iter().filter(|(_, leader)| *leader == Some(broker));
-        if write >= SLOW_WRITE && own.any(|((began, ended), _)| *began < until && from < *ended) {
+        let mut own = terms.clone().filter(|(_, leader)| *leader == Some(broker));
+        if write >= SLOW_WRITE && own.any(|((began, ended), _)| began < until && from < ended) {
             return Some(Notice::SlowCoordinator { broker });
         }
     }
