@@ -76,6 +76,11 @@ pub fn owner_at(partition: &GroupPartition, time: Time) -> Option<u16> {
     partition.owners.iter().rfind(|(since, _)| *since <= time)?.1
 }
 
+/// Whether a partition stayed with its member for all of an interval.
+fn has_kept(partition: &GroupPartition, (from, to): Interval) -> bool {
+    partition.owners.iter().all(|(time, _)| *time <= from || to < *time)
+}
+
 struct Look<'a> {
     run: &'a Run,
     group: GroupId,
@@ -216,23 +221,34 @@ impl Look<'_> {
     ) -> Option<(u16, Time)> {
         let member = owner_at(own, ahead)?;
         let config = &self.run.schedule().consumers[usize::from(member)].config;
+        if config.commit != CommitMode::Automatic {
+            return None;
+        }
         let interval = config.auto_commit_interval_ms;
-        let next = |time: Time| own.position.reached(own.position.at(time)? + 1, time);
+        // When the member next finishes a record, in any partition that it has had since `ahead`.
+        let next = |after: &dyn Fn(&GroupPartition) -> Option<Time>| {
+            let all = self.history.partitions.iter();
+            let each = all.filter(|it| owner_at(it, ahead) == Some(member)).filter_map(|it| {
+                let from = after(it)?;
+                let read = it.position.reached(it.position.at(from)? + 1, from)?;
+                has_kept(it, (ahead, read)).then_some(read)
+            });
+            each.min()
+        };
         // A commit waits for the next poll. One in the background takes what that poll has stored.
+        let due = ahead.max(last_commit + interval);
         let (due, sent) = match config.commits_in_background {
             true => {
                 let stored = self.end_of_poll(own, config, ahead)?;
-                (ahead.max(last_commit + interval), next(stored + interval)?)
+                (due, next(&|_| Some(stored + interval))?)
             }
             false => (
-                self.end_of_poll(own, config, ahead.max(last_commit + interval))?,
-                next(self.end_of_poll(own, config, ahead + interval)?)?,
+                self.end_of_poll(own, config, due)?,
+                next(&|it| self.end_of_poll(it, config, ahead + interval))?,
             ),
         };
-        let reads_on = next(sent + DELAY * 2)?;
-        let has_kept = own.owners.iter().all(|(time, _)| *time <= ahead || reads_on < *time);
-        (config.commit == CommitMode::Automatic && has_kept && reads_on < until)
-            .then_some((member, due))
+        let reads_on = next(&|_| Some(sent + DELAY * 2))?;
+        (has_kept(own, (ahead, reads_on)) && reads_on < until).then_some((member, due))
     }
 
     /// When a member is done with all records of a partition that it can have in hand at `time`.

@@ -40,8 +40,20 @@ fn a_commit_is_stuck_even_if_it_never_fails() {
     }
 }
 
+#[test]
+fn a_commit_is_stuck_if_its_member_reads_on_in_other_partitions() {
+    let script = "brokers 1..4\ntopic t replicas=[[1,2,3],[1,2,3],[1,2,3]]
+        topic __consumer_offsets replicas=[4]\nproducer p rate=6/m
+        consumer c group.id=g process.time=20ms auto.offset.reset=earliest\nrun 100s\n";
+    ask("why", script).lacks("No commit");
+    let cut = format!("{script}at 40s cut consumer c <-> broker 4 for 22s");
+    ask("why", &cut).says(&["No commit of group g got through"]);
+}
+
 /// The tone of the whole verdict. Its parts have theirs further in.
 const GREEN: &str = "\n  \"tone\": \"good\"";
+/// A remark on the model alone gives this tone, without any harm.
+const NEUTRAL: &str = "\n  \"tone\": \"neutral\"";
 
 #[test]
 fn a_slow_disk_holds_up_both_coordinators() {
@@ -55,7 +67,7 @@ fn a_slow_disk_holds_up_both_coordinators() {
             at 20s slow disk of broker 4 latency=4s for 24s\nrun 70s"
         );
         ask("why", &script).says(&["disk of broker 4"]).lacks("can't tell");
-        ask("run --json", &script).lacks(GREEN);
+        ask("run --json", &script).lacks(GREEN).lacks(NEUTRAL);
         ask("run --json", &script.replace("=4s", "=5ms")).says(&[GREEN]);
     }
 }
@@ -83,7 +95,12 @@ fn no_fault_of_a_broker_is_harmless_to_those_who_need_it() {
     for role in &roles {
         for fault in faults {
             let script = format!("brokers 1..4\n{role}\nat 10s {fault}\nrun 45s");
-            ask("run --json", &script).says(&["\"verdict\""]).lacks(GREEN);
+            let answer = ask("run --json", &script);
+            answer.says(&["\"verdict\""]).lacks(GREEN);
+            // A coordinator's slow disk always gets a remark.
+            if role.contains("topic __") {
+                answer.lacks(NEUTRAL);
+            }
         }
     }
 }
