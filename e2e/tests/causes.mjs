@@ -24,7 +24,7 @@ test("the editor marks each fault, and the steps to a loss are on the time axis"
     ["at 10s pause brokers 2..3 for 3s", "cause"],
     ["at 12s crash broker 1", "cause"],
   ]);
-  await use(page, `${ui.pin}[title*="Broker 1 crashed at 12 s"]`).click();
+  await use(page, `${ui.pin}[title*="Broker 1 crashed"]`).click();
   await page.waitForSelector(`${by("time")}[data-time-us="12000000"]`);
   const pinned = await page.locator(ui.pin).evaluateAll((pins) => pins.flatMap((pin) => pin.title.split("\n")));
   await use(page, ui.explainWorst).click();
@@ -41,12 +41,19 @@ test("an outage's story stands beside the picture, and follows the clock", async
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
   const steps = page.locator(`${by("story")} li`);
-  await steps.filter({ hasText: "broker.session.timeout.ms" }).waitFor();
+  await page.locator(`${by("story")} ${by("reason")}`, { hasText: "request.timeout.ms (30 s)" }).waitFor();
   await page.locator(by("phase")).nth(1).waitFor();
-  for (const hasText of ["broker.session.timeout.ms", "request.timeout.ms"]) {
+  for (const hasText of ["the session of broker 1", "the former leader"]) {
     await find.buttonOf(steps.filter({ hasText })).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
     await page.waitForSelector(".f-chain", { state: "attached" });
   }
   assert.equal(await page.locator(by("phase")).count(), 2);
+});
+
+test("after a normal failover the verdict says to change nothing", async ({ page, url }) => {
+  await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s crash broker 1\nrun 25s\n"));
+  await page.locator(by("change-nothing"), { hasText: "normal failover" }).waitFor();
+  await use(page, ui.advise).click();
+  await page.locator(by("first-advice"), { hasText: "change nothing" }).waitFor();
 });

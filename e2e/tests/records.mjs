@@ -22,7 +22,7 @@ test("lost records are listed, and lead to when and why they were lost", async (
   assert.ok(counts.length < lost.length, "records with the same fate are in one row");
   const first = rows(page).first();
   assert.equal(await first.getAttribute("data-first"), String(lost[0].first));
-  assert.match(await first.textContent(), /lost when broker \d became leader without a copy at/);
+  assert.match(await first.textContent(), /Broker \d became leader without \d+ records/);
   await first.click();
   await page.waitForSelector(`${by("time")}[data-time-us="${lost[0].lost_at.time_us}"]`);
   const why = await page.textContent(by("why"));

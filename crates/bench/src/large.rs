@@ -3,6 +3,7 @@
 
 use crate::{Row, report_ratio, tell, timed};
 use highwater_explain::Verdict;
+use highwater_explain::message::Sentences;
 use highwater_report::Report;
 use highwater_scenario::{Lang, compile};
 use highwater_sim::{Recording, Run};
@@ -91,7 +92,8 @@ fn answer(script: &str, has_trials: bool) -> (Duration, Result<String, String>) 
         let report = Report::new(&plan, &run, &verdict);
         let did =
             format!("{} events, {} MB by its estimate", report.events, run.bytes() / 1_000_000);
-        if report.cut_short || verdict.writer().untried().is_some() { Err(did) } else { Ok(did) }
+        let is_unproved = Sentences::new(&run, Lang::En).untried(verdict.causes()).is_some();
+        if report.cut_short || is_unproved { Err(did) } else { Ok(did) }
     })
 }
 

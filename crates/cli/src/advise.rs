@@ -18,9 +18,6 @@ use highwater_trials::pool;
 use highwater_words::texts;
 use std::io::{self, Write};
 
-/// The short answer has at most this many lines.
-const LINES_MAX: usize = 20;
-
 /// Runs a script, then with other settings against each harm of it. Yes, whatever is found.
 pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     let read = if options.faults.is_some() { source::read_for_search } else { source::read };
@@ -30,7 +27,8 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
         return against_failures(&scope, &source, out);
     }
     let Ran { plan, run } = ran(&source, options.seed, Recording::History, Checks::Rest)?;
-    let mut advisor = Advisor::new(&source.text, &plan, &run);
+    let verdict = crate::run::verdict(&plan, &run, lang);
+    let mut advisor = Advisor::of(&source.text, &plan, &verdict);
     let stage = Stage::new(texts(lang).progress.advising, advisor.progress().1 as u64);
     while advisor.advance(SLICE) == Work::More {
         stage.set(advisor.progress().0 as u64);
@@ -48,28 +46,23 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
         json::write(&AdviceReport::new(&quoted, &writer), out)?;
         return Ok(true);
     }
-    if advice.is_empty() {
-        nothing_to_try(&Verdict::of(&plan, &run, lang), lang, out)?;
+    let summary = advisor.summary(&writer);
+    if summary.is_empty() {
+        nothing_to_try(&verdict, lang, out)?;
         return Ok(true);
     }
     let shown = grouped(advice);
-    let in_full = |(index, others): &(usize, usize)| writer.advice_for(&advice[*index], *others);
-    let sections = match options.all {
-        true => shown.iter().map(in_full).collect(),
-        false => writer.summary(advice, LINES_MAX - 1),
-    };
-    for (place, section) in sections.iter().enumerate() {
-        if place > 0 && options.all {
-            writeln!(out)?;
-        }
-        for (i, line) in section.iter().enumerate() {
-            writeln!(out, "{}{line}", if i == 0 { "" } else { "  " })?;
-        }
-    }
-    if !options.all {
+    if options.all && !shown.is_empty() {
+        let in_full = |(index, others): &(usize, usize)| {
+            writer.advice_for(&advice[*index], *others).join("\n  ")
+        };
+        writeln!(out, "{}", Vec::from_iter(shown.iter().map(in_full)).join("\n\n"))?;
+    } else {
         let seed = options.seed.map_or(String::new(), |seed| format!(" --seed {seed}"));
         let command = format!("highwater advise --all{seed} {}", source.argument());
-        writeln!(out, "{}", texts(lang).advice.see_all(&command))?;
+        writeln!(out, "{}\n", verdict.in_short().join("\n"))?;
+        summary.iter().try_for_each(|piece| writeln!(out, "  {piece}"))?;
+        writeln!(out, "\n{}", texts(lang).advice.see_all(&command))?;
     }
     if options.scripts {
         // Pipelines cut the last script out, from its heading to the end. So all prose comes before

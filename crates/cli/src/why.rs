@@ -3,21 +3,21 @@
 use crate::paint::Paint;
 use crate::{Answer, arguments, json, odds, render, run, source};
 use highwater_explain::Verdict;
+use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work};
 use highwater_explain::message::Sentences;
-use highwater_explain::message::causes::Story;
 use highwater_explain::message::figures::short_instant;
 use highwater_explain::message::why::value;
 use highwater_explain::why::{Group, Reference, Subject, concerns};
 use highwater_report::FullWhyReport;
-use highwater_scenario::Lang;
+use highwater_scenario::{Lang, Plan};
 use highwater_sim::Recording;
 use std::io::{self, Write};
 
-/// After so many steps, further harms are only named.
-const STEPS_MAX: usize = 36;
+/// The trials for the first advice get about so many events. `advise` has no limit.
+const ADVICE_EVENTS_MAX: u64 = 10_000_000;
 
-/// Runs the script and explains what happened: each harm in a few steps, every event by time, or
-/// what lies nearest to an instant.
+/// Runs the script and explains what happened: its story, every event by time, or what
+/// lies nearest to an instant.
 pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     if options.odds {
@@ -39,10 +39,12 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
             let known = incident.account(lang).report.verdict.join("\n  ");
             writeln!(out, "{known}\n\n{}", highwater_words::story(lang).replay)?;
         }
+        in_short(&verdict, out)?;
         // Trials of a replay prove nothing about the real cluster.
-        let mut footnotes = if logs.is_some() { Vec::new() } else { verdict.writer().footnotes() };
-        footnotes.push(highwater_words::texts(lang).cause.see_all(&command));
-        in_short(&verdict, &footnotes, out)?;
+        let advice = logs.is_none().then(|| first_advice(&source.text, &plan, &verdict, lang));
+        advice.flatten().iter().try_for_each(|advice| writeln!(out, "\n{advice}"))?;
+        let see_all = highwater_words::texts(lang).cause.see_all(&command);
+        writeln!(out, "\n{}", Paint::of_stdout().dim(&see_all))?;
         return Ok(true);
     }
     let why = verdict.why();
@@ -66,35 +68,41 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
     if subjects.is_empty() {
         writeln!(out, "{}", sentences.nothing())?;
     }
+    if options.at.is_none()
+        && partition.is_none()
+        && let Some(bystanders) = verdict.writer().bystanders(verdict.story())
+        && crate::incident::read_if_logs(&options.file, lang)?.is_none()
+    {
+        writeln!(out, "\n{}", paint.dim(&bystanders))?;
+    }
     Ok(true)
 }
 
-/// The story of each harm, with the time of each step.
-fn in_short(verdict: &Verdict, footnotes: &[String], out: &mut impl Write) -> io::Result<()> {
-    let (writer, paint) = (verdict.writer(), Paint::of_stdout());
-    let mut stories: Vec<Story> = writer.stories();
-
-    if stories.is_empty() {
-        let mut lines = verdict.lines().into_iter();
-        let title = lines.next().unwrap_or_default();
-        stories.push(Story { kind: None, title, steps: Vec::new(), notes: lines.collect() });
+/// The two lines, the steps with their times, and what else a reader must know.
+fn in_short(verdict: &Verdict, out: &mut impl Write) -> io::Result<()> {
+    let (story, paint) = (verdict.story(), Paint::of_stdout());
+    writeln!(out, "{}\n{}", paint.bold(&story.headline), story.reason)?;
+    let width = story.steps.iter().map(|step| step.time().chars().count()).max().unwrap_or(0);
+    let steps = story
+        .steps
+        .iter()
+        .map(|step| format!("  {}  {}", paint.dim(&format!("{:width$}", step.time())), step.text));
+    for block in [Vec::from_iter(steps), verdict.ending()].iter().filter(|own| !own.is_empty()) {
+        writeln!(out, "\n{}", block.join("\n"))?;
     }
+    Ok(())
+}
 
-    let mut told = 0;
-    for story in &mut stories {
-        if told > STEPS_MAX {
-            (story.steps, story.notes) = Default::default();
-        }
-        told += story.steps.len();
-        writeln!(out, "{}", paint.bold(&story.title))?;
-        let width = story.steps.iter().map(|step| step.time().chars().count()).max().unwrap_or(0);
-        for step in &story.steps {
-            writeln!(out, "  {}  {}", paint.dim(&format!("{:width$}", step.time())), step.text)?;
-        }
-        story.notes.iter().try_for_each(|note| writeln!(out, "  {note}"))?;
-        writeln!(out)?;
+/// `None` if there is nothing to advise on, or if the run is too long to try it here.
+fn first_advice(text: &str, plan: &Plan, verdict: &Verdict, lang: Lang) -> Option<String> {
+    let run = verdict.why().run();
+    let mut advisor = Advisor::of(text, plan, verdict);
+    let mut slices = 0..ADVICE_EVENTS_MAX / run::SLICE;
+    while !advisor.knows_first() && advisor.advance(run::SLICE) == Work::More {
+        slices.next()?;
     }
-    footnotes.iter().try_for_each(|note| writeln!(out, "{}", paint.dim(note)))
+    let writer = AdviceWriter { schedule: &plan.schedule, history: run.history(), lang };
+    advisor.summary(&writer).into_iter().next()
 }
 
 fn write(

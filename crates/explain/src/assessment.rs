@@ -3,6 +3,7 @@
 mod borrowed;
 mod delivery;
 mod groups;
+pub(crate) mod scope;
 
 pub(crate) use borrowed::borrowed;
 
@@ -13,7 +14,7 @@ use crate::standing::Standing;
 use crate::unfinished::Unfinished;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::{Acks, Micros, PartitionId, Time};
-use highwater_scenario::{Lang, Names};
+use highwater_scenario::Names;
 use highwater_sim::ledger::harms::{Harm, Kind, Rank};
 use highwater_sim::ledger::{Answer, DELAY, Ledger, Outages, total};
 use highwater_sim::{Action, ActionKind, ActionTarget, Run, Series};
@@ -56,6 +57,7 @@ pub struct Assessment {
     is_doubtful: bool,
     pub unfinished: Option<Unfinished>,
     pub(crate) notices: Vec<Notice>,
+    pub(crate) scope: scope::Scope,
 }
 
 impl Assessment {
@@ -85,6 +87,7 @@ impl Assessment {
             notices.splice(after_harms..after_harms, late::find(run, ledger));
         }
         Assessment {
+            scope: scope::Scope::new(run, ledger, &harms, statements[0].kind()),
             harms,
             statements,
             has_records,
@@ -104,16 +107,6 @@ impl Assessment {
     /// The notice that is the worst news, if nothing else went wrong.
     pub(crate) fn leading_notice(&self) -> Option<&Notice> {
         self.notices.first().filter(|it| !it.is_limit() && !self.headline().tone().is_harmful())
-    }
-
-    /// The first line of the verdict: the worst news, and what became of the data.
-    #[doc(hidden)]
-    pub fn first_line(&self, lang: Lang) -> String {
-        let sentence = self.headline().sentence(lang);
-        match self.leading_notice() {
-            Some(notice) => crate::message::join(&headline::notice(notice, lang), &sentence),
-            None => sentence,
-        }
     }
 
     /// The worst statement.

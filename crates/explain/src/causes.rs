@@ -1,11 +1,10 @@
 //! Internal, and no part of the released interface: the causes of a run's harms, found by running
-//! its schedule again with fewer faults, with other settings and with other seeds.
-
-mod settings;
+//! its schedule again with fewer faults, with fixes of Kafka and with other seeds.
 
 use crate::assessment::Assessment;
 use crate::harms;
 use crate::headline::Totals;
+use crate::why::Bug;
 use highwater_scenario::Plan;
 use highwater_sim::Run;
 use highwater_sim::ledger::harms::Harm;
@@ -20,7 +19,6 @@ use std::rc::Rc;
 
 pub use highwater_sim::ledger::harms::Kind;
 pub use highwater_trials::causes::{Cause, Faults, Piece};
-pub use settings::{Suspect, TestedSetting};
 
 /// The worst harm is tried with so many further seeds, and with `SEEDS` in all if they differ.
 const FIRST_SEEDS: u64 = 2;
@@ -38,11 +36,12 @@ pub struct Causes {
     pub found: Found,
     /// The longest outages of those harms, ascending.
     pub outages: Vec<(Outage, Vec<Phase>)>,
-    pub settings: Vec<TestedSetting>,
+    /// If replicas have diverged: the bug whose fix, with all earlier ones, prevents that.
+    pub bug: Option<Bug>,
     /// If the worst harm depends on the seed.
     pub chance: Option<Chance>,
-    /// Whether the budget ran out among the settings or the seeds.
-    pub lacks_settings: bool,
+    /// Whether the budget ran out among the seeds.
+    pub lacks_seeds: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -101,9 +100,7 @@ impl Inquiry {
     pub async fn causes(self) -> Causes {
         let Inquiry { mut runner, harms, replay } = self;
         let Some(worst) = harms.first() else { return Causes::default() };
-        let first =
-            [first_trials(&runner), settings::trials(&runner, worst), first_seeds(&runner, worst)];
-        runner.run_ahead(&first.concat());
+        runner.run_ahead(&[first_trials(&runner), first_seeds(&runner, worst)].concat());
         let found = find(&mut runner, &harms).await;
         let mut causes = Causes {
             found,
@@ -111,10 +108,12 @@ impl Inquiry {
             faults: runner.faults().to_vec(),
             ..Causes::default()
         };
-        let is_done = settings::test(&mut runner, &harms, &mut causes.settings).await.is_some();
-        match chance(&mut runner, worst).await.filter(|_| is_done) {
+        if amount(&harms, Kind::Diverged) > 0 {
+            causes.bug = diverging_bug(&mut runner).await;
+        }
+        match chance(&mut runner, worst).await {
             Some(chance) => causes.chance = chance,
-            None => causes.lacks_settings = true,
+            None => causes.lacks_seeds = true,
         }
         causes
     }
@@ -128,8 +127,23 @@ pub(crate) fn longest_outages(harm: &Harm) -> Vec<Outage> {
     all
 }
 
-fn amount(harms: &[Harm], kind: Kind) -> u64 {
+pub(crate) fn amount(harms: &[Harm], kind: Kind) -> u64 {
     harms.iter().find(|harm| harm.kind == kind).map_or(0, Harm::amount)
+}
+
+/// Turns the fixes on in the order of their releases. A later one can hide the bug too.
+async fn diverging_bug(runner: &mut Runner) -> Option<Bug> {
+    let mut features = runner.schedule().features;
+    for bug in Bug::DIVERGING {
+        if !bug.is_fixed_in(features) {
+            bug.fix_in(&mut features);
+            let trial = runner.changed(&|schedule| schedule.features = features);
+            if amount(&runner.harms(&trial).await?, Kind::Diverged) == 0 {
+                return Some(bug);
+            }
+        }
+    }
+    None
 }
 
 fn later_seed(runner: &Runner, step: u64, question: Question) -> Trial {
@@ -193,11 +207,6 @@ impl Causes {
         let mut lines: Vec<u32> = faults.iter().filter_map(|it| self.faults[*it].line).collect();
         highwater_protocol::order::sort(&mut lines);
         lines
-    }
-
-    /// Whether a trial showed that a harm doesn't depend on this.
-    pub(crate) fn refutes(&self, kind: Kind, is_it: impl Fn(&Suspect) -> bool) -> bool {
-        self.settings.iter().any(|it| it.kind == kind && is_it(&it.suspect) && !it.is_cause())
     }
 
     /// The line of each fault whose role is known. One that only changes a sliver has none.

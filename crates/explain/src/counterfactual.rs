@@ -1,15 +1,13 @@
 //! What if: which single change of a setting or of the cluster would have helped, found by running
 //! the same schedule with it, from the same seed; and what it would have cost.
 //!
-//! [`Advisor`] works in slices: a page can go on with it between two frames. The order of what it
-//! tries depends on the script alone. Where no single change helps, it tries pairs. A change that
-//! helps is tried with further seeds.
+//! [`Advisor`] works in slices: a page can go on with it between two frames. It tries the remedies
+//! that the table has for the roots of the harms, in their order. Where no single change helps, it
+//! tries pairs. A change that helps is tried with further seeds.
 
 mod advisor;
-mod blame;
-mod candidates;
 mod change;
-mod delivery;
+mod conduct;
 mod effect;
 mod figures;
 mod groups;
@@ -18,8 +16,9 @@ mod merit;
 pub(crate) mod pace;
 mod peers;
 mod price;
+mod proof;
 mod racks;
-mod records;
+mod remedies;
 mod settings;
 mod shape;
 mod storage;
@@ -30,16 +29,18 @@ mod writer;
 pub use advisor::{Advisor, Work};
 pub use change::{Burden, Change, Owner};
 pub use figures::{Figures, GroupFigures, PartitionFigures, ProducerFigures};
-#[doc(hidden)]
-pub use measures::Measure;
 pub use price::{GroupPrice, Price};
 pub use writer::AdviceWriter;
+#[doc(hidden)]
+pub use {
+    measures::Measure,
+    proof::{ProvedSetting, proved_settings},
+};
 
 pub(crate) use settings::value;
 
 use highwater_protocol::order;
 use highwater_sim::ledger::harms::Kind;
-use std::cmp::Reverse;
 
 /// A problem in a run, such as lost records or a partition without a leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -91,6 +92,31 @@ pub enum HarmKind {
     /// Throttled replicas lack records at the end. It is the harm of the first such partition.
     #[doc(hidden)]
     Throttled,
+    // The others are the ledger's kinds of the same names.
+    #[doc(hidden)]
+    Diverged,
+    #[doc(hidden)]
+    Missed,
+    #[doc(hidden)]
+    NeverRead,
+    #[doc(hidden)]
+    MemberFailed,
+    #[doc(hidden)]
+    ProducerFailed,
+    #[doc(hidden)]
+    ProcessedOutOfOrder,
+    #[doc(hidden)]
+    ReadAborted,
+    #[doc(hidden)]
+    OffsetWentBack,
+    #[doc(hidden)]
+    OffsetBeyondEnd,
+    #[doc(hidden)]
+    ReadAndGone,
+    #[doc(hidden)]
+    ProcessedAndGone,
+    #[doc(hidden)]
+    Unfinished,
 }
 
 impl HarmKind {
@@ -101,45 +127,76 @@ impl HarmKind {
     }
 
     pub fn is_of_group(self) -> bool {
-        use HarmKind::{Behind, CommitsStuck, Idle, Repeated, Skipped, Unwritten, WrittenAgain};
+        use HarmKind::*;
         matches!(self, Skipped | Repeated | Idle | CommitsStuck | Unwritten | WrittenAgain | Behind)
+            || matches!(self, NeverRead | MemberFailed | ProcessedOutOfOrder | ProcessedAndGone)
+            || matches!(self, OffsetWentBack | OffsetBeyondEnd)
     }
 
-    /// The advice against a kind of harm; `None` if no change is known to help.
-    fn against(kind: Kind) -> Option<HarmKind> {
-        Some(match kind {
+    /// Internal: the advice against a kind of the ledger's.
+    #[doc(hidden)]
+    pub fn against(kind: Kind) -> HarmKind {
+        match kind {
+            Kind::Writes | Kind::Slow => HarmKind::Waited,
+            Kind::Reads => HarmKind::Unread,
+            Kind::Repeated | Kind::Loop => HarmKind::Repeated,
+            Kind::Exposed | Kind::Hanging => HarmKind::Misdecided,
             Kind::Lost => HarmKind::Lost,
             Kind::Duplicated => HarmKind::Duplicated,
-            Kind::Failed | Kind::ProducerFailed => HarmKind::Failed,
+            Kind::Failed => HarmKind::Failed,
             Kind::Aborted => HarmKind::Aborted,
-            Kind::Writes | Kind::Slow => HarmKind::Waited,
             Kind::Leaderless => HarmKind::Leaderless,
             Kind::AtRisk => HarmKind::AtRisk,
-            Kind::Reads => HarmKind::Unread,
             Kind::Skipped => HarmKind::Skipped,
-            Kind::Repeated | Kind::Loop => HarmKind::Repeated,
-            Kind::Idle | Kind::NeverRead | Kind::MemberFailed => HarmKind::Idle,
+            Kind::Idle => HarmKind::Idle,
             Kind::CommitsStuck => HarmKind::CommitsStuck,
-            Kind::Reordered | Kind::ProcessedOutOfOrder => HarmKind::Reordered,
-            Kind::Exposed | Kind::Hanging => HarmKind::Misdecided,
+            Kind::Reordered => HarmKind::Reordered,
             Kind::Unwritten => HarmKind::Unwritten,
             Kind::WrittenAgain => HarmKind::WrittenAgain,
             Kind::Behind => HarmKind::Behind,
-            Kind::Diverged
-            | Kind::Missed
-            | Kind::ReadAborted
-            | Kind::OffsetWentBack
-            | Kind::OffsetBeyondEnd
-            | Kind::ReadAndGone
-            | Kind::ProcessedAndGone
-            | Kind::Unfinished => return None,
-        })
+            Kind::Diverged => HarmKind::Diverged,
+            Kind::Missed => HarmKind::Missed,
+            Kind::NeverRead => HarmKind::NeverRead,
+            Kind::MemberFailed => HarmKind::MemberFailed,
+            Kind::ProducerFailed => HarmKind::ProducerFailed,
+            Kind::ProcessedOutOfOrder => HarmKind::ProcessedOutOfOrder,
+            Kind::ReadAborted => HarmKind::ReadAborted,
+            Kind::OffsetWentBack => HarmKind::OffsetWentBack,
+            Kind::OffsetBeyondEnd => HarmKind::OffsetBeyondEnd,
+            Kind::ReadAndGone => HarmKind::ReadAndGone,
+            Kind::ProcessedAndGone => HarmKind::ProcessedAndGone,
+            Kind::Unfinished => HarmKind::Unfinished,
+        }
+    }
+
+    /// The ledger's kind, for one of those that have its name.
+    fn in_ledger(self) -> Option<Kind> {
+        use Kind::*;
+        let own = [
+            Diverged,
+            Missed,
+            NeverRead,
+            MemberFailed,
+            ProducerFailed,
+            ProcessedOutOfOrder,
+            ReadAborted,
+            OffsetWentBack,
+            OffsetBeyondEnd,
+            ReadAndGone,
+            ProcessedAndGone,
+            Unfinished,
+        ];
+        own.into_iter().find(|kind| HarmKind::against(*kind) == self)
     }
 
     /// Whether it is about what became of records, not about getting them in or out.
     fn is_of_data(self) -> bool {
+        use HarmKind::{Aborted, Failed, NeverRead, ProducerFailed, Throttled, Unfinished};
         !self.is_time()
-            && !matches!(self, HarmKind::Failed | HarmKind::Aborted | HarmKind::Throttled)
+            && !matches!(
+                self,
+                Failed | Aborted | Throttled | Unfinished | NeverRead | ProducerFailed
+            )
     }
 }
 
@@ -188,45 +245,24 @@ impl Advice {
         self.singles.iter().chain(&self.pairs).filter(|trial| trial.helps == Helps::Fully)
     }
 
-    /// The single changes in the order to list them: those that remove most harm first, those that
-    /// weaken durability last.
+    /// The single changes in the order to list them: those that help first, in the order of their
+    /// remedies, and those that weaken durability last.
     pub fn ranked(&self) -> impl Iterator<Item = &Trial> {
         let mut all: Vec<&Trial> = self.singles.iter().collect();
-        order::sort_by_key(&mut all, |trial| {
-            let cures = trial.cures(self);
-            let ends = Reverse(if cures { trial.ends(self) } else { 0 });
-            let left = trial.figures.as_ref().filter(|_| !cures && trial.helps == Helps::Partly);
-            let tenths = left.map(|it| it.left(self.harm, &self.before) * 10 / self.amount.max(1));
-            let is_upgrade = trial.changes == [Change::Measure(Measure::Upgrade)];
-            let worth = (
-                !cures,
-                cures && (is_upgrade || trial.burden == Burden::Timing),
-                ends,
-                trial.helps,
-                tenths,
-            );
-            (trial.weakens_durability, worth, trial.figures.is_none(), trial.size(), trial.burden)
+        order::sort_by_key(&mut all, |own| {
+            (own.weakens_durability, own.helps == Helps::Not, own.figures.is_none())
         });
         all.into_iter()
     }
 
-    /// The single change to recommend. It cures the harm, weakens no durability, loses no other
-    /// records and doesn't depend on this run's timing. Of several, it ends most other harms, then
-    /// has the least burden, then the lowest price in records, then in time without a leader.
+    /// The single change to recommend: the first that cures the harm, weakens no durability, loses
+    /// no other records and doesn't depend on this run's timing.
     pub fn fix(&self) -> Option<&Trial> {
-        let good = |trial: &&Trial| {
-            trial.cures(self) && !trial.weakens_durability && trial.burden != Burden::Timing
-        };
-        let priced = self.singles.iter().filter(good).filter_map(|trial| {
-            let price = trial.price(self)?;
-            (price.lost == 0).then_some((trial, price))
-        });
-        let best = priced.min_by_key(|(trial, price)| {
-            let repeated = trial.group_price(self).repeated;
-            let worth = (Reverse(trial.ends(self)), trial.helps, trial.size(), trial.burden);
-            (worth, price.failed + price.duplicated, repeated, price.leaderless)
-        });
-        best.map(|(trial, _)| trial)
+        self.singles.iter().find(|trial| self.is_fixed_by(trial))
+    }
+
+    fn is_fixed_by(&self, trial: &Trial) -> bool {
+        trial.cures(self) && !trial.weakens_durability && trial.burden != Burden::Timing
     }
 }
 

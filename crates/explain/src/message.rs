@@ -2,8 +2,6 @@
 
 pub mod actions;
 mod cause;
-#[doc(hidden)]
-pub mod causes;
 mod changes;
 pub mod errors;
 pub mod facts;
@@ -14,6 +12,9 @@ pub mod headline;
 mod names;
 pub mod rolling;
 mod roster;
+mod scope;
+#[doc(hidden)]
+pub mod story;
 mod transactions;
 pub mod verdict;
 mod waits;
@@ -39,7 +40,7 @@ pub fn join(first: &str, second: &str) -> String {
 }
 
 /// A sentence that begins with a capital letter, where its language has them.
-fn capital(sentence: String) -> String {
+pub(crate) fn capital(sentence: String) -> String {
     let is_chinese = || sentence.contains(highwater_words::is_ideograph);
     match sentence.chars().next() {
         Some(first)

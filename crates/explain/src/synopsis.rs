@@ -2,7 +2,8 @@
 
 use crate::assessment::{Assessment, Part};
 use crate::headline::Tone;
-use crate::message::headline::sentence;
+use crate::message::Sentences;
+use crate::message::story::StoryWriter;
 use crate::message::why::value;
 use crate::why::Why;
 use highwater_protocol::PartitionId;
@@ -17,7 +18,7 @@ pub struct Synopsis {
     pub title: String,
     /// `Kafka 4.3`.
     pub release: String,
-    /// The verdict's first sentence, then the worst of each other part that was not well.
+    /// The verdict's first two lines, then the worst of each other part that was not well.
     pub verdict: Vec<(String, Tone)>,
     /// Those that decide every run, then those that the reason names, then the script's others.
     pub settings: Vec<String>,
@@ -37,7 +38,11 @@ impl Synopsis {
         let others = others.filter_map(|part| assessment.about(part).next());
         let others = others.filter(|statement| statement.tone().is_harmful());
         let mut verdict = vec![(assessment.first_line(lang), assessment.tone())];
-        verdict.extend(others.map(|statement| (sentence(statement, lang), statement.tone())));
+        if assessment.tone().is_harmful() {
+            let sentences = Sentences::new(why.run(), lang);
+            verdict.push((StoryWriter::new(why, &sentences, assessment).reason(), Tone::Neutral));
+        }
+        verdict.extend(others.map(|own| (assessment.sentence(own, lang), own.tone())));
 
         let (mut settings, written) = (basics(why.run(), partition), written(text, plan));
         let basic = settings.len();

@@ -2,18 +2,16 @@
 //! why, what is left open, and why expectations failed.
 
 use crate::assessment::{Assessment, Part};
-use crate::causes::{Causes, Faults, Inquiry, Kind};
+use crate::causes::{Causes, Inquiry, Kind};
 use crate::headline::{Headline, Totals};
-use crate::message::causes::CauseWriter;
+use crate::message::story::{Story, StoryWriter};
 use crate::message::{Sentences, headline};
 use crate::why::{self, Explanation, What, Why};
-use highwater_protocol::ErrorCode;
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Plan, Subject};
 use highwater_sim::Outcome;
 use highwater_sim::Run;
-use highwater_sim::ledger::Answer;
 use highwater_sim::ledger::Ledger;
 use highwater_sim::pause::at_once;
 use std::cell::OnceCell;
@@ -32,6 +30,7 @@ pub struct Verdict<'a> {
     plan: Option<&'a Plan>,
     /// Found when they are first needed.
     causes: OnceCell<Arc<Causes>>,
+    story: OnceCell<Story>,
 }
 
 impl<'a> Verdict<'a> {
@@ -41,7 +40,8 @@ impl<'a> Verdict<'a> {
         let assessment = Assessment::new(run, &Totals::of(&outcome), &ledger);
         let (headline, why) = (assessment.headline().clone(), Why::with(run, &ledger));
         let (sentences, causes) = (Sentences::new(run, lang), OnceCell::new());
-        Verdict { headline, assessment, run, ledger, outcome, why, sentences, plan: None, causes }
+        let (plan, story) = (None, OnceCell::new());
+        Verdict { headline, assessment, run, ledger, outcome, why, sentences, plan, causes, story }
     }
 
     /// The same for a run of `plan`: each line of its script is a fault.
@@ -78,49 +78,62 @@ impl<'a> Verdict<'a> {
     }
 
     #[doc(hidden)]
-    pub fn writer(&self) -> CauseWriter<'_> {
-        let Verdict { why, ledger, sentences, assessment, .. } = self;
-        CauseWriter { causes: self.causes(), why, ledger, sentences, assessment }
+    pub fn writer(&self) -> StoryWriter<'_> {
+        StoryWriter::new(self.why(), &self.sentences, &self.assessment)
     }
 
-    /// The worst that happened, its causes in order of time, the rest about data, writes and reads,
-    /// and the remarks. One or two sentences each.
-    pub fn lines(&self) -> Vec<String> {
-        let (lang, assessment) = (self.sentences.lang(), &self.assessment);
-        let mut lines = Lines { writer: self.writer(), all: Vec::new(), named: Faults::new() };
-        lines.all.push(assessment.first_line(lang));
-        let is_notice_first = assessment.leading_notice().is_some();
-        lines.add_causes(if is_notice_first {
-            Some(Kind::Unfinished)
-        } else {
-            self.headline.kind()
-        });
-        let mut explained = vec![self.headline.kind()];
-        for part in Part::ALL {
-            for statement in assessment.about(part).filter(|it| **it != self.headline) {
-                lines.all.push(headline::sentence(statement, lang));
-                if !explained.contains(&statement.kind()) {
-                    lines.add_causes(statement.kind());
-                    explained.push(statement.kind());
-                }
-            }
-            // The first sentence always says what became of the data.
-            if part != Part::Data && assessment.about(part).next().is_none() {
-                lines.all.push(self.part(part));
-            }
-        }
+    #[doc(hidden)]
+    pub fn story(&self) -> &Story {
+        self.story.get_or_init(|| self.writer().story(&self.ledger))
+    }
 
-        let mut notices = assessment.notices.iter().skip(usize::from(is_notice_first));
-        let unfinished = notices.rfind(|it| it.is_harm()).map(|it| headline::notice(it, lang));
-        for remark in remarks(&self.why, assessment, &self.sentences) {
-            let has_causes = !is_notice_first && Some(&remark.text) == unfinished.as_ref();
-            let place = if remark.kind == RemarkKind::WeakerTopic { 1 } else { lines.all.len() };
-            lines.all.insert(place, remark.text);
-            lines.add_causes(has_causes.then_some(Kind::Unfinished));
+    /// What a reader must know besides the story.
+    #[doc(hidden)]
+    pub fn remarks(&self) -> Vec<Remark> {
+        let story = self.story();
+        let mut all = remarks(&self.why, &self.assessment, &self.sentences);
+        all.retain(|remark| story.further.iter().all(|own| own.harm != remark.text));
+        all
+    }
+
+    /// What follows the story's steps. Beside a harm, it lacks the remarks that only keep a run
+    /// from passing for a good one, and says that the run ends too early only if no step shows it.
+    #[doc(hidden)]
+    pub fn ending(&self) -> Vec<String> {
+        let (story, names) = (self.story(), self.sentences.names());
+        let is_shown = story.steps.iter().any(|own| own.is_wait && own.when.1 == self.run.now());
+        let open = self.assessment.unfinished.iter().map(|it| headline::unfinished(it, names));
+        let open = open.filter(|_| is_shown);
+        let idle = self.assessment.notices.iter().filter(|it| !it.is_harm() && !it.is_limit());
+        let idle = idle.map(|notice| headline::notice(notice, self.sentences.lang()));
+        let unsaid = Vec::from_iter(open.chain(idle).filter(|_| story.kind.is_some()));
+        let remarks = self.remarks().into_iter().map(|remark| remark.text);
+        let remarks = remarks.filter(|text| !unsaid.contains(text));
+        story.ending(self.sentences.lang()).into_iter().chain(remarks).collect()
+    }
+
+    /// The worst that happened and its reason, each further harm with its own, the rest about data,
+    /// writes and reads, and the remarks. One or two sentences each.
+    pub fn lines(&self) -> Vec<String> {
+        let (lang, assessment, story) = (self.sentences.lang(), &self.assessment, self.story());
+        let mut lines = self.in_short();
+        lines.extend(story.notes.iter().cloned());
+        lines.extend(story.further.iter().map(|own| own.line()));
+        let others = assessment.statements()[1..].iter().filter(|own| own.kind().is_none());
+        lines.extend(others.map(|statement| headline::sentence(statement, lang)));
+        // The first sentence always says what became of the data.
+        let is_said = story.headline == highwater_words::reason(lang).never_stopped;
+        let well = [Part::Writes, Part::Reads].into_iter().skip(usize::from(is_said));
+        lines.extend(
+            well.filter(|it| assessment.about(*it).next().is_none()).map(|it| self.part(it)),
+        );
+        for remark in self.remarks() {
+            let place = if remark.kind == RemarkKind::WeakerTopic { 2 } else { lines.len() };
+            lines.insert(place, remark.text);
         }
         let run_on = |open| headline::run_on(open, self.run.schedule(), self.sentences.names());
-        lines.all.extend(assessment.unfinished.as_ref().map(run_on));
-        lines.all
+        lines.extend(assessment.unfinished.as_ref().map(run_on));
+        lines
     }
 
     /// All that there is to say about data, writes or reads.
@@ -128,25 +141,23 @@ impl<'a> Verdict<'a> {
         headline::part(&self.assessment, part, self.sentences.lang())
     }
 
-    /// The worst that happened, and its causes: one line each.
+    /// The worst that happened, and its reason: one line each.
     pub fn in_short(&self) -> Vec<String> {
-        let first = self.assessment.first_line(self.sentences.lang());
-        [first].into_iter().chain(self.cause_in_short(self.headline.kind())).collect()
+        vec![self.story().headline.clone(), self.story().reason.clone()]
     }
 
     /// The same for skipped records, whatever else happened; `None` if no group skipped any.
     pub fn skips_in_short(&self) -> Option<Vec<String>> {
-        let statement = self.assessment.about(Part::Reads).find(|it| it.is_skip())?;
-        let first = headline::sentence(statement, self.sentences.lang());
-        Some([first].into_iter().chain(self.cause_in_short(statement.kind())).collect())
+        self.harm_in_short(&[Kind::Skipped])
     }
 
-    fn cause_in_short(&self, kind: Option<Kind>) -> Option<String> {
-        let (writer, kind) = (self.writer(), kind?);
-        let notes = writer.conditions(kind).into_iter();
-        Some(notes.fold(writer.in_short(self.causes().cause(kind)?)?, |all, note| {
-            crate::message::join(&all, &note)
-        }))
+    /// Internal: the same for the worst of some kinds of harm.
+    #[doc(hidden)]
+    pub fn harm_in_short(&self, kinds: &[Kind]) -> Option<Vec<String>> {
+        let mut all = self.assessment.statements().iter();
+        let statement = all.find(|own| own.kind().is_some_and(|kind| kinds.contains(&kind)))?;
+        let first = headline::sentence(statement, self.sentences.lang());
+        Some([first].into_iter().chain(self.writer().reason_for(statement.kind()?)).collect())
     }
 
     /// Why the worst happened, and all that went the same way.
@@ -198,38 +209,6 @@ impl<'a> Verdict<'a> {
     }
 }
 
-/// The lines of a verdict so far.
-struct Lines<'a> {
-    writer: CauseWriter<'a>,
-    all: Vec<String>,
-    /// The faults that they name.
-    named: Faults,
-}
-
-impl Lines<'_> {
-    /// The first harm gets all its causes. A later one gets them if it has a fault that is new.
-    fn add_causes(&mut self, kind: Option<Kind>) {
-        let Some(cause) = kind.and_then(|kind| self.writer.causes.cause(kind)) else { return };
-        let (is_first, faults) = (self.all.len() == 1, cause.faults());
-        let explains_failures = cause.kind == Kind::Writes
-            && self.writer.assessment.headline().kind() == Some(Kind::Failed);
-        // No fault leads the reader to a limit on sizes.
-        let mut runs = self.writer.ledger.producers.iter().flat_map(|own| &own.runs);
-        let is_of_size = cause.kind == Kind::Failed
-            && runs.any(|records| records.answer == Answer::Refused(ErrorCode::MessageTooLarge));
-        if is_first {
-            self.all.extend(self.writer.lines(cause));
-        } else if matches!(cause.kind, Kind::Skipped | Kind::Duplicated)
-            || explains_failures
-            || is_of_size
-            || !faults.is_subset(&self.named)
-        {
-            self.all.extend(self.writer.in_short(cause));
-        }
-        self.named.extend(faults);
-    }
-}
-
 /// Something that a reader must know without asking for it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Remark {
@@ -258,7 +237,9 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
         (!is_headline).then_some(Remark { kind, text })
     };
     let events = [
-        event(RemarkKind::Controllers, |what| matches!(what, What::NoController { .. })),
+        // Where a client waited for the controllers, its story has that.
+        event(RemarkKind::Controllers, |what| matches!(what, What::NoController { .. }))
+            .filter(|_| !why.has_waited_for_controllers()),
         event(RemarkKind::Diverged, |what| matches!(what, What::Diverged { .. })),
         event(RemarkKind::StoppedItself, |what| matches!(what, What::StoppedItself { .. })),
     ];
@@ -279,10 +260,7 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
         kind: if notice.is_limit() { RemarkKind::NotSimulated } else { RemarkKind::Unfinished },
         text: headline::notice(notice, sentences.lang()),
     });
-    let known = why.known_causes();
-    let untried = known.and_then(|causes| {
-        CauseWriter { why, ledger: &Ledger::default(), sentences, assessment, causes }.untried()
-    });
+    let untried = why.known_causes().and_then(|causes| sentences.untried(causes));
     let more = skipped
         .into_iter()
         .chain(untried)

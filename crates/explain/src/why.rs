@@ -6,6 +6,7 @@
 
 mod administrator;
 mod broker;
+mod bugs;
 mod config_changes;
 mod confirmed;
 mod consumer;
@@ -24,16 +25,21 @@ mod late;
 mod lives;
 mod look;
 mod loss;
+mod normal;
+mod obstacles;
 mod phases;
 mod reference;
 mod released;
 mod risk;
+mod roots;
 mod rules;
 mod setting;
 mod sizes;
 mod subject;
+mod table;
 mod transactions;
 mod truncation;
+mod turns;
 mod worst;
 
 pub use explanation::{Because, Eligibility, Explanation, JoinRule, Reason, Unclean};
@@ -49,17 +55,22 @@ pub use transactions::InTransaction;
 pub(crate) use config_changes::ConfigChanges;
 pub(crate) use explanation::each_once;
 pub(crate) use fault::Faults;
-pub(crate) use group::commits_unprocessed;
+pub(crate) use normal::default_of;
+pub(crate) use turns::{Turn, TurnKind};
 #[doc(hidden)]
 pub use {
+    bugs::Bug,
     lives::{Stage, StageKind},
+    obstacles::{Hold, Obstacle},
     phases::ToldPhase,
+    roots::{Diagnosis, Evidence, Root},
+    table::Row,
 };
 
 use crate::causes::Causes;
 use crate::standing::Standing;
 use highwater_protocol::{ErrorCode, FactId, Micros, PartitionId, Time};
-use highwater_sim::ledger::harms::Rank;
+use highwater_sim::ledger::harms::{Harm, Rank};
 use highwater_sim::ledger::{Availability, Ledger, RecordRun};
 use highwater_sim::waits::{Outage, Phase};
 use highwater_sim::{Fact, Run};
@@ -100,10 +111,12 @@ pub struct Reading {
     availability: Vec<Availability>,
     /// The outages that have been replayed.
     phases: Mutex<BTreeMap<Outage, Vec<Phase>>>,
-    /// The records that producers gave up on.
-    failed: Vec<RecordRun>,
-    ranks: Vec<Rank>,
-
+    /// The records that producers gave up on, each with the index of its producer.
+    failed: Vec<(usize, RecordRun)>,
+    /// The worst first.
+    harms: Vec<(Rank, Harm)>,
+    /// Whether a producer's last outage in all of its partitions lasts until the end.
+    writes_have_stopped: bool,
     fates: fates::Fates,
 
     /// The records whose transaction is broken, each with the index of its producer.
@@ -155,18 +168,14 @@ impl<'a> Why<'a> {
             roles: look::roles(run),
             availability: ledger.partitions.clone(),
             phases: Mutex::default(),
-            failed: ledger
-                .producers
-                .iter()
-                .flat_map(|own| &own.runs)
-                .filter(|records| records.answer.is_failure())
-                .cloned()
+            failed: lives::records_of(ledger)
+                .filter(|(_, records)| records.answer.is_failure())
+                .map(|(producer, records)| (producer, records.clone()))
                 .collect(),
-            ranks: crate::harms::ranked(run, ledger, &standings)
-                .into_iter()
-                .map(|(rank, _)| rank)
-                .collect(),
-
+            harms: crate::harms::ranked(run, ledger, &standings),
+            writes_have_stopped: ledger.producers.iter().any(|own| {
+                own.outages.stops().whole.last().is_some_and(|(_, to)| *to == run.now())
+            }),
             fates: fates::Fates::default(),
 
             broken: transactions::broken(ledger),

@@ -87,8 +87,9 @@ fn weaker_durability_is_never_free() {
                         trial.figures.as_ref().is_some_and(|it| lost(it) > lost(&advice.before));
                     let keeps_low_minimum = matches!(&trial.changes[..],
                         [Change::Measure(Measure::LeaveOut(line))] if line.ends_with("replicas=2"));
-                    let is_weaker =
-                        loses_more || trial.changes.iter().any(is_weaker) || keeps_low_minimum;
+                    let is_weaker = loses_more
+                        || trial.changes.iter().any(|it| is_weaker(it, preset.script()))
+                        || keeps_low_minimum;
                     assert_eq!(words.contains(texts.weaker.trim()), is_weaker, "{words}");
                     assert!(!(is_weaker && words.contains(texts.at_no_price.trim())), "{words}");
                     assert_eq!(trial.weakens_durability, is_weaker, "{words}");
@@ -107,15 +108,16 @@ fn is_remark(line: &str, advice: &Advice, texts: &highwater_words::AdviceTexts) 
 }
 
 /// The changes that the examples' advice tries and that weaken durability there.
-fn is_weaker(change: &Change) -> bool {
+fn is_weaker(change: &Change, script: &str) -> bool {
     match change {
         Change::Acks { acks, .. } => *acks != Acks::All,
         Change::UncleanLeaderElection { enable, .. } => *enable,
         Change::EligibleLeaderReplicas { on } => !on,
 
         Change::Measure(measure) => matches!(measure, Measure::ElectByHand(_)),
-        // Two copies survive any one failure.
-        Change::MinInsyncReplicas { value, .. } => *value == 1,
+        Change::MinInsyncReplicas { value, .. } => {
+            script.contains(&format!("min.insync.replicas={}", value + 1)) || *value == 1
+        }
         Change::Setting { key: "min.insync.replicas", value, .. } => value == "1",
         _ => false,
     }

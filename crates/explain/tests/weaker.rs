@@ -78,8 +78,8 @@ fn a_weaker_topic_is_not_blamed_for_the_loss_of_another() {
         at 12s crash broker 1 for 20s";
     let lines = Verdict::new(&run("replicas=[2,1]", faults), Lang::En).lines();
     assert!(lines[0].contains("records were lost"), "{lines:?}");
-    assert!(lines[1].starts_with("Topic legacy is weaker"), "{lines:?}");
-    assert!(lines[1].ends_with("The records above belong to another topic."), "{lines:?}");
+    assert!(lines[2].starts_with("Topic legacy is weaker"), "{lines:?}");
+    assert!(lines[2].ends_with("The records above belong to another topic."), "{lines:?}");
 }
 
 #[test]

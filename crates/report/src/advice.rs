@@ -34,7 +34,7 @@ pub struct HarmReport {
     /// `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or
     /// `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`,
     /// `behind`, `unwritten` or `written_again`; of transactions `aborted`; `throttled` for the
-    /// records that throttled replicas lack.
+    /// records that throttled replicas lack. Any other harm has the name that it has in `causes`.
     #[serde(with = "HarmWord")]
     pub harm: HarmKind,
     /// The producer, the consumer, the group, or the partition without a working leader.

@@ -2,6 +2,7 @@
 
 use highwater_explain::Verdict;
 use highwater_explain::causes::{Cause, Causes, Faults, Piece};
+use highwater_explain::counterfactual::{ProvedSetting, proved_settings};
 use highwater_scenario::Plan;
 use serde::Serialize;
 
@@ -81,9 +82,11 @@ pub(crate) fn causes(plan: &Plan, verdict: &Verdict<'_>) -> Vec<CauseReport> {
         needed: lines(&piece.needed),
         either: piece.either.iter().map(lines).collect(),
     };
+    let kinds = Vec::from_iter(causes.found.causes.iter().map(|cause| cause.kind));
+    let settings = proved_settings(verdict.why(), &kinds);
     let report = |cause: &Cause| {
-        let settings = verdict.writer().settings(cause.kind).filter_map(|it| it.suspect.values());
-        let setting = |(key, value, tried): (&str, _, _)| CauseSettingReport {
+        let settings = settings.iter().filter(|own| own.kind == cause.kind).cloned();
+        let setting = |ProvedSetting { key, value, tried, .. }| CauseSettingReport {
             key: key.to_owned(),
             value,
             tried,

@@ -2,6 +2,7 @@
 
 mod kind;
 mod phases;
+mod story;
 
 pub use kind::ExplanationKind;
 pub use phases::FullWhyReport;

@@ -98,6 +98,30 @@ pub enum HarmWord {
     Aborted,
     #[doc(hidden)]
     Throttled,
+    #[doc(hidden)]
+    Diverged,
+    #[doc(hidden)]
+    Missed,
+    #[doc(hidden)]
+    NeverRead,
+    #[doc(hidden)]
+    MemberFailed,
+    #[doc(hidden)]
+    ProducerFailed,
+    #[doc(hidden)]
+    ProcessedOutOfOrder,
+    #[doc(hidden)]
+    ReadAborted,
+    #[doc(hidden)]
+    OffsetWentBack,
+    #[doc(hidden)]
+    OffsetBeyondEnd,
+    #[doc(hidden)]
+    ReadAndGone,
+    #[doc(hidden)]
+    ProcessedAndGone,
+    #[doc(hidden)]
+    Unfinished,
 }
 
 /// Why a group skipped records.

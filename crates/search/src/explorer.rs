@@ -15,6 +15,7 @@ use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::{Acks, Micros, NodeId, Time};
 use highwater_scenario::Plan;
 use highwater_scenario::ast::NodeRef;
+use highwater_sim::ledger::harms;
 use highwater_sim::pause::pause;
 use highwater_sim::schedule::{Rack, TimedAction};
 use highwater_sim::{Course, Run, Schedule};
@@ -120,7 +121,7 @@ impl Explorer {
     /// `None` if the script has errors.
     pub(crate) async fn new(script: &str, budget: &Budget) -> Option<Explorer> {
         let plan = highwater_scenario::compile(script).plan?;
-        let recording = Looks::Everything.recording(&plan.expectations);
+        let recording = Looks::Everything.recording(&plan);
         let mut run = Run::checking(plan.schedule.clone(), recording);
         let (mut stages, mut turns) = (Vec::new(), Vec::new());
         for stage in 1..=STAGES {
@@ -156,7 +157,10 @@ impl Explorer {
         let mut tried =
             if is_first(number) { self.tried(self.start()) } else { self.fail(number).await };
         trying::set(&self.script, &tried.faults);
-        tried.harm = self.judge(&mut tried.run).await;
+        // An added failure leaves records at risk only because the run ends before it is over.
+        let counts =
+            |own: &Harm| is_first(number) || !matches!(own, Harm::Grave(harms::Kind::AtRisk, _));
+        tried.harm = self.judge(&mut tried.run).await.filter(counts);
         trying::clear();
         tried
     }

@@ -5,7 +5,9 @@ use highwater_protocol::config::Features;
 use highwater_report::expect;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Plan};
-use highwater_sim::{Outcome, Recording, Run, Violation};
+use highwater_sim::ledger::harms::{self, Kind};
+use highwater_sim::pause::at_once;
+use highwater_sim::{Outcome, ProducerOutcome, Recording, Run, Schedule, Violation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Harm {
@@ -19,14 +21,28 @@ pub enum Harm {
     Skipped(u64),
     /// The number of records that hang in a transaction, or have the wrong marker.
     Misdecided(u64),
+    /// Internal: another grave harm of the ledger's, and its amount.
+    #[doc(hidden)]
+    Grave(Kind, u64),
 }
 
 impl Harm {
+    /// The ledger's harms that it stands for.
+    pub(crate) fn kinds(&self) -> &[Kind] {
+        match self {
+            Harm::Skipped(_) => &[Kind::Skipped, Kind::Unwritten],
+            Harm::Misdecided(_) => &[Kind::Hanging, Kind::Exposed, Kind::Lost],
+            Harm::Grave(kind, _) => std::slice::from_ref(kind),
+            Harm::Lost(_) | Harm::Violated(_) | Harm::Unmet(_) => &[Kind::Lost],
+        }
+    }
+
     /// Whether both are the same harm; time and number of records may differ.
     pub fn is_like(&self, other: &Harm) -> bool {
         match (self, other) {
             (Harm::Lost(_), Harm::Lost(_)) | (Harm::Skipped(_), Harm::Skipped(_)) => true,
             (Harm::Misdecided(_), Harm::Misdecided(_)) => true,
+            (Harm::Grave(own, _), Harm::Grave(other, _)) => own == other,
             (Harm::Violated(own), Harm::Violated(other)) => own.check == other.check,
             (Harm::Unmet(own), Harm::Unmet(other)) => own == other,
             _ => false,
@@ -39,14 +55,15 @@ impl Harm {
 pub(crate) enum Looks {
     /// Only violated guarantees: random scripts can also lose records that aren't guaranteed.
     Guarantees,
-    /// Skipped and lost records, violated guarantees and failed expectations.
+    /// Every grave harm, violated guarantees and failed expectations.
     Everything,
 }
 
 impl Looks {
     /// What a run must record for this.
-    pub(crate) fn recording(self, expectations: &[Expectation]) -> Recording {
-        match self == Looks::Everything && expectations.iter().any(Expectation::reads_history) {
+    pub(crate) fn recording(self, plan: &Plan) -> Recording {
+        let reads_history = plan.expectations.iter().any(Expectation::reads_history);
+        match self == Looks::Everything && (reads_history || can_miss(&plan.schedule)) {
             true => Recording::History,
             false => Recording::Outcome,
         }
@@ -54,7 +71,8 @@ impl Looks {
 
     /// Finishes a run as far as needed to see the harm.
     pub(crate) async fn finish(self, run: &mut Run, expectations: &[Expectation]) {
-        match self == Looks::Everything && expectations.iter().all(is_of_losses) {
+        let may_settle = expectations.iter().all(is_of_losses) && !can_miss(run.schedule());
+        match self == Looks::Everything && may_settle {
             true => run.settle().await,
             false => slices::finish(run).await,
         }
@@ -73,14 +91,46 @@ impl Looks {
         let unmet =
             || expectations.iter().find(|expectation| !expect::holds(expectation, run, &outcome));
         let unmet = || unmet().map(|expectation| Harm::Unmet(expectation.text.clone()));
-        // Records are often skipped because others were lost, so a skip says more.
-        let skipped: u64 = outcome.groups.iter().map(|it| it.skipped.max(it.unwritten)).sum();
-        let misdecided: u64 =
-            outcome.producers.iter().map(|it| it.hanging + it.hidden + it.exposed).sum();
-        let of_records = (skipped > 0).then_some(Harm::Skipped(skipped));
-        let of_records = of_records.or((misdecided > 0).then_some(Harm::Misdecided(misdecided)));
-        of_records.or_else(|| loss(&outcome)).or_else(violated).or_else(unmet)
+        let of_kinds = |kinds: &[Kind]| kinds.iter().find_map(|kind| grave(*kind, run, &outcome));
+        let (first, rest) = GRAVE.split_at(5);
+        of_kinds(first).or_else(violated).or_else(unmet).or_else(|| of_kinds(rest))
     }
+}
+
+/// The ledger's grave harms. Records are often skipped because others were lost, so a skip says
+/// more.
+const GRAVE: [Kind; 8] = {
+    use Kind::*;
+    [Skipped, Unwritten, Hanging, Exposed, Lost, Missed, Diverged, AtRisk]
+};
+
+/// Only a history shows what a consumer outside a group has missed.
+fn can_miss(schedule: &Schedule) -> bool {
+    schedule.consumers.iter().any(|own| own.group().is_none())
+}
+
+/// The outcome has the ledger's sums, at a fraction of its cost.
+fn grave(kind: Kind, run: &Run, outcome: &Outcome) -> Option<Harm> {
+    let of_producers = |of: fn(&ProducerOutcome) -> u64| outcome.producers.iter().map(of).sum();
+    let amount: u64 = match kind {
+        Kind::Lost => return loss(outcome),
+        Kind::Skipped | Kind::Unwritten => {
+            let skipped = outcome.groups.iter().map(|it| it.skipped.max(it.unwritten)).sum();
+            return (skipped > 0).then_some(Harm::Skipped(skipped));
+        }
+        Kind::Hanging | Kind::Exposed => {
+            let records = of_producers(|it| it.hanging + it.hidden + it.exposed);
+            return (records > 0).then_some(Harm::Misdecided(records));
+        }
+        Kind::AtRisk => of_producers(|it| it.at_risk),
+        Kind::Diverged => run.divergences().iter().filter(|it| it.is_lasting).count() as u64,
+        _ if can_miss(run.schedule()) => {
+            let all = harms::of(run, &at_once(run.ledger_of_harms()));
+            all.iter().find(|own| own.kind == kind)?.amount()
+        }
+        _ => 0,
+    };
+    (amount > 0).then_some(Harm::Grave(kind, amount))
 }
 
 pub(crate) fn loss(outcome: &Outcome) -> Option<Harm> {
@@ -118,7 +168,7 @@ fn prepared(script: &str, features: Option<Features>, looks: Looks) -> Option<(P
         let elr = promised.eligible_leader_replicas && features.eligible_leader_replicas;
         plan.schedule.features = Features { eligible_leader_replicas: elr, ..features };
     }
-    let recording = looks.recording(&plan.expectations);
+    let recording = looks.recording(&plan);
     let schedule = plan.schedule.clone();
     Some((plan, Run::checking_for(schedule, recording, promised)))
 }

@@ -1,8 +1,8 @@
 //! Which single setting leaves nothing to find, and what it costs.
 
-use crate::{Budget, Finding, Harm, Report, Search, Space, slices, without_faults};
+use crate::{Budget, Finding, Report, Search, Space, slices, without_faults};
 use highwater_explain::counterfactual::{
-    Advice, Advisor, Change, Figures, HarmKind, Helps, Price, Trial, Work,
+    Advice, Advisor, Change, Figures, HarmKind, Helps, Measure, Price, Trial, Work,
 };
 use highwater_protocol::order;
 use highwater_scenario::compile;
@@ -68,13 +68,9 @@ impl Search {
         while advisor.advance(EVENTS) == Work::More {
             pause().await;
         }
-        let kinds: &[HarmKind] = match finding.harm {
-            Harm::Skipped(_) => &[HarmKind::Skipped, HarmKind::Unwritten],
-            Harm::Misdecided(_) => &[HarmKind::Misdecided, HarmKind::Lost],
-            _ => &[HarmKind::Lost],
-        };
-        let of_kind = |kind: &HarmKind| advisor.advice().iter().find(|it| it.harm.kind == *kind);
-        let mut advice = kinds.iter().find_map(of_kind)?.clone();
+        let mut kinds = finding.harm.kinds().iter().map(|kind| HarmKind::against(*kind));
+        let of_kind = |kind| advisor.advice().iter().find(|it| it.harm.kind == kind);
+        let mut advice = kinds.find_map(of_kind)?.clone();
         let helpful = advice.singles.iter().filter(|trial| trial.helps == Helps::Fully);
         let searches =
             helpful.filter_map(|trial| Some((trial.clone(), self.with(&trial.changes)?)));
@@ -114,7 +110,11 @@ impl Search {
     /// The same search with other settings.
     fn with(&self, changes: &[Change]) -> Option<Search> {
         let Space::Script { script, budget } = &self.space else { return None };
-        let space = Space::around(&Change::apply_all(changes, script), budget.clone())?;
+        // The search would only add a fault again that an edit has taken out of its finding.
+        let is_of_faults =
+            changes.iter().any(|it| matches!(it, Change::Measure(Measure::Rewrite(_))));
+        let changed = Some(Change::apply_all(changes, script)).filter(|_| !is_of_faults)?;
+        let space = Space::around(&changed, budget.clone())?;
         Some(Search { space, ..self.clone() })
     }
 }

@@ -40,7 +40,9 @@ impl Finding {
         let mut sentences = verdict.in_short();
         match &self.harm {
             Harm::Lost(_) | Harm::Misdecided(_) => {}
-            Harm::Skipped(_) => sentences = verdict.skips_in_short().unwrap_or(sentences),
+            Harm::Skipped(_) | Harm::Grave(..) => {
+                sentences = verdict.harm_in_short(self.harm.kinds()).unwrap_or(sentences);
+            }
             Harm::Violated(violation) => {
                 let [name, _] = guarantee_texts(violation.check, lang);
                 let what = t.violated(name, &violation.time.to_string(), &violation.what);

@@ -214,7 +214,7 @@ fn a_committed_offset_beyond_what_survived_is_found_to_skip_records() {
     let found = first(&search, &report);
     assert!(matches!(found.harm, Harm::Skipped(1..)), "{found:?}");
     let said = found.sentences(highwater_scenario::Lang::En).join(" ");
-    assert!(said.contains("that offset has no leader epoch"), "{said}");
+    assert!(said.contains("committed offset has no leader epoch"), "{said}");
     assert!(matches!(report.findings[1].harm, Harm::Lost(_)), "the loss is reported too");
     let with_epoch = found.script.replace("commit.epoch=false", "commit.epoch=true");
     let again = self::search(&with_epoch, "crash=2", 1);

@@ -152,7 +152,7 @@ fn a_search_finds_the_lost_marker() {
     let found = search.shrunk(&search.run(2, |_| {}).findings[0]);
     assert_eq!(found.harm, Harm::Misdecided(3));
     let said = found.sentences(highwater_scenario::Lang::En).join(" ");
-    assert!(said.contains("hangs") && said.contains("without its marker"), "{said}");
+    assert!(said.contains("hangs") && said.contains("without the transaction's marker"), "{said}");
 }
 
 #[test]

@@ -13,6 +13,7 @@ mod phases;
 mod reasons;
 mod records;
 mod scripts;
+mod story;
 mod subsets;
 mod unfinished;
 

@@ -16,7 +16,7 @@ export interface Action {
 
 /** A problem of the run, and what would have helped. */
 export interface Advice {
-  /** `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`, `behind`, `unwritten` or `written_again`; of transactions `aborted`; `throttled` for the records that throttled replicas lack. */
+  /** `lost`, `at_risk`, `duplicated`, `reordered`, `misdecided`, `failed`, `waited`, `unread` or `leaderless`; of a consumer group `skipped`, `repeated`, `idle`, `commits_stuck`, `behind`, `unwritten` or `written_again`; of transactions `aborted`; `throttled` for the records that throttled replicas lack. Any other harm has the name that it has in `causes`. */
   harm: HarmKind;
   /** The producer, the consumer, the group, or the partition without a working leader. */
   subject: string;
@@ -654,7 +654,7 @@ export interface GroupPartition {
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
-export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind" | "aborted" | "throttled";
+export type HarmKind = "lost" | "duplicated" | "failed" | "waited" | "leaderless" | "at_risk" | "unread" | "skipped" | "repeated" | "idle" | "commits_stuck" | "reordered" | "misdecided" | "unwritten" | "written_again" | "behind" | "aborted" | "throttled" | "diverged" | "missed" | "never_read" | "member_failed" | "producer_failed" | "processed_out_of_order" | "read_aborted" | "offset_went_back" | "offset_beyond_end" | "read_and_gone" | "processed_and_gone" | "unfinished";
 
 /** A heading in the menu of examples. */
 export type Heading = "start" | "lost" | "stopped" | "leaders" | "slow" | "groups" | "delivery" | "history";
@@ -1493,6 +1493,34 @@ export interface State {
   zookeeper?: ZooKeeperState;
 }
 
+/** What happened and why, in a few lines for people to read. */
+export interface Story {
+  /** The worst harm, and who was spared. */
+  headline: string;
+  /** Why, with the setting that decided. */
+  reason: string;
+  /** The name of that setting, or `null`. */
+  setting: string | null;
+  /** At most six, in order of time. */
+  steps: StoryStep[];
+  /** Each further harm with its reason, the worst first. */
+  further: string[];
+  /** How much of the harm is chance, and which other faults would have done it. */
+  notes: string[];
+  /** How many events the steps had no room for. */
+  left_out: number;
+}
+
+/** An obstacle with everyone whom it held up, or a step that decided. */
+export interface StoryStep {
+  /** When it began. */
+  from_us: number;
+  /** When it ended. The same for an instant. */
+  to_us: number;
+  /** What happened. */
+  text: string;
+}
+
 /** A piece of a script that is not space. */
 export interface Token {
   /** Offset where it begins. */
@@ -1591,6 +1619,8 @@ export interface WhyReport {
   explanations: Explanation[];
   /** The phases of every outage of every client, by client, partition and time. They have no gaps. */
   phases: Phase[];
+  /** The short answer, as `highwater why` prints it. */
+  story: Story;
 }
 
 /** The labels of a figure's controls. */

@@ -1343,7 +1343,7 @@ why-cut-at-high-watermark-had = { $replica } became a follower of { $leader }. B
 # $replica, $leader, $offset
 why-asked-epoch-end = { $replica } became a follower of { $leader }, asked it where the last leader epoch of { $replica } ends there, and truncated its log to the response, { $offset }. From 0.11 to 1.1 (KIP-101) that is only an offset: it doesn't say whether { $leader } has that epoch at all (since 2.0 it does, KIP-279).
 # $replica, $leader, $offset
-why-asked-epoch-end-both = { $replica } became a follower of { $leader }, and asked it where the last leader epoch of { $replica } ends there. The response also names the epoch that { $leader } has. { $replica } looked that up in its own log, and truncated what lies beyond the end of either, from { $offset } on (KIP-101, KIP-279).
+why-asked-epoch-end-both = { $replica } became a follower of { $leader }, and asked it where the last leader epoch of { $replica } ends there. The response also names the epoch that { $leader } has. { $replica } looked that up in its own log, and truncated what lies beyond the end of either, from { $offset } on.
 # $replica, $leader, $offset, $end
 why-beyond-leaders-end = { $replica } asked { $leader } for records from offset { $offset } on, but the log of { $leader } already ends at { $end }. So { $replica } truncated its log to there.
 # $replica, $epoch, $time
@@ -1484,7 +1484,7 @@ why-logs-recovered = After an unclean stop, { $broker } first had to recover { $
 # $broker, $rate
 why-throttled = A throttle of { $rate }/s held { $broker } back.
 why-difference-unnoticed = Before 0.11 (KIP-101) a follower truncates its log by offsets alone, so it doesn't notice that the leader has other records there.
-why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference (KIP-101, KIP-279).
+why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference.
 # $position, $high-watermark
 why-unread = The consumer stayed at offset { $position }, and the high watermark had reached { $high-watermark }.
 why-position-kept = The consumer went on from offset { $position }, and never read the records that the new leader had written below that.
@@ -2045,7 +2045,7 @@ cause-untried =
        *[other] The causes may be incomplete: the run is too long to try it without each of { $count } faults{ $lines }.
     }
 cause-unproved = The causes may be incomplete: the run is too long to try whether these faults alone are enough.
-cause-settings-untried = The run is too long to try other settings and seeds.
+cause-settings-untried = The run is too long to try other seeds.
 cause-pending = Running the script without each fault, to find the causes…
 cause-writes-resumed = Writes resumed at { $time }.
 cause-ended = It ended at { $time }.
@@ -2053,7 +2053,7 @@ cause-lasts = It lasted until the run ended.
 cause-same = The same faults caused this.
 cause-tried = Each fault that is named was checked by running the script without it.
 cause-bystanders = The harm is no smaller without { $lines }.
-cause-see-all = For every event, run: { $command }
+cause-see-all = Every event: { $command }
 cause-mark-needed = cause
 cause-mark-either = alternative cause
 cause-mark-bystander = plays no part
@@ -2061,15 +2061,9 @@ cause-restart-unfinished = the rolling restart had not finished when the run end
 cause-move-unfinished = the reassignment of { $partitions } had not finished when the run ended
 cause-under-replicated = a replica of { $partition } was outside the ISR when the run ended
 # $clause, $broker, $rate, $count
-cause-never-catches-up = { $clause }: with this load and a throttle of { $rate }/s, broker { $broker } never catches up. Its lag is { $count } { $count ->
-        [one] record
-       *[other] records
-    }, and growing
+cause-never-catches-up = { $clause }: at { $rate }/s, broker { $broker } never catches up (lag { $count })
 # $clause, $broker, $rate, $count
-cause-still-throttled = { $clause }: a throttle of { $rate }/s holds broker { $broker } back. Its lag is { $count } { $count ->
-        [one] record
-       *[other] records
-    }
+cause-still-throttled = { $clause }: at { $rate }/s, broker { $broker } is still behind (lag { $count })
 cause-disks-full = a disk was full { $places }
 # $topic, $others, $own, $theirs
 cause-weaker-topic = Topic { $topic } is weaker than { $others }: it has { $own } instead of { $theirs }.
@@ -2162,16 +2156,16 @@ advice-of-topic = { $setting } for topic { $topic }
 # $setting, $name
 advice-of-consumer = { $setting } for consumer { $name }
 advice-of-cluster = { $setting }
-advice-no-elect-unclean = no unclean leader election by the administrator
+advice-no-elect-unclean = don't force an unclean leader election
 advice-restart-in-sync = restart each broker only when the last one is back in sync
-advice-three-controllers = three controllers
-advice-five-controllers = five controllers
+advice-three-controllers = run three controllers
+advice-five-controllers = run five controllers
 # $topic, $factor
-advice-another-broker = one more broker, and { $factor } replicas of { $topic }
+advice-another-broker = run { $factor } brokers, and give { $topic } { $factor } replicas
 advice-spread = put the replicas of { $topic } into different racks
 # $ids, $topic
 advice-own-rack = put brokers { $ids }, which fail together, into a rack of their own, and spread the replicas of { $topic } over the racks
-advice-another-rack = one more broker in a new rack, with the replicas of { $topic } spread over the racks
+advice-another-rack = add a broker in a new rack, and spread the replicas of { $topic } over the racks
 # $ids, $count
 advice-reassign =
     { $count ->
@@ -2219,10 +2213,10 @@ advice-orderly-restart = stop each broker cleanly, and wait until it is back in 
 advice-orderly-restart-cost = { " " }This holds only for planned restarts, and they take longer.
 # $broker, $time
 advice-stop-isolated = kill broker { $broker } at { $time }, while it can't reach the controller
-advice-elect-by-hand = an unclean election by hand at { $time }
+advice-elect-by-hand = force an unclean election at { $time }
 advice-operator-cost = { " " }Somebody has to notice the failure and act in time.
 # $group, $setting
-advice-keep-up = consumers that keep up: { $setting } for group { $group }
+advice-keep-up = make group { $group } handle records faster ({ $setting })
 advice-keep-up-cost = { " " }It takes faster processing, or more members and partitions.
 # $count, $partition
 advice-throttled = Throttled replicas had a lag of { $count } { $count ->
@@ -2231,16 +2225,16 @@ advice-throttled = Throttled replicas had a lag of { $count } { $count ->
     } at the end.
 # $broker, $time
 advice-make-room = make room on broker { $broker } at { $time }, and restart it
-advice-let-recover = not killing a broker while it recovers
+advice-let-recover = let a broker finish its recovery, instead of killing it
 # $topic, $time
-advice-unthrottle = removing the throttle of { $topic } at { $time }, once the move is done
+advice-unthrottle = remove the throttle of { $topic } at { $time }, once the move is done
 advice-let-recover-cost = { " " }A liveness probe then needs more patience at the start.
 advice-larger-disks-cost = { " " }Unless retention frees room in time, they only fill up later.
 advice-deletion-cost = { " " }Older records are then deleted, read or not.
 advice-threads-cost = { " " }The disk has to be fast enough for all threads.
 advice-segments-cost = { " " }Brokers then have more open files, and flush more often.
 advice-throttle-cost = { " " }Copying then leaves less of the network and the disks to clients.
-advice-exactly-once = one transaction for output and offsets: transactional.id and commit=transaction
+advice-exactly-once = put output and offsets into one transaction (transactional.id, commit=transaction)
 advice-exactly-once-cost = { " " }Readers of the output need read_committed, and wait for each commit.
 advice-transaction-timeout-cost = { " " }A transaction that takes longer is aborted.
 advice-in-flight-cost = { " " }Each batch waits for the response to the last one.
@@ -2360,10 +2354,10 @@ advice-repeated =
 # $length, $group
 advice-idle = Group { $group } stalled for { $length }.
 # $length, $group
-advice-commits-stuck = No commit of group { $group } got through for { $length } in all.
+advice-commits-stuck = Commits of group { $group } were stuck for { $length } in all.
 # $setting, $group
 advice-of-group = { $setting } for the members of group { $group }
-advice-offsets-replicas = { $factor } replicas of __consumer_offsets (offsets.topic.replication.factor, or a reassignment if the topic exists)
+advice-offsets-replicas = give __consumer_offsets { $factor } replicas
 advice-price-skipped =
     { $count ->
         [one] { $count } more record skipped
@@ -2394,7 +2388,7 @@ advice-still-skips = Not enough: other failures still make a group skip records,
 advice-also = { " " }Also: { $changes }.
 # $change, $changes
 advice-result = With { $change }: { $changes }.
-advice-leave-out = leaving out `{ $line }`
+advice-leave-out = leave out `{ $line }`
 # $broker, $time
 advice-stop-blocking = stop broker { $broker } at { $time }, so that it leaves the ISR
 # $count, $group
@@ -2577,11 +2571,11 @@ verdict-waited = writes waited for up to { $length }
 # $name, $partitions, $length
 verdict-write-outage = writes stopped { $length }
 # $name, $partitions, $length
-verdict-write-outage-of = writes of { $name } stopped { $length }
+verdict-write-outage-of = writes of producer { $name } stopped { $length }
 # $name, $partitions, $length
 verdict-write-outage-in = writes to { $partitions } stopped { $length }
 # $name, $partitions, $length
-verdict-write-outage-of-in = writes of { $name } to { $partitions } stopped { $length }
+verdict-write-outage-of-in = writes of producer { $name } to { $partitions } stopped { $length }
 # $name, $partitions, $length
 verdict-read-outage = consumer { $name } got nothing { $length }, although records were waiting
 # $name, $partitions, $length
@@ -2721,6 +2715,9 @@ verdict-roll-waiting =
         [one] { $brokers } was not restarted before the run ended.
        *[other] { $brokers } were not restarted before the run ended.
     }
+verdict-for-so-long = for { $length }
+# $count, $all
+verdict-some-partitions = { $count } of { $all } partitions
 
 ## Summary of a run in the terminal
 
@@ -2848,7 +2845,7 @@ account-went-back = the committed offset of group { $group } in { $partition } w
 # $group, $partition, $from
 account-vanished = group { $group } lost its committed offset in { $partition }, which was { $from }
 # $group, $length
-account-stuck = no commit of group { $group } got through { $length }
+account-stuck = commits of group { $group } were stuck { $length }
 # $group, $count
 account-behind =
     { $count ->
@@ -2860,8 +2857,8 @@ account-beyond-end = the committed offset of group { $group } in { $partition } 
 # $statement, $count
 account-more-groups =
     { $count ->
-        [one] { $statement }; the same goes for { $count } other group
-       *[other] { $statement }; the same goes for { $count } other groups
+        [one] { $statement }; { $count } more group was affected
+       *[other] { $statement }; { $count } more groups were affected
     }
 
 ## Consumer groups: what is explained
@@ -5847,7 +5844,7 @@ wait-responses-cut = The requests of { $who } reached { $whom }, but the cut hel
 # $who, $whom, $partition, $detail, $count
 wait-slow-link = The link between { $who } and { $whom } had a delay of { $detail }.
 # $who, $whom, $partition, $detail, $count
-wait-bandwidth = The link between { $who } and { $whom } carried only { $detail } bytes a second.
+wait-bandwidth = The link between { $who } and { $whom } carried only { $detail }/s.
 # $who, $whom, $partition, $detail, $count
 wait-dead-connection = A machine that loses power closes no connections, so { $who } still trusted the old one to { $whom }.
 # $who, $whom, $partition, $detail, $count
@@ -5936,44 +5933,44 @@ awaited-isr-write = waits for ZooKeeper
 # $who, $whom, $partition, $detail, $count
 life-acked-alone =
     { $count ->
-        [one] { $who }, the leader, acknowledged { $count } record of { $whom } without waiting for its followers ({ $detail }).
-       *[other] { $who }, the leader, acknowledged { $count } records of { $whom } without waiting for its followers ({ $detail }).
+        [one] { $who } accepted { $count } record without waiting for followers ({ $detail }).
+       *[other] { $who } accepted { $count } records without waiting for followers ({ $detail }).
     }
 # $who, $whom, $partition, $detail, $count
 life-acked-by-only-replica =
     { $count ->
-        [one] { $who } acknowledged { $count } record of { $whom }. It was the only replica, so { $detail } waited for nobody else.
-       *[other] { $who } acknowledged { $count } records of { $whom }. It was the only replica, so { $detail } waited for nobody else.
+        [one] { $who }, the only replica, acknowledged { $count } record.
+       *[other] { $who }, the only replica, acknowledged { $count } records.
     }
 # $who, $whom, $partition, $detail, $count
 life-acked-by-isr =
     { $count ->
-        [one] { $who }, the leader, acknowledged { $count } record of { $whom } ({ $detail }).
-       *[other] { $who }, the leader, acknowledged { $count } records of { $whom } ({ $detail }).
+        [one] { $who } acknowledged { $count } record ({ $detail }).
+       *[other] { $who } acknowledged { $count } records ({ $detail }).
     }
 # $who, $whom, $partition, $detail, $count
 life-acked-by-fewer =
     { $count ->
-        [one] { $who }, the leader, acknowledged { $count } record while the ISR was { $whom }. With { $detail }, that is enough for acks=all.
-       *[other] { $who }, the leader, acknowledged { $count } records while the ISR was { $whom }. With { $detail }, that is enough for acks=all.
+        [one] { $who } acknowledged { $count } record with the ISR { $whom } ({ $detail }).
+       *[other] { $who } acknowledged { $count } records with the ISR { $whom } ({ $detail }).
     }
 # $who, $whom, $partition, $detail, $count
 life-acked-unaware =
     { $count ->
-        [one] { $who } didn't know that it no longer led, and accepted { $count } record of { $whom } ({ $detail }). The producer got no error, so it didn't look for another leader.
-       *[other] { $who } didn't know that it no longer led, and accepted { $count } records of { $whom } ({ $detail }). The producer got no error, so it didn't look for another leader.
+        [one] { $who }, no longer the leader, accepted { $count } record.
+       *[other] { $who }, no longer the leader, accepted { $count } records.
     }
 # $who, $whom, $partition, $detail, $count
 life-unasked =
     { $count ->
-        [one] { $who }, the leader, wrote { $count } record of { $whom }, which waits for no response ({ $detail }).
-       *[other] { $who }, the leader, wrote { $count } records of { $whom }, which waits for no response ({ $detail }).
+        [one] { $who } wrote { $count } record that needed no response ({ $detail }).
+       *[other] { $who } wrote { $count } records that needed no response ({ $detail }).
     }
 # $who, $whom, $partition, $detail, $count
 life-never-written =
     { $count ->
-        [one] { $who } sent { $count } record that no leader wrote. With acks=0, a record counts as acknowledged once it is sent.
-       *[other] { $who } sent { $count } records that no leader wrote. With acks=0, a record counts as acknowledged once it is sent.
+        [one] { $who } sent { $count } record that no leader wrote.
+       *[other] { $who } sent { $count } records that no leader wrote.
     }
 # $who, $whom, $partition, $detail, $count
 life-written =
@@ -6002,20 +5999,20 @@ life-written-late =
 # $who, $whom, $partition, $detail, $count
 life-expired =
     { $count ->
-        [one] { $who } gave up on { $count } record, because { $detail } had run out.
-       *[other] { $who } gave up on { $count } records, because { $detail } had run out.
+        [one] { $who } gave up on { $count } record after { $detail }.
+       *[other] { $who } gave up on { $count } records after { $detail }.
     }
 # $who, $whom, $partition, $detail, $count
 life-blocked =
     { $count ->
-        [one] In { $who }, `send` failed for { $count } record after { $detail }. It blocks while the buffer is full (buffer.memory), or the topic unknown.
-       *[other] In { $who }, `send` failed for { $count } records after { $detail }. It blocks while the buffer is full (buffer.memory), or the topic unknown.
+        [one] In { $who }, `send` failed for { $count } record after { $detail }, because buffer.memory was full.
+       *[other] In { $who }, `send` failed for { $count } records after { $detail }, because buffer.memory was full.
     }
 # $who, $whom, $partition, $detail, $count
 life-out-of-retries =
     { $count ->
-        [one] { $who } gave up on { $count } record after { $whom }, because it had no retry left ({ $detail }).
-       *[other] { $who } gave up on { $count } records after { $whom }, because it had no retry left ({ $detail }).
+        [one] { $who } gave up on { $count } record after { $whom } ({ $detail }).
+       *[other] { $who } gave up on { $count } records after { $whom } ({ $detail }).
     }
 # $who, $whom, $partition, $detail, $count
 life-refused =
@@ -6042,31 +6039,59 @@ life-retried = { $who } got { $whom }, and tried again.
 # $who, $whom, $partition, $detail, $count
 life-too-large = They were too large for { $who }, with { $detail }.
 # $who, $whom, $partition, $detail, $count
-life-read = { $who } read { $count } of them.
+life-read =
+    { $count ->
+        [one] { $who } read { $count } record.
+       *[other] { $who } read { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
-life-truncated = { $who } truncated { $count } of them from its log.
+life-truncated =
+    { $count ->
+        [one] { $who } truncated { $count } record.
+       *[other] { $who } truncated { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
-life-unflushed = { $who } lost { $count } of them with its power: Kafka doesn't wait for a flush to disk.
+life-unflushed =
+    { $count ->
+        [one] { $who } had not flushed { $count } record, and lost it.
+       *[other] { $who } had not flushed { $count } records, and lost them.
+    }
 # $who, $whom, $partition, $detail, $count
-life-disk-lost = { $who } lost { $count } of them with its log.
+life-disk-lost =
+    { $count ->
+        [one] { $who } lost { $count } record with the log.
+       *[other] { $who } lost { $count } records with the log.
+    }
 # $who, $whom, $partition, $detail, $count
-life-stranded = { $who } still had { $count } of them, but the leader's log is the one that counts.
+life-stranded =
+    { $count ->
+        [one] { $who } still had { $count } record, but only the leader's log counts.
+       *[other] { $who } still had { $count } records, but only the leader's log counts.
+    }
 # $who, $whom, $partition, $detail, $count
 life-in-log =
     { $count ->
-        [one] { $count } of them is in the log all the same.
-       *[other] { $count } of them are in the log all the same.
+        [one] { $count } record is in the log all the same.
+       *[other] { $count } records are in the log all the same.
     }
 # $who, $whom, $partition, $detail, $count
 life-not-in-log =
     { $count ->
-        [one] { $count } of them is not in the log.
-       *[other] { $count } of them are not in the log.
+        [one] { $count } record is not in the log.
+       *[other] { $count } records are not in the log.
     }
 # $who, $whom, $partition, $detail, $count
-life-committed = { $who } committed the transaction of { $count } of them.
+life-committed =
+    { $count ->
+        [one] { $who } committed the transaction with { $count } record.
+       *[other] { $who } committed the transaction with { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
-life-aborted = { $who } aborted the transaction of { $count } of them.
+life-aborted =
+    { $count ->
+        [one] { $who } aborted the transaction with { $count } record.
+       *[other] { $who } aborted the transaction with { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
 life-session-expired = The session of { $who } expired after { $detail }.
 # $who, $whom, $partition, $detail, $count
@@ -6080,7 +6105,11 @@ life-leaderless = { $partition } was left without a leader.
 # $who, $whom, $partition, $detail, $count
 life-isr = The ISR of { $partition } became { $whom }.
 # $who, $whom, $partition, $detail, $count
-life-lacked = As the new leader, { $who } lacked { $count } of them.
+life-lacked =
+    { $count ->
+        [one] { $who } became leader without { $count } record.
+       *[other] { $who } became leader without { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
 life-controller = { $who } took over as the active controller.
 # $who, $whom, $partition, $detail, $count
@@ -6098,12 +6127,16 @@ life-running = Then { $who } was up again.
 # $who, $whom, $partition, $detail, $count
 life-marked = The transaction's marker let readers go on.
 # $who, $whom, $partition, $detail, $count
-life-copied = { $who } copied { $count } of them.
+life-copied =
+    { $count ->
+        [one] { $who } copied { $count } record.
+       *[other] { $who } copied { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
 life-acked =
     { $count ->
-        [one] { $who }, the leader, acknowledged { $count } record of { $whom }.
-       *[other] { $who }, the leader, acknowledged { $count } records of { $whom }.
+        [one] { $who } acknowledged { $count } record.
+       *[other] { $who } acknowledged { $count } records.
     }
 # $who, $whom, $partition, $detail, $count
 life-joined = { $who } had joined the group, which began a rebalance.
@@ -6124,7 +6157,11 @@ life-stayed-leader = { $who } stayed leader, since a client's trouble starts no 
 # $who, $whom, $partition, $detail, $count
 life-confirmed = The controller confirmed the leader's proposal.
 # $who, $whom, $partition, $detail, $count
-life-cancelled = The coordinator aborted { $count } of them.
+life-cancelled =
+    { $count ->
+        [one] The coordinator aborted { $count } record.
+       *[other] The coordinator aborted { $count } records.
+    }
 # $who, $whom, $partition, $detail, $count
 life-fetched = Then { $whom } had fetched the records, and the high watermark moved.
 # $who, $whom, $partition, $detail, $count
@@ -6139,6 +6176,14 @@ life-ended = Then the process of { $who } ended.
 life-loaded = On loading the group, { $who } had given each member a whole new session.
 # $who, $whom, $partition, $detail, $count
 life-unreplicated = The leader could not commit the records within { $detail }. So { $who } got REQUEST_TIMED_OUT, and tried again.
+# $who, $whom, $partition, $detail, $count
+life-unknown-topic =
+    { $count ->
+        [one] In { $who }, `send` failed for { $count } record after { $detail }, because it had no metadata for the topic.
+       *[other] In { $who }, `send` failed for { $count } records after { $detail }, because it had no metadata for the topic.
+    }
+# $who, $whom, $partition, $detail, $count
+life-marked-aborted = The transaction was aborted, and its marker let readers go on.
 
 ## Stories of harms
 
@@ -6172,49 +6217,22 @@ story-healed = Then the link was healed.
 story-repaired = Then { $node } was back to normal.
 story-freed = Then room was made.
 story-roll = a rolling restart began at { $time }
-# $scope, $text
-story-scoped = { $scope }: { $text }
-# $partition, $client
-story-of-client = { $partition } for { $client }
 # $first, $others
 story-likewise = { $first }, and likewise { $others }
 story-more = { $count } more
-# $count, $length
-story-more-outages =
-    { $count ->
-        [one] { $count } more outage of up to { $length } is not told here.
-       *[other] { $count } more outages of up to { $length } are not told here.
-    }
 story-more-records =
     { $count ->
         [one] { $count } more record is not told here.
        *[other] { $count } more records are not told here.
     }
-# $count, $length
-story-in-all = That happened { $count } times, for { $length } in all.
-story-meanwhile =
-    { $count ->
-        [one] Writes were slow, but went on: { $count } record was acknowledged meanwhile.
-       *[other] Writes were slow, but went on: { $count } records were acknowledged meanwhile.
-    }
-# $count, $each, $length
-story-long-poll =
-    { $count ->
-        [one] One poll returned { $count } record. At { $each } each, that is { $length } of work.
-       *[other] One poll returned { $count } records. At { $each } each, that is { $length } of work.
-    }
 # $count, $tried
-story-timing = It depends on timing: it happens at { $count } of { $tried } instants that were tried for the faults, all within a second.
+story-timing = It depends on timing: { $count } of { $tried } nearby instants have this harm.
 story-only-shifts = It happens at nearby instants without { $lines } too.
 story-last-heartbeat = the last heartbeat at { $time }
 story-last-caught-up = when the follower was last caught up, at { $time }
-# $client, $broker
-story-still-waited = { $client } was still waiting for { $broker }.
 story-requested = Then the administrator ran `{ $action }`.
 # $partition, $position, $committed
 story-progress = In { $partition }, the group had processed the records before offset { $position }, and had committed offset { $committed }.
-# $partition, $position
-story-progress-uncommitted = In { $partition }, the group had processed the records before offset { $position }, and had no committed offset.
 story-heading = What happened
 story-replay = The rest is a replay. Its faults and its producer are assumed, and other faults may fit the logs too.
 story-fixed-timeout = a fixed timeout
@@ -6223,13 +6241,9 @@ story-hurried-roll = a rolling restart began at { $time }, and didn't wait for e
 # $time, $text
 story-since = From { $time }: { $text }
 story-backlog = The application sent { $count } records in that time, so a queue built up.
-# $brokers, $setting
-story-stayed-in-isr = { $brokers } stayed in the ISR: a slow follower is removed only if it hasn't caught up for { $setting }.
 # $start, $deleted, $kept
 story-deleted = By then the log started at offset { $start }: retention had deleted { $deleted } of them, and { $kept } were still there.
 story-one-at-a-time = A broker handles one request of a connection at a time, and a request has one batch for each partition (batch.size).
-story-same-id = { $producer } started with the same transactional.id.
-story-drained = Nothing was in the way any more, and the producer worked off its queue.
 # $count, $each
 story-whole-poll = A transaction covers a whole poll: up to max.poll.records ({ $count }), at { $each } each. After each abort, the member goes back to the committed offset.
 story-long-transactions = The application commits only every { $length } (transaction.interval).
@@ -6374,3 +6388,546 @@ cluster-page-empty = There is no topic yet. Connect your program to the bootstra
 cluster-page-hint = Click a broker to crash it, or to start it again.
 cluster-page-line = Any other fault, as a line of script
 cluster-page-add = Add the line
+
+## The first two lines of a story: the harm, and the reason that each row of the table has
+
+reason-never-stopped = No acknowledged record was lost, and writes never stopped.
+# $harm, $clients, $count
+reason-spared =
+    { $count ->
+        [one] { $harm }; { $clients } was spared
+       *[other] { $harm }; { $clients } were spared
+    }
+reason-records-lost =
+    { $count ->
+        [one] { $count } record was lost
+       *[other] { $count } records were lost
+    }
+# $loss, $shares
+reason-by-acks = { $loss }: { $shares }
+reason-none-with = none with acks={ $acks }
+# $acks, $count
+reason-all-with =
+    { $count ->
+        [one] sent with acks={ $acks }
+       *[other] all with acks={ $acks }
+    }
+# $count, $acks
+reason-some-with = { $count } with acks={ $acks }
+reason-despite = { $loss }, despite acks=all
+reason-and-diverged = { $loss }, and the replicas have diverged
+# $names, $count
+reason-topic =
+    { $count ->
+        [one] topic { $names }
+       *[other] topics { $names }
+    }
+# $topic, $count
+reason-topic-lost =
+    { $count ->
+        [one] topic { $topic } lost { $count } acknowledged record
+       *[other] topic { $topic } lost { $count } acknowledged records
+    }
+reason-lost-none = { $topics } lost none.
+# $topics, $length
+reason-lost-none-but = { $topics } lost none, but took no writes for { $length } longer.
+reason-of-the-loss = The loss has its own reason.
+# $count, $reason
+reason-share = For { $count } of them: { $reason }
+reason-unknown = Highwater can't tell why.
+reason-no-failure = Nothing has failed.
+reason-no-change = No leader and no ISR changed.
+reason-only-internal = No leader of your topics changed, and no replica left their ISRs.
+reason-them =
+    { $count ->
+        [one] it
+       *[other] them
+    }
+reason-the-commits = the last commits
+reason-the-state = the transaction's state
+reason-the-marker = the transaction's marker
+reason-what-was-read = records that had been read
+# $topic, $leader, $what
+reason-unclean = Topic { $topic } allows unclean elections, so { $leader } became leader without { $what }.
+# $leader, $what
+reason-unclean-by-default = This release allows unclean elections by default, so { $leader } became leader without { $what }.
+# $leader, $what
+reason-unclean-by-hand = The administrator forced an unclean election, so { $leader } became leader without { $what }.
+reason-longer-log = { $broker } had more, but comes later in the assignment.
+# $brokers, $what
+reason-unflushed = { $brokers } lost power before flushing { $what } to disk.
+# $brokers, $what, $count
+reason-disk-lost =
+    { $count ->
+        [one] { $brokers } lost { $what } with its disk.
+       *[other] { $brokers } lost { $what } with their disks.
+    }
+reason-only-replica = There was no other replica.
+reason-then-elected = Then { $broker } became leader, and its log is the one that counts.
+reason-isr-was = The ISR had shrunk to { $isr }.
+# $broker, $acks
+reason-deposed = { $broker } had been replaced as leader, but didn't know, and kept accepting writes ({ $acks }). The producer got no error.
+# $acks, $count
+reason-no-wait =
+    { $count ->
+        [one] { $acks } doesn't wait for followers
+       *[other] { $acks } don't wait for followers
+    }
+reason-never-sent = With acks=0 the producer waits for no response, and no leader ever wrote these.
+reason-never-arrived = { $fault }, and with acks=0 the producer doesn't notice that records never arrive.
+# $brokers, $what, $leader, $rule
+reason-only-had = Only { $brokers } had { $what }, and { $leader } became leader: { $rule }.
+# $broker, $what, $rule
+reason-only-had-at-crash = Only { $broker } had { $what } when it crashed: { $rule }.
+# $brokers, $what, $leader, $rule
+reason-only-had-at-handover = Only { $brokers } had { $what } when the preferred leader, { $leader }, took over: { $rule }.
+# $broker, $what, $acks, $leader
+reason-passed-over = { $broker } had { $what } ({ $acks }), but Kafka elected { $leader }, which comes first in the assignment.
+# $minimum, $isr, $leader, $what
+reason-small-isr = With min.insync.replicas={ $minimum }, an ISR of { $isr } was enough for acks=all, and { $leader } became leader without { $what }.
+reason-overtaken = { $producers } retried a batch without idempotence, and a later batch overtook it.
+reason-sent-again-unanswered = { $producers } got no response, and retried without idempotence.
+reason-sent-again = { $producers } retried after an error without idempotence, although the records were written.
+# $count, $error
+reason-written-anyway =
+    { $count ->
+        [one] The leader had written it before { $error }: { $count } is in the log despite the error.
+       *[other] The leader had written them before { $error }: { $count } are in the log despite the error.
+    }
+# $limit, $owner
+reason-too-large = The records exceed { $limit }, which { $owner } enforces.
+reason-died = { $producer } ended before the responses came.
+# $producer, $error, $limit
+reason-no-retry = { $producer } got { $error }, and had no attempt left: { $limit }.
+# $producer, $limit
+reason-timed-out = { $producer } gave up after { $limit }.
+# $producer, $error
+reason-refused = { $producer } got { $error }, which it doesn't retry.
+# $limit, $consumer
+reason-retention = { $limit } deleted records before { $consumer } had read them.
+reason-latest = auto.offset.reset=latest skipped the rest too.
+# $consumer, $policy
+reason-no-offset = { $consumer } found no committed offset, so auto.offset.reset={ $policy } decided.
+# $consumer, $policy
+reason-out-of-range = The offset of { $consumer } was not in the log, so auto.offset.reset={ $policy } decided.
+# $member, $timer
+reason-member-paused = { $member } was paused for longer than { $timer }, so it was removed before it could commit its work.
+# $member, $timer
+reason-member-silent = No heartbeat of { $member } came within { $timer }, so it was removed before it could commit its work.
+# $member, $timer
+reason-member-slow = { $member } didn't poll again within { $timer }, so it lost its partitions before it could commit.
+reason-crashed-between = It crashed in between.
+reason-no-rewind = The abort didn't move the consumer back, so its next commit went past those inputs.
+reason-another-process = another process
+# $rival, $producer
+reason-taken-over = { $rival } claimed the same transactional.id, which fences { $producer }.
+reason-transaction-timeout = The transaction outlasted { $timer }, so the coordinator aborted it.
+reason-whole-poll = It covers a whole poll: max.poll.records ({ $count }).
+reason-lost-marker = The partition lacks the transaction's marker, and no coordinator will send one.
+# $capacity, $rate
+reason-too-slow = The group handles only { $capacity } of { $rate } records a second.
+# $count, $partitions
+reason-idle-members =
+    { $count ->
+        [one] { $count } member is idle, because a partition goes to one member, and the topic has only { $partitions }.
+       *[other] { $count } members are idle, because a partition goes to one member, and the topic has only { $partitions }.
+    }
+reason-diverged = { $replicas } kept different records, and truncation didn't notice.
+# $broker, $limit, $issue
+reason-lag-in-records = { $broker } left the ISR because it was more than { $limit } behind, which one burst can exceed ({ $issue }).
+# $broker, $issue
+reason-only-the-end = { $broker } left the ISR: in this release, only reaching the very end of the log counts as caught up ({ $issue }).
+# $broker, $issue
+reason-truncated-first = { $broker } truncated its log to its own stale high watermark, and was elected before copying the rest again ({ $issue }).
+# $replicas, $issue
+reason-only-offsets = Followers compare only offsets in this release, so { $replicas } kept different records ({ $issue }).
+# $replicas, $issue
+reason-offset-without-epoch = A follower learned only an offset, not its leader epoch, so { $replicas } kept different records ({ $issue }).
+# $broker, $issue
+reason-early-join = { $broker } joined the ISR at the new leader's stale high watermark, and was elected without the records ({ $issue }).
+# $replicas, $issue
+reason-late-epoch-entry = A leader notes its epoch only with its first record, so { $replicas } kept different records ({ $issue }).
+# $replicas, $issue
+reason-unfenced-fetch = A follower can check its log against a former leader, so { $replicas } kept different records ({ $issue }).
+# $broker, $issue
+reason-proposed-not-counted = The leader didn't wait for { $broker }, which it had proposed for the ISR, and which was then elected ({ $issue }).
+# $broker, $issue
+reason-fenced-join = { $broker } joined the ISR while it was fenced, and failed. acks=all then had to wait for it ({ $issue }).
+# $broker, $issue
+reason-stale-proposal = A late request added { $broker } to the ISR after it had restarted, and it was elected without the records ({ $issue }).
+# $replicas, $issue
+reason-newer-batches = A follower appended a delayed response with batches of a newer leader epoch, so { $replicas } kept different records ({ $issue }).
+reason-shared-epoch = A late request of an earlier transaction counted for another one, because both had the same producer epoch ({ $issue }).
+# $broker, $issue
+reason-no-elr = Only { $broker }, the last ISR member, could be elected, although it had lost records that others still had ({ $issue }).
+# $partition, $issue
+reason-skipped-marker = A Kafka bug ({ $issue }): the transaction's marker was skipped while { $partition } had no leader.
+reason-forgotten-proposal = A Kafka bug: late metadata made the leader forget that { $broker } was joining the ISR. It was elected without the records.
+reason-old-minimum = A Kafka bug: { $broker } still acknowledged under the old min.insync.replicas, while the new one kept a lagging replica eligible.
+reason-removed-in-elr = A Kafka bug: { $broker } stayed eligible after a reassignment had deleted its log, and was elected.
+reason-asked-for = { $broker } became leader again because the administrator asked for the preferred leader.
+# $broker, $timer
+reason-periodic-check = { $broker } became leader again only at the controller's periodic check: { $timer }.
+reason-moved = The reassignment finished only after { $brokers } had copied the log and joined the ISR.
+reason-handed-over = { $broker } shut down cleanly, so the controller moved its partitions on at once.
+reason-dir-failed = A disk of { $broker } failed, and other replicas carried on with the partitions on it.
+# $brokers, $count
+reason-disks-full =
+    { $count ->
+        [one] The disk of { $brokers } filled up, and a full disk takes its replicas offline.
+       *[other] The disks of { $brokers } filled up, and a full disk takes its replicas offline.
+    }
+# $broker, $size
+reason-recovery = After an unclean stop, { $broker } had to reread { $size } of logs.
+reason-recovery-again = It was killed meanwhile, and started over.
+# $rate, $broker
+reason-leader-throttle = leader.replication.throttled.rate ({ $rate }/s) also counts in-sync followers, which leaves too little for { $broker }.
+# $rate, $broker
+reason-follower-throttle = follower.replication.throttled.rate ({ $rate }/s) is too low for { $broker } to catch up in time.
+reason-no-majority = The { $count } controllers had lost their majority, so no leader and no ISR could change.
+reason-no-controller = Without { $controller }, no leader and no ISR could change.
+reason-of-offsets = The group's offsets are in { $partition }.
+reason-of-transactions = The transaction's state is in { $partition }.
+reason-behind-transaction = An open transaction blocked read_committed.
+reason-keys = A key never goes to another partition.
+reason-stays-leader = A client's trouble starts no election.
+reason-too-few-brokers = There is no coordinator: { $key } asks for more replicas than the cluster has brokers.
+reason-one-replica = { $partition } has only one replica.
+# $partition, $count, $minimum
+reason-below-minimum =
+    { $count ->
+        [one] { $partition } has only { $count } replica, fewer than { $minimum }.
+       *[other] { $partition } has only { $count } replicas, fewer than { $minimum }.
+    }
+# $partition, $count, $minimum
+reason-no-spare = { $partition } has { $count } replicas, and needs all of them for { $minimum }.
+# $stopped, $missing, $minimum
+reason-hurried = { $stopped } was stopped before { $missing } was back in the ISR, which left fewer replicas than { $minimum }.
+reason-hurried-roll = Each broker was restarted before the last was back in the ISR, which left fewer replicas than { $minimum }.
+# $count, $minimum
+reason-too-few =
+    { $count ->
+        [one] Only { $count } replica was in sync, fewer than { $minimum }.
+       *[other] Only { $count } replicas were in sync, fewer than { $minimum }.
+    }
+reason-only-eligible = Only { $brokers } could be elected.
+reason-only-in-sync = Only { $brokers } could be elected: the running replicas were out of sync.
+reason-times = That happened { $count } times.
+# $brokers, $timer, $count
+reason-paused-and-fenced =
+    { $count ->
+        [one] { $brokers } was paused for longer than { $timer }, so the controller fenced it.
+       *[other] { $brokers } were paused for longer than { $timer }, so the controller fenced them.
+    }
+# $brokers, $timer, $count
+reason-paused-and-lagged =
+    { $count ->
+        [one] { $brokers } was paused for longer than { $timer }, and acks=all waited until it left the ISR.
+       *[other] { $brokers } were paused for longer than { $timer }, and acks=all waited until they left the ISR.
+    }
+# $members, $timer, $count
+reason-paused-and-removed =
+    { $count ->
+        [one] { $members } was paused, and kept its partitions until { $timer } ran out.
+       *[other] { $members } were paused, and kept their partitions until { $timer } ran out.
+    }
+reason-waits-for-isr = The leader commits nothing until every in-sync replica has it.
+reason-cannot-catch-up = That kept the follower from catching up.
+reason-too-short = Its session had not expired, so nobody replaced it.
+# $client, $broker, $timer
+reason-dead-connection = A power failure closes no connections, so { $client } waited for { $broker } for up to { $timer }.
+# $client, $timer
+reason-backoff = { $client } waited between its attempts: { $timer }.
+# $client, $broker, $timer
+reason-old-leader = { $client } stayed with { $broker }, the former leader, and gives up only after { $timer }.
+reason-leader-role = leader
+reason-follower-role = in the ISR
+reason-either-role = leader or in the ISR
+reason-and-then = { $fault }, and
+reason-no-handover = With controlled.shutdown.enable=false, a stop is like a crash.
+# $who, $role, $timer, $count
+reason-stayed-until =
+    { $count ->
+        [one] { $who } stayed { $role } until its session expired: { $timer }.
+       *[other] { $who } stayed { $role } until their sessions expired: { $timer }.
+    }
+# $who, $role, $timer, $count
+reason-stayed =
+    { $count ->
+        [one] { $who } stayed { $role }, because its session had not expired: { $timer }.
+       *[other] { $who } stayed { $role }, because their sessions had not expired: { $timer }.
+    }
+# $who, $timer, $count
+reason-new-session = { $who } got a whole new session from the controller that took over: { $timer }.
+# $who, $timer
+reason-old-session = { $who } could not register again until the old session had expired: { $timer }.
+reason-watermark = the high watermark
+# $waiter, $brokers, $timer, $count
+reason-follower-left =
+    { $count ->
+        [one] { $waiter } waited for { $brokers } until it left the ISR: { $timer }.
+       *[other] { $waiter } waited for { $brokers } until they left the ISR: { $timer }.
+    }
+# $waiter, $brokers
+reason-follower = { $waiter } waits for every in-sync replica, so it waited for { $brokers }.
+reason-takes-up-to = That takes up to { $timer }.
+# $member, $timer
+reason-member-crashed = { $member } crashed, and the group had to wait for its session to expire: { $timer }.
+# $member, $timer
+reason-member-session = The group had to wait for the session of { $member } to expire: { $timer }.
+# $producer, $timer
+reason-open-until = An open transaction of { $producer } blocked read_committed until { $timer } aborted it.
+reason-open-transaction = read_committed reads no further than an open transaction, and { $producer } had one.
+# $problem, $count
+reason-but-copies =
+    { $count ->
+        [one] { $problem }. No acknowledged record was lost, but { $count } was written twice.
+       *[other] { $problem }. No acknowledged record was lost, but { $count } were written twice.
+    }
+reason-of-the-copies = The duplicates have their own reason.
+reason-no-room = Retention freed no room in time.
+reason-timeout-refused = Its transaction.timeout.ms exceeds the brokers' transaction.max.timeout.ms.
+reason-stuck-then = The group's commits were stuck when { $fault }, so it went back to an old offset.
+reason-the-leader = the leader
+# $producer, $limit
+reason-no-metadata = { $producer } had no metadata for the topic within { $limit }.
+# $producers, $timer
+reason-sent-again-after = The leader reported a timeout after { $timer }, but kept the records, and { $producers } retried without idempotence.
+reason-no-epoch = The committed offset has no leader epoch, so the group didn't notice.
+
+## The steps of a story: clauses without their time and full stop
+
+# $count, $names
+step-more-harms =
+    { $count ->
+        [one] { $count } more harm: { $names }.
+       *[other] { $count } more harms: { $names }.
+    }
+step-left-out =
+    { $count ->
+        [one] { $count } more event left out.
+       *[other] { $count } more events left out.
+    }
+step-clients = { $count } clients
+step-group = group { $name }
+step-commits-of = the commits of group { $name }
+step-operation = the operation
+# $clients, $partitions
+step-in-partitions = { $clients } ({ $partitions })
+# $event, $count
+step-times = { $event }, { $count } times
+# $event, $times
+step-again = { $event } (again at { $times })
+# $event, $count, $last
+step-often = { $event } ({ $count } times, until { $last })
+# $event, $length
+step-for-so-long = { $event } for { $length }
+step-crashed = { $nodes } crashed
+step-lost-power = { $nodes } lost power
+step-shut-down = { $nodes } shut down
+step-restarted = { $nodes } restarted
+step-wiped = { $nodes } got an empty disk
+step-lost-tail = { $nodes } lost the end of a log
+step-log-dir-failed = a log directory of { $nodes } failed
+step-disk-filled = other files filled a disk of { $nodes }
+# $nodes, $count
+step-paused =
+    { $count ->
+        [one] { $nodes } was paused
+       *[other] { $nodes } were paused
+    }
+# $links, $count
+step-cut =
+    { $count ->
+        [one] the link { $links } was cut
+       *[other] the links { $links } were cut
+    }
+# $links, $count
+step-slowed =
+    { $count ->
+        [one] the link { $links } was slow
+       *[other] the links { $links } were slow
+    }
+# $nodes, $count
+step-slow-disk =
+    { $count ->
+        [one] the disk of { $nodes } was slow
+       *[other] the disks of { $nodes } were slow
+    }
+# $nodes, $count
+step-slow-broker =
+    { $count ->
+        [one] { $nodes } was slow
+       *[other] { $nodes } were slow
+    }
+step-roll = { $count } brokers restarted in turn
+step-request = the administrator ran `{ $action }`
+step-action = the script had `{ $action }`
+# $clients, $brokers, $count
+step-until-expired =
+    { $count ->
+        [one] { $clients } waited for the session of { $brokers } to expire
+       *[other] { $clients } waited for the sessions of { $brokers } to expire
+    }
+# $clients, $nodes
+step-waited-for = { $clients } waited for { $nodes }
+step-no-leader = { $clients } waited for a leader
+step-no-coordinator = { $clients } found no coordinator
+step-below-minimum = too few replicas were in sync for { $clients }
+step-no-controller = { $clients } waited for a controller
+# $clients, $brokers
+step-recovery = { $clients } waited for { $brokers } to recover its logs
+step-throttle = a throttle held up { $clients }
+step-rebalance = { $clients } waited for a rebalance
+# $clients, $broker
+step-old-leader = { $clients } waited for { $broker }, the former leader
+step-open-transaction = { $clients } waited for an open transaction
+step-stopped = { $clients } made no progress
+step-unknown = Highwater can't tell what held up { $clients }
+step-leaderless = no leader was left for { $partitions }
+step-elected = { $broker } became leader
+# $brokers, $partitions
+step-elected-for = { $brokers } took over { $partitions }
+# $brokers, $partitions
+step-elected-unclean = { $brokers } took over { $partitions } in an unclean election
+# $brokers, $isr
+step-left = { $brokers } left the ISR: { $isr }
+# $brokers, $partition
+step-left-one = { $brokers } left the ISR of { $partition }
+# $brokers, $count
+step-left-several = { $brokers } left { $count } ISRs
+# $brokers, $isr
+step-joined = { $brokers } joined the ISR: { $isr }
+# $brokers, $partition
+step-joined-one = { $brokers } joined the ISR of { $partition }
+# $brokers, $count
+step-joined-several = { $brokers } joined { $count } ISRs
+step-expired = retention deleted the records below offset { $offset }
+# $broker, $offset
+step-shorter-log = { $broker } became leader, with a log that ended at offset { $offset }
+step-member-removed = the coordinator removed { $member } from the group
+step-member-left = { $member } left the group, while still at work on its poll
+# $member, $offset
+step-resumed = { $member } continued at offset { $offset }
+# $broker, $now, $before
+step-commits-lost = { $broker } became coordinator, with committed offset { $now } instead of { $before }
+step-all-commits-lost = { $broker } became coordinator, without any committed offset
+# $member, $error
+step-commit-failed = a commit of { $member } failed with { $error }
+step-timed-out = the coordinator aborted the transaction
+step-taken-over = another producer took over the transactional.id
+# $producer, $error
+step-got = { $producer } got { $error }
+step-late-request = a late request arrived, and took effect
+step-marker-skipped = the coordinator skipped the marker
+step-marker-lost = { $broker } became leader without the marker
+step-aborted = a transaction was aborted
+# $first, $next
+step-and = { $first }, and { $next }
+# $clients, $partition
+step-no-leader-of = { $clients } waited for { $partition } to get a leader
+
+## The short advice: what to do, what that achieves, and its price
+
+remedy-normal = This is a normal failover: change nothing.
+remedy-fencing = Fencing did its job: change nothing if the new producer replaces the old one.
+remedy-abort-by-hand = Abort the hanging transaction by hand, with kafka-transactions.sh.
+remedy-no-release = No release fixes this yet.
+remedy-nothing-safe = Nothing that was tried helps without weakening durability.
+# $release, $issue
+remedy-upgrade = upgrade to Kafka { $release } or later, which has the fix ({ $issue })
+remedy-downgrade = use Kafka { $release }, which doesn't have this bug
+remedy-set = set { $settings }
+# $first, $second
+remedy-and = { $first }, and { $second }
+remedy-throughout = { $advice }, from start to end
+remedy-allow-retries = allow retries
+# $topic, $factor
+remedy-replicas = give { $topic } { $factor } replicas
+remedy-eligible-replicas = turn on eligible leader replicas (eligible.leader.replicas.version=1)
+remedy-rewind = seek back to the committed offsets after each abort (rewind=true)
+remedy-commit-after = commit after processing: { $setting }
+remedy-raise-throttle = raise the throttle to { $rate }
+remedy-cure-pauses = find out why { $node } pauses, and cure that
+remedy-repair-disk = repair the disk of { $node }
+remedy-repair-broker = find out why { $node } is slow, and cure that
+remedy-repair-link = repair the link
+remedy-faster-link = make that link faster
+remedy-separate-power = put the replicas into racks with separate power
+# $node, $time
+remedy-bring-back = bring { $node } back sooner, such as at { $time }
+remedy-restart-producer = restart { $node } at once, with the same transactional.id
+# $node, $other
+remedy-postpone = stop { $node } only when { $other } is back in the ISR
+remedy-raise-in-sync = raise min.insync.replicas only while all replicas are in sync
+remedy-keep-the-minimum = never reassign to fewer replicas than min.insync.replicas
+remedy-repair-controller-link = repair the link between the leader and the controller
+# $gain, $price
+remedy-but = { $gain }, but { $price }
+remedy-none-lost = nothing is lost then
+remedy-none-fails = no write fails then
+remedy-logs-agree = the logs agree then
+remedy-writes-go-on = writes aren't held up then
+remedy-reads-go-on = reads don't stop then
+remedy-none-skipped = nothing is skipped then
+remedy-none-twice = nothing comes twice then
+remedy-finishes = the operation finishes then
+remedy-prevents = that prevents it
+# $what, $before, $after
+remedy-reduces = that reduces { $what } from { $before } to { $after }
+remedy-the-loss = the loss
+remedy-the-failures = the failed writes
+remedy-the-wait = the wait of writes
+remedy-the-records = the harm
+# $gain, $name
+remedy-for-one = { $gain } for { $name }
+remedy-this-seed = { $gain }, at least with this seed
+remedy-writes-stop = writes stop for { $length }
+# $after, $before
+remedy-writes-stop-longer = writes stop for { $after } instead of { $before }
+# $name, $after, $before
+remedy-writes-of-stop = writes of producer { $name } stop for { $after } instead of { $before }
+# $after, $before
+remedy-reads-stop = reads stop for { $after } instead of { $before }
+# $after, $before
+remedy-writes-fail =
+    { $after ->
+        [one] { $after } write fails instead of { $before }
+       *[other] { $after } writes fail instead of { $before }
+    }
+# $after, $before
+remedy-leaderless = there is no leader for { $after } instead of { $before }
+# $after, $before
+remedy-slower = a write takes { $after } instead of { $before }
+# $what, $after, $before
+remedy-grows = another figure grows ({ $what }: { $before } → { $after })
+# $subject, $harm, $amount
+remedy-heading = { $subject }: { $harm } ({ $amount }).
+# $name, $length
+remedy-writes-of-wait = writes of producer { $name } stop for { $length }
+remedy-reads-wait = reads stop for { $length }
+remedy-takes-longer = the operation takes longer than this run
+remedy-make-room = make room on the disk of { $who }, and keep other files off it
+remedy-unthrottle = remove the throttle of { $topic }: no move needs it
+remedy-failover-itself = The failover itself is normal.
+remedy-only-others = Nothing that was tried helps against the worst harm.
+remedy-in-order = the records keep their order then
+remedy-commits-go-on = commits get through then
+remedy-has-leader = there is always a working leader then
+remedy-keeps-up = the group keeps up then
+remedy-none-aborted-read = no aborted record is read then
+remedy-ends-as-decided = each transaction ends as its producer decided then
+remedy-goes-through = the producer's transactions go through then
+remedy-none-missing = no input is missing from the output then
+remedy-the-wait-of-reads = the wait of reads
+remedy-the-wait-of-commits = the time without commits
+remedy-the-wait-for-a-leader = the time without a leader
+remedy-the-skips = the skipped records
+remedy-the-repeats = the repeats
+# $what, $after, $before
+remedy-more-records =
+    { $after ->
+        [one] { $after } record is { $what } instead of { $before }
+       *[other] { $after } records are { $what } instead of { $before }
+    }
+remedy-the-unanswered = the failed or unanswered writes

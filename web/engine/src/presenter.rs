@@ -228,10 +228,10 @@ impl State {
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
             Query::Phases(width) => memo.view((with_causes, window), || now.phases(*width)),
-            Query::Stories => {
+            Query::Story => {
                 let current =
-                    done.stories(lang).iter().flat_map(|story| stories::current(story, time));
-                memo.view((with_causes, current.collect::<Vec<bool>>()), || now.stories())
+                    done.answer(lang).into_iter().flat_map(|story| stories::current(story, time));
+                memo.view((with_causes, current.collect::<Vec<bool>>()), || now.story())
             }
             Query::Pins(width) => memo.view((with_causes, window), || now.pins(*width)),
             Query::Present => {

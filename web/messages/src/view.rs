@@ -86,7 +86,7 @@ pub enum Query {
     /// The phases of the worst outage, for the same.
     Phases(u32),
     /// The story of each harm.
-    Stories,
+    Story,
     /// The messages around the instant shown.
     Messages(MessageOptions),
     Metrics,
@@ -159,7 +159,7 @@ pub enum View {
     Marks(Vec<Mark>),
     Pins(Vec<Pin>),
     Phases(Vec<PhaseBand>),
-    Stories(Vec<Steps>),
+    Story(Steps),
     Messages(Messages),
     Metrics(Vec<Metric>),
     Network(Network),

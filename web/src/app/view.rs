@@ -7,7 +7,7 @@ use crate::components::{
     empty::Empty, events::Events, flow::CaptionBar, flow::Flow, groups::GroupTable, header::*,
     lesson::LessonPanel, messages::MessagesPanel, metrics::MetricsPanel,
     overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
-    settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Stories, tabs,
+    settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Story, tabs,
     transport::Transport, verdict::VerdictPanel, why_card::WhyCard, workspace::WorkspacePanel,
 };
 use crate::i18n::{self, Texts};
@@ -132,7 +132,7 @@ impl Layout<'_> {
                 <Settings folded={page.settings_folded} errors={page.errors}
                     refused={page.refused.clone()} />
                 <Editor {port} in_lesson={page.lesson.is_some()} />
-                if !page.guessing && !self.ui.embed { <Stories /> }
+                if !page.guessing && !self.ui.embed { <Story /> }
                 <Problems reference={page.reference} />
             </section>
         }

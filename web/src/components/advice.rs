@@ -22,6 +22,10 @@ pub fn fix_button(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
             (ui.say(Msg::Advise), help, "cure-ask", words)
         }
         Next::Wait => return html! { <span class="muted finding">{ x.finding_fix }</span> },
+        Next::Normal => {
+            let words = highwater_words::remedy(ui.lang).normal;
+            return html! { <span class="normal" data-testid="change-nothing">{ words }</span> };
+        }
         _ => return Html::default(),
     };
     html! { <button class="primary" onclick={ask} {title} data-testid={id}>{ words }</button> }
@@ -44,12 +48,15 @@ fn make(ui: &Ui, suggestion: &Suggestion) -> Callback<MouseEvent> {
 pub fn AdviceList() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Advice);
-    let View::Advice(Advice { tried, finished, harms }) = &*view else { return Html::default() };
+    let View::Advice(Advice { tried, finished, first, harms }) = &*view else {
+        return Html::default();
+    };
     let tried = tried.to_string();
     let status = if *finished { x.advice_done(&tried) } else { x.advice_trying(&tried) };
     html! {
         <Popup id="advice" title={x.advice} {status} finished={*finished}>
             if !finished { <progress aria-label={x.advice}></progress> }
+            if let Some(first) = first { <p data-testid="first-advice">{ coloured(first) }</p> }
             { for harms.iter().map(|harm| html! {
                 <div class="harm">
                     <h3>{ coloured(&harm.words) }</h3>

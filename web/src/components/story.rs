@@ -1,4 +1,4 @@
-//! The story of each harm, below the script. It follows the clock.
+//! The story of the run, below the script. It follows the clock.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -10,21 +10,18 @@ use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Query, Steps, StoryStep, View};
 
 #[component]
-pub fn Stories() -> Html {
+pub fn Story() -> Html {
     let (ui, _) = use_ui();
-    let (view, panel) = (use_view(Query::Stories), use_node_ref());
+    let (view, panel) = (use_view(Query::Story), use_node_ref());
     use_effect_with((view.clone(), panel.clone()), |(_, panel)| {
         reveal_current(panel);
     });
-    let stories = match &*view {
-        View::Stories(stories) if !stories.is_empty() => stories,
-        _ => return Html::default(),
-    };
+    let View::Story(story) = &*view else { return Html::default() };
     html! {
         <details class={classes!("stories", ui.stale.then_some("stale"))} open=true ref={panel}
             data-testid="stories">
             <summary>{ highwater_words::story(ui.lang).heading }</summary>
-            { for stories.iter().map(|story| steps(&ui, story, "story")) }
+            { steps(&ui, story, "story") }
         </details>
     }
 }
@@ -51,6 +48,7 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
     html! {
         <div class="harm" data-testid={id}>
             <p>{ &story.title }</p>
+            <p class="reason" data-testid="reason">{ coloured(&story.reason) }</p>
             <ol class="steps">{ for story.steps.iter().map(step) }</ol>
             { for story.notes.iter().map(|note| html! { <p>{ coloured(note) }</p> }) }
         </div>

@@ -115,7 +115,7 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
                 </button>
             }
         }
-        Next::Late | Next::Learn | Next::Wait | Next::Ask | Next::Prevent(_) => {
+        Next::Late | Next::Learn | Next::Normal | Next::Wait | Next::Ask | Next::Prevent(_) => {
             // A bare "Why?" would seem to ask why nothing was lost.
             let why = if matches!(next, Next::Late) { x.why_late } else { x.why_ask };
             let ask = ui.say(Msg::WhyWorst);
@@ -123,7 +123,7 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
                 <>
                     // What is found later comes at the left: nothing moves under the pointer.
                     { fix_button(ui, next, x) }
-                    if ui.embed || matches!(next, Next::Late | Next::Learn) {
+                    if ui.embed || matches!(next, Next::Late | Next::Learn | Next::Normal) {
                         <button onclick={ask} data-testid="why-worst">{ why }</button>
                     }
                 </>

@@ -3,6 +3,7 @@
 
 use highwater_chart::{Flow, Options, Parts, first_partition, svg};
 use highwater_explain::Verdict;
+use highwater_explain::message::join;
 use highwater_protocol::Time;
 use highwater_scenario::edit::figure::{choose, press};
 use highwater_scenario::literal::Duration;
@@ -87,7 +88,8 @@ impl<'a> Element<'a> {
             let plan = compile(&script).plan.expect("each script has been checked");
             let mut run = Run::recording(plan.schedule.clone(), Recording::default());
             run.finish();
-            let sentence = Verdict::of(&plan, &run, language).assessment.first_line(language);
+            let sentence = Verdict::of(&plan, &run, language).in_short();
+            let sentence = join(&sentence[0], &sentence[1]);
             sentences.push(if heading.is_empty() {
                 sentence
             } else {

@@ -4,7 +4,7 @@ use crate::style::{Style, pad};
 use highwater_explain::message::Names;
 use highwater_explain::message::facts::{FactWriter, KeyFacts};
 use highwater_explain::message::figures::{count, instant};
-use highwater_protocol::{Micros, PartitionId, Time};
+use highwater_protocol::{Event, FactId, Micros, PartitionId, Time};
 use highwater_report::FactReport;
 use highwater_sim::{Fact, Run, TraceEvent, WorldEvent};
 use std::collections::BTreeMap;
@@ -35,13 +35,13 @@ pub fn write(run: &Run, is_grouped: bool, style: Style, out: &mut impl Write) ->
     let limit = if is_grouped { GROUPED_LINES_MAX } else { LINES_MAX };
     let names = Names::new(run, style.lang);
     let writer = FactWriter { schedule: run.schedule(), history: run.history(), names };
-    let mut key = KeyFacts::default();
     // Nobody needs to read that an internal topic was created.
     let is_routine = |fact: &Fact| {
         fact.time == Time::ZERO
             && partition_of(fact).is_some_and(|id| run.history().is_internal(id))
     };
-    let mut facts = run.trace().facts.iter().filter(|(_, it)| key.takes(it) && !is_routine(it));
+    let key = key_facts(run);
+    let mut facts = key.iter().filter(|(_, it)| !is_routine(it));
     let mut lines: Vec<Line> = Vec::new();
     let mut last_of_kind: BTreeMap<String, usize> = BTreeMap::new();
     let mut more = 0;
@@ -74,6 +74,28 @@ pub fn write(run: &Run, is_grouped: bool, style: Style, out: &mut impl Write) ->
         more if is_grouped => writeln!(out, "  {}", x.more_grouped(&count(more))),
         more => writeln!(out, "  {}", x.more(&count(more))),
     }
+}
+
+/// The first refusal of a series has the records of all of it.
+fn key_facts(run: &Run) -> Vec<(FactId, Fact)> {
+    let (mut key, mut all) = (KeyFacts::default(), Vec::<(FactId, Fact)>::new());
+    let mut series = BTreeMap::new();
+    for (id, fact) in &run.trace().facts {
+        let is_key = key.takes(fact);
+        let TraceEvent::Node(Event::Refused { partition, error, count, .. }) = fact.event else {
+            all.extend(is_key.then_some((*id, *fact)));
+            continue;
+        };
+        let of = (fact.node, partition, error.name());
+        let first = series.get(&of).filter(|_| !is_key).map(|it: &usize| &mut all[*it].1.event);
+        if let Some(TraceEvent::Node(Event::Refused { count: sum, .. })) = first {
+            *sum += count;
+        } else {
+            series.insert(of, all.len());
+            all.push((*id, *fact));
+        }
+    }
+    all
 }
 
 fn partition_of(fact: &Fact) -> Option<PartitionId> {

@@ -11,6 +11,7 @@ mod stalls;
 mod storage;
 mod stories;
 mod transactions;
+mod two_lines;
 
 use crate::tool::highwater;
 use serde_json::Value;
@@ -27,6 +28,11 @@ fn ask(command: &str, script: &str) -> Answer {
 /// The part of `run` that comes before its tables.
 fn verdict(script: &str) -> Answer {
     Answer(ask("run", script).0.split("\n\n").next().unwrap().to_owned())
+}
+
+/// The story, and then every event.
+fn in_full(script: &str) -> Answer {
+    Answer(ask("why", script).0 + &ask("why --all", script).0)
 }
 
 /// The entry of `causes` for a harm, in the JSON of `run`.

@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 
 use highwater_protocol::{Micros, order};
-use highwater_sim::ledger::harms::{Harm, Kind, Rank};
+use highwater_sim::ledger::harms::{Harm, Kind, Part, Rank};
 use highwater_sim::{Ledger, Outcome, Run};
 use highwater_words::{Lang, count};
 
@@ -82,24 +82,74 @@ pub struct Tally {
     unstated: Vec<(Kind, u64)>,
     /// The times of each client, by its name.
     pub(crate) clients: Vec<(String, Measure, Micros)>,
+    /// Each harm of each producer, consumer or group, with its index. Stated harms come first, the
+    /// worst first.
+    pub(crate) shares: Vec<(Kind, u16, u64)>,
     /// The lost records of each producer, by its name.
     lost: Vec<(String, u64)>,
 }
 
+/// A client's outage is that of its worst partition. A partition's own harm has its id.
+fn shares(ledger: &Ledger, harm: &Harm) -> Vec<(Kind, u16, u64)> {
+    let is_of_partition = matches!(harm.kind, Kind::Leaderless);
+    let each = harm.parts.chunk_by(|one, next| {
+        one.of == next.of && (!is_of_partition || one.partition == next.partition)
+    });
+    let share = |parts: &[Part]| {
+        let of = usize::from(parts[0].of);
+        let sum = |parts: &[Part]| parts.iter().map(|part| part.amount).sum::<u64>();
+        let amount = match harm.kind {
+            Kind::Writes => ledger.producers[of].outages.stops().time().0,
+            Kind::Reads => ledger.consumers[of].outages.time().0,
+            Kind::Idle => ledger.groups[of].outages.time().0,
+            Kind::CommitsStuck => parts
+                .chunk_by(|one, next| one.partition == next.partition)
+                .map(sum)
+                .max()
+                .unwrap_or(0),
+            _ => sum(parts),
+        };
+        let id = parts[0]
+            .partition
+            .filter(|_| matches!(harm.kind, Kind::Leaderless | Kind::Diverged | Kind::Unfinished));
+        (harm.kind, id.map_or(parts[0].of, |id| id.0), amount)
+    };
+    each.map(share).collect()
+}
+
 impl Tally {
+    pub(crate) fn share(&self, kind: Kind, of: u16) -> u64 {
+        self.shares.iter().find(|own| (own.0, own.1) == (kind, of)).map_or(0, |own| own.2)
+    }
+
+    /// The worst measure that has gone this way, its client if it is only one's, and both figures.
+    pub(crate) fn worst_change(
+        &self,
+        after: &Tally,
+        trend: Ordering,
+    ) -> Option<(Measure, Option<String>, [String; 2])> {
+        let has_gone = |own: &Measure| own.trend(self.amount(*own), after.amount(*own)) == trend;
+        let whole = |own: Measure| (own, None, [self, after].map(|side| side.written(own)));
+        let of_client = || {
+            self.clients.iter().find_map(|(name, measure, before)| {
+                let (.., now) =
+                    after.clients.iter().find(|own| own.0 == *name && own.1 == *measure)?;
+                let is_it = *measure != Measure::Latency && measure.trend(before.0, now.0) == trend;
+                is_it.then(|| (*measure, Some(name.clone()), [*before, *now].map(rough_duration)))
+            })
+        };
+        let harm = Tally::measures(&[self, after]).into_iter().find(has_gone).map(whole);
+        harm.or_else(of_client).or_else(|| Some(Measure::Latency).filter(has_gone).map(whole))
+    }
+
     pub(crate) fn new(run: &Run, ledger: &Ledger, assessment: &Assessment) -> Tally {
+        let is_stated = |harm: &Harm| assessment.stated().any(|(_, own)| own.kind == harm.kind);
+        let (stated, rest): (Vec<&Harm>, Vec<&Harm>) =
+            assessment.harms.iter().map(|(_, harm)| harm).partition(|harm| is_stated(harm));
+        let shares = stated.into_iter().chain(rest).flat_map(|harm| shares(ledger, harm));
+        let shares: Vec<(Kind, u16, u64)> = shares.collect();
         let amount = |harm: &Harm| {
-            let each = harm.parts.chunk_by(|one, next| {
-                one.of == next.of
-                    && (one.partition == next.partition
-                        || matches!(harm.kind, Kind::Writes | Kind::Reads | Kind::Idle))
-            });
-            let each = each.map(|parts| match (harm.kind, usize::from(parts[0].of)) {
-                (Kind::Writes, of) => ledger.producers[of].outages.stops().time().0,
-                (Kind::Reads, of) => ledger.consumers[of].outages.time().0,
-                (Kind::Idle, of) => ledger.groups[of].outages.time().0,
-                _ => parts.iter().map(|part| part.amount).sum(),
-            });
+            let each = shares.iter().filter(|own| own.0 == harm.kind).map(|own| own.2);
             if Measure::Harm(harm.kind).is_time() { each.max().unwrap_or(0) } else { each.sum() }
         };
         let is_open = |harm: &Harm| {
@@ -132,14 +182,13 @@ impl Tally {
         for (_, harm) in assessment.harms.iter().filter(|(_, harm)| harm.kind == Kind::Lost) {
             harm.parts.iter().for_each(|part| lost[usize::from(part.of)].1 += part.amount);
         }
+        let harms = assessment.stated().map(|(rank, harm)| (*rank, amount(harm), is_open(harm)));
         Tally {
             lost,
             clients,
             unstated,
-            harms: assessment
-                .stated()
-                .map(|(rank, harm)| (*rank, amount(harm), is_open(harm)))
-                .collect(),
+            harms: harms.collect(),
+            shares,
             latency: ledger.producers.iter().map(|own| own.latency.p50).max().unwrap_or_default(),
         }
     }

@@ -1,14 +1,16 @@
 //! Tries one change after the other, in slices.
 
-use super::measures;
+use super::measures::whole_edit;
+use super::remedies::{Edit, Remedies};
 use super::settings::weakens_durability;
+use super::summary::Opening;
 use super::{
-    Advice, Burden, Change, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial, blame,
-    candidates, merit,
+    Advice, Burden, Change, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial, merit,
 };
-use crate::why::Why;
+use crate::why::{Row, Why};
 use highwater_protocol::order;
 use highwater_scenario::{Plan, compile};
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::{Progress, Recording, Run};
 use std::collections::BTreeMap;
 
@@ -30,12 +32,11 @@ pub struct Advisor {
     text: String,
     schedule: highwater_sim::Schedule,
     advice: Vec<Advice>,
-    /// The single changes to try against each of them.
-    candidates: Vec<Vec<Change>>,
-    /// The changes that leave out a request of the administrator.
-    requests: Vec<Change>,
+    /// The one ranking of the run: each edit with the harm that it is against.
+    pub(super) edits: Vec<(HarmKind, Edit)>,
+    pub(super) opening: Option<Opening>,
     /// The harm that is looked at, by its place in `advice`.
-    current: usize,
+    pub(super) current: usize,
     /// What is still to be tried for it, the next one last.
     waiting: Vec<Vec<Change>>,
     in_pairs: bool,
@@ -63,18 +64,45 @@ impl Advisor {
         Advisor::from_reasons(text, plan, before, &Why::with(run, &ledger))
     }
 
+    /// Internal: the same for the run of a verdict.
+    #[doc(hidden)]
+    pub fn of(text: &str, plan: &Plan, verdict: &crate::Verdict<'_>) -> Advisor {
+        let before = Figures::new(verdict.why().run(), &verdict.outcome, verdict.ledger());
+        Advisor::from_reasons(text, plan, before, verdict.why())
+    }
+
     /// The same, if the run's figures and reasons are known.
     pub fn from_reasons(text: &str, plan: &Plan, before: Figures, why: &Why<'_>) -> Advisor {
-        Advisor::trying(text, plan, before, &blame::changes(why))
-    }
-
-    /// The same without the reasons: it tries only what usually helps against each harm.
-    pub fn from_figures(text: &str, plan: &Plan, before: Figures) -> Advisor {
-        Advisor::trying(text, plan, before, &[])
-    }
-
-    fn trying(text: &str, plan: &Plan, before: Figures, blamed: &[Change]) -> Advisor {
+        let diagnosis = &why.diagnosis_with_bug();
+        let remedies = Remedies { why, diagnosis, script: Some((text, plan)) };
         let harms = before.harms();
+        let mut kinds: Vec<Kind> = before.tally.shares.iter().map(|own| own.0).collect();
+        kinds.dedup();
+        let lead = diagnosis.of(kinds.first().copied()).next();
+        // A bug that has left different logs goes before the loss beside it, as in the story.
+        if lead.is_some_and(|root| root.kind == Some(Kind::Lost) && root.row > Row::KnownBug) {
+            order::sort_by_key(&mut kinds, |kind| *kind != Kind::Diverged);
+        }
+        let lead = diagnosis.of(kinds.first().copied()).next();
+        let opening = Opening::of(why, diagnosis, lead, plan);
+        if opening == Some(Opening::OnlyTheFailover) {
+            kinds.rotate_left(1);
+        }
+        // A record twice is worse than a wait for it.
+        if lead.is_some_and(|root| root.kind.is_some_and(Kind::is_time)) {
+            order::sort_by_key(&mut kinds, |kind| *kind != Kind::Duplicated);
+        }
+        let is_throttled = harms.iter().any(|harm| harm.kind == HarmKind::Throttled);
+        let edits = kinds.into_iter().flat_map(|kind| {
+            let against = match HarmKind::against(kind) {
+                HarmKind::Unfinished if is_throttled => HarmKind::Throttled,
+                own => own,
+            };
+            remedies
+                .against(kind)
+                .into_iter()
+                .map(move |edit| (against, whole_edit(&edit, text, plan)))
+        });
         let advice = |harm: Harm| Advice {
             harm,
             amount: before.amount(harm),
@@ -86,8 +114,8 @@ impl Advisor {
         let mut advisor = Advisor {
             text: text.to_owned(),
             schedule: plan.schedule.clone(),
-            candidates: candidates::all(plan, &harms, blamed),
-            requests: measures::without_requests(text, plan),
+            edits: edits.collect(),
+            opening,
             advice: harms.into_iter().map(advice).collect(),
             current: 0,
             waiting: Vec::new(),
@@ -101,8 +129,33 @@ impl Advisor {
         advisor
     }
 
+    /// The same without the reasons. It runs the plan again to find them.
+    pub fn from_figures(text: &str, plan: &Plan, before: Figures) -> Advisor {
+        let mut run = Run::recording(plan.schedule.clone(), Recording::History);
+        run.finish();
+        Advisor::from_reasons(text, plan, before, &Why::new(&run))
+    }
+
     pub fn advice(&self) -> &[Advice] {
         &self.advice
+    }
+
+    /// Internal: a copy that has what was found, and tries nothing more.
+    #[doc(hidden)]
+    pub fn findings(&self) -> Advisor {
+        Advisor {
+            advice: self.advice.clone(),
+            edits: self.edits.clone(),
+            opening: self.opening.clone(),
+            current: self.advice.len(),
+            text: String::new(),
+            schedule: self.schedule.clone(),
+            waiting: Vec::new(),
+            text_tried: None,
+            run: None,
+            known: BTreeMap::new(),
+            ..*self
+        }
     }
 
     /// How many harms were looked at, and how many there are.
@@ -136,32 +189,14 @@ impl Advisor {
         while self.advance(1_000_000) == Work::More {}
     }
 
+    /// A harm's own edits come first. The others are listed for it only if they help.
     fn begin_singles(&mut self) {
-        let Some(all) = self.candidates.get(self.current) else { return };
-        self.in_pairs = false;
-        // A move that is left out hasn't caught up.
-        let is_throttled = self.advice[self.current].harm.kind == HarmKind::Throttled;
-        let requests = self.requests.iter().filter(|_| !is_throttled);
-        self.waiting =
-            all.iter().chain(requests).rev().map(|change| self.whole_edit(change)).collect();
-    }
-
-    /// A producer's setting changes for every producer whose records came to the same harm.
-    fn whole_edit(&self, change: &Change) -> Vec<Change> {
-        let kind = self.advice[self.current].harm.kind;
-        let mut alike = Vec::new();
-        for (advice, candidates) in self.advice.iter().zip(&self.candidates) {
-            for other in candidates.iter().filter(|_| advice.harm.kind == kind) {
-                if kind.is_of_data() && other.is_like(change) && !alike.contains(other) {
-                    alike.push(other.clone());
-                }
-            }
-        }
-        if alike.len() > 1 {
-            alike
-        } else {
-            measures::whole_edit(change, &self.text, &self.requests)
-        }
+        let Some(advice) = self.advice.get(self.current) else { return };
+        let (own, others): (Vec<_>, Vec<_>) =
+            self.edits.iter().partition(|(kind, _)| *kind == advice.harm.kind);
+        let all = own.into_iter().chain(others).map(|(_, edit)| edit.clone());
+        (self.waiting, self.in_pairs) = (crate::why::each_once(all), false);
+        self.waiting.reverse();
     }
 
     fn next(&mut self) {
@@ -173,7 +208,7 @@ impl Advisor {
         // A timeout that has no effect by itself has none in a pair.
         let is_idle = |trial: &Trial| trial.burden == Burden::Timing && trial.helps == Helps::Not;
         let singles = advice.singles.iter().filter(|trial| !is_idle(trial));
-        let singles: Vec<&Trial> = singles.filter(|trial| trial.size() == 1).collect();
+        let singles: Vec<&Trial> = singles.filter(|trial| !trial.weakens_durability).collect();
         let mut pairs = Vec::new();
         for (i, first) in singles.iter().enumerate() {
             for second in &singles[i + 1..] {
@@ -238,7 +273,10 @@ impl Advisor {
             if least == Helps::Not || self.in_pairs && least != Helps::Fully {
                 break;
             }
-            if let Some(before) = figures(&self.text, step)?.filter(|it| it.amount(*harm) > 0) {
+            // With another placement, a much shorter outage has another obstacle.
+            let least_amount = if harm.kind.is_time() { before.amount(*harm) / 2 } else { 0 };
+            let is_alike = |own: &&Figures| own.amount(*harm) > least_amount;
+            if let Some(before) = figures(&self.text, step)?.filter(is_alike) {
                 least = least.max(helps(before, figures(text, step)?));
             }
         }
@@ -267,8 +305,11 @@ impl Advisor {
         let Known { figures, weakens_durability } = self.known[&(script.clone(), 0)].clone();
         self.drop_trial();
         let advice = &mut self.advice[self.current];
+        let is_own =
+            self.edits.iter().any(|(kind, edit)| *kind == advice.harm.kind && edit == changes);
         let trials = match self.in_pairs {
-            false => &mut advice.singles,
+            false if is_own || helps != Helps::Not => &mut advice.singles,
+            false => return,
             // Of pairs only those that help are worth listing.
             true if helps == Helps::Fully => &mut advice.pairs,
             true => return,

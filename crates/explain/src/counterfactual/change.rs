@@ -1,14 +1,14 @@
 //! A setting, or what an operator did, as it might have been.
 
 use super::settings::{is_timeout, topic_named};
-use super::{Measure, groups, peers};
-use highwater_protocol::group::OFFSETS_TOPIC;
+use super::{Measure, groups, peers, shape, upgrade};
+use highwater_protocol::message::Assignment;
 use highwater_protocol::{Acks, Time};
 use highwater_scenario::ast::Ids;
-use highwater_scenario::edit;
 use highwater_scenario::libraries::Library;
+use highwater_scenario::{compile, edit};
 use highwater_sim::Schedule;
-use highwater_words::{AdviceTexts, Thing};
+use highwater_words::{AdviceTexts, Lang, Thing};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
@@ -32,7 +32,7 @@ pub enum Change {
     UncleanLeaderElection { topic: String, enable: bool },
     /// `flush.messages=1` for a topic: every record is written to disk before it is acknowledged.
     FlushEveryRecord { topic: String },
-    /// One more replica of each partition of a topic.
+    /// More replicas of each partition of a topic.
     ReplicationFactor { topic: String, factor: u16, brokers: Vec<u16> },
     /// `eligible.leader.replicas.version` (KIP-966).
     EligibleLeaderReplicas { on: bool },
@@ -44,7 +44,7 @@ pub enum Change {
     Setting { key: &'static str, value: String, of: Owner },
     /// A quorum of three or five controllers, with these ids.
     MoreControllers { ids: Vec<u16> },
-    /// One more broker, with one more replica of each partition of a topic.
+    /// More brokers from this one on, with more replicas of each partition of a topic.
     AnotherBroker { topic: String, factor: u16, broker: u16 },
     /// A topic's replicas on as many different racks as possible.
     SpreadOverRacks { topic: String, replicas: Vec<Vec<u16>> },
@@ -102,7 +102,10 @@ impl Change {
             | Change::AnotherBroker { .. }
             | Change::AnotherRack { .. } => Burden::Machines,
             // More frequent commits help however long a failure lasts.
-            Change::Setting { key: "auto.commit.interval.ms", .. } => Burden::Nothing,
+            Change::Setting { key: "auto.commit.interval.ms" | "retention.ms", .. } => {
+                Burden::Nothing
+            }
+            Change::ReplicaLag => Burden::Timing,
             Change::Setting { key, .. } if is_timeout(key) => Burden::Timing,
             Change::MinInsyncReplicas { topic, value } => {
                 let topic = topic_named(schedule, topic);
@@ -159,7 +162,7 @@ impl Change {
         let (mut key, value) = self.setting();
         // Libraries take Kafka's names too, but librdkafka has another meaning for this one.
         if key == "request.timeout.ms"
-            && let Some(plan) = highwater_scenario::compile(text).plan
+            && let Some(plan) = compile(text).plan
         {
             key = self.key(&plan.schedule, key);
         }
@@ -175,8 +178,8 @@ impl Change {
                 let text = edit::set_on_producer(text, producer, "acks", "all");
                 edit::set_on_producer(&text, producer, key, &value)
             }
-            Change::ReplicationFactor { topic, factor, brokers } => {
-                edit::add_replica(&with_placement(text, topic), topic, brokers, *factor)
+            Change::ReplicationFactor { topic, factor, .. } => {
+                with_factor(text, text.to_owned(), topic, *factor)
             }
             Change::Measure(measure) => measure.apply(text),
             Change::Setting { key: "group.consumer.session.timeout.ms", .. }
@@ -198,7 +201,7 @@ impl Change {
             | Change::FlushEveryRecord { topic }
             | Change::SpreadOverRacks { topic, .. }
             | Change::Setting { of: Owner::Topic(topic), .. } => {
-                let declared = (topic == OFFSETS_TOPIC).then(|| groups::with_topic(text, topic));
+                let declared = topic.starts_with("__").then(|| groups::with_topic(text, topic));
                 edit::set_on_topic(declared.as_deref().unwrap_or(text), topic, key, &value)
             }
             Change::Setting { of: Owner::Group(name), .. } => {
@@ -213,13 +216,7 @@ impl Change {
             }
             Change::MoreControllers { ids } => edit::set_controllers(text, ids),
             Change::AnotherBroker { topic, factor, broker } => {
-                let added = edit::add_replica(
-                    &edit::add_broker(&with_placement(text, topic), *broker),
-                    topic,
-                    &[*broker],
-                    *factor,
-                );
-                peers::share_faults(text, added, *broker, false)
+                with_brokers(text, *broker, (topic, *factor))
             }
             Change::Racks { topic, racks, replicas } => {
                 let text =
@@ -241,10 +238,11 @@ impl Change {
     }
 
     /// A change of the cluster's shape or of what an operator does, in words; `None` for a setting.
-    pub(super) fn conduct(&self, texts: &AdviceTexts) -> Option<String> {
+    pub(super) fn conduct(&self, lang: Lang) -> Option<String> {
+        let texts = highwater_words::advice(lang);
         let ids = |ids: &[u16]| Ids::of(ids.iter().copied()).to_string();
         Some(match self {
-            Change::Measure(measure) => measure.words(texts),
+            Change::Measure(measure) => measure.words(lang),
             Change::NoElectUnclean => texts.no_elect_unclean.to_owned(),
             Change::RestartInSync => texts.restart_in_sync.to_owned(),
             Change::MoreControllers { ids } if ids.len() == 3 => texts.three_controllers.to_owned(),
@@ -395,16 +393,28 @@ pub(super) fn with_replicas(text: String, topic: &str, replicas: Option<&[Vec<u1
     }
 }
 
-/// The script with a topic's replicas written out. A reassignment leaves them where they are, while
-/// a new topic would be placed anew, and might be spared by luck.
-fn with_placement(text: &str, topic: &str) -> String {
-    let placement = highwater_scenario::compile(text).plan.and_then(|plan| {
-        let spec = topic_named(&plan.schedule, topic).filter(|spec| {
-            matches!(spec.assignment, highwater_protocol::message::Assignment::Automatic { .. })
-        })?;
-        Some(super::shape::assignment(&plan.schedule, spec)).filter(|lists| !lists.is_empty())
-    });
-    let ids = placement
-        .map(|lists| Vec::from_iter(lists.iter().map(|list| list.iter().map(|id| id.0).collect())));
-    with_replicas(text.to_owned(), topic, ids.as_deref())
+/// The script with so many replicas of a topic. Those that it has stay where they are, as in a
+/// reassignment: a new topic would be placed anew, and might be spared by luck.
+fn with_factor(before: &str, text: String, topic: &str, factor: u16) -> String {
+    let (Some(old), Some(new)) = (compile(before).plan, compile(&text).plan) else { return text };
+    let Some(spec) = topic_named(&old.schedule, topic) else { return text };
+    let brokers: Vec<u16> = new.schedule.brokers.iter().map(|own| own.id.0).collect();
+    let text = match spec.assignment {
+        Assignment::Automatic { .. } => upgrade::pinned(&text, &old.schedule, spec),
+        Assignment::Manual(_) if groups::declares_topic(&text, topic) => text,
+        Assignment::Manual(_) => upgrade::pinned(&text, &old.schedule, spec),
+    };
+    let add = |text: String, next| edit::add_replica(&text, topic, &brokers, next);
+    (spec.replication_factor() + 1..=factor).fold(text, add)
+}
+
+/// The script with as many brokers as a topic is to have replicas, from the id `first` on.
+fn with_brokers(text: &str, first: u16, (topic, factor): (&str, u16)) -> String {
+    let Some(plan) = compile(text).plan else { return text.to_owned() };
+    let missing = usize::from(factor).saturating_sub(plan.schedule.brokers.len()).max(1);
+    let ids: Vec<u16> =
+        shape::free_ids(&plan.schedule, first.saturating_sub(1)).take(missing).collect();
+    let added = ids.iter().fold(text.to_owned(), |text, id| edit::add_broker(&text, *id));
+    let added = with_factor(text, added, topic, factor);
+    ids.iter().fold(added, |added, id| peers::share_faults(text, added, *id, false))
 }

@@ -14,7 +14,6 @@ impl AdviceWriter<'_> {
     }
 
     pub(super) fn joined(&self, changes: &[Change], separator: &str) -> String {
-        let texts = texts(self.lang).advice;
         let written = alike(changes).map(|same| {
             let change = &same[0];
             let settings = change.settings().into_iter();
@@ -22,7 +21,7 @@ impl AdviceWriter<'_> {
                 .map(|(key, new)| format!("{}={new}", change.key(self.schedule, key)))
                 .collect();
             let settings = settings.join(separator);
-            match self.is_only_one(change) && change.conduct(texts).is_none() {
+            match self.is_only_one(change) && change.conduct(self.lang).is_none() {
                 true => settings,
                 false => self.named(same, settings),
             }
@@ -46,7 +45,7 @@ impl AdviceWriter<'_> {
             |row| format!("{} {}", row.name, row.cells.join(" → ")),
         );
         // What an operator does is a sentence of its own.
-        let what = match changes.iter().any(|change| change.conduct(texts).is_some()) {
+        let what = match changes.iter().any(|change| change.conduct(self.lang).is_some()) {
             true => texts.effect_change.to_owned(),
             false => self.joined(changes, texts.effect_also),
         };
@@ -93,6 +92,6 @@ impl AdviceWriter<'_> {
 fn measure(harm: Harm, figures: &Figures) -> Option<Measure> {
     let mut kinds = figures.tally.harms.iter().map(|(rank, ..)| rank.1);
     kinds
-        .find(|kind| HarmKind::against(*kind) == Some(harm.kind) && kind.includes().is_empty())
+        .find(|kind| HarmKind::against(*kind) == harm.kind && kind.includes().is_empty())
         .map(Measure::of)
 }

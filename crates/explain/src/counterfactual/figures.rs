@@ -1,15 +1,16 @@
-//! What a run came to, in the figures that changes are compared by.
+//! What a run came to, as programs read it. Every amount of a harm comes from the ledger's harms.
 
 use super::{Harm, HarmKind};
 use crate::contrast::{Measure, Summary, Tally};
 use crate::deprecated::patience;
-use crate::standing::{Standing, owner_at};
+use crate::standing::owner_at;
 use crate::throttled;
-use highwater_protocol::{Micros, PartitionId, order};
+use crate::why::each_once;
+use highwater_protocol::{Micros, PartitionId};
 use highwater_sim::history::{GroupHistory, GroupPartition};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
-use highwater_sim::{ActionTarget, GroupOutcome, Outcome, Run};
+use highwater_sim::{ActionTarget, Outcome, Run};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Figures {
@@ -99,25 +100,25 @@ impl Figures {
     }
 
     pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Figures {
+        let tally = Summary::new(run, outcome, ledger).tally;
         let each = outcome.producers.iter().zip(&ledger.producers);
         let producers = each.enumerate().map(|(index, (outcome, own))| {
-            let stops = own.outages.stops();
-            let slow = crate::harms::slow(run, ledger, index as u16)
-                .map(|part| Micros(part.amount))
-                .filter(|slow| *slow > stops.time());
-            let has_stopped = slow.is_none() && !stops.is_empty();
+            let share = |kind| tally.share(kind, index as u16);
+            let stops = Micros(share(Kind::Writes));
+            let slow = Some(Micros(share(Kind::Slow))).filter(|slow| *slow > stops);
+            let has_stopped = slow.is_none() && stops > Micros::ZERO;
             let is_waiting = own.outages.lasts_until(run.now())
                 || slow.is_some() && own.runs.iter().any(|records| records.unanswered);
             ProducerFigures {
-                waited: slow.unwrap_or(stops.time()),
+                waited: slow.unwrap_or(stops),
                 has_stopped,
                 acknowledged: outcome.acknowledged,
-                lost: outcome.lost,
-                at_risk: outcome.at_risk,
-                duplicated: outcome.duplicated,
-                reordered: outcome.reordered,
+                lost: share(Kind::Lost),
+                at_risk: share(Kind::AtRisk),
+                duplicated: share(Kind::Duplicated),
+                reordered: share(Kind::Reordered),
                 aborted: outcome.aborted,
-                misdecided: outcome.hanging + outcome.exposed,
+                misdecided: share(Kind::Hanging) + share(Kind::Exposed),
                 refused: outcome.refused,
                 timed_out: outcome.timed_out,
                 pending: if is_waiting { outcome.pending } else { 0 },
@@ -125,25 +126,25 @@ impl Figures {
                 p99: own.latency.p99,
             }
         });
-        let groups = ledger.groups.iter().zip(&run.history().groups).zip(Standing::of(run, ledger));
-        let groups = groups.map(|((own, history), standing)| {
-            let GroupOutcome { skipped, unwritten, written_again, .. } = own.sums();
-            let repeated = own.harmful_repeats().iter().map(|it| it.offsets.count()).sum();
-            let unwritten = unwritten.saturating_sub(skipped);
-            let (idle, commits_stuck) = (own.outages.time(), standing.time_stuck());
-            let left_to_repeat =
-                if own.output.is_some() { 0 } else { left_to_repeat(run, history) };
+        let producers = producers.collect();
+        let groups = (0..).zip(ledger.groups.iter().zip(&run.history().groups));
+        let groups = groups.map(|(id, (own, history))| {
+            let share = |kind| tally.share(kind, id);
             GroupFigures {
-                behind: standing.behind.iter().map(|(_, records)| records).sum(),
-                skipped,
-                repeated,
-                left_to_repeat,
-                idle,
-                commits_stuck,
-                unwritten,
-                written_again,
+                behind: share(Kind::Behind),
+                skipped: share(Kind::Skipped),
+                repeated: share(Kind::Repeated),
+                left_to_repeat: if own.output.is_some() { 0 } else { left_to_repeat(run, history) },
+                idle: Micros(share(Kind::Idle)),
+                commits_stuck: Micros(share(Kind::CommitsStuck)),
+                unwritten: own.sums().unwritten.saturating_sub(share(Kind::Skipped)),
+                written_again: share(Kind::WrittenAgain),
             }
         });
+        let groups = groups.collect();
+        let unread =
+            (0..ledger.consumers.len() as u16).map(|it| Micros(tally.share(Kind::Reads, it)));
+        let unread = unread.collect();
         let partitions =
             ledger.partitions.iter().filter(|it| !run.history().is_internal(it.partition));
         let partitions = partitions.map(|partition| PartitionFigures {
@@ -154,17 +155,17 @@ impl Figures {
         let gone = ledger.producers.iter().map(|own| own.count(RecordRun::is_read_and_gone));
         #[expect(deprecated)]
         Figures {
-            tally: Summary::new(run, outcome, ledger).tally,
+            tally,
             throttled: throttled::Throttled::all(run)
                 .iter()
                 .map(|it| (it.partition, it.behind))
                 .collect(),
             patience: patience(run.schedule()),
-            producers: producers.collect(),
+            producers,
             partitions: partitions.collect(),
-            groups: groups.collect(),
+            groups,
             read_and_gone: gone.sum(),
-            unread: ledger.consumers.iter().map(|own| own.outages.time()).collect(),
+            unread,
         }
     }
 
@@ -203,13 +204,17 @@ impl Figures {
             HarmKind::CommitsStuck => group.commits_stuck.0,
             HarmKind::Reordered => producer.reordered,
             HarmKind::Misdecided => producer.misdecided,
-            HarmKind::Aborted => {
-                producer.aborted.min(self.tally.amount(Measure::Harm(Kind::Aborted)))
-            }
+            HarmKind::Aborted => self.tally.share(Kind::Aborted, of),
             HarmKind::Throttled => self.throttled.iter().map(|(_, records)| records).sum(),
             HarmKind::Behind => group.behind,
             HarmKind::Unwritten => group.unwritten,
             HarmKind::WrittenAgain => group.written_again,
+            other => {
+                let own = self.tally.shares.iter().filter(|it| HarmKind::against(it.0) == other);
+                // Replicas that differ in another partition instead are no gain.
+                let is_of_run = matches!(other, HarmKind::Diverged | HarmKind::Unfinished);
+                own.filter(|it| is_of_run || it.1 == of).map(|it| it.2).sum()
+            }
         }
     }
 
@@ -234,45 +239,23 @@ impl Figures {
 
     /// Every harm there is: the worst kind first, then by number.
     pub fn harms(&self) -> Vec<Harm> {
-        use HarmKind::*;
-        let kinds = [
-            Lost,
-            Skipped,
-            AtRisk,
-            Duplicated,
-            Repeated,
-            Failed,
-            Waited,
-            Unread,
-            Idle,
-            CommitsStuck,
-            Reordered,
-            Misdecided,
-            Unwritten,
-            WrittenAgain,
-            Behind,
-            Aborted,
-        ];
-        let of_clients = kinds.into_iter().flat_map(|kind| {
-            let count = match kind {
-                Unread => self.unread.len(),
-                _ if kind.is_of_group() => self.groups.len(),
-                _ => self.producers.len(),
-            };
-            (0..count as u16).map(move |of| (kind, of))
-        });
-        let all = of_clients.chain(self.partitions.iter().map(|own| (Leaderless, own.partition.0)));
-        let all = all.chain(self.throttled.first().map(|(id, _)| (Throttled, id.0)));
-        let all = all.map(|(kind, of)| Harm { kind, of }).filter(|harm| self.amount(*harm) > 0);
-        let mut all: Vec<Harm> = all.collect();
-        let place = |harm: &Harm| {
-            self.tally
-                .harms
-                .iter()
-                .position(|(rank, ..)| HarmKind::against(rank.1) == Some(harm.kind))
-        };
-        order::sort_by_key(&mut all, |harm| place(harm).unwrap_or(usize::MAX));
-        all
+        let mut all: Vec<Harm> = Vec::new();
+        for &(kind, of, _) in &self.tally.shares {
+            match (kind, self.throttled.first()) {
+                (Kind::Leaderless, _) => all.extend(
+                    self.partitions
+                        .iter()
+                        .map(|own| Harm { kind: HarmKind::Leaderless, of: own.partition.0 }),
+                ),
+                (Kind::Unfinished, Some((id, _))) => {
+                    all.push(Harm { kind: HarmKind::Throttled, of: id.0 })
+                }
+                _ => all.push(Harm { kind: HarmKind::against(kind), of }),
+            }
+        }
+        // Records that wait at the end count as failed.
+        all.extend((0..self.producers.len() as u16).map(|of| Harm { kind: HarmKind::Failed, of }));
+        each_once(all.into_iter().filter(|harm| self.amount(*harm) > 0))
     }
 
     /// Records of all producers.

@@ -1,6 +1,6 @@
-//! Whether a change is worth it, and which of several is best.
+//! Whether a change is worth it.
 
-use super::{Advice, Change, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial};
+use super::{Advice, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial};
 use highwater_protocol::Micros;
 
 /// An outage that grows by less than this is a trade-off, not a new harm.
@@ -30,17 +30,26 @@ pub(super) fn makes_worse(harm: Harm, before: &Figures, after: &Figures) -> bool
     }
     if matches!(
         harm.kind,
-        HarmKind::Lost | HarmKind::AtRisk | HarmKind::Skipped | HarmKind::Misdecided
+        HarmKind::Lost
+            | HarmKind::AtRisk
+            | HarmKind::Skipped
+            | HarmKind::Misdecided
+            | HarmKind::Missed
+            | HarmKind::Diverged
     ) {
         let left = after.left(harm, before);
         let saved = before.amount(harm).saturating_sub(left);
         let is_lost_elsewhere = harm.kind == HarmKind::Skipped && price.lost >= saved.max(1);
         return is_lost_elsewhere || delivered(after) < delivered(before) / 10;
     }
+    // A record twice, or out of order, is worse than a wait for it.
+    let may_wait = harm.kind == HarmKind::Failed
+        || harm.kind == HarmKind::Duplicated
+        || harm.kind == HarmKind::Reordered;
     let longer = waited(after).saturating_sub(waited(before));
     price.lost + of_groups.skipped > 0
         || delivered(after) < delivered(before) - delivered(before) / 10
-        || harm.kind != HarmKind::Failed && longer > NOTICED.0.max(waited(before) / 2)
+        || !may_wait && longer > NOTICED.0.max(waited(before) / 2)
 }
 
 /// The records that a run has delivered. Aborted ones, and further copies in a group's output, were
@@ -52,25 +61,10 @@ fn delivered(figures: &Figures) -> u64 {
 }
 
 impl Trial {
-    /// How many things it changes. The same setting of several producers is one.
-    pub(super) fn size(&self) -> usize {
-        self.changes.chunk_by(Change::is_like).count()
-    }
-
     /// Whether it leaves less than a tenth of a harm.
     pub(super) fn nearly_ends(&self, harm: Harm, before: &Figures) -> bool {
         let left = self.figures.as_ref().map(|after| after.left(harm, before));
         left.is_some_and(|left| left * 10 < before.amount(harm))
-    }
-
-    /// How many kinds of the run's harms it nearly ends. The outage of a partition and that of its
-    /// clients are one.
-    pub(super) fn ends(&self, advice: &Advice) -> usize {
-        let harms = advice.before.harms();
-        let has_clients = harms.iter().any(|harm| harm.kind == HarmKind::Waited);
-        let kinds = harms.chunk_by(|a, b| a.kind == b.kind);
-        let kinds = kinds.filter(|same| !has_clients || same[0].kind != HarmKind::Leaderless);
-        kinds.filter(|same| same.iter().all(|it| self.nearly_ends(*it, &advice.before))).count()
     }
 
     /// Whether it ends the harm, or all but a rest of one that takes no records for good.

@@ -110,6 +110,7 @@ fn concerned<'a>(
     let each = before.producers.iter().zip(&after.producers).enumerate();
     let is_of_any =
         matches!(harm.kind, HarmKind::Leaderless | HarmKind::Unread | HarmKind::Throttled)
+            || matches!(harm.kind, HarmKind::Missed | HarmKind::Diverged | HarmKind::Unfinished)
             || harm.kind.is_of_group();
     each.filter(move |(index, _)| is_of_any || *index == usize::from(harm.of)).map(|(_, pair)| pair)
 }

@@ -4,8 +4,8 @@ use super::Change;
 use super::shape::{assignment, free_ids};
 use highwater_protocol::message::Assignment;
 use highwater_protocol::{NodeId, order};
-use highwater_sim::schedule::{Endpoint, LinkSpec, TimedAction, TopicSpec};
-use highwater_sim::{ActionKind, ActionTarget, Schedule};
+use highwater_sim::Schedule;
+use highwater_sim::schedule::TopicSpec;
 
 /// Each broker with its rack.
 type Racks = Vec<(NodeId, Option<u16>)>;
@@ -46,8 +46,8 @@ fn spread_over(racks: &Racks, topic: &TopicSpec) -> Option<Vec<Vec<u16>>> {
 
 /// If several replicas of a partition fail together, as in a zone: racks for a cluster without any,
 /// or one more where there are fewer racks than replicas.
-pub(super) fn more(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
-    let (mut racks, zone) = (racks(schedule), failing_together(schedule)?);
+pub(super) fn more(schedule: &Schedule, topic: &TopicSpec, zone: &[NodeId]) -> Option<Change> {
+    let mut racks = racks(schedule);
     let is_hit = |list: &Vec<NodeId>| list.iter().filter(|it| zone.contains(it)).count() > 1;
     let (name, factor) = (topic.name.clone(), usize::from(topic.replication_factor()));
     if !assignment(schedule, topic).iter().any(is_hit) {
@@ -75,24 +75,6 @@ pub(super) fn more(schedule: &Schedule, topic: &TopicSpec) -> Option<Change> {
         racks: all,
         replicas: spread_over(&racks, topic),
     })
-}
-
-/// The largest set of brokers that fail at the same instant, if there are several.
-fn failing_together(schedule: &Schedule) -> Option<Vec<NodeId>> {
-    use ActionKind::{Crash, Cut, Pause, Stop};
-    let failed = |timed: &TimedAction| {
-        let broker = match (timed.action.kind(), timed.action.target()) {
-            (Crash | Stop | Pause, _) => timed.action.node(),
-            (Cut, ActionTarget::Link(LinkSpec { from: Endpoint::Node(node), to, .. })) => {
-                (to == Endpoint::Everyone).then_some(node)
-            }
-            _ => None,
-        };
-        broker.filter(|broker| schedule.broker(*broker).is_some())
-    };
-    let instants = schedule.actions.chunk_by(|a, b| a.at == b.at);
-    let sets = instants.map(|actions| actions.iter().filter_map(failed).collect::<Vec<NodeId>>());
-    sets.rev().max_by_key(Vec::len).filter(|brokers| brokers.len() > 1)
 }
 
 fn ids(brokers: &[NodeId]) -> Vec<u16> {

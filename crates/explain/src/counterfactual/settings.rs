@@ -1,8 +1,9 @@
 //! What the settings of a schedule come to, defaults included, and whether others are weaker.
 
-use highwater_protocol::PartitionId;
-use highwater_protocol::message::{Assignment, ElectionType};
+use highwater_protocol::Micros;
+use highwater_protocol::message::ElectionType;
 use highwater_protocol::metadata::ConfigKey;
+use highwater_scenario::literal::Duration;
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{Action, ProducerSpec, TopicSpec};
 
@@ -12,19 +13,6 @@ pub(super) fn topic_of<'a>(schedule: &'a Schedule, of: &ProducerSpec) -> Option<
 
 pub(super) fn topic_named<'a>(schedule: &'a Schedule, name: &str) -> Option<&'a TopicSpec> {
     schedule.topic_specs().find(|topic| topic.name == name)
-}
-
-pub(super) fn topic_with(schedule: &Schedule, partition: PartitionId) -> Option<&TopicSpec> {
-    let mut left = partition.0;
-    schedule.topic_specs().find(|topic| {
-        let partitions = match &topic.assignment {
-            Assignment::Manual(lists) => lists.len() as u16,
-            Assignment::Automatic { .. } => topic.partitions,
-        };
-        let is_within = left < partitions;
-        left = left.saturating_sub(partitions);
-        is_within
-    })
 }
 
 /// A topic's value of a setting at the start of the run.
@@ -80,9 +68,7 @@ fn durability(schedule: &Schedule) -> Vec<i64> {
     );
     for (index, topic) in schedule.topic_specs().enumerate() {
         let held = |key| extremes(schedule, index as u16, topic, key);
-        // With two copies of each acknowledged record, no single failure takes one.
         let (fewest, most) = held(ConfigKey::MinInsyncReplicas);
-        let (fewest, most) = (fewest.min(2), most.min(2));
         let (never, ever) = held(ConfigKey::UncleanLeaderElectionEnable);
         let (soonest, latest) = held(ConfigKey::FlushMessages);
         levels.extend([
@@ -129,4 +115,9 @@ pub(super) fn extremes(
 /// Whether a setting is a length of time.
 pub(super) fn is_timeout(key: &str) -> bool {
     key.ends_with(".ms") || key.ends_with(".seconds")
+}
+
+/// A length as in a script.
+pub(super) fn written(length: Micros) -> String {
+    Duration::from_micros(length.0).to_string()
 }

@@ -1,6 +1,6 @@
 //! What helps against full disks, long recoveries and throttles.
 
-use super::{Burden, Change, Measure};
+use super::Burden;
 use crate::message::figures::short_instant;
 use highwater_protocol::ChangeCause;
 use highwater_protocol::metadata::ConfigKey;
@@ -9,7 +9,7 @@ use highwater_protocol::{Event, NodeId, Time, order};
 use highwater_scenario::literal::written_size;
 use highwater_scenario::{compile, edit};
 use highwater_sim::{Action, Run};
-use highwater_words::AdviceTexts;
+use highwater_words::{AdviceTexts, Lang};
 
 const THREADS: &str = "num.recovery.threads.per.data.dir";
 const DELETE_DELAY: &str = "file.delete.delay.ms";
@@ -40,22 +40,8 @@ pub enum Remedy {
     },
 }
 
-/// The remedies for what has held the brokers of a run up, one of each kind.
-pub(super) fn changes(run: &Run) -> Vec<Change> {
-    let mut all: Vec<Change> = Vec::new();
-    let mut kinds = Vec::new();
-    for &(time, broker, event) in &run.history().holdups {
-        let kind = (event.name(), matches!(event, Event::DiskFull { by_logs: true, .. }));
-        if !kinds.contains(&kind) {
-            kinds.push(kind);
-            let remedies = against(run, time, broker, event).into_iter().flatten();
-            all.extend(remedies.map(|remedy| Change::Measure(Measure::Storage(remedy))));
-        }
-    }
-    all
-}
-
-fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Remedy>> {
+/// The remedies for what has held a broker up.
+pub(super) fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Remedy>> {
     let (schedule, history) = (run.schedule(), run.history());
     let Some(config) = schedule.broker(broker).map(|spec| &spec.config) else { return Vec::new() };
     let logs = history.partitions.iter().filter(|own| own.replica(broker).is_some());
@@ -78,8 +64,7 @@ fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Re
             ]
         }
         Event::DiskFull { .. } => {
-            let at = Time((time + super::blame::REACTION).0 / 1_000_000 * 1_000_000);
-            vec![Some(Remedy::MakeRoom { broker, at })]
+            vec![Some(Remedy::MakeRoom { broker, at: super::remedies::reaction_to(time) })]
         }
         Event::RecoveryStarted { bytes } => {
             let (threads, kills) = (logs.min(16) as u16, kills(run));
@@ -106,14 +91,19 @@ fn against(run: &Run, time: Time, broker: NodeId, event: Event) -> Vec<Option<Re
     }
 }
 
-/// Removes the throttle in the second after a move's end, if it held a replica back even later.
+/// Removes the throttle once no move needs it, if it held a replica back even later.
 fn leftover(run: &Run) -> Option<Remedy> {
     let mut holdups = run.history().holdups.iter().rev();
     let (held, id) = holdups.find_map(|(time, _, event)| Some((*time, event.partition()?)))?;
     let own = run.history().partition(id)?;
-    let last = own.changes.iter().rposition(|it| it.2.cause == ChangeCause::Reassignment)?;
-    let (ended, ..) = own.changes[last..].iter().find(|it| !it.2.registration.is_reassigning())?;
-    let at = Time(ended.0.next_multiple_of(1_000_000));
+    let at = match own.changes.iter().rposition(|it| it.2.cause == ChangeCause::Reassignment) {
+        Some(last) => {
+            let ended =
+                own.changes[last..].iter().find(|it| !it.2.registration.is_reassigning())?;
+            Time(ended.0.0.next_multiple_of(1_000_000))
+        }
+        None => Time::ZERO,
+    };
     let topic = run.schedule().topic_specs().nth(own.topic.0.into())?.name.clone();
     (at < held).then_some(Remedy::Unthrottle { topic, at })
 }
@@ -202,16 +192,19 @@ impl Remedy {
         text
     }
 
-    pub(super) fn words(&self, texts: &AdviceTexts) -> String {
+    pub(super) fn words(&self, lang: Lang) -> String {
+        let (texts, t) = (highwater_words::advice(lang), highwater_words::remedy(lang));
         match self {
             Remedy::MakeRoom { broker, at } => {
                 texts.make_room(&broker.to_string(), &short_instant(*at))
             }
+            Remedy::Unthrottle { topic, at: Time::ZERO } => t.unthrottle(topic),
             Remedy::Unthrottle { topic, at } => texts.unthrottle(topic, &short_instant(*at)),
             Remedy::LetRecover(_) => texts.let_recover.to_owned(),
+            Remedy::Throttle(_) => t.raise_throttle(&self.setting().1),
             _ => {
                 let all = self.settings().into_iter().map(|(key, value)| format!("{key}={value}"));
-                all.collect::<Vec<_>>().join(texts.list)
+                t.set(&all.collect::<Vec<_>>().join(texts.list))
             }
         }
     }

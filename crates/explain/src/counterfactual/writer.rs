@@ -1,6 +1,7 @@
 //! Advice in sentences.
 
 use super::{Advice, Burden, Change, Harm, HarmKind, Helps, Trial, merit};
+use crate::contrast::Measure;
 use crate::message::figures::{count, rough_duration};
 use crate::message::join;
 use highwater_protocol::group::GroupId;
@@ -80,6 +81,14 @@ impl AdviceWriter<'_> {
             HarmKind::Misdecided => AdviceTexts::misdecided,
             HarmKind::Unwritten => AdviceTexts::unwritten,
             HarmKind::WrittenAgain => AdviceTexts::written_again,
+            other => {
+                let name = other.in_ledger().map_or("", |kind| Measure::of(kind).name(self.lang));
+                return highwater_words::remedy(self.lang).heading(
+                    &self.subject(harm),
+                    name,
+                    &count(amount),
+                );
+            }
         };
         text(texts, &self.amount(harm, amount), &self.subject(harm))
     }
@@ -95,11 +104,14 @@ impl AdviceWriter<'_> {
     /// The name of the client, group or partition that a harm is about.
     pub fn subject(&self, harm: Harm) -> String {
         let name = match harm.kind {
-            HarmKind::Throttled | HarmKind::Leaderless => {
+            HarmKind::Throttled
+            | HarmKind::Leaderless
+            | HarmKind::Diverged
+            | HarmKind::Unfinished => {
                 let known = self.history.partition(PartitionId(harm.of));
                 known.map(|known| Names::new(self.schedule).partition(known))
             }
-            HarmKind::Unread => {
+            HarmKind::Unread | HarmKind::Missed => {
                 self.schedule.consumers.get(usize::from(harm.of)).map(|own| own.name.clone())
             }
             kind if kind.is_of_group() => Some(self.schedule.group_name(GroupId(harm.of)).into()),
@@ -109,7 +121,7 @@ impl AdviceWriter<'_> {
     }
 
     /// A change, marked if it weakens durability.
-    pub(super) fn marked(&self, advice: &Advice, trial: &Trial) -> String {
+    fn marked(&self, advice: &Advice, trial: &Trial) -> String {
         let sign = if trial.weakens_durability { "⚠ " } else { "" };
         format!("{sign}{}", self.trial(advice, trial))
     }
@@ -145,15 +157,14 @@ impl AdviceWriter<'_> {
         let is_measure = trial.changes.iter().all(|it| matches!(it, Change::Measure(_)));
         let unseen = match trial.burden {
             _ if is_measure => "",
-            Burden::Nothing => "",
+            Burden::Nothing | Burden::Timing => "",
             Burden::Flushes => texts.disks_cost,
             Burden::Copies => texts.copies_cost,
             Burden::Machines => texts.machines_cost,
             Burden::NeedsAll => texts.needs_all,
-            Burden::Timing => texts.timing,
         };
         let unseen = costs.concat() + unseen;
-        let free = if price.is_empty() && weaker.is_empty() && unseen.is_empty() {
+        let free = if price.is_empty() && !is_measure && weaker.is_empty() && unseen.is_empty() {
             texts.at_no_price
         } else {
             ""
@@ -172,7 +183,7 @@ impl AdviceWriter<'_> {
                 Change::Idempotence { acks: true, producer } => {
                     texts.of_idempotence(&setting, producer)
                 }
-                _ => named(change, setting, texts),
+                _ => named(change, setting, self.lang),
             }
         });
         let first = named.next().unwrap_or_default();
@@ -183,7 +194,7 @@ impl AdviceWriter<'_> {
     pub(super) fn named(&self, same: &[Change], setting: String) -> String {
         let texts = texts(self.lang).advice;
         if let [only] = same {
-            return named(only, setting, texts);
+            return named(only, setting, self.lang);
         }
         let names: Vec<&str> = same.iter().filter_map(Change::owner).collect();
         texts.of_producers(&setting, &names.join(crate::message::texts(self.lang).list))
@@ -195,8 +206,9 @@ pub(super) fn alike(changes: &[Change]) -> impl Iterator<Item = &[Change]> {
     changes.chunk_by(|one, next| one.is_like(next) && one.settings() == next.settings())
 }
 
-fn named(change: &Change, setting: String, texts: &AdviceTexts) -> String {
-    if let Some(conduct) = change.conduct(texts) {
+fn named(change: &Change, setting: String, lang: Lang) -> String {
+    let texts = texts(lang).advice;
+    if let Some(conduct) = change.conduct(lang) {
         return conduct;
     }
     let owner = change.owner().unwrap_or_default();

@@ -18,20 +18,29 @@ pub(crate) fn first_sentence(statement: &Headline, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
     match statement {
         Headline::NotGuaranteed(acks) => t.head_not_guaranteed(&acks.to_string()),
-        Headline::Lost(_)
-        | Headline::AtRisk(_)
-        | Headline::NoWrites
-        | Headline::Good
-        | Headline::ExactlyOnce { .. }
-        | Headline::Delivery(Delivery { kind: Kind::Unwritten, .. })
-        | Headline::Empty => sentence(statement, lang),
-        _ => capital(t.head_but(&clause(statement, lang))),
+        _ if says_nothing_of_data(statement) => capital(t.head_but(&clause(statement, None, lang))),
+        _ => sentence(statement, lang),
     }
+}
+
+/// Whether a first line has to add that nothing was lost.
+pub(super) fn says_nothing_of_data(statement: &Headline) -> bool {
+    !matches!(
+        statement,
+        Headline::Lost(_)
+            | Headline::AtRisk(_)
+            | Headline::NoWrites
+            | Headline::NotGuaranteed(_)
+            | Headline::Good
+            | Headline::ExactlyOnce { .. }
+            | Headline::Delivery(Delivery { kind: Kind::Unwritten, .. })
+            | Headline::Empty
+    )
 }
 
 /// A statement that follows the first sentence.
 pub fn sentence(statement: &Headline, lang: Lang) -> String {
-    capital(clause(statement, lang) + texts(lang).full_stop)
+    capital(clause(statement, None, lang) + texts(lang).full_stop)
 }
 
 pub(crate) fn notice(notice: &Notice, lang: Lang) -> String {
@@ -41,7 +50,7 @@ pub(crate) fn notice(notice: &Notice, lang: Lang) -> String {
 /// All that there is to say about a part, in one or a few sentences.
 pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
-    let sentences = assessment.about(part).map(|statement| sentence(statement, lang));
+    let sentences = assessment.about(part).map(|statement| assessment.sentence(statement, lang));
     let is_used = assessment.tone_of(part) == Tone::Good;
     let had_outage = assessment.about(Part::Writes).any(|statement| {
         use Headline::{NoLeader, WriteOutage, WritesStopped};
@@ -63,7 +72,8 @@ pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
     })
 }
 
-fn clause(statement: &Headline, lang: Lang) -> String {
+/// `partitions` is how many the run has.
+pub(super) fn clause(statement: &Headline, partitions: Option<usize>, lang: Lang) -> String {
     use Headline::*;
     let t = highwater_words::texts(lang).verdict;
     match statement {
@@ -78,7 +88,7 @@ fn clause(statement: &Headline, lang: Lang) -> String {
         Duplicated(records) => t.duplicated(&count(*records)),
         Missed { consumer, records } => t.missed(consumer, &count(*records)),
         Failed(records) => t.failed(&count(*records)),
-        WriteOutage(outage) => write_outage(outage, t),
+        WriteOutage(outage) => write_outage(outage, partitions, t),
         ReadOutage(outage) => read_outage(outage, t),
         Reordered(records) => t.reordered(&count(*records)),
         Waited(length) => t.waited(&rough_duration(*length)),
@@ -103,7 +113,7 @@ fn and_more(partition: &str, others: usize, t: &VerdictTexts) -> String {
     }
 }
 
-fn write_outage(outage: &Outage, t: &VerdictTexts) -> String {
+fn write_outage(outage: &Outage, all: Option<usize>, t: &VerdictTexts) -> String {
     let (name, length) = (outage.name.as_deref().unwrap_or_default(), length(outage, t));
     let text = match (&outage.name, &outage.partitions) {
         (None, None) => VerdictTexts::write_outage,
@@ -111,7 +121,11 @@ fn write_outage(outage: &Outage, t: &VerdictTexts) -> String {
         (None, Some(_)) => VerdictTexts::write_outage_in,
         (Some(_), Some(_)) => VerdictTexts::write_outage_of_in,
     };
-    let said = text(t, name, &partitions(outage, t), &length);
+    let partitions = match (outage.partitions.as_ref().map(|it| it.count), all) {
+        (Some(some @ 2..), Some(all)) if some < all => t.some_partitions(&count(some), &count(all)),
+        _ => partitions(outage, t),
+    };
+    let said = text(t, name, &partitions, &length);
     if outage.others == 0 { said } else { t.more_producers(&said, &count(outage.others)) }
 }
 
@@ -132,7 +146,7 @@ pub(super) fn partitions(outage: &Outage, t: &VerdictTexts) -> String {
     }
 }
 
-/// `for 8.2 s, from 6 s to 14.2 s`
+/// `for 8.2 s`
 pub(super) fn length(outage: &Outage, t: &VerdictTexts) -> String {
     let all = rough_duration(total(&outage.intervals));
     let is_of_several = outage.partitions.as_ref().is_some_and(|it| it.count > 1);
@@ -149,7 +163,7 @@ pub(super) fn stretch((from, to): Interval, end: Time, t: &VerdictTexts) -> Stri
     let length = rough_duration(to.since(from));
     match to == end {
         true => t.for_the_rest(&length, &rough(from)),
-        false => t.for_once(&length, &rough(from), &rough(to)),
+        false => t.for_so_long(&length),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::figures::{count, duration, list, short_instant};
 use super::{Roster, Texts, texts};
-use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, Time};
+use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, Time, order};
 use highwater_scenario::Lang;
 use highwater_sim::Run;
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, CombinedNode, Endpoint, LinkSpec, Rack};
@@ -226,6 +226,18 @@ impl Names {
             {
                 return self.between(first.both, &from, &others);
             }
+            // Each of some nodes with each of some others.
+            let side = |end: fn(&LinkSpec) -> Endpoint| {
+                let node =
+                    |link| if let Endpoint::Node(node) = end(link) { Some(node) } else { None };
+                links.iter().map(node).collect::<Option<Vec<NodeId>>>().map(order::distinct)
+            };
+            if let Some((ones, others)) = side(|link| link.from).zip(side(|link| link.to))
+                && others.len() > 1
+                && ones.len() * others.len() == links.len()
+            {
+                return self.between(first.both, &self.nodes(&ones), &self.nodes(&others));
+            }
             if let Some(others) =
                 ends(|link| link.from).filter(|_| links.iter().all(|link| link.to == first.to))
             {
@@ -261,7 +273,7 @@ impl Names {
     }
 
     /// A node; a member with an output by the name of that producer.
-    pub(super) fn writer(&self, node: NodeId) -> String {
+    pub(crate) fn writer(&self, node: NodeId) -> String {
         name_in(&self.producers, node)
             .map_or_else(|| self.node(node), |name| self.texts.producer(name))
     }

@@ -1,6 +1,6 @@
 //! Phases and stages as sentences.
 
-use highwater_protocol::{ErrorCode, Micros, NodeId};
+use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, order};
 use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::Interval;
 use highwater_sim::waits::{Ending, Phase, Timeout, Wait, WaitKind, Waiter};
@@ -10,7 +10,7 @@ use highwater_words::{StoryTexts, by_kind, count};
 use super::figures::{duration, list, rough_duration, rough_instant};
 use super::why::value;
 use super::{Sentences, capital, join};
-use crate::why::{Stage, StageKind, ToldPhase};
+use crate::why::{Stage, StageKind, ToldPhase, each_once};
 
 pub(super) fn paragraph(sentences: impl IntoIterator<Item = String>) -> String {
     sentences.into_iter().map(capital).reduce(|all, next| join(&all, &next)).unwrap_or_default()
@@ -71,34 +71,42 @@ impl Sentences {
         )
     }
 
-    /// Faults and timers that the phase before has named are not named again.
-    pub(super) fn chain(&self, told: &ToldPhase) -> String {
-        use WaitKind::*;
-        let (t, phase) = (self.story(), &told.phase);
-        let Some(first) = phase.chain.first().filter(|_| !phase.is_retry()) else {
-            let leader = phase.chain.iter().find(|wait| wait.kind == NewLeader);
+    fn chain(&self, told: &ToldPhase) -> String {
+        let (t, ToldPhase { phase, waiter, partition, .. }) = (self.story(), told);
+        if phase.is_retry() {
+            let leader = phase.chain.iter().find(|wait| wait.kind == WaitKind::NewLeader);
+            let name = |wait| self.waiter(phase, *waiter, wait);
             return capital(match (leader, phase.chain.first()) {
-                (Some(wait), _) => {
-                    t.found_leader(&self.waiter(told, wait), &self.names().nodes(&wait.peers))
-                }
-                (None, Some(wait)) => t.tried_again(&self.waiter(told, wait)),
+                (Some(wait), _) => t.found_leader(&name(wait), &self.names().nodes(&wait.peers)),
+                (None, Some(wait)) => t.tried_again(&name(wait)),
                 (None, None) => t.unknown.to_owned(),
             });
+        }
+        // An attempt is worth a sentence only if its peer is out of reach.
+        let is_told = |(place, wait): &(usize, &Wait)| {
+            let next = phase.chain.get(place + 1);
+            !matches!(wait.kind, WaitKind::Response | WaitKind::Retry)
+                || *place == 0 && wait.kind == WaitKind::Response
+                || next.is_some_and(|next| next.kind.is_fault() && Some(next.node) == wait.peer())
         };
-        let is_known = |wait: &Wait| told.earlier.iter().any(|known| known.is_same(wait));
-        let is_misled =
-            phase.chain.iter().any(|wait| matches!(wait.kind, NewLeader | EligibleReplica));
-        paragraph(news(told).into_iter().map(|(wait, nodes, peers)| {
+        let waits = phase.chain.iter().enumerate().filter(is_told).map(|(_, wait)| wait);
+        self.waits(phase, *waiter, *partition, &Vec::from_iter(waits))
+    }
+
+    /// Some waits of a phase, with one sentence for those that are alike.
+    pub(super) fn waits(
+        &self,
+        phase: &Phase,
+        waiter: Waiter,
+        id: PartitionId,
+        all: &[&Wait],
+    ) -> String {
+        use WaitKind::*;
+        paragraph(alike(all).into_iter().map(|(wait, nodes, peers)| {
             let whom = match wait.kind {
-                Response if is_known(wait) => {
-                    return t.still_waited(&self.waiter(told, wait), &self.names().nodes(&peers));
-                }
-                Response | Retry if wait == first && !is_misled && told.earlier.is_empty() => {
-                    t.the_leader(&self.names().nodes(&peers))
-                }
                 MinIsr | Acks => list(&peers),
                 EligibleReplica => self.names().any_of(&peers),
-                OpenTransaction if peers.is_empty() => t.a_producer.to_owned(),
+                OpenTransaction if peers.is_empty() => self.story().a_producer.to_owned(),
                 OpenTransaction | Takeover => self.names().writer(peers[0]),
                 _ => self.names().nodes(&peers),
             };
@@ -106,30 +114,33 @@ impl Sentences {
                 SlowDisk | SlowBroker | SlowLink | ControllerElection => {
                     rough_duration(Micros(wait.number))
                 }
-                LeaderThrottle | FollowerThrottle | UncleanRecovery | RepeatedRecovery => {
-                    highwater_words::bytes(wait.number)
-                }
+                LeaderThrottle | FollowerThrottle | UncleanRecovery | RepeatedRecovery
+                | Bandwidth => highwater_words::bytes(wait.number),
                 _ => count(wait.number),
             };
-            let partition = self.names().partition(wait.partition.unwrap_or(told.partition));
-            let values = [
-                &if nodes.len() == 1 {
-                    self.waiter(told, wait)
-                } else {
-                    self.names().nodes(&nodes)
-                },
-                &whom,
-                partition,
-                &detail,
-                &count(nodes.len().max(peers.len())),
-            ];
-            let name = text_name(told, wait, partition);
-            by_kind::wait(self.lang(), name, values)
+            let partition = self.names().partition(wait.partition.unwrap_or(id));
+            let who = match nodes[..] {
+                [_] => self.waiter(phase, waiter, wait),
+                _ => self.names().nodes(&nodes),
+            };
+            let is_read = matches!(waiter, Waiter::Consumer(_) | Waiter::Group(_));
+            let is_of_reader = phase.chain.windows(2).any(|pair| {
+                pair[0].kind == OpenTransaction && pair[0].node == wait.node && pair[1] == *wait
+            });
+            // Some waits read differently by their place in a chain.
+            let name = match wait.kind {
+                MinIsr if partition.starts_with("__transaction_state/") => "state_min_isr",
+                MinIsr if is_read && wait.partition == Some(id) => "read_min_isr",
+                TransactionCoordinator if is_of_reader => "only_coordinator",
+                kind => kind.name(),
+            };
+            let many = &count(nodes.len().max(peers.len()));
+            by_kind::wait(self.lang(), name, [&who, &whom, partition, &detail, many])
         }))
     }
 
     /// A setting by the name that a client's library has for it.
-    fn key(&self, owner: NodeId, key: &'static str) -> &'static str {
+    pub(super) fn key(&self, owner: NodeId, key: &'static str) -> &'static str {
         self.names()
             .library(owner)
             .and_then(Library::find)
@@ -187,48 +198,60 @@ impl Sentences {
         }
     }
 
-    pub(super) fn stage(&self, stage: &Stage) -> String {
-        let names = self.names();
+    /// Internal: a stage in the life of records, or a decision.
+    #[doc(hidden)]
+    pub fn stage(&self, stage: &Stage) -> String {
+        self.stages(std::slice::from_ref(stage))
+    }
+
+    /// Stages of one kind in one sentence. Those of copies must have the same number of records.
+    pub(super) fn stages(&self, all: &[Stage]) -> String {
+        use StageKind::*;
+        let (names, stage) = (self.names(), &all[0]);
+        let writers = |nodes: Vec<NodeId>| match nodes.iter().all(|node| names.is_broker(*node)) {
+            true => names.nodes(&nodes),
+            false => names.list(nodes.iter().map(|node| names.writer(*node)).collect()),
+        };
         let whom = match (stage.kind, stage.error) {
             (_, Some(error)) => error.name().to_owned(),
-            (StageKind::Isr | StageKind::AckedByFewer, _) => list(&stage.others),
-            _ if stage.others.len() == 1 => names.writer(stage.others[0]),
-            _ => names.nodes(&stage.others),
+            (Isr | AckedByFewer, _) => list(&stage.others),
+            _ => writers(each_once(all.iter().flat_map(|own| own.others.iter().copied()))),
         };
-        let setting = stage.setting.map_or_else(String::new, |setting| {
-            match self.key(stage.node, setting.key) {
+        let settings = all.iter().filter_map(|own| {
+            let setting = own.setting?;
+            Some(match self.key(own.node, setting.key) {
                 key if matches!(setting.value, crate::why::Value::Duration(_)) => {
                     self.story().setting(key, &value(&setting))
                 }
                 key => format!("{key}={}", value(&setting)),
-            }
+            })
         });
-        let partition = stage.partition.map_or("", |id| names.partition(id));
+        let nodes = order::distinct(all.iter().map(|own| own.node));
         let who = match stage.kind {
-            StageKind::Read
-            | StageKind::Joined
-            | StageKind::Left
-            | StageKind::Expelled
-            | StageKind::Revoked
-            | StageKind::Assigned
-            | StageKind::MemberRemoved => names.node(stage.node),
-            _ => names.writer(stage.node),
+            Read | Joined | Left | Expelled | Revoked | Assigned | MemberRemoved => {
+                names.nodes(&nodes)
+            }
+            _ => writers(nodes),
         };
-        capital(by_kind::stage(
-            self.lang(),
-            stage.kind.word(),
-            [&who, &whom, partition, &setting, &count(stage.records)],
-        ))
+        let records = match stage.is_of_a_copy() {
+            true => stage.records,
+            false => all.iter().map(|own| own.records).sum(),
+        };
+        let kind =
+            if all.iter().any(|own| own.kind == AckedAlone) { AckedAlone } else { stage.kind };
+        let partition = stage.partition.map_or("", |id| names.partition(id));
+        let values = [&who, &whom, partition, &names.list(each_once(settings)), &count(records)];
+        capital(by_kind::stage(self.lang(), kind.word(), values))
     }
 
-    pub(super) fn started(&self, nodes: &[NodeId]) -> String {
+    fn started(&self, nodes: &[NodeId]) -> String {
         self.story().started(&self.names().nodes(nodes), &count(nodes.len()))
     }
 
     /// A member and its output are one node, with two names.
-    fn waiter(&self, told: &ToldPhase, wait: &Wait) -> String {
-        let mut before = told.phase.chain.iter().take_while(|own| *own != wait);
-        let writes = matches!(told.waiter, Waiter::Producer(_))
+    fn waiter(&self, phase: &Phase, waiter: Waiter, wait: &Wait) -> String {
+        let mut before = phase.chain.iter().take_while(|own| *own != wait);
+        let writes = matches!(waiter, Waiter::Producer(_))
             || before.any(|own| matches!(own.kind, WaitKind::Output | WaitKind::OpenTransaction));
         if writes && !wait.kind.is_fault() {
             self.names().writer(wait.node)
@@ -238,53 +261,15 @@ impl Sentences {
     }
 }
 
-/// The waits of a phase that are worth a sentence, each with the nodes and peers of all alike ones.
-fn news(told: &ToldPhase) -> Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> {
-    use WaitKind::*;
-    let phase = &told.phase;
-    let is_known = |wait: &Wait| told.earlier.iter().any(|known| known.is_same(wait));
-    let is_main = |wait: &Wait| phase.main().is_some_and(|main| main.is_same(wait));
-    let is_newly_short = phase
-        .obstacles()
-        .any(|wait| matches!(wait.kind, EligibleReplica | MinIsr) && !is_known(wait));
-    let is_all_known = phase.obstacles().all(is_known);
+/// Each wait with the nodes and peers of all that are like it.
+fn alike<'a>(waits: &[&'a Wait]) -> Vec<(&'a Wait, Vec<NodeId>, Vec<NodeId>)> {
     let mut alike: Vec<(&Wait, Vec<NodeId>, Vec<NodeId>)> = Vec::new();
-    for (place, wait) in phase.chain.iter().enumerate() {
-        let is_unreachable = phase
-            .chain
-            .get(place + 1)
-            .is_some_and(|next| next.kind.is_fault() && Some(next.node) == wait.peer());
-        let is_told = match wait.kind {
-            _ if told.goes_on && !is_all_known && is_known(wait) && wait.timeout.is_none() => false,
-            _ if is_main(wait) => true,
-            DiskFull | UncleanRecovery | RepeatedRecovery | LeaderThrottle | FollowerThrottle => {
-                true
-            }
-            BrokerSession | NewBrokerSession
-                if told.results.iter().any(|stage| stage.kind == StageKind::Confirmed) =>
-            {
-                false
-            }
-            Down | PowerOff | Paused | Starting if is_newly_short => true,
-            Retry => is_unreachable && !is_known(wait),
-            Response if place > 0 || is_known(wait) => is_unreachable,
-            Response
-                if phase.obstacles().next().is_some_and(|next| next.kind == OpenTransaction) =>
-            {
-                false
-            }
-            _ => {
-                !is_known(wait)
-                    || is_all_known
-                    || phase.obstacles().next() == Some(wait) && !wait.kind.is_fault()
-            }
-        };
+    for wait in waits {
         let goes_with = |(own, nodes, peers): &&mut (&Wait, Vec<NodeId>, Vec<NodeId>)| {
             (own.kind, own.partition, own.number) == (wait.kind, wait.partition, wait.number)
                 && (*peers == wait.peers || *nodes == [wait.node])
         };
         match alike.iter_mut().find(goes_with) {
-            _ if !is_told => {}
             Some((_, nodes, peers)) if *peers == wait.peers => {
                 nodes.extend(Some(wait.node).filter(|node| !nodes.contains(node)))
             }
@@ -308,29 +293,4 @@ fn next_timer(phase: &Phase) -> Option<(&Wait, Timeout)> {
 /// Whether another attempt would go to another broker.
 fn is_stale(phase: &Phase) -> bool {
     phase.obstacles().any(|wait| wait.kind == WaitKind::NewLeader)
-}
-
-/// Some waits read differently by their place in a story.
-fn text_name(told: &ToldPhase, wait: &Wait, partition: &str) -> &'static str {
-    use WaitKind::*;
-    match wait.kind {
-        MinIsr if partition.starts_with("__transaction_state/") => "state_min_isr",
-        MinIsr
-            if wait.partition == Some(told.partition)
-                && matches!(told.waiter, Waiter::Consumer(_) | Waiter::Group(_)) =>
-        {
-            "read_min_isr"
-        }
-        ControllerElection if told.earlier.iter().any(|known| known.kind == Quorum) => {
-            "first_election"
-        }
-        TransactionCoordinator
-            if told.phase.chain.windows(2).any(|pair| {
-                pair[0].kind == OpenTransaction && pair[0].node == wait.node && pair[1] == *wait
-            }) =>
-        {
-            "only_coordinator"
-        }
-        kind => kind.name(),
-    }
 }

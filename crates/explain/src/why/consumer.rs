@@ -109,7 +109,7 @@ impl Why<'_> {
         Reason::new(Because::GoesOnAt { to, parted: true }).by(policy)
     }
 
-    pub(super) fn log_start(&self, partition: PartitionId, time: Time) -> Option<Offset> {
+    pub(crate) fn log_start(&self, partition: PartitionId, time: Time) -> Option<Offset> {
         self.run.history().log_start(partition)?.at(time)
     }
 

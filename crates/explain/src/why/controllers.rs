@@ -1,6 +1,6 @@
 //! When no controller could act, and why.
 
-use super::{Because, Fault, Reason, Subject, What, Why};
+use super::{Because, Fault, Reason, Row, Subject, What, Why};
 use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_sim::history::{Interval, merged};
 use highwater_sim::ledger::{DELAY, clipped};
@@ -52,6 +52,11 @@ impl Why<'_> {
         let mut lost = merged(stretches.filter(lacks_majority).collect());
         lost.retain(|(from, to)| to.since(*from) > DELAY || *to == now);
         let mut undecided = self.times_without_election();
+        // A controller that is started again can take long to be of use.
+        for (_, end) in &mut lost {
+            *end = undecided.iter().find(|it| it.0 < *end && *end < it.1).map_or(*end, |it| it.1);
+        }
+        let lost = merged(lost);
         undecided.retain(|(from, to)| !lost.iter().any(|(start, end)| start < to && from < end));
         let subject = |(time, until): Interval, down: Vec<NodeId>| {
             let what = What::NoController { down, of };
@@ -70,6 +75,12 @@ impl Why<'_> {
         let mut without = merged(without.map(|((from, ..), to)| (*from, to)).collect());
         without.retain(|(from, to)| to.since(*from) > ELECTION_MAX);
         without
+    }
+
+    pub(crate) fn has_waited_for_controllers(&self) -> bool {
+        let outages = self.known_causes().into_iter().flat_map(|causes| &causes.outages);
+        let mut waits = outages.flat_map(|(_, phases)| phases).flat_map(|phase| &phase.chain);
+        waits.any(|wait| Row::of_wait(wait.kind) == Some(Row::Quorum))
     }
 
     /// What a time without a controller means, and the faults behind it.

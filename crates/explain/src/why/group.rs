@@ -7,7 +7,6 @@ mod members;
 mod reason;
 mod records;
 
-pub(crate) use members::commits_unprocessed;
 pub use reason::InGroup;
 
 use super::{Because, Reason, Subject, What, Why};

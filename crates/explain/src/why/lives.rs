@@ -33,6 +33,7 @@ highwater_words::words! {
         WrittenLate = "written_late",
         Expired = "expired",
         Blocked = "blocked",
+        UnknownTopic = "unknown_topic",
         OutOfRetries = "out_of_retries",
         Refused = "refused",
         Died = "died",
@@ -64,6 +65,7 @@ highwater_words::words! {
         Ineligible = "ineligible",
         Running = "running",
         Marked = "marked",
+        MarkedAborted = "marked_aborted",
         Leaderless = "leaderless",
         Isr = "isr",
         Lacked = "lacked",
@@ -122,6 +124,17 @@ impl Stage {
         }
     }
 
+    /// Whether it says that a replica's copy no longer counts.
+    pub(crate) fn is_removal(&self) -> bool {
+        use StageKind::{DiskLost, Stranded, Truncated, Unflushed};
+        matches!(self.kind, Truncated | Stranded | Unflushed | DiskLost)
+    }
+
+    /// Whether each node has it for the same records, so that its numbers don't add up.
+    pub(crate) fn is_of_a_copy(&self) -> bool {
+        self.is_removal() || matches!(self.kind, StageKind::Copied | StageKind::Read)
+    }
+
     fn of(self, records: u64) -> Stage {
         Stage { records, ..self }
     }
@@ -174,33 +187,48 @@ impl Stage {
     }
 }
 
+/// All records, each with the index of its producer.
+pub(super) fn records_of(ledger: &Ledger) -> impl Iterator<Item = (usize, &RecordRun)> {
+    let all = ledger.producers.iter().enumerate();
+    all.flat_map(|(index, own)| own.runs.iter().map(move |records| (index, records)))
+}
+
 impl Why<'_> {
     /// The stages of the producers' records that have a harm, in order of time.
     #[doc(hidden)]
     pub fn life(&self, ledger: &Ledger, kind: Kind) -> Vec<Stage> {
+        let has_it =
+            |(producer, records): &(usize, &RecordRun)| kind.selects(self.run, *producer, records);
+        self.life_of(kind, records_of(ledger).filter(has_it))
+    }
+
+    /// The same stages for some records of a producer, with every harm that they have.
+    #[doc(hidden)]
+    pub fn life_of_records(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
+        let all = [Kind::Lost, Kind::AtRisk, Kind::Failed, Kind::Duplicated, Kind::Reordered];
+        let own = all.into_iter().filter(|kind| kind.selects(self.run, producer, records));
+        super::each_once(own.flat_map(|kind| self.life_of(kind, [(producer, records)].into_iter())))
+    }
+
+    pub(super) fn life_of_failures(&self) -> Vec<Stage> {
+        self.life_of(Kind::Failed, self.reading.failed.iter().map(|(of, records)| (*of, records)))
+    }
+
+    pub(super) fn life_of<'r>(
+        &self,
+        kind: Kind,
+        records: impl Iterator<Item = (usize, &'r RecordRun)>,
+    ) -> Vec<Stage> {
         let mut all = Vec::new();
-        for (producer, own) in ledger.producers.iter().enumerate() {
-            for records in
-                own.runs.iter().filter(|records| kind.selects(self.run, producer, records))
-            {
-                all.extend(match kind {
-                    Kind::Failed => self.failure(producer, records),
-                    Kind::Duplicated => self.copies_written(producer, records),
-                    Kind::Reordered => self.reordering(producer, records),
-                    _ => [self.entry(kind, producer, records), self.afterlife(producer, records)]
-                        .concat(),
-                });
-                all.extend(self.too_large(producer, records).map(|stage| stage.of(records.count)));
-            }
-        }
-        if kind == Kind::Failed {
-            all.extend(
-                ledger
-                    .producers
-                    .iter()
-                    .enumerate()
-                    .flat_map(|(producer, own)| self.vain_attempts(producer, &own.runs)),
-            );
+        for (producer, records) in records {
+            all.extend(match kind {
+                Kind::Failed => self.failure(producer, records),
+                Kind::Duplicated => self.copies_written(producer, records),
+                Kind::Reordered => self.reordering(producer, records),
+                _ => [self.entry(kind, producer, records), self.afterlife(producer, records)]
+                    .concat(),
+            });
+            all.extend(self.too_large(producer, records).map(|stage| stage.of(records.count)));
         }
         order::sort_by_key(&mut all, |stage| stage.when.0);
         let mut stages: Vec<Stage> = Vec::new();
@@ -428,7 +456,9 @@ impl Why<'_> {
                 && !has_reached(config.delivery_timeout_ms)
                 && records.place.is_none() =>
             {
-                limited(StageKind::Blocked, "max.block.ms", |own| Value::Duration(own.max_block_ms))
+                limited(self.blocked_by(producer, records), "max.block.ms", |own| {
+                    Value::Duration(own.max_block_ms)
+                })
             }
             _ if is_timeout && config.expires_in_queue => {
                 limited(StageKind::Expired, "request.timeout.ms", |own| {
@@ -460,53 +490,34 @@ impl Why<'_> {
         }
     }
 
+    /// Nothing enters the buffer before the topic is known.
+    fn blocked_by(&self, producer: usize, records: &RecordRun) -> StageKind {
+        let limit = self.run.schedule().producers[producer].config.max_block_ms;
+        let is_blocked = |own: &RecordRun| {
+            own.answered.is_some_and(|it| it.0.since(own.produced.0).0 <= limit.0 + limit.0 / 1_000)
+        };
+        let mut next = 0;
+        let failed = self.reading.failed.iter().filter(|(of, _)| *of == producer).map(|it| &it.1);
+        let mut from_the_start = failed.take_while(|own| {
+            std::mem::replace(&mut next, own.end()) == own.first && is_blocked(own)
+        });
+        match from_the_start.any(|own| own.end() > records.first) {
+            true => StageKind::UnknownTopic,
+            false => StageKind::Blocked,
+        }
+    }
+
     /// The same as a reason for a refusal.
     pub(super) fn refusal(&self, subject: &Subject) -> Option<Reason> {
         let (producer, error) = subject.what.client().zip(subject.what.error())?;
-        let records = self.reading.failed.iter().find(|records| records.refusal == subject.fact)?;
+        let (_, records) = self.reading.failed.iter().find(|own| own.1.refusal == subject.fact)?;
         let stage = self.given_up(self.run.producer_index(producer)?, records);
         let because = match stage.kind {
-            StageKind::Blocked => Because::SendBlocked { producer },
+            StageKind::Blocked | StageKind::UnknownTopic => Because::SendBlocked { producer },
             StageKind::Expired => Because::DeliveryTimeout { producer },
             _ => Because::NoRetry { producer, error },
         };
         Some(Reason::new(because).by(stage.setting))
-    }
-
-    /// The decisions by which a partition came to a leader without some records: the removals from
-    /// the ISR that still held when they were written, and every change since.
-    #[doc(hidden)]
-    pub fn decisions(&self, subject: &Subject) -> Vec<Stage> {
-        let (Some(id), Some(records)) = (subject.partition, self.records(subject)) else {
-            return Vec::new();
-        };
-        let written = records
-            .appended_by()
-            .map_or(subject.time, |(_, time)| time)
-            .min(records.election().map_or(Time::NEVER, |won| won.time));
-        let whole = self.last_change(id, written, |change| {
-            change.before.isr.len() == change.before.replicas.len()
-        });
-        let is_whole = self
-            .registration(id, written)
-            .is_none_or(|state| state.isr.len() == state.replicas.len());
-        let from = whole.filter(|_| !is_whole).map_or(written, |change| change.time);
-        let mut stages = Vec::new();
-        for change in self.changes(id).filter(|change| (from..=subject.time).contains(&change.time))
-        {
-            stages.extend(self.decision(&change));
-        }
-        // A leader that was elected while it was down is elected again when it returns.
-        let is_down = records.election().is_some_and(|won| {
-            self.process(won.leader, won.time) == Some(highwater_sim::Process::Down)
-        });
-        let again = self
-            .changes(id)
-            .find(|change| is_down && change.time > subject.time && change.is_unclean());
-        stages.extend(again.as_ref().and_then(Stage::of_change));
-        stages
-            .dedup_by(|next, last| next.kind == StageKind::SessionExpired && next.goes_with(last));
-        stages
     }
 
     /// The followers that copied lost records, and when.
@@ -530,23 +541,6 @@ impl Why<'_> {
         })
     }
 
-    /// How the attempts ended of the batches that failed in the end: one stage for each error.
-    fn vain_attempts(&self, producer: usize, runs: &[RecordRun]) -> Vec<Stage> {
-        let (node, mut stages) = (self.run.producer_node(producer), Vec::<Stage>::new());
-        for (_, time, who, event) in self.events((Time::ZERO, Time::NEVER)) {
-            let Event::Retried { first, error, .. } = event else { continue };
-            let records = runs.get(runs.partition_point(|records| records.end() <= first));
-            if who == node && records.is_some_and(|records| records.answer.is_failure()) {
-                let stage = self.retry(node, time, error).of(1);
-                match stages.iter_mut().find(|known| known.error == stage.error) {
-                    Some(known) => known.when.1 = time,
-                    None => stages.push(stage),
-                }
-            }
-        }
-        stages
-    }
-
     /// A change of a partition, after the timers that led to it.
     pub(super) fn decision(&self, change: &Change) -> Vec<Stage> {
         let mut stages = Vec::new();
@@ -565,8 +559,15 @@ impl Why<'_> {
                     .time
                     .filter(|time| change.time.since(*time) > super::phases::AT_ONCE)
                     .unwrap_or(change.time);
+                // ZooKeeper can agree on another session than the broker has asked for.
+                let agreed = |own: Setting| match reason.because {
+                    Because::SessionExpired { agreed, .. } => {
+                        Setting { value: Value::Duration(agreed), ..own }
+                    }
+                    _ => own,
+                };
                 Some(Stage {
-                    setting: reason.settings.first().copied(),
+                    setting: reason.settings.first().copied().map(agreed),
                     ..Stage::new(kind, node, (time, time))
                 })
             },

@@ -120,7 +120,7 @@ pub(super) enum Registered {
 }
 
 impl<'a> Why<'a> {
-    pub(super) fn features(&self) -> &'a Features {
+    pub(crate) fn features(&self) -> &'a Features {
         &self.run.schedule().features
     }
 
@@ -189,7 +189,7 @@ impl<'a> Why<'a> {
         (0..changes.len()).rev().map(|index| Change::of(changes, index)).find(is_it)
     }
 
-    pub(super) fn registration(&self, of: PartitionId, time: Time) -> Option<&'a Registration> {
+    pub(crate) fn registration(&self, of: PartitionId, time: Time) -> Option<&'a Registration> {
         self.last_change(of, time, |_| true).map(|change| change.after)
     }
 
@@ -298,7 +298,7 @@ impl<'a> Why<'a> {
     }
 
     /// `min.insync.replicas` of a partition, as its leader applied it.
-    pub(super) fn min_isr(&self, partition: PartitionId, time: Time) -> Option<Setting> {
+    pub(crate) fn min_isr(&self, partition: PartitionId, time: Time) -> Option<Setting> {
         let setting = self.written_minimum(partition, time)?;
         let applied = self.partition(partition)?.min_insync_replicas.at(time);
         let value = applied.map_or(setting.value, |applied| Value::Number(applied.unsigned_abs()));

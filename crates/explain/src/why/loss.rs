@@ -256,6 +256,8 @@ impl Why<'_> {
             |id: &NodeId| *id != leader && self.eligibility(*id, &change) == Eligibility::OutOfSync;
         if records.held.had.iter().any(out) {
             reasons.extend(self.shrunk_since(partition, &change.before.isr, time));
+        }
+        if records.held.had.iter().any(|node| !change.before.isr.contains(node)) {
             reasons.extend(self.without_elr(&change));
         }
         reasons.extend(self.faults_behind(&change));

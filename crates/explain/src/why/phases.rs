@@ -3,8 +3,10 @@
 mod events;
 
 use highwater_protocol::{ErrorCode, Event, Micros, NodeId, PartitionId, Time};
+use highwater_sim::ActionTarget;
 use highwater_sim::ledger::Interval;
 use highwater_sim::pause::at_once;
+use highwater_sim::schedule::TimedAction;
 use highwater_sim::waits::{Ending, Outage, Phase, Replay, Wait, WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind, TraceEvent};
 
@@ -26,8 +28,6 @@ pub struct ToldPhase {
     /// What had brought its new waits about, and why brokers had stopped themselves.
     pub origins: Vec<Stage>,
     pub halts: Vec<Reason>,
-    /// Whether it is told in one step with the phase before.
-    pub goes_on: bool,
     /// The errors after which the producer tried again.
     pub errors: Vec<ErrorCode>,
     /// Whether the client itself gave up on a request. A leader can report a timeout too.
@@ -124,7 +124,16 @@ impl Why<'_> {
                 Ending::Action(index) => Some(&self.run.schedule().actions[index as usize]),
                 _ => None,
             };
-            let repair = timed.map(|timed| timed.action.clone());
+            // Of several repairs at one instant, that of a node in the chain has ended it.
+            let is_awaited = |own: &&TimedAction| {
+                matches!(own.action.target(), ActionTarget::Process(node)
+                    if phase.chain.iter().any(|wait| wait.kind.is_fault() && wait.node == node))
+            };
+            let same = self.run.schedule().actions.iter().filter(|own| {
+                timed.is_some_and(|it| it.at == own.at && it.action.kind() == own.action.kind())
+            });
+            let repair = timed.into_iter().chain(same).find(is_awaited).or(timed);
+            let repair = repair.map(|timed| timed.action.clone());
             let is_new = |wait: &&Wait| !earlier.iter().any(|known: &Wait| known.is_same(wait));
             let new = Vec::from_iter(phase.chain.iter().filter(is_new));
             let down = new.iter().filter(|wait| {
@@ -147,7 +156,6 @@ impl Why<'_> {
                         all.into_iter().next().filter(|_| !is_told)
                     })
                     .collect(),
-                goes_on: false,
                 has_timed_out: self.events((phase.from, phase.to)).any(|fact| {
                     Some(fact.2) == client && matches!(fact.3, Event::RequestTimedOut { .. })
                 }),
@@ -234,7 +242,7 @@ impl Why<'_> {
     }
 
     /// The action of the script that has put a node or a link into a state.
-    fn fault_of(&self, wait: &Wait, time: Time) -> Option<Fault> {
+    pub(super) fn fault_of(&self, wait: &Wait, time: Time) -> Option<Fault> {
         use WaitKind::*;
         let peer = wait.peer().unwrap_or(wait.node);
         match wait.kind {
@@ -262,9 +270,7 @@ impl Why<'_> {
             "session.timeout.ms" | "max.poll.interval.ms" | "zookeeper.session.timeout.ms"
         ) && wait.kind != WaitKind::Response;
         let owner = wait.peer().filter(|_| is_peers).unwrap_or(wait.node);
-        let default = highwater_scenario::keys::find(key)
-            .and_then(|own| own.default.parse().ok())
-            .map(Micros::from_millis);
+        let default = super::default_of(key);
         let source = match self.run.schedule().broker(owner) {
             _ if default == Some(length) => Source::Default,
             Some(_) => Source::Broker(owner),

@@ -130,7 +130,6 @@ impl Because {
             Because::Group(because) => because.kips(),
             Because::Transaction(because) => because.kips(),
             Because::DifferenceUnnoticed { by_epochs: false } => &[101],
-            Because::DifferenceUnnoticed { .. } => &[101, 279],
             Because::NotIdempotent { .. } | Because::SequenceGap { .. } => &[98],
             _ => &[],
         }

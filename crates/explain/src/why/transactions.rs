@@ -25,8 +25,7 @@ impl From<InTransaction> for Reason {
 
 /// The records whose transaction is broken, each with the index of its producer.
 pub(super) fn broken(ledger: &Ledger) -> Vec<(usize, RecordRun)> {
-    let all = ledger.producers.iter().enumerate();
-    let all = all.flat_map(|(index, own)| own.runs.iter().map(move |records| (index, records)));
+    let all = super::lives::records_of(ledger);
     let broken = all.filter(|(_, it)| it.transaction.is_some_and(TransactionFate::is_broken));
     broken.map(|(index, records)| (index, records.clone())).collect()
 }

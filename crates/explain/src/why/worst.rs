@@ -88,7 +88,8 @@ impl Why<'_> {
 
     pub fn harm(&self, subject: &Subject) -> Option<Harm> {
         let (kinds, amount) = subject.share();
-        let rank = self.reading.ranks.iter().find(|rank| kinds.contains(&rank.1));
+        let rank =
+            self.reading.harms.iter().map(|(rank, _)| rank).find(|rank| kinds.contains(&rank.1));
         let is_internal = subject.partition.is_some_and(|id| self.run.history().is_internal(id));
         (!kinds.is_empty() && !is_internal).then_some(Harm(rank.copied().map(Reverse), amount))
     }

@@ -8,6 +8,7 @@ use highwater_sim::waits::{Ending, Outage, Replay, Wait, Waiter};
 use serde::Serialize;
 
 use super::WhyReport;
+use super::story::StoryReport;
 
 // Programs build the released `WhyReport` as a literal, so it can gain no field.
 /// What `highwater why --json` prints.
@@ -20,6 +21,8 @@ pub struct FullWhyReport {
     /// The phases of every outage of every client, by client, partition and time. They have no
     /// gaps.
     phases: Vec<PhaseReport>,
+    /// The short answer, as `highwater why` prints it.
+    story: StoryReport,
 }
 
 /// A part of an outage in which the same obstacles were in the way.
@@ -101,6 +104,7 @@ impl FullWhyReport {
                 text: sentences.phase(told),
             }));
         }
-        FullWhyReport { report: WhyReport::new(run, why, subjects, lang), phases }
+        let story = StoryReport::new(why, &sentences);
+        FullWhyReport { report: WhyReport::new(run, why, subjects, lang), phases, story }
     }
 }

@@ -91,20 +91,12 @@ fn all_commands_give_the_same_figure_and_blame_the_same_fault() {
 }
 
 #[test]
-fn advice_tries_every_setting_that_a_reason_names() {
+fn advice_begins_with_the_harm_of_the_verdict() {
     for_scripts(10, |case, claims| {
         let verdict = case.verdict();
-        let mut advisor = Advisor::new(&case.script, &case.plan, &case.run);
-        if advisor.advice().is_empty() {
-            return;
-        }
-        advisor.finish();
-        let trials = advisor.advice().iter().flat_map(|advice| &advice.singles);
-        let tried: Vec<&str> = trials.map(|trial| trial.changes[0].setting().0).collect();
-        for subject in verdict.why().subjects() {
-            for setting in verdict.why().explain(subject).settings() {
-                claims.check(setting.key, tried.contains(&setting.key), &(subject, &tried));
-            }
-        }
+        let advisor = Advisor::of(&case.script, &case.plan, &verdict);
+        let first = advisor.advice().first().map(|advice| advice.harm.kind);
+        let worst = verdict.story().kind.map(HarmKind::against);
+        claims.check("the first harm", worst.is_none() || first == worst, &(first, worst));
     });
 }

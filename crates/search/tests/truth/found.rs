@@ -8,34 +8,38 @@ const FOUND: &[(u64, &str, &str)] = &[
     (35263, "a diverged preferred leader brings its records back, for others", "have diverged"),
     (7173, "a paused preferred leader raises its high watermark when it resumes", "are at risk"),
     (3500, "a broker that stops itself is a further failure", "72 acknowledged records were lost"),
-    (7793, "a leader is elected again before it knows that it was not", "lost power at 18.564 s"),
     (
-        32621,
-        "with ZooKeeper, a broker leads before it has registered",
-        "Broker 3 crashed at 8.951 s",
+        7793,
+        "a leader is elected again before it knows that it was not",
+        "Brokers 1, 2 and 3 lost power",
     ),
+    (32621, "with ZooKeeper, a broker leads before it has registered", "Broker 3 crashed"),
     (72573, "a broker is fenced and unfenced in one instant", "The controller was paused"),
     (
         12621,
         "the controller hears of an old session's end after the new one began",
         "writes failed",
     ),
-    (19513, "a pause ends when the high watermark gets stuck", "acknowledged 53 records"),
+    (19513, "a pause ends when the high watermark gets stuck", "accepted 53 records"),
     (52668, "a leader refuses a batch when there is none", "No write has succeeded"),
     (65630, "with acks=0, a record is lost after the cluster has settled", "no leader wrote"),
-    (54060, "a crash ends a pause", "was paused from 4.042 s"),
-    (6986, "two failures of one broker, each of them enough", ", or broker 3 was paused"),
-    (1895, "the outage began before its largest obstacle", "Broker 1 crashed at 6.982 s"),
+    (54060, "a crash ends a pause", "was paused for 614 ms"),
+    (6986, "two failures of one broker, each of them enough", "line 9, or line 11"),
+    (1895, "the outage began before its largest obstacle", "Broker 1 crashed"),
     (2153, "with acks=1, a stuck high watermark delays nothing", "p didn't reach broker 2"),
-    (808, "a leader is down behind a cut link", "Broker 1 crashed at 1.273 s"),
-    (730, "records are on their way to a paused broker", "Broker 1 was paused from 5.113 s."),
+    (808, "a leader is down behind a cut link", "Broker 1 crashed"),
+    (730, "records are on their way to a paused broker", "Broker 1 was paused."),
     (9926, "a failure after the loss is not its cause", "17 acknowledged records were lost"),
-    (463, "a leader refuses writes while it starts", "Broker 1 crashed at 7.397 s"),
-    (227, "a new controller finds that a session has expired", "was cut from 13.185 s"),
-    (95, "records expire while the ISR is too small", "The ISR of t/0 was [2]"),
-    (3122, "the run ends while a deposed leader keeps requests", "ZooKeeper was cut from 21.381 s"),
-    (9156, "a broker fails again before the first failure has been dealt with", "Either was"),
-    (231, "the preferred leader takes over without a failure", "is the preferred leader"),
+    (463, "a leader refuses writes while it starts", "Broker 1 crashed"),
+    (227, "a new controller finds that a session has expired", "every other node was cut"),
+    (95, "records expire while the ISR is too small", "needs all of them"),
+    (3122, "the run ends while a deposed leader keeps requests", "ZooKeeper was cut"),
+    (
+        9156,
+        "a broker fails again before the first failure has been dealt with",
+        "Broker 1 lost power.",
+    ),
+    (231, "the preferred leader takes over without a failure", "the preferred leader, broker 1"),
 ];
 
 /// These runs take their course only if brokers hear of each change at once, and if a
@@ -50,8 +54,8 @@ fn what_was_false_once_is_true() {
         let (case, mut claims) = (Case::new(scripts::script(seed - 1) + TIMING), Claims::default());
         main_properties(&case, &mut claims);
         let verdict = case.verdict();
-        let notes = verdict.writer().stories().into_iter().flat_map(|story| story.notes).collect();
-        let verdict = [verdict.lines(), notes].concat().join(" ");
+        let steps = verdict.story().steps.iter().map(|step| step.text.clone()).collect();
+        let verdict = [verdict.lines(), steps].concat().join(" ");
         claims.check("words", verdict.contains(words), &(&verdict, &case.script));
         wrong.extend(claims.wrong.iter().map(|claim| format!("{seed}, {what}: {claim:?}\n")));
     }

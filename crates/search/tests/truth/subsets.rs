@@ -6,7 +6,6 @@
 use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::causes::{Cause, Kind};
 use highwater_explain::headline::Totals;
-use highwater_explain::message::figures::short_instant;
 use highwater_explain::standing::Standing;
 use highwater_explain::{Assessment, Headline, Part, Verdict};
 use highwater_protocol::{Event, Time};
@@ -141,26 +140,30 @@ fn causes(case: &Case, claims: &mut Claims) {
     }
 }
 
-/// The words that come before the time of a failure.
-const FAILED: [&str; 6] =
-    ["crashed at", "power at", "paused from", "cut from", "shut down at", "ms from"];
-
-/// The sentences on a harm tell each of its faults, and no other.
+/// The story of the worst harm tells each of its faults, or counts it as left out. A bystander
+/// that it tells is at the root of a wait, or is named as one.
 fn words(verdict: &Verdict, cause: &Cause, faults: &[Fault], claims: &mut Claims) {
-    let text = verdict.writer().lines(cause).join(" ");
-    let lines = verdict.causes().lines(&cause.faults());
-    for fault in faults {
-        let (at, shown) = (short_instant(fault.at), (cause.kind, fault.line, &text));
-        if lines.contains(&fault.line) {
-            let is_told = text.contains(&at)
-                || text.contains("(line")
-                || fault.is_request && text.contains("administrator");
-            claims.check("a cause is told", is_told, &shown);
-        } else {
-            let is_told = FAILED.iter().any(|words| text.contains(&format!("{words} {at}")))
-                || text.contains(&format!("t {at} the administrator"));
-            claims.check("only causes are told", !is_told, &shown);
-        }
+    let (story, causes) = (verdict.story(), verdict.causes());
+    let actions = &verdict.why().run().schedule().actions;
+    let has =
+        |all: &[u32], fault: &Fault| all.iter().any(|it| actions[*it as usize].at == fault.at);
+    let lines = causes.lines(&cause.faults());
+    let is_of_worst = story.kind == Some(cause.kind);
+    for fault in faults.iter().filter(|fault| is_of_worst && lines.contains(&fault.line)) {
+        let is_counted = has(&story.untold, fault) && story.left_out > 0;
+        claims.check(
+            "a cause is told",
+            has(&story.told, fault) || is_counted,
+            &(fault.line, story),
+        );
+    }
+    let writer = verdict.writer();
+    let roots = writer.diagnosis().obstacles.iter().flat_map(|own| &own.faults);
+    let roots: Vec<u32> = roots.map(|fault| fault.action).collect();
+    let idle = causes.lines(&causes.found.bystanders);
+    for fault in faults.iter().filter(|it| idle.contains(&it.line) && has(&story.told, it)) {
+        let is_named = writer.bystanders(story).is_some() || fault.is_request;
+        claims.check("a bystander is named", has(&roots, fault) || is_named, &(fault.line, story));
     }
 }
 

@@ -15,6 +15,8 @@ pub struct Advised {
     pub tried: usize,
     /// Whether the best change against the worst harm is known, if there is one.
     pub knows_fix: bool,
+    /// For the ranking of the whole run.
+    advisor: Option<Advisor>,
     pub finished: bool,
 }
 
@@ -29,7 +31,13 @@ pub struct Variant {
 impl Advised {
     pub fn new(advisor: &Advisor, finished: bool) -> Advised {
         let advice = advisor.advice().to_vec();
-        Advised { tried: tried(&advice), advice, knows_fix: advisor.knows_fix(), finished }
+        let (tried, knows_fix) = (tried(&advice), finished || advisor.knows_first());
+        Advised { tried, advice, knows_fix, advisor: Some(advisor.findings()), finished }
+    }
+
+    /// Whether the answer is to change nothing.
+    pub fn is_normal(&self) -> bool {
+        self.advisor.as_ref().is_some_and(Advisor::is_normal)
     }
 
     /// The change in this script, which was tried against a harm.
@@ -52,10 +60,17 @@ impl Done {
         Advisor::from_reasons(script.text(), &self.plan, self.figures().clone(), &self.analysis())
     }
 
-    /// The single change to recommend against the worst harm.
+    /// The first advice, if one click can follow it.
     pub fn fix(&self, advised: &Advised, lang: Lang) -> Option<Suggestion> {
-        let worst = advised.advice.first()?;
-        Some(self.suggestion(0, worst, worst.fix()?, lang))
+        let (advice, trial) = advised.advisor.as_ref()?.first_fix()?;
+        let harm = advised.advice.iter().position(|own| own.harm == advice.harm)?;
+        Some(self.suggestion(harm, advice, trial, lang))
+    }
+
+    /// The first advice in words, once it is known.
+    pub fn first_advice(&self, advised: &Advised, lang: Lang) -> Option<String> {
+        let advisor = advised.advisor.as_ref().filter(|_| advised.knows_fix)?;
+        advisor.summary(&self.advice_writer(lang)).into_iter().next()
     }
 
     /// Each harm as text, with the changes tried against it, the best first.

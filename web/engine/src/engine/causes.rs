@@ -1,4 +1,4 @@
-//! What trials have found about the harms of a run: the steps to the worst one, and the part that
+//! What trials have found about the harms of a run: its story, and the part that
 //! each fault plays.
 
 use super::run::{CutShort, Done};
@@ -6,10 +6,9 @@ use super::script::Script;
 use crate::i18n::Lang;
 use crate::view::LineRole;
 use highwater_explain::causes::{Causes, Inquiry, Role};
-use highwater_explain::message::causes::{CauseWriter, Story};
+use highwater_explain::message::story::{Story, StoryWriter};
 use highwater_explain::why::Subject;
 use highwater_sim::pause::Task;
-use highwater_sim::waits::Ending;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -47,29 +46,17 @@ impl Done {
         !self.has_causes() && !subject.harms().is_empty()
     }
 
-    /// The story of each harm, the worst first; none until the trials are done.
-    pub fn stories(&self, lang: Lang) -> &[Story] {
+    /// The run's story, once the trials are done.
+    pub fn answer(&self, lang: Lang) -> Option<&Story> {
         let why = self.analysis();
-        let Some(causes) = why.causes() else { return &[] };
-        self.reasons.stories[lang as usize].get_or_init(|| {
-            let (sentences, ledger, assessment) =
-                (&self.sentences(lang), &self.ledger, &self.assessment);
-            CauseWriter { why: &why, ledger, sentences, assessment, causes }.stories()
-        })
+        why.causes()?;
+        Some(self.reasons.stories[lang as usize].get_or_init(|| {
+            StoryWriter::new(&why, &self.sentences(lang), &self.assessment).story(&self.ledger)
+        }))
     }
 
-    /// The key of a setting that a harm depends on, or else of the timer of the longest wait.
     pub fn deciding_setting(&self) -> Option<&'static str> {
-        let why = self.analysis();
-        let causes = why.causes()?;
-        let mut settings = causes.settings.iter().filter(|tested| tested.is_cause());
-        settings.find_map(|tested| Some(tested.suspect.values()?.0)).or_else(|| {
-            let phases = causes.outages.iter().flat_map(|(_, phases)| phases);
-            match &phases.max_by_key(|phase| phase.length())?.ending {
-                Ending::Timeout(wait) => wait.setting(),
-                _ => None,
-            }
-        })
+        self.answer(Lang::En)?.setting
     }
 
     pub fn roles(&self, lang: Lang) -> Vec<LineRole> {

@@ -263,7 +263,8 @@ impl Done {
     }
 
     pub fn fates(&self, lang: Lang) -> fates::FateWriter<'_> {
-        fates::FateWriter { run: &self.run, names: self.names(lang), texts: i18n::texts(lang) }
+        let (why, sentences) = (self.analysis(), self.sentences(lang));
+        fates::FateWriter { why, sentences, names: self.names(lang), texts: i18n::texts(lang) }
     }
 
     /// When it ended: as planned, or where it was cut short.

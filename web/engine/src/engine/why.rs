@@ -19,7 +19,7 @@ use std::rc::Rc;
 pub struct Reasons {
     reading: Rc<Reading>,
     /// By language.
-    pub(super) stories: [OnceCell<Vec<highwater_explain::message::causes::Story>>; 3],
+    pub(super) stories: [OnceCell<highwater_explain::message::story::Story>; 3],
     /// By the places of the subjects: before the causes are known, and after.
     explained: Vec<[OnceCell<Explanation>; 2]>,
 }

@@ -5,6 +5,7 @@ use crate::filter::{Listing, filter_of};
 use crate::view::{Asked, EventRow, Events, Present, View, Why};
 use highwater_chart::is_recovery;
 use highwater_explain::message::errors::meaning;
+use highwater_explain::message::story::Story;
 use highwater_explain::why::{Reason, Subject};
 use highwater_protocol::Event;
 use highwater_sim::{TraceEvent, WorldEvent};
@@ -81,11 +82,8 @@ impl Snapshot<'_> {
         };
         let sources = explanation.references().into_iter();
         let is_pending = self.done.awaits_causes(subject);
-        let story = self
-            .done
-            .stories(self.lang)
-            .iter()
-            .find(|story| story.kind.is_some_and(|kind| subject.harms().contains(&kind)));
+        let is_its = |own: &&Story| own.kind.is_some_and(|kind| subject.harms().contains(&kind));
+        let story = self.done.answer(self.lang).filter(is_its);
         View::Why(Why {
             time: subject.time,
             later: subject.time > self.time,

@@ -85,10 +85,12 @@ impl Snapshot<'_> {
             };
             let copied = grown
                 .find(|time| self.record(replica.broker, place.offset, *time).is_some_and(is_same));
+            // The stages of a lost record have its copies.
+            let copied = copied.filter(|_| !record.is_lost());
             known.extend(copied.map(|time| (time, x.life_copied(&name, &span((time, time))))));
         }
         known.extend(record.committed.map(|when| (when.0, x.life_committed(&span(when)))));
-        let mut stages = self.done.fates(self.lang).stages(&record, known);
+        let mut stages = self.done.fates(self.lang).stages(producer, &record, known);
         let mut places = record.copies.iter().map(|copy| copy.place).chain([place]);
         if !places
             .any(|own| (own.offset, own.leader_epoch) == (cell.base_offset, cell.leader_epoch))

@@ -40,7 +40,7 @@ impl Snapshot<'_> {
                 numbers: (records.first, records.count),
                 fates: fates_of(records),
                 place,
-                story: writer.story(records),
+                story: writer.story(*producer, records),
                 decided: done.place_of(*producer, records),
             }
         };

@@ -1,7 +1,7 @@
-//! The stories of a run's harms: as lists of steps, and on the time axis.
+//! The story of a run: as a list of steps, and on the time axis.
 
 use highwater_chart::TimeAxis;
-use highwater_explain::message::causes::{Step, StepKind, Story};
+use highwater_explain::message::story::{Step, Story};
 use highwater_protocol::Time;
 
 use super::Snapshot;
@@ -21,21 +21,26 @@ pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
 impl Snapshot<'_> {
     pub(super) fn steps(&self, story: &Story) -> Steps {
         let step = |(step, is_now): (&Step, bool)| StoryStep {
-            time: match step.kind {
-                // At a phase's first instant, the picture has no wait to show yet.
-                StepKind::Phase => Time(step.when.0.0.midpoint(step.when.1.0)),
-                _ => step.when.0,
+            // At a wait's first instant, the picture has nothing to show yet.
+            time: if step.is_wait {
+                Time(step.when.0.0.midpoint(step.when.1.0))
+            } else {
+                step.when.0
             },
             label: step.time(),
             text: step.text.clone(),
             is_now,
         };
         let steps = story.steps.iter().zip(current(story, self.time)).map(step).collect();
-        Steps { title: story.title.clone(), steps, notes: story.notes.clone() }
+        let (title, reason) = (story.headline.clone(), story.reason.clone());
+        Steps { title, reason, steps, notes: story.ending(self.lang) }
     }
 
-    pub fn stories(&self) -> View {
-        View::Stories(self.done.stories(self.lang).iter().map(|story| self.steps(story)).collect())
+    /// Nothing for a run in which nothing happened.
+    pub fn story(&self) -> View {
+        let story = self.done.answer(self.lang);
+        let story = story.filter(|own| !own.steps.is_empty() || self.done.has_harms());
+        story.map_or(View::Nothing, |story| View::Story(self.steps(story)))
     }
 
     /// Of outages at the same time, only the one that is told first.
@@ -43,9 +48,9 @@ impl Snapshot<'_> {
         let (start, end) = (self.window.0, self.window.1.max(Time(1)));
         let axis = TimeAxis { from: start, to: end, x0: 0.0, x1: f64::from(width) };
         let mut shown: Vec<(Time, Time)> = Vec::new();
-        for step in self.done.stories(self.lang).iter().flat_map(|story| &story.steps) {
+        for step in self.done.answer(self.lang).into_iter().flat_map(|story| &story.steps) {
             let (from, to) = (step.when.0.max(start), step.when.1.min(end));
-            if step.kind == StepKind::Phase
+            if step.is_wait
                 && from < to
                 && shown.iter().all(|other| other.1 <= from || to <= other.0)
             {
@@ -63,20 +68,13 @@ impl Snapshot<'_> {
         )
     }
 
-    /// The steps to the worst harm on a slider of this width. Those that are close share a pin.
+    /// The steps on a slider of this width. Those that are close share a pin.
     pub fn pins(&self, width: u32) -> View {
         let (from, to) = (self.window.0, self.window.1.max(Time(1)));
         let axis = TimeAxis { from, to, x0: 0.0, x1: f64::from(width) };
-        let steps = self
-            .done
-            .stories(self.lang)
-            .first()
-            .filter(|_| width > 0)
-            .map_or(&[][..], |story| &story.steps);
-        // Where the story goes back in time, to another outage, the pins end.
-        let in_order =
-            steps.chunk_by(|one, next| one.when.0 <= next.when.0).next().unwrap_or_default();
-        let mut places: Vec<usize> = (0..in_order.len()).collect();
+        let story = self.done.answer(self.lang).filter(|_| width > 0);
+        let steps = story.map_or(&[][..], |story| &story.steps);
+        let mut places: Vec<usize> = (0..steps.len()).collect();
         places.retain(|place| (from..=to).contains(&steps[*place].when.0));
         let x = |place: &usize| axis.x_of(steps[*place].when.0);
         let pin = |close: &[usize]| {

@@ -26,7 +26,8 @@ impl Snapshot<'_> {
     pub fn advice(&self, found: Option<&Advised>) -> View {
         found.map_or(View::Nothing, |found| {
             let harms = self.done.harms(found, self.lang);
-            View::Advice(Advice { tried: found.tried, finished: found.finished, harms })
+            let first = self.done.first_advice(found, self.lang);
+            View::Advice(Advice { tried: found.tried, finished: found.finished, first, harms })
         })
     }
 

@@ -62,6 +62,7 @@ impl State {
         match (done, &self.search_for_advice.found) {
             _ if self.is_looking_for_fix() => Next::Wait,
             (Some(_), None) => Next::Ask,
+            (Some(_), Some(found)) if found.is_normal() => Next::Normal,
             (Some(done), Some(found)) if found.knows_fix => {
                 done.fix(found, self.lang).map_or(Next::Learn, Next::Prevent)
             }
@@ -127,7 +128,7 @@ impl State {
         let enough = carry_on(
             || {
                 finished = work.advance(EVENTS) == counterfactual::Work::Done;
-                finished || (!thorough && work.knows_fix())
+                finished || (!thorough && work.knows_first())
             },
             spare,
         );

@@ -100,7 +100,8 @@ fn a_cell_tells_the_life_of_its_own_record() {
         "{safe}"
     );
     assert!(
-        lost.contains("lost when broker 2")
+        lost.contains("Broker 1 accepted 1 record without waiting for followers (acks=1)")
+            && lost.contains("Broker 2 became leader without 1 record")
             && !lost.contains("copied")
             && !lost.contains("committed"),
         "{lost}"

@@ -86,12 +86,13 @@ pub struct Why {
     pub sources: Vec<(String, String)>,
 }
 
-/// A harm in a few numbered steps.
+/// The story of a run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Steps {
     pub title: String,
+    pub reason: String,
     pub steps: Vec<StoryStep>,
-    /// Other ways to the harm, its settings, and how much is chance.
+    /// Further harms, how much is chance, and how much is left out.
     pub notes: Vec<String>,
 }
 

@@ -64,6 +64,8 @@ pub enum Next {
     Late,
     /// Offer to explain the harm.
     Learn,
+    /// The same after a normal failover, which needs no fix.
+    Normal,
     /// A fix is being looked for. A button would change under the pointer.
     Wait,
     /// Offer to look for a fix.
@@ -97,6 +99,8 @@ pub struct Guarantee {
 pub struct Advice {
     pub tried: usize,
     pub finished: bool,
+    /// What to do first.
+    pub first: Option<String>,
     pub harms: Vec<Harm>,
 }
 

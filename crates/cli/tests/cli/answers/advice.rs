@@ -9,20 +9,20 @@ fn advice(script: &str) -> Answer {
 
 /// The first cure for the worst harm.
 fn first(script: &str) -> Answer {
-    Answer(advice(script).0.lines().nth(1).unwrap().to_owned())
+    advice(script).piece(1)
 }
 
 #[test]
 fn an_added_broker_loses_power_with_its_peers() {
     let script = on_three("producer p rate=10/s\nat 10s power-loss brokers 1..3 for 10s\nrun 50s");
-    advice(&script)
+    ask("advise --all", &script)
         .says(&["lost", "Prevents it: flush.messages=1", "real disk"])
         .lacks("more broker");
 }
 
 #[test]
 fn a_gain_by_chance_is_no_cure() {
-    let answer = advice(PAUSED_LEADER);
+    let answer = ask("advise --all", PAUSED_LEADER);
     let loss = Answer(answer.0.split("\nWrites").next().unwrap().to_owned());
     loss.says(&["Prevents it: acks=all"]).lacks("Reduces it");
 }
@@ -36,12 +36,12 @@ fn stopping_all_writes_is_no_cure() {
         at 22s crash consumer c for 5s
         run 90s",
     );
-    advice(&script).says(&["records again"]).lacks("min.insync.replicas");
+    ask("advise --all", &script).says(&["records again"]).lacks("min.insync.replicas");
 }
 
 #[test]
 fn a_consumer_that_keeps_up_comes_before_a_log_without_end() {
-    first(TOO_SLOW).says(&["Prevents it: consumers that keep up"]);
+    first(TOO_SLOW).says(&["Make group g handle records faster"]);
     advice(TOO_SLOW).says(&["retention.bytes=-1", "more disk space"]);
 }
 
@@ -68,17 +68,18 @@ fn two_sites_need_a_third() {
         producer p rate=2/s
         at 5s power-loss rack east for 150s
         run 190s";
-    first(script).says(&["move controller", "to a third site", "failed 168 → 0"]);
+    first(script).says(&["Move controller", "to a third site"]);
 }
 
 #[test]
 fn a_newer_release_is_tried() {
-    first(LAST_ONE_MISSING).says(&["Kafka 4.3", "failed 329 → 0"]);
+    first(LAST_ONE_MISSING).says(&["Upgrade to Kafka 4.1", "KIP-966"]);
 }
 
 #[test]
 fn an_election_by_hand_is_tried() {
-    advice(EMPTY_DISK).says(&["Prevents it: an unclean election by hand", "Weaker durability"]);
+    ask("advise --all", EMPTY_DISK)
+        .says(&["Prevents it: force an unclean election", "Weaker durability"]);
 }
 
 #[test]
@@ -121,12 +122,12 @@ fn crashes_are_no_planned_restart() {
 #[test]
 fn a_fix_changes_every_producer_that_loses() {
     let script = crate::tool::highwater("presets sync-vs-async", "").stdout;
-    advice(&script).says(&[
+    ask("advise --all", &script).says(&[
         "of acks-1 were lost",
         "of acks-0 were lost",
         "Prevents it: acks=all for producers acks-1, acks-0.",
     ]);
-    super::verdict(&script).says(&["acks=0 or 1 is a cause"]);
+    super::verdict(&script).says(&["acks=1 and acks=0 don't wait"]);
 }
 
 #[test]

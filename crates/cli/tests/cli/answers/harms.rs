@@ -1,11 +1,11 @@
-use super::{TOO_SLOW, ask, on_three, verdict};
+use super::{TOO_SLOW, ask, in_full, on_three, verdict};
 
 #[test]
 fn an_outage_is_the_same_with_every_library() {
     for library in ["java", "librdkafka", "kafkajs"] {
         let script =
             format!("producer p client={library} rate=50/s\nat 5s crash broker 3\nrun 30s");
-        verdict(&on_three(&script)).begins("Writes stopped for ").says(&["from 5 s"]);
+        ask("why", &on_three(&script)).begins("Writes stopped for ").says(&["\n  5–14"]);
     }
 }
 
@@ -17,7 +17,7 @@ fn an_operation_that_never_finishes_is_the_news() {
         at 5s crash broker 4
         at 6s reassign t/0 [1,2,4]
         run 60s";
-    verdict(script).begins("The reassignment of t/0 had not finished").says(&["Broker 4 crashed"]);
+    in_full(script).begins("The reassignment of t/0 had not finished").says(&["Broker 4 crashed"]);
     let endless = crate::tool::highwater("presets endless-rolling-restart", "").stdout;
     verdict(&endless).begins("The rolling restart had not finished");
 }
@@ -67,5 +67,5 @@ fn what_is_not_simulated_and_can_decide_the_result_is_named() {
 #[test]
 fn a_script_in_hours_is_answered_in_hours() {
     let script = on_three("producer p\nat 2h crash broker 1\nat 7202s produce p 1\nrun 7260s");
-    verdict(&script).says(&["crashed at 2:00:00"]).lacks("7200");
+    ask("why --all", &script).says(&["crashed at 2:00:00"]).lacks("7200");
 }

@@ -1,8 +1,8 @@
 //! The links of a story that are easy to leave out: what began a wait, and which records had which
 //! fate.
 
-use super::ask;
 use super::stories::with_minimum;
+use super::{ask, in_full};
 
 #[test]
 fn a_hurried_roll_has_its_steps() {
@@ -11,7 +11,11 @@ fn a_hurried_roll_has_its_steps() {
         at 5s roll brokers 1..3 wait=1s
         run 40s",
     );
-    ask("why", script).says(&["didn't wait", "Broker 2 was restarted", "Broker 3 was restarted"]);
+    ask("why", script).says(&[
+        "still starting",
+        "3 brokers restarted in turn",
+        "only when the last one is back in sync",
+    ]);
 }
 
 #[test]
@@ -21,7 +25,7 @@ fn a_small_delay_builds_a_queue() {
         at 5s slow broker 1 <-> broker 2 latency=700ms for 20s
         run 40s",
     );
-    ask("why", script).says(&["a queue built up", "stayed in the ISR"]);
+    ask("why", script).says(&["a delay of 700 ms", "until every in-sync replica has it"]);
     ask("advise --all", script).says(&["batch.size"]);
 }
 
@@ -32,7 +36,7 @@ fn a_producer_without_acks_sends_into_a_dead_connection() {
         at 5s power-loss broker 1 for 25s
         run 45s",
     );
-    ask("why", script)
+    ask("why --all", script)
         .says(&["went on sending", "Broker 2 led", "was started"])
         .lacks("kept trying");
     ask("advise", script).says(&["acks=all"]).lacks("Also: no leader");
@@ -45,7 +49,7 @@ fn a_write_to_zookeeper_holds_the_partition() {
         producer p acks=1 rate=8/s
         at 5s cut broker 2 <-> zookeeper for 35s
         run 50s";
-    ask("why", script).says(&["replica.lag.time.max.ms", "partition's lock"]);
+    ask("why --all", script).says(&["replica.lag.time.max.ms", "partition's lock"]);
 }
 
 #[test]
@@ -57,8 +61,8 @@ fn a_removed_member_repeats_records_when_it_wakes() {
         at 12s pause consumer a for 30s
         run 60s",
     );
-    ask("why", script).says(&["again: offsets", "42 s", "Consumer a went on", "again: offset"]);
-    ask("advise --all", script).says(&["session.timeout.ms=6s"]);
+    in_full(script).says(&["records again", "again: offsets"]);
+    ask("advise --all", script).says(&["session.timeout.ms=45s"]).lacks("session.timeout.ms=6s");
 }
 
 #[test]
@@ -71,7 +75,7 @@ fn a_new_member_begins_a_rebalance() {
         at 12s crash consumer b
         run 70s",
     );
-    ask("why", script).says(&["Consumer c had joined", "Consumer a had given t/0 up"]);
+    ask("why --all", script).says(&["Consumer c had joined", "Consumer a had given t/0 up"]);
 }
 
 #[test]
@@ -82,7 +86,12 @@ fn a_reset_skips_more_than_retention_deleted() {
         consumer a group.id=g
         at 10s stop consumer a for 35s
         run 60s";
-    ask("why", script).says(&["was started", "retention had deleted", "were still there"]);
+    ask("why", script).says(&[
+        "retention.ms (10 s) deleted",
+        "latest skipped the rest too",
+        "below offset 98",
+        "80–384",
+    ]);
 }
 
 #[test]
@@ -94,8 +103,8 @@ fn a_transaction_can_be_given_more_time() {
         at 25s commit transaction p
         run 40s",
     );
-    ask("why", script).says(&["raises the producer's epoch"]);
-    ask("advise", script).says(&["were aborted", "Prevents it: transaction.timeout.ms=60s"]);
+    ask("why --all", script).says(&["raises the producer's epoch"]);
+    ask("advise --all", script).says(&["were aborted", "Prevents it: transaction.timeout.ms=60s"]);
 }
 
 #[test]
@@ -106,8 +115,8 @@ fn the_coordinators_log_has_its_own_minimum() {
         at 6s stop broker 3 for 20s
         run 40s",
     );
-    ask("why", script).says(&["(transaction.state.log.min.isr)"]);
-    ask("advise", script).says(&["transaction.state.log.min.isr=2"]);
+    ask("why --all", script).says(&["(transaction.state.log.min.isr)"]);
+    ask("advise --all", script).says(&["transaction.state.log.min.isr=2"]);
 }
 
 #[test]
@@ -129,7 +138,8 @@ fn a_cut_off_member_changes_no_leader_and_is_removed() {
         at 8s cut consumer a <-> all for 55s
         run 80s",
     );
-    ask("why", script).says(&["stayed leader", "had removed consumer a after session.timeout.ms"]);
+    ask("why --all", script)
+        .says(&["stayed leader", "had removed consumer a after session.timeout.ms"]);
 }
 
 #[test]
@@ -140,7 +150,7 @@ fn a_leader_that_writes_to_zookeeper_cannot_commit() {
         at 4s cut zookeeper <-> all for 35s
         at 9s crash broker 3
         run 60s";
-    ask("why", script).says(&["partition's lock"]).lacks("could have committed");
+    ask("why --all", script).says(&["partition's lock"]).lacks("could have committed");
 }
 
 #[test]
@@ -150,7 +160,7 @@ fn a_leader_without_its_followers_can_be_stopped() {
         at 5s cut broker 1 <-> brokers 2..3 for 50s
         run 70s",
     );
-    ask("advise", script).says(&["stop broker 1 at 10 s"]);
+    ask("advise --all", script).says(&["stop broker 1 at 10 s"]);
 }
 
 #[test]
@@ -160,7 +170,7 @@ fn a_second_producer_waits_for_the_id() {
         producer q transactional.id=x rate=20/s from 15.2s
         run 30s",
     );
-    ask("why", script).says(&["Producer q started with the same"]).lacks("can't tell");
+    ask("why", script).says(&["Producer q claimed the same"]).lacks("can't tell");
     ask("advise", script).says(&["transactional.id=x-"]);
 }
 
@@ -184,11 +194,11 @@ fn one_more_replica_keeps_the_placement() {
         producer p rate=8/s
         at 5s crash broker 2 for 40s
         run 60s";
-    ask("advise --json", script).says(&["replication.factor=2", "replicas=[["]);
+    ask("advise --json", script).says(&["replication.factor=3", "replicas=[["]);
 }
 
 #[test]
-fn an_upgrade_keeps_the_placement() {
+fn an_upgrade_is_no_cure_for_a_single_replica() {
     for more in ["", "consumer b group.id=audit\nconsumer c group.id=mail"] {
         let script = format!(
             "kafka 2.8
@@ -201,7 +211,7 @@ fn an_upgrade_keeps_the_placement() {
             run 90s"
         );
         let answer = ask("advise --all", &script);
-        answer.says(&["Prevents it: 3 replicas", "Kafka 4.3"]).lacks("Prevents it: Kafka");
+        answer.says(&["Prevents it: give __consumer_offsets 3 replicas"]).lacks("Kafka 4");
     }
 }
 
@@ -212,7 +222,7 @@ fn a_new_process_registers_before_the_next_check() {
         producer p rate=8/s
         at 15s crash broker 3 for 5s
         run 35s";
-    ask("why", script).says(&["broker.session.timeout.ms (9 s) ran out", "could register"]);
+    ask("why --all", script).says(&["broker.session.timeout.ms (9 s) ran out", "could register"]);
 }
 
 #[test]
@@ -234,7 +244,8 @@ fn a_deposed_leader_holds_the_producer_until_its_timeout() {
         at 6s cut broker 1 <-> controller
         run 60s",
     );
-    ask("why", script).says(&["session of broker 1 expired", "request.timeout.ms (30 s) ran out"]);
+    ask("why --all", script)
+        .says(&["session of broker 1 expired", "request.timeout.ms (30 s) ran out"]);
 }
 
 #[test]
@@ -245,7 +256,7 @@ fn a_reassignment_that_ends_an_outage_is_its_remedy() {
         at 5s crash broker 2
         at 35s reassign t/0 [1,3]
         run 50s";
-    ask("why", script).says(&["Then the administrator ran"]).lacks("no smaller without");
+    ask("why --all", script).says(&["Then the administrator ran"]).lacks("no smaller without");
 }
 
 #[test]
@@ -256,7 +267,7 @@ fn a_stop_without_a_handover_names_its_setting() {
         at 5s stop broker 1
         run 30s";
     ask("why", script).says(&["controlled.shutdown.enable=false"]);
-    ask("advise", script).says(&["Prevents it: controlled.shutdown.enable=true"]);
+    ask("advise --all", script).says(&["Prevents it: controlled.shutdown.enable=true"]);
 }
 
 #[test]
@@ -270,7 +281,11 @@ fn a_poll_that_outlasts_its_transaction_is_a_loop() {
         run 120s",
     );
     ask("why", script)
-        .says(&["in a loop", "transaction.timeout.ms (5 s)", "max.poll.records (500)"])
+        .says(&[
+            "transaction.timeout.ms (5 s)",
+            "max.poll.records (500)",
+            "rounds without progress",
+        ])
         .lacks("can't tell");
     ask("advise", script).says(&["max.poll.records=50"]);
 }
@@ -282,7 +297,7 @@ fn a_timeout_of_the_leader_is_not_the_clients() {
         at 5s pause broker 3 for 7s
         run 20s",
     );
-    ask("why", script).says(&["REQUEST_TIMED_OUT"]).lacks("after socket.timeout.ms");
+    ask("why --all", script).says(&["REQUEST_TIMED_OUT"]).lacks("after socket.timeout.ms");
 }
 
 #[test]

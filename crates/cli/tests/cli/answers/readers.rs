@@ -1,6 +1,6 @@
 //! Consumers that wait for records which were acknowledged, but not committed.
 
-use super::{ask, cause, on_three, verdict};
+use super::{ask, cause, in_full, on_three, verdict};
 use crate::tool::highwater;
 
 const FOR_GOOD: &str = "brokers 1..2
@@ -14,10 +14,11 @@ const FOR_GOOD: &str = "brokers 1..2
 fn a_high_watermark_that_is_stuck_for_good_is_a_harm() {
     ask("run", FOR_GOOD)
         .begins("Consumer dash got nothing for 110 s, from 10 s to the end of the run")
-        .says(&["high watermark of events/0 stood still", "min.insync.replicas is 2"])
+        .says(&["needs all of them for min.insync.replicas (2)"])
         .says(&["3,299 more above the high watermark"])
         .lacks("request.timeout.ms");
-    ask("advise", FOR_GOOD).says(&["Prevents it"]);
+    in_full(FOR_GOOD).says(&["high watermark of events/0 stood still", "min.insync.replicas is 2"]);
+    ask("advise --all", FOR_GOOD).says(&["Prevents it"]);
     let group = "dash group.id=g\ntopic __consumer_offsets replicas=[1]";
     verdict(&FOR_GOOD.replace("dash", group)).begins("Group g stalled for 110 s");
 }
@@ -32,10 +33,9 @@ fn a_stuck_high_watermark_has_its_faults_its_phases_and_its_row() {
         at 20s stop broker 3 for 30s
         run 90s";
     ask("why", script).begins("Consumer dash got nothing for 32.3 s").says(&[
-        "Broker 2 began",
-        "Broker 3 began",
-        "20–50 s",
-        "50–52.4 s",
+        "Broker 2 shut down",
+        "20–52.4 s",
+        "Broker 3 shut down",
     ]);
     assert_eq!(cause(script, "reads")["harm"], "reads");
     let folder = tempfile::tempdir().unwrap();

@@ -67,7 +67,7 @@ fn keys_wait_for_their_partition() {
         producer p rate=10/s keys=100 request.timeout.ms=5s delivery.timeout.ms=10s
         at 5s stop broker 1 for 20s
         run 40s";
-    ask("why", script).says(&["t/0 has", "of the keys of producer p"]);
+    ask("why --all", script).says(&["t/0 has", "of the keys of producer p"]);
     ask("advise --all", script).says(&["keys=0", "lose their order"]);
 }
 
@@ -117,12 +117,12 @@ fn the_limit_that_refused_a_record_is_named() {
     let script = |settings| on_three(&format!("producer p {settings}\nat 1s produce p 3\nrun 5s"));
     let both = &script("record.size=1048576");
     holds(&format!("{both}\nexpect records acknowledged = 0"));
-    ask("why", both).says(&["too large for producer p", "max.request.size=1"]);
+    ask("why", both).says(&["max.request.size (1", "producer p"]);
     ask("advise", both).says(&["max.request.size=2097152", "max.message.bytes=2097152"]);
     for settings in
         ["record.size=2MB max.request.size=3MB", "record.size=2MB client=kafkajs acks=0"]
     {
-        ask("why", &script(settings)).says(&["too large for broker 1", "max.message.bytes=1"]);
+        ask("why", &script(settings)).says(&["max.message.bytes (1", "the leader"]);
     }
     ask("why", &script("record.size=2kB buffer.memory=1kB")).says(&["buffer.memory=1"]);
     holds(&(script("record.size=1000000") + "\nexpect records acknowledged = 3"));
@@ -162,7 +162,7 @@ fn the_verdict_names_a_limit_behind_another_harm() {
         consumer c topic=t group.id=g auto.offset.reset=earliest
         producer o topic=out input=c record.size=20kB
         run 20s";
-    super::verdict(script).says(&["missing from its output", "max.message.bytes=10,000"]);
+    super::verdict(script).says(&["missing from its output", "max.message.bytes (10,000)"]);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Waits that no error announces, or that a setting seems to excuse.
 
-use super::ask;
 use super::stories::with_minimum;
+use super::{ask, in_full};
 
 #[test]
 fn a_transaction_that_times_out_excuses_no_wait() {
@@ -23,7 +23,7 @@ fn a_commit_is_stuck_before_it_times_out() {
         at 22s power-loss broker 3
         run 70s",
     );
-    ask("why", script).says(&["No commit of group g got through", "request.timeout.ms (30 s)"]);
+    in_full(script).says(&["Commits of group g were stuck", "request.timeout.ms (30 s)"]);
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn a_commit_is_stuck_even_if_it_never_fails() {
             at 22s cut consumer c <-> broker 3 for 20s
             run 70s"
         ));
-        ask("why", script).says(&["No commit of group g got through"]);
+        ask("why", script).says(&["Commits of group g were stuck"]);
     }
 }
 
@@ -47,7 +47,7 @@ fn a_commit_is_stuck_if_its_member_reads_on_in_other_partitions() {
         consumer c group.id=g process.time=20ms auto.offset.reset=earliest\nrun 100s\n";
     ask("why", script).lacks("No commit");
     let cut = format!("{script}at 40s cut consumer c <-> broker 4 for 22s");
-    ask("why", &cut).says(&["No commit of group g got through"]);
+    ask("why", &cut).says(&["Commits of group g were stuck"]);
 }
 
 /// The tone of the whole verdict. Its parts have theirs further in.
@@ -126,7 +126,7 @@ fn a_stall_that_outlasts_a_join_counts_from_the_start() {
         at 25s stop consumer c for 5s
         run 100s",
     );
-    ask("why", script).says(&["stalled for 70 s, from 30 s", "ran out at 55 s"]);
+    in_full(script).says(&["stalled for 70 s, from 30 s", "ran out at 55 s"]);
     ask("why", &script.replace("at 15s stop broker 3 for 50s", "")).lacks("stalled");
 }
 
@@ -137,7 +137,7 @@ fn a_leader_that_times_out_names_the_setting() {
         at 10s slow broker 1 <-> brokers 2..3 latency=1500ms for 20s
         run 60s",
     );
-    ask("why", script).says(&["request.timeout.ms (2 s)"]);
+    in_full(script).says(&["request.timeout.ms (2 s)"]);
 }
 
 #[test]

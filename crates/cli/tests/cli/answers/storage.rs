@@ -12,11 +12,11 @@ fn disks_fill_up_one_after_another() {
     verdict(script).says(&[
         "No acknowledged record was lost",
         "full on broker 1",
-        "full on broker 2",
-        "full on broker 3",
-        "disk.size=4MB is a cause",
+        "on broker 2",
+        "on broker 3",
     ]);
-    ask("advise", script).says(&["Prevents it: retention.bytes", "Prevents it: disk.size"]);
+    assert_eq!(super::cause(script, "writes")["settings"][0]["key"], "disk.size");
+    ask("advise", script).says(&["Set retention.bytes", "Set disk.size"]);
     ask("render -o -", script).says(&["down, disk full"]);
     ask("render --view cluster --partition orders/0 --at 20s -o -", script)
         .says(&["disk full", "disk 91%"]);
@@ -42,8 +42,12 @@ fn a_full_disk_is_news_even_if_no_client_notices() {
 #[test]
 fn a_recovery_starts_over() {
     let script = example("long-recovery");
-    verdict(script).says(&["had to recover 8 MB", "crashed at 31 s", "start over with 8 MB"]);
-    ask("advise --all", script).says(&["not killing a broker"]).says(&["segment.bytes=1MiB"]);
+    ask("why --all", script).says(&[
+        "had to recover 8 MB",
+        "crashed at 31 s",
+        "start over with 8 MB",
+    ]);
+    ask("advise --all", script).says(&["instead of killing it"]).says(&["segment.bytes=1MiB"]);
     ask("render -o -", script).says(&["starting, recovers 8 MB"]);
 }
 
@@ -51,10 +55,10 @@ fn a_recovery_starts_over() {
 fn only_a_move_whose_lag_grows_never_catches_up() {
     let script = example("throttled-move");
     verdict(script).says(&["broker 3 never catches up", "leader.replication.throttled.rate"]);
-    ask("advise", script).says(&["Prevents it: throttle=7MB/s."]).lacks("leaving out");
+    ask("advise", script).says(&["Raise the throttle to 7MB/s."]).lacks("leaving out");
     ask("render -o -", script).says(&["throttled to 1.5 MB/s"]);
     for other in [script.replace("1.5MB/s", "2.1MB/s"), format!("{script}at 58s rate web off")] {
-        verdict(&other).says(&["holds broker 3 back"]).lacks("never");
+        verdict(&other).says(&["leaves too little for broker 3"]).lacks("never");
     }
 }
 
@@ -63,7 +67,7 @@ fn a_forgotten_throttle_is_no_all_clear() {
     let rest = "producer p rate=10/s record.size=10kB\nat 1s reassign t/0 [1,3,2] throttle=1kB/s
         at 20s stop broker 3 for 40s\nrun 120s";
     verdict(&on_three(rest)).begins("A replica of t/0 was outside the ISR").says(&["never"]);
-    ask("advise --all", &on_three(rest)).says(&["Prevents it: removing the throttle of t at 2 s"]);
+    ask("advise --all", &on_three(rest)).says(&["Prevents it: remove the throttle of t at 2 s"]);
 }
 
 /// The end of a move raises the leader epoch, so that a follower forgets that it has no lag.
@@ -72,7 +76,7 @@ fn a_throttle_below_one_fetch_a_second_can_stop_writes() {
     let script = "brokers 1..3\ntopic t replicas=[1,2]\nproducer p rate=10/s
         at 20s reassign t/0 [1,3] throttle=1kB/s\nrun 40s";
     verdict(script).begins("Writes stopped").says(&["follower.replication.throttled.rate"]);
-    ask("advise --all", script).says(&["Prevents it: throttle=2MB/s."]);
+    ask("advise --all", script).says(&["Prevents it: raise the throttle to 2MB/s."]);
 }
 
 #[test]

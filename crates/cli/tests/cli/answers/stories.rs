@@ -1,6 +1,6 @@
 //! An outage is told as its phases, a harm to records as their life, and advice as what was run.
 
-use super::{Answer, ask, cause, verdict};
+use super::{Answer, ask, cause, in_full, verdict};
 use crate::tool::highwater;
 use serde_json::{Value, json};
 
@@ -22,7 +22,7 @@ fn a_dead_leader_is_kept_for_its_session() {
         at 6s crash broker 1
         run 25s",
     );
-    verdict(script).says(&[
+    ask("why --all", script).says(&[
         "was down",
         "broker.session.timeout.ms (9 s) ran out",
         "Broker 2 became leader",
@@ -42,7 +42,7 @@ fn a_power_loss_leaves_an_old_connection_and_an_only_replica() {
         producer p rate=8/s
         at 12s power-loss broker 1 for 14s
         run 50s";
-    ask("why", script).says(&[
+    in_full(script).says(&[
         "were lost",
         "only replica",
         "flush",
@@ -60,7 +60,7 @@ fn a_controller_that_returns_gives_a_new_session() {
         at 8s crash broker 1
         run 45s",
     );
-    ask("why", script).says(&[
+    ask("why --all", script).says(&[
         "without the controller",
         "was started",
         "a whole new session",
@@ -78,7 +78,7 @@ fn so_does_one_that_is_elected_after_a_split() {
         at 8s crash broker 1
         run 45s",
     );
-    ask("why", script).says(&[
+    ask("why --all", script).says(&[
         "No majority",
         "healed",
         "a whole new session",
@@ -95,7 +95,7 @@ fn a_new_replica_holds_writes_up_from_outside_the_isr() {
         at 40s reassign t/0 [2]
         at 50s crash broker 1 for 30s
         run 150s";
-    ask("why", script).says(&["outside the ISR counts too"]).lacks("which was in its ISR");
+    ask("why --all", script).says(&["outside the ISR counts too"]).lacks("which was in its ISR");
     let pieces = cause(script, "writes")["pieces"].clone();
     assert_eq!(pieces.as_array().unwrap().last().unwrap()["needed"], json!([5]));
 }
@@ -107,7 +107,7 @@ fn held_up_responses_lead_to_duplicates() {
         at 5s cut broker 1 -> producer p for 10s
         run 25s",
     );
-    ask("why", script)
+    ask("why --all", script)
         .says(&[
             "reached broker 1, but the cut held the responses up",
             "request.timeout.ms (4 s)",
@@ -126,14 +126,14 @@ fn each_partition_of_an_isolated_zone_is_told() {
         producer p rate=30/s
         at 7s cut rack x <-> racks y,z for 45s
         run 70s";
-    ask("why", script).says(&[
+    ask("why --all", script).says(&[
         "rack x",
         "racks y and z",
         "elect an active one",
         "a whole new session",
     ]);
     for partition in ["t/0", "t/1", "t/2"] {
-        verdict(script).says(&[partition]);
+        ask("why --all", script).says(&[partition]);
     }
 }
 
@@ -147,12 +147,12 @@ fn an_isolated_leader_acknowledges_after_its_time() {
     );
     ask("why", script).says(&[
         "250 acknowledged",
-        "acknowledged 81",
+        "accepted 81",
         "became leader",
         "accepted 169",
         "truncated 250",
     ]);
-    ask("advise", script).says(&["acks=all", "no writes 0 s → 25 s"]);
+    ask("advise --all", script).says(&["acks=all", "no writes 0 s → 25 s"]);
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn an_isolated_leader_cannot_commit_and_is_replaced() {
         at 4s cut broker 1 <-> controller
         run 50s",
     );
-    ask("why", script).says(&[
+    ask("why --all", script).says(&[
         "could commit nothing",
         "broker.session.timeout.ms (9 s) ran out",
         "Broker 2 led t/0, but",
@@ -171,17 +171,17 @@ fn an_isolated_leader_cannot_commit_and_is_replaced() {
 }
 
 #[test]
-fn refused_writes_expire_and_are_in_no_log() {
+fn refused_writes_expire() {
     let script = "topic t replicas=[1,2] min.insync.replicas=2
         producer p rate=8/s delivery.timeout.ms=35s
         at 5s stop broker 2 for 50s
         run 70s";
     ask("why", script).says(&[
-        "NOT_ENOUGH_REPLICAS",
+        "min.insync.replicas (2)",
         "writes failed",
         "delivery.timeout.ms (35 s)",
-        "not in the log",
     ]);
+    ask("why --all", script).says(&["NOT_ENOUGH_REPLICAS"]);
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn a_leader_waits_until_its_followers_are_fenced() {
         at 4s crash broker 2 for 20s
         run 40s",
     );
-    ask("why", script).says(&[
+    ask("why --all", script).says(&[
         "without brokers 2 and 3",
         "broker.session.timeout.ms (9 s) ran out",
         "min.insync.replicas",
@@ -208,7 +208,7 @@ fn a_cut_follower_lags_out() {
         at 4s cut broker 2 <-> broker 1
         run 60s",
     );
-    ask("why", script).says(&[
+    ask("why --all", script).says(&[
         "replica.lag.time.max.ms (30 s) ran out",
         "next check",
         "became [1, 3]",
@@ -226,9 +226,9 @@ fn advice_names_the_request_that_it_leaves_out() {
         run 85s",
     );
     ask("advise", script)
-        .says(&["were lost.\n  Prevents it: leaving out `at 20s set topic t"])
-        .lacks("min.insync.replicas=3 for topic t.");
-    ask("why", script).says(&["a leader checks that only after"]);
+        .says(&["\n\n  Leave out `at 20s set topic t"])
+        .lacks("min.insync.replicas=3");
+    ask("why --all", script).says(&["a leader checks that only after"]);
 }
 
 #[test]
@@ -238,8 +238,8 @@ fn slow_writes_are_not_stopped_ones() {
         at 5s slow disk of broker 2 latency=2s for 30s
         run 50s",
     );
-    verdict(script).begins("Writes waited for up to").says(&["acknowledged meanwhile"]);
-    ask("advise", script).says(&["stop broker 2 at 10 s"]);
+    verdict(script).begins("Writes waited for up to").says(&["took 2 s on broker 2"]);
+    ask("advise --all", script).says(&["stop broker 2 at 10 s"]);
 }
 
 #[test]
@@ -250,8 +250,8 @@ fn a_burst_sends_a_slow_member_round_in_circles() {
         at 10s produce p 160
         run 170s",
     );
-    ask("why", script).says(&["stuck in a loop", "produce p 160", "max.poll.interval.ms (20 s)"]);
-    ask("advise", script)
+    in_full(script).says(&["stuck in a loop", "produce p 160", "max.poll.interval.ms (20 s)"]);
+    ask("advise --all", script)
         .says(&["Prevents it: max.poll.records=", "no reads"])
         .lacks("knows no change");
 }
@@ -265,7 +265,7 @@ fn a_long_stall_comes_before_a_few_repeats() {
         at 19s crash consumer a
         run 80s",
     );
-    verdict(script).begins("Group g stalled").says(&["session.timeout.ms (45 s) ran out"]);
+    in_full(script).begins("Group g stalled").says(&["session.timeout.ms (45 s) ran out"]);
     Answer(highwater("sweep - session.timeout.ms=10s,45s", script).stdout)
         .says(&["10s", "no reads", "45s", "no reads"]);
 }
@@ -310,7 +310,7 @@ fn a_trade_off_of_one_producer_is_not_hidden_by_another() {
         at 8s crash broker 1
         run 30s",
     );
-    ask("advise", script).says(&["acks=all for producer p", "Trade-off: no writes (p)"]);
+    ask("advise --all", script).says(&["acks=all for producer p", "Trade-off: no writes (p)"]);
 }
 
 #[test]
@@ -321,7 +321,9 @@ fn advice_uses_the_names_of_the_library() {
         run 80s",
     );
     ask("why", script).says(&["socket.timeout.ms (60 s)"]).lacks("request.timeout.ms");
-    ask("advise", script).says(&["Reduces it", "socket.timeout.ms="]).lacks("request.timeout.ms");
+    ask("advise --all", script)
+        .says(&["Reduces it", "socket.timeout.ms="])
+        .lacks("request.timeout.ms");
 }
 
 #[test]

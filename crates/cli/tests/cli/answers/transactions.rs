@@ -14,7 +14,7 @@ fn a_skipped_marker_is_named_whichever_way_it_ends() {
     verdict(hidden).says(&["3 acknowledged records were lost", "KAFKA-20734"]);
     ask("why", hidden).says(&["KAFKA-20734", "was an abort"]);
     ask("why", &exposed).says(&["KAFKA-20734", "was a commit"]);
-    ask("advise", hidden).says(&["Prevents it", "Kafka 4.2"]);
+    ask("advise --all", hidden).says(&["Prevents it", "Kafka 4.2"]);
     verdict(&exposed.replace("abort transaction", "commit transaction")).says(&["KAFKA-20734"]);
     ask("why", &script("skipped-marker-42")).lacks("KAFKA-20734");
 }
@@ -41,7 +41,7 @@ fn the_rule_of_a_library_is_the_reason() {
         ("spring-after-timeout", "didn't seek back"),
         ("rdkafka-fatal", "every later send fails"),
     ] {
-        ask("why", &script(name)).says(&[words]).lacks("exactly once");
+        ask("why --all", &script(name)).says(&[words]).lacks("exactly once");
     }
 }
 
@@ -63,7 +63,8 @@ fn advice_offers_nothing_that_the_library_lacks() {
 
 #[test]
 fn a_timeout_above_the_limit_is_brought_down() {
-    ask("advise", &script("lower-maximum")).says(&["Prevents it", "transaction.timeout.ms=10s"]);
+    ask("advise", &script("lower-maximum"))
+        .says(&["transaction.max.timeout.ms", "Set transaction.timeout.ms=10s"]);
 }
 
 #[test]

@@ -2,23 +2,22 @@
 
 use super::Sentences;
 use crate::message::Texts;
+use crate::message::figures::rough_duration;
 use crate::message::names::Say;
 use crate::why::{Fault, FaultKind, Slow};
 use highwater_protocol::NodeId;
 use highwater_sim::schedule::LinkSpec;
 
 impl Sentences {
-    /// Faults that are alike, without full stop: `brokers 2 and 3 were paused from 5 s to 7 s`. A
-    /// `pronoun` may stand for the nodes.
-    pub(in crate::message) fn faults(&self, similar: &[Fault], pronoun: Option<&str>) -> String {
-        let Some(first) = similar.first() else { return String::new() };
-        let t = self.texts();
+    /// Whom faults that are alike happened to, how many those are, and the racks that they belong
+    /// to if more than these nodes was hit.
+    fn targets(&self, similar: &[Fault], pronoun: Option<&str>) -> (String, usize, Option<String>) {
         let links = similar.iter().filter_map(|fault| match fault.kind {
             FaultKind::Cut(link) | FaultKind::Slowed(link, _) => Some(link),
             _ => None,
         });
         let nodes: Vec<NodeId> = similar.iter().filter_map(|fault| fault.kind.node()).collect();
-        let racks = self.names.racks_hit(first.action, &nodes).unwrap_or_default();
+        let racks = self.names.racks_hit(similar[0].action, &nodes).unwrap_or_default();
         let in_racks: usize = racks.iter().map(|rack| rack.nodes.len()).sum();
         let (names, many) = match pronoun {
             _ if nodes.is_empty() => (self.names.links(&links.collect::<Vec<_>>()), similar.len()),
@@ -26,6 +25,41 @@ impl Sentences {
             None if in_racks == nodes.len() => (self.names.whole_racks(&racks), racks.len()),
             None => (self.names.nodes(&nodes), similar.len()),
         };
+        (names, many, (in_racks > nodes.len()).then(|| self.names.whole_racks(&racks)))
+    }
+
+    /// Faults that are alike, without their time: `brokers 2 and 3 were paused for 2 s`.
+    pub(in crate::message) fn happened(&self, similar: &[Fault], with_length: bool) -> String {
+        let (t, first) = (highwater_words::step(self.lang()), similar[0]);
+        let (who, many, racks) = self.targets(similar, None);
+        let (who, many) = (&who, &many.to_string());
+        let (said, lasts) = match first.kind {
+            FaultKind::Crashed(_) => (t.crashed(who), false),
+            FaultKind::LostPower(_) => (t.lost_power(who), false),
+            FaultKind::Stopped(_) => (t.shut_down(who), false),
+            FaultKind::Restarted(_) => (t.restarted(who), false),
+            FaultKind::Wiped(_) => (t.wiped(who), false),
+            FaultKind::LostTail(_) => (t.lost_tail(who), false),
+            FaultKind::LogDirFailed(_) => (t.log_dir_failed(who), false),
+            FaultKind::DiskFilled(_) => (t.disk_filled(who), false),
+            FaultKind::Paused(_) => (t.paused(who, many), true),
+            FaultKind::Cut(_) => (t.cut(who, many), true),
+            FaultKind::Slowed(..) => (t.slowed(who, many), true),
+            FaultKind::SlowDisk(..) => (t.slow_disk(who, many), true),
+            FaultKind::SlowBroker(..) => (t.slow_broker(who, many), true),
+        };
+        let said = match first.until.filter(|_| lasts && with_length) {
+            Some(until) => t.for_so_long(&said, &rough_duration(until.since(first.time))),
+            None => said,
+        };
+        racks.map_or_else(|| said.clone(), |racks| self.texts().with_rack(&said, &racks))
+    }
+
+    /// Faults that are alike, without full stop: `brokers 2 and 3 were paused from 5 s to 7 s`. A
+    /// `pronoun` may stand for the nodes.
+    pub(in crate::message) fn faults(&self, similar: &[Fault], pronoun: Option<&str>) -> String {
+        let Some(first) = similar.first() else { return String::new() };
+        let (t, (names, many, racks)) = (self.texts(), self.targets(similar, pronoun));
         let ended = first.until.is_some();
         type Text = fn(&Texts, &str, &str, &str, &str, &str) -> String;
         let (text, how_slow): (Text, &dyn Say) = match &first.kind {
@@ -51,11 +85,7 @@ impl Sentences {
         let many = many.to_string();
         let say = |value: &dyn Say| value.say(&self.names);
         let said = text(t, &names, &say(&first.time), &say(&first.until), &say(how_slow), &many);
-        if in_racks > nodes.len() {
-            t.with_rack(&said, &self.names.whole_racks(&racks))
-        } else {
-            said
-        }
+        racks.map_or_else(|| said.clone(), |racks| t.with_rack(&said, &racks))
     }
 
     /// What the script makes slow from the start: one clause per latency, without a full stop.

@@ -148,7 +148,7 @@ impl<'a> Scope<'a> {
 }
 
 /// Whether a timer commits records that the application still works on (R10.20).
-pub(crate) fn commits_unprocessed(config: &ConsumerConfig) -> bool {
+fn commits_unprocessed(config: &ConsumerConfig) -> bool {
     config.commit == CommitMode::Automatic
         && config.commits_in_background
         && config.enable_auto_offset_store

@@ -1,7 +1,9 @@
 //! The events around a phase: those that brought its waits about, and those of its end.
 
 use highwater_protocol::group::Departure;
-use highwater_protocol::{ChangeCause, ErrorCode, Event, NodeId, PartitionId, Time, order};
+use highwater_protocol::{
+    ChangeCause, ErrorCode, Event, NodeId, PartitionId, Time, order, transaction,
+};
 use highwater_sim::Process;
 use highwater_sim::ledger::Interval;
 use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
@@ -133,8 +135,15 @@ impl Why<'_> {
     fn marked(&self, phase: &Phase, id: PartitionId) -> Option<Stage> {
         let open = phase.chain.iter().find(|wait| wait.kind == WaitKind::OpenTransaction)?;
         let stable = self.run.history().last_stable(id)?;
+        let writer = open.peer().and_then(|node| self.run.producer_index(node));
+        let spans = writer.iter().flat_map(|own| &self.run.history().producers[*own].transactions);
+        let mut ends = spans.filter_map(|span| span.ended);
+        let kind = match ends.find(|(time, _)| (phase.seen..=phase.to + AT_ONCE).contains(time)) {
+            Some((_, transaction::Ending::Committed)) | None => StageKind::Marked,
+            Some(_) => StageKind::MarkedAborted,
+        };
         (stable.at(phase.to) > stable.at(phase.seen))
-            .then(|| Stage::new(StageKind::Marked, open.node, (phase.to, phase.to)))
+            .then(|| Stage::new(kind, open.node, (phase.to, phase.to)))
     }
 
     /// The message or the crash that ended a phase without a timer or a decision.

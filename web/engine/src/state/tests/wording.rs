@@ -129,7 +129,7 @@ fn queries() -> Vec<Query> {
         Query::Settings(String::new()),
         Query::Stage,
         Query::State,
-        Query::Stories,
+        Query::Story,
         Query::Values,
         Query::Verdict,
         Query::Why,

@@ -1,0 +1,117 @@
+//! Who was spared by the worst harm, and how much of the cluster it took.
+
+use highwater_protocol::{Acks, Micros, order};
+use highwater_sim::Run;
+use highwater_sim::ledger::harms::{Harm, Kind, Rank};
+use highwater_sim::ledger::{DELAY, Ledger};
+
+use crate::why::each_once;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Scope {
+    /// The lost records for each value of `acks` that is in use, the most first.
+    pub by_acks: Vec<(Acks, u64)>,
+    /// If only one of several topics with records has lost any.
+    pub topics: Option<Topics>,
+    /// The clients of the harm's own kind that don't have it.
+    pub spared: Vec<(Client, String)>,
+    /// How many partitions the topic of each producer has.
+    pub partitions: Vec<usize>,
+    /// Whether a leader or an ISR changed.
+    pub has_changes: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Topics {
+    pub lost: String,
+    pub spared: Vec<String>,
+    /// How much longer the writes to each of those stopped, at least.
+    pub longer: Option<Micros>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Client {
+    Producer,
+    Consumer,
+    Group,
+}
+
+impl Client {
+    /// Whose harm a kind is, and the other harms that keep such a client from being called spared.
+    fn with(kind: Kind) -> Option<(Client, &'static [Kind])> {
+        use Kind::*;
+        Some(match kind {
+            Duplicated | Reordered => (Client::Producer, &[Duplicated, Reordered, Failed]),
+            Failed | Writes | Slow => (Client::Producer, &[Failed, Writes, Slow, Duplicated]),
+            Missed | Reads => (Client::Consumer, &[Missed, Reads]),
+            Skipped | Repeated => (Client::Group, &[Skipped, Repeated, NeverRead, MemberFailed]),
+            Idle | CommitsStuck | Behind => {
+                (Client::Group, &[Idle, CommitsStuck, Behind, Repeated, NeverRead, MemberFailed])
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl Scope {
+    pub(super) fn new(
+        run: &Run,
+        ledger: &Ledger,
+        harms: &[(Rank, Harm)],
+        worst: Option<Kind>,
+    ) -> Scope {
+        let (schedule, history) = (run.schedule(), run.history());
+        let mut own = history.partitions.iter().filter(|own| !history.is_internal(own.partition));
+        let size = |topic| own.clone().filter(|it| it.topic.0 == topic).count();
+        let partitions = schedule.producers.iter().map(|spec| size(spec.topic)).collect();
+        let mut scope = Scope { partitions, ..Scope::default() };
+        scope.has_changes = own.any(|own| own.changes.len() > 1);
+        let parts = |kinds: &[Kind], of: usize| {
+            let own = harms.iter().filter(|(_, harm)| kinds.contains(&harm.kind));
+            let parts = own.flat_map(|(_, harm)| &harm.parts);
+            parts.filter(|part| usize::from(part.of) == of).map(|part| part.amount).sum::<u64>()
+        };
+        let sending =
+            (0..ledger.producers.len()).filter(|it| !ledger.producers[*it].runs.is_empty());
+        if worst == Some(Kind::Lost) {
+            let lost = |is_it: &dyn Fn(usize) -> bool| -> u64 {
+                sending.clone().filter(|it| is_it(*it)).map(|it| parts(&[Kind::Lost], it)).sum()
+            };
+            let (specs, topic) = (&schedule.producers, |it: usize| schedule.producers[it].topic);
+            let acks = each_once(sending.clone().map(|it| specs[it].config.acks));
+            let of_acks = |acks| (acks, lost(&|it| specs[it].config.acks == acks));
+            scope.by_acks = acks.into_iter().map(of_acks).collect();
+            order::sort_by_key(&mut scope.by_acks, |(_, records)| std::cmp::Reverse(*records));
+            let topics = order::distinct(sending.clone().map(topic)).into_iter();
+            let (hit, spared): (Vec<u16>, Vec<u16>) =
+                topics.partition(|id| lost(&|it| topic(it) == *id) > 0);
+            let stopped = |id: &u16| {
+                let own = sending.clone().filter(|it| topic(*it) == *id);
+                own.map(|it| ledger.producers[it].outages.stops().time()).max().unwrap_or_default()
+            };
+            let name =
+                |id: &u16| schedule.topic_specs().nth((*id).into()).map(|it| it.name.clone());
+            if let ([only], Some(least)) = (&hit[..], spared.iter().map(stopped).min()) {
+                scope.topics = name(only).map(|lost| Topics {
+                    lost,
+                    spared: spared.iter().filter_map(name).collect(),
+                    longer: (least > stopped(only) + DELAY).then(|| least - stopped(only)),
+                });
+            }
+        }
+        if let Some((client, kinds)) = worst.and_then(Client::with) {
+            let all: Vec<(usize, &str)> = match client {
+                Client::Producer => sending.map(|it| (it, &*schedule.producers[it].name)).collect(),
+                Client::Consumer => {
+                    let alone =
+                        schedule.consumers.iter().enumerate().filter(|it| it.1.group().is_none());
+                    alone.map(|(index, spec)| (index, &*spec.name)).collect()
+                }
+                Client::Group => schedule.groups().map(|(id, name)| (id.0.into(), name)).collect(),
+            };
+            let spared = all.into_iter().filter(|(of, _)| parts(kinds, *of) == 0);
+            scope.spared = spared.map(|(_, name)| (client, name.to_owned())).collect();
+        }
+        scope
+    }
+}

@@ -1,0 +1,103 @@
+//! What trials have shown beside the faults of the worst harm: other ways to it, and chance.
+
+use highwater_sim::ActionKind;
+use highwater_sim::waits::Ending;
+use highwater_words::count;
+
+use super::{Story, StoryWriter};
+use crate::causes::{Cause, Causes, Faults};
+use crate::message::Sentences;
+
+/// So many lines of the script are listed by number.
+const LINES_MAX: usize = 8;
+
+impl StoryWriter<'_> {
+    pub(super) fn notes(&self, causes: &Causes, story: &Story) -> Vec<String> {
+        let Some(cause) = self.worst().and_then(|kind| causes.cause(kind)) else {
+            return Vec::new();
+        };
+        let (t, sentences) = (highwater_words::cause(self.sentences.lang()), self.sentences);
+        let needs_none = cause.is_proved && cause.faults().is_empty() && !causes.faults.is_empty();
+        let chance = causes.chance.filter(|own| own.kind == cause.kind).map(|chance| {
+            let (seeds, (least, most)) = (count(chance.seeds), chance.range);
+            match chance.harmed < chance.seeds {
+                true => t.chance(&count(chance.harmed), &seeds),
+                false => t.chance_amount(&seeds, &count(least), &count(most)),
+            }
+        });
+        let timing = cause.timing.as_ref();
+        let shifts = timing.and_then(|own| sentences.line_numbers(causes, &own.shifting));
+        let notes = [
+            self.either(causes, cause),
+            (needs_none && story.told.is_empty()).then(|| t.no_fault.to_owned()),
+            chance
+                .or(timing
+                    .map(|own| sentences.story().timing(&count(own.harmed), &count(own.tried)))),
+            shifts.map(|lines| sentences.story().only_shifts(&lines)),
+        ];
+        notes.into_iter().flatten().collect()
+    }
+
+    /// Only if the harm is all of one piece: otherwise it would hold for a part.
+    fn either(&self, causes: &Causes, cause: &Cause) -> Option<String> {
+        let (t, [piece]) = (highwater_words::texts(self.sentences.lang()), &cause.pieces[..])
+        else {
+            return None;
+        };
+        let ways = piece.either.iter().map(|lines| self.sentences.line_numbers(causes, lines));
+        match &ways.collect::<Option<Vec<String>>>()?[..] {
+            [] => None,
+            [first, second] => Some(t.cause.either(first, second)),
+            ways => Some(t.cause.any(&ways.join(t.advice.separator))),
+        }
+    }
+
+    /// The faults that play no part, unless they are at the root of a wait that the story tells.
+    pub fn bystanders(&self, story: &Story) -> Option<String> {
+        let causes = self.why.causes()?;
+        let is_idle = |line: &usize| {
+            let first = causes.faults[*line].actions[0];
+            let action = &self.why.run().schedule().actions[first as usize].action;
+            let mut phases = causes.outages.iter().flat_map(|(_, phases)| phases);
+            // A request that has ended a wait is a remedy.
+            let is_remedy = action.kind() == ActionKind::Admin
+                && phases.any(|phase| phase.ending == Ending::Action(first));
+            let mut roots = self.diagnosis.obstacles.iter().flat_map(|own| &own.faults);
+            !is_remedy && !(story.told.contains(&first) && roots.any(|it| it.action == first))
+        };
+        let idle = causes.found.bystanders.iter().copied().filter(is_idle).collect();
+        let lines = self.sentences.line_numbers(causes, &idle)?;
+        Some(highwater_words::cause(self.sentences.lang()).bystanders(&lines))
+    }
+}
+
+impl Sentences {
+    /// `lines 4 and 7`; `None` without the script.
+    fn line_numbers(&self, causes: &Causes, faults: &Faults) -> Option<String> {
+        let (t, lines) = (highwater_words::texts(self.lang()), causes.lines(faults));
+        let mut numbers: Vec<String> = lines.iter().take(LINES_MAX).map(u32::to_string).collect();
+        let list = match lines.len() > LINES_MAX {
+            true => {
+                numbers.push("…".to_owned());
+                numbers.join(t.why.list)
+            }
+            false => self.names().list(numbers),
+        };
+        (!lines.is_empty()).then(|| t.cause.lines(&list, &count(lines.len())))
+    }
+
+    /// Internal: what the budget left no trial for.
+    #[doc(hidden)]
+    pub fn untried(&self, causes: &Causes) -> Option<String> {
+        let (t, found) = (highwater_words::cause(self.lang()), &causes.found);
+        if !found.untried.is_empty() {
+            let lines = self.line_numbers(causes, &found.untried);
+            let lines = lines.map_or_else(String::new, |lines| t.in_brackets(&lines));
+            return Some(t.untried(&count(found.untried.len()), &lines));
+        }
+        if found.causes.iter().any(|cause| !cause.is_proved) {
+            return Some(t.unproved.to_owned());
+        }
+        causes.lacks_seeds.then(|| t.settings_untried.to_owned())
+    }
+}

@@ -1,0 +1,227 @@
+//! The story of a run is short, says nothing twice, and agrees with the history.
+
+use super::{Case, Claims, for_generated, scripts};
+use highwater_explain::Verdict;
+use highwater_explain::causes::Kind;
+use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Measure, Work};
+use highwater_explain::message::story::{Step, sentences_of};
+use highwater_explain::why::{Root, Row};
+use highwater_protocol::{Acks, Micros, NodeId, Time};
+use highwater_scenario::{Lang, presets};
+use highwater_sim::waits::WaitKind;
+use highwater_sim::{Action, Schedule};
+use highwater_trials::pool;
+
+/// `why` ends with a line of so many words on how to get more.
+const FOOTER_WORDS: usize = 6;
+
+fn script(seed: u64) -> String {
+    use scripts::*;
+    let all = [script, with_group, with_racks, with_administrator, with_transactions, with_limits];
+    all[seed as usize % all.len()](seed)
+}
+
+fn advised(case: &Case, verdict: &Verdict) -> Advisor {
+    let mut advisor = Advisor::of(&case.script, &case.plan, verdict);
+    while !advisor.knows_first() && advisor.advance(100_000) == Work::More {}
+    advisor
+}
+
+/// The lines that `why` prints, without the steps' times.
+fn lines(case: &Case, verdict: &Verdict) -> Vec<String> {
+    let (story, schedule) = (verdict.story(), &case.plan.schedule);
+    let writer = AdviceWriter { schedule, history: case.run.history(), lang: Lang::En };
+    let mut all = verdict.in_short();
+    all.extend(story.steps.iter().map(|step| step.text.clone()));
+    all.extend(verdict.ending());
+    all.extend(advised(case, verdict).summary(&writer).into_iter().take(1));
+    all
+}
+
+fn words(lines: &[String]) -> usize {
+    lines.iter().map(|line| line.split_whitespace().count()).sum()
+}
+
+/// The number of words, and what is wrong with the answer's form.
+fn measured(script: &String) -> (usize, Option<String>) {
+    let case = Case::new(script.clone());
+    let verdict = case.verdict();
+    let (all, steps) = (lines(&case, &verdict), &verdict.story().steps);
+    let times: Vec<String> = steps.iter().map(Step::time).collect();
+    let length = words(&all) + words(&times) + FOOTER_WORDS;
+    let sentences: Vec<&str> = all.iter().flat_map(|line| sentences_of(line)).collect();
+    let has_own_time = |step: &Step| step.text.contains(&format!(" at {}", step.time()));
+    let rules = [
+        ("two long lines", words(&all[..2]) > 55),
+        ("too long", length > 300),
+        ("too many steps", steps.len() > 6),
+        ("out of order", !steps.is_sorted_by_key(|step| step.when.0)),
+        ("a step repeats its time", steps.iter().any(has_own_time)),
+        ("said twice", (0..sentences.len()).any(|it| sentences[..it].contains(&sentences[it]))),
+    ];
+    let broken = rules.into_iter().find(|(_, is_broken)| *is_broken);
+    (length, broken.map(|(rule, _)| format!("## {rule}: seed {}\n{}\n", case.seed, all.join("\n"))))
+}
+
+#[test]
+fn answers_are_short_and_say_nothing_twice() {
+    let examples: Vec<String> = presets::all().iter().map(|it| it.script().to_owned()).collect();
+    let scripts = [examples.clone(), (0..300).map(script).collect()].concat();
+    let all = pool::map_with(pool::cores(), &scripts, || (), |(), script| measured(script));
+    let (lengths, broken): (Vec<usize>, Vec<Option<String>>) = all.into_iter().unzip();
+    let broken: String = broken.into_iter().flatten().collect();
+    assert!(broken.is_empty(), "{broken}");
+    let median = |mut some: Vec<usize>| {
+        some.sort_unstable();
+        some[some.len() / 2]
+    };
+    let (own, random) = lengths.split_at(examples.len());
+    let medians = [&lengths[..], own, random].map(|some| median(some.to_vec()));
+    #[expect(clippy::print_stderr, reason = "the figures of a run with `--nocapture`")]
+    {
+        eprintln!("all, examples, random: {medians:?}; at most {:?}", lengths.iter().max());
+    }
+    assert!(medians[0] <= 130 && medians[1] <= 130, "{medians:?}");
+}
+
+/// The brokers that a text says something of: 2 for `Broker 2 crashed`.
+fn brokers<'a>(text: &'a str, verb: &'a str) -> impl Iterator<Item = NodeId> + 'a {
+    let named = sentences_of(text).filter_map(|own| own.strip_prefix("Broker ")?.split_once(' '));
+    let has_it =
+        move |rest: &str| rest.starts_with(verb) || rest.contains(&format!(", and {verb}"));
+    named.filter(move |(_, rest)| has_it(rest)).filter_map(|(id, _)| id.parse().ok().map(NodeId))
+}
+
+fn steps(case: &Case, verdict: &Verdict, claims: &mut Claims) {
+    let (history, actions) = (case.run.history(), &case.plan.schedule.actions);
+    for Step { when: (from, to), text, .. } in &verdict.story().steps {
+        // Changes of several partitions within a second are told as one.
+        let is_then = |time: Time| *from <= time && time <= *to + Micros::from_secs(1);
+        let mut changes = Vec::new();
+        for own in &history.partitions {
+            let pairs = own.changes.windows(2).filter(|pair| is_then(pair[1].0));
+            changes.extend(pairs.map(|pair| [&pair[0].2.registration, &pair[1].2.registration]));
+        }
+        let shown = (from, to, text);
+        for node in brokers(text, "crashed") {
+            let is_true =
+                actions.iter().any(|it| is_then(it.at) && it.action == Action::Crash(node));
+            claims.check("a crash", is_true, &shown);
+        }
+        for node in brokers(text, "became leader").chain(brokers(text, "took over")) {
+            claims.check("a leader", changes.iter().any(|it| it[1].leader == Some(node)), &shown);
+        }
+        for (verb, has, lacks) in [("left the ISR", 0, 1), ("joined the ISR", 1, 0)] {
+            for node in brokers(text, verb) {
+                let mut all = changes.iter();
+                let is_true =
+                    all.any(|it| it[has].isr.contains(&node) && !it[lacks].isr.contains(&node));
+                claims.check("an ISR", is_true, &shown);
+            }
+        }
+    }
+}
+
+/// What a row says beyond its phases and stages, which have checks of their own.
+fn holds(case: &Case, root: &Root) -> bool {
+    let (history, schedule) = (case.run.history(), &case.plan.schedule);
+    let producers = || schedule.producers.iter().map(|own| &own.config);
+    let state = |id, time| &history.partition(id).unwrap().changes_until(time).last().unwrap().2;
+    match (root.row, &root.wait) {
+        (Row::UncleanElection, _) => history.partitions.iter().any(|own| {
+            own.changes.windows(2).any(|pair| {
+                let (before, after) = (&pair[0].2.registration, &pair[1].2.registration);
+                after.leader.is_some_and(|leader| !before.isr.contains(&leader))
+            })
+        }),
+        (Row::WeakAcks | Row::Deposed, _) => producers().any(|own| own.acks != Acks::All),
+        (Row::NoIdempotence, _) => producers().any(|own| !own.enable_idempotence),
+        (Row::KnownBug, _) => root.bug.is_some() || root.kind == Some(Kind::Diverged),
+        (Row::NoSpare, Some((obstacle, _))) => obstacle.holds.iter().any(|hold| {
+            let replicas = || state(hold.partition(), hold.phase.seen).registration.replicas.len();
+            hold.wait.as_ref().is_some_and(|wait| {
+                wait.kind == WaitKind::InternalTopic || replicas() as u64 <= wait.number.max(1)
+            })
+        }),
+        (Row::Hurried, Some((obstacle, hold))) => {
+            obstacle.hurried.is_some_and(|(stop, missing)| {
+                let action = &schedule.actions[stop.action as usize].action;
+                matches!(action, Action::Stop(_) | Action::Restart { .. })
+                    && !state(hold.partition(), stop.time).registration.isr.contains(&missing)
+            })
+        }
+        _ => true,
+    }
+}
+
+fn statements(case: &Case, claims: &mut Claims) {
+    let verdict = case.verdict();
+    let (story, writer) = (verdict.story(), verdict.writer());
+    steps(case, &verdict, claims);
+    for root in &writer.diagnosis().roots {
+        claims.check("a row", holds(case, root), &(root.kind, root.row, &story.reason));
+    }
+    for root in &writer.diagnosis().roots {
+        let first = writer.diagnosis().of(root.kind).next() == Some(root);
+        let reason = root.kind.filter(|_| first).and_then(|kind| writer.reason_for(kind));
+        if let Some((_, hold)) = &root.wait
+            && reason.is_some_and(|text| text.contains("has only one replica"))
+        {
+            let own = case.run.history().partition(hold.partition()).unwrap();
+            let (.., change) = own.changes_until(hold.phase.seen).last().unwrap();
+            claims.check("one replica", change.registration.replicas.len() == 1, &story.reason);
+        }
+    }
+    for (own, ledger) in case.plan.schedule.producers.iter().zip(&verdict.ledger().producers) {
+        if story.headline.contains(&format!("; producer {} was spared", own.name)) {
+            let index = case.plan.schedule.producers.iter().position(|it| it == own).unwrap();
+            let kind = story.kind.unwrap();
+            let is_spared = match kind {
+                Kind::Writes => ledger.outages.stops().is_empty(),
+                _ => !ledger.runs.iter().any(|it| kind.selects(&case.run, index, it)),
+            };
+            claims.check("who was spared", is_spared, &story.headline);
+        }
+    }
+}
+
+#[test]
+fn every_statement_of_a_story_holds() {
+    for_generated(script, 2, statements);
+}
+
+fn crashes(schedule: &Schedule) -> usize {
+    schedule.actions.iter().filter(|timed| matches!(timed.action, Action::Crash(_))).count()
+}
+
+#[test]
+fn advice_keeps_crashes_and_never_leads_with_weaker_durability() {
+    for_generated(script, 6, |case, claims| {
+        let verdict = case.verdict();
+        let mut advisor = advised(case, &verdict);
+        let schedule = &case.plan.schedule;
+        let writer = AdviceWriter { schedule, history: case.run.history(), lang: Lang::En };
+        let early = advisor.summary(&writer).into_iter().next();
+        advisor.finish();
+        let lines = advisor.summary(&writer);
+        claims.check(
+            "why has the first advice",
+            early.as_ref() == lines.first(),
+            &(&early, &lines),
+        );
+        claims.check("no warning first", !early.unwrap_or_default().starts_with('⚠'), &lines);
+        let weaker = advisor.recommended().iter().filter(|it| it.1.weakens_durability).count();
+        let warned = lines.iter().filter(|line| line.starts_with('⚠')).count();
+        claims.check("each has its warning", weaker == warned, &lines);
+        for (_, trial) in advisor.recommended() {
+            // A kill during a recovery is the mistake itself.
+            let is_of_recovery = matches!(trial.changes[0], Change::Measure(Measure::Storage(_)));
+            let after = highwater_scenario::compile(&trial.script).plan.unwrap().schedule;
+            let is_kept = is_of_recovery || crashes(&after) >= crashes(schedule);
+            claims.check("a crash stays", is_kept, &trial.changes);
+        }
+        let producers = &verdict.outcome.producers;
+        let is_harmed = producers.iter().any(|it| it.lost + it.refused + it.timed_out > 0);
+        claims.check("a normal failover", !(advisor.is_normal() && is_harmed), &lines);
+    });
+}
