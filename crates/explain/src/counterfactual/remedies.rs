@@ -57,6 +57,7 @@ impl<'a> Remedies<'a> {
         each_once(all.into_iter().filter(|edit| !edit.is_empty()))
     }
 
+    #[expect(clippy::too_many_lines, reason = "a flat match over the rows")]
     fn of(&self, root: &Root) -> Vec<Edit> {
         let mut all = match root.row {
             Row::UncleanElection => {

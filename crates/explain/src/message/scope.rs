@@ -75,7 +75,7 @@ impl Assessment {
         };
         let who = match spared.len() {
             0 => return clause,
-            ..=NAMES_MAX => listed(&Vec::from_iter(spared.iter().map(name)), lang),
+            1..=NAMES_MAX => listed(&Vec::from_iter(spared.iter().map(name)), lang),
             many => t.step.clients(&count(many)),
         };
         t.reason.spared(&clause, &who, &count(spared.len()))

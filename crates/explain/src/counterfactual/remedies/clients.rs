@@ -246,7 +246,7 @@ impl<'a> Remedies<'a> {
         let pairs: Vec<_> =
             apart.map(|(member, own)| (member.name.clone(), own.name.clone())).collect();
         Vec::from_iter(
-            (exists && !pairs.is_empty()).then(|| Change::Measure(Measure::ExactlyOnce(pairs))),
+            (exists && !pairs.is_empty()).then_some(Change::Measure(Measure::ExactlyOnce(pairs))),
         )
     }
 

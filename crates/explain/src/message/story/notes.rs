@@ -63,7 +63,8 @@ impl StoryWriter<'_> {
             let is_remedy = action.kind() == ActionKind::Admin
                 && phases.any(|phase| phase.ending == Ending::Action(first));
             let mut roots = self.diagnosis.obstacles.iter().flat_map(|own| &own.faults);
-            !is_remedy && !(story.told.contains(&first) && roots.any(|it| it.action == first))
+            let is_root = story.told.contains(&first) && roots.any(|it| it.action == first);
+            !is_remedy && !is_root
         };
         let idle = causes.found.bystanders.iter().copied().filter(is_idle).collect();
         let lines = self.sentences.line_numbers(causes, &idle)?;
