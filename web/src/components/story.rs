@@ -48,7 +48,7 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
     html! {
         <div class="harm" data-testid={id}>
             <p>{ &story.title }</p>
-            <p class="reason" data-testid="reason">{ coloured(&story.reason) }</p>
+            <p class="second" data-testid="reason">{ coloured(&story.reason) }</p>
             <ol class="steps">{ for story.steps.iter().map(step) }</ol>
             { for story.notes.iter().map(|note| html! { <p>{ coloured(note) }</p> }) }
         </div>

@@ -43,17 +43,15 @@ impl Snapshot<'_> {
         story.map_or(View::Nothing, |story| View::Story(self.steps(story)))
     }
 
-    /// Of outages at the same time, only the one that is told first.
+    /// Where waits overlap, the earlier one is shown.
     pub fn phases(&self, width: u32) -> View {
         let (start, end) = (self.window.0, self.window.1.max(Time(1)));
         let axis = TimeAxis { from: start, to: end, x0: 0.0, x1: f64::from(width) };
         let mut shown: Vec<(Time, Time)> = Vec::new();
         for step in self.done.answer(self.lang).into_iter().flat_map(|story| &story.steps) {
-            let (from, to) = (step.when.0.max(start), step.when.1.min(end));
-            if step.is_wait
-                && from < to
-                && shown.iter().all(|other| other.1 <= from || to <= other.0)
-            {
+            let from = step.when.0.max(shown.last().map_or(start, |last| last.1));
+            let to = step.when.1.min(end);
+            if step.is_wait && from < to {
                 shown.push((from, to));
             }
         }
