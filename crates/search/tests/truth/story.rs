@@ -43,8 +43,8 @@ fn words(lines: &[String]) -> usize {
 }
 
 /// The number of words, and what is wrong with the answer's form.
-fn measured(script: &String) -> (usize, Option<String>) {
-    let case = Case::new(script.clone());
+fn measured(script: &str) -> (usize, Option<String>) {
+    let case = Case::new(script.to_owned());
     let verdict = case.verdict();
     let (all, steps) = (lines(&case, &verdict), &verdict.story().steps);
     let times: Vec<String> = steps.iter().map(Step::time).collect();
