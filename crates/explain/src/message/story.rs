@@ -154,7 +154,11 @@ impl<'a> StoryWriter<'a> {
 
     /// Line two.
     pub fn reason(&self) -> String {
-        self.lead().map_or_else(|| self.without_root().to_owned(), |(_, text)| text)
+        self.line_two(self.lead().as_ref())
+    }
+
+    fn line_two(&self, lead: Option<&(&Root, String)>) -> String {
+        lead.map_or_else(|| self.without_root().to_owned(), |(_, text)| text.clone())
     }
 
     /// The reason of one harm.
@@ -166,16 +170,10 @@ impl<'a> StoryWriter<'a> {
         let (t, run) = (self.reasons(), self.why.run());
         let mut done =
             run.history().actions.iter().map(|it| &run.schedule().actions[it.1 as usize]);
-        let mut own = run.history().partitions.iter();
+        let all = Vec::from_iter(run.history().partitions.iter().map(|own| own.partition));
         match self.worst() {
             Some(_) => t.unknown,
-            None if !self
-                .why
-                .turns(&Vec::from_iter(own.by_ref().map(|it| it.partition)))
-                .is_empty() =>
-            {
-                t.only_internal
-            }
+            None if !self.why.turns(&all).is_empty() => t.only_internal,
             None if done.any(|timed| timed.action.undo().is_some()) => t.no_change,
             None => t.no_failure,
         }
@@ -188,7 +186,7 @@ impl<'a> StoryWriter<'a> {
         let mut story = Story {
             kind: self.worst(),
             headline: self.assessment.first_line(self.sentences.lang()),
-            reason: self.reason(),
+            reason: self.line_two(lead.as_ref()),
             setting: root.and_then(|root| self.setting_of(root)),
             ..Story::default()
         };

@@ -358,7 +358,7 @@ impl StoryWriter<'_> {
         Some(crate::message::capital(self.closed(clause)))
     }
 
-    /// The lines that trials have named, and the faults at the roots of what else is told.
+    /// The lines that trials have named, and the faults behind the story's waits and elections.
     fn script(&self, causes: &Causes, mut faults: Vec<(Fault, Weight)>) -> Vec<Moment> {
         let (t, schedule, mut all) = (self.texts(), self.why.run().schedule(), Vec::new());
         let is_told = |kind| Some(kind) == self.worst() || kind == Kind::Diverged;

@@ -89,7 +89,7 @@ impl StoryWriter<'_> {
         (!text.is_empty()).then_some(Step { when, text, is_wait })
     }
 
-    /// What happened again is told once, with its later times.
+    /// An event that repeats gets one sentence, with its later times.
     fn without_repeats(&self, mut moments: Vec<Moment>) -> Vec<Moment> {
         order::sort_by_key(&mut moments, |own| (own.when.0, own.source));
         let (t, mut all) = (self.texts(), Vec::new());
