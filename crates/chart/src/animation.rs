@@ -7,14 +7,14 @@
 mod timeline;
 
 use crate::cover::{Cover, HEIGHT, MARGIN, Sheet, WIDTH};
-use crate::flow::draw::DASH_SPEED;
-use crate::flow::layout::Layout;
-use crate::flow::moments::Gravity;
-use crate::flow::pace::SECOND;
-use crate::flow::sketch::{Layer, Pen, path, rounded};
-use crate::flow::trips::Trip;
-use crate::flow::ways::Way;
-use crate::flow::{Flow, Motion};
+use crate::picture::draw::DASH_SPEED;
+use crate::picture::layout::Layout;
+use crate::picture::moments::Gravity;
+use crate::picture::pace::SECOND;
+use crate::picture::sketch::{Layer, Pen, path, rounded};
+use crate::picture::trips::Trip;
+use crate::picture::ways::Way;
+use crate::picture::{Flow, Motion};
 use crate::scale::TimeAxis;
 use crate::scene::{Anchor, Rect};
 use crate::svg::Num;

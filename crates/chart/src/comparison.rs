@@ -3,12 +3,12 @@
 
 use crate::columns::step_points;
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
+use crate::look::text::text_width;
 use crate::options::{Options, PanelKind};
 use crate::panel::actions;
 use crate::pyramid::{Cache, Pyramid};
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Panel, Picture, Rect, Shape};
-use crate::text::text_width;
 use crate::words::{listed, says};
 use highwater_protocol::{FactId, Micros, Time};
 use highwater_sim::{History, Schedule, Series};

@@ -1,7 +1,7 @@
 //! What the slide and the animation share: a page of 16:9 in fixed colours, under a title, the
 //! verdict and the settings.
 
-use crate::flow::sketch::{Pen, rounded};
+use crate::picture::sketch::{Pen, rounded};
 use crate::scene::{Anchor, Rect};
 use crate::svg::{Escaped, Num, Theme, cluster};
 use highwater_words::Lang;
@@ -107,7 +107,7 @@ impl Cover {
         bottom
     }
 
-    /// The whole document. The rules of `flow/style.css` hold in `own`, and not in `other`.
+    /// The whole document. The rules of `picture/style.css` hold in `own`, and not in `other`.
     pub(crate) fn document(&self, sheet: Sheet, about: &str, own: &str, other: &str) -> String {
         let (width, height) = (sheet.width, Num(f64::from(sheet.width) * HEIGHT / WIDTH));
         let verdict = self.verdict.iter().map(|(sentence, _)| sentence.as_str());

@@ -2,13 +2,13 @@
 
 use crate::account::{Account, PartitionAccount};
 use crate::layout::Extras;
+use crate::look::text::text_width;
 use crate::names::Names;
 use crate::observed::{Observed, time_of_day};
 use crate::options::Options;
 use crate::pyramid::Cache;
 use crate::scale::{TimeAxis, ValueScale, time_label};
 use crate::scene::{Anchor, Class, Item, Picture, Rect, Shape};
-use crate::text::text_width;
 use crate::topics::ordinary;
 use crate::zoom::Zoom;
 use highwater_protocol::{NodeId, Time};
@@ -111,7 +111,7 @@ impl<'a> Frame<'a> {
     /// A producer's name as the gutter has room for.
     pub fn producer_name(&self, index: usize) -> String {
         let room = if self.compact { 40.0 } else { 96.0 };
-        crate::text::shortened(self.names.producer(index), 12.0, false, room)
+        crate::look::text::shortened(self.names.producer(index), 12.0, false, room)
     }
 
     /// Whether the run has consumer groups. "Committed" alone could then mean records or offsets.

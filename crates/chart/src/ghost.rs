@@ -2,12 +2,12 @@
 
 use crate::columns::step_points;
 use crate::frame::Frame;
+use crate::look::text::text_width;
 use crate::names::Names;
 use crate::place::{LINE, Room};
 use crate::pyramid::Pyramid;
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
-use crate::text::text_width;
 use highwater_protocol::Time;
 use highwater_sim::{Ledger, PartitionHistory, Run, Series};
 use highwater_words::count;

@@ -1,7 +1,7 @@
 //! Grid lines and the lines of actions leave a gap for each label in their way.
 
+use crate::look::text::text_width;
 use crate::scene::{Anchor, Class, Item, Picture, Rect, Shape};
-use crate::text::text_width;
 use highwater_protocol::order;
 
 /// Shorter pieces of a line are left out.

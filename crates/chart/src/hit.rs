@@ -1,7 +1,7 @@
 //! What is at a point of a picture.
 
+use crate::look::text::text_width;
 use crate::scene::{Item, Picture, Rect, Shape};
-use crate::text::text_width;
 
 /// The square of the distance from a point to a line through `points`; a single one is a dot.
 pub(crate) fn distance(points: &[(f64, f64)], x: f64, y: f64) -> f64 {

@@ -3,11 +3,11 @@
 use crate::account::Account;
 use crate::frame::{Frame, MARGIN};
 use crate::ghost::Ghost;
+use crate::look::text::text_width;
 use crate::options::{Options, PanelKind};
 use crate::panel::{self, CLOCK_ROW, controllers, groups, overview, producers, replicas};
 use crate::pyramid::Cache;
 use crate::scene::{Class, Panel, Picture, Rect, Shape};
-use crate::text::text_width;
 use crate::topics::ordinary;
 use crate::zoom::Zoom;
 use crate::{guides, observed};

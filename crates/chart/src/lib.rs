@@ -27,19 +27,20 @@ mod columns;
 mod comparison;
 mod cover;
 mod description;
-mod flow;
 mod frame;
 mod ghost;
 mod guides;
 mod hit;
 mod layout;
 mod legend;
+mod look;
 mod messages;
 mod names;
 mod observed;
 mod options;
 pub mod palette;
 mod panel;
+mod picture;
 mod place;
 mod program;
 mod pyramid;
@@ -48,7 +49,6 @@ mod scale;
 mod scene;
 mod slide;
 pub mod svg;
-mod text;
 mod topics;
 mod uncommitted;
 mod words;
@@ -59,17 +59,11 @@ pub use animation::animation;
 pub use comparison::SchemeRow;
 pub use cover::{Cover, Severity, Sheet};
 #[doc(hidden)]
-pub use flow::parts::Parts;
-#[doc(hidden)]
-pub use flow::scene::{Caption, Node, Party, Scene, Target};
-#[doc(hidden)]
-pub use flow::steps::Step;
-pub use flow::{Flow, Motion, Pace, Player};
-#[doc(hidden)]
 pub use ghost::Ghost;
 #[doc(hidden)]
 pub use layout::Extras;
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend, legend_of};
+pub use look::text::text_width;
 pub use messages::{Mark, Selection, SpaceTime};
 pub use observed::Observed;
 #[doc(hidden)]
@@ -77,6 +71,13 @@ pub use observed::time_of_day;
 pub use options::{Options, PanelKind};
 pub use panel::actions::{ActionSign, action_signs, is_recovery};
 pub use panel::overview::OverviewRow;
+#[doc(hidden)]
+pub use picture::parts::Parts;
+#[doc(hidden)]
+pub use picture::scene::{Caption, Node, Party, Scene, Target};
+#[doc(hidden)]
+pub use picture::steps::Step;
+pub use picture::{Flow, Motion, Pace, Player};
 pub use pyramid::Cache;
 pub use readout::{GroupReadout, ProducerReadout, Readout, ReplicaReadout, readout};
 pub use scale::{TimeAxis, ValueScale};
@@ -85,7 +86,6 @@ pub use slide::slide;
 #[doc(hidden)]
 pub use slide::slide_with;
 pub use svg::Theme;
-pub use text::text_width;
 pub use topics::first_partition;
 pub use words::band_name;
 #[doc(hidden)]

@@ -2,12 +2,12 @@
 
 use crate::account::Account;
 use crate::frame::Frame;
+use crate::look::text::text_width;
 use crate::options::{Options, PanelKind};
 use crate::place::Occupied;
 use crate::pyramid::Cache;
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Glyph, Picture, Rect, Shape};
-use crate::text::text_width;
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::ledger::{Availability, Interval, clipped};
 use highwater_sim::{History, Schedule};

@@ -20,7 +20,7 @@ pub fn dash(broker: NodeId) -> u16 {
 
 /// The colours of a theme, each with its name: all but those of brokers, then those of `slots`.
 pub(crate) fn colours(slots: &[u16], dark: bool) -> Vec<(&'static str, &'static str)> {
-    let lines = include_str!("palette.txt").lines().filter(|line| !line.starts_with('#'));
+    let lines = include_str!("look/palette.txt").lines().filter(|line| !line.starts_with('#'));
     let colours = lines.filter_map(|line| {
         let mut words = line.split_whitespace();
         let (name, light, on_dark) = (words.next()?, words.next()?, words.next()?);

@@ -1,6 +1,6 @@
 //! Axes: from time and values to pixels, and where the ticks go.
 
-use crate::text::text_width;
+use crate::look::text::text_width;
 use highwater_protocol::{Micros, Time};
 use highwater_words::count as thousands;
 

@@ -2,9 +2,9 @@
 
 use crate::account::Account;
 use crate::cover::{Cover, HEIGHT, MARGIN, Sheet, WIDTH};
-use crate::flow::{Flow, Motion};
 use crate::layout::Extras;
 use crate::options::Options;
+use crate::picture::{Flow, Motion};
 use crate::pyramid::Cache;
 use crate::scene::Picture;
 use crate::svg::{self, Num};

@@ -1,9 +1,9 @@
 //! Which instant of the run an animation shows when: one record in slow motion, the first lost
 //! one likewise, the failures slowly, a record after them, and the rest as fast as it must be.
 
-use crate::flow::Flow;
-use crate::flow::moments::Gravity;
-use crate::flow::pace::{Pace, SECOND, Slow, next_change};
+use crate::picture::Flow;
+use crate::picture::moments::Gravity;
+use crate::picture::pace::{Pace, SECOND, Slow, next_change};
 use highwater_protocol::{Micros, Time};
 use highwater_sim::Run;
 

@@ -6,11 +6,11 @@ use super::node_action::{self, NodeAction};
 use super::subject::Subject;
 use super::{Mark, SpaceTime, Traffic};
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
+use crate::look::text::text_width;
 use crate::options::PanelKind;
 use crate::panel::{actions, replicas};
 use crate::place::Occupied;
 use crate::scene::{Anchor, Class, Glyph, Panel, Rect, Shape};
-use crate::text::text_width;
 use crate::words::says;
 use highwater_protocol::{FactId, NodeId, order};
 use highwater_sim::{Fact, MailFate, Node, PartitionHistory};
@@ -370,9 +370,9 @@ fn name(frame: &Frame, who: Node) -> String {
         Node::Consumer(index) => {
             let room = if frame.compact { 40.0 } else { 96.0 };
             let name = frame.names.consumer(usize::from(index));
-            crate::text::shortened(name, 12.0, false, room)
+            crate::look::text::shortened(name, 12.0, false, room)
         }
-        Node::Program => crate::text::shortened(frame.names.program(), 12.0, false, 96.0),
+        Node::Program => crate::look::text::shortened(frame.names.program(), 12.0, false, 96.0),
         Node::Admin => frame.words.admin.to_string(),
     }
 }

@@ -1,11 +1,11 @@
 //! What was done to the cluster, and when: signs with short labels, thinned where they are dense.
 
 use crate::frame::Frame;
+use crate::look::text::text_width;
 use crate::names::Names;
 use crate::place::Occupied;
 use crate::scale::TimeAxis;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
-use crate::text::text_width;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::schedule::Rack;
 use highwater_sim::{Action, ActionKind, ActionTarget, History, Schedule};

@@ -4,8 +4,8 @@
 use super::leaders::draw_stretch;
 use super::overview::stretches;
 use crate::frame::{Frame, MARGIN};
+use crate::look::text::shortened;
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::shortened;
 use crate::words::listed;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::history::{GroupHistory, GroupPartition, Interval};

@@ -2,12 +2,12 @@
 
 use crate::columns::step_points;
 use crate::frame::Frame;
+use crate::look::text::text_width;
 use crate::place::Room;
 use crate::pyramid::Pyramid;
 use crate::readout::leaderships;
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::text_width;
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::{PartitionHistory, Series};

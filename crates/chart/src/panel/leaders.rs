@@ -2,10 +2,10 @@
 
 use crate::columns::step_points;
 use crate::frame::{Frame, MARGIN};
+use crate::look::text::text_width;
 use crate::pyramid::Pyramid;
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::text_width;
 use crate::topics::ordinary;
 use crate::words::says;
 use highwater_protocol::{NodeId, Time, order};
@@ -40,7 +40,7 @@ pub(crate) fn draw(frame: &mut Frame, index: usize) {
         frame.picture.panels[index].rows.push((partition.partition.0, row));
         let name = frame.row_name(partition);
         let room = rect.x - MARGIN - 8.0;
-        let name = crate::text::shortened(&name, 11.0, false, room);
+        let name = crate::look::text::shortened(&name, 11.0, false, room);
         frame.text(Class::TickLabel, rect.x - 8.0, row.y + height / 2.0 + 3.5, Anchor::End, name);
         draw_row(frame, row, partition);
     }

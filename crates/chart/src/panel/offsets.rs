@@ -13,10 +13,10 @@ mod strip;
 
 use super::CLOCK_ROW;
 use crate::frame::Frame;
+use crate::look::text::text_width;
 use crate::place::{LINE, Room};
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Item, Rect, Shape};
-use crate::text::text_width;
 use crate::topics::ordinary;
 use highwater_sim::PartitionHistory;
 

@@ -1,9 +1,9 @@
 //! What became of the producers' records: bars by interval, a row a producer.
 
 use crate::frame::{Frame, MARGIN};
+use crate::look::text::{shortened, text_width};
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::{shortened, text_width};
 use highwater_protocol::Time;
 use highwater_sim::{History, Series};
 use highwater_words::count as thousands;

@@ -2,8 +2,8 @@
 //! the colour.
 
 use crate::frame::{Frame, MARGIN};
+use crate::look::text::text_width;
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::text_width;
 use crate::words::{band_names, listed, says};
 use highwater_protocol::{Event, LeaderEpoch, NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};

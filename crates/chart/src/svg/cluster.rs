@@ -2,16 +2,16 @@
 
 use super::Theme;
 use super::style::properties;
-use crate::flow::sketch::Pen;
-use crate::flow::{Flow, Motion};
 use crate::options::Options;
 use crate::palette::{SLOTS, colours};
+use crate::picture::sketch::Pen;
+use crate::picture::{Flow, Motion};
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
-/// The rules of `flow/style.css`, with the colours of a theme.
+/// The rules of `picture/style.css`, with the colours of a theme.
 pub(crate) fn rules(theme: Theme) -> String {
-    let rules = include_str!("../flow/style.css").split_once('\n').unwrap_or_default().1;
+    let rules = include_str!("../picture/style.css").split_once('\n').unwrap_or_default().1;
     if theme == Theme::Auto {
         return rules.replace("var(--hw-", "var(--c-");
     }

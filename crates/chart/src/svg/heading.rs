@@ -3,8 +3,8 @@
 use super::attributes::Attributes;
 use super::{Escaped, Num};
 use crate::frame::MARGIN;
+use crate::look::text::shortened;
 use crate::scene::Picture;
-use crate::text::shortened;
 use std::fmt::Write;
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,8 +1,8 @@
 //! The names of the lines. A name touches its line; at the line's end it has the last value.
 
 use super::{Plot, part};
+use crate::look::text::{shortened, text_width};
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::{shortened, text_width};
 use crate::words::says;
 use highwater_protocol::NodeId;
 use highwater_words::count as thousands;

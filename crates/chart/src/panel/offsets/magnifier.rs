@@ -3,10 +3,10 @@
 use super::Plot;
 use super::lines::committed;
 use crate::account::Records;
+use crate::look::text::text_width;
 use crate::place::Room;
 use crate::scale::{TimeAxis, ValueScale};
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
-use crate::text::text_width;
 use highwater_protocol::{Offset, Time};
 use highwater_words::count as thousands;
 

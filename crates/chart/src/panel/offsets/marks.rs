@@ -5,10 +5,10 @@
 use super::lines::log;
 use super::{Plot, part};
 use crate::account::{Outage, Records};
+use crate::look::text::{shortened, text_width};
 use crate::panel::groups::shown;
 use crate::scale::length_label;
 use crate::scene::{Anchor, Class, Glyph, Item, Rect, Shape};
-use crate::text::{shortened, text_width};
 use crate::words::says;
 use highwater_protocol::{Micros, order};
 use highwater_sim::ledger::{DELAY, Interval};

@@ -4,9 +4,9 @@
 use super::lines::leaders;
 use crate::columns::step_points;
 use crate::frame::Frame;
+use crate::look::text::text_width;
 use crate::scale::{ValueScale, nice_step};
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::text_width;
 use crate::words::listed;
 use highwater_sim::PartitionHistory;
 use highwater_words::count as thousands;

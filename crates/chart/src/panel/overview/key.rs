@@ -3,8 +3,8 @@
 use super::{band, class, loss, name_in};
 use crate::account::health::Health;
 use crate::frame::{Frame, MARGIN};
+use crate::look::text::text_width;
 use crate::scene::{Anchor, Class, Rect, Shape};
-use crate::text::text_width;
 
 const LINE: f64 = 13.0;
 const SAMPLE: f64 = 13.0;

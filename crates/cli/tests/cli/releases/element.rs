@@ -14,7 +14,7 @@ pub fn of(checkout: &Path) -> BTreeSet<String> {
         "wasm/element/high-water.js",
         "wasm/element/control.js",
         "cli/src/docs/figure.rs",
-        "chart/src/flow/parts.rs",
+        "chart/src/picture/parts.rs",
     ]
     .map(read);
     let mut lines = BTreeSet::new();

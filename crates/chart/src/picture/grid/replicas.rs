@@ -2,13 +2,13 @@
 
 use super::Columns;
 use super::rows::{Grid, clients};
-use crate::flow::draw::Drawer;
-use crate::flow::layout::middle;
-use crate::flow::note::{Note, Rank};
-use crate::flow::parts::Part;
-use crate::flow::scene::{Node, Target};
-use crate::flow::sketch::{Layer, Pen, path, rounded};
 use crate::palette::slot;
+use crate::picture::draw::Drawer;
+use crate::picture::layout::middle;
+use crate::picture::note::{Note, Rank};
+use crate::picture::parts::Part;
+use crate::picture::scene::{Node, Target};
+use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::scene::{Anchor, Rect};
 use crate::svg::{Escaped, Num};
 use highwater_protocol::metadata::PartitionRegistration;

@@ -1,8 +1,8 @@
 //! A drawing as a list of SVG elements. An animation compares these from frame to frame.
 
+use crate::look::text::{shortened, text_width};
 use crate::scene::{Anchor, Glyph, Rect};
 use crate::svg::{Escaped, Num};
-use crate::text::{shortened, text_width};
 
 /// The lowest first. Within a layer, nothing may depend on the order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

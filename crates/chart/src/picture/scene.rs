@@ -62,7 +62,7 @@ pub struct Target {
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Scene {
-    /// An `<svg>` element for a page that has the rules of `flow/style.css`.
+    /// An `<svg>` element for a page that has the rules of `picture/style.css`.
     pub svg: String,
     pub targets: Vec<Target>,
     /// For each log, the offset that each of its cells stands for. The cells are equally wide.

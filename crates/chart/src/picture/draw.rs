@@ -67,7 +67,7 @@ pub(crate) struct Drawing {
 
 impl Flow {
     /// The cluster at an instant, in a size in CSS pixels: an `<svg>` element for a page that has
-    /// the rules of `flow/style.css`. Nothing travels in a picture that is `still`.
+    /// the rules of `picture/style.css`. Nothing travels in a picture that is `still`.
     pub fn picture(
         &self,
         run: &Run,

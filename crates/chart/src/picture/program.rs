@@ -74,7 +74,7 @@ impl Drawer<'_> {
     fn commit_note(&self, group: usize, offsets: &Series) -> Note {
         // The program chooses the name, and `|` stands between the wordings of a note.
         let (chart, name) = (self.names().words, self.names().group(group).replace('|', "¦"));
-        let short = crate::text::shortened(&name, 11.5, false, 48.0);
+        let short = crate::look::text::shortened(&name, 11.5, false, 48.0);
         let all =
             [chart.group_offset(&name), chart.offset_short(&name), chart.offset_short(&short)];
         let all = all.map(|text| says(chart, text, self.figure(offsets)));

@@ -1,6 +1,6 @@
 //! The rows and columns of the whole cluster. They stay in their places for all of a run.
 
-use crate::flow::cast::uses;
+use crate::picture::cast::uses;
 use crate::topics::is_ordinary;
 use highwater_protocol::{NodeId, PartitionId, order};
 use highwater_sim::ledger::Interval;
