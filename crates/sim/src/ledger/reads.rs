@@ -8,12 +8,13 @@ use super::{DELAY, Interval, Sources, merged};
 use crate::pause::{self, pause};
 use crate::recording::history::{GroupHistory, GroupPartition, History, PartitionHistory};
 use crate::recording::series::Series;
-use crate::recording::trace::TraceEvent;
+use crate::recording::trace::{Trace, TraceEvent};
 use crate::recording::value_runs::ValueRuns;
+use crate::run::Run;
 use crate::schedule::{Action, ActionTarget, ClientVerb, ConsumerSpec, Schedule};
 use highwater_protocol::config::{AutoOffsetReset, ConsumerConfig};
 use highwater_protocol::message::IsolationLevel;
-use highwater_protocol::{Event, Micros, Offset, PartitionId, Time};
+use highwater_protocol::{Event, Micros, NodeId, Offset, PartitionId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ConsumerLedger {
@@ -35,8 +36,14 @@ pub(super) async fn ledger(
         return ConsumerLedger::default();
     }
     let own = &history.consumers[consumer];
+    let node = sources.layout.consumer_node(consumer);
     let missed = own.positions.iter().filter_map(|(id, positions)| {
-        let count = missed(sources, consumer, history.partition(*id)?, positions);
+        let mut count = ValueRuns::default();
+        for (_, from, to) in
+            missed((history, sources.trace), node, history.partition(*id)?, positions)
+        {
+            count.insert(from.unsigned_abs(), to.abs_diff(from));
+        }
         let count = count.without(&markers[usize::from(id.0)]).len();
         (count > 0).then_some((*id, count))
     });
@@ -257,21 +264,34 @@ fn above(series: &Series, value: i64, (from, to): Interval) -> Vec<Interval> {
     found
 }
 
+impl Run {
+    /// Internal: when a consumer without a group went past committed offsets, the first of them, and
+    /// the one after the last.
+    #[doc(hidden)]
+    pub fn missed_offsets(&self, consumer: usize, id: PartitionId) -> Vec<(Time, Offset, Offset)> {
+        let (history, node) = (self.history(), self.consumer_node(consumer));
+        let positions = history.consumers[consumer].positions.iter().find(|own| own.0 == id);
+        let Some((partition, (_, positions))) = history.partition(id).zip(positions) else {
+            return Vec::new();
+        };
+        missed((history, self.trace()), node, partition, positions)
+    }
+}
+
 /// The committed offsets that a consumer went past. Either it reset its position forwards, or a new
 /// leader wrote other records at offsets that it had read, and it did not notice (KIP-320).
 fn missed(
-    sources: &Sources,
-    consumer: usize,
+    (history, trace): (&History, &Trace),
+    node: NodeId,
     partition: &PartitionHistory,
     positions: &Series,
-) -> ValueRuns {
-    let node = sources.layout.consumer_node(consumer);
-    let mut missed = ValueRuns::default();
+) -> Vec<(Time, Offset, Offset)> {
+    let mut missed = Vec::new();
     let committed = partition.high_watermark.last().unwrap_or(0);
-    let mut note = |from: Offset, to: Offset| {
-        missed.insert(from.unsigned_abs(), u64::try_from(to.min(committed) - from).unwrap_or(0));
+    let mut note = |time: Time, from: Offset, to: Offset| {
+        missed.extend(Some((time, from, to.min(committed))).filter(|(_, from, to)| from < to));
     };
-    let own = sources.trace.facts.iter().filter(|(_, fact)| fact.node == node);
+    let own = trace.facts.iter().filter(|(_, fact)| fact.node == node);
     let resets = own.filter_map(|(_, fact)| match fact.event {
         TraceEvent::Node(Event::PositionReset { partition: id, to })
             if id == partition.partition =>
@@ -283,14 +303,14 @@ fn missed(
     let resets: Vec<(Time, Offset)> = resets.collect();
     for (time, to) in &resets {
         let before = time.0.checked_sub(1).and_then(|before| positions.at(Time(before)));
-        before.into_iter().for_each(|before| note(before, *to));
+        before.into_iter().for_each(|before| note(*time, before, *to));
     }
-    for ((elected, _), leader) in partition.leaderships(sources.history.now) {
+    for ((elected, _), leader) in partition.leaderships(history.now) {
         let end = leader.and_then(|leader| partition.replica(leader)?.log_end_offset.at(elected));
         let (Some(end), Some(position)) = (end, positions.at(elected)) else { continue };
         let mut later = positions.range(positions.count_until(elected)..positions.len());
-        if let Some((_, next)) = later.find(|(_, next)| *next != position) {
-            note(end, position.min(next));
+        if let Some((time, next)) = later.find(|(_, next)| *next != position) {
+            note(time, end, position.min(next));
         }
     }
     missed

@@ -156,6 +156,13 @@ impl Probe<'_> {
         waits::chain(self.layout, self.world, self.now, (waiter, partition))
     }
 
+    /// The follower that a consumer reads from, if it doesn't read from the leader (KIP-392).
+    pub fn read_replica(&self, consumer: NodeId, id: PartitionId) -> Option<NodeId> {
+        let wait =
+            self.world.processes[self.layout.process(consumer)?].consumer()?.wait(id, self.now)?;
+        wait.peer().filter(|_| wait.kind == waits::WaitKind::ReadReplica)
+    }
+
     /// How many of a producer's keys belong to a partition, if some do and there are others.
     pub fn keys_in(&self, producer: NodeId, id: PartitionId) -> Option<u64> {
         Some(self.world.processes[self.layout.process(producer)?].producer()?.keys_wait(id)?.number)

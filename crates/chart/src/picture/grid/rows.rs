@@ -13,7 +13,7 @@ const ROWS_MAX: usize = 32;
 /// Partitions that share a row, ascending.
 pub(super) type Row = Vec<PartitionId>;
 
-pub(in crate::flow) struct Grid {
+pub(in crate::picture) struct Grid {
     /// Each broker with its rack, rack by rack.
     pub(super) brokers: Vec<(Option<u16>, NodeId)>,
     /// Ways to fold the partitions into rows, the finest first.
