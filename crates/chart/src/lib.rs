@@ -30,6 +30,7 @@ mod description;
 mod frame;
 mod ghost;
 mod guides;
+mod harm;
 mod hit;
 mod layout;
 mod legend;

@@ -8,8 +8,8 @@ use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
 use highwater_sim::schedule::{
     ACTIVE_CONTROLLER, Action, Client, ClientVerb, Endpoint, LinkSpec, Rack,
 };
-use highwater_sim::{History, Schedule};
-use highwater_words::ChartTexts;
+use highwater_sim::{History, Run, Schedule};
+use highwater_words::{ChartTexts, Lang};
 
 #[derive(Clone, Copy)]
 pub(crate) struct Names<'a> {
@@ -19,6 +19,14 @@ pub(crate) struct Names<'a> {
 }
 
 impl<'a> Names<'a> {
+    pub fn of(run: &'a Run, lang: Lang) -> Names<'a> {
+        Names {
+            history: run.history(),
+            schedule: run.schedule(),
+            words: highwater_words::chart(lang),
+        }
+    }
+
     /// A topic's name: those of the start come first, then those created, in order.
     pub fn topic(&self, topic: TopicId) -> &'a str {
         self.schedule.topic_specs().nth(usize::from(topic.0)).map_or("?", |spec| &spec.name)

@@ -66,8 +66,11 @@ impl Assessment {
         let stops = &Vec::from_iter(ledger.producers.iter().map(|own| own.outages.stops()));
         let judge = Judge { run, ledger, standings, stops };
         let harms = crate::harms::ranked(run, ledger, standings);
-        let mut statements: Vec<Headline> =
-            harms.iter().flat_map(|(_, harm)| judge.statements(harm, totals)).flatten().collect();
+        let mut statements: Vec<Headline> = harms
+            .iter()
+            .flat_map(|(_, harm)| judge.statements(harm, totals.acknowledged > 0))
+            .flatten()
+            .collect();
         if totals.lost + totals.at_risk == 0 {
             statements.extend(judge.not_guaranteed());
         }
@@ -145,6 +148,26 @@ impl Assessment {
     }
 }
 
+/// Internal: the harm of a verdict's first line, without the work for the rest of the verdict.
+/// Only an unfinished operation has no statement.
+#[doc(hidden)]
+pub fn worst_harm(run: &Run, ledger: &Ledger) -> Option<(Harm, Option<Headline>)> {
+    let standings = &Standing::of(run, ledger);
+    let stops = &Vec::from_iter(ledger.producers.iter().map(|own| own.outages.stops()));
+    let judge = Judge { run, ledger, standings, stops };
+    let mut records = ledger.producers.iter().flat_map(|own| &own.runs);
+    let has_writes = records.any(|it| it.answer == Answer::Acknowledged);
+    let mut unfinished = None;
+    for (_, harm) in crate::harms::ranked(run, ledger, standings) {
+        match judge.statements(&harm, has_writes).into_iter().flatten().next() {
+            Some(statement) => return Some((harm, Some(statement))),
+            None if harm.kind == Kind::Unfinished => unfinished = Some((harm, None)),
+            None => {}
+        }
+    }
+    unfinished
+}
+
 /// Whether an action is more than a client's own behaviour.
 pub(crate) fn affects_cluster(action: &Action) -> bool {
     action.kind() != ActionKind::Workload
@@ -185,10 +208,10 @@ struct Judge<'a> {
 
 impl Judge<'_> {
     /// What to say of a harm. Nothing if the statement on another harm has said it.
-    fn statements(&self, harm: &Harm, totals: &Totals) -> [Option<Headline>; 2] {
+    fn statements(&self, harm: &Harm, has_writes: bool) -> [Option<Headline>; 2] {
         use Kind::*;
         let amount = harm.amount();
-        let no_writes = (totals.acknowledged == 0).then_some(Headline::NoWrites);
+        let no_writes = (!has_writes).then_some(Headline::NoWrites);
         let statement = match harm.kind {
             Writes => {
                 let stopped = self.writes_stopped().map(|stopped| no_writes.unwrap_or(stopped));

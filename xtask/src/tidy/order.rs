@@ -21,7 +21,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("compare", "words protocol sim scenario"),
     ("report", "protocol sim scenario compare explain"),
     ("lesson", "words protocol sim scenario explain report"),
-    ("chart", "words protocol sim"),
+    ("chart", "words protocol sim explain"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
     ("conformance", "protocol sim trials scenario"),

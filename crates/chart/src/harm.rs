@@ -1,0 +1,269 @@
+//! The one point of a drawing: the harm of the verdict's first line, with the verdict's figure.
+
+use crate::look::Tone;
+use crate::names::Names;
+use crate::program;
+use highwater_explain::assessment::worst_harm;
+use highwater_explain::headline::{Headline, Outage, Trouble};
+use highwater_explain::message::figures::{rough_duration, short_instant};
+use highwater_protocol::{Micros, Offset, PartitionId, Time};
+use highwater_sim::ledger::harms::{Harm, Kind, Part};
+use highwater_sim::ledger::{Fate, total};
+use highwater_sim::{Ledger, Run};
+use highwater_words::{ChartTexts, Lang, count};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Point {
+    /// Where the verdict is about one client, only that client's parts.
+    pub harm: Harm,
+    figure: Figure,
+    /// For each part, from when on it is true.
+    pub onsets: Vec<Time>,
+    /// The partition with the largest share.
+    pub worst: Option<PartitionId>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Label {
+    /// The longest first.
+    pub texts: Vec<String>,
+    pub tone: Tone,
+    /// From when on it is true.
+    pub since: Time,
+}
+
+/// The number in the verdict's first line.
+#[derive(Clone, Copy, Debug)]
+enum Figure {
+    /// The sum of the parts.
+    Records,
+    /// The sum of so many `times`: in all partitions at once, or else in the worst.
+    Length {
+        length: Micros,
+        times: usize,
+        is_whole: bool,
+    },
+    Since(Time),
+    Offset(Offset),
+    NoWrites,
+}
+
+impl Point {
+    pub fn of(run: &Run, ledger: &Ledger) -> Option<Point> {
+        let (mut harm, statement) =
+            of_program(run).map(|harm| (harm, None)).or_else(|| worst_harm(run, ledger))?;
+        let figure = statement.map_or(Figure::Records, |it| narrow(&mut harm, &it, run));
+        let mut shares = BTreeMap::new();
+        for part in &harm.parts {
+            *shares.entry(part.partition).or_insert(0) += part.amount;
+        }
+        let worst = shares.into_iter().rev().max_by_key(|it| it.1).and_then(|it| it.0);
+        let onsets = onsets(&harm, run, ledger);
+        Some(Point { harm, figure, onsets, worst })
+    }
+
+    /// The parts in a partition or in all, each with its onset. A part without one is in each.
+    pub fn parts(&self, id: Option<PartitionId>) -> impl Iterator<Item = (&Part, Time)> {
+        let all = self.harm.parts.iter().zip(self.onsets.iter().copied());
+        all.filter(move |(part, _)| id.is_none() || part.partition.or(id) == id)
+    }
+
+    /// What to call the harm in a partition, or in all. `None` if that has no share in it.
+    pub fn label(&self, partition: Option<PartitionId>, lang: Lang) -> Option<Label> {
+        let (words, kind) = (highwater_words::chart(lang), self.harm.kind);
+        let since = self.parts(partition).map(|(_, onset)| onset).min()?;
+        let share: u64 = self.parts(partition).map(|(part, _)| part.amount).sum();
+        let mut texts = match self.figure {
+            Figure::Records => {
+                let [all, own] = [self.harm.amount(), share].map(|n| name(kind, &count(n), words));
+                let both = (all != own).then(|| words.mark_share(&all, &count(share)));
+                both.into_iter().chain([own]).collect()
+            }
+            Figure::Length { length, times, is_whole } => {
+                let (length, times) = match is_whole || partition.or(self.worst) == self.worst {
+                    true => (length, times),
+                    false => (Micros(share), self.parts(partition).count()),
+                };
+                let length = rough_duration(length);
+                let text = name(kind, &length, words);
+                let sum = (times > 1).then(|| words.mark_in_all(&text));
+                sum.into_iter().chain([text, length]).collect()
+            }
+            Figure::Since(time) => vec![words.mark_stopped(&short_instant(time))],
+            Figure::Offset(offset) => vec![name(kind, &count(offset), words)],
+            Figure::NoWrites => Vec::new(),
+        };
+        if matches!(self.figure, Figure::Since(_) | Figure::NoWrites) {
+            texts.push(words.mark_no_writes.to_owned());
+        }
+        Some(Label { texts, tone: tone(kind), since })
+    }
+}
+
+/// Keeps the parts that a statement is about, and returns its figure.
+fn narrow(harm: &mut Harm, statement: &Headline, run: &Run) -> Figure {
+    let mut keep = |is_meant: &dyn Fn(&Part) -> bool| {
+        if harm.parts.iter().any(is_meant) {
+            harm.parts.retain(is_meant);
+        }
+    };
+    let once = |length| Figure::Length { length, times: 1, is_whole: true };
+    let lasting = |outage: &Outage| Figure::Length {
+        length: total(&outage.intervals),
+        times: outage.intervals.len(),
+        is_whole: outage.partitions.is_none(),
+    };
+    match statement {
+        Headline::NoWrites => Figure::NoWrites,
+        Headline::WritesStopped { since, .. } => {
+            keep(&|part| part.when.1 == run.now());
+            Figure::Since(*since)
+        }
+        Headline::WriteOutage(outage) | Headline::ReadOutage(outage) => {
+            keep(&|part| usize::from(part.of) == outage.client);
+            lasting(outage)
+        }
+        Headline::Missed { consumer, .. } => {
+            keep(&|part| run.schedule().consumers[usize::from(part.of)].name == *consumer);
+            Figure::Records
+        }
+        Headline::Waited(length) => {
+            keep(&|part| part.amount == length.0);
+            once(*length)
+        }
+        Headline::NoLeader { time, .. } => {
+            let each = harm.parts.chunk_by(|one, next| one.partition == next.partition);
+            let worst = each.rev().max_by_key(|own| own.iter().map(|it| it.amount).sum::<u64>());
+            Figure::Length { length: *time, times: worst.map_or(1, <[_]>::len), is_whole: false }
+        }
+        Headline::Group(statement) => {
+            keep(&|part| part.of == statement.group.0);
+            match &statement.trouble {
+                Trouble::Idle(outage) => lasting(outage),
+                Trouble::Stuck { longest, .. } => {
+                    keep(&|part| part.when == *longest);
+                    once(longest.1.since(longest.0))
+                }
+                Trouble::WentBack { partition, from: offset, .. }
+                | Trouble::BeyondEnd { partition, committed: offset, .. }
+                | Trouble::Loop { partition, offset, .. } => {
+                    let names = Names::of(run, Lang::En);
+                    keep(&|it| it.partition.is_some_and(|id| names.partition(id) == *partition));
+                    Figure::Offset(*offset)
+                }
+                _ => Figure::Records,
+            }
+        }
+        _ => Figure::Records,
+    }
+}
+
+/// The worst that became of a real program's records. It has the index after the producers'.
+fn of_program(run: &Run) -> Option<Harm> {
+    let (ledger, of) = (program::ledger(run), run.schedule().producers.len() as u16);
+    let kinds = [
+        (Fate::Lost, Kind::Lost),
+        (Fate::AtRisk, Kind::AtRisk),
+        (Fate::Exposed, Kind::Exposed),
+        (Fate::Hanging, Kind::Hanging),
+    ];
+    kinds.into_iter().find_map(|(fate, kind)| {
+        let parts = ledger.runs.iter().filter(|it| it.fate == fate).map(|it| Part {
+            when: (it.acknowledged.0, program::lost_at(it)),
+            ..Part::state(of, Some(it.partition), it.count)
+        });
+        Harm::new(kind, parts)
+    })
+}
+
+fn onsets(harm: &Harm, run: &Run, ledger: &Ledger) -> Vec<Time> {
+    let (kind, mut of_records) = (harm.kind, BTreeMap::new());
+    for (index, own) in ledger.producers.iter().enumerate() {
+        for records in own.runs.iter().filter(|it| kind.selects(run, index, it)) {
+            let time = match kind {
+                Kind::Lost | Kind::ReadAndGone => records.lost_at(),
+                Kind::Duplicated => records.copies[0].place.appended.map(|it| it.0),
+                Kind::Exposed | Kind::Aborted | Kind::ReadAborted => records.stable,
+                _ => None,
+            };
+            let time = time.unwrap_or(records.answered.unwrap_or(records.produced).0);
+            let first = of_records.entry(records.partition).or_insert(time.0);
+            *first = time.0.min(*first);
+        }
+    }
+    let onset = |part: &Part| match of_records.get(&part.partition) {
+        Some(time) => Time(*time).max(part.when.0),
+        None if kind == Kind::Lost => part.when.1,
+        None if part.when.1 == Time::NEVER => onset_of_state(kind, part, run).unwrap_or(run.now()),
+        None => part.when.0,
+    };
+    harm.parts.iter().map(onset).collect()
+}
+
+/// When a reader came into a state that the ledger has no time for.
+fn onset_of_state(kind: Kind, part: &Part, run: &Run) -> Option<Time> {
+    let (of, id) = (usize::from(part.of), part.partition?);
+    if kind == Kind::Missed {
+        return run.missed_offsets(of as _, id).first().map(|it| it.0);
+    }
+    let own = run.history().groups.get(of)?.partition(id)?;
+    let falls = |series: &highwater_sim::Series| {
+        let mut steps = series.iter().zip(series.iter().skip(1));
+        steps.find(|(one, next)| next.1 < one.1).map(|(_, next)| next.0)
+    };
+    match kind {
+        Kind::Unwritten | Kind::WrittenAgain => own.committed.reached(part.offsets?.1, Time::ZERO),
+        Kind::OffsetWentBack => falls(&own.committed),
+        Kind::Loop => falls(&own.position),
+        Kind::ProcessedAndGone => falls(&run.history().partition(id)?.high_watermark),
+        _ => None,
+    }
+}
+
+/// A harm in a few words, with its figure if it has one.
+pub(crate) fn name(kind: Kind, figure: &str, words: &ChartTexts) -> String {
+    match kind {
+        Kind::Lost => words.mark_lost(figure),
+        Kind::Skipped => words.mark_skipped(figure),
+        Kind::Unwritten => words.mark_unwritten(figure),
+        Kind::Exposed => words.mark_exposed(figure),
+        Kind::AtRisk => words.mark_at_risk(figure),
+        Kind::Hanging => words.mark_hanging(figure),
+        Kind::NeverRead => words.mark_never_read.to_owned(),
+        Kind::Diverged => words.mark_diverged.to_owned(),
+        Kind::Duplicated => words.mark_duplicated(figure),
+        Kind::WrittenAgain => words.mark_output_twice(figure),
+        Kind::Reordered | Kind::ProcessedOutOfOrder => words.mark_reordered(figure),
+        Kind::Missed => words.mark_missed(figure),
+        Kind::MemberFailed => words.mark_member_failed.to_owned(),
+        Kind::Loop => words.mark_loop(figure),
+        Kind::ProducerFailed => words.mark_producer_failed.to_owned(),
+        Kind::Repeated => words.mark_twice(figure),
+        Kind::Failed => words.mark_failed(figure),
+        Kind::Writes => words.no_writes(figure),
+        Kind::Reads | Kind::Idle => words.no_reads(figure),
+        Kind::ReadAborted => words.mark_read_aborted(figure),
+        Kind::Aborted => words.mark_aborted(figure),
+        Kind::OffsetWentBack => words.mark_went_back(figure),
+        Kind::OffsetBeyondEnd => words.mark_beyond(figure),
+        Kind::Slow => words.mark_slow(figure),
+        Kind::CommitsStuck => words.mark_stuck(figure),
+        Kind::Behind => words.mark_behind(figure),
+        Kind::Leaderless => words.mark_leaderless(figure),
+        Kind::ReadAndGone | Kind::ProcessedAndGone => words.mark_gone(figure),
+        Kind::Unfinished => words.mark_unfinished.to_owned(),
+    }
+}
+
+pub(crate) fn tone(kind: Kind) -> Tone {
+    use Kind::*;
+    match kind {
+        Lost | Skipped | Unwritten | Exposed | Diverged => Tone::Bad,
+        Missed | Repeated | WrittenAgain | ProcessedOutOfOrder | Loop | Behind | MemberFailed
+        | ReadAborted | ReadAndGone | ProcessedAndGone | OffsetWentBack | OffsetBeyondEnd => {
+            Tone::Reader
+        }
+        _ => Tone::Warn,
+    }
+}
