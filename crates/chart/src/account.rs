@@ -2,15 +2,18 @@
 
 pub(crate) mod groups;
 pub(crate) mod health;
+mod leaders;
+mod point;
 
+use crate::harm::Point;
 use crate::observed::Observed;
 use crate::program;
-use groups::{CoordinatorTrouble, GroupAccount};
+use groups::GroupAccount;
 use health::Groups;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{
-    Answer, DELAY, Fate, Interval, Outages, ProgramRecords, RecordRun, TransactionFate, clipped,
-    merged,
+    DELAY, Fate, Interval, Outages, ProgramRecords, RecordRun, TransactionFate, clipped, merged,
 };
 use highwater_sim::{History, Ledger, Run};
 
@@ -24,6 +27,7 @@ pub struct Account {
     /// By id.
     pub(crate) partitions: Vec<PartitionAccount>,
     pub(crate) groups: Groups,
+    pub(crate) point: Option<Point>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -31,11 +35,14 @@ pub(crate) struct PartitionAccount {
     /// Ascending by `until`, as are those at risk.
     pub lost: Vec<Records>,
     pub at_risk: Vec<Records>,
-    /// How many of the lost ones are a real program's. The ledger's harms don't have those.
-    pub lost_of_program: u64,
     /// Records whose producers gave up, from the first such answer to the last.
-    pub refused: Vec<Records>,
-    pub timed_out: Vec<Records>,
+    pub failed: Vec<Records>,
+    /// The copies beyond the first.
+    pub duplicated: Vec<Records>,
+    /// Records that a consumer without a group went past.
+    pub missed: Vec<Records>,
+    /// Those with the verdict's harm.
+    pub point: Vec<Records>,
     /// Records that are in the log after later ones.
     pub reordered: Vec<Records>,
     /// Records in the log, by what became of their transaction.
@@ -47,8 +54,14 @@ pub(crate) struct PartitionAccount {
     pub no_reads: Vec<Outage>,
     /// The consumer groups that read it, the one that fared worst first.
     pub groups: Vec<GroupAccount>,
-    /// Empty unless it holds groups.
-    pub coordinator: CoordinatorTrouble,
+    /// There was no leader, or its process didn't serve.
+    pub no_leader: Vec<Interval>,
+    /// Nothing could be committed. It includes `no_leader`.
+    pub stuck: Vec<Interval>,
+    /// When a broker still took itself for the leader.
+    pub deposed: Vec<(NodeId, Interval)>,
+    /// Whether a producer sent records to it.
+    pub is_written: bool,
 }
 
 /// Records that went into a log one after the other, and share a fate.
@@ -99,7 +112,18 @@ impl Account {
         let consumers = history.consumers.iter().zip(&schedule.consumers).enumerate();
         for (index, (consumer, _)) in consumers.filter(|(_, (_, spec))| spec.group().is_none()) {
             consumer.positions.iter().for_each(|(id, _)| readers[usize::from(id.0)].push(index));
+            for (id, _) in &ledger.consumers[index].missed {
+                let each = run.missed_offsets(index, *id).into_iter();
+                partitions[usize::from(id.0)].missed.extend(each.map(|(time, from, to)| {
+                    Records::at(time, to.abs_diff(from), Some((from, to)))
+                }));
+            }
         }
+        for of in &ledger.partitions {
+            let own = &mut partitions[usize::from(of.partition.0)];
+            (own.no_leader, own.stuck) = (of.no_working_leader.clone(), of.stuck.clone());
+        }
+        leaders::enter(run, &mut partitions);
         groups::enter(history, ledger, &mut partitions);
         let of_reader = |index: usize| match index.checked_sub(ledger.consumers.len()) {
             Some(group) => &ledger.groups[group].outages,
@@ -107,21 +131,30 @@ impl Account {
         };
         for (index, own) in partitions.iter_mut().enumerate() {
             let id = PartitionId(index as u16);
-            [&mut own.lost, &mut own.at_risk, &mut own.refused, &mut own.timed_out]
-                .into_iter()
-                .chain([&mut own.reordered, &mut own.aborted, &mut own.hanging, &mut own.exposed])
-                .for_each(join);
+            [
+                &mut own.lost,
+                &mut own.at_risk,
+                &mut own.failed,
+                &mut own.duplicated,
+                &mut own.missed,
+            ]
+            .into_iter()
+            .chain([&mut own.reordered, &mut own.aborted, &mut own.hanging, &mut own.exposed])
+            .for_each(join);
+            own.is_written = !writers[index].is_empty();
             own.no_writes = outages(id, &writers[index], &|i| &ledger.producers[i].outages);
             readers[index].extend(own.groups.iter().map(|it| ledger.consumers.len() + it.group));
             own.no_reads = outages(id, &readers[index], &of_reader);
         }
-        Account { groups: Groups::new(run, ledger, &partitions), partitions }
+        let point = Point::of(run, ledger);
+        point.iter().for_each(|point| point::enter(point, run, ledger, &mut partitions));
+        Account { groups: Groups::new(run, ledger, &partitions, point.as_ref()), partitions, point }
     }
 
     /// That of a real cluster, of whose records nothing is known.
     pub(crate) fn observed(history: &History, observed: &Observed, window: Interval) -> Account {
         let partitions = vec![PartitionAccount::default(); history.partitions.len()];
-        Account { groups: Groups::observed(history, observed, window), partitions }
+        Account { groups: Groups::observed(history, observed, window), partitions, point: None }
     }
 
     /// The same for a caller that has no other use for the ledger.
@@ -129,8 +162,8 @@ impl Account {
         Account::new(run, &run.ledger())
     }
 
-    /// The partition that fared worst, which is the one to show first: by its harms, in the
-    /// ledger's order, and then by its time with a reduced ISR.
+    /// The partition that fared worst, which is the one to show first: by the verdict's harm,
+    /// by the others in the ledger's order, and then by its time with a reduced ISR.
     /// `None` if all were well. It is never an internal one.
     pub fn worst(&self) -> Option<PartitionId> {
         self.groups.worst()
@@ -142,13 +175,24 @@ impl Account {
 }
 
 impl PartitionAccount {
+    pub fn by_kind(&self) -> [(Kind, &[Records]); 9] {
+        [
+            (Kind::Lost, &self.lost),
+            (Kind::Exposed, &self.exposed),
+            (Kind::AtRisk, &self.at_risk),
+            (Kind::Hanging, &self.hanging),
+            (Kind::Duplicated, &self.duplicated),
+            (Kind::Reordered, &self.reordered),
+            (Kind::Missed, &self.missed),
+            (Kind::Failed, &self.failed),
+            (Kind::Aborted, &self.aborted),
+        ]
+    }
+
     fn enter_program(&mut self, records: &ProgramRecords, history: &History) {
         let ProgramRecords { count, acknowledged: written, .. } = *records;
         let (all, until) = match records.fate {
-            Fate::Lost => {
-                self.lost_of_program += count;
-                (&mut self.lost, program::lost_at(records).max(written.1))
-            }
+            Fate::Lost => (&mut self.lost, program::lost_at(records).max(written.1)),
             Fate::AtRisk => (&mut self.at_risk, history.now),
             Fate::Hanging => (&mut self.hanging, history.now),
             Fate::Exposed => (&mut self.exposed, written.1),
@@ -161,6 +205,11 @@ impl PartitionAccount {
     }
 
     fn enter(&mut self, records: &RecordRun, now: Time) {
+        for place in records.copies.iter().map(|copy| copy.place) {
+            let (count, written) = (records.count, place.appended.unwrap_or(records.produced));
+            let offsets = Some((place.offset, place.offset + count as Offset));
+            self.duplicated.push(Records { written, ..Records::at(written.1, count, offsets) });
+        }
         let in_transaction = match records.transaction.filter(|_| records.presence.is_kept()) {
             Some(TransactionFate::Hanging) => Some(&mut self.hanging),
             Some(TransactionFate::Exposed) => Some(&mut self.exposed),
@@ -174,10 +223,8 @@ impl PartitionAccount {
             self.lost.push(Records::of(records, records.lost_at()));
         } else if records.risk.is_some() {
             self.at_risk.push(Records::of(records, Some(now)));
-        } else if records.answer == Answer::TimedOut {
-            self.timed_out.push(Records::failed(records));
         } else if records.answer.is_failure() {
-            self.refused.push(Records::failed(records));
+            self.failed.push(Records::failed(records));
         } else if records.out_of_order {
             self.reordered.push(Records::of(records, None));
         }
@@ -185,6 +232,11 @@ impl PartitionAccount {
 }
 
 impl Records {
+    /// Records to which something happened at one instant.
+    pub fn at(time: Time, count: u64, offsets: Option<(Offset, Offset)>) -> Records {
+        Records { count, offsets, leader: None, written: (time, time), until: time }
+    }
+
     fn of(run: &RecordRun, until: Option<Time>) -> Records {
         let appended = run.place.and_then(|place| place.appended);
         let written = appended.or(run.answered).unwrap_or(run.produced);

@@ -1,11 +1,12 @@
 //! Several ways to replicate a log, side by side: a row each, with what was acknowledged over time
 //! and how long it took.
 
+use crate::charts::draw::faults;
 use crate::columns::step_points;
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
 use crate::look::text::text_width;
+use crate::look::{LINE, SMALL};
 use crate::options::{Options, PanelKind};
-use crate::panel::actions;
 use crate::pyramid::{Cache, Pyramid};
 use crate::scale::ValueScale;
 use crate::scene::{Anchor, Class, Panel, Picture, Rect, Shape};
@@ -16,8 +17,6 @@ use highwater_words::count as thousands;
 
 /// Height of a row's chart.
 const STRIP: f64 = 34.0;
-/// Height of a line of text above it.
-const LINE: f64 = 15.0;
 /// Space between two rows.
 const GAP: f64 = 10.0;
 /// Space between two remarks.
@@ -27,7 +26,7 @@ const BAR: f64 = 10.0;
 /// Space between the charts and the latencies.
 const GUTTER: f64 = 34.0;
 /// Room for a latency beside the longest bar.
-const LABEL: f64 = 66.0;
+const LABEL: f64 = 74.0;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct SchemeRow<'a> {
@@ -61,7 +60,7 @@ impl Picture {
         (picture.axis.x0, picture.axis.x1) = (MARGIN, split - GUTTER);
         picture.title = frame.words.compared(subject);
         frame.picture.description = description(&frame, rows);
-        let marks = actions::heights(&frame).1;
+        let marks = faults::HEIGHT + 4.0;
         let axis = frame.picture.axis;
         let fits = rows.iter().all(|row| width_of(&frame, row) <= axis.x1 - axis.x0);
         let lines = if fits { 1.0 } else { 2.0 };
@@ -70,7 +69,11 @@ impl Picture {
         let bottom = top + each * rows.len() as f64;
         let width = frame.picture.width;
         frame.picture.lay_ground(bottom + AXIS_HEIGHT + MARGIN);
-        let title = if frame.compact { subject.to_string() } else { frame.picture.title.clone() };
+        let title = if Class::Heading.width_of(&frame.picture.title) > width - 2.0 * MARGIN {
+            subject.to_string()
+        } else {
+            frame.picture.title.clone()
+        };
         frame.text(Class::Heading, MARGIN, MARGIN + 10.0, Anchor::Start, title);
         let edges = |top: f64, bottom: f64| Rect::from_edges(axis.x0, top, axis.x1, bottom);
         let panel = |kind, rect| Panel { kind, rect, scale: None, rows: Vec::new() };
@@ -82,7 +85,7 @@ impl Picture {
         let latencies = LatencyScale::of(
             rows,
             split,
-            width - MARGIN - if frame.compact { 46.0 } else { LABEL },
+            width - MARGIN - if frame.compact { 50.0 } else { LABEL },
         );
         latencies.axis(&mut frame, top, bottom);
         for (i, row) in rows.iter().enumerate() {
@@ -92,7 +95,7 @@ impl Picture {
             latencies.bars(&mut frame, row, strip);
             frame.picture.panels[1].rows.push((i as u16, strip));
         }
-        actions::draw_with_lines(&mut frame, 0);
+        faults::draw_until(&mut frame, edges(top - marks, top - 4.0), split - BETWEEN);
         for (i, row) in rows.iter().enumerate() {
             name_row(&mut frame, row, top + each * i as f64, LINE * (lines - 1.0));
         }
@@ -229,7 +232,7 @@ impl LatencyScale {
                 1_000..1_000_000 => format!("{} ms", length / 1_000),
                 _ => format!("{} s", length / 1_000_000),
             };
-            let half = text_width(&label, 11.0, false) / 2.0;
+            let half = text_width(&label, SMALL, false) / 2.0;
             let middle = x.min(frame.picture.width - half - 2.0);
             if middle - half >= free {
                 frame.text(Class::TickLabel, middle, bottom + 19.0, Anchor::Middle, label);

@@ -1,16 +1,16 @@
-//! A picture while it is drawn, and what its panels share: names, axes and headings.
+//! A picture while it is drawn, and what its panels share: names and axes.
 
-use crate::account::{Account, PartitionAccount};
-use crate::layout::Extras;
+use crate::account::Account;
+use crate::charts::Extras;
+use crate::charts::overlay::Overlay;
+use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::names::Names;
 use crate::observed::{Observed, time_of_day};
 use crate::options::Options;
 use crate::pyramid::Cache;
 use crate::scale::{TimeAxis, ValueScale, time_label};
-use crate::scene::{Anchor, Class, Item, Picture, Rect, Shape};
-use crate::topics::ordinary;
-use crate::zoom::Zoom;
+use crate::scene::{Anchor, Class, Item, Picture, Shape};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Schedule};
 use highwater_words::ChartTexts;
@@ -31,13 +31,15 @@ pub(crate) struct Frame<'a> {
     /// Only in the picture of a real cluster.
     pub observed: Option<&'a Observed<'a>>,
     pub compact: bool,
-    /// Whether there is a line above each panel for its heading.
-    pub has_headings: bool,
+    /// Whether other partitions than the chosen one have lanes.
+    pub has_overview: bool,
     pub extras: Extras<'a>,
     /// Where lines end: the window's end, or how far the run has come.
     pub end: Time,
     pub picture: Picture,
-    pub zooms: Vec<Zoom>,
+    pub overlay: Overlay,
+    /// For the series of an earlier run.
+    pub earlier: Cache,
 }
 
 impl<'a> Frame<'a> {
@@ -78,40 +80,24 @@ impl<'a> Frame<'a> {
             end: history.now.clamp(axis.from, axis.to),
             account: None,
             observed: None,
-            has_headings: true,
+            has_overview: true,
             extras: Extras::default(),
             picture,
-            zooms: Vec::new(),
+            overlay: Overlay::default(),
+            earlier: Cache::default(),
         };
         frame.picture.title = frame.title();
         frame
     }
 
-    /// What the account has about the partition shown.
-    pub fn partition_account(&self) -> Option<&'a PartitionAccount> {
-        self.account?.partition(self.partition?.partition)
+    /// The part of the time axis that the run has.
+    pub fn window(&self) -> (Time, Time) {
+        (self.picture.axis.from, self.end)
     }
 
     /// A broker's name as the gutter has room for.
     pub fn broker_name(&self, broker: NodeId) -> String {
         if self.compact { broker.to_string() } else { self.words.broker(&broker.to_string()) }
-    }
-
-    /// A partition's name in a row of its own: its number where it can be no other topic's.
-    pub fn row_name(&self, partition: &PartitionHistory) -> String {
-        // Partitions are numbered topic by topic.
-        let ends = [ordinary(self.names.history).next(), ordinary(self.names.history).next_back()];
-        let alone = ends.into_iter().flatten().all(|p| p.topic == partition.topic);
-        match self.compact && alone {
-            true => partition.index.to_string(),
-            false => self.names.partition(partition.partition),
-        }
-    }
-
-    /// A producer's name as the gutter has room for.
-    pub fn producer_name(&self, index: usize) -> String {
-        let room = if self.compact { 40.0 } else { 96.0 };
-        crate::look::text::shortened(self.names.producer(index), 12.0, false, room)
     }
 
     /// Whether the run has consumer groups. "Committed" alone could then mean records or offsets.
@@ -138,10 +124,10 @@ impl<'a> Frame<'a> {
         let step = axis.readable_step(apart);
         let each = axis.ticks(step).into_iter().map(|(time, label)| {
             let label = self.wall_clock(time, step).unwrap_or(label);
-            let (x, half) = (axis.x_of(time), text_width(&label, 11.0, false) / 2.0);
+            let (x, half) = (axis.x_of(time), text_width(&label, SMALL, false) / 2.0);
             let middle = x.clamp(half + 2.0, self.picture.width - half - 2.0);
             if middle - half >= free {
-                self.text(Class::TickLabel, middle, y, Anchor::Middle, label);
+                self.text(Class::TimeLabel, middle, y, Anchor::Middle, label);
                 free = middle + half + 4.0;
             }
             x
@@ -153,7 +139,7 @@ impl<'a> Frame<'a> {
         self.picture.push(class, Shape::Text { x, y, anchor, text: text.into() });
     }
 
-    /// Adds something in a broker's colour, if it has one.
+    /// Adds something that may belong to a broker.
     pub fn of_broker(
         &mut self,
         class: Class,
@@ -164,15 +150,10 @@ impl<'a> Frame<'a> {
         self.picture.items.push(Item { class, broker: broker.into(), shape, note });
     }
 
-    /// Lines across a panel at the values that its scale has room for.
-    pub fn value_axis(&mut self, index: usize, scale: ValueScale, pixels: f64) {
-        let panel = &mut self.picture.panels[index];
-        panel.scale = Some(scale);
-        let rect = panel.rect;
-        for (value, label) in scale.ticks(pixels) {
-            let y = scale.y_of(value);
-            self.picture.push(Class::Grid, Shape::Line(vec![(rect.x, y), (rect.right(), y)]));
-            self.text(Class::TickLabel, rect.x - 8.0, y + 4.0, Anchor::End, label);
+    /// Sets the scale of the last panel.
+    pub fn set_scale(&mut self, scale: ValueScale) {
+        if let Some(panel) = self.picture.panels.last_mut() {
+            panel.scale = Some(scale);
         }
     }
 
@@ -198,18 +179,5 @@ impl<'a> Frame<'a> {
     /// A state with the time that it lasted: `leader (5 s – 13.5 s)`.
     pub fn during(&self, what: impl ToString, from: Time, to: Time) -> String {
         self.words.during(&what.to_string(), &self.time_text(from), &self.time_text(to))
-    }
-
-    /// A panel's heading, with a quieter remark after it. Returns where they end.
-    pub fn heading(&mut self, rect: Rect, text: &str, remark: &str) -> f64 {
-        let (mut x, y) = (MARGIN, rect.y - 6.0);
-        self.text(Class::Heading, x, y, Anchor::Start, text);
-        x += text_width(text, Class::Heading.text_size(), true) + 10.0;
-        let width = text_width(remark, 11.0, false);
-        if !remark.is_empty() && x + width <= self.picture.width - MARGIN {
-            self.text(Class::Caption, x, y, Anchor::Start, remark);
-            x += width + 10.0;
-        }
-        x
     }
 }

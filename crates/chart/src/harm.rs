@@ -205,7 +205,7 @@ fn onsets(harm: &Harm, run: &Run, ledger: &Ledger) -> Vec<Time> {
 fn onset_of_state(kind: Kind, part: &Part, run: &Run) -> Option<Time> {
     let (of, id) = (usize::from(part.of), part.partition?);
     if kind == Kind::Missed {
-        return run.missed_offsets(of as _, id).first().map(|it| it.0);
+        return run.missed_offsets(of, id).first().map(|it| it.0);
     }
     let own = run.history().groups.get(of)?.partition(id)?;
     let falls = |series: &highwater_sim::Series| {
@@ -254,6 +254,14 @@ pub(crate) fn name(kind: Kind, figure: &str, words: &ChartTexts) -> String {
         Kind::ReadAndGone | Kind::ProcessedAndGone => words.mark_gone(figure),
         Kind::Unfinished => words.mark_unfinished.to_owned(),
     }
+}
+
+/// Whether a harm's parts belong to consumer groups.
+pub(crate) fn is_of_group(kind: Kind) -> bool {
+    use Kind::*;
+    kind.is_of_output()
+        || matches!(kind, Skipped | Repeated | Loop | Behind | Idle | NeverRead | MemberFailed)
+        || matches!(kind, OffsetWentBack | OffsetBeyondEnd | CommitsStuck | ProcessedAndGone)
 }
 
 pub(crate) fn tone(kind: Kind) -> Tone {

@@ -1,6 +1,5 @@
 //! What is at a point of a picture.
 
-use crate::look::text::text_width;
 use crate::scene::{Item, Picture, Rect, Shape};
 
 /// The square of the distance from a point to a line through `points`; a single one is a dot.
@@ -38,11 +37,9 @@ impl Picture {
             Shape::Line(points) => near(points),
             Shape::Area(outline) => encloses(outline, x, y),
             Shape::Glyph(_, glyph_x, glyph_y) => near(&[(*glyph_x, *glyph_y)]),
-            Shape::Text { x: left, y: foot, text, .. } => {
-                let size = item.class.text_size();
-                let width = text_width(text, size, item.class.is_bold());
-                (*left..left + width).contains(&x) && (foot - size..foot + 2.0).contains(&y)
-            }
+            Shape::Text { .. } => item
+                .text_box()
+                .is_some_and(|it| it.contains(&Rect { x, y, width: 0.0, height: 0.0 })),
         };
         let noted = self.items.iter().rev().filter(|item| item.note.is_some());
         noted.into_iter().find(|item| hit(item)).and_then(|item| item.note.as_deref())

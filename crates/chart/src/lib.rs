@@ -23,16 +23,13 @@
 
 mod account;
 mod animation;
+mod charts;
 mod columns;
 mod comparison;
 mod cover;
-mod description;
 mod frame;
-mod ghost;
-mod guides;
 mod harm;
 mod hit;
-mod layout;
 mod legend;
 mod look;
 mod messages;
@@ -40,29 +37,30 @@ mod names;
 mod observed;
 mod options;
 pub mod palette;
-mod panel;
 mod picture;
-mod place;
 mod program;
 mod pyramid;
 mod readout;
 mod scale;
 mod scene;
+mod signs;
 mod slide;
 pub mod svg;
 mod topics;
-mod uncommitted;
 mod words;
-mod zoom;
 
 pub use account::Account;
 pub use animation::animation;
+pub use charts::overlay::OverviewRow;
+#[doc(hidden)]
+pub use charts::{Extras, Ghost};
+#[doc(hidden)]
+pub use charts::{
+    overlay::{FaultName, Overlay},
+    zoom::Zoom,
+};
 pub use comparison::SchemeRow;
 pub use cover::{Cover, Severity, Sheet};
-#[doc(hidden)]
-pub use ghost::Ghost;
-#[doc(hidden)]
-pub use layout::Extras;
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend, legend_of};
 pub use look::text::text_width;
 pub use messages::{Mark, Selection, SpaceTime};
@@ -70,8 +68,6 @@ pub use observed::Observed;
 #[doc(hidden)]
 pub use observed::time_of_day;
 pub use options::{Options, PanelKind};
-pub use panel::actions::{ActionSign, action_signs, is_recovery};
-pub use panel::overview::OverviewRow;
 #[doc(hidden)]
 pub use picture::parts::Parts;
 #[doc(hidden)]
@@ -83,13 +79,12 @@ pub use pyramid::Cache;
 pub use readout::{GroupReadout, ProducerReadout, Readout, ReplicaReadout, readout};
 pub use scale::{TimeAxis, ValueScale};
 pub use scene::{Anchor, Class, Glyph, Item, Panel, Picture, Rect, Shape};
+pub use signs::{ActionSign, action_signs, is_recovery};
 pub use slide::slide;
 #[doc(hidden)]
 pub use slide::slide_with;
 pub use svg::Theme;
 pub use topics::first_partition;
 pub use words::band_name;
-#[doc(hidden)]
-pub use zoom::Zoom;
 
 pub use highwater_words::Lang;

@@ -19,6 +19,11 @@ pub(crate) const CONTROL: f64 = 32.0;
 
 /// A broker in the charts.
 pub(crate) const LANE: f64 = 22.0;
+pub(crate) const LANE_TIGHT: f64 = 18.0;
+/// Above the title of a chart that follows another.
+pub(crate) const CHART_GAP: f64 = 12.0;
+/// The least thickness of a loss in the charts.
+pub(crate) const LOSS: f64 = 6.0;
 
 /// A colour, by the state that it means. It always comes with a word or a shape.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,6 +5,7 @@ mod arrow;
 mod caption;
 mod drawing;
 mod node_action;
+mod occupied;
 mod subject;
 
 use crate::frame::Frame;

@@ -200,7 +200,7 @@ impl<'a> Names<'a> {
         self.schedule.program().map_or("?", |program| &program.name)
     }
 
-    fn endpoint(&self, end: Endpoint) -> String {
+    pub fn endpoint(&self, end: Endpoint) -> String {
         match end {
             Endpoint::Node(id) if id == self.schedule.controller || id == ACTIVE_CONTROLLER => {
                 self.words.controller.to_string()

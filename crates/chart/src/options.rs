@@ -5,7 +5,8 @@ use highwater_protocol::{PartitionId, Time};
 use highwater_sim::History;
 use highwater_words::Lang;
 
-/// One panel of a picture, from top to bottom in the order of this list.
+/// One panel of a picture, from top to bottom in the order of this list, but `Groups` is above
+/// `Offsets`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum PanelKind {
     Actions,
@@ -19,9 +20,9 @@ pub enum PanelKind {
     Replicas,
     /// Number of in-sync replicas against `min.insync.replicas`.
     Isr,
-    /// Committed records, log ends and consumer positions, and below them what is not committed.
+    /// Committed records, log ends and consumer positions.
     Offsets,
-    /// The coordinator and the member of each consumer group that reads the partition.
+    /// The members and coordinators of the groups that read the partition, and transactions.
     Groups,
     Producers,
     /// Several schemes side by side: a row each. Only in [`Picture::comparing`](crate::Picture).
@@ -46,14 +47,12 @@ impl PanelKind {
     /// about the partition's replicas and offsets are left out if there is no room for them.
     pub fn suited(history: &History) -> Vec<PanelKind> {
         use PanelKind::*;
-        let about_many: &[PanelKind] = match ordinary(history).count() {
-            0 | 1 => &[],
-            2..=16 => &[Overview, Leaders, LeaderCount],
-            // A row for each would push the other charts out of sight.
-            _ => &[Overview, LeaderCount],
-        };
-        let groups: &[PanelKind] = if history.groups.is_empty() { &[] } else { &[Groups] };
-        [&PanelKind::PARTITION[..], about_many, &[Controllers], groups].concat()
+        let mut kinds = vec![Actions, Replicas, Isr, Offsets];
+        kinds.extend(ordinary(history).nth(1).map(|_| Overview));
+        kinds.push(Controllers);
+        let has_clients = !history.groups.is_empty() || !history.transactions.is_empty();
+        kinds.extend(has_clients.then_some(Groups));
+        kinds
     }
 }
 
@@ -69,7 +68,7 @@ pub struct Options {
     pub partition: PartitionId,
     /// First and last instant shown; the whole run if `None`.
     pub window: Option<(Time, Time)>,
-    /// Which panels; [`PanelKind::suited`] if empty. Their order is always that of the type.
+    /// Which panels; [`PanelKind::suited`] if empty. Their order here has no effect.
     pub panels: Vec<PanelKind>,
     pub language: Lang,
     /// Id of the SVG and prefix of the ids in it: a letter, then letters, digits or hyphens;

@@ -1,9 +1,8 @@
 //! What a series does in each of many lengths of time, without looking at every point.
 
-use crate::uncommitted::Uncommitted;
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_sim::pause::{self, pause};
-use highwater_sim::{History, PartitionHistory, Series};
+use highwater_sim::{History, Series};
 use std::collections::BTreeMap;
 
 /// What a series does within one column of pixels.
@@ -242,7 +241,6 @@ pub(crate) enum SeriesKey {
 #[derive(Clone, Debug, Default)]
 pub struct Cache {
     pyramids: BTreeMap<SeriesKey, Pyramid>,
-    uncommitted: BTreeMap<PartitionId, (Uncommitted, Pyramid)>,
 }
 
 impl Cache {
@@ -262,12 +260,6 @@ impl Cache {
             all.push((SeriesKey::GroupOffset(index, partition), &own.committed));
             all.push((SeriesKey::GroupPosition(index, partition), &own.position));
         }
-        let points: usize = all.iter().map(|(_, series)| series.len()).sum();
-        let slices = (4 * points / pause::ITEMS + 1) as u64;
-        for slice in 1..=slices {
-            self.uncommitted(own, Time(history.now.0 / slices * slice));
-            pause().await;
-        }
         for (key, series) in all {
             let pyramid = self.pyramids.entry(key).or_default();
             for end in (0..series.len()).step_by(pause::ITEMS) {
@@ -276,14 +268,6 @@ impl Cache {
             }
             pyramid.update(series);
         }
-    }
-
-    /// How many of a partition's records were not yet committed, up to a time at least.
-    pub(crate) fn uncommitted(&mut self, of: &PartitionHistory, now: Time) -> (&Series, &Pyramid) {
-        let (uncommitted, pyramid) = self.uncommitted.entry(of.partition).or_default();
-        uncommitted.update(of, now);
-        pyramid.update(&uncommitted.series);
-        (&uncommitted.series, pyramid)
     }
 
     pub(crate) fn pyramid(&mut self, key: SeriesKey, series: &Series) -> &Pyramid {

@@ -5,7 +5,7 @@ mod groups;
 pub use groups::GroupReadout;
 pub(crate) use groups::groups_at;
 
-use crate::panel::replicas::{band, first_gain};
+use crate::charts::content::segments::{band, first_gain};
 use crate::scene::Class;
 use highwater_protocol::{LeaderEpoch, NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::{History, PartitionHistory, ReplicaHistory, ReplicaState, Series};

@@ -1,5 +1,6 @@
 //! Axes: from time and values to pixels, and where the ticks go.
 
+use crate::look::SMALL;
 use crate::look::text::text_width;
 use highwater_protocol::{Micros, Time};
 use highwater_words::count as thousands;
@@ -47,7 +48,7 @@ impl TimeAxis {
     /// The same, but wider where the labels need it.
     pub(crate) fn readable_step(&self, pixels: f64) -> u64 {
         let mut step = self.step(pixels);
-        let needs = |step| text_width(&time_label(self.to.0, step, self.to.0), 11.0, false) + 12.0;
+        let needs = |step| text_width(&time_label(self.to.0, step, self.to.0), SMALL, false) + 12.0;
         while step < self.micros_per(needs(step)) {
             step = nice_time_step(step + 1);
         }

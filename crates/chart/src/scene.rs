@@ -1,5 +1,7 @@
 //! A picture as plain data.
 
+use crate::look::text::text_width;
+use crate::look::{LARGE, SMALL};
 use crate::options::PanelKind;
 use crate::scale::{TimeAxis, ValueScale};
 use highwater_protocol::NodeId;
@@ -113,6 +115,20 @@ pub struct Item {
     pub note: Option<String>,
 }
 
+impl Item {
+    /// The room that a text takes.
+    pub(crate) fn text_box(&self) -> Option<Rect> {
+        let Shape::Text { x, y, anchor, text } = &self.shape else { return None };
+        let (width, size) = (self.class.width_of(text), self.class.text_size());
+        let before = match anchor {
+            Anchor::Start => 0.0,
+            Anchor::Middle => width / 2.0,
+            Anchor::End => width,
+        };
+        Some(Rect { x: x - before, y: y - size, width, height: size + 4.0 })
+    }
+}
+
 #[derive(Clone, PartialEq, Debug)]
 pub enum Shape {
     /// A rectangle.
@@ -200,7 +216,8 @@ impl Glyph {
 }
 
 highwater_words::words! {
-    /// What an item means; [`svg`](crate::svg) decides how that looks.
+    /// What an item means; [`svg`](crate::svg) decides how that looks. No picture has some of
+    /// these any more: they stay for programs that name them.
     pub enum Class {
         Ground = "bg",
         Heading = "hd",
@@ -211,7 +228,7 @@ highwater_words::words! {
         /// Line across a panel at a tick.
         Grid = "gr",
         Track = "trk",
-        /// Line through all panels at a fault.
+        /// The tick of a fault.
         FaultLine = "fl",
         ActionLine = "al",
         FaultGlyph = "fg",
@@ -248,7 +265,7 @@ highwater_words::words! {
         Mixed = "b-m",
         OnLeader = "t-on",
         OnBand = "t-b",
-        /// On a band without a pattern.
+        /// On a pale band.
         OnTint = "t-i",
         IsrLine = "isr",
         IsrArea = "isra",
@@ -260,7 +277,7 @@ highwater_words::words! {
         BelowMinLabel = "lowt",
         /// The plotting area of the ISR.
         IsrPlot = "pl-i",
-        /// The plotting area of the offsets, with the strip below them.
+        /// The plotting area of the offsets.
         OffsetsPlot = "pl-o",
         /// Records below the high watermark.
         Committed = "com",
@@ -297,7 +314,7 @@ highwater_words::words! {
         Stem = "stem",
         /// From a line's end to its label.
         Connector = "con",
-        /// Name at a line's end, in the broker's colour if it has one.
+        /// Name at a line's end.
         EndName = "en",
         EndNameStrong = "ens",
         EndValue = "ev",
@@ -320,7 +337,7 @@ highwater_words::words! {
         OnNone = "t-hn",
         /// A row of the overview; its note is the row's name.
         OverviewRow = "o-r",
-        /// Around the row of the partition that is shown.
+        /// Beside the row of the partition that is shown.
         ChosenRow = "o-c",
         NoLeader = "o-n",
         OnNoLeader = "t-x",
@@ -328,7 +345,7 @@ highwater_words::words! {
         ProducerWaits = "o-w",
         IsrReduced = "o-i",
         Healthy = "o-h",
-        /// The disk on which a [`Class::LossCross`] stands, where a row's partitions lost records.
+        /// Where a row's partitions lost records.
         LossDisk = "o-l",
         LossCross = "o-x",
         RackFailure = "o-k",
@@ -339,7 +356,6 @@ highwater_words::words! {
         /// A node's line in a picture of messages.
         Lane = "lane",
         LaneLabel = "lanet",
-        /// A message; in its sender's colour if that is a broker.
         Message = "msg",
         /// One that changes the leader or the ISR, or reports such a change.
         MessageKey = "msgk",
@@ -377,7 +393,7 @@ highwater_words::words! {
         Repeated = "g-rep",
         RepeatedMark = "g-mr",
         RepeatedLabel = "t-gr",
-        /// A group's coordinator, in its broker's colour.
+        /// A group's coordinator.
         Coordinator = "g-co",
         NoCoordinator = "g-none",
         /// The coordinator runs, and its partition can't commit.
@@ -418,49 +434,71 @@ highwater_words::words! {
         MisdecidedMark = "d-mh",
         Reordered = "d-ord",
         ReorderedMark = "d-mo",
-        /// The box in which a small loss is drawn again.
+        /// Which partition or run a title is about.
         #[doc(hidden)]
-        Magnifier = "mag",
+        Subheading = "sub",
+        /// A word of a title in the gutter.
+        #[doc(hidden)]
+        SideTitle = "side",
+        #[doc(hidden)]
+        TimeLabel = "time",
+        /// A member of the ISR whose link to the leader is cut.
+        #[doc(hidden)]
+        CutInSync = "b-ci",
+        /// A leader that has been replaced, and doesn't know.
+        #[doc(hidden)]
+        Deposed = "b-z",
+        /// A member that is down or paused, and still has the partition.
+        #[doc(hidden)]
+        MemberAway = "g-away",
+        /// Records with a harm that has no class of its own.
+        #[doc(hidden)]
+        Harmed = "hrm",
+        /// The same for a reader's harm.
+        #[doc(hidden)]
+        Misread = "g-mis",
+        #[doc(hidden)]
+        HarmMark = "m-h",
+        /// The verdict's harm, in amber.
+        #[doc(hidden)]
+        HarmLabel = "t-mh",
+        /// That the harm of an earlier run is gone.
+        #[doc(hidden)]
+        CureLabel = "t-ok",
     }
 }
 
 impl Class {
     /// Size of its text in CSS pixels.
     pub fn text_size(self) -> f64 {
+        use Class::*;
         match self {
-            Class::RowName | Class::LostLabel => 12.0,
-            Class::OnPreferred | Class::OnOther | Class::OnNone => 9.0,
-            Class::MessageLabel | Class::MessageKeyLabel => 10.0,
-            Class::MessageHeldLabel | Class::MessageLostLabel => 10.0,
-            _ => 11.0,
+            Heading | Subheading | LostLabel | HarmLabel | RepeatedLabel | CureLabel => LARGE,
+            _ => SMALL,
         }
     }
 
     pub fn is_bold(self) -> bool {
         use Class::*;
-        matches!(
-            self,
-            Heading
-                | OnLeader
-                | EndNameStrong
-                | OnPreferred
-                | LostLabel
-                | WarningLabel
-                | OnNoLeader
-                | SkippedLabel
-                | RepeatedLabel
-                | GroupName
-                | FailedLabel
-        )
+        let names = [Heading, SideTitle, FaultLabel, ActionLabel, IsrLabel, BelowMinLabel];
+        let lines = [EndName, EndNameStrong, GroupEndName, CutLabel, MessageKeyLabel];
+        let harms = [LostLabel, HarmLabel, RepeatedLabel, CureLabel];
+        let lesser = [FailedLabel, WarningLabel, GroupName];
+        [&names[..], &lines, &harms, &lesser].iter().any(|all| all.contains(&self))
     }
 
-    /// What it marks, if it is the plate of a mark: `data-mark` in the SVG.
+    pub(crate) fn width_of(self, text: &str) -> f64 {
+        text_width(text, self.text_size(), self.is_bold())
+    }
+
+    /// What it marks, if it is the box of a mark's label: `data-mark` in the SVG.
     pub fn mark(self) -> Option<&'static str> {
         match self {
             Class::LostMark => Some("lost"),
             Class::AtRiskMark => Some("at-risk"),
             Class::CutMark => Some("truncated"),
             Class::FailedMark => Some("refused"),
+            Class::HarmMark => Some("harm"),
             Class::OutageMark => Some("outage"),
             Class::SkippedMark => Some("skipped"),
             Class::RepeatedMark => Some("repeated"),
@@ -469,16 +507,6 @@ impl Class {
             Class::ReorderedMark => Some("reordered"),
             _ => None,
         }
-    }
-
-    /// Whether its rules are those of `svg/delivery.css`.
-    pub(crate) fn is_about_delivery(self) -> bool {
-        self.word().starts_with("d-")
-    }
-
-    /// Whether its rules are those of `svg/groups.css`.
-    pub(crate) fn is_about_groups(self) -> bool {
-        self.word().starts_with("g-") || self.word().starts_with("t-g")
     }
 
     /// Whose plotting area it is: `data-chart` in the SVG.

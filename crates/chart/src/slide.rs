@@ -1,8 +1,8 @@
 //! The cluster above its charts, as a slide of 16:9.
 
+use crate::Extras;
 use crate::account::Account;
 use crate::cover::{Cover, HEIGHT, MARGIN, Sheet, WIDTH};
-use crate::layout::Extras;
 use crate::options::Options;
 use crate::picture::{Flow, Motion};
 use crate::pyramid::Cache;

@@ -5,9 +5,10 @@ pub(crate) mod cluster;
 mod heading;
 mod style;
 
-use crate::palette;
-use crate::scene::{Anchor, Class, Item, Picture, Shape};
+use crate::look::SMALL;
+use crate::scene::{Anchor, Item, Picture, Shape};
 use attributes::Attributes;
+use highwater_words::Lang;
 use std::fmt::Write;
 
 #[doc(hidden)]
@@ -37,17 +38,23 @@ pub fn render_under(heading: &Heading, picture: &Picture, theme: Theme) -> Strin
 
 fn document(picture: &Picture, theme: Theme, heading: Option<&Heading>) -> String {
     let mut out = String::with_capacity(64 * 1024);
-    let above = heading.map_or(0.0, |_| heading::HEIGHT);
+    let above = heading.map_or(0.0, |it| it.height(picture.width));
     let (width, height) = (Num(picture.width), Num(picture.height + above));
     let id = &id_of(picture);
-    let needs = style::Needs::of(&picture.items);
-    let plain = style::rules(id, Theme::Light, &needs);
+    let [x0, x1, top, bottom] =
+        [picture.axis.x0, picture.axis.x1, picture.plot().y, picture.axis_y()].map(Num);
+    let chinese = match picture.language {
+        Lang::ZhHant => "'PingFang TC','Microsoft JhengHei','Noto Sans CJK TC'",
+        _ => "'PingFang SC','Microsoft YaHei','Noto Sans CJK SC'",
+    };
+    let plain = style::rules(Theme::Light, &picture.items);
     let mut attributes = Attributes::new(&plain);
     let _ = writeln!(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"{id}\" class=\"hwc\" width=\"{width}\" \
-         height=\"{height}\" viewBox=\"0 0 {width} {height}\" fill=\"none\" font-size=\"11\" \
-         font-family=\"system-ui,sans-serif\" role=\"img\" lang=\"{}\" \
+         height=\"{height}\" viewBox=\"0 0 {width} {height}\" fill=\"none\" font-size=\"12\" \
+         font-family=\"Arial,'Liberation Sans',Arimo,Helvetica,{chinese},sans-serif\" \
+         data-axis=\"{x0} {x1} {top} {bottom}\" role=\"img\" lang=\"{}\" \
          aria-labelledby=\"{id}-t {id}-d\">",
         picture.language.tag()
     );
@@ -57,8 +64,7 @@ fn document(picture: &Picture, theme: Theme, heading: Option<&Heading>) -> Strin
         Escaped(heading.map_or(&picture.title, |heading| &heading.title))
     );
     let _ = writeln!(out, "<desc id=\"{id}-d\">{}</desc>", Escaped(&picture.description));
-    out.push_str(&style::stylesheet(id, theme, &needs));
-    style::patterns(&mut out, id, &picture.items, &mut attributes);
+    out.push_str(&style::stylesheet(id, theme, &picture.items));
     if let Some(heading) = heading {
         heading.open(&mut out, picture, &mut attributes);
     }
@@ -73,14 +79,9 @@ fn document(picture: &Picture, theme: Theme, heading: Option<&Heading>) -> Strin
 /// it belongs into one element with this `id`; its own texts need a font of their own.
 pub fn parts(id: &str, parts: &[Vec<Item>], (width, height): (f64, f64)) -> (String, Vec<String>) {
     let items: Vec<Item> = parts.iter().flatten().cloned().collect();
-    let needs = style::Needs::of(&items);
-    let plain = style::rules(id, Theme::Light, &needs);
+    let plain = style::rules(Theme::Light, &items);
     let mut attributes = Attributes::new(&plain);
-    let mut shared = style::stylesheet(id, Theme::Auto, &needs);
-    // Not `display: none`: browsers then forget the patterns.
-    shared.push_str("<svg width=\"0\" height=\"0\" aria-hidden=\"true\">");
-    style::patterns(&mut shared, id, &items, &mut attributes);
-    shared.push_str("</svg>");
+    let shared = style::stylesheet(id, Theme::Auto, &items);
     let (width, height) = (Num(width), Num(height));
     let mut part = |items: &Vec<Item>| {
         let mut out = format!(
@@ -121,7 +122,7 @@ fn write_item(out: &mut String, item: &Item, attributes: &mut Attributes) {
         let _ = write!(out, " data-chart=\"{chart}\"");
     }
     if let Some(mark) = item.class.mark() {
-        let _ = write!(out, " data-mark=\"{mark}\" rx=\"4\"");
+        let _ = write!(out, " data-mark=\"{mark}\"");
     }
     match &item.shape {
         Shape::Rect(rect) => {
@@ -144,6 +145,12 @@ fn write_item(out: &mut String, item: &Item, attributes: &mut Attributes) {
                 Anchor::Middle => " text-anchor=\"middle\"",
                 Anchor::End => " text-anchor=\"end\"",
             };
+            if item.class.text_size() != SMALL {
+                let _ = write!(out, " font-size=\"{}\"", Num(item.class.text_size()));
+            }
+            if item.class.is_bold() {
+                out.push_str(" font-weight=\"600\"");
+            }
             let (x, y, text) = (Num(*x), Num(*y), Escaped(text));
             let _ = write!(out, " x=\"{x}\" y=\"{y}\"{anchor}>{text}");
         }
@@ -174,15 +181,8 @@ fn write_path(out: &mut String, points: &[(f64, f64)]) {
     }
 }
 
-/// The classes of an item: what it means, and whose colour it takes.
-fn classes(Item { class, broker, shape, .. }: &Item) -> String {
+fn classes(Item { class, shape, .. }: &Item) -> String {
     let mut classes = class.word().to_string();
-    if let Some(broker) = broker {
-        let _ = write!(classes, " r{}", palette::slot(*broker));
-        if matches!(class, Class::LogEnd | Class::LeaderCount) {
-            let _ = write!(classes, " d{}", palette::dash(*broker));
-        }
-    }
     if let Shape::Glyph(glyph, ..) = shape
         && glyph.is_open()
     {

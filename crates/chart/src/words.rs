@@ -8,9 +8,11 @@ use std::fmt::Display;
 pub(crate) type Band = (Class, fn(&ChartTexts) -> &'static str, fn(&LegendTexts) -> &'static str);
 
 /// Every band but `Class::Mixed`, whose name includes a number.
-pub(crate) const BANDS: [Band; 16] = [
+pub(crate) const BANDS: [Band; 18] = [
     (Class::Leader, |t| t.leader, |t| t.leader),
     (Class::InSync, |t| t.in_sync, |t| t.in_sync),
+    (Class::CutInSync, |t| t.cut_in_sync, |t| t.cut_in_sync),
+    (Class::Deposed, |t| t.lane_deposed, |t| t.lane_deposed),
     (Class::CatchingUp, |t| t.catching_up, |t| t.catching_up),
     (Class::OutOfSync, |t| t.out_of_sync, |t| t.out_of_sync),
     (Class::DownLeader, |t| t.down_leader, |t| t.down_leader),

@@ -3410,6 +3410,7 @@ chart-line-start = log start
 # $broker, $offset
 chart-stays-at = { $broker } stays at { $offset }
 chart-nothing-commits = nothing commits
+chart-not-preferred = { $broker }, not preferred
 chart-offsets = Offsets
 chart-producers = Producers, records/s
 chart-producers-more = { $count } more not shown
@@ -3651,6 +3652,7 @@ legend-lane-deposed = doesn't know yet that it is no longer the leader
 legend-member-away = a member that is down or paused, and still has the partition
 legend-open-transaction = an open transaction
 legend-harmed = records with another harm, which their label names
+legend-takes-writes = writes succeed; where nobody writes, every replica is in sync
 legend-mixed = more than there is room to draw
 legend-actions-heading = Faults and other actions
 legend-crash = a broker or client crashes or loses power

@@ -1,8 +1,9 @@
-//! What consumer groups skipped and repeated in each partition, and when their coordinators failed.
+//! What consumer groups skipped and repeated in each partition.
 
 use super::{PartitionAccount, Records, join};
 use highwater_protocol::{Micros, PartitionId, order};
 use highwater_sim::history::GroupPartition;
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{GroupLedger, Interval, Offsets, Repeat, total};
 use highwater_sim::{History, Ledger, Series};
 use std::cmp::Reverse;
@@ -23,16 +24,16 @@ pub(crate) struct GroupAccount {
     idle: Micros,
 }
 
-/// What was wrong with a partition of `__consumer_offsets`.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct CoordinatorTrouble {
-    /// There was no leader, or its process didn't serve.
-    pub absent: Vec<Interval>,
-    /// No commit could succeed. It includes `absent`.
-    pub stalled: Vec<Interval>,
-}
-
 impl GroupAccount {
+    pub fn by_kind(&self) -> [(Kind, &[Records]); 4] {
+        [
+            (Kind::Skipped, &self.skipped),
+            (Kind::Unwritten, &self.unwritten),
+            (Kind::Repeated, &self.repeated),
+            (Kind::ProcessedOutOfOrder, &self.reordered),
+        ]
+    }
+
     /// How many records it skipped, and how many it repeated.
     pub fn counts(&self) -> [u64; 2] {
         [&self.skipped, &self.repeated].map(|all| all.iter().map(|records| records.count).sum())
@@ -99,12 +100,6 @@ pub(super) fn enter(history: &History, ledger: &Ledger, partitions: &mut [Partit
             join(&mut account.skipped);
             join(&mut account.repeated);
             partition.groups.push(account);
-        }
-        let mut all = ledger.partitions.iter();
-        if let Some(of) = all.find(|of| Some(of.partition) == recorded.offsets_partition) {
-            let (absent, stalled) = (of.no_working_leader.clone(), of.stuck.clone());
-            partitions[usize::from(of.partition.0)].coordinator =
-                CoordinatorTrouble { absent, stalled };
         }
     }
     for partition in partitions {

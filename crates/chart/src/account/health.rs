@@ -2,6 +2,7 @@
 //! alike.
 
 use super::{PartitionAccount, Records};
+use crate::harm::Point;
 use crate::observed::Observed;
 use crate::topics::is_ordinary;
 use highwater_protocol::{Micros, PartitionId, Time, order};
@@ -9,16 +10,16 @@ use highwater_sim::ledger::harms::{self, Rank};
 use highwater_sim::ledger::health::Course;
 pub(crate) use highwater_sim::ledger::health::Health;
 use highwater_sim::ledger::{Availability, Interval, merged, total};
-use highwater_sim::{History, Ledger, PartitionHistory, Run, Series};
+use highwater_sim::{History, Ledger, PartitionHistory, Run};
 use std::cmp::Reverse;
 
 /// A kind of harm, and how much of it there is.
 type Amount = (Reverse<Rank>, u64);
 
 /// Most rows of an overview, that of the rest included.
-pub(crate) const ROWS_MAX: usize = 8;
+pub(crate) const ROWS_MAX: usize = 6;
 /// Histories are alike if they differ for no more than this part of the run.
-const ALIKE_ONE_IN: u64 = 50;
+const ALIKE_ONE_IN: u64 = 30;
 
 /// One partition or several, and the worst that happened to any of them at each instant.
 #[derive(Clone, Debug)]
@@ -31,8 +32,9 @@ pub(crate) struct Group {
     pub at_risk: u64,
     /// How many records consumer groups skipped, and how many they repeated.
     pub misread: [u64; 2],
-    /// How many records a real program lost in the first member.
-    lost_of_program: u64,
+    is_written: bool,
+    /// The first member's share in the verdict's harm.
+    share: u64,
     /// The amount of each kind of harm to the first member, the worst kind first.
     harms: Vec<Amount>,
 }
@@ -41,41 +43,13 @@ pub(crate) struct Group {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Groups {
     /// The worst groups, the worst first. With each, itself and everything after it.
-    ranked: Vec<(Group, Rest)>,
-    /// Those that any partition had, the worst first.
-    pub healths: Vec<Health>,
+    ranked: Vec<(Group, Group)>,
 }
 
-/// Partitions that are not alike, and share a row.
-#[derive(Clone, Debug)]
-pub(crate) struct Rest {
-    pub all: Group,
-    /// For each health, how many of them were that bad or worse.
-    pub counts: [Series; 5],
-}
-
-impl Rest {
-    fn new(each: &[&Group]) -> Rest {
-        let counts = Health::ALL.map(|health| {
-            let intervals = each.iter().flat_map(|one| one.course.or_worse(health));
-            let mut steps: Vec<_> =
-                intervals.flat_map(|(from, to)| [(*from, 1), (*to, -1)]).collect();
-            order::sort(&mut steps);
-            let mut count = 0;
-            let counted = steps.into_iter().map(|(time, step)| {
-                count += step;
-                (time, count)
-            });
-            counted.collect()
-        });
-        Rest { all: Group::of_all(each), counts }
-    }
-}
-
-/// Whether both had the same kinds of trouble, at about the same times.
-fn are_alike(one: &Course, other: &Course, tolerance: Micros) -> bool {
-    Health::ALL.into_iter().all(|health| {
-        let (own, other) = (one.or_worse(health), other.or_worse(health));
+/// Whether both had these kinds of trouble at about the same times.
+fn are_alike(one: &Course, other: &Course, healths: &[Health], tolerance: Micros) -> bool {
+    healths.iter().all(|health| {
+        let (own, other) = (one.or_worse(*health), other.or_worse(*health));
         let apart = || 2 * total(&merged([own, other].concat())).0 - total(own).0 - total(other).0;
         own == other || own.is_empty() == other.is_empty() && apart() <= tolerance.0
     })
@@ -90,7 +64,8 @@ impl Group {
             losses: own.lost.iter().map(|records| (records.until, records.count)).collect(),
             at_risk: own.at_risk.iter().map(count).sum(),
             misread: [0, 1].map(|i| own.groups.iter().map(|group| group.counts()[i]).sum()),
-            lost_of_program: own.lost_of_program,
+            is_written: own.is_written,
+            share: 0,
             harms: Vec::new(),
         }
     }
@@ -105,7 +80,8 @@ impl Group {
             losses,
             at_risk: groups.iter().map(|it| it.at_risk).sum(),
             misread: [0, 1].map(|i| groups.iter().map(|it| it.misread[i]).sum()),
-            lost_of_program: groups.first().map_or(0, |it| it.lost_of_program),
+            is_written: groups.iter().any(|it| it.is_written),
+            share: groups.first().map_or(0, |it| it.share),
             harms: groups.first().map(|it| it.harms.clone()).unwrap_or_default(),
         }
     }
@@ -118,20 +94,32 @@ impl Group {
     fn harm(&self) -> (u64, &[Amount], [u64; 3]) {
         let time = |health| total(self.course.or_worse(health)).0;
         let times = [Health::ProducerWaits, Health::NoLeader, Health::IsrReduced].map(time);
-        (self.lost_of_program, &self.harms, times)
+        (self.share, &self.harms, times)
     }
 
     fn is_like(&self, other: &Group, tolerance: Micros) -> bool {
         let fates = |group: &Group| {
             (group.losses.is_empty(), group.at_risk == 0, group.misread.map(|count| count == 0))
         };
-        fates(self) == fates(other) && are_alike(&self.course, &other.course, tolerance)
+        // Where producers write, a lane shows what they saw.
+        let healths: &[Health] =
+            if self.is_written { &[Health::ProducerWaits, Health::Well] } else { &Health::ALL };
+        fates(self) == fates(other) && are_alike(&self.course, &other.course, healths, tolerance)
     }
 }
 
 impl Groups {
-    pub fn new(run: &Run, ledger: &Ledger, accounts: &[PartitionAccount]) -> Groups {
+    pub fn new(
+        run: &Run,
+        ledger: &Ledger,
+        accounts: &[PartitionAccount],
+        point: Option<&Point>,
+    ) -> Groups {
         let history = run.history();
+        let mut shares = vec![0; history.partitions.len()];
+        for part in point.iter().flat_map(|it| &it.harm.parts) {
+            part.partition.iter().for_each(|id| shares[usize::from(id.0)] += part.amount);
+        }
         let mut amounts = vec![Vec::new(); history.partitions.len()];
         for (rank, harm) in harms::ranked(run, ledger, harms::of(run, ledger)) {
             for (id, amount) in harm.parts.iter().filter_map(|it| Some((it.partition?, it.amount)))
@@ -147,6 +135,7 @@ impl Groups {
             let index = usize::from(of.partition.0);
             let partition = Some(&history.partitions[index]).filter(|it| is_ordinary(history, it));
             Some(Group {
+                share: shares[index],
                 harms: std::mem::take(&mut amounts[index]),
                 ..Group::of_one(partition?, of, &accounts[index])
             })
@@ -171,18 +160,12 @@ impl Groups {
         let mut rest: Vec<&Group> = harms.into_iter().map(|(_, one)| one).collect();
         let (mut ranked, tolerance) = (Vec::new(), Micros(length.0 / ALIKE_ONE_IN));
         while let Some(worst) = rest.first().copied().filter(|_| ranked.len() < ROWS_MAX) {
-            let all = Rest::new(&rest);
+            let all = Group::of_all(&rest);
             let alike: Vec<&Group>;
             (alike, rest) = rest.into_iter().partition(|one| one.is_like(worst, tolerance));
             ranked.push((Group::of_all(&alike), all));
         }
-        let mut healths = Health::ALL.to_vec();
-        healths.retain(|health| each.iter().any(|one| !one.course.intervals(*health).is_empty()));
-        Groups { ranked, healths }
-    }
-
-    pub fn len(&self) -> usize {
-        self.ranked.len()
+        Groups { ranked }
     }
 
     pub fn worst(&self) -> Option<PartitionId> {
@@ -190,16 +173,12 @@ impl Groups {
         (group.harm() != Default::default()).then(|| group.members[0])
     }
 
-    pub fn has_losses(&self) -> bool {
-        self.ranked.first().is_some_and(|(worst, _)| !worst.losses.is_empty())
-    }
-
-    /// At most `count` rows, with every partition in one of them.
-    pub fn rows(&self, count: usize) -> Vec<(&Group, Option<&Rest>)> {
+    /// At most `count` rows, with every partition in one of them. The last may be of unlike ones.
+    pub fn rows(&self, count: usize) -> Vec<(&Group, bool)> {
         let shown = &self.ranked[..count.min(self.ranked.len())];
         let rows = shown.iter().enumerate().map(|(i, (group, rest))| {
-            let is_rest = i + 1 == shown.len() && rest.all.members.len() > group.members.len();
-            if is_rest { (&rest.all, Some(rest)) } else { (group, None) }
+            let is_rest = i + 1 == shown.len() && rest.members.len() > group.members.len();
+            (if is_rest { rest } else { group }, is_rest)
         });
         rows.collect()
     }

@@ -1,12 +1,12 @@
 //! Messages as arrows: what says the same between the same two at nearly the same time is one.
 
 use super::caption::{Importance, captions};
-use super::drawing::{LABEL, colour, name_of};
+use super::drawing::{LABEL, broker_of, name_of};
+use super::occupied::Occupied;
 use super::subject::Subject;
 use super::{Mark, Traffic};
 use crate::frame::Frame;
 use crate::look::text::text_width;
-use crate::place::Occupied;
 use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
 use crate::words::listed;
 use highwater_protocol::{FactId, NodeId, PartitionId, Time};
@@ -139,7 +139,7 @@ impl Arrow {
             Importance::Data => (Class::Message, Some(Class::MessageHead)),
             Importance::Routine => (Class::MessageFaint, None),
         };
-        let broker = colour(traffic, self.from).filter(|_| class != Class::MessageFaint);
+        let broker = broker_of(traffic, self.from).filter(|_| class != Class::MessageFaint);
         let [.., before, last] = points[..] else { return None };
         let line = Shape::Line(points.clone());
         // What is faint is many: a sentence for each would be most of the picture.
@@ -211,13 +211,13 @@ impl Arrow {
         for share in [0.5, 0.35, 0.65, 0.22, 0.78] {
             let Some((x, y)) = along(&points, share) else { return };
             for x in [x + 3.0, x - 3.0 - width] {
-                places.push(Rect { x, y: y - 6.0, width, height: LABEL });
+                places.push(Rect { x, y: y - 7.0, width, height: LABEL });
             }
         }
         places.retain(|rect| axis.x0 <= rect.x && rect.right() <= axis.x1 + 8.0);
         let Some(Rect { x, y, .. }) = occupied.place(&places) else { return };
-        let text = Shape::Text { x: x + 1.0, y: y + 9.5, anchor: Anchor::Start, text };
-        let broker = colour(traffic, self.from).filter(|_| !self.in_trouble());
+        let text = Shape::Text { x: x + 1.0, y: y + 11.0, anchor: Anchor::Start, text };
+        let broker = broker_of(traffic, self.from).filter(|_| !self.in_trouble());
         frame.of_broker(class, broker, text, None);
     }
 }

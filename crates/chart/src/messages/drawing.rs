@@ -3,13 +3,15 @@
 use super::arrow::{self, Arrow};
 use super::caption::Importance;
 use super::node_action::{self, NodeAction};
+use super::occupied::Occupied;
 use super::subject::Subject;
 use super::{Mark, SpaceTime, Traffic};
+use crate::charts::content::segments;
+use crate::charts::draw::faults;
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
+use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::options::PanelKind;
-use crate::panel::{actions, replicas};
-use crate::place::Occupied;
 use crate::scene::{Anchor, Class, Glyph, Panel, Rect, Shape};
 use crate::words::says;
 use highwater_protocol::{FactId, NodeId, order};
@@ -21,10 +23,10 @@ const PITCH: f64 = 64.0;
 const PITCH_COMPACT: f64 = 54.0;
 /// Height of a node's line; of several partitions each has one.
 const LANE: f64 = 6.0;
-const LANE_PITCH: f64 = 12.0;
+const LANE_PITCH: f64 = 14.0;
 /// With more partitions than this, the states of replicas are not drawn.
 const LANES_MAX: usize = 6;
-pub(super) const LABEL: f64 = 12.0;
+pub(super) const LABEL: f64 = 14.0;
 
 /// A node's line.
 #[derive(Clone, Copy, Debug)]
@@ -86,10 +88,10 @@ impl<'a> Drawing<'a> {
         let pitch = if frame.compact { PITCH_COMPACT } else { PITCH };
         let pitch = pitch + 2.0 * edge - LANE;
         let names: Vec<String> = nodes.iter().map(|(_, who)| name(frame, *who)).collect();
-        let widths = names.iter().map(|name| text_width(name, 12.0, false));
+        let widths = names.iter().map(|name| text_width(name, SMALL, false));
         frame.picture.axis.x0 = MARGIN + widths.fold(0.0, f64::max) + 8.0 + tags;
         frame.picture.axis.x1 = frame.picture.width - MARGIN;
-        let marks = actions::heights(frame).1;
+        let marks = faults::HEIGHT;
         let top = MARGIN + LABEL + 4.0 + marks + 8.0;
         let lane = |(i, (node, who)): (usize, &(NodeId, Node))| Lane {
             node: *node,
@@ -105,7 +107,8 @@ impl<'a> Drawing<'a> {
         for (lane, name) in self.lanes.clone().into_iter().zip(names) {
             self.draw_lane(lane, name);
         }
-        actions::draw_with_lines(&mut self.frame, 0);
+        let (row, width) = (self.frame.picture.panels[0].rect, self.frame.picture.width);
+        faults::draw_until(&mut self.frame, row, width);
         self.draw_arrows(&arrows);
         self.draw_dots(dots);
         self.label(&arrows, dots);
@@ -119,7 +122,7 @@ impl<'a> Drawing<'a> {
 
     /// Room for the partitions' names beside a broker's lines.
     fn tags_width(&self) -> f64 {
-        let widths = self.subject.each().map(|(_, tag)| text_width(tag, 11.0, false) + 8.0);
+        let widths = self.subject.each().map(|(_, tag)| text_width(tag, SMALL, false) + 8.0);
         if self.lanes_a_broker() > 1 { widths.fold(0.0, f64::max) } else { 0.0 }
     }
 
@@ -170,14 +173,15 @@ impl<'a> Drawing<'a> {
         let panel = |(kind, rect)| Panel { kind, rect, scale: None, rows: Vec::new() };
         frame.picture.panels = kinds.map(panel).to_vec();
         frame.time_axis(bottom);
-        let heading = Rect { y: MARGIN + LABEL + 4.0, ..edges(0.0, 0.0) };
         let titles = self.subject.titles().map(|title| frame.words.messages(&title));
         let fits = |title: &&String| {
             let text_size = Class::Heading.text_size();
             text_width(title, text_size, true) <= width - 2.0 * MARGIN
         };
         let title = titles.iter().find(fits).unwrap_or(&titles[2]).clone();
-        frame.heading(heading, &title, frame.words.messages_note);
+        if fits(&&title) {
+            frame.text(Class::Heading, MARGIN, MARGIN + 12.0, Anchor::Start, &title);
+        }
         frame.picture.title = title;
     }
 
@@ -228,7 +232,10 @@ impl<'a> Drawing<'a> {
         frame.of_broker(Class::RowName, broker, text, None);
         for (i, tag) in tags.into_iter().enumerate().take(lanes) {
             let line = Rect { y: whole.y + LANE_PITCH * i as f64, height: LANE, ..whole };
-            self.frame.picture.push(Class::Track, Shape::Rect(line));
+            self.frame.picture.push(
+                Class::Lane,
+                Shape::Rect(Rect { y: line.y - 1.0, height: LANE + 2.0, ..line }),
+            );
             if lanes > 1 {
                 let (x, y) = (axis.x0 - 6.0, line.y + LANE / 2.0 + 4.0);
                 self.frame.text(Class::LaneLabel, x, y, Anchor::End, tag);
@@ -245,15 +252,15 @@ impl<'a> Drawing<'a> {
         let frame = &mut self.frame;
         let axis = frame.picture.axis;
         let replica = partition.replica(broker);
-        let segments = replica.map(|replica| replicas::segments(frame, partition, replica));
+        let segments = replica.map(|replica| segments::segments(frame, partition, replica));
         for segment in segments.unwrap_or_default() {
             let (from, to) = (axis.x_clamped(segment.from), axis.x_clamped(segment.to));
             let band = Rect::from_edges(from, line.y, to.max(from + 1.0), line.bottom());
-            let said = replicas::texts(frame, segment).swap_remove(0);
+            let said = segments::texts(frame, segment).swap_remove(0);
             let state = self.subject.tagged(partition.partition, said.clone());
             let note = says(frame.words, frame.words.broker(&broker.to_string()), state);
             frame.of_broker(segment.class, broker, Shape::Rect(band), Some(note));
-            let width = text_width(&said, 11.0, false);
+            let width = text_width(&said, SMALL, false);
             let label = Rect { x: from + 4.0, y: line.bottom() + 2.0, width, height: LABEL };
             let fits = alone && width + 10.0 <= to - from;
             if fits && self.occupied.place(&[label]).is_some() {
@@ -304,7 +311,7 @@ impl<'a> Drawing<'a> {
 
     fn label(&mut self, arrows: &[Arrow], dots: &[Dot]) {
         for (Rect { x, y, .. }, said) in std::mem::take(&mut self.captions) {
-            self.frame.text(Class::LaneLabel, x, y + 10.0, Anchor::Start, said);
+            self.frame.text(Class::LaneLabel, x, y + 11.0, Anchor::Start, said);
         }
         self.label_arrows(arrows, |arrow| arrow.importance == Importance::Key);
         self.label_dots(dots);
@@ -347,7 +354,7 @@ impl<'a> Drawing<'a> {
         };
         let axis = self.frame.picture.axis;
         let x = axis.x_of(dot.fact.time);
-        let width = text_width(&text, 11.0, false);
+        let width = text_width(&text, SMALL, false);
         let at = |x: f64, y: f64| Rect { x, y, width, height: LABEL };
         let (above, below) = (y - edge - LABEL - 2.0, y + edge + 2.0);
         let mut places = Vec::new();
@@ -356,23 +363,29 @@ impl<'a> Drawing<'a> {
         }
         places.retain(|rect| axis.x0 <= rect.x && rect.right() <= axis.x1 + MARGIN - 2.0);
         if let Some(Rect { x, y, .. }) = self.occupied.place(&places) {
-            self.frame.text(Class::OnBand, x, y + 10.0, Anchor::Start, text);
+            self.frame.text(Class::OnBand, x, y + 11.0, Anchor::Start, text);
         }
     }
 }
 
 fn name(frame: &Frame, who: Node) -> String {
+    let or_short = |name: &str, short: String| {
+        let fits = Class::RowName.width_of(name) <= frame.picture.width / 4.0;
+        if fits { name.to_owned() } else { short }
+    };
     match who {
         Node::Controller(None) => frame.words.controller.to_string(),
         Node::Controller(Some(id)) => format!("{} {id}", frame.words.controller),
         Node::Broker(broker) => frame.broker_name(broker),
-        Node::Producer(index) => frame.producer_name(usize::from(index)),
-        Node::Consumer(index) => {
-            let room = if frame.compact { 40.0 } else { 96.0 };
-            let name = frame.names.consumer(usize::from(index));
-            crate::look::text::shortened(name, 12.0, false, room)
-        }
-        Node::Program => crate::look::text::shortened(frame.names.program(), 12.0, false, 96.0),
+        Node::Producer(index) => or_short(
+            frame.names.producer(index.into()),
+            frame.words.named_producer(&(index + 1).to_string()),
+        ),
+        Node::Consumer(index) => or_short(
+            frame.names.consumer(index.into()),
+            frame.words.named_consumer(&(index + 1).to_string()),
+        ),
+        Node::Program => frame.names.program().to_owned(),
         Node::Admin => frame.words.admin.to_string(),
     }
 }
@@ -386,8 +399,8 @@ pub(super) fn name_of(frame: &Frame, traffic: Traffic<'_>, node: NodeId) -> Stri
     }
 }
 
-/// Whose colour a node has: a broker's its own, others none.
-pub(super) fn colour(traffic: Traffic<'_>, node: NodeId) -> Option<NodeId> {
+/// The broker that a node is, if any.
+pub(super) fn broker_of(traffic: Traffic<'_>, node: NodeId) -> Option<NodeId> {
     let who = traffic.nodes.iter().find(|(other, _)| *other == node);
     who.and_then(|(_, who)| if let Node::Broker(broker) = who { Some(*broker) } else { None })
 }

@@ -56,17 +56,6 @@ impl<'a> Attributes<'a> {
         let key = format!("{element} {classes}");
         self.known.entry(key).or_insert_with(|| attributes(rules, element, classes))
     }
-
-    /// Adds them to the elements of a pattern, which are paths.
-    pub fn dress(&mut self, content: &str) -> String {
-        let mut parts = content.split("class=\"");
-        let mut out = parts.next().unwrap_or_default().to_string();
-        for part in parts {
-            let (classes, rest) = part.split_once('"').unwrap_or((part, ""));
-            out += &format!("class=\"{classes}\"{}{rest}", self.of("path", classes));
-        }
-        out
-    }
 }
 
 fn attributes(rules: &[Rule], element: &str, classes: &str) -> String {

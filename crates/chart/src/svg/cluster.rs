@@ -3,7 +3,7 @@
 use super::Theme;
 use super::style::properties;
 use crate::options::Options;
-use crate::palette::{SLOTS, colours};
+use crate::palette::colours;
 use crate::picture::sketch::Pen;
 use crate::picture::{Flow, Motion};
 use highwater_protocol::Time;
@@ -18,7 +18,7 @@ pub(crate) fn rules(theme: Theme) -> String {
     let put = |rules: String, (name, colour): &(&str, &str)| {
         rules.replace(&format!("var(--hw-{name})"), colour)
     };
-    colours(&Vec::from_iter(1..=SLOTS), theme == Theme::Dark).iter().fold(rules.to_owned(), put)
+    colours(theme == Theme::Dark).iter().fold(rules.to_owned(), put)
 }
 
 /// Internal: the cluster in the width and language of `options`, as high as it needs to be.
@@ -61,7 +61,7 @@ pub fn figure(panes: &[(String, Flow, Run)], time: Time, options: &Options) -> S
 /// A picture with its styles. `root` is its first tag, and `body` all the rest.
 fn document((root, body): (&str, &str), id: &str, options: &Options, theme: Theme) -> String {
     let declared = match theme {
-        Theme::Auto => properties(id, |dark| colours(&Vec::from_iter(1..=SLOTS), dark)),
+        Theme::Auto => properties(id, colours),
         Theme::Light | Theme::Dark => String::new(),
     };
     format!(

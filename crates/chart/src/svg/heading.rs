@@ -1,10 +1,9 @@
 //! What stands above the charts in a picture that leaves its page.
 
 use super::attributes::Attributes;
-use super::{Escaped, Num};
+use super::{Num, write_item};
 use crate::frame::MARGIN;
-use crate::look::text::shortened;
-use crate::scene::Picture;
+use crate::scene::{Anchor, Class, Item, Picture, Rect, Shape};
 use std::fmt::Write;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -13,22 +12,54 @@ pub struct Heading {
     pub sentence: String,
 }
 
-/// Height of a heading in CSS pixels.
-pub(super) const HEIGHT: f64 = 54.0;
+/// From one line to the next.
+const PITCH: f64 = 20.0;
 
 impl Heading {
+    fn lines(&self, width: f64) -> Vec<(Class, &str)> {
+        let mut lines = Vec::new();
+        for (class, mut rest) in
+            [(Class::Heading, &*self.title), (Class::Subheading, &*self.sentence)]
+        {
+            while !rest.is_empty() {
+                let ends = rest.char_indices().map(|(i, c)| i + c.len_utf8());
+                let fitting =
+                    ends.take_while(|end| class.width_of(&rest[..*end]) <= width - 2.0 * MARGIN);
+                let most = fitting.last().unwrap_or(rest.len());
+                // A line ends at a space, or anywhere in Chinese.
+                let space = rest[..most]
+                    .rfind(' ')
+                    .filter(|_| rest[most..].starts_with(|c: char| c.is_ascii()));
+                let (line, more) = rest.split_at(space.unwrap_or(most));
+                lines.push((class, line));
+                rest = more.trim_start();
+            }
+        }
+        lines
+    }
+
+    pub(super) fn height(&self, width: f64) -> f64 {
+        PITCH * self.lines(width).len() as f64 + 14.0
+    }
+
     /// Writes the heading on a ground of its own, and begins the group of what stands below it.
     pub(super) fn open(&self, out: &mut String, picture: &Picture, attributes: &mut Attributes) {
-        let (width, ground) = (picture.width, attributes.of("rect", "bg"));
-        let size = format!("width=\"{}\" height=\"{HEIGHT}\"", Num(width));
-        let _ = writeln!(out, "<rect class=\"bg\"{ground} {size}/>");
-        let lines = [(&self.title, "hd", 16.0, 25.0), (&self.sentence, "stc", 13.0, 46.0)];
-        for (text, class, size, y) in lines {
-            let text = shortened(text, size, class == "hd", width - 2.0 * MARGIN);
-            let (look, x, text) = (attributes.of("text", class), Num(MARGIN), Escaped(&text));
-            let _ = write!(out, "<text class=\"{class}\"{look} font-size=\"{size}\" ");
-            let _ = writeln!(out, "x=\"{x}\" y=\"{y}\">{text}</text>");
+        let (width, height) = (picture.width, self.height(picture.width));
+        let mut write = |class, shape| {
+            write_item(out, &Item { class, broker: None, shape, note: None }, attributes)
+        };
+        write(Class::Ground, Shape::Rect(Rect { width, height, ..Rect::default() }));
+        for (i, (class, text)) in (1..).zip(self.lines(width)) {
+            write(
+                class,
+                Shape::Text {
+                    x: MARGIN,
+                    y: 4.0 + PITCH * f64::from(i),
+                    anchor: Anchor::Start,
+                    text: text.to_owned(),
+                },
+            );
         }
-        let _ = writeln!(out, "<g transform=\"translate(0 {HEIGHT})\">");
+        let _ = writeln!(out, "<g transform=\"translate(0 {})\">", Num(height));
     }
 }

@@ -1,54 +1,16 @@
-//! How classes look: a stylesheet over a handful of tokens, and the patterns it names.
+//! How classes look: a stylesheet over a handful of colours.
 
 use super::Theme;
-use super::attributes::Attributes;
-use crate::palette;
-use crate::scene::{Class, Item};
-use std::collections::BTreeSet;
+use crate::palette::colours;
+use crate::scene::Item;
 use std::fmt::Write;
 
-/// The rules: `@name` stands for a token, `url(#name)` for a pattern; a line that begins with `%`
-/// is a rule for each broker colour N.
-const RULES: &str = include_str!("style.css");
-const GROUP_RULES: &str = include_str!("groups.css");
-const DELIVERY_RULES: &str = include_str!("delivery.css");
-
-/// The colours and rules that only some pictures need.
-pub(super) struct Needs {
-    /// The colours of brokers.
-    slots: Vec<u16>,
-    groups: bool,
-    delivery: bool,
-}
-
-impl Needs {
-    pub fn of(items: &[Item]) -> Needs {
-        Needs {
-            slots: (1..=palette::SLOTS)
-                .filter(|slot| {
-                    items.iter().any(|item| item.broker.map(palette::slot) == Some(*slot))
-                })
-                .collect(),
-            groups: items.iter().any(|item| item.class.is_about_groups()),
-            delivery: items.iter().any(|item| item.class.is_about_delivery()),
-        }
-    }
-
-    fn colours(&self, dark: bool) -> Vec<(&'static str, &'static str)> {
-        let mut colours = palette::colours(&self.slots, dark);
-        colours.retain(|(name, _)| self.groups || *name != "group");
-        colours
-    }
-}
-
-pub(super) fn stylesheet(id: &str, theme: Theme, needs: &Needs) -> String {
-    let mut css = String::from("<style>\n");
-    if theme == Theme::Auto {
-        css += &properties(id, |dark| needs.colours(dark));
-    }
-    css.push_str(&rules(id, theme, needs).replace("ROOT", &format!("#{id}")));
-    css.push_str("</style>\n");
-    css
+pub(super) fn stylesheet(id: &str, theme: Theme, items: &[Item]) -> String {
+    let declared = if theme == Theme::Auto { properties(id, colours) } else { String::new() };
+    format!(
+        "<style>\n{declared}{}</style>\n",
+        rules(theme, items).replace("ROOT", &format!("#{id}"))
+    )
 }
 
 /// Declares each of the `colours`, light or dark, as a property that a page can override.
@@ -66,33 +28,24 @@ pub(super) fn properties(
     format!("#{id}{{{light}}}\n@media (prefers-color-scheme:dark){{#{id}{{{dark}}}}}\n")
 }
 
-/// The rules with their colours; `ROOT` stands for the picture.
-pub(super) fn rules(id: &str, theme: Theme, needs: &Needs) -> String {
-    let rules = expand(needs).replace("url(#", &format!("url(#{id}-"));
-    with_colours(&rules, theme, &needs.colours(theme == Theme::Dark))
-}
-
-/// The rules with those for brokers written out for each colour.
-fn expand(needs: &Needs) -> String {
-    let mut rules = String::new();
-    let all = [(true, RULES), (needs.groups, GROUP_RULES), (needs.delivery, DELIVERY_RULES)];
-    for line in all
-        .into_iter()
-        .filter(|(is_needed, _)| *is_needed)
-        .flat_map(|(_, it)| it.lines())
-        .filter(|line| !line.starts_with("/*"))
-    {
-        let Some(rule) = line.strip_prefix('%') else {
-            let _ = writeln!(rules, "{line}");
-            continue;
-        };
-        for slot in &needs.slots {
-            let rule =
-                rule.replace(",%", &format!(".r{slot},ROOT ")).replace('N', &slot.to_string());
-            let _ = writeln!(rules, "ROOT {}", rule.replacen('{', &format!(".r{slot}{{"), 1));
+/// The rules that these items need, with their colours; `ROOT` stands for the picture.
+pub(super) fn rules(theme: Theme, items: &[Item]) -> String {
+    let (mut used, mut rules) = (Vec::new(), String::new());
+    for item in items {
+        if !used.contains(&item.class) {
+            used.push(item.class);
         }
     }
-    rules
+    let is_used = |selector: &&str| {
+        selector.split('.').nth(1).is_none_or(|word| used.iter().any(|it| it.word() == word))
+    };
+    for (selectors, body) in include_str!("style.css").lines().filter_map(|it| it.split_once('{')) {
+        let selectors = Vec::from_iter(selectors.split(',').filter(is_used));
+        if !selectors.is_empty() {
+            let _ = writeln!(rules, "ROOT {}{{{body}", selectors.join(",ROOT "));
+        }
+    }
+    with_colours(&rules, theme, &colours(theme == Theme::Dark))
 }
 
 /// Puts colours, or properties that hold them, in the places of `@name`.
@@ -110,51 +63,4 @@ fn with_colours(rules: &str, theme: Theme, values: &[(&str, &str)]) -> String {
         };
     }
     out
-}
-
-struct Pattern {
-    classes: Vec<Class>,
-    id: &'static str,
-    /// Width, height and turn in degrees.
-    form: [&'static str; 3],
-    content: &'static str,
-}
-
-/// A line of `patterns.txt`.
-fn pattern(line: &'static str) -> Option<Pattern> {
-    let (form, content) = line.split_once('<')?;
-    let mut words = form.split_whitespace();
-    let classes = words.next()?.split(',').filter_map(Class::from_word).collect();
-    let (id, form) = (words.next()?, [words.next()?, words.next()?, words.next()?]);
-    Some(Pattern { classes, id, form, content })
-}
-
-/// The `<defs>` element with the patterns that a picture needs.
-pub(super) fn patterns(out: &mut String, id: &str, items: &[Item], attributes: &mut Attributes) {
-    let lines = include_str!("patterns.txt").lines().filter(|line| !line.starts_with('#'));
-    let known: Vec<Pattern> = lines.filter_map(pattern).collect();
-    let mut written: BTreeSet<String> = BTreeSet::new();
-    out.push_str("<defs>\n");
-    for item in items {
-        let found = known.iter().find(|pattern| pattern.classes.contains(&item.class));
-        let Some(Pattern { id: name, form, content, .. }) = found else { continue };
-        let [width, height, turn] = form;
-        let colour = match (content.contains("rN"), item.broker) {
-            (false, _) => String::new(),
-            (true, Some(broker)) => palette::slot(broker).to_string(),
-            (true, None) => continue,
-        };
-        let name = format!("{name}{colour}");
-        if !written.insert(name.clone()) {
-            continue;
-        }
-        let content = attributes.dress(&content.replace("rN", &format!("r{colour}")));
-        let _ = writeln!(
-            out,
-            "<pattern id=\"{id}-{name}\" width=\"{width}\" height=\"{height}\" \
-             patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate({turn})\">\
-             <{content}</pattern>"
-        );
-    }
-    out.push_str("</defs>\n");
 }

@@ -1,0 +1,59 @@
+//! Which controller is active, and when there is none.
+
+use crate::charts::model::{Lane, bands, split};
+use crate::frame::Frame;
+use crate::options::PanelKind;
+use crate::scene::Class;
+use crate::words::listed;
+use highwater_protocol::{NodeId, Time};
+use highwater_sim::{Action, ActionKind};
+
+/// `None` if one is active all the time.
+pub(super) fn lane(frame: &Frame) -> Option<Lane> {
+    let (words, states) = (frame.words, states(frame));
+    let is_known = !frame.names.history.controllers.is_empty();
+    if !(if frame.observed.is_some() { is_known } else { states.len() > 1 }) {
+        return None;
+    }
+    let at = |time: Time| states.iter().rfind(|it| it.0 <= time);
+    let state = |time| match at(time) {
+        Some((_, Some(address), _)) if is_known => {
+            let id = frame.names.schedule.node_id(*address).to_string();
+            (Class::ActiveController, vec![words.is_active(&id), id])
+        }
+        Some((_, Some(_), _)) => (Class::ActiveController, split(words.is_active("").trim())),
+        Some(_) => (Class::NoController, split(words.no_controller)),
+        None => (Class::Track, Vec::new()),
+    };
+    let mut bands = bands(frame.window(), states.iter().map(|it| it.0).collect(), &state);
+    for band in &mut bands {
+        if let Some((_, Some(_), epoch)) = at(band.span.0).filter(|_| is_known) {
+            band.note = listed(words, &band.note, words.epoch(&epoch.to_string()));
+        }
+    }
+    Some(Lane::new(PanelKind::Controllers, None, split(words.controller), bands))
+}
+
+/// From when on which node was active, and in which epoch; 0 where one node models the quorum.
+fn states(frame: &Frame) -> Vec<(Time, Option<NodeId>, i32)> {
+    let (history, schedule) = (frame.names.history, frame.names.schedule);
+    if !history.controllers.is_empty() {
+        return history.controllers.clone();
+    }
+    let own = schedule.node_id(schedule.controller);
+    let change = |(time, index, _): &(Time, u32, _)| {
+        let action = schedule.actions[*index as usize].action.with_controller(own);
+        match (action.node().filter(|node| *node == own).map(|_| action.kind())?, action) {
+            (ActionKind::Crash | ActionKind::Stop | ActionKind::Pause, _) => Some((*time, None, 0)),
+            (_, Action::Resume(_)) => Some((*time, Some(own), 0)),
+            (_, Action::Start(_)) => {
+                Some((schedule.environment.ready_at(own, *time), Some(own), 0))
+            }
+            _ => None,
+        }
+    };
+    [(Time::ZERO, Some(own), 0)]
+        .into_iter()
+        .chain(history.actions.iter().filter_map(change))
+        .collect()
+}

@@ -1,0 +1,156 @@
+//! Brief names for what was done to the cluster: "crash 1", "cut 2↔3".
+
+use crate::charts::model::Texts;
+use crate::frame::Frame;
+use crate::names::Names;
+use crate::signs::is_fault;
+use crate::words::listed;
+use highwater_protocol::{NodeId, Time, order};
+use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, Rack};
+use highwater_sim::{Action, ActionKind, ActionTarget};
+use highwater_words::ChartTexts;
+
+/// A storm of actions needs no endless tooltip.
+const LINES_MAX: usize = 20;
+
+/// The actions at one place of the time axis.
+pub(in crate::charts) struct Fault {
+    pub actions: Vec<(Time, u32)>,
+    pub is_harmful: bool,
+    pub texts: Texts,
+    /// The gravest action without what it was done to.
+    pub verb: String,
+    pub note: String,
+}
+
+/// Whether the run has an action with a name.
+pub(super) fn exist(frame: &Frame) -> bool {
+    frame.names.schedule.actions.iter().any(|it| named(frame, &it.action, "").is_some())
+}
+
+/// Those within the window. Actions less than `apart` microseconds after another join it.
+pub(in crate::charts) fn within(frame: &Frame, apart: u64) -> Vec<Fault> {
+    let (Names { history, schedule, .. }, axis) = (frame.names, frame.picture.axis);
+    let mut places: Vec<Vec<(Time, u32)>> = Vec::new();
+    for (time, index, _) in
+        history.actions.iter().filter(|it| (axis.from..=axis.to).contains(&it.0))
+    {
+        let name =
+            schedule.actions.get(*index as usize).and_then(|it| named(frame, &it.action, ""));
+        match places.last_mut() {
+            _ if name.is_none() => {}
+            Some(last) if time.since(last[0].0).0 <= apart => last.push((*time, *index)),
+            _ => places.push(vec![(*time, *index)]),
+        }
+    }
+    places.into_iter().map(|actions| fault(frame, actions)).collect()
+}
+
+fn fault(frame: &Frame, actions: Vec<(Time, u32)>) -> Fault {
+    let (names, words) = (frame.names, frame.words);
+    let (mut kinds, mut lines) = (Vec::<(String, Vec<&Action>)>::new(), Vec::new());
+    for (time, index) in &actions {
+        let action = &names.schedule.actions[*index as usize].action;
+        let verb = named(frame, action, "").unwrap_or_default();
+        match kinds.iter_mut().find(|kind| kind.0 == verb) {
+            Some(kind) => kind.1.push(action),
+            None => kinds.push((verb, vec![action])),
+        }
+        if lines.len() < LINES_MAX {
+            let [said, name] = names.action(action, &[]);
+            let said = if is_silence(frame, action) { words.falls_silent(&name) } else { said };
+            lines.push(words.happens_at(&frame.time_text(*time), &said));
+        }
+    }
+    order::sort_by_key(&mut kinds, |(_, own)| {
+        (own[0].kind() != ActionKind::Crash, !is_fault(own[0]))
+    });
+    let each = kinds.iter().filter_map(|(_, own)| named(frame, own[0], &targets(names, own)));
+    let each: Texts = each.collect();
+    let mut texts =
+        Vec::from_iter(each.iter().cloned().reduce(|all, next| listed(words, all, next)));
+    if each.len() > 1 {
+        texts.extend([words.and_more(&each[0], &(each.len() - 1).to_string()), each[0].clone()]);
+    }
+    let (verb, gravest) = kinds.swap_remove(0);
+    Fault { actions, is_harmful: is_fault(gravest[0]), texts, verb, note: lines.join("\n") }
+}
+
+/// Logs don't say why a process wrote nothing.
+fn is_silence(frame: &Frame, action: &Action) -> bool {
+    frame.observed.is_some() && matches!(action, Action::Pause(_))
+}
+
+/// `None` for what the charts show anyway: records and transactions.
+fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
+    use Action::*;
+    let text = match action {
+        _ if is_silence(frame, action) => ChartTexts::falls_silent,
+        Crash(_) | Client(_, ClientVerb::Crash) => ChartTexts::name_crash,
+        PowerLoss(_) => ChartTexts::name_power,
+        Stop(_) | Client(_, ClientVerb::Stop) => ChartTexts::name_stop,
+        Start(_) | Client(_, ClientVerb::Start) => ChartTexts::name_start,
+        Restart { .. } => ChartTexts::name_restart,
+        Pause(_) | Client(_, ClientVerb::Pause) | SetConsuming { on: false, .. } => {
+            ChartTexts::name_pause
+        }
+        Resume(_) | Client(_, ClientVerb::Resume) | SetConsuming { .. } => ChartTexts::name_resume,
+        Client(_, ClientVerb::Commit) => ChartTexts::name_commit,
+        Wipe(_) => ChartTexts::name_wipe,
+        LoseTail { .. } | DeleteShutdownFile(_) => ChartTexts::name_damage,
+        FailLogDir { .. } => ChartTexts::name_fail,
+        ReplaceLogDir { .. } => ChartTexts::name_replace,
+        FillDisk { .. } => ChartTexts::name_fill,
+        FreeDisk { .. } => ChartTexts::name_free,
+        Cut(_) | CutConnections(_) => ChartTexts::name_cut,
+        Slow(..) | SlowDisk(..) | SlowBroker(..) if is_fault(action) => ChartTexts::name_slow,
+        Heal(_) | HealConnections(_) | HealAll | Slow(..) | SlowDisk(..) | SlowBroker(..) => {
+            ChartTexts::name_heal
+        }
+        Throttle(_) | SetTopicConfig { .. } | SetClusterConfig { .. } => ChartTexts::name_set,
+        SetRate { .. } => ChartTexts::name_rate,
+        Reassign { .. } => ChartTexts::name_move,
+        CreateTopic(_) => ChartTexts::name_create,
+        ElectLeaders { .. } => return Some(frame.words.election.to_owned()),
+        Produce { .. } | Client(..) => return None,
+    };
+    Some(text(frame.words, target).trim().to_owned())
+}
+
+/// What some actions of one kind are done to: `1,2`, `rack a`, `3↔1,2`.
+fn targets(names: Names, actions: &[&Action]) -> String {
+    let nodes: Vec<NodeId> = actions.iter().filter_map(|it| it.node()).collect();
+    let racks = Rack::made_of(&names.schedule.environment.racks, &nodes);
+    if let Some(racks) = racks.filter(|_| nodes.len() == actions.len()) {
+        return names.words.rack(&Vec::from_iter(racks.iter().map(|it| &*it.name)).join(","));
+    }
+    let link = |action: &Action| match action.target() {
+        ActionTarget::Link(link) => Some(link),
+        ActionTarget::Connections(connections) => Some(connections.link()),
+        _ => None,
+    };
+    let list = |all: &mut dyn Iterator<Item = String>| {
+        let mut distinct: Texts = Vec::new();
+        for one in all {
+            if !distinct.contains(&one) {
+                distinct.push(one);
+            }
+        }
+        if distinct.len() > 4 { format!("×{}", distinct.len()) } else { distinct.join(",") }
+    };
+    let links: Vec<LinkSpec> = actions.iter().filter_map(|it| link(it)).collect();
+    let share = |end: fn(&LinkSpec) -> Endpoint| {
+        links.iter().all(|it| (end(it), it.both) == (end(&links[0]), links[0].both))
+    };
+    if links.len() == actions.len() && (share(|it| it.from) || share(|it| it.to)) {
+        let ends = |end: fn(&LinkSpec) -> Endpoint| {
+            list(&mut links.iter().map(|it| names.endpoint(end(it))))
+        };
+        return ends(|it| it.from) + if links[0].both { "↔" } else { "→" } + &ends(|it| it.to);
+    }
+    list(&mut actions.iter().map(|action| match (action, action.node()) {
+        (_, Some(node)) => names.endpoint(Endpoint::Node(names.schedule.node_id(node))),
+        (Action::Client(client, _), _) => names.endpoint((*client).into()),
+        _ => names.action(action, &[])[1].clone(),
+    }))
+}

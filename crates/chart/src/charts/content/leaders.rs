@@ -1,0 +1,89 @@
+//! Who leads each partition, and how many each broker leads.
+
+use super::{replicas, titled};
+use crate::charts::model::{Lane, Row, Title, bands, split};
+use crate::frame::Frame;
+use crate::options::PanelKind;
+use crate::scene::Class;
+use crate::topics::ordinary;
+use highwater_protocol::{NodeId, Time, order};
+use highwater_sim::{PartitionHistory, Series};
+use highwater_words::count;
+use std::collections::BTreeMap;
+
+/// Most partitions that get a lane.
+const LANES_MAX: usize = 60;
+
+pub(super) fn of_partitions(frame: &Frame) -> Vec<Row<'static>> {
+    let (words, history) = (frame.words, frame.names.history);
+    let lane = |own: &PartitionHistory| {
+        let state = |time| {
+            let Some((.., change)) = own.changes_until(time).last() else {
+                return (Class::Track, Vec::new());
+            };
+            let Some(leader) = change.registration.leader else {
+                return (Class::HeatNone, split(words.no_leader));
+            };
+            let mut texts = vec![words.broker(&leader.to_string()), leader.to_string()];
+            if change.registration.replicas.first() == Some(&leader) {
+                return (Class::HeatPreferred, texts);
+            }
+            texts.insert(0, words.not_preferred(&texts[0]));
+            (Class::HeatOther, texts)
+        };
+        let bands = bands(frame.window(), own.changes.iter().map(|it| it.0).collect(), &state);
+        let names = vec![frame.names.partition(own.partition), format!("/{}", own.index)];
+        Lane::new(PanelKind::Leaders, Some(own.partition.0), names, bands)
+    };
+    let hidden = ordinary(history).skip(LANES_MAX).count();
+    let remarks = Vec::from_iter((hidden > 0).then(|| words.leaders_more(&count(hidden))));
+    let title = Title { text: words.leaders, remarks, ..Title::default() };
+    titled(title, ordinary(history).take(LANES_MAX).map(lane).collect())
+}
+
+pub(super) fn counts(frame: &Frame) -> Vec<Row<'static>> {
+    let history = frame.names.history;
+    let brokers: Vec<NodeId> = history.brokers.iter().map(|it| it.broker).collect();
+    let lane = |(broker, led): (NodeId, Series)| {
+        let state = |time| match led.at(time).unwrap_or(0) {
+            0 => (Class::Track, split("0")),
+            some => (Class::LeaderCount, vec![count(some)]),
+        };
+        let bands = bands(frame.window(), led.iter().map(|it| it.0).collect(), &state);
+        Lane::new(
+            PanelKind::LeaderCount,
+            Some(broker.0),
+            replicas::names(frame, &[broker.0]),
+            bands,
+        )
+    };
+    let lanes = led(&Vec::from_iter(ordinary(history)), &brokers).into_iter().map(lane).collect();
+    titled(
+        Title { text: frame.words.leader_count, ..Title::default() },
+        replicas::merged(frame, lanes),
+    )
+}
+
+fn led(partitions: &[&PartitionHistory], brokers: &[NodeId]) -> BTreeMap<NodeId, Series> {
+    let mut changes: Vec<(Time, usize, Option<NodeId>)> = Vec::new();
+    for (index, partition) in partitions.iter().enumerate() {
+        let leaders = partition.changes.iter().map(|c| (c.0, index, c.2.registration.leader));
+        changes.extend(leaders);
+    }
+    order::sort_by_key(&mut changes, |change| (change.0, change.1));
+    let mut leaders: Vec<Option<NodeId>> = vec![None; partitions.len()];
+    let Some((start, ..)) = changes.first() else { return BTreeMap::new() };
+    let none: Series = [(*start, 0)].into_iter().collect();
+    let mut counts: BTreeMap<NodeId, Series> = BTreeMap::new();
+    counts.extend(brokers.iter().map(|broker| (*broker, none.clone())));
+    for (time, index, leader) in changes {
+        let before = std::mem::replace(&mut leaders[index], leader);
+        for (broker, change) in [(before, -1), (leader, 1)] {
+            let own = broker.filter(|_| before != leader).and_then(|b| counts.get_mut(&b));
+            if let Some(count) = own {
+                count.push(time, count.last().unwrap_or(0) + change);
+            }
+        }
+    }
+    counts
+}

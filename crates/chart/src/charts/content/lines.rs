@@ -1,0 +1,228 @@
+//! The lines of a plot of offsets. One that never visibly differs from the high watermark is left out.
+
+use super::readers;
+use crate::charts::model::{Line, Piece, Plot, Subject, Texts, latest, split};
+use crate::frame::Frame;
+use crate::program::commits;
+use crate::pyramid::SeriesKey;
+use crate::scene::Class;
+use highwater_protocol::{Offset, Time};
+use highwater_sim::ledger::Interval;
+use highwater_sim::{Process, ReplicaHistory, Role};
+use highwater_words::count;
+
+/// At how many instants two lines are compared. It is prime, so as not to keep step with a producer.
+const SAMPLES: u64 = 211;
+/// More would hide the chart.
+const LINES_MAX: usize = 5;
+
+pub(super) fn plot<'a>(frame: &mut Frame, subject: Subject<'a>) -> Plot<'a> {
+    let mut plot = Plot {
+        subject,
+        lines: Vec::new(),
+        strays: Vec::new(),
+        marks: Vec::new(),
+        gaps: Vec::new(),
+        extent: (0, 3),
+    };
+    if frame.observed.is_some() {
+        return plot;
+    }
+    let subject = &plot.subject;
+    let (committed, written, mut others) =
+        (committed(frame, subject), written(subject), of_readers(subject));
+    let mut extent = |pieces: &[Piece]| {
+        let each = pieces.iter().filter_map(|piece| frame.extent(subject, *piece));
+        each.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))
+    };
+    let (mut low, mut high) =
+        extent(&[&committed.pieces[..], &written.pieces].concat()).unwrap_or((0, 0));
+    // A line that is far off would flatten everything else.
+    let near = low - (high - low).max(20)..=high + (high - low).max(20);
+    let logs = Vec::from_iter(
+        subject.partition.replicas.iter().map(|it| log(subject, it, subject.window)),
+    );
+    for (bottom, top) in
+        others.iter().map(|it| &it.pieces).chain([&logs]).filter_map(|it| extent(it))
+    {
+        low = if near.contains(&bottom) { low.min(bottom) } else { low };
+        high = if near.contains(&top) { high.max(top) } else { high };
+    }
+    // One record shouldn't look like a cliff.
+    (low, high) = (low.min(high - 3).max(0), high.max(3));
+    if others.is_empty() {
+        let each = subject.partition.replicas.iter();
+        plot.strays =
+            each.filter_map(|it| stray(subject, it, &written, high - low)).take(2).collect();
+    }
+    others.push(written);
+    others.retain(|line| {
+        let apart = samples(subject.window)
+            .filter_map(|time| Some(line.at(time)?.abs_diff(committed.at(time).unwrap_or(0))));
+        line.class == Class::GroupOffset
+            || apart.filter(|by| *by > high.abs_diff(low) / 70).count() > 2
+    });
+    plot.lines = [committed].into_iter().chain(others).take(LINES_MAX).collect();
+    plot.extent = (low, high);
+    plot
+}
+
+fn samples((from, to): Interval) -> impl Iterator<Item = Time> {
+    (0..=SAMPLES).map(move |i| Time(from.0 + (to.0 - from.0) * i / SAMPLES))
+}
+
+fn log<'a>(subject: &Subject, of: &'a ReplicaHistory, span: Interval) -> Piece<'a> {
+    (SeriesKey::LogEndOffset(subject.id(), of.broker), &of.log_end_offset, span)
+}
+
+/// Beside groups or transactions, "committed" would have two meanings.
+fn committed<'a>(frame: &Frame, subject: &Subject<'a>) -> Line<'a> {
+    let words = frame.words;
+    let is_ambiguous = frame.has_groups() || !frame.names.history.last_stable.is_empty();
+    Line {
+        class: Class::HighWatermark,
+        names: split(if is_ambiguous { words.high_watermark } else { words.committed_short }),
+        note: words.high_watermark.to_owned(),
+        pieces: vec![(
+            SeriesKey::HighWatermark(subject.id()),
+            &subject.partition.high_watermark,
+            subject.window,
+        )],
+    }
+}
+
+/// The log end of whoever leads.
+fn written<'a>(subject: &Subject<'a>) -> Line<'a> {
+    let (words, (start, end)) = (subject.names.words, subject.window);
+    let all = subject.partition.leaderships(Time(end.0 + 1)).into_iter();
+    let pieces =
+        all.filter(|((from, to), _)| *to > start.max(*from)).filter_map(|((from, to), leader)| {
+            Some(log(
+                subject,
+                subject.partition.replica(leader?)?,
+                (from.max(start), Time(to.0 - 1)),
+            ))
+        });
+    Line {
+        class: Class::LeaderLogEnd,
+        names: split(words.line_written),
+        note: words.leader_log_end.to_owned(),
+        pieces: pieces.collect(),
+    }
+}
+
+/// How far readers have come, and between which offsets they can read.
+fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
+    let (names, id, mut lines) = (subject.names, subject.id(), Vec::new());
+    let (words, history) = (names.words, names.history);
+    let mut add = |class, names: Texts, note: String, key, series| {
+        lines.push(Line { class, names, note, pieces: vec![(key, series, subject.window)] });
+    };
+    let read_by =
+        |name: &str| vec![words.read_by(name), name.to_owned(), words.line_position.to_owned()];
+    let offset_of = |name| vec![words.offset_short(name), words.line_commit.to_owned()];
+    if let Some(series) = history.last_stable(id) {
+        add(
+            Class::LastStable,
+            split(words.line_stable),
+            words.last_stable.to_owned(),
+            SeriesKey::LastStable(id),
+            series,
+        );
+    }
+    if let Some(series) = history.log_start(id) {
+        add(
+            Class::LogStart,
+            split(words.line_start),
+            words.log_start.to_owned(),
+            SeriesKey::LogStart(id),
+            series,
+        );
+    }
+    let groups = readers::of(history, subject.account, id);
+    for (rank, (index, own)) in groups.iter().copied().enumerate().take(2) {
+        let name = names.group(index);
+        let (position, offset) = match groups.len() {
+            1 => (split(words.line_position), split(words.line_commit)),
+            _ => (read_by(name), offset_of(name)),
+        };
+        let class = if rank == 0 { Class::GroupPosition } else { Class::OtherGroupPosition };
+        add(
+            class,
+            position,
+            words.position(&words.group(name)),
+            SeriesKey::GroupPosition(index, id),
+            &own.position,
+        );
+        if rank == 0 && !own.committed.is_empty() {
+            add(
+                Class::GroupOffset,
+                offset,
+                words.group_offset(name),
+                SeriesKey::GroupOffset(index, id),
+                &own.committed,
+            );
+        }
+    }
+    for ((index, series), class) in
+        commits(history, id).into_iter().zip([Class::GroupOffset, Class::OtherGroupOffset])
+    {
+        let name = names.group(index);
+        add(
+            class,
+            offset_of(name),
+            words.group_offset(name),
+            SeriesKey::GroupOffset(index, id),
+            series,
+        );
+    }
+    let consumers = history.consumers.iter().zip(&names.schedule.consumers).enumerate();
+    let alone = consumers.filter(|(_, (_, spec))| spec.group().is_none());
+    let alone = alone.filter_map(|(index, (own, _))| {
+        Some((index, &own.positions.iter().find(|it| it.0 == id)?.1))
+    });
+    // One that keeps up with the last stable offset would only hide that line.
+    let alone = alone.filter(|(_, own)| {
+        history.last_stable(id).is_none_or(|stable| {
+            samples(subject.window).filter(|time| own.at(*time) != stable.at(*time)).count() > 10
+        })
+    });
+    for ((index, series), class) in alone.zip([Class::Position, Class::PositionOther]) {
+        let name = names.consumer(index);
+        add(class, read_by(name), words.position(name), SeriesKey::Position(index, id), series);
+    }
+    lines
+}
+
+/// The longest stretch in which the log of a running follower is far from the leader's.
+fn stray<'a>(
+    subject: &Subject,
+    replica: &'a ReplicaHistory,
+    written: &Line,
+    range: Offset,
+) -> Option<Line<'a>> {
+    let (words, ends) = (subject.names.words, &replica.log_end_offset);
+    let distance = |time| {
+        let state = latest(&replica.states, time)?;
+        let runs = matches!(state.process, Process::Running | Process::Paused)
+            && state.role != Role::Unassigned;
+        Some((ends.at(time)? - written.at(time)?).abs()).filter(|by| runs && *by > range / 70)
+    };
+    let all = Vec::from_iter(samples(subject.window).map(|time| (time, distance(time))));
+    let stretches = all.chunk_by(|one, next| one.1.is_some() == next.1.is_some());
+    let far = stretches.filter(|own| own.len() > 20 && own.iter().any(|it| it.1 > Some(range / 6)));
+    let own = far.max_by_key(|own| own.len())?;
+    let (from, to, step) = (own[0].0, own[own.len() - 1].0, all[1].0.since(all[0].0));
+    let (id, end) = (replica.broker.to_string(), ends.at(to)?);
+    let long = match ends.at(from) == Some(end) {
+        true => words.stays_at(&words.broker(&id), &count(end)),
+        false => words.log_end(&id),
+    };
+    let pieces = vec![log(subject, replica, (from, (to + step).min(subject.window.1)))];
+    Some(Line {
+        class: Class::LogEnd,
+        names: vec![long, words.broker(&id)],
+        note: words.log_end(&id),
+        pieces,
+    })
+}

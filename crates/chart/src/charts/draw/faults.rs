@@ -1,0 +1,56 @@
+//! The row of faults: a tick for each, with its name after it, or else before it.
+
+use super::fitting;
+use crate::charts::content::faults::{self, Fault};
+use crate::charts::overlay::FaultName;
+use crate::frame::Frame;
+use crate::look::LANE_TIGHT;
+use crate::scene::{Anchor, Class, Rect, Shape};
+
+pub(crate) const HEIGHT: f64 = LANE_TIGHT;
+/// Half the width of a tick's place.
+const HALF: f64 = 3.0;
+/// From a tick to its name.
+const INDENT: f64 = 5.0;
+
+pub(super) fn draw(frame: &mut Frame, row: Rect) {
+    draw_until(frame, row, frame.picture.width);
+}
+
+/// No name goes beyond `limit`.
+pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
+    let axis = frame.picture.axis;
+    let all = faults::within(frame, axis.micros_per(2.0 * HALF));
+    let ticks = Vec::from_iter(all.iter().map(|it| axis.x_of(it.actions[0].0)));
+    let mut free = 0.0;
+    for (i, Fault { actions, is_harmful, texts, verb, note }) in all.into_iter().enumerate() {
+        let (line, class) = match is_harmful {
+            true => (Class::FaultLine, Class::FaultLabel),
+            false => (Class::ActionLine, Class::ActionLabel),
+        };
+        let (x, verb) = (ticks[i], [verb]);
+        frame.noted(line, Shape::Line(vec![(x, row.y + 1.0), (x, row.bottom())]), note.clone());
+        let after =
+            (Anchor::Start, ticks.get(i + 1).map_or(limit, |next| next - HALF) - x - INDENT);
+        // Further from the name before it than from its own tick.
+        let before = (Anchor::End, x - free - 3.0 * INDENT);
+        let places = [(&texts[..], after), (&texts, before), (&verb, after), (&verb, before)];
+        let name = places.into_iter().find_map(|(texts, (anchor, room))| {
+            Some((fitting(texts, class, room)?.clone(), anchor))
+        });
+        let (mut left, mut right) = (x - HALF, x + HALF);
+        if let Some((text, anchor)) = name {
+            let (side, edge) =
+                if anchor == Anchor::Start { (1.0, &mut right) } else { (-1.0, &mut left) };
+            *edge = x + side * (INDENT + class.width_of(&text));
+            frame.noted(
+                class,
+                Shape::Text { x: x + side * INDENT, y: row.y + 12.0, anchor, text },
+                note,
+            );
+        }
+        let rect = Rect::from_edges(left, row.y, right, row.bottom());
+        frame.overlay.faults.push(FaultName { rect, text: texts[0].clone(), actions });
+        free = right;
+    }
+}

@@ -1,0 +1,89 @@
+//! A lane: its name, and a band with a word for each state.
+
+use super::baseline;
+use crate::charts::model::{Lane, Summary};
+use crate::frame::Frame;
+use crate::look::LOSS;
+use crate::options::PanelKind;
+use crate::scene::{Class, Rect, Shape};
+use crate::words::says;
+use highwater_protocol::NodeId;
+use highwater_words::count;
+
+/// A lane without the space below it.
+pub(in crate::charts) fn inner(row: Rect) -> Rect {
+    Rect { height: row.height - 2.0, ..row }
+}
+
+pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
+    let (row, (from, to)) = (inner(row), frame.window());
+    let is_chosen = lane.summary.as_ref().is_some_and(|it| it.is_chosen);
+    frame.write_in_gutter(
+        if is_chosen { Class::IsrLabel } else { Class::RowName },
+        &lane.names,
+        baseline(row),
+    );
+    let mut losses: Vec<(Rect, u64)> = Vec::new();
+    if let Some(Summary { sentence, losses: all, .. }) = &lane.summary {
+        frame.noted(Class::OverviewRow, Shape::Rect(row), sentence.clone());
+        for (time, records) in all.iter().filter(|it| (from..=to).contains(&it.0)) {
+            let rect = frame.stretch(row, (*time, *time), LOSS);
+            match losses.last_mut() {
+                Some(last) if last.0.overlaps(&rect) => last.1 += records,
+                _ => losses.push((rect, *records)),
+            }
+        }
+    }
+    if is_chosen {
+        frame
+            .picture
+            .push(Class::ChosenRow, Shape::Rect(Rect { x: row.x - 4.0, width: 2.0, ..row }));
+    }
+    let broker =
+        lane.ids.first().filter(|_| lane.kind == PanelKind::Replicas).map(|id| NodeId(*id));
+    let mut free = row.x;
+    for band in &lane.bands {
+        // Most rebalances take less than a pixel, and must be seen all the same.
+        let own =
+            frame.stretch(row, band.span, if band.class == Class::Rebalance { 4.0 } else { 0.0 });
+        let left = if own.x - free < 2.0 { free } else { own.x };
+        if own.right() - left < 2.0 {
+            continue;
+        }
+        let mut rect = Rect { x: left, width: own.right() - left - 1.0, ..row };
+        free = own.right();
+        let note =
+            frame.during(says(frame.words, &lane.names[0], &band.note), band.span.0, band.span.1);
+        frame.of_broker(band.class, broker, Shape::Rect(rect), Some(note));
+        for (loss, _) in &losses {
+            if loss.overlaps(&rect) {
+                let (before, after) = (loss.x - rect.x, rect.right() - loss.right());
+                (rect.x, rect.width) =
+                    if before > after { (rect.x, before) } else { (loss.right(), after) };
+            }
+        }
+        frame.write_on(label_class(band.class), &band.texts, rect);
+    }
+    let lost = |records: u64| frame.words.mark_lost(&count(records));
+    let all = Vec::from_iter(losses.iter().map(|it| it.1).reduce(|a, b| a + b).map(lost));
+    frame.write_in_margin(Class::BelowMinLabel, &all, baseline(row));
+    for (rect, records) in losses {
+        frame.noted(Class::LossDisk, Shape::Rect(rect), frame.words.mark_lost(&count(records)));
+    }
+}
+
+/// The class of the text on a band.
+fn label_class(band: Class) -> Class {
+    use Class::*;
+    match band {
+        Leader => OnLeader,
+        InSync | ActiveController | Coordinator | Healthy | HeatPreferred | LeaderCount
+        | Rebalance | Mixed => OnTint,
+        DownLeader | DownInSync | Offline | Deposed | NoController | NoCoordinator | NoLeader
+        | HeatNone | MemberAway => RefusedLabel,
+        PausedLeader | PausedInSync | StartingInSync | CutInSync | Stalled | ProducerWaits
+        | CoordinatorStalled | Undecided => WaitingLabel,
+        Member => GroupLabel,
+        _ => Caption,
+    }
+}

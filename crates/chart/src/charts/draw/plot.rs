@@ -1,0 +1,258 @@
+//! A plot of offsets: gaps, grid, marks and lines, in this order, and the names in its margin.
+
+use super::labels::Labels;
+use super::titles::{in_order, name_class, nameable};
+use crate::account::Records;
+use crate::charts::model::{Line, Marks, Piece, Plot};
+use crate::columns::step_points;
+use crate::frame::Frame;
+use crate::look::{LINE, LOSS};
+use crate::pyramid::SeriesKey;
+use crate::scale::ValueScale;
+use crate::scene::{Class, Rect, Shape};
+use highwater_protocol::Time;
+
+pub(super) type Points = Vec<(f64, f64)>;
+
+/// Kept free above the lines, for the labels of gaps and of the harm.
+const HEADROOM: f64 = 21.0;
+/// From one line's name to the next.
+const PITCH: f64 = 14.0;
+/// A lower plot shows only what matters most.
+const ROOMY: f64 = 90.0;
+/// The least thickness of a mark: the high watermark's line covers some of it.
+const THICK: f64 = LOSS + 1.5;
+
+struct Canvas<'a, 'f> {
+    frame: &'a mut Frame<'f>,
+    plot: &'a Plot<'a>,
+    rect: Rect,
+    scale: ValueScale,
+}
+
+pub(super) fn draw(frame: &mut Frame, plot: &Plot, rect: Rect, all: &[Plot], is_low: bool) {
+    let scale = scale(frame, all, rect);
+    frame.set_scale(scale);
+    // A line without a name would be a riddle.
+    let named = match frame.is_narrow() {
+        true if is_low => 1,
+        true => nameable(frame, plot),
+        false => (rect.height / PITCH) as usize,
+    };
+    let mut canvas = Canvas { frame, plot, rect, scale };
+    let mut labels = Labels::new(rect);
+    let mut lines = Vec::from_iter(plot.lines.iter().take(named).map(|it| (it, canvas.paths(it))));
+    labels.lines.extend(lines.iter().flat_map(|it| it.1.clone()));
+    canvas.shade_gaps();
+    let below = canvas.frame.picture.items.len();
+    let (point, others) = plot.marks.split_at(plot.marks.iter().filter(|it| it.is_point).count());
+    point.iter().for_each(|marks| canvas.mark(marks, &mut labels));
+    for (rank, gap) in plot.gaps.iter().enumerate() {
+        labels.of_gap(canvas.frame, gap, rank == 0);
+    }
+    let most = if rect.height >= ROOMY { 3 } else { 2 };
+    others.iter().take(most - point.len()).for_each(|marks| canvas.mark(marks, &mut labels));
+    for stray in plot.strays.iter().filter(|_| rect.height >= ROOMY && all.len() == 1) {
+        let paths = canvas.paths(stray);
+        if paths.first().is_some_and(|path| labels.of_stray(canvas.frame, &stray.names, path)) {
+            lines.push((stray, paths));
+        }
+    }
+    if !is_low {
+        let before = canvas.frame.picture.items.len();
+        grid(canvas.frame, rect, scale, &labels.taken);
+        canvas.frame.picture.items[below..].rotate_left(before - below);
+    }
+    for (line, paths) in lines.into_iter().rev() {
+        paths
+            .into_iter()
+            .for_each(|it| canvas.frame.noted(line.class, Shape::Line(it), line.note.clone()));
+    }
+    canvas.name_lines(named);
+}
+
+/// A low plot keeps its headroom only as far to the right as there are labels.
+fn scale(frame: &mut Frame, all: &[Plot], rect: Rect) -> ValueScale {
+    let (axis, (low, high)) = (frame.picture.axis, all[0].extent);
+    let low = ValueScale::around(low, high, 0.0, 1.0).low;
+    let (bottom, mut top) = (rect.bottom(), rect.y + 5.0);
+    for plot in all {
+        let half = |texts: &[String]| Class::LostLabel.width_of(&texts[0]) / 2.0 + 6.0;
+        let gaps = plot.gaps.iter().take(1).map(|it| {
+            let middle = (axis.x_clamped(it.span.0) + axis.x_clamped(it.span.1)) / 2.0;
+            (middle.max(axis.x0 + half(&it.texts)) + half(&it.texts), None)
+        });
+        let marks = plot.marks.iter().take(1).flat_map(|own| {
+            own.records.iter().map(move |it| {
+                (
+                    axis.x_clamped(it.until).max(axis.x0 + 2.0 * half(&own.texts)),
+                    Some(it.offsets.map_or(0, |it| it.1)),
+                )
+            })
+        });
+        let Some((reach, mark)) = gaps.chain(marks).reduce(|a, b| (a.0.max(b.0), a.1.max(b.1)))
+        else {
+            continue;
+        };
+        let until = if rect.height >= ROOMY { Time::NEVER } else { axis.time_at(reach) };
+        let pieces = plot.lines.iter().flat_map(|it| &it.pieces).filter(|it| it.2.0 <= until);
+        let tops = pieces.filter_map(|(key, series, span)| {
+            frame.extent(&plot.subject, (*key, series, (span.0, span.1.min(until))))
+        });
+        let highest = tops.map(|it| it.1).chain(mark).max().unwrap_or(0).min(high);
+        let share = ((highest as f64 - low) / (high as f64 - low)).max(0.01);
+        top = top.max(bottom - (rect.height - HEADROOM) / share);
+    }
+    ValueScale { low, high: high as f64, bottom, top }
+}
+
+/// Lines at round values. They pass behind the `labels`.
+pub(super) fn grid(frame: &mut Frame, rect: Rect, scale: ValueScale, labels: &[Rect]) {
+    for (value, text) in scale.ticks(((scale.bottom - scale.top) / 4.5).clamp(15.0, 44.0)) {
+        let (y, mut x) = (scale.y_of(value), rect.x);
+        frame.write_in_gutter(Class::TickLabel, &[text], y + 4.0);
+        while x < rect.right() {
+            let ahead =
+                labels.iter().filter(|it| (it.y..it.bottom()).contains(&y) && it.right() > x);
+            let next = ahead.reduce(|one, other| if other.x < one.x { other } else { one });
+            let (end, next) = next.map_or((rect.right(), rect.right()), |it| (it.x, it.right()));
+            frame.picture.push(Class::Grid, Shape::Line(vec![(x, y), (end.max(x), y)]));
+            x = next;
+        }
+    }
+}
+
+impl Canvas<'_, '_> {
+    /// What is outside the scale runs along its edge.
+    fn y_of(&self, offset: i64) -> f64 {
+        self.scale.y_of(offset).clamp(self.scale.top, self.scale.bottom)
+    }
+
+    fn points(&mut self, (key, series, span): Piece) -> Points {
+        let (frame, scale) = (&mut *self.frame, self.scale);
+        let cache =
+            if self.plot.subject.is_earlier { &mut frame.earlier } else { &mut *frame.cache };
+        let mut points =
+            step_points(series, cache.pyramid(key, series), &frame.picture.axis, &scale, span);
+        points.iter_mut().for_each(|it| it.1 = it.1.clamp(scale.top, scale.bottom));
+        points
+    }
+
+    /// Pieces that touch are one path.
+    fn paths(&mut self, line: &Line) -> Vec<Points> {
+        let runs = line.pieces.chunk_by(|one, next| next.2.0.since(one.2.1).0 <= 1);
+        let mut paths = Vec::from_iter(
+            runs.map(|run| run.iter().flat_map(|it| self.points(*it)).collect::<Points>()),
+        );
+        // Nothing is committed before a high watermark first moves.
+        if let (Class::HighWatermark, [path], Some(created)) =
+            (line.class, &mut paths[..], self.plot.subject.partition.changes.first())
+        {
+            let (axis, y) = (self.frame.picture.axis, self.y_of(0));
+            let (start, first) = (
+                axis.x_clamped(created.0),
+                path.first().map_or(axis.x_of(self.plot.subject.window.1), |it| it.0),
+            );
+            if start < first {
+                path.splice(0..0, [(start, y), (first, y)]);
+            }
+        }
+        paths.retain(|path| path.len() > 1);
+        paths
+    }
+
+    fn shade_gaps(&mut self) {
+        let mut drawn: Vec<Rect> = Vec::new();
+        for gap in &self.plot.gaps {
+            let own = self.frame.stretch(self.rect, gap.span, 3.0);
+            if !drawn.iter().any(|it| (it.x - own.x).abs() < 1.0 && own.width <= it.width) {
+                let note = self.frame.during(&gap.texts[0], gap.span.0, gap.span.1);
+                self.frame.noted(Class::Outage, Shape::Rect(own), note);
+                drawn.push(own);
+            }
+        }
+    }
+
+    /// Draws records with their label; lesser harms only if that has room.
+    fn mark(&mut self, marks: &Marks, labels: &mut Labels) {
+        let (axis, mut all) = (self.frame.picture.axis, marks.records.clone());
+        all.dedup_by(|next, kept| {
+            let is_hidden = axis.x_clamped(next.until) - axis.x_clamped(kept.written.0) < LOSS;
+            if is_hidden {
+                kept.add(next);
+            }
+            is_hidden
+        });
+        let (outlines, boxes): (Vec<Points>, Vec<Rect>) =
+            all.iter().map(|it| self.outline(it)).unzip();
+        let Some(largest) = (0..all.len()).max_by_key(|i| all[*i].count) else { return };
+        let is_visible = all[largest].count > 0;
+        let Some(note) = labels.of_marks(
+            self.frame,
+            marks,
+            (&all[largest], boxes[largest]),
+            if is_visible { &boxes } else { &[] },
+        ) else {
+            return;
+        };
+        if let Some(label) = labels
+            .taken
+            .last()
+            .filter(|_| marks.classes.0 == Class::Lost && !self.plot.subject.is_earlier)
+        {
+            self.frame.offer_zoom(
+                *label,
+                self.plot.subject.partition,
+                &all[largest],
+                &marks.texts[0],
+            );
+        }
+        for outline in outlines.into_iter().filter(|_| is_visible) {
+            self.frame.noted(marks.classes.0, Shape::Area(outline), note.clone());
+        }
+    }
+
+    /// Records as they grew in a log and stayed there, and the box around that.
+    fn outline(&mut self, records: &Records) -> (Points, Rect) {
+        let subject = &self.plot.subject;
+        let committed = subject.partition.high_watermark.at(records.written.0).unwrap_or(0);
+        let (low, high) = records.offsets.unwrap_or((committed, committed));
+        let bottom =
+            self.y_of(low).max(self.rect.y + HEADROOM + THICK - 3.0).min(self.y_of(low) + THICK);
+        let top = self.y_of(high).min(bottom - THICK);
+        let row = Rect { y: top, height: bottom - top, ..self.rect };
+        let own = self.frame.stretch(row, (records.written.0, records.until), LOSS);
+        let (mut edge, mut y) = (Vec::new(), top);
+        if let Some(leader) = records.leader.and_then(|it| subject.partition.replica(it)) {
+            // The edge never falls: records that this log dropped can be in another.
+            let (key, first) =
+                (SeriesKey::LogEndOffset(subject.id(), leader.broker), records.written.0);
+            let reached = self.frame.extent(
+                subject,
+                (key, &leader.log_end_offset, (first, first.max(subject.window.0))),
+            );
+            y = self.y_of(reached.map_or(low, |it| it.1)).clamp(top, bottom - THICK);
+            edge.push((own.x, y));
+            for point in self.points((key, &leader.log_end_offset, records.written)) {
+                y = y.min(point.1).max(top);
+                edge.push((point.0.clamp(own.x, own.right()), y));
+            }
+        }
+        let y = if records.written.1 <= subject.window.1 { top } else { y };
+        let x = edge.last().map_or(own.x, |last| last.0);
+        edge.extend([(x, y), (own.right(), y), (own.right(), bottom), (own.x, bottom)]);
+        (edge, own)
+    }
+
+    /// Each name stands at the height where its line ends, or as near as the others let it.
+    fn name_lines(&mut self, count: usize) {
+        let lines = in_order(self.plot, count);
+        let mut least = self.rect.y + LINE - 6.0;
+        for (i, line) in lines.iter().enumerate() {
+            let most = self.rect.bottom() - PITCH * (lines.len() - 1 - i) as f64;
+            let y = (self.y_of(line.last()) + 4.0).min(most).max(least);
+            self.frame.write_in_margin(name_class(line), &line.names, y);
+            least = y + PITCH;
+        }
+    }
+}

@@ -1,0 +1,166 @@
+//! Where the rows of the charts go. Lanes and titles have fixed heights, and plots get the rest.
+
+use super::content::{Content, Squeeze};
+use super::draw::{self, faults, producers, titles};
+use super::model::{Isr, Lane, Row};
+use super::overlay::Overlay;
+use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
+use crate::look::text::text_width;
+use crate::look::{CHART_GAP, LANE, LANE_TIGHT, LINE, SMALL};
+use crate::options::PanelKind;
+use crate::scene::{Class, Panel, Picture, Rect, Shape};
+use highwater_words::count;
+
+/// Each step, and the height that a plot must get for it to be enough.
+const STEPS: [(Squeeze, f64); 9] = [
+    (Squeeze::None, 100.0),
+    (Squeeze::Merged, 90.0),
+    (Squeeze::Tight, 72.0),
+    (Squeeze::NoExtras, 72.0),
+    (Squeeze::NoBrokers, 64.0),
+    (Squeeze::FewLanes, 56.0),
+    (Squeeze::NoLanes, 52.0),
+    (Squeeze::Low, 44.0),
+    (Squeeze::Single, 32.0),
+];
+/// Narrower charts have no margin for the names of lines.
+const MARGIN_FROM: f64 = 480.0;
+
+impl Frame<'_> {
+    pub(crate) fn lay_out(mut self) -> (Picture, Overlay) {
+        let content = Content::new(&mut self);
+        let (rows, squeeze, plot) = self.fit(&content);
+        let is_low = squeeze >= Squeeze::Low;
+        self.picture.axis.x0 = self.edge() + self.gutter(&rows, is_low);
+        self.picture.axis.x1 = self.picture.width - self.right_margin(is_low);
+        let (axis, mut y) = (self.picture.axis, self.edge() / 2.0);
+        let mut placed = Vec::new();
+        for (index, row) in rows.iter().enumerate() {
+            let height = self.height_of(row, index, squeeze)
+                + if matches!(row, Row::Plot(_)) { plot } else { 0.0 };
+            placed.push((row, Rect::from_edges(axis.x0, y, axis.x1, y + height)));
+            y += height;
+        }
+        let wanted = self.options.height_wanted.map_or(0.0, f64::from);
+        self.picture.lay_ground((y + AXIS_HEIGHT).max(wanted));
+        self.picture.push(Class::Axis, Shape::Line(vec![(axis.x0, y), (axis.x1, y)]));
+        self.time_labels(y + 17.0);
+        for (row, rect) in placed {
+            self.enter(row, rect);
+            draw::row(&mut self, row, rect, &content.plots, is_low);
+        }
+        self.picture.description = self.description();
+        (self.picture, self.overlay)
+    }
+
+    /// The space around the charts. A page has its own.
+    pub(super) fn edge(&self) -> f64 {
+        if self.extras.has_clock { 0.0 } else { MARGIN }
+    }
+
+    pub(super) fn is_narrow(&self) -> bool {
+        self.picture.width < MARGIN_FROM
+    }
+
+    /// The rows that there is room for, and the height of each plot.
+    fn fit<'c>(&self, content: &'c Content) -> (Vec<Row<'c>>, Squeeze, f64) {
+        let mut found = (Vec::new(), Squeeze::None, 0.0);
+        for (squeeze, least) in STEPS {
+            let mut rows = content.rows(self, squeeze);
+            if self.is_narrow() && squeeze < Squeeze::Low {
+                titles::take_line_names(self, &mut rows);
+            }
+            let plots = rows.iter().filter(|row| matches!(row, Row::Plot(_))).count() as f64;
+            let Some(wanted) = self.options.height_wanted else {
+                let is_small = plots > 1.0 || self.observed.is_some();
+                return (rows, squeeze, if is_small { 130.0 } else { 200.0 });
+            };
+            let fixed = rows.iter().enumerate().map(|(i, row)| self.height_of(row, i, squeeze));
+            let rest = f64::from(wanted) - self.edge() / 2.0 - AXIS_HEIGHT - fixed.sum::<f64>();
+            found = (rows, squeeze, (rest / plots.max(1.0)).max(least));
+            if rest >= least * plots {
+                break;
+            }
+        }
+        found
+    }
+
+    /// Without the share of a plot.
+    fn height_of(&self, row: &Row, index: usize, squeeze: Squeeze) -> f64 {
+        let (is_tight, is_low) = (squeeze >= Squeeze::Tight, squeeze >= Squeeze::Low);
+        match row {
+            Row::Title(_) if is_low => 0.0,
+            Row::Title(_) if index == 0 => LANE,
+            Row::Title(_) => LANE + if is_tight { 3.0 } else { CHART_GAP },
+            Row::Faults => faults::HEIGHT,
+            Row::Lane(_) if is_tight => LANE_TIGHT,
+            Row::Lane(_) => LANE,
+            Row::Isr(Isr { most: None, .. }) => LANE_TIGHT,
+            Row::Isr(_) if is_low => LANE_TIGHT + 14.0,
+            Row::Isr(_) => LANE_TIGHT + if is_tight { 17.0 } else { 26.0 },
+            Row::LineNames(_) => LINE,
+            Row::Plot(_) => 0.0,
+            Row::Producers => producers::height(self),
+        }
+    }
+
+    /// The width of what stands left of the time axis.
+    fn gutter(&self, rows: &[Row], is_low: bool) -> f64 {
+        let (least, most) = if self.is_narrow() { (22.0, 60.0) } else { (54.0, 104.0) };
+        let name = |names: &[String]| {
+            let mut widths = names.iter().map(|name| text_width(name, SMALL, true));
+            widths.find(|width| *width <= most).unwrap_or(0.0)
+        };
+        let widths = rows.iter().map(|row| match row {
+            Row::Title(title) if is_low => titles::width_beside(title.text),
+            // Which of these merge depends on the window, so their names adapt.
+            Row::Lane(Lane { kind: PanelKind::Replicas | PanelKind::LeaderCount, ids, .. }) => {
+                name(&[ids[0].to_string()])
+            }
+            Row::Lane(Lane { names, .. }) => name(names),
+            Row::Plot(plot) => {
+                let logs = plot.subject.partition.replicas.iter();
+                let greatest = logs.map(|log| log.log_end_offset.highest()).max().unwrap_or(0);
+                let is_stacked = rows.iter().filter(|it| matches!(it, Row::Plot(_))).count() > 1;
+                let own = if is_stacked { name(&plot.subject.headings) } else { 0.0 };
+                text_width(&count(greatest), SMALL, false).max(own)
+            }
+            Row::Producers => 54.0,
+            _ => 0.0,
+        });
+        (widths.fold(least, f64::max) + 8.0).ceil()
+    }
+
+    fn right_margin(&self, is_low: bool) -> f64 {
+        let history = self.names.history;
+        let has_readers =
+            self.has_groups() || !history.consumers.is_empty() || !history.last_stable.is_empty();
+        match self.is_narrow() {
+            true => self.edge().max(4.0),
+            false if has_readers || !is_low && self.picture.width >= 700.0 => self.edge() + 102.0,
+            false => self.edge() + 76.0,
+        }
+    }
+
+    /// Adds a row to the picture's panels. Lanes of one kind share one.
+    fn enter(&mut self, row: &Row, rect: Rect) {
+        let (kind, ids) = match row {
+            Row::Title(_) | Row::LineNames(_) => return,
+            Row::Faults => (PanelKind::Actions, None),
+            Row::Lane(lane) => (lane.kind, Some(&lane.ids)),
+            Row::Isr(_) => (PanelKind::Isr, None),
+            Row::Plot(_) => (PanelKind::Offsets, None),
+            Row::Producers => (PanelKind::Producers, None),
+        };
+        let rows = ids.into_iter().flatten().map(|id| (*id, draw::lanes::inner(rect)));
+        match self.picture.panels.last_mut().filter(|it| it.kind == kind && ids.is_some()) {
+            Some(last) => {
+                last.rect.height = rect.bottom() - last.rect.y;
+                last.rows.extend(rows);
+            }
+            None => {
+                self.picture.panels.push(Panel { kind, rect, scale: None, rows: rows.collect() })
+            }
+        }
+    }
+}

@@ -1,0 +1,240 @@
+//! What charts show, in times and offsets. A list of texts says one thing, the longest first.
+
+use crate::account::{Account, PartitionAccount, Records};
+use crate::frame::Frame;
+use crate::look::Tone;
+use crate::names::Names;
+use crate::options::PanelKind;
+use crate::pyramid::SeriesKey;
+use crate::scene::Class;
+use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
+use highwater_sim::ledger::Interval;
+use highwater_sim::{PartitionHistory, Series};
+
+pub(super) type Texts = Vec<String>;
+
+/// One partition in one run.
+#[derive(Clone)]
+pub(super) struct Subject<'a> {
+    pub names: Names<'a>,
+    pub partition: &'a PartitionHistory,
+    pub account: Option<&'a Account>,
+    /// What tells it from others; empty if there are none.
+    pub headings: Texts,
+    pub is_earlier: bool,
+    /// The part of the time axis that its run has.
+    pub window: Interval,
+}
+
+impl<'a> Subject<'a> {
+    pub fn id(&self) -> PartitionId {
+        self.partition.partition
+    }
+
+    pub fn own_account(&self) -> Option<&'a PartitionAccount> {
+        self.account?.partition(self.id())
+    }
+}
+
+pub(super) enum Row<'a> {
+    Title(Title<'a>),
+    Faults,
+    Lane(Lane),
+    Isr(Isr),
+    /// The names of a plot's lines, where they fit neither in the margin nor beside the title.
+    LineNames(&'a Plot<'a>),
+    Plot(&'a Plot<'a>),
+    Producers,
+}
+
+#[derive(Default)]
+pub(super) struct Title<'a> {
+    pub text: &'static str,
+    pub headings: Texts,
+    pub remarks: Texts,
+    /// Takes the place of the remark where there is a clock.
+    pub value: Option<Value>,
+    /// The plot whose lines are named beside it.
+    pub plot: Option<&'a Plot<'a>>,
+}
+
+/// What stands beside a title, and follows the clock.
+#[derive(Clone, Debug)]
+pub(super) enum Value {
+    Isr(PartitionId),
+    Committed(PartitionId),
+    /// Of a group, by its index.
+    Lag(usize),
+    /// When each partition took no writes, and how many partitions there are.
+    Writes(Vec<Interval>, usize),
+}
+
+#[derive(Clone)]
+pub(super) struct Lane {
+    pub kind: PanelKind,
+    /// The brokers, the partition or the group, for [`Panel::rows`](crate::Panel::rows).
+    pub ids: Vec<u16>,
+    pub names: Texts,
+    pub bands: Vec<Band>,
+    pub summary: Option<Summary>,
+}
+
+impl Lane {
+    pub fn new(kind: PanelKind, id: Option<u16>, names: Texts, bands: Vec<Band>) -> Lane {
+        Lane { kind, ids: Vec::from_iter(id), names, bands, summary: None }
+    }
+}
+
+/// Of a lane of partitions.
+#[derive(Clone)]
+pub(super) struct Summary {
+    pub sentence: String,
+    pub is_chosen: bool,
+    pub losses: Vec<(Time, u64)>,
+}
+
+/// A stretch of a lane in one state.
+#[derive(Clone)]
+pub(super) struct Band {
+    pub span: Interval,
+    pub class: Class,
+    pub texts: Texts,
+    /// The state in full, for the tooltip.
+    pub note: String,
+}
+
+impl Band {
+    pub fn new(span: Interval, class: Class, texts: Texts) -> Band {
+        Band { span, class, note: texts.first().cloned().unwrap_or_default(), texts }
+    }
+}
+
+pub(super) struct Isr {
+    pub names: Texts,
+    /// `None` where it is unknown.
+    pub steps: Vec<(Interval, Option<Members>)>,
+    /// The top of its step plot. `None` below the brokers' lanes, which show as much.
+    pub most: Option<i64>,
+}
+
+#[derive(PartialEq)]
+pub(super) struct Members {
+    pub brokers: Vec<NodeId>,
+    pub minimum: Option<i64>,
+    pub has_leader: bool,
+}
+
+/// Offsets over time.
+pub(super) struct Plot<'a> {
+    pub subject: Subject<'a>,
+    /// The most important first, as are the marks and the gaps.
+    pub lines: Vec<Line<'a>>,
+    /// Logs that are far from the leader's for a time.
+    pub strays: Vec<Line<'a>>,
+    pub marks: Vec<Marks>,
+    pub gaps: Vec<Gap>,
+    pub extent: (Offset, Offset),
+}
+
+pub(super) type Piece<'a> = (SeriesKey, &'a Series, Interval);
+
+pub(super) struct Line<'a> {
+    pub class: Class,
+    pub names: Texts,
+    pub note: String,
+    /// Ascending and apart.
+    pub pieces: Vec<Piece<'a>>,
+}
+
+impl Line<'_> {
+    pub fn last(&self) -> Offset {
+        self.pieces.last().and_then(|(_, series, span)| series.at(span.1)).unwrap_or(0)
+    }
+
+    pub fn at(&self, time: Time) -> Option<Offset> {
+        let begun = self.pieces.partition_point(|(.., span)| span.0 <= time);
+        let (_, series, span) = self.pieces[..begun].last()?;
+        series.at(time).filter(|value| time <= span.1 && *value >= 0)
+    }
+}
+
+/// Records with one kind of harm, and their one label.
+pub(super) struct Marks {
+    /// Of the records, and of the label's box.
+    pub classes: (Class, Class),
+    pub records: Vec<Records>,
+    pub texts: Texts,
+    pub tone: Tone,
+    /// Whether it is the verdict's harm.
+    pub is_point: bool,
+}
+
+/// A time in which nothing got through.
+pub(super) struct Gap {
+    pub span: Interval,
+    pub texts: Texts,
+    pub is_point: bool,
+}
+
+/// The texts of a message with `|` between them.
+pub(super) fn split(texts: &str) -> Texts {
+    texts.split('|').map(str::to_owned).collect()
+}
+
+/// Whether one of these intervals, which are ascending and apart, has this instant.
+pub(super) fn covers(intervals: &[Interval], time: Time) -> bool {
+    let found = intervals.get(intervals.partition_point(|(_, to)| *to <= time));
+    found.is_some_and(|(from, _)| *from <= time)
+}
+
+pub(super) fn overlap(one: Interval, other: Interval) -> bool {
+    one.0 < other.1 && other.0 < one.1
+}
+
+pub(super) fn edges(intervals: &[Interval]) -> Vec<Time> {
+    intervals.iter().flat_map(|(from, to)| [*from, *to]).collect()
+}
+
+/// The last of some ascending changes up to a time.
+pub(super) fn latest<T>(changes: &[(Time, T)], time: Time) -> Option<&T> {
+    changes[..changes.partition_point(|it| it.0 <= time)].last().map(|it| &it.1)
+}
+
+/// Cuts a span at these times.
+pub(super) fn cut((from, to): Interval, mut times: Vec<Time>) -> Vec<Interval> {
+    times.extend([from, to]);
+    times.retain(|time| (from..=to).contains(time));
+    order::sort(&mut times);
+    times.dedup();
+    times.windows(2).map(|pair| (pair[0], pair[1])).collect()
+}
+
+/// The bands of a span whose state can change at these times only. A state without texts has none.
+pub(super) fn bands(
+    span: Interval,
+    times: Vec<Time>,
+    state_at: &dyn Fn(Time) -> (Class, Texts),
+) -> Vec<Band> {
+    let mut found: Vec<Band> = Vec::new();
+    for span in cut(span, times) {
+        let (class, texts) = state_at(span.0);
+        match found.last_mut() {
+            Some(last) if last.class == class && last.texts == texts => last.span.1 = span.1,
+            _ => found.push(Band::new(span, class, texts)),
+        }
+    }
+    found.retain(|band| !band.texts.is_empty());
+    found
+}
+
+impl Frame<'_> {
+    /// The least and the greatest value of a piece.
+    pub(super) fn extent(
+        &mut self,
+        of: &Subject,
+        (key, series, span): Piece,
+    ) -> Option<(i64, i64)> {
+        let cache = if of.is_earlier { &mut self.earlier } else { &mut *self.cache };
+        cache.pyramid(key, series).extent(series, span)
+    }
+}
