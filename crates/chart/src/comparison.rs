@@ -81,7 +81,7 @@ impl Picture {
             [(PanelKind::Actions, top - marks, top - 4.0), (PanelKind::Schemes, top, bottom)];
         let panels = panels.map(|(kind, top, bottom)| panel(kind, edges(top, bottom)));
         frame.picture.panels = panels.to_vec();
-        frame.time_axis(bottom);
+        frame.time_axis(bottom, bottom);
         let latencies = LatencyScale::of(
             rows,
             split,

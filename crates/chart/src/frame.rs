@@ -105,10 +105,10 @@ impl<'a> Frame<'a> {
         !self.names.history.groups.is_empty() || !self.names.history.program.commits.is_empty()
     }
 
-    /// An axis below the last panel, and faint lines up through all of them.
-    pub fn time_axis(&mut self, y: f64) {
+    /// An axis below the last panel, and faint lines up to `top`.
+    pub fn time_axis(&mut self, top: f64, y: f64) {
         let axis = self.picture.axis;
-        let top = self.picture.panels.first().map_or(y, |p| p.rect.bottom());
+
         let line = vec![(axis.x0, y + 3.5), (axis.x1, y + 3.5)];
         self.picture.push(Class::Axis, Shape::Line(line));
         for x in self.time_labels(y + 19.0) {

@@ -8,7 +8,7 @@ use highwater_explain::headline::{Headline, Outage, Trouble};
 use highwater_explain::message::figures::{rough_duration, short_instant};
 use highwater_protocol::{Micros, Offset, PartitionId, Time};
 use highwater_sim::ledger::harms::{Harm, Kind, Part};
-use highwater_sim::ledger::{Fate, total};
+use highwater_sim::ledger::{DELAY, Fate, total};
 use highwater_sim::{Ledger, Run};
 use highwater_words::{ChartTexts, Lang, count};
 use std::collections::BTreeMap;
@@ -38,12 +38,8 @@ pub(crate) struct Label {
 enum Figure {
     /// The sum of the parts.
     Records,
-    /// The sum of so many `times`: in all partitions at once, or else in the worst.
-    Length {
-        length: Micros,
-        times: usize,
-        is_whole: bool,
-    },
+    /// That of the worst partition.
+    Length(Micros),
     Since(Time),
     Offset(Offset),
     NoWrites,
@@ -80,14 +76,11 @@ impl Point {
                 let both = (all != own).then(|| words.mark_share(&all, &count(share)));
                 both.into_iter().chain([own]).collect()
             }
-            Figure::Length { length, times, is_whole } => {
-                let (length, times) = match is_whole || partition.or(self.worst) == self.worst {
-                    true => (length, times),
-                    false => (Micros(share), self.parts(partition).count()),
-                };
-                let length = rough_duration(length);
+            Figure::Length(length) => {
+                let own = partition.or(self.worst);
+                let length = rough_duration(if own == self.worst { length } else { Micros(share) });
                 let text = name(kind, &length, words);
-                let sum = (times > 1).then(|| words.mark_in_all(&text));
+                let sum = (self.parts(own).count() > 1).then(|| words.mark_in_all(&text));
                 sum.into_iter().chain([text, length]).collect()
             }
             Figure::Since(time) => vec![words.mark_stopped(&short_instant(time))],
@@ -108,16 +101,12 @@ fn narrow(harm: &mut Harm, statement: &Headline, run: &Run) -> Figure {
             harm.parts.retain(is_meant);
         }
     };
-    let once = |length| Figure::Length { length, times: 1, is_whole: true };
-    let lasting = |outage: &Outage| Figure::Length {
-        length: total(&outage.intervals),
-        times: outage.intervals.len(),
-        is_whole: outage.partitions.is_none(),
-    };
+    let lasting = |outage: &Outage| Figure::Length(total(&outage.intervals));
     match statement {
         Headline::NoWrites => Figure::NoWrites,
         Headline::WritesStopped { since, .. } => {
             keep(&|part| part.when.1 == run.now());
+            keep(&|part| part.when.0 + DELAY >= *since);
             Figure::Since(*since)
         }
         Headline::WriteOutage(outage) | Headline::ReadOutage(outage) => {
@@ -130,20 +119,16 @@ fn narrow(harm: &mut Harm, statement: &Headline, run: &Run) -> Figure {
         }
         Headline::Waited(length) => {
             keep(&|part| part.amount == length.0);
-            once(*length)
+            Figure::Length(*length)
         }
-        Headline::NoLeader { time, .. } => {
-            let each = harm.parts.chunk_by(|one, next| one.partition == next.partition);
-            let worst = each.rev().max_by_key(|own| own.iter().map(|it| it.amount).sum::<u64>());
-            Figure::Length { length: *time, times: worst.map_or(1, <[_]>::len), is_whole: false }
-        }
+        Headline::NoLeader { time, .. } => Figure::Length(*time),
         Headline::Group(statement) => {
             keep(&|part| part.of == statement.group.0);
             match &statement.trouble {
                 Trouble::Idle(outage) => lasting(outage),
                 Trouble::Stuck { longest, .. } => {
                     keep(&|part| part.when == *longest);
-                    once(longest.1.since(longest.0))
+                    Figure::Length(longest.1.since(longest.0))
                 }
                 Trouble::WentBack { partition, from: offset, .. }
                 | Trouble::BeyondEnd { partition, committed: offset, .. }

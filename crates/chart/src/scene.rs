@@ -451,6 +451,9 @@ highwater_words::words! {
         /// A member that is down or paused, and still has the partition.
         #[doc(hidden)]
         MemberAway = "g-away",
+        /// The inside of a loss that is too large for solid red.
+        #[doc(hidden)]
+        LostWash = "losw",
         /// Records with a harm that has no class of its own.
         #[doc(hidden)]
         Harmed = "hrm",

@@ -93,7 +93,10 @@ impl<'a> Content<'a> {
         let (mut rows, mut clients) = (Vec::new(), Vec::new());
         let is_pair = frame.extras.is_whole && ordinary(frame.names.history).nth(2).is_none();
         if shows(PanelKind::Overview, Squeeze::NoLanes) && frame.has_overview && !is_pair {
-            rows.extend(partitions::chart(frame, most));
+            rows = match frame.options.panels.is_empty() && leaders::are_the_news(frame) {
+                true => leaders::counts(frame),
+                false => partitions::chart(frame, most),
+            };
         }
         if shows(PanelKind::Leaders, Squeeze::NoExtras) {
             rows.extend(leaders::of_partitions(frame));
@@ -108,10 +111,20 @@ impl<'a> Content<'a> {
         let controller =
             controllers::lane(frame).filter(|_| shows(PanelKind::Controllers, Squeeze::NoLanes));
         let lanes = self.broker_lanes(frame, squeeze, rows.is_empty() && clients.is_empty());
-        rows.extend(self.replicas(frame, &plots, controller, lanes));
+        // The faults stand above the first chart, so that is the one in which something happens.
+        if controller.is_none()
+            && !plots.iter().any(|it| segments::has_changes(it.subject.partition))
+        {
+            rows.append(&mut clients);
+        }
+        rows.extend(self.replicas(frame, &plots, controller, lanes, squeeze));
         rows.append(&mut clients);
         for plot in plots.iter().filter(|_| self.has(PanelKind::Offsets)) {
             rows.extend([Row::Title(offsets_title(frame, plot)), Row::Plot(plot)]);
+        }
+        // Without rows for titles, a second ISR is known by the plot below it.
+        if let ([_, Row::Isr(_), Row::Isr(_), _, _, _, _], Squeeze::Low) = (&rows[..], squeeze) {
+            rows[2..6].rotate_left(1);
         }
         if shows(PanelKind::Producers, Squeeze::NoExtras) {
             rows.extend(producers::chart(frame));
@@ -126,8 +139,9 @@ impl<'a> Content<'a> {
     fn broker_lanes(&self, frame: &Frame, squeeze: Squeeze, is_alone: bool) -> Vec<Lane> {
         let is_asked = !frame.options.panels.is_empty() && !frame.extras.fits;
         let is_telling = is_alone || frame.partition.is_some_and(segments::has_changes);
-        let stays =
-            is_asked || !self.has(PanelKind::Isr) || is_telling && squeeze < Squeeze::NoBrokers;
+        let is_needed =
+            !self.has(PanelKind::Isr) && (squeeze < Squeeze::Low || !self.has(PanelKind::Offsets));
+        let stays = is_asked || is_needed || is_telling && squeeze < Squeeze::NoBrokers;
         let lanes = if stays { self.brokers.clone() } else { Vec::new() };
         match squeeze >= Squeeze::Merged || lanes.len() > 4 {
             true => replicas::merged(frame, lanes),
@@ -142,13 +156,19 @@ impl<'a> Content<'a> {
         plots: &[&Plot],
         controller: Option<Lane>,
         lanes: Vec<Lane>,
+        squeeze: Squeeze,
     ) -> Vec<Row<'_>> {
         let mut title = Title { text: frame.words.isr_title, ..Title::default() };
-        let isrs = replicas::isrs(frame, plots, lanes.is_empty());
+        let is_plotted =
+            lanes.is_empty() || squeeze == Squeeze::None && replicas::dips_briefly(frame);
+        let isrs = replicas::isrs(frame, plots, is_plotted);
         if let ([_], Some(Plot { subject, .. })) = (&isrs[..], plots.last()) {
             title.value = Some(Value::Isr(subject.id()));
             let minimum = subject.partition.min_insync_replicas.at(frame.end);
             title.remarks.extend(minimum.map(|it| frame.words.minimum(&count(it))));
+        }
+        if is_plotted && !frame.is_narrow() {
+            title.remarks.clear();
         }
         if let [only] = plots {
             title.headings.clone_from(&only.subject.headings);

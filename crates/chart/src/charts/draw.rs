@@ -57,11 +57,10 @@ impl Frame<'_> {
         Rect { x, width: (axis.x_clamped(to) - x).max(least), ..row }
     }
 
-    fn write_in_gutter(&mut self, class: Class, texts: &[String], y: f64) {
+    /// Returns whether a text fits.
+    fn write_in_gutter(&mut self, class: Class, texts: &[String], y: f64) -> bool {
         let x = self.picture.axis.x0 - BESIDE;
-        if let Some(text) = fitting(texts, class, x) {
-            self.text(class, x, y, Anchor::End, text);
-        }
+        fitting(texts, class, x).map(|text| self.text(class, x, y, Anchor::End, text)).is_some()
     }
 
     fn write_in_margin(&mut self, class: Class, texts: &[String], y: f64) {
@@ -72,7 +71,7 @@ impl Frame<'_> {
     }
 
     fn write_on(&mut self, class: Class, texts: &[String], band: Rect) {
-        if let Some(text) = fitting(texts, class, band.width - 5.0) {
+        if let Some(text) = fitting(texts, class, band.width - 2.0) {
             let indent = ((band.width - class.width_of(text)) * 0.6).min(7.0);
             self.text(class, band.x + indent, baseline(band), Anchor::Start, text);
         }

@@ -19,7 +19,7 @@ const STEPS: [(Squeeze, f64); 9] = [
     (Squeeze::NoExtras, 72.0),
     (Squeeze::NoBrokers, 64.0),
     (Squeeze::FewLanes, 56.0),
-    (Squeeze::NoLanes, 52.0),
+    (Squeeze::NoLanes, 44.0),
     (Squeeze::Low, 44.0),
     (Squeeze::Single, 32.0),
 ];
@@ -31,7 +31,12 @@ impl Frame<'_> {
         let content = Content::new(&mut self);
         let (rows, squeeze, plot) = self.fit(&content);
         let is_low = squeeze >= Squeeze::Low;
-        self.picture.axis.x0 = self.edge() + self.gutter(&rows, is_low);
+        self.picture.axis.x0 = self.edge()
+            + match is_low || squeeze == Squeeze::None {
+                true => self.gutter(&rows, is_low),
+                // What gives way depends on the window, and the axis must not.
+                false => self.gutter(&content.rows(&self, Squeeze::None), false),
+            };
         self.picture.axis.x1 = self.picture.width - self.right_margin(is_low);
         let (axis, mut y) = (self.picture.axis, self.edge() / 2.0);
         let mut placed = Vec::new();
@@ -67,6 +72,11 @@ impl Frame<'_> {
         let mut found = (Vec::new(), Squeeze::None, 0.0);
         for (squeeze, least) in STEPS {
             let mut rows = content.rows(self, squeeze);
+            if squeeze >= Squeeze::Low
+                && rows.iter().any(|row| matches!(row, Row::Lane(_) | Row::Producers))
+            {
+                break;
+            }
             if self.is_narrow() && squeeze < Squeeze::Low {
                 titles::take_line_names(self, &mut rows);
             }
@@ -75,20 +85,34 @@ impl Frame<'_> {
                 let is_small = plots > 1.0 || self.observed.is_some();
                 return (rows, squeeze, if is_small { 130.0 } else { 200.0 });
             };
-            let fixed = rows.iter().enumerate().map(|(i, row)| self.height_of(row, i, squeeze));
-            let rest = f64::from(wanted) - self.edge() / 2.0 - AXIS_HEIGHT - fixed.sum::<f64>();
+            let rest = f64::from(wanted) - self.fixed_height(&rows, squeeze);
             found = (rows, squeeze, (rest / plots.max(1.0)).max(least));
             if rest >= least * plots {
                 break;
             }
         }
+        let limit =
+            self.options.height_wanted.filter(|_| self.extras.fits).map_or(f64::MAX, f64::from);
+        while match found.0.last() {
+            Some(Row::Lane(_) | Row::Producers) => self.fixed_height(&found.0, found.1) > limit,
+            last => matches!(last, Some(Row::Title(_))),
+        } {
+            found.0.pop();
+        }
         found
+    }
+
+    /// The height of the charts without their plots.
+    fn fixed_height(&self, rows: &[Row], squeeze: Squeeze) -> f64 {
+        let each = rows.iter().enumerate().map(|(i, row)| self.height_of(row, i, squeeze));
+        self.edge() / 2.0 + each.sum::<f64>() + AXIS_HEIGHT
     }
 
     /// Without the share of a plot.
     fn height_of(&self, row: &Row, index: usize, squeeze: Squeeze) -> f64 {
         let (is_tight, is_low) = (squeeze >= Squeeze::Tight, squeeze >= Squeeze::Low);
         match row {
+            Row::Title(_) if is_low && index > 3 => 6.0,
             Row::Title(_) if is_low => 0.0,
             Row::Title(_) if index == 0 => LANE,
             Row::Title(_) => LANE + if is_tight { 3.0 } else { CHART_GAP },
@@ -106,7 +130,8 @@ impl Frame<'_> {
 
     /// The width of what stands left of the time axis.
     fn gutter(&self, rows: &[Row], is_low: bool) -> f64 {
-        let (least, most) = if self.is_narrow() { (22.0, 60.0) } else { (54.0, 104.0) };
+        let (least, most) =
+            if self.is_narrow() { (22.0, 68.0) } else { (54.0, self.picture.width / 6.0) };
         let name = |names: &[String]| {
             let mut widths = names.iter().map(|name| text_width(name, SMALL, true));
             widths.find(|width| *width <= most).unwrap_or(0.0)

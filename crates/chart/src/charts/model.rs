@@ -75,13 +75,15 @@ pub(super) struct Lane {
     /// The brokers, the partition or the group, for [`Panel::rows`](crate::Panel::rows).
     pub ids: Vec<u16>,
     pub names: Texts,
+    /// Who its tooltips are about, if its name doesn't say.
+    pub owner: Option<String>,
     pub bands: Vec<Band>,
     pub summary: Option<Summary>,
 }
 
 impl Lane {
     pub fn new(kind: PanelKind, id: Option<u16>, names: Texts, bands: Vec<Band>) -> Lane {
-        Lane { kind, ids: Vec::from_iter(id), names, bands, summary: None }
+        Lane { kind, ids: Vec::from_iter(id), names, bands, owner: None, summary: None }
     }
 }
 

@@ -65,7 +65,11 @@ impl Value {
                 long.into_iter().chain([share]).collect()
             }
             Value::Committed(id) => {
-                vec![count(history.partition(*id)?.high_watermark.at(time).unwrap_or(0))]
+                let offset = count(history.partition(*id)?.high_watermark.at(time).unwrap_or(0));
+                // A group has a committed offset too.
+                let long =
+                    history.groups.first().map(|_| format!("{} {offset}", words.high_watermark));
+                long.into_iter().chain([offset]).collect()
             }
             Value::Lag(group) => {
                 let own = history.groups.get(*group)?;

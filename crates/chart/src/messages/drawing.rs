@@ -172,7 +172,7 @@ impl<'a> Drawing<'a> {
         ];
         let panel = |(kind, rect)| Panel { kind, rect, scale: None, rows: Vec::new() };
         frame.picture.panels = kinds.map(panel).to_vec();
-        frame.time_axis(bottom);
+        frame.time_axis(top - 8.0, bottom);
         let titles = self.subject.titles().map(|title| frame.words.messages(&title));
         let fits = |title: &&String| {
             let text_size = Class::Heading.text_size();

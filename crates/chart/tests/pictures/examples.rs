@@ -1,7 +1,7 @@
 //! Every example can be read on a laptop, on a phone and in a frame, in English and in Chinese.
 
 use crate::flow::values;
-use crate::{Example, on_page, run, texts};
+use crate::{Example, run, sized, texts};
 use highwater_chart::{Account, Cache, Flow, Lang, Motion, Options, Picture, Rect, text_width};
 use highwater_protocol::Time;
 use highwater_scenario::presets;
@@ -65,7 +65,7 @@ fn flaws_of(run: &Run, opens_at: Option<Time>) -> Vec<String> {
     let (ledger, mut cache, mut found) = (run.ledger(), Cache::default(), Vec::new());
     let flows = [Lang::En, Lang::ZhHans].map(|language| {
         for [_, size] in SCREENS {
-            let options = Options { language, partition, ..on_page(&example, size) };
+            let options = Options { language, partition, ..sized(size) };
             let extras = highwater_chart::Extras { has_clock: true, ..Default::default() };
             let picture =
                 Picture::with_extras((run, &example.account), &options, &mut cache, extras);

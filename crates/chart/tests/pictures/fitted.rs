@@ -1,25 +1,12 @@
 //! The charts of every example fit the room that the page has, and can be read there.
 
-use crate::{FIRST_LOSS, LANGUAGES, assert_readable, run, texts};
-use highwater_chart::PanelKind::{Actions, Isr, Offsets};
-use highwater_chart::{
-    Account, Cache, Class, Extras, Ghost, Options, PanelKind, Picture, Rect, Shape, Zoom,
-};
+use crate::legible::{SIZES, flaws_of, flaws_of_texts, harms, said};
+use crate::{FIRST_LOSS, run, script};
+use highwater_chart::PanelKind::{Actions, Isr, Leaders, Offsets, Producers, Replicas};
+use highwater_chart::{Account, Cache, Class, Extras, Ghost, Options, Overlay, Picture, Shape};
+use highwater_protocol::Time;
 use highwater_scenario::presets;
 use highwater_sim::Run;
-
-/// A laptop, an enlarged frame and an enlarged phone; then the tracks of both.
-pub const SIZES: [(u32, u32); 9] = [
-    (925, 250),
-    (925, 290),
-    (630, 200),
-    (375, 480),
-    (630, 64),
-    (630, 70),
-    (630, 90),
-    (375, 110),
-    (375, 140),
-];
 
 /// A run as the page draws it.
 pub struct Fitted {
@@ -32,137 +19,143 @@ pub struct Fitted {
 impl Fitted {
     pub fn new(script: &str) -> Fitted {
         let run = run(script);
-        let (account, mut panels) = (Account::of(&run), PanelKind::suited(run.history()));
-        panels.retain(|kind| *kind != Actions);
-        let partition = account.worst().unwrap_or_default();
-        let options = Options { panels, partition, ..Options::default() };
+        let account = Account::of(&run);
+        let options =
+            Options { partition: account.worst().unwrap_or_default(), ..Options::default() };
         Fitted { run, account, cache: Cache::default(), options }
     }
 
-    pub fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Picture, Vec<Zoom>) {
+    pub fn preset(id: &str) -> Fitted {
+        Fitted::new(presets::all().iter().find(|it| it.id == id).unwrap().script())
+    }
+
+    pub fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Picture, Overlay) {
         (self.options.width, self.options.height_wanted) = (size.0, Some(size.1));
-        let extras = Extras { has_clock: true, fits: true, ghost, wall: None };
-        Picture::with_zooms((&self.run, &self.account), &self.options, &mut self.cache, extras)
+        let extras = Extras { has_clock: true, fits: true, is_whole: true, ghost, wall: None };
+        Picture::with_overlay((&self.run, &self.account), &self.options, &mut self.cache, extras)
     }
 }
 
-fn crosses(points: &[(f64, f64)], label: &Rect) -> bool {
-    points.windows(2).any(|piece| {
-        let ((ax, ay), (bx, by)) = (piece[0], piece[1]);
-        label.overlaps(&Rect::from_edges(ax.min(bx), ay.min(by), ax.max(bx), ay.max(by)))
-    })
+/// One of the scripts in `hard-cases.txt`.
+pub fn hard_case(name: &str) -> &'static str {
+    hard_cases().find(|it| it.0 == name).expect("there is such a case").1
 }
 
-/// The labels that a line or an outline runs through. A plate hides what was drawn before it.
-fn crossed(picture: &Picture) -> Vec<String> {
-    use Class::*;
-    let outlined = [Lost, AtRisk, Cut, Failed, Repeated, Aborted, Misdecided, Reordered];
-    let mut found = Vec::new();
-    for (_, label, text) in texts(picture) {
-        for item in picture.items.iter().rev() {
-            let is_plate = item.class.mark().is_some() || item.class == Magnifier;
-            let is_crossed = match &item.shape {
-                Shape::Rect(plate) if is_plate && plate.contains(&label) => break,
-                Shape::Line(points) => crosses(points, &label),
-                Shape::Area(points) if outlined.contains(&item.class) => {
-                    crosses(&[points, &points[..1]].concat(), &label)
-                }
-                _ => false,
-            };
-            found.extend(is_crossed.then(|| format!("{:?} crosses {text:?}", item.class)));
-        }
-    }
-    found
-}
-
-/// The runs of numbers in the gutter, from the top down. A name ends a run, unless it is beside it.
-fn scales(picture: &Picture) -> Vec<Vec<i64>> {
-    let gutter = texts(picture).filter(|(_, rect, text)| {
-        rect.x < picture.axis.x0 && rect.y > picture.axis_y() && *text != "ISR"
-    });
-    let mut gutter: Vec<_> = gutter.collect();
-    gutter.sort_by(|a, b| a.1.y.total_cmp(&b.1.y));
-    let runs = gutter.split(|it| it.0.class != Class::TickLabel).filter(|run| !run.is_empty());
-    runs.map(|run| run.iter().map(|it| it.2.replace(',', "").parse().unwrap()).collect()).collect()
-}
-
-fn flaws(picture: &Picture, height: u32) -> Vec<String> {
-    assert_readable(picture);
-    let mut found = crossed(picture);
-    let mut require = |holds: bool, flaw: &str| found.extend((!holds).then(|| flaw.to_string()));
-    require(picture.height == height.into(), "another height");
-    require(picture.plot().bottom() < picture.height, "cut off");
-    let (isr, scales) = (picture.panel(Isr).unwrap(), scales(picture));
-    require(height < 250 || isr.rect.height >= 70.0, "a low ISR plot");
-    let ends = (isr.scale.unwrap().high as i64, 0);
-    require(scales.iter().any(|it| (it[0], it[it.len() - 1]) == ends), "no scale of the ISR");
-    require(scales.iter().all(|it| it.is_sorted_by(|a, b| a > b)), "two axes read as one");
-    for name in ["ISR", highwater_words::chart(picture.language).offsets] {
-        let is_named = texts(picture).any(|it| it.0.class == Class::Heading && it.2.contains(name));
-        require(is_named, "a plot without a name");
-    }
-    let has = |class| picture.items.iter().any(|item| item.class == class);
-    require(!has(Class::Lost) || has(Class::LostMark), "a loss without a label");
-    require(!has(Class::Outage) || has(Class::OutageMark), "an outage without a label");
-    if height < 150 {
-        require(picture.panels.iter().map(|it| it.kind).eq([Isr, Offsets]), "more than a track");
-        require(picture.clock_row().is_none(), "values on a track");
-    }
-    found
+fn hard_cases() -> impl Iterator<Item = (&'static str, &'static str)> {
+    include_str!("hard-cases.txt").split("== ").filter_map(|case| case.split_once('\n'))
 }
 
 #[test]
-fn every_example_fits_and_no_line_crosses_a_label() {
+fn every_example_has_both_charts_the_verdicts_figure_and_legible_labels() {
+    let own = ["large", "zone", "groups", "retention"].map(|name| (name, script(name)));
+    let all = presets::all().iter().map(|it| (it.id, it.script())).chain(hard_cases());
     let mut found = String::new();
-    for preset in presets::all() {
-        let mut fitted = Fitted::new(preset.script());
-        for (size, language) in SIZES.into_iter().flat_map(|size| LANGUAGES.map(|it| (size, it))) {
-            (fitted.options.language, fitted.options.window) = (language, None);
-            let (picture, zooms) = fitted.draw(size, None);
-            let mut all = flaws(&picture, size.1);
-            if let Some(zoom) = zooms.first() {
-                fitted.options.window = Some(zoom.window);
-                let (picture, _) = fitted.draw(size, None);
-                let is_small = picture.items.iter().any(|it| it.class == Class::Magnifier);
-                all.extend(is_small.then(|| "the zoom leaves the loss small".to_string()));
-                let zoomed = flaws(&picture, size.1);
-                all.extend(zoomed.iter().map(|flaw| format!("zoomed, {flaw}")));
-            }
-            found.extend(
-                all.iter().map(|it| format!("{} {size:?} {language:?}: {it}\n", preset.id)),
-            );
+    for (name, script) in all.map(|(name, script)| (name, script.to_owned())).chain(own) {
+        let mut fitted = Fitted::new(&script);
+        let mut flaws = flaws_of(&fitted.run);
+        if let Some(zoom) = fitted.draw(SIZES[0], None).1.zooms.first() {
+            fitted.options.window = Some(zoom.window);
+            flaws.extend(SIZES.iter().flat_map(|size| flaws_of_texts(&fitted.draw(*size, None).0)));
         }
+        found.extend(flaws.iter().map(|flaw| format!("{name} {flaw}\n")));
     }
     assert!(found.is_empty(), "\n{found}");
 }
 
 #[test]
-fn any_height_is_kept_with_any_panels_and_the_same_time_axis() {
+fn flaws_of_labels_would_be_found() {
+    let (mut picture, _) = Fitted::new(FIRST_LOSS).draw(SIZES[0], None);
+    let mut item = picture.items.iter().find(|it| it.class == Class::Heading).unwrap().clone();
+    picture.items.push(item.clone());
+    item.shape = Shape::Line(vec![(20.0, 0.0), (20.0, 20.0)]);
+    picture.items.push(item);
+    picture.width -= 60.0;
+    let flaws = flaws_of_texts(&picture).join("\n");
+    assert!(["covers", "crosses", "cut"].iter().all(|it| flaws.contains(it)), "{flaws}");
+}
+
+#[test]
+fn any_height_is_kept_with_any_panels() {
     for name in ["zone", "groups"] {
-        let mut fitted = Fitted::new(&crate::script(name));
-        let axis = fitted.draw((375, 480), None).0.axis;
-        for panels in [vec![], vec![Actions, PanelKind::Leaders, PanelKind::Producers]] {
+        let mut fitted = Fitted::new(&script(name));
+        for panels in [vec![], vec![Actions, Leaders, Producers], vec![Replicas, Offsets]] {
             fitted.options.panels = panels;
-            for height in (64..160).chain((160..700).step_by(7)) {
+            for height in (104..700).step_by(7) {
                 let (picture, _) = fitted.draw((375, height), None);
-                assert_eq!((picture.height, picture.axis), (height.into(), axis));
-                assert_readable(&picture);
+                assert_eq!((picture.height, flaws_of_texts(&picture)), (height.into(), vec![]));
             }
         }
     }
 }
 
 #[test]
-fn an_earlier_run_crosses_no_label_and_its_parting_has_none() {
-    let earlier = run(FIRST_LOSS);
-    let parting = Some(highwater_protocol::Time(1_000_000));
-    let ghost = Ghost { run: &earlier, ledger: &earlier.ledger(), parting };
-    let mut fitted = Fitted::new(&FIRST_LOSS.replace("acks=1", "acks=all"));
+fn the_isr_is_plotted_where_the_lanes_give_way() {
+    let mut fitted = Fitted::new(FIRST_LOSS);
     for size in SIZES {
-        let (picture, _) = fitted.draw(size, Some(ghost));
-        assert_eq!(flaws(&picture, size.1), [""; 0], "{size:?}");
-        let labels: Vec<_> = texts(&picture).filter(|it| it.0.class == Class::GhostLabel).collect();
-        assert!(labels.iter().all(|it| it.2.starts_with("before")));
-        assert!(size.1 < 150 || labels[0].2 == "before: 10 lost", "{size:?}");
+        let (picture, _) = fitted.draw(size, None);
+        assert_eq!(picture.panel(Replicas).is_some(), size.1 > 200);
+        assert_eq!(
+            picture.panel(Isr).unwrap().scale.map(|it| it.high),
+            (size.1 < 200).then_some(3.0)
+        );
+        assert!(said(&picture, &[Class::IsrLabel]).ends_with(&["[1,2,3]".into(), "[2,3]".into()]));
     }
+}
+
+fn assert_stacked(picture: &Picture, headings: [&str; 2]) {
+    assert_eq!(said(picture, &[Class::Subheading]), headings);
+    let scales = picture.panels.iter().filter(|it| it.kind == Offsets).filter_map(|it| it.scale);
+    let scales = Vec::from_iter(scales.map(|it| (it.low, it.high, (it.bottom - it.top).round())));
+    assert_eq!(scales, [scales[0]; 2]);
+}
+
+#[test]
+fn two_runs_or_partitions_are_stacked_at_one_scale() {
+    let Fitted { run, account, .. } = &Fitted::new(FIRST_LOSS);
+    let ghost = Some(Ghost { run, account, headings: ["Before: acks=1", ""] });
+    let mut fitted = Fitted::new(&FIRST_LOSS.replace("acks=1", "acks=all"));
+    for size in SIZES.into_iter().chain([(366, 200)]) {
+        assert_eq!(flaws_of_texts(&fitted.draw(size, ghost).0), [""; 0], "{size:?}");
+    }
+    let (picture, _) = fitted.draw(SIZES[0], ghost);
+    assert_stacked(&picture, ["Before: acks=1", "After"]);
+    assert_eq!(said(&picture, &[Class::LostLabel, Class::CureLabel]), ["10 lost", "0 lost"]);
+    let (picture, _) = Fitted::preset("all-replicas-die").draw(SIZES[0], None);
+    assert_stacked(&picture, ["topic safe", "topic quick"]);
+    assert_eq!(harms(&picture), ["120 lost"]);
+}
+
+#[test]
+fn a_partition_that_fared_better_has_its_own_figure() {
+    let (picture, _) = Fitted::preset("coordinator-crashes-in-commit").draw(SIZES[0], None);
+    assert_eq!(harms(&picture), ["no reads for 13.7 s", "no reads for 2 s"]);
+}
+
+#[test]
+fn values_follow_the_clock_and_faults_have_handles() {
+    let mut fitted = Fitted::new(hard_case("cluster"));
+    let (picture, overlay) = fitted.draw(SIZES[0], None);
+    let at = |seconds: u64| {
+        Vec::from_iter(
+            overlay.values(&fitted.run, Time(seconds * 1_000_000)).into_iter().map(|it| it.1),
+        )
+    };
+    assert_eq!(at(0), ["12 of 12 partitions take them", "2 of 2, minimum 2", "0"]);
+    assert_eq!(at(25), ["8 of 12 partitions take them", "1 of 2, minimum 2", "138"]);
+    let faults = Vec::from_iter(overlay.faults.iter().map(|it| (&*it.text, it.actions.len())));
+    assert_eq!(faults, [("crash rack b", 2), ("start rack b", 2)]);
+    assert!(picture.clock_gaps().iter().any(|gap| gap.overlaps(&overlay.faults[0].rect)));
+}
+
+#[test]
+fn a_run_in_progress_is_drawn_as_far_as_it_has_come() {
+    let (mut run, now) = (Run::new(crate::schedule(FIRST_LOSS)), Time(6_000_000));
+    run.advance_to(now, u32::MAX);
+    let picture =
+        Picture::new(run.history(), run.schedule(), &Options::default(), &mut Cache::default());
+    let line = picture.items.iter().find(|it| it.class == Class::HighWatermark).unwrap();
+    assert!(
+        matches!(&line.shape, Shape::Line(all) if all.last().unwrap().0 == picture.axis.x_of(now))
+    );
+    assert_eq!((picture.axis.to, flaws_of_texts(&picture)), (Time(20_000_000), vec![]));
 }

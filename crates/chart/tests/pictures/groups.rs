@@ -1,6 +1,6 @@
 //! Consumer groups and retention in the charts.
 
-use crate::{Example, LANGUAGES, SIZES, assert_readable, on_page, texts};
+use crate::{Example, LANGUAGES, SIZES, assert_readable, sized, texts};
 use highwater_chart::{
     Class, Lang, Options, PanelKind, Picture, Shape, Theme, first_partition, readout, svg,
 };
@@ -28,11 +28,11 @@ fn of_scenario(name: &'static str) -> Example {
 fn skipped_and_repeated_records_are_marked_and_the_worst_group_comes_first() {
     let example = Example::named("groups");
     let picture = example.draw(&options(&example));
-    assert_eq!(labels(&picture, Class::SkippedLabel), ["billing: 200 skipped"]);
-    assert_eq!(labels(&picture, Class::RepeatedLabel), ["shipping: 800 repeated"]);
+    assert_eq!(labels(&picture, Class::FailedLabel), ["billing: 200 skipped"]);
+    assert_eq!(labels(&picture, Class::GroupName), ["shipping: 800 processed twice"]);
     let rows = &picture.panel(PanelKind::Groups).unwrap().rows;
     assert_eq!(rows.iter().map(|(group, _)| *group).collect::<Vec<_>>(), [1, 2, 0]);
-    assert_eq!(notes(&picture, Class::Lag), ["lag of billing"]);
+    assert_eq!(notes(&picture, Class::GroupOffset), ["committed offset of billing"]);
     assert_eq!(notes(&picture, Class::Position), [""; 0], "members have no lines of their own");
     let scale = picture.panel(PanelKind::Offsets).unwrap().scale.unwrap();
     let skipped = picture.items.iter().find(|item| item.class == Class::Skipped).unwrap();
@@ -75,6 +75,7 @@ fn the_partition_in_which_a_group_repeated_records_is_the_worst() {
     let picture = example.draw(&Options::default());
     let rows: Vec<String> = picture.overview_rows().into_iter().map(|row| row.name).collect();
     assert_eq!(rows, ["orders/2: 30 repeated", "orders/0 and 1 more: healthy"]);
+    let picture = example.draw(&Options { panels: vec![PanelKind::Leaders], ..Options::default() });
     assert_eq!(picture.panel(PanelKind::Leaders).unwrap().rows.len(), 3);
 }
 
@@ -82,9 +83,9 @@ fn the_partition_in_which_a_group_repeated_records_is_the_worst() {
 fn committed_records_and_committed_offsets_have_different_names() {
     let example = of_scenario("offset-goes-back");
     for (language, records, offset) in [
-        (Lang::En, "high watermark", "committed offset of audit"),
-        (Lang::ZhHans, "已提交的消息（高水位）", "audit 提交的偏移量"),
-        (Lang::ZhHant, "已提交的訊息（高水位）", "audit 提交的 offset"),
+        (Lang::En, "high watermark", "group's commit"),
+        (Lang::ZhHans, "高水位", "组的提交"),
+        (Lang::ZhHant, "高水位", "群組的提交"),
     ] {
         let picture = example.draw(&Options { language, ..options(&example) });
         assert!(labels(&picture, Class::EndNameStrong)[0].contains(records));
@@ -137,10 +138,14 @@ fn groups_can_be_read_in_every_size_window_and_language() {
         for (window, language) in windows.zip(LANGUAGES) {
             for size in SIZES {
                 let partition = first_partition(&example.history);
-                let options = Options { window, language, partition, ..on_page(&example, size) };
+                let options = Options { window, language, partition, ..sized(size) };
                 let picture = example.draw(&options);
                 assert_eq!(picture.height, f64::from(size.1), "{}", example.name);
-                assert!(picture.panel(PanelKind::Groups).is_some(), "{}", example.name);
+                assert!(
+                    size.1 < 260 || picture.panel(PanelKind::Groups).is_some(),
+                    "{}",
+                    example.name
+                );
                 assert_readable(&picture);
             }
         }

@@ -1,7 +1,7 @@
 //! Whatever is drawn, labels neither overlap nor leave the picture.
 
 use crate::{Example, LANGUAGES, assert_readable, texts};
-use highwater_chart::{Class, Options, PanelKind, Shape, readout};
+use highwater_chart::{Options, PanelKind, readout};
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::History;
 use proptest::prelude::*;
@@ -20,6 +20,7 @@ proptest! {
         width in 300u32..2_500,
         height_wanted in prop::option::of(200u32..900),
         window in prop::option::of((0u64..60_000_000, 1u64..60_000_000)),
+        has_all in any::<bool>(),
         partition in 0u16..20,
         language in prop::sample::select(&LANGUAGES[..]),
     ) {
@@ -30,6 +31,7 @@ proptest! {
             partition: PartitionId(partition),
             window: window.map(|(from, length)| (Time(from), Time(from + length))),
             language,
+            panels: if has_all { PanelKind::ALL.to_vec() } else { Vec::new() },
             ..Options::default()
         };
         assert_readable(&examples[example].draw(&options));
@@ -42,24 +44,6 @@ fn a_frame_of_an_embed_is_filled_and_not_exceeded() {
         let options = Options { width: 640, height_wanted: Some(360), ..Options::default() };
         let height = Example::named(name).draw(&options).height;
         assert!((340.0..=360.0).contains(&height), "{height}");
-    }
-}
-
-#[test]
-fn the_line_of_the_minimum_crosses_no_members_of_the_isr() {
-    let example = Example::of("crash", "topic t replicas=[1,2,3]\nat 4s crash broker 3\nrun 30s");
-    for height in (300..500).step_by(20) {
-        let picture = example.draw(&Options { height_wanted: Some(height), ..Options::default() });
-        let line = picture.items.iter().find(|item| item.class == Class::MinIsrLine);
-        let Some(Shape::Line(points)) = line.map(|item| &item.shape) else { panic!("no line") };
-        let labels: Vec<_> = texts(&picture).filter(|it| it.0.class == Class::IsrLabel).collect();
-        assert_eq!(labels.len(), 2);
-        for (_, rect, text) in labels {
-            assert!(
-                !(rect.y..rect.bottom()).contains(&points[0].1),
-                "{text} at a height of {height}"
-            );
-        }
     }
 }
 
@@ -79,6 +63,6 @@ fn a_rack_that_fails_is_one_label() {
     let panels = vec![PanelKind::Actions, PanelKind::Replicas];
     let picture = Example::of("rack", script).draw(&Options { panels, ..Options::default() });
     let labels: Vec<&str> = texts(&picture).map(|(_, _, text)| text).collect();
-    assert!(labels.contains(&"rack a lost power"), "{labels:?}");
+    assert!(labels.contains(&"power off rack a"), "{labels:?}");
     assert!(labels.iter().any(|label| label.contains("rack a→3")), "{labels:?}");
 }

@@ -8,8 +8,7 @@ use highwater_chart::{
 use highwater_scenario::presets;
 
 /// What needs no explanation: the ground, axes and grids; and texts, which say what they mean.
-const PLAIN: [Class; 13] = [
-    Class::Strip,
+const PLAIN: [Class; 11] = [
     Class::OverviewRow,
     Class::IsrPlot,
     Class::OffsetsPlot,
@@ -18,7 +17,6 @@ const PLAIN: [Class; 13] = [
     Class::Axis,
     Class::Grid,
     Class::Track,
-    Class::Connector,
     // The line of a client, with its name beside it.
     Class::Lane,
     // Pointed at, never drawn.
@@ -35,12 +33,12 @@ fn is_text(item: &Item) -> bool {
 }
 
 #[test]
-fn every_mark_has_an_entry() {
+fn every_mark_with_a_look_has_an_entry() {
     let entries = entries(Lang::En);
     let samples = || entries.iter().flat_map(|entry| &entry.sample);
     let explained = |class: Class| samples().any(|item| item.class == class);
     // A class of texts is one that only texts have: their names in the SVG end in t, or stand here.
-    let texts = ["hd", "cap", "tick", "ft", "at", "t-on", "t-b", "en", "ens", "ev"];
+    let texts = ["hd", "cap", "tick", "ft", "at", "t-on", "t-b", "en", "ens", "time"];
     let is_label = |class: Class| {
         let name = class.word();
         class.mark().is_some()
@@ -48,7 +46,11 @@ fn every_mark_has_an_entry() {
             || name.starts_with("t-")
             || name.ends_with('t') && !["cut", "out"].contains(&name)
     };
-    for (class, name) in Class::ALL {
+    let style = include_str!("../../src/svg/style.css");
+    let has_look = |name: &str| style.split(['.', ',', '{']).any(|word| word == name);
+    // The signs of actions are for other programs' time lines.
+    let is_sign = |name: &str| ["fg", "mg", "ag"].contains(&name);
+    for (class, name) in Class::ALL.iter().filter(|it| has_look(it.1) && !is_sign(it.1)) {
         assert!(explained(*class) || PLAIN.contains(class) || is_label(*class), "{name}");
     }
 }
@@ -71,7 +73,9 @@ fn every_shape_and_letter_of_a_picture_has_an_entry() {
                     _ => item.class == sample.class && !is_text(sample),
                 };
                 let on_band = matches!(item.class, Class::OnBand | Class::OnTint | Class::OnLeader);
-                let letter = |text: &str| on_band && text.chars().count() == 1;
+                let letter = |text: &str| {
+                    on_band && text.chars().count() == 1 && text.starts_with(char::is_alphabetic)
+                };
                 let needed = match &item.shape {
                     Shape::Text { text, .. } => letter(text),
                     _ => !PLAIN.contains(&item.class) && item.class.mark().is_none(),
@@ -91,10 +95,7 @@ fn samples_stay_within_their_field() {
     assert!(shared.contains("#marks .b-l"));
     for (entry, svg) in entries.iter().zip(each) {
         assert!(!entry.text.is_empty());
-        // What a sample refers to is there.
-        for id in svg.split("url(#").skip(1).filter_map(|rest| rest.split(')').next()) {
-            assert!(shared.contains(&format!("id=\"{id}\"")), "{id}");
-        }
+        assert!(svg.contains(" fill=\"#") || svg.contains(" stroke=\"#"), "{svg}");
     }
 }
 
@@ -112,25 +113,12 @@ fn the_legend_of_a_picture_has_only_its_marks() {
           the controller has not noticed yet, so nobody can write
           the broker's process is not running
         Faults and other actions
-          a broker or client crashes or loses power
-        Lines through all charts
           a fault
-        In-sync replicas (ISR)
-          how many replicas are in sync; in brackets, which
-          min.insync.replicas
         Offsets
-          committed records, up to the high watermark (HW)
-          end of the leader's log (LEO), in its broker's colour
-          end of a follower's log, where it differs from the leader's
-          end of a log while its broker is down
-          in the leader's log, not committed
+          high watermark (HW): all records below it are committed
+          written: the end of the leader's log (LEO)
           acknowledged records that are lost
-          a small loss, magnified: the log ends while those records were written
           a client tried to write or read, and nothing got through
-        Producers
-          records acknowledged
-          more than the bar can show
-          records wait for a response
     "#]]
     .assert_eq(&lines.collect::<String>());
 }

@@ -9,7 +9,7 @@ use highwater_explain::headline::Totals;
 use highwater_sim::Run;
 
 /// On a laptop, on a phone, in a frame, and the least that there is.
-const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (300, 104)];
+pub const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (300, 104)];
 
 /// The charts as the page asks for them on arrival.
 pub fn on_arrival(
@@ -100,8 +100,10 @@ pub fn flaws_of(run: &Run) -> Vec<String> {
             flaws.push(format!("the height is {}", picture.height));
         }
         let (line, harms) = (verdict.first_line(language), harms(&picture));
-        let agrees =
-            |harm: &String| figures(harm).first().is_none_or(|it| figures(&line).contains(it));
+        let agrees = |harm: &String| {
+            let without_client = harm.rsplit(": ").next().and_then(|it| it.rsplit('：').next());
+            figures(without_client.unwrap()).first().is_none_or(|it| figures(&line).contains(it))
+        };
         let is_missing = verdict.headline().tone().is_harmful() && !harms.iter().any(agrees);
         if is_missing || !verdict.tone().is_harmful() && !harms.is_empty() {
             flaws.push(format!("{harms:?} for {line:?}"));

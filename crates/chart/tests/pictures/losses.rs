@@ -1,10 +1,9 @@
-//! A loss is drawn to scale, a small one has a magnifier, and a click on either zooms there.
+//! A loss can be seen however small it is, and a click on its label zooms there.
 
-use crate::fitted::{Fitted, SIZES};
-use crate::texts;
+use crate::fitted::Fitted;
+use crate::legible::SIZES;
 use highwater_chart::{Class, PanelKind, Picture, Rect, Shape};
 use highwater_protocol::Time;
-use highwater_scenario::presets;
 
 /// Six of 20,000 records are lost.
 const SMALL: &str = "brokers 1..3\nnetwork latency=3ms\ntopic orders replicas=[1,2,3]\n\
@@ -29,60 +28,42 @@ fn heights(picture: &Picture) -> Vec<i64> {
 }
 
 #[test]
-fn a_small_loss_is_drawn_to_scale_and_magnified() {
-    let mut fitted = Fitted::new(SMALL);
-    for size in SIZES {
-        assert_eq!(heights(&fitted.draw(size, None).0).last(), Some(&6));
+fn a_small_loss_is_six_pixels_thick_whenever_the_leader_crashes() {
+    let mut losses = 0;
+    for millis in (500..11_000).step_by(331) {
+        let mut fitted = Fitted::new(&SMALL.replace("at 4s", &format!("at {millis}ms")));
+        for size in SIZES {
+            if let Some(Shape::Area(outline)) = shape(&fitted.draw(size, None).0, Class::Lost) {
+                let (edge, base) = outline.split_at(outline.len() - 2);
+                assert!(edge.iter().all(|(_, y)| base[0].1 - y >= 6.0), "at {millis} ms");
+                losses += 1;
+            }
+        }
     }
-    for height in 250..=290 {
-        let (picture, _) = fitted.draw((925, height), None);
-        let magnifier = rect(&picture, Class::Magnifier).expect("there is room");
-        let within = texts(&picture).filter(|it| magnifier.contains(&it.1));
-        assert_eq!(
-            within.skip(1).map(|it| it.2).collect::<Vec<_>>(),
-            ["3,996", "only broker 1", "3,990", "brokers 2, 3", "3,984", "committed"]
-        );
-    }
+    assert!(losses >= 10 * SIZES.len(), "{losses}");
 }
 
 #[test]
-fn the_label_and_the_magnifier_zoom_to_the_loss() {
+fn the_label_zooms_to_the_loss() {
     let mut fitted = Fitted::new(SMALL);
-    let window = fitted.draw(SIZES[0], None).1[0].window;
+    let window = fitted.draw(SIZES[0], None).1.zooms[0].window;
     assert!((3_950_000..4_000_000).contains(&window.0.0), "{window:?}");
     assert!((4_000_000..4_050_000).contains(&window.1.0), "{window:?}");
     for size in SIZES {
-        let (picture, zooms) = fitted.draw(size, None);
+        let (picture, overlay) = fitted.draw(size, None);
         let label = rect(&picture, Class::LostMark).unwrap();
-        for place in [label].into_iter().chain(rect(&picture, Class::Magnifier)) {
-            assert!(zooms.iter().any(|zoom| zoom.rect.contains(&place) && zoom.window == window));
-        }
+        assert!(overlay.zooms.iter().any(|zoom| zoom.rect == label && zoom.window == window));
     }
     fitted.options.window = Some(window);
-    let (picture, zooms) = fitted.draw(SIZES[0], None);
-    assert_eq!((rect(&picture, Class::Magnifier), zooms), (None, vec![]));
+    let (picture, overlay) = fitted.draw(SIZES[0], None);
+    assert_eq!((heights(&picture).last(), overlay.zooms), (Some(&6), vec![]));
 }
 
 #[test]
 fn lost_records_that_moved_to_another_broker_leave_no_hole() {
-    let preset = presets::all().iter().find(|it| it.id == "removed-replica").unwrap();
-    let mut fitted = Fitted::new(preset.script());
+    let mut fitted = Fitted::preset("removed-replica");
     let whole = heights(&fitted.draw(SIZES[0], None).0);
     assert!(whole.is_sorted() && whole.ends_with(&[8]), "{whole:?}");
     fitted.options.window = Some((Time(2_500_000), Time(3_500_000)));
     assert!(heights(&fitted.draw(SIZES[0], None).0).iter().all(|height| *height == 5));
-}
-
-#[test]
-fn a_laptop_has_room_for_the_magnifier_whenever_the_leader_crashes() {
-    let mut losses = 0;
-    for millis in (500..11_000).step_by(331) {
-        let script = SMALL.replace("at 4s", &format!("at {millis}ms"));
-        let (picture, _) = Fitted::new(&script).draw(SIZES[0], None);
-        if shape(&picture, Class::Lost).is_some() {
-            losses += 1;
-            assert!(rect(&picture, Class::Magnifier).is_some(), "at {millis} ms");
-        }
-    }
-    assert!(losses >= 10, "{losses}");
 }

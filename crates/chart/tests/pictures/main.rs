@@ -8,8 +8,10 @@ mod fitted;
 mod flow;
 mod golden;
 mod groups;
+mod lanes;
 mod layout;
 mod legend;
+mod legible;
 mod listing;
 mod losses;
 mod marks;
@@ -24,8 +26,7 @@ mod whole;
 
 use expect_test::expect_file;
 use highwater_chart::{
-    Account, Anchor, Cache, Item, Lang, Options, PanelKind, Picture, Rect, Shape, Theme, svg,
-    text_width,
+    Account, Anchor, Cache, Item, Lang, Options, Picture, Rect, Shape, Theme, svg, text_width,
 };
 use highwater_sim::{History, Run, Schedule};
 
@@ -95,11 +96,8 @@ fn options(width: u32, language: Lang) -> Options {
     Options { width, language, id: "hw".to_string(), ..Options::default() }
 }
 
-/// As the page asks for it: it has a track of actions of its own.
-fn on_page(example: &Example, (width, height): (u32, u32)) -> Options {
-    let mut panels = PanelKind::suited(&example.history);
-    panels.retain(|kind| *kind != PanelKind::Actions);
-    Options { width, height_wanted: Some(height), panels, ..Options::default() }
+fn sized((width, height): (u32, u32)) -> Options {
+    Options { width, height_wanted: Some(height), ..Options::default() }
 }
 
 /// The page's pictures on a laptop, on a phone and in a frame.

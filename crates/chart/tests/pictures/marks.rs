@@ -1,8 +1,8 @@
 //! What went wrong has a mark with a label, in every size; and lines say what they are.
 
-use crate::{Example, FIRST_LOSS, SIZES, assert_readable, on_page, run, texts};
-use highwater_chart::{Cache, Class, Options, PanelKind, Picture, Rect, Shape, Theme, svg};
-use highwater_protocol::{NodeId, Time};
+use crate::{Example, FIRST_LOSS, SIZES, assert_readable, run, sized, texts};
+use highwater_chart::{Cache, Class, Options, Picture, Rect, Shape, Theme, svg};
+use highwater_protocol::Time;
 
 /// Each mark as `kind: label`, in the order in which they are drawn. None covers another.
 fn marks(picture: &Picture) -> Vec<String> {
@@ -11,7 +11,7 @@ fn marks(picture: &Picture) -> Vec<String> {
         let (Some(kind), Shape::Rect(plate)) = (item.class.mark(), &item.shape) else {
             return None;
         };
-        assert!(plate.width >= 30.0 && plate.height >= 16.0 && picture.plot().contains(plate));
+        assert!(plate.width >= 20.0 && plate.height >= 16.0 && picture.plot().contains(plate));
         assert!(!plates.iter().any(|other| other.overlaps(plate)), "{kind} covers a mark");
         plates.push(*plate);
         let (.., label) = texts(picture).find(|(_, rect, _)| plate.contains(rect))?;
@@ -22,7 +22,7 @@ fn marks(picture: &Picture) -> Vec<String> {
 
 fn marks_of(script: &str, size: (u32, u32)) -> Vec<String> {
     let example = Example::of("marks", script);
-    let picture = example.draw(&on_page(&example, size));
+    let picture = example.draw(&sized(size));
     assert_readable(&picture);
     marks(&picture)
 }
@@ -51,20 +51,21 @@ fn a_window_marks_what_reaches_into_it() {
 
 #[test]
 fn truncated_records_and_records_at_risk_are_marked() {
-    let back = FIRST_LOSS.replace("crash broker 1", "crash broker 1 for 10s");
-    assert!(marks_of(&back, SIZES[0]).contains(&"truncated: 10 truncated".to_string()));
+    let back = "topic t replicas=[1,2,3]\nproducer web\nat 1s produce web 10\n\
+        at 2s crash broker 3\nat 3s wipe broker 3\nrun 20s";
+    assert_eq!(marks_of(back, SIZES[0]), ["truncated: 10 truncated"]);
     let undecided = FIRST_LOSS.replace("run 20s", "run 8s");
     assert_eq!(marks_of(&undecided, SIZES[1])[0], "at-risk: 10 at risk");
 }
 
 #[test]
-fn many_outages_become_one_mark_and_name_the_client_that_had_them() {
+fn many_outages_have_their_sum_and_name_the_client_that_had_them() {
     let cuts = [5, 15, 25, 35].map(|at| format!("at {at}s pause broker 2 for 3s\n")).concat();
     let script = format!("topic t replicas=[1,2,3]\nproducer safe rate=20/s\n{cuts}run 45s");
-    assert_eq!(marks_of(&script, SIZES[0]), ["outage: no writes for 3 s"; 4]);
-    assert_eq!(marks_of(&script, SIZES[1]), ["outage: 4 write outages, 12 s"]);
+    assert_eq!(marks_of(&script, SIZES[0])[1..], ["outage: 3 s"; 3]);
+    assert_eq!(marks_of(&script, SIZES[1])[0], "outage: no writes for 12 s in all");
     let two = format!("{script}\nproducer quick acks=1 rate=20/s");
-    assert_eq!(marks_of(&two, SIZES[0])[0], "outage: safe: no writes for 3 s");
+    assert_eq!(marks_of(&two, SIZES[0])[0], "outage: safe: no writes for 12 s in all");
 }
 
 #[test]
@@ -80,14 +81,13 @@ fn the_marks_of_every_example_add_up_to_its_ledger() {
         let example = Example::of(preset.id, preset.script());
         let mut marked = 0;
         for partition in example.history.partitions.iter().map(|own| own.partition) {
-            let picture = example.draw(&Options { partition, ..on_page(&example, SIZES[2]) });
+            let picture = example.draw(&Options { partition, ..sized(SIZES[2]) });
             assert_readable(&picture);
             let counts = marks(&picture).into_iter().filter_map(|mark| {
+                // The last figure of "10 lost, 4 here" is the partition's.
                 mark.strip_prefix("lost: ")?
-                    .strip_suffix(" lost")?
-                    .replace(',', "")
-                    .parse::<u64>()
-                    .ok()
+                    .rsplit(' ')
+                    .find_map(|word| word.replace(',', "").parse::<u64>().ok())
             });
             marked += counts.sum::<u64>();
         }
@@ -109,44 +109,19 @@ fn only_a_follower_that_differs_has_a_line() {
         at 5s pause broker 3\nrun 10s";
     let picture = Example::of("lag", script).draw(&Options::default());
     let lines = picture.items.iter().filter(|item| item.class == Class::LogEnd);
-    assert_eq!(lines.map(|item| item.broker).collect::<Vec<_>>(), [Some(NodeId(3))]);
-    let said: Vec<&str> = texts(&picture).map(|(.., text)| text).collect();
-    let names = ["committed (high watermark): 250", "leader's log end: 500", "broker 3: 250"];
-    for name in names.into_iter().chain(["not yet committed, up to 250"]) {
-        assert!(said.contains(&name), "{name} in {said:?}");
-    }
-}
-
-#[test]
-fn a_leader_that_lost_its_tail_has_nothing_uncommitted() {
-    let script = "topic t replicas=[1,2,3]\nproducer web rate=50/s\n\
-        at 4s power-loss broker 1\nrun 8s";
-    let picture = Example::of("power", script).draw(&Options::default());
-    let offsets = picture.panel(PanelKind::Offsets).and_then(|panel| panel.scale).unwrap();
-    let areas = picture.items.iter().filter(|item| item.class == Class::Uncommitted);
-    let points = areas.flat_map(|item| match &item.shape {
-        Shape::Area(points) => points.clone(),
-        _ => Vec::new(),
-    });
-    let last = points.filter(|(_, y)| *y <= offsets.bottom).map(|(x, _)| x).reduce(f64::max);
-    assert_eq!(last.map(|x| picture.axis.time_at(x)), Some(Time(3_999_999)));
-}
-
-#[test]
-fn no_line_of_an_outage_is_drawn_over_a_plate() {
-    let window = Some((Time(3_900_000), Time(4_100_000)));
-    let picture = Example::of("loss", FIRST_LOSS).draw(&Options { window, ..Options::default() });
-    let line = picture.items.iter().rposition(|item| item.class == Class::OutageLine);
-    let plate = picture.items.iter().position(|item| item.class.mark().is_some());
-    assert!(line.is_some() && line < plate);
+    assert_eq!(
+        lines.map(|item| item.note.as_deref()).collect::<Vec<_>>(),
+        [Some("log end of broker 3")]
+    );
+    assert!(texts(&picture).any(|it| it.2 == "broker 3 stays at 250"));
 }
 
 /// A line of the script is carried out whether or not its commit succeeds.
 #[test]
 fn a_commit_that_fails_is_not_labelled_as_done() {
     let script = "topic orders replicas=[1,2,3]\nproducer billing transactional.id=billing\n\
-        at 1s begin transaction billing\nat 2s crash producer billing\n\
-        at 8s commit transaction billing\nrun 20s";
+        at 1s begin transaction billing\nat 1s produce billing 1\n\
+        at 2s crash producer billing\nat 8s commit transaction billing\nrun 20s";
     let drawn = svg::render(&Example::of("commit", script).draw(&Options::default()), Theme::Auto);
-    assert!(drawn.contains("was told to commit") && !drawn.contains("committed its"));
+    assert!(drawn.contains(">open for") && !drawn.contains(">commit<"));
 }

@@ -124,7 +124,8 @@ fn a_program_is_drawn_with_its_losses_and_commits() {
     assert_has(&cluster, &["program app: 27 acknowledged, 7 lost", "Records lost so far: 7."]);
     assert_has(&cluster, &["log end 27, 7 lost", "link-program-app-broker-2"]);
     let labels = texts(&charts).map(|(.., text)| text).collect::<Vec<_>>().join("\n");
-    assert_has(&labels, &["7 lost", "acknowledged 27", "offset of <a|b>: 12"]);
+    assert_has(&labels, &["7 lost", "offset of <a|b>"]);
+    assert_has(&charts.description, &["27 acknowledged", "offset of <a|b>: 12"]);
 
     for (language, width) in LANGUAGES.into_iter().zip([358, 655, 300]) {
         let (whole, charts) = draw(&run, &Options { language, width, ..options.clone() }, true);

@@ -81,6 +81,7 @@ fn a_cursor_finds_its_place_in_every_panel() {
     let options = Options {
         window: Some((Time(5_000_000), Time(15_000_000))),
         partition: PartitionId(7),
+        panels: [&PanelKind::ALL[..], &[PanelKind::Overview]].concat(),
         ..Options::default()
     };
     let picture = example.draw(&options);

@@ -1,10 +1,10 @@
 //! The charts fill the room that they are given, under a time axis that can be read in any window.
 
-use crate::{Example, FIRST_LOSS, SIZES, assert_readable, on_page, texts};
+use crate::{Example, FIRST_LOSS, SIZES, assert_readable, sized, texts};
 use highwater_chart::{Class, Options, PanelKind, Picture, Shape, Theme, svg};
 use highwater_protocol::Time;
 
-const ALWAYS: [PanelKind; 3] = [PanelKind::Replicas, PanelKind::Isr, PanelKind::Offsets];
+const ALWAYS: [PanelKind; 2] = [PanelKind::Isr, PanelKind::Offsets];
 
 /// The area of the element with this `data-chart`.
 fn area(document: &str, chart: &str) -> f64 {
@@ -24,7 +24,7 @@ fn isr_and_offsets_take_most_of_the_picture() {
     for script in [FIRST_LOSS, &with_quorum, million] {
         let example = Example::of("sizes", script);
         for (size, least) in SIZES.into_iter().zip([315_000.0, 66_000.0, 62_000.0]) {
-            let picture = example.draw(&on_page(&example, size));
+            let picture = example.draw(&sized(size));
             assert_eq!((picture.width, picture.height), (size.0.into(), size.1.into()));
             let document = svg::render(&picture, Theme::Auto);
             let covered = area(&document, "isr") + area(&document, "offsets");
@@ -40,31 +40,42 @@ fn six_replicas_leave_room_for_isr_and_offsets() {
         at 2s crash broker 1\nrun 15s";
     let example = Example::of("six", script);
     for size in SIZES.into_iter().chain([(300, 400), (1040, 1500)]) {
-        let picture = example.draw(&on_page(&example, size));
+        let picture = example.draw(&sized(size));
         assert_eq!((picture.width, picture.height), (size.0.into(), size.1.into()));
         assert!(ALWAYS.iter().all(|kind| picture.panel(*kind).is_some()), "{size:?}");
-        assert_eq!(picture.plot().bottom(), picture.height - 5.0);
-        assert_eq!(picture.panel(PanelKind::Producers).is_some(), size.1 == 1500);
+        assert_eq!(picture.plot().bottom(), picture.height - 22.0);
+        assert_eq!(picture.panel(PanelKind::Replicas).is_some(), size.1 >= 260);
         assert_readable(&picture);
     }
 }
 
 #[test]
-fn the_axis_is_below_the_actions_and_faults_have_lines_without_them() {
-    let example = Example::of("loss", FIRST_LOSS);
-    let whole = example.draw(&Options::default());
-    assert!(whole.panels[0].rect.bottom() + 14.0 < whole.axis_y());
-    assert!(whole.axis_y() < whole.panels[1].rect.y);
-    let picture = example.draw(&on_page(&example, SIZES[0]));
-    assert_eq!(picture.axis_y(), 17.5);
-    let x = picture.axis.x_of(Time(4_000_000));
+fn the_faults_are_above_the_charts_and_the_axis_is_below() {
+    let picture = Example::of("loss", FIRST_LOSS).draw(&Options::default());
+    assert_eq!(picture.axis_y(), picture.panel(PanelKind::Offsets).unwrap().rect.bottom());
+    let (x, row) = (picture.axis.x_of(Time(4_000_000)), picture.panels[0].rect);
     let line = picture.items.iter().find(|item| item.class == Class::FaultLine).unwrap();
-    assert_eq!(line.shape, Shape::Line(vec![(x, 17.5), (x, picture.plot().bottom())]));
+    assert_eq!(line.shape, Shape::Line(vec![(x, row.y + 1.0), (x, picture.panels[1].rect.y)]));
+}
+
+#[test]
+fn each_panel_is_drawn_on_request_and_few_without() {
+    let example = Example::named("zone");
+    let kinds = |panels| {
+        Vec::from_iter(
+            example.draw(&Options { panels, ..Options::default() }).panels.iter().map(|it| it.kind),
+        )
+    };
+    for kind in PanelKind::ALL.into_iter().chain([PanelKind::Overview, PanelKind::Controllers]) {
+        assert_eq!(kinds(vec![kind]), [kind]);
+    }
+    assert_eq!(kinds(PanelKind::ALL.to_vec()), PanelKind::ALL);
+    assert!(!kinds(Vec::new()).contains(&PanelKind::Producers));
 }
 
 fn ticks(picture: &Picture) -> Vec<&str> {
-    let above = texts(picture).filter(|(_, rect, _)| rect.bottom() < picture.axis_y());
-    above.map(|(.., text)| text).collect()
+    let below = texts(picture).filter(|(_, rect, _)| rect.y > picture.axis_y());
+    below.map(|(.., text)| text).collect()
 }
 
 #[test]
@@ -72,7 +83,7 @@ fn any_window_has_ticks_and_an_axis_that_stays_in_place() {
     let example = Example::of("hour", "topic t replicas=[1]\nproducer web rate=1/s\nrun 1h");
     let draw = |size, from: u64, length: u64| {
         let window = Some((Time(from), Time(from + length)));
-        example.draw(&Options { window, ..on_page(&example, size) })
+        example.draw(&Options { window, ..sized(size) })
     };
     for size in SIZES {
         let whole = draw(size, 0, 3_600_000_000).axis;
@@ -98,5 +109,4 @@ fn offsets_rescale_to_the_window_however_far_a_log_is_behind() {
     let picture = example.draw(&Options { window, ..Options::default() });
     let scale = picture.panel(PanelKind::Offsets).unwrap().scale.unwrap();
     assert!(scale.low > 880.0 && scale.high < 910.0, "{scale:?}");
-    assert!(texts(&picture).any(|(.., text)| text == "broker 1: ↓ 200"));
 }

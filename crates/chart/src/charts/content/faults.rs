@@ -18,8 +18,9 @@ pub(in crate::charts) struct Fault {
     pub actions: Vec<(Time, u32)>,
     pub is_harmful: bool,
     pub texts: Texts,
-    /// The gravest action without what it was done to.
+    /// The gravest action, and what it was done to.
     pub verb: String,
+    pub target: String,
     pub note: String,
 }
 
@@ -73,7 +74,14 @@ fn fault(frame: &Frame, actions: Vec<(Time, u32)>) -> Fault {
         texts.extend([words.and_more(&each[0], &(each.len() - 1).to_string()), each[0].clone()]);
     }
     let (verb, gravest) = kinds.swap_remove(0);
-    Fault { actions, is_harmful: is_fault(gravest[0]), texts, verb, note: lines.join("\n") }
+    Fault {
+        actions,
+        is_harmful: is_fault(gravest[0]),
+        texts,
+        verb,
+        target: targets(names, &gravest),
+        note: lines.join("\n"),
+    }
 }
 
 /// Logs don't say why a process wrote nothing.
@@ -117,6 +125,16 @@ fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
     Some(text(frame.words, target).trim().to_owned())
 }
 
+/// Whether these are all the links from some ends to some others.
+fn is_bundle(links: &[LinkSpec]) -> bool {
+    let first = links[0];
+    let starts = links.iter().filter(|it| it.to == first.to);
+    let ends = links.iter().filter(|it| it.from == first.from);
+    let mut all =
+        starts.flat_map(|a| ends.clone().map(|b| LinkSpec { from: a.from, to: b.to, ..first }));
+    all.clone().count() == links.len() && all.all(|link| links.contains(&link))
+}
+
 /// What some actions of one kind are done to: `1,2`, `rack a`, `3↔1,2`.
 fn targets(names: Names, actions: &[&Action]) -> String {
     let nodes: Vec<NodeId> = actions.iter().filter_map(|it| it.node()).collect();
@@ -130,26 +148,22 @@ fn targets(names: Names, actions: &[&Action]) -> String {
         _ => None,
     };
     let list = |all: &mut dyn Iterator<Item = String>| {
-        let mut distinct: Texts = Vec::new();
-        for one in all {
-            if !distinct.contains(&one) {
-                distinct.push(one);
-            }
-        }
+        let distinct = order::distinct(all.map(|it| (it.len(), it)));
+        let distinct = Vec::from_iter(distinct.into_iter().map(|it| it.1));
         if distinct.len() > 4 { format!("×{}", distinct.len()) } else { distinct.join(",") }
     };
     let links: Vec<LinkSpec> = actions.iter().filter_map(|it| link(it)).collect();
-    let share = |end: fn(&LinkSpec) -> Endpoint| {
-        links.iter().all(|it| (end(it), it.both) == (end(&links[0]), links[0].both))
-    };
-    if links.len() == actions.len() && (share(|it| it.from) || share(|it| it.to)) {
+    if links.len() == actions.len() && is_bundle(&links) {
         let ends = |end: fn(&LinkSpec) -> Endpoint| {
             list(&mut links.iter().map(|it| names.endpoint(end(it))))
         };
         return ends(|it| it.from) + if links[0].both { "↔" } else { "→" } + &ends(|it| it.to);
     }
     list(&mut actions.iter().map(|action| match (action, action.node()) {
-        (_, Some(node)) => names.endpoint(Endpoint::Node(names.schedule.node_id(node))),
+        (_, Some(node)) if names.schedule.voters.contains(&node) => {
+            names.schedule.node_id(node).to_string()
+        }
+        (_, Some(node)) => names.endpoint(Endpoint::Node(node)),
         (Action::Client(client, _), _) => names.endpoint((*client).into()),
         _ => names.action(action, &[])[1].clone(),
     }))

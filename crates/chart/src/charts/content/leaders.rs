@@ -41,6 +41,16 @@ pub(super) fn of_partitions(frame: &Frame) -> Vec<Row<'static>> {
     titled(title, ordinary(history).take(LANES_MAX).map(lane).collect())
 }
 
+/// Whether a few brokers hand partitions to each other, and nothing goes wrong.
+pub(super) fn are_the_news(frame: &Frame) -> bool {
+    let history = frame.names.history;
+    let is_harmless = frame.observed.is_none()
+        && frame.account.is_some_and(|it| it.point.is_none() && !it.partitions.is_empty());
+    is_harmless
+        && history.brokers.len() <= 4
+        && ordinary(history).any(|it| it.leaderships(history.now).len() > 1)
+}
+
 pub(super) fn counts(frame: &Frame) -> Vec<Row<'static>> {
     let history = frame.names.history;
     let brokers: Vec<NodeId> = history.brokers.iter().map(|it| it.broker).collect();

@@ -6,10 +6,11 @@ use crate::frame::Frame;
 use crate::program::commits;
 use crate::pyramid::SeriesKey;
 use crate::scene::Class;
-use highwater_protocol::{Offset, Time};
+use highwater_protocol::{Offset, Time, order};
 use highwater_sim::ledger::Interval;
-use highwater_sim::{Process, ReplicaHistory, Role};
+use highwater_sim::{Process, ReplicaHistory, Role, Series};
 use highwater_words::count;
+use std::cmp::Reverse;
 
 /// At how many instants two lines are compared. It is prime, so as not to keep step with a producer.
 const SAMPLES: u64 = 211;
@@ -37,6 +38,11 @@ pub(super) fn plot<'a>(frame: &mut Frame, subject: Subject<'a>) -> Plot<'a> {
     };
     let (mut low, mut high) =
         extent(&[&committed.pieces[..], &written.pieces].concat()).unwrap_or((0, 0));
+    for line in others.iter_mut() {
+        if extent(&line.pieces).is_some_and(|(least, _)| least < 0) {
+            line.pieces = while_known(line.pieces[0]);
+        }
+    }
     // A line that is far off would flatten everything else.
     let near = low - (high - low).max(20)..=high + (high - low).max(20);
     let logs = Vec::from_iter(
@@ -176,22 +182,50 @@ fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
             series,
         );
     }
-    let consumers = history.consumers.iter().zip(&names.schedule.consumers).enumerate();
-    let alone = consumers.filter(|(_, (_, spec))| spec.group().is_none());
-    let alone = alone.filter_map(|(index, (own, _))| {
-        Some((index, &own.positions.iter().find(|it| it.0 == id)?.1))
-    });
-    // One that keeps up with the last stable offset would only hide that line.
-    let alone = alone.filter(|(_, own)| {
-        history.last_stable(id).is_none_or(|stable| {
-            samples(subject.window).filter(|time| own.at(*time) != stable.at(*time)).count() > 10
-        })
-    });
-    for ((index, series), class) in alone.zip([Class::Position, Class::PositionOther]) {
+    for ((index, series), class) in
+        consumers(subject).into_iter().zip([Class::Position, Class::PositionOther])
+    {
         let name = names.consumer(index);
         add(class, read_by(name), words.position(name), SeriesKey::Position(index, id), series);
     }
     lines
+}
+
+/// The positions of the consumers without a group, the one that keeps up least first.
+fn consumers<'a>(subject: &Subject<'a>) -> Vec<(usize, &'a Series)> {
+    let (history, id) = (subject.names.history, subject.id());
+    let all = history.consumers.iter().zip(&subject.names.schedule.consumers).enumerate();
+    let alone = all.filter(|(_, (_, spec))| spec.group().is_none());
+    let mut alone = Vec::from_iter(alone.filter_map(|(index, (own, _))| {
+        Some((index, &own.positions.iter().find(|it| it.0 == id)?.1))
+    }));
+    let apart = |one: &'a Series, other: &'a Series| {
+        samples(subject.window)
+            .map(move |time| one.at(time).unwrap_or(0).abs_diff(other.at(time).unwrap_or(0)))
+    };
+    // One that keeps up with the last stable offset would only hide that line.
+    if let Some(stable) = history.last_stable(id) {
+        alone.retain(|(_, own)| apart(own, stable).filter(|by| *by > 1).count() > 10);
+    }
+    order::sort_by_key(&mut alone, |(_, own)| {
+        Reverse(apart(own, &subject.partition.high_watermark).sum::<u64>())
+    });
+    alone
+}
+
+/// A group's committed offset, without the times in which it had lost that.
+fn while_known((key, series, (from, to)): Piece) -> Vec<Piece> {
+    let (mut pieces, mut since) = (Vec::new(), None);
+    for (time, value) in
+        series.range(series.count_until(from).saturating_sub(1)..series.count_until(to))
+    {
+        match value {
+            0.. => since = since.or(Some(time.max(from))),
+            _ => pieces.extend(since.take().map(|start| (key, series, (start, Time(time.0 - 1))))),
+        }
+    }
+    pieces.extend(since.map(|start| (key, series, (start, to))));
+    pieces
 }
 
 /// The longest stretch in which the log of a running follower is far from the leader's.
@@ -219,10 +253,5 @@ fn stray<'a>(
         false => words.log_end(&id),
     };
     let pieces = vec![log(subject, replica, (from, (to + step).min(subject.window.1)))];
-    Some(Line {
-        class: Class::LogEnd,
-        names: vec![long, words.broker(&id)],
-        note: words.log_end(&id),
-        pieces,
-    })
+    Some(Line { class: Class::LogEnd, names: vec![long], note: words.log_end(&id), pieces })
 }

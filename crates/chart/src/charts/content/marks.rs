@@ -28,8 +28,10 @@ pub(super) fn add(plot: &mut Plot, lang: Lang) {
         add_others(plot, own, kind);
         add_gaps(plot, own);
     }
-    // Where records were lost, their truncation is no news.
-    if own.is_none_or(|own| own.lost.is_empty()) {
+    // Beside a harm, truncations only distract.
+    if own.is_none_or(|own| own.lost.is_empty())
+        && subject.account.is_none_or(|it| it.point.is_none())
+    {
         let cuts = truncations(&subject);
         plot.marks.extend(marks(
             &subject,
@@ -120,12 +122,18 @@ fn add_lasting(plot: &mut Plot, own: &PartitionAccount, point: &Point, mut label
     spans.retain(|span| span.0 <= subject.window.1 && subject.window.0 < span.1);
     order::sort_by_key(&mut spans, |span| Reverse(span.1.since(span.0)));
     let Some((longest, others)) = spans.split_first() else { return };
-    let writes = own
-        .no_writes
-        .iter()
-        .find(|it| point.harm.kind == Kind::Writes && overlap(it.interval, *longest));
-    if let Some([only]) = writes.map(|it| &it.only[..]) {
-        label.texts.insert(0, says(names.words, names.producer(*only), &label.texts[0]));
+    let only = |all: &[Outage]| {
+        all.iter()
+            .find(|it| overlap(it.interval, *longest) && it.only.len() == 1)
+            .map(|it| it.only[0])
+    };
+    let client = match point.harm.kind {
+        Kind::Writes => only(&own.no_writes).map(|index| names.producer(index)),
+        Kind::Reads | Kind::Idle => only(&own.no_reads).map(|index| names.reader(index)),
+        _ => None,
+    };
+    if let Some(client) = client {
+        label.texts.insert(0, says(names.words, client, &label.texts[0]));
     }
     plot.gaps.push(Gap { span: *longest, texts: label.texts, is_point: true });
     plot.gaps.extend(others.iter().map(|span| Gap {

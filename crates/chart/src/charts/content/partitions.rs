@@ -4,7 +4,7 @@ use super::titled;
 use crate::account::Account;
 use crate::account::health::{Group, Health};
 use crate::charts::model::{
-    Band, Lane, Row, Summary, Texts, Title, Value, bands, covers, edges, overlap, split,
+    Band, Lane, Row, Summary, Texts, Title, Value, bands, covers, edges, split,
 };
 use crate::frame::Frame;
 use crate::options::PanelKind;
@@ -12,7 +12,7 @@ use crate::scale::length_label;
 use crate::scene::Class;
 use crate::topics::ordinary;
 use crate::words::{listed, says};
-use highwater_protocol::{PartitionId, order};
+use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::{Interval, merged, total};
 use highwater_words::{ChartTexts, count as thousands};
 
@@ -53,14 +53,17 @@ fn course(frame: &Frame, account: &Account, group: &Group) -> Vec<Band> {
     let is_written =
         group.members.iter().filter_map(|id| account.partition(*id)).any(|it| it.is_written);
     // Trouble begins a moment before a producer notices it.
-    let mut stopped = merged([&each, group.course.or_worse(Health::NoLeader)].concat());
-    stopped.retain(|span| each.iter().any(|own| overlap(*own, *span)));
+    let stopped = merged([&each, group.course.or_worse(Health::NoLeader)].concat());
+    let index = |time: Time| stopped.partition_point(|(_, to)| *to <= time);
+    let mut longest = vec![None; stopped.len() + 1];
+    for (from, to) in each {
+        longest[index(from)] = longest[index(from)].max(Some(to.since(from)));
+    }
     let mut times = edges(&stopped);
     times.extend(Health::ALL.iter().flat_map(|it| edges(group.course.or_worse(*it))));
     bands(frame.window(), times, &|time| {
-        if let Some(span) = stopped.iter().find(|span| covers(&[**span], time)) {
-            let lengths = each.iter().filter(|it| overlap(**it, *span)).map(|it| it.1.since(it.0));
-            let length = length_label(lengths.max().unwrap_or_default());
+        if let Some(length) = longest[index(time)].filter(|_| covers(&stopped, time)) {
+            let length = length_label(length);
             let mut texts = split(&words.no_writes_up_to(&length));
             if group.members.len() == 1 {
                 texts[0] = words.no_writes(&length);
@@ -88,7 +91,7 @@ fn names(frame: &Frame, group: &Group, is_rest: bool) -> Texts {
         return vec![frame.names.partition(only.partition), format!("/{}", only.index)];
     }
     let (topic, mut names) = (own[0].topic, Vec::new());
-    if own.iter().all(|it| it.topic == topic) {
+    if !is_rest && own.iter().all(|it| it.topic == topic) {
         let name = frame.names.topic(topic);
         if ordinary(history).filter(|it| it.topic == topic).count() == own.len() {
             names.extend([words.whole_topic(name, &count), name.to_owned()]);

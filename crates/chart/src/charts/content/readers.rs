@@ -2,7 +2,7 @@
 
 use super::titled;
 use crate::account::Account;
-use crate::charts::model::{Band, Lane, Row, Title, Value, bands, covers, edges, latest, split};
+use crate::charts::model::{Band, Lane, Row, Title, Value, bands, covers, edges, split};
 use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::scale::length_label;
@@ -37,10 +37,11 @@ pub(super) fn groups(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     let Some((first, chosen)) = all.first().copied() else { return Vec::new() };
     let mut title = Title { text: words.readers_title, ..Title::default() };
     let group = &names.history.groups[first];
-    let coordinator = coordinator(frame, group);
+    let coordinator = coordinator(frame, group, names.group(first));
     let most = most - usize::from(coordinator.is_some());
-    let lane = |index: usize, own, names| {
-        Lane::new(PanelKind::Groups, Some(index as u16), names, members(frame, index, own))
+    let lane = |index: usize, own, names| Lane {
+        owner: Some(words.group(frame.names.group(index))),
+        ..Lane::new(PanelKind::Groups, Some(index as u16), names, members(frame, index, own))
     };
     let mut lanes = Vec::new();
     if all.len() == 1 {
@@ -83,8 +84,17 @@ fn members(frame: &Frame, group: usize, own: &GroupPartition) -> Vec<Band> {
     let verbs: Vec<_> = verbs.collect();
     let mut times = edges(rebalances);
     times.extend(own.owners.iter().map(|it| it.0).chain(verbs.iter().map(|it| it.0)));
-    bands(frame.window(), times, &|time| {
-        let owner = latest(&own.owners, time).copied();
+    // A member that has crashed keeps its partitions until the next rebalance.
+    let keeps = |member: u16, (since, now): (Time, Time)| {
+        let last = verbs.iter().rfind(|it| it.1 == member && it.0 <= now);
+        last == Some(&(since, member, ClientVerb::Crash))
+            && !rebalances.iter().any(|it| since <= it.1 && it.0 <= now)
+    };
+    let mut bands = bands(frame.window(), times, &|time| {
+        let owner = match own.owners[..own.owners.partition_point(|it| it.0 <= time)] {
+            [.., (_, Some(last)), (at, None)] if keeps(last, (at, time)) => Some(Some(last)),
+            ref past => past.last().map(|it| it.1),
+        };
         let name = owner.flatten().map(|index| names.consumer(index.into()));
         let verb = verbs.iter().rfind(|it| it.0 <= time && Some(it.1) == owner.flatten());
         match (name, verb.map(|it| it.2), covers(rebalances, time)) {
@@ -99,11 +109,23 @@ fn members(frame: &Frame, group: usize, own: &GroupPartition) -> Vec<Band> {
             (Some(name), ..) => (Class::Member, vec![words.named_consumer(name), name.to_owned()]),
             (None, ..) => (Class::Track, split(words.no_member)),
         }
-    })
+    });
+    // A short rebalance is named on the member's band after it.
+    let (short, mut began) = (frame.picture.axis.micros_per(60.0), None);
+    for band in &mut bands {
+        match band.class {
+            Class::Rebalance => began = Some(band.span.0),
+            Class::Member if began.take().is_some_and(|it| band.span.0.since(it).0 < short) => {
+                band.texts.insert(0, format!("{} → {}", words.rebalance, band.texts[0]));
+            }
+            _ => {}
+        }
+    }
+    bands
 }
 
 /// `None` if it works on one broker all the time.
-fn coordinator(frame: &Frame, group: &GroupHistory) -> Option<Lane> {
+fn coordinator(frame: &Frame, group: &GroupHistory, name: &str) -> Option<Lane> {
     let (words, leaders) = (frame.words, group.coordinators(frame.names.history));
     let account =
         frame.account.zip(group.offsets_partition).and_then(|(all, id)| all.partition(id));
@@ -128,7 +150,10 @@ fn coordinator(frame: &Frame, group: &GroupHistory) -> Option<Lane> {
     };
     let times = [edges(absent), edges(stalled), leaders.iter().map(|(span, _)| span.0).collect()];
     let bands = bands(frame.window(), times.concat(), &state);
-    Some(Lane::new(PanelKind::Groups, None, split(words.coordinator_lane), bands))
+    Some(Lane {
+        owner: Some(words.group(name)),
+        ..Lane::new(PanelKind::Groups, None, split(words.coordinator_lane), bands)
+    })
 }
 
 /// The chart "Transactions": a lane for each transactional id, as its coordinator saw it.

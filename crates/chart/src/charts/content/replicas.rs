@@ -160,6 +160,13 @@ pub(super) fn merged(frame: &Frame, lanes: Vec<Lane>) -> Vec<Lane> {
     kept
 }
 
+/// Whether the ISR shrinks for too short a time for lanes to show it.
+pub(super) fn dips_briefly(frame: &Frame) -> bool {
+    let sizes = Vec::from_iter(frame.partition.iter().flat_map(|it| it.isr_size.iter()));
+    let brief = frame.picture.axis.micros_per(frame.picture.width / 25.0);
+    sizes.windows(3).any(|it| it[1].1 < it[0].1.min(it[2].1) && it[2].0.since(it[1].0).0 < brief)
+}
+
 /// A row for each plot's ISR, or one for both if they look the same.
 pub(super) fn isrs(frame: &Frame, plots: &[&Plot], is_plotted: bool) -> Vec<Isr> {
     let sizes = plots

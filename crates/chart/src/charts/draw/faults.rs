@@ -22,22 +22,25 @@ pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
     let axis = frame.picture.axis;
     let all = faults::within(frame, axis.micros_per(2.0 * HALF));
     let ticks = Vec::from_iter(all.iter().map(|it| axis.x_of(it.actions[0].0)));
-    let mut free = 0.0;
-    for (i, Fault { actions, is_harmful, texts, verb, note }) in all.into_iter().enumerate() {
+    let (mut free, mut last_verb) = (0.0, String::new());
+    for (i, Fault { actions, is_harmful, texts, verb, target, note }) in all.into_iter().enumerate()
+    {
         let (line, class) = match is_harmful {
             true => (Class::FaultLine, Class::FaultLabel),
             false => (Class::ActionLine, Class::ActionLabel),
         };
-        let (x, verb) = (ticks[i], [verb]);
+        // After "crash 1", "2" says more than "crash".
+        let (x, short) = (ticks[i], [if verb == last_verb { target } else { verb.clone() }]);
         frame.noted(line, Shape::Line(vec![(x, row.y + 1.0), (x, row.bottom())]), note.clone());
         let after =
             (Anchor::Start, ticks.get(i + 1).map_or(limit, |next| next - HALF) - x - INDENT);
         // Further from the name before it than from its own tick.
         let before = (Anchor::End, x - free - 3.0 * INDENT);
-        let places = [(&texts[..], after), (&texts, before), (&verb, after), (&verb, before)];
+        let places = [(&texts[..], after), (&texts, before), (&short, after), (&short, before)];
         let name = places.into_iter().find_map(|(texts, (anchor, room))| {
             Some((fitting(texts, class, room)?.clone(), anchor))
         });
+        last_verb = if name.is_some() { verb } else { String::new() };
         let (mut left, mut right) = (x - HALF, x + HALF);
         if let Some((text, anchor)) = name {
             let (side, edge) =

@@ -25,7 +25,7 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
         frame.write_in_gutter(
             Class::IsrLabel,
             &[&isr.names[..], &split("ISR")].concat(),
-            baseline(rect),
+            baseline(rect) - if isr.most.is_some() { 4.0 } else { 0.0 },
         );
     }
     if let Some(most) = isr.most {
@@ -68,7 +68,12 @@ fn named(words: &ChartTexts, members: &Members) -> (Class, Texts) {
     };
     let mut texts =
         Vec::from_iter(troubles.iter().filter(|_| size > 0).map(|it| format!("{list} {it}")));
-    texts.extend(troubles.into_iter().filter(|_| !members.has_leader).chain([list]));
+    texts.extend(troubles.into_iter().filter(|_| !members.has_leader));
+    texts.extend(if size > 0 {
+        vec![list]
+    } else {
+        vec![words.desc_none.to_owned(), "×".to_owned()]
+    });
     (Class::BelowMinLabel, texts)
 }
 

@@ -1,4 +1,4 @@
-//! The labels within a plot. A gap's is at the top. A mark's touches one of its sides, or else is at
+//! The labels within a plot. A gap's is at its top or its foot. A mark's touches one of its sides, or else is at
 //! the top too, where the scale leaves room for the first of each. Others may go without.
 
 use super::plot::Points;
@@ -73,23 +73,27 @@ impl Labels {
         self.taken.push(place);
     }
 
-    /// Only the first gap's label may be wider than the gap.
-    pub fn of_gap(&mut self, frame: &mut Frame, gap: &Gap, is_first: bool) {
+    /// Only the first gap's label may be wider than the gap. Returns whether it has one.
+    pub fn of_gap(&mut self, frame: &mut Frame, gap: &Gap, is_first: bool) -> bool {
         let own = frame.stretch(self.plot, gap.span, 0.0);
         let class = if gap.is_point { Class::HarmLabel } else { Class::WarningLabel };
         let places = |width: f64| {
             let mut starts = vec![own.x + (own.width - width) / 2.0, own.x, own.right() - width];
             starts.retain(|_| is_first || width <= own.width);
-            Vec::from_iter(starts.into_iter().map(|x| self.at(x, own.y + 2.0, width)))
+            let rows = [own.y + 2.0, own.bottom() - LINE - 2.0].into_iter();
+            Vec::from_iter(
+                rows.flat_map(|y| starts.iter().map(move |x| (*x, y)))
+                    .map(|(x, y)| self.at(x, y, width)),
+            )
         };
-        if let Some((text, place)) = self.choose(&gap.texts, class, &places) {
-            frame.noted(
-                Class::OutageMark,
-                Shape::Rect(place),
-                frame.during(&gap.texts[0], gap.span.0, gap.span.1),
-            );
-            self.write(frame, class, text, place);
-        }
+        let Some((text, place)) = self.choose(&gap.texts, class, &places) else { return false };
+        frame.noted(
+            Class::OutageMark,
+            Shape::Rect(place),
+            frame.during(&gap.texts[0], gap.span.0, gap.span.1),
+        );
+        self.write(frame, class, text, place);
+        true
     }
 
     /// Labels the largest of some marks, which take the `boxes`. Returns their tooltip, unless there
@@ -113,7 +117,7 @@ impl Labels {
             let (end, middle) =
                 (own.right() - width - LINE / 2.0, own.y + (own.height - LINE) / 2.0);
             let (after, below) = (own.right() + PAD, own.bottom() + PAD);
-            let sides = [
+            let mut sides = [
                 (end, own.y - LINE - 2.0),
                 (after, middle),
                 (own.x - width - PAD, middle),
@@ -121,6 +125,9 @@ impl Labels {
                 (end, below),
                 (end + PAD, self.plot.y + 1.0),
             ];
+            if own.height > own.width {
+                sides[..3].rotate_left(1);
+            }
             Vec::from_iter(sides.map(|(x, y)| self.at(x, y, width)))
         };
         let Some((text, place)) = self.choose(&texts, class, &places) else {

@@ -18,7 +18,7 @@ pub(in crate::charts) fn inner(row: Rect) -> Rect {
 pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
     let (row, (from, to)) = (inner(row), frame.window());
     let is_chosen = lane.summary.as_ref().is_some_and(|it| it.is_chosen);
-    frame.write_in_gutter(
+    let is_named = frame.write_in_gutter(
         if is_chosen { Class::IsrLabel } else { Class::RowName },
         &lane.names,
         baseline(row),
@@ -52,8 +52,11 @@ pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
         }
         let mut rect = Rect { x: left, width: own.right() - left - 1.0, ..row };
         free = own.right();
-        let note =
-            frame.during(says(frame.words, &lane.names[0], &band.note), band.span.0, band.span.1);
+        let note = frame.during(
+            says(frame.words, lane.owner.as_ref().unwrap_or(&lane.names[0]), &band.note),
+            band.span.0,
+            band.span.1,
+        );
         frame.of_broker(band.class, broker, Shape::Rect(rect), Some(note));
         for (loss, _) in &losses {
             if loss.overlaps(&rect) {
@@ -62,7 +65,17 @@ pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
                     if before > after { (rect.x, before) } else { (loss.right(), after) };
             }
         }
-        frame.write_on(label_class(band.class), &band.texts, rect);
+        let (class, mut texts) = (label_class(band.class), band.texts.clone());
+        if !is_named {
+            texts.insert(0, says(frame.words, &lane.names[0], &texts[0]));
+        }
+        // Trouble that has no room for a word still has more than a colour.
+        match class {
+            Class::RefusedLabel => texts.push("×".to_owned()),
+            Class::WaitingLabel if band.class != Class::Undecided => texts.push("!".to_owned()),
+            _ => {}
+        }
+        frame.write_on(class, &texts, rect);
     }
     let lost = |records: u64| frame.words.mark_lost(&count(records));
     let all = Vec::from_iter(losses.iter().map(|it| it.1).reduce(|a, b| a + b).map(lost));

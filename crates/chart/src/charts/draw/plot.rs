@@ -22,6 +22,8 @@ const PITCH: f64 = 14.0;
 const ROOMY: f64 = 90.0;
 /// The least thickness of a mark: the high watermark's line covers some of it.
 const THICK: f64 = LOSS + 1.5;
+/// A loss that is wider and higher than this is only outlined.
+const SOLID: f64 = 26.0;
 
 struct Canvas<'a, 'f> {
     frame: &'a mut Frame<'f>,
@@ -43,12 +45,13 @@ pub(super) fn draw(frame: &mut Frame, plot: &Plot, rect: Rect, all: &[Plot], is_
     let mut labels = Labels::new(rect);
     let mut lines = Vec::from_iter(plot.lines.iter().take(named).map(|it| (it, canvas.paths(it))));
     labels.lines.extend(lines.iter().flat_map(|it| it.1.clone()));
-    canvas.shade_gaps();
-    let below = canvas.frame.picture.items.len();
+    let start = canvas.frame.picture.items.len();
     let (point, others) = plot.marks.split_at(plot.marks.iter().filter(|it| it.is_point).count());
     point.iter().for_each(|marks| canvas.mark(marks, &mut labels));
-    for (rank, gap) in plot.gaps.iter().enumerate() {
-        labels.of_gap(canvas.frame, gap, rank == 0);
+    // The first gap's label says what all of them are.
+    let has_gaps = plot.gaps.first().is_some_and(|gap| labels.of_gap(canvas.frame, gap, true));
+    for gap in plot.gaps.iter().skip(1).filter(|_| has_gaps) {
+        labels.of_gap(canvas.frame, gap, false);
     }
     let most = if rect.height >= ROOMY { 3 } else { 2 };
     others.iter().take(most - point.len()).for_each(|marks| canvas.mark(marks, &mut labels));
@@ -58,12 +61,19 @@ pub(super) fn draw(frame: &mut Frame, plot: &Plot, rect: Rect, all: &[Plot], is_
             lines.push((stray, paths));
         }
     }
-    if !is_low {
-        let before = canvas.frame.picture.items.len();
-        grid(canvas.frame, rect, scale, &labels.taken);
-        canvas.frame.picture.items[below..].rotate_left(before - below);
+    let mut marks = canvas.frame.picture.items.split_off(start);
+    if has_gaps {
+        canvas.shade_gaps();
     }
+    if !is_low {
+        grid(canvas.frame, rect, scale, &labels.taken);
+    }
+    // "Written" would cut a thin loss in two.
+    let is_thin = !marks.iter().any(|it| it.class == Class::LostWash);
     for (line, paths) in lines.into_iter().rev() {
+        if !(is_thin && matches!(line.class, Class::LeaderLogEnd | Class::LogEnd)) {
+            canvas.frame.picture.items.append(&mut marks);
+        }
         paths
             .into_iter()
             .for_each(|it| canvas.frame.noted(line.class, Shape::Line(it), line.note.clone()));
@@ -101,14 +111,17 @@ fn scale(frame: &mut Frame, all: &[Plot], rect: Rect) -> ValueScale {
         });
         let highest = tops.map(|it| it.1).chain(mark).max().unwrap_or(0).min(high);
         let share = ((highest as f64 - low) / (high as f64 - low)).max(0.01);
-        top = top.max(bottom - (rect.height - HEADROOM) / share);
+        let free = HEADROOM + if mark.is_some() && rect.height >= ROOMY { THICK } else { 0.0 };
+        top = top.max(bottom - (rect.height - free) / share);
     }
     ValueScale { low, high: high as f64, bottom, top }
 }
 
 /// Lines at round values. They pass behind the `labels`.
 pub(super) fn grid(frame: &mut Frame, rect: Rect, scale: ValueScale, labels: &[Rect]) {
-    for (value, text) in scale.ticks(((scale.bottom - scale.top) / 4.5).clamp(15.0, 44.0)) {
+    let each = [44.0, 30.0, 22.0, 14.0].map(|apart| scale.ticks(apart));
+    let enough = if rect.height >= ROOMY { 3 } else { 2 };
+    for (value, text) in each.iter().find(|it| it.len() >= enough).unwrap_or(&each[3]).clone() {
         let (y, mut x) = (scale.y_of(value), rect.x);
         frame.write_in_gutter(Class::TickLabel, &[text], y + 4.0);
         while x < rect.right() {
@@ -207,8 +220,11 @@ impl Canvas<'_, '_> {
                 &marks.texts[0],
             );
         }
-        for outline in outlines.into_iter().filter(|_| is_visible) {
-            self.frame.noted(marks.classes.0, Shape::Area(outline), note.clone());
+        for (outline, own) in outlines.into_iter().zip(boxes).filter(|_| is_visible) {
+            self.frame.noted(marks.classes.0, Shape::Area(outline.clone()), note.clone());
+            if marks.classes.0 == Class::Lost && own.width.min(own.height) > SOLID {
+                self.frame.picture.push(Class::LostWash, Shape::Area(outline));
+            }
         }
     }
 
@@ -231,11 +247,12 @@ impl Canvas<'_, '_> {
                 subject,
                 (key, &leader.log_end_offset, (first, first.max(subject.window.0))),
             );
-            y = self.y_of(reached.map_or(low, |it| it.1)).clamp(top, bottom - THICK);
+            let start = if own.height > 1.5 * THICK { bottom } else { bottom - THICK };
+            y = self.y_of(reached.map_or(low, |it| it.1)).clamp(top, start);
             edge.push((own.x, y));
             for point in self.points((key, &leader.log_end_offset, records.written)) {
                 y = y.min(point.1).max(top);
-                edge.push((point.0.clamp(own.x, own.right()), y));
+                edge.push((point.0.min(own.right() - LOSS).max(own.x), y));
             }
         }
         let y = if records.written.1 <= subject.window.1 { top } else { y };
