@@ -7,13 +7,13 @@
 mod timeline;
 
 use crate::cover::{Cover, HEIGHT, MARGIN, Sheet, WIDTH};
-use crate::picture::draw::DASH_SPEED;
+use crate::picture::draw::Token;
 use crate::picture::layout::Layout;
 use crate::picture::moments::Gravity;
 use crate::picture::pace::SECOND;
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::picture::trips::Trip;
-use crate::picture::ways::Way;
+
 use crate::picture::{Flow, Motion};
 use crate::scale::TimeAxis;
 use crate::scene::{Anchor, Rect};
@@ -27,7 +27,7 @@ use timeline::{Timeline, Wall};
 const FRAME: Wall = 160_000;
 /// How long the end is shown before the loop begins again.
 const HOLD: Wall = 3 * SECOND;
-/// Further messages show only as trails.
+/// Further messages are left out.
 const TRIPS_MAX: usize = 200;
 /// The middle of the progress track.
 const TRACK: f64 = HEIGHT - 24.0;
@@ -42,15 +42,14 @@ pub fn animation(
     let (from, to) = window.unwrap_or((Time::ZERO, run.now()));
     let (heading, top) = cover.heading();
     let stage = Rect::from_edges(MARGIN / 2.0, top + 6.0, WIDTH - MARGIN / 2.0, TRACK - 18.0);
-    let layout = flow.layout(run, (stage.width, stage.height));
-    let place =
-        format!("translate({} {}) scale({:.3})", Num(stage.x), Num(stage.y), Num(layout.scale));
+    let layout = flow.sheet_layout(run, (stage.width, stage.height));
+    let place = format!("translate({} {})", Num(stage.x), Num(stage.y));
     let axis = TimeAxis { from, to: to.max(from + Micros(1)), x0: 90.0, x1: WIDTH - 110.0 };
     let timeline = Timeline::new(flow, run, (from, to));
 
     let telling = flow.telling((from, to));
-    let still = flow.draw(run, &layout, telling, &Motion::Paused);
-    let mut out = format!("{heading}<g transform=\"{place}\">\n{}</g>\n", still.sketch.markup(0.0));
+    let still = flow.draw(run, &layout, (telling, &Motion::Paused), true);
+    let mut out = format!("{heading}<g transform=\"{place}\">\n{}</g>\n", still.sketch.markup());
     out += &track(flow, &axis, axis.x_of(telling), "");
 
     out += "<style>@media (prefers-reduced-motion:reduce){.f-film{display:none}}</style>\n";
@@ -62,11 +61,11 @@ pub fn animation(
     );
     out += &rounded("f-ground", Rect::from_edges(0.0, stage.y, WIDTH, HEIGHT), 0.0);
     let film = Film::shoot(flow, run, &layout, &timeline);
-    out += &format!("<g transform=\"{place}\">\n{}</g>\n", film.markup(flow, &timeline));
+    out += &format!("<g transform=\"{place}\">\n{}</g>\n", film.markup(&timeline));
     let played = timeline.keys().map(|(wall, time)| (wall, axis.x_of(time)));
     out += &track(flow, &axis, axis.x0, &animate("x2", played.collect()));
     out += "</g></g>\n";
-    cover.document(sheet, &still.description, &out, "")
+    cover.document(sheet, &still.said.join(" "), &out, "")
 }
 
 /// The run from left to right, with its turning points, played up to `x`.
@@ -90,8 +89,8 @@ fn track(flow: &Flow, axis: &TimeAxis, x: f64, animation: &str) -> String {
         format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
     };
     let first = pen.anchored(Anchor::End);
-    out += &first.write((axis.x0 - 12.0, TRACK + 5.0), 70.0, &label(axis.from));
-    out + &pen.write((axis.x1 + 12.0, TRACK + 5.0), 90.0, &label(axis.to)) + "\n"
+    out += &first.write((axis.x0 - 12.0, TRACK + 5.0), &label(axis.from));
+    out + &pen.write((axis.x1 + 12.0, TRACK + 5.0), &label(axis.to)) + "\n"
 }
 
 /// From when to when something is shown.
@@ -100,7 +99,8 @@ type Showings = Vec<(Wall, Wall)>;
 #[derive(Default)]
 struct Film {
     elements: BTreeMap<(Layer, String), Showings>,
-    trips: Vec<(Trip, Way)>,
+    /// Each with the times between which it has that way and look.
+    tokens: Vec<(Token, (Time, Time))>,
 }
 
 impl Film {
@@ -112,36 +112,32 @@ impl Film {
             let mut next = leg.to.min(time + Micros((leg.pace.rate * FRAME / SECOND).max(1)));
             let turn = flow.moments.iter().map(|it| it.time).find(|turn| *turn > time);
             next = turn.filter(|_| leg.pace.rate <= SECOND).map_or(next, |turn| next.min(turn));
-            let trips = flow.under_way(run, layout, time, &motion);
-            if film.trips.len() < TRIPS_MAX {
-                // A log grows just when the records arrive.
-                next = trips.iter().fold(next, |next, (trip, _)| next.min(trip.ended));
-            }
-            for (trip, way) in trips {
-                film.keep(Trip { ended: trip.ended.min(next), ..trip }, way);
-            }
-            let elements = flow.draw(run, layout, time, &motion).sketch.elements;
-            film.show(elements, (timeline.wall(time), timeline.wall(next)));
+            let drawing = flow.draw(run, layout, (time, &motion), film.tokens.len() >= TRIPS_MAX);
+            // A log grows just when the records arrive.
+            next = drawing.tokens.iter().fold(next, |next, own| next.min(own.trip.stops[1].0));
+            drawing.tokens.into_iter().for_each(|token| film.keep(token, (time, next)));
+            film.show(drawing.sketch.elements, (timeline.wall(time), timeline.wall(next)));
             time = next;
         }
-        let last = flow.draw(run, layout, time, &Motion::Paused).sketch.elements;
+        let last = flow.draw(run, layout, (time, &Motion::Paused), true).sketch.elements;
         film.show(last, (timeline.length(), timeline.length() + HOLD));
         film
     }
 
-    /// Adds a trip, or makes it last longer.
-    fn keep(&mut self, trip: Trip, way: Way) {
+    /// Adds a token, or makes it last longer.
+    fn keep(&mut self, token: Token, (from, to): (Time, Time)) {
         let name = |trip: &Trip| (trip.kind, trip.request, trip.sent());
-        let has_room = self.trips.len() < TRIPS_MAX;
-        match self.trips.iter_mut().find(|(known, _)| name(known) == name(&trip)) {
-            Some((known, _)) => *known = trip,
-            None if has_room => self.trips.push((trip, way)),
-            None => {}
+        let is_same = |own: &Token| {
+            (name(&own.trip), own.way, &own.markup) == (name(&token.trip), token.way, &token.markup)
+        };
+        match self.tokens.iter_mut().find(|(own, shown)| shown.1 == from && is_same(own)) {
+            Some((_, shown)) => shown.1 = to,
+            None => self.tokens.push((token, (from, to))),
         }
     }
 
     fn show(&mut self, elements: Vec<(Layer, String)>, (from, to): (Wall, Wall)) {
-        for element in elements.into_iter().filter(|_| from < to) {
+        for element in elements.into_iter().filter(|own| from < to && own.0 != Layer::Marks) {
             let showings = self.elements.entry(element).or_default();
             match showings.last_mut() {
                 Some((_, end)) if *end >= from => *end = to,
@@ -150,33 +146,21 @@ impl Film {
         }
     }
 
-    fn markup(&self, flow: &Flow, timeline: &Timeline) -> String {
+    fn markup(&self, timeline: &Timeline) -> String {
         let mut groups: BTreeMap<(Layer, &Showings), String> = BTreeMap::new();
         for ((layer, element), showings) in &self.elements {
             *groups.entry((*layer, showings)).or_default() += element;
         }
-        let layers = |wanted: fn(Layer) -> bool| -> String {
-            let own = groups.iter().filter(|((layer, _), _)| wanted(*layer));
-            own.map(|((_, showings), elements)| shown(showings, elements)).collect()
-        };
-        // The dashes keep step with the run's clock, but they don't hurry.
-        let (mut shift, mut before) = (0.0, (0, timeline.start()));
-        let shifts = timeline.keys().map(|(wall, time)| {
-            let passed = (wall - before.0).min(time.since(before.1).0);
-            (shift, before) = (shift - (passed * DASH_SPEED) as f64 / SECOND as f64, (wall, time));
-            (wall, shift)
-        });
-        let mut out = layers(|layer| layer <= Layer::Links);
-        out += &format!("<g>{}\n", animate("stroke-dashoffset", shifts.collect()));
-        out += &(layers(|layer| layer == Layer::Trails) + "</g>\n");
-        out += &layers(|layer| layer > Layer::Trails);
-        out.extend(self.trips.iter().map(|(trip, way)| travel(flow, timeline, trip, way)));
-        out
+        let still = groups.iter().map(|((_, showings), elements)| shown(showings, elements));
+        still
+            .chain(self.tokens.iter().map(|(token, times)| travel(timeline, token, *times)))
+            .collect()
     }
 }
 
-fn travel(flow: &Flow, timeline: &Timeline, trip: &Trip, way: &Way) -> String {
-    let (from, to) = (trip.sent().max(timeline.start()), trip.ended.min(timeline.end()));
+fn travel(timeline: &Timeline, token: &Token, (from, to): (Time, Time)) -> String {
+    let (trip, [start, end]) = (&token.trip, token.way);
+    let way = format!("M{} {}L{} {}", Num(start.0), Num(start.1), Num(end.0), Num(end.1));
     let (first, last) = (timeline.wall(from), timeline.wall(to));
     if first == last {
         return String::new();
@@ -195,7 +179,7 @@ fn travel(flow: &Flow, timeline: &Timeline, trip: &Trip, way: &Way) -> String {
         seconds(first),
         seconds(last - first),
     );
-    shown(&[(first, last)], &(motion + &flow.token(trip, None)))
+    shown(&[(first, last)], &(motion + &token.markup))
 }
 
 fn shown(showings: &[(Wall, Wall)], elements: &str) -> String {

@@ -1,6 +1,8 @@
 //! What the slide and the animation share: a page of 16:9 in fixed colours, under a title, the
 //! verdict and the settings.
 
+use crate::look::SMALL;
+use crate::look::text::shortened;
 use crate::picture::sketch::{Pen, rounded};
 use crate::scene::{Anchor, Rect};
 use crate::svg::{Escaped, Num, Theme, cluster};
@@ -50,6 +52,14 @@ impl Sheet {
     }
 }
 
+/// A heading within `room`. An author's title can have any length, so it may be a little smaller,
+/// and then shortened.
+pub(crate) fn fitted(pen: Pen, at: (f64, f64), room: f64, text: &str) -> String {
+    let fitting = (pen.size * room / pen.width(text).max(1.0)).floor();
+    let size = fitting.clamp((pen.size * 0.8).max(SMALL), pen.size);
+    Pen { size, ..pen }.write(at, &shortened(text, size, pen.bold, room))
+}
+
 impl Cover {
     /// Internal: puts a sentence on an earlier run right below the verdict's first.
     #[doc(hidden)]
@@ -60,9 +70,9 @@ impl Cover {
     /// The markup of the heading, and where it ends.
     pub(crate) fn heading(&self) -> (String, f64) {
         let release = Pen { size: 18.0, ..Pen::new("f-muted").anchored(Anchor::End) };
-        let mut out = release.write((WIDTH - MARGIN, 44.0), ROOM, &self.release);
+        let mut out = release.write((WIDTH - MARGIN, 44.0), &self.release);
         let room = ROOM - release.width(&self.release) - 12.0;
-        out += &Pen::new("f-ink").bold(28.0).write((MARGIN, 44.0), room, &self.title);
+        out += &fitted(Pen::new("f-ink").bold(28.0), (MARGIN, 44.0), room, &self.title);
         let mut y = 46.0;
         for (i, (sentence, severity)) in self.verdict.iter().take(2).enumerate() {
             let pen = Pen::new(match severity {
@@ -72,9 +82,9 @@ impl Cover {
                 Severity::Bad => "f-bad",
             });
             let pen = if i == 0 { pen.bold(20.0) } else { Pen { size: 17.0, ..pen } };
-            for line in pen.lines(sentence, ROOM) {
+            for line in pen.wrap(sentence, ROOM, 2).unwrap_or(vec![sentence]) {
                 y += pen.size + 6.0;
-                out += &pen.write((MARGIN, y), ROOM, line);
+                out += &fitted(pen, (MARGIN, y), ROOM, line);
             }
         }
         let bottom = self.chips(&mut out, y + 11.0);
@@ -98,7 +108,7 @@ impl Cover {
             let (y, width) = (top + row as f64 * 28.0, width_of(text));
             let chip = Rect { x: MARGIN + x, y, width, height: 24.0 };
             *out += &rounded("f-chip", chip, 6.0);
-            *out += &pen.write((chip.x + width / 2.0, y + 17.0), width, text);
+            *out += &fitted(pen, (chip.x + width / 2.0, y + 17.0), width, text);
             (x, bottom) = (x + width + 6.0, chip.bottom());
             if is_full {
                 break;

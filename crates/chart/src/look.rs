@@ -15,7 +15,13 @@ pub(crate) const CELL: f64 = 29.0;
 /// A broker in the picture, and the same where height is short.
 pub(crate) const ROW: f64 = 62.0;
 pub(crate) const ROW_TIGHT: f64 = 44.0;
+/// The last step before the picture scrolls.
+pub(crate) const ROW_LEAST: f64 = 36.0;
+/// A line of labels above or below a log.
+pub(crate) const LABELS: f64 = 19.0;
+/// The height of a button, and of a small one.
 pub(crate) const CONTROL: f64 = 32.0;
+pub(crate) const CHIP: f64 = 24.0;
 
 /// A broker in the charts.
 pub(crate) const LANE: f64 = 22.0;

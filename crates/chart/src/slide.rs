@@ -11,10 +11,8 @@ use crate::svg::{self, Num};
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::Run;
 
-/// How much larger than on the page the charts are.
-const SCALE: f64 = 1.1;
-/// The share of the height below the heading that the cluster takes.
-const CLUSTER: f64 = 0.47;
+/// What the charts get at least, and the share that they get where there is more.
+const CHARTS: (f64, f64) = (170.0, 0.48);
 
 /// An SVG document with the charts of a partition within a window, or of the whole run, and the
 /// cluster at the instant that shows most.
@@ -39,30 +37,36 @@ pub fn slide_with(
 ) -> String {
     let (mut heading, mut bottom) = cover.heading();
     if let Some(flow) = Flow::showing(run, &run.ledger(), (partition, is_whole), sheet.language) {
-        let size = (WIDTH - MARGIN, (HEIGHT - bottom) * CLUSTER);
-        let (layout, time) =
-            (flow.layout(run, size), flow.telling(window.unwrap_or((Time::ZERO, run.now()))));
-        let cluster = flow.draw(run, &layout, time, &Motion::Paused).sketch.markup(0.0);
-        let (x, y, scale) = (Num(MARGIN / 2.0), Num(bottom + 2.0), Num(layout.scale));
-        heading +=
-            &format!("<g transform=\"translate({x} {y}) scale({scale:.3})\">\n{cluster}</g>\n");
-        bottom += size.1;
+        let room = HEIGHT - bottom;
+        let layout = flow.sheet_layout(
+            run,
+            (WIDTH - 2.0 * MARGIN, (room - CHARTS.0.max(room * CHARTS.1)).floor()),
+        );
+        let time = flow.telling(window.unwrap_or((Time::ZERO, run.now())));
+        let cluster = flow.draw(run, &layout, (time, &Motion::Paused), true).sketch.markup();
+        heading += &format!(
+            "<g transform=\"translate({} {})\">\n{cluster}</g>\n",
+            Num(MARGIN),
+            Num(bottom + 2.0)
+        );
+        bottom += layout.height;
     }
     // The charts have a margin of their own.
     let (left, top) = (MARGIN / 2.0, bottom + 4.0);
     let (width, height) = (WIDTH - 2.0 * left, HEIGHT - 8.0 - top);
     let options = Options {
-        width: (width / SCALE) as u32,
-        height_wanted: Some((height / SCALE) as u32),
+        width: width as u32,
+        height_wanted: Some(height as u32),
         partition,
         window,
         language: sheet.language,
         ..Options::default()
     };
+    let extras = Extras { fits: true, ..extras };
     let picture = Picture::with_extras((run, account), &options, &mut Cache::default(), extras);
-    let scale = Num(SCALE.min(height / picture.height));
+
     let charts = svg::render(&picture, sheet.theme());
-    let place = format!("translate({} {}) scale({scale:.3})", Num(left), Num(top));
+    let place = format!("translate({} {})", Num(left), Num(top));
     let charts = format!("<g transform=\"{place}\">\n{charts}</g>\n");
     cover.document(sheet, &picture.description, &heading, &charts)
 }

@@ -3961,6 +3961,90 @@ flow-mark-fell = the high watermark fell to { $offset }, the last that the new l
 flow-written-after = { $one } was written after { $other }|order: { $other }, { $one }
 flow-offsets-only-on = its offsets are only on broker { $id }|offsets only on broker { $id }
 flow-limits = limits: { $settings }
+flow-band = in sync (ISR)|ISR
+flow-line-committed = committed (high watermark) { $offset }|high watermark { $offset }|committed
+flow-line-mark = high watermark { $offset }|high watermark
+flow-line-stable = last stable offset { $offset }|last stable
+flow-crash = Crash
+flow-start = Start
+flow-more = More
+flow-list-lost = Show the lost records
+flow-other-brokers = Other brokers|Brokers
+flow-quorum = Controllers
+flow-has-elected = elected broker { $id }
+flow-more-clients =
+    { $count ->
+        [one] { $count } more client
+       *[other] { $count } more clients
+    }
+flow-more-replicas =
+    { $count ->
+        [one] { $count } more replica
+       *[other] { $count } more replicas
+    }
+flow-replicas =
+    { $count ->
+        [one] { $count } replica
+       *[other] { $count } replicas
+    }
+flow-partition = partition { $index }
+flow-topic = Topic { $name }|{ $name }
+flow-running = running
+flow-old-leader = old leader
+flow-still-leader = still the leader|still leader
+flow-coordinates = the group's coordinator|coordinator
+flow-may-not-lead = out of sync: may not lead|may not lead
+flow-awaited-leader = the partition waits for it|awaited
+flow-elected-behind = was { $count } behind when elected|elected { $count } behind
+flow-not-committed = { $count } not yet committed|{ $count } uncommitted
+flow-over = earlier: { $harm }
+flow-starts-in = starts in { $time }
+flow-resumes-in = resumes in { $time }
+flow-heals-in = heals in { $time }
+flow-fetch-cut = can't fetch: link cut|link cut
+flow-asks-for = asks the leader for { $offset }|asks for { $offset }
+flow-so-confirms = and so confirms { $offset }|confirms { $offset }
+flow-of-the-lost = has { $count } of the lost|{ $count } of them
+flow-in-no-log = { $lost }: no log has them now
+flow-in-the-log = Log
+flow-differs = not the leader's records|other records
+flow-deleted = deleted by retention|deleted
+flow-first-try = first try
+flow-numbers-of = { $name }'s numbers:|numbers:
+flow-refused-with = refused: { $error }|writes are refused|refused
+flow-reads-here = { $name } reads this replica|{ $name } reads here
+# $name, $offset
+flow-pointer-position = { $name }'s position { $offset }|{ $name } at { $offset }|{ $name }
+flow-pointer-waits = { $name } waits here|{ $name } waits|{ $name }
+# $group, $offset
+flow-pointer-commit = { $group }'s committed offset { $offset }|committed offset { $offset }|committed { $offset }|commit
+flow-pointer-both = committed offset; { $position }
+flow-lag-of = lag { $count }
+flow-held-back = { $count } held back
+flow-takes = { $time } for each record|{ $time } a record
+flow-never-read = { $count } never read
+# $count, $cause
+flow-skipped-here = { $count } skipped: { $cause }|{ $count } skipped
+flow-twice = { $count } processed twice
+# $count, $one, $other
+flow-twice-by = { $count } processed twice: by { $one }, then by { $other }
+flow-again = { $count } processed again
+flow-aborted = aborted
+flow-exposed = not committed, yet visible|visible
+flow-times-out = still open: times out in { $time }|open: { $time }
+flow-no-marker = open: no marker will come|no marker
+flow-cell-in-sync = in sync
+flow-cell-out = out of sync|out
+flow-cell-awaited = still in the ISR|in ISR
+flow-cell-eligible = eligible|ELR
+flow-cell-adding = being added|new
+flow-cell-removing = being removed|leaves
+flow-only = only { $count }
+flow-column-waits = no writes|waits
+flow-column-too-few = below the minimum of { $minimum }|minimum { $minimum }|needs { $minimum }|min { $minimum }
+flow-row-partition = partition
+flow-row-readers = read by
+flow-row-in-sync = in sync
 flow-follower = follower
 flow-took = the last took { $time }|took { $time }
 flow-group-offset = committed offset { $offset }

@@ -1,17 +1,16 @@
 //! The line above the picture: what is happening, and how fast the clock goes.
 
 use super::Flow;
-use super::draw::{Drawer, Motion};
-use super::layout::MARGIN;
+
 use super::moments::Gravity;
-use super::note;
-use super::pace::{Reason, SECOND};
-use super::parts::Part;
+
+use super::pace::{Motion, Reason, SECOND};
+
 use super::scene::Caption;
 use super::sketch::Pen;
 use super::trips::Kind;
 use crate::cover::Severity;
-use crate::scene::Anchor;
+
 use crate::svg::Num;
 use crate::words::listed;
 use highwater_protocol::{Micros, Time};
@@ -21,12 +20,9 @@ use highwater_words::count;
 const NEWS: Micros = Micros::from_millis(500);
 /// Turning points that are closer than this are told together, up to [`TOLD_MAX`] of them.
 pub(super) const TOGETHER: Micros = Micros::from_millis(200);
-const TOLD_MAX: usize = 3;
+pub(super) const TOLD_MAX: usize = 3;
 /// How much text a page has room for, in CSS pixels.
 const TWO_LINES: f64 = 760.0;
-
-/// The room for the clock beside a plain caption.
-const CLOCK: f64 = 48.0;
 
 impl Flow {
     /// Internal: the caption, for a page that shows it by itself. Before anything has happened, its
@@ -37,7 +33,12 @@ impl Flow {
     }
 
     /// With as many turning points as fit, and at least one.
-    fn caption_within(&self, time: Time, motion: &Motion, fits: impl Fn(&str) -> bool) -> Caption {
+    pub(super) fn caption_within(
+        &self,
+        time: Time,
+        motion: &Motion,
+        fits: impl Fn(&str) -> bool,
+    ) -> Caption {
         let mut all = (2..=TOLD_MAX).rev().map(|most| self.caption_of(time, motion, most));
         all.find(|it| fits(&it.text)).unwrap_or_else(|| self.caption_of(time, motion, 1))
     }
@@ -109,7 +110,7 @@ impl Flow {
             Reason::Trip(Kind::Acknowledge) => words.step_acknowledge,
             Reason::Trip(Kind::Refuse) => words.step_refuse,
             Reason::Trip(Kind::Read) => words.step_read,
-            Reason::Trip(Kind::Lose) | Reason::Failure => return None,
+            Reason::Failure => return None,
         })
     }
 
@@ -120,60 +121,6 @@ impl Flow {
         let new = self.moments.iter().filter(|moment| after < moment.time && moment.time <= until);
         let gravest = new.max_by_key(|moment| moment.gravity)?.time;
         self.moments.iter().map(|moment| moment.time).rfind(|time| *time <= gravest + TOGETHER)
-    }
-}
-
-impl Drawer<'_> {
-    pub(super) fn caption(&mut self) {
-        let (flow, time, width) = (self.flow, self.now.time, self.layout.width);
-        let seconds = Num(time.0 as f64 / SECOND as f64);
-        if !self.shows(Part::Details) {
-            return self.plain_caption();
-        }
-        let clock = match self.motion {
-            Motion::Playing(pace) if pace.rate < SECOND / 100 => format!("{seconds:.4} s"),
-            _ => format!("{seconds:.3} s"),
-        };
-        let latest = flow.latest(time, TOLD_MAX).map(|(_, text)| text).unwrap_or_default();
-        self.say(&self.name(), &[clock.clone(), latest]);
-        if !self.layout.has_caption {
-            return;
-        }
-        let (bold, small) = (Pen::new("f-ink").bold(14.0), Pen::new("f-accent").bold(12.0));
-        let speed = flow.caption(time, self.motion).speed;
-        self.sketch.text(bold, (MARGIN, 19.0), 200.0, &clock);
-        self.sketch.text(small.anchored(Anchor::End), (width - MARGIN, 19.0), 200.0, &speed);
-        let left = MARGIN + 8.0 + bold.width(&format!("{}.0000 s", self.run.now().0 / SECOND));
-        let (at, right) = match self.layout.is_narrow {
-            true => ((MARGIN, 38.0), width - MARGIN),
-            false => ((left, 19.0), width - MARGIN - small.width(&speed) - 6.0),
-        };
-        let pen = Pen { size: 13.5, ..Pen::new("") };
-        let caption =
-            flow.caption_within(time, self.motion, |it| pen.least_width(it) <= right - at.0);
-        let (class, text) = match caption {
-            _ if caption.text.is_empty() => ("f-muted", self.name()),
-            Caption { is_step: true, text, .. } => ("f-accent", text),
-            Caption { severity: Severity::Bad, text, .. } => ("f-bad", text),
-            Caption { text, .. } => ("f-ink", text),
-        };
-        self.sketch.text(Pen { class, ..pen }, at, right - at.0, &text);
-    }
-
-    /// Among chosen parts: the clock, and the latest turning points on up to two lines.
-    fn plain_caption(&mut self) {
-        let (flow, time) = (self.flow, self.now.time);
-        let clock = note::seconds(time.0 / (SECOND / 10));
-        let pen = Pen::new("f-muted").anchored(Anchor::End);
-        self.sketch.text(pen, (self.layout.width - MARGIN, 16.0), CLOCK, &clock);
-        let room = self.layout.width - 2.0 * MARGIN - CLOCK;
-        let fits = |text: &str| Pen::new("").width(text) <= 1.8 * room;
-        let caption = flow.caption_within(time, self.motion, fits);
-        let pen = Pen::new(if caption.severity == Severity::Bad { "f-bad" } else { "f-ink" });
-        for (line, y) in pen.lines(&caption.text, room).into_iter().zip([16.0, 31.0]) {
-            self.sketch.text(pen, (MARGIN, y), room, line);
-        }
-        self.say(&clock, &[caption.text]);
     }
 }
 

@@ -1,9 +1,9 @@
 //! The turning points of a partition, each with its caption.
 
 use super::caption::TOGETHER;
-use super::cast::{Cast, Reader, Writer};
-use super::copies::Copies;
-use super::losses::Losses;
+use super::facts::cast::{Cast, Reader, Writer};
+use super::facts::copies::Copies;
+use super::facts::losses::Losses;
 use super::parts::Part;
 use crate::names::Names;
 use crate::topics::ordinary;
@@ -70,9 +70,18 @@ pub(super) fn of(
     moments.extend(cast.readers.iter().flat_map(|reader| teller.misread(reader)));
     let text = || words.records_lost.to_owned();
     let loss = |time| Moment { time, gravity: Gravity::Loss, part: Part::Lost, text: text() };
-    moments.extend(losses.falls().map(|fall| loss(fall.sent())));
+    moments.extend(losses.beginnings().map(loss));
     order::sort_by_key(&mut moments, |moment| moment.time);
     moments
+}
+
+pub(super) fn skip_cause(words: &FlowTexts, cause: SkipCause) -> &'static str {
+    match cause {
+        SkipCause::Replaced => words.skip_replaced,
+        SkipCause::Retention => words.skip_retention,
+        SkipCause::NoCommit => words.skip_no_commit,
+        SkipCause::CommittedEarly => words.skip_early,
+    }
 }
 
 fn part_of(fact: &Fact) -> Part {
@@ -365,12 +374,7 @@ impl Teller<'_> {
         let Some(group) = reader.group else { return Vec::new() };
         let (words, name) = (self.words, self.names.group(usize::from(group.0)));
         let skips = reader.skipped.iter().map(|skip| {
-            let cause = match skip.cause {
-                SkipCause::Replaced => words.skip_replaced,
-                SkipCause::Retention => words.skip_retention,
-                SkipCause::NoCommit => words.skip_no_commit,
-                SkipCause::CommittedEarly => words.skip_early,
-            };
+            let cause = skip_cause(words, skip.cause);
             let text = words.skipped(name, &count(skip.offsets.count()), cause);
             Moment { time: skip.time, gravity: Gravity::Loss, part: Part::Consumers, text }
         });

@@ -2,6 +2,7 @@
 //! record is followed. A rate is the run's microseconds in a second of the reader's.
 
 use super::Flow;
+use super::facts::Form;
 use super::moments::Gravity;
 use super::scene::Party;
 use super::trips::{Kind, Trip};
@@ -43,6 +44,24 @@ impl Slow {
 
     fn step(from: Time, length: Micros, reason: Reason) -> Slow {
         Slow { from, to: from + length, rate: (length.0 * SECOND / STEP).max(1), reason }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Motion {
+    /// The clock stands: every message is drawn where it is.
+    Paused,
+    /// Messages are drawn if they take long enough to be seen.
+    Playing(Pace),
+}
+
+impl Motion {
+    /// The least time of the run that a reader can see.
+    pub(super) fn glimpse(&self) -> Micros {
+        match self {
+            Motion::Paused => Micros::ZERO,
+            Motion::Playing(pace) => pace.glimpse(),
+        }
     }
 }
 
@@ -155,9 +174,11 @@ impl Flow {
             let log = &replica.log_end_offset;
             first_above(log, log.at(time).unwrap_or(0), time, Time::NEVER)
         });
-        let Some(from) = grows.min().filter(|_| self.grid.is_none()) else { return Vec::new() };
-        let to = from + Micros(4 * self.traffic.stretch.0);
-        let trips = self.traffic.between(run, from, to);
+        let Some(from) = grows.min().filter(|_| !matches!(self.form, Form::Grid(_))) else {
+            return Vec::new();
+        };
+        let to = from + Micros(4 * self.chosen().traffic.stretch.0);
+        let trips = self.chosen().traffic.between(run, from, to);
         let is_next =
             |trip: &&Trip| trip.kind == Kind::Send && trip.is_taken && trip.sent() >= time;
         let Some(send) = trips.iter().find(is_next) else { return Vec::new() };

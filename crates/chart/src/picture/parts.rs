@@ -40,7 +40,6 @@ const NAMES: [(&str, Part); 11] = [
     ("lost", Part::Lost),
 ];
 
-/// A picture of chosen parts is drawn larger than the whole one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Parts(u16);
 
@@ -65,9 +64,5 @@ impl Parts {
 
     pub(crate) fn has(self, part: Part) -> bool {
         self.0 & (1 << part as u16) != 0
-    }
-
-    pub(crate) fn is_whole(self) -> bool {
-        self == Parts::ALL
     }
 }

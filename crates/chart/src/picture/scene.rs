@@ -14,8 +14,7 @@ pub enum Party {
     Consumer(u16),
     /// The active controller, or ZooKeeper.
     Controller,
-    /// Where lost records are shown.
-    Tray,
+
     Program,
 }
 
@@ -31,11 +30,15 @@ pub enum Node {
     Consumer(u16),
     Group(u16),
     Link(Party, Party),
-    /// The free place of a cluster without consumers.
-    NewGroup,
+    /// The buttons of a broker.
+    Crash(NodeId),
+    Start(NodeId),
+    More(NodeId),
+    /// The count of the lost records.
+    Lost,
     /// The button "Send 1" of a producer.
     Send(u16),
-    /// A row of the whole cluster, by the partition that it opens.
+    /// A part of the whole cluster, by the partition that it opens.
     Partition(PartitionId),
     /// The cells of a replica, and the record at an offset there.
     Log(NodeId),
@@ -52,11 +55,13 @@ pub struct Target {
     /// Its `data-node`, such as `broker-1`.
     pub mark: String,
     pub name: String,
+    /// All notes on it, also those without room. Empty while the run plays.
+    pub hint: String,
     /// In CSS pixels.
     pub rect: Rect,
     /// Its `data-state`: `down`, `paused` or nothing; of a replica, its role.
     pub state: &'static str,
-    /// The replicas in a row of the whole cluster.
+    /// The replicas in a column of the whole cluster.
     pub parts: Vec<Target>,
 }
 
@@ -64,9 +69,12 @@ pub struct Target {
 pub struct Scene {
     /// An `<svg>` element for a page that has the rules of `picture/style.css`.
     pub svg: String,
+    /// More than was asked for if the picture doesn't fit into that.
+    pub height: u32,
     pub targets: Vec<Target>,
-    /// For each log, the offset that each of its cells stands for. The cells are equally wide.
-    pub cells: Vec<(NodeId, Vec<Option<Offset>>)>,
+    /// For each cell or stack of each log: its right edge as a share of the log's target, and its
+    /// last offset.
+    pub cells: Vec<(NodeId, Vec<(f64, Offset)>)>,
 }
 
 /// What is happening, in a line.

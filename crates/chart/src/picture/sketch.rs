@@ -1,20 +1,37 @@
 //! A drawing as a list of SVG elements. An animation compares these from frame to frame.
 
-use crate::look::text::{shortened, text_width};
-use crate::scene::{Anchor, Glyph, Rect};
+use crate::look::text::text_width;
+use crate::look::{SMALL, Tone};
+use crate::scene::{Anchor, Rect};
 use crate::svg::{Escaped, Num};
+use highwater_protocol::order;
 
 /// The lowest first. Within a layer, nothing may depend on the order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Layer {
-    Zones,
-    Links,
-    /// The dashes on links that records have crossed lately.
-    Trails,
+    Band,
     Boxes,
+    Arrows,
     Records,
+    Lines,
     Signs,
+    /// What hides a line behind a text.
+    Grounds,
     Texts,
+    Pies,
+    /// Unseen, with the `data-` marks.
+    Marks,
+}
+
+pub(crate) fn class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Ink => "f-ink",
+        Tone::Muted => "f-muted",
+        Tone::Accent => "f-accent",
+        Tone::Warn => "f-warn",
+        Tone::Bad => "f-bad",
+        Tone::Reader => "f-group",
+    }
 }
 
 /// How a text looks.
@@ -27,11 +44,8 @@ pub(crate) struct Pen<'a> {
 }
 
 impl<'a> Pen<'a> {
-    /// The size of a text that names none.
-    const SIZE: f64 = 12.0;
-
     pub fn new(class: &'a str) -> Pen<'a> {
-        Pen { class, size: Pen::SIZE, bold: false, anchor: Anchor::Start }
+        Pen { class, size: SMALL, bold: false, anchor: Anchor::Start }
     }
 
     pub fn bold(self, size: f64) -> Pen<'a> {
@@ -46,38 +60,32 @@ impl<'a> Pen<'a> {
         text_width(text, self.size, self.bold)
     }
 
-    /// The least room in which a text is written whole, and not much smaller.
-    pub fn least_width(&self, text: &str) -> f64 {
-        self.width(text) * 0.88
+    /// A text in at most so many lines; `None` if it needs more.
+    pub fn wrap<'t>(&self, mut text: &'t str, room: f64, most: usize) -> Option<Vec<&'t str>> {
+        let mut lines = Vec::new();
+        while self.width(text) > room {
+            // Chinese breaks before any ideograph.
+            let breaks =
+                text.char_indices().skip(1).filter(|own| matches!(own.1, ' ' | '一'..='鿿'));
+            let (end, _) = breaks.take_while(|own| self.width(&text[..own.0]) <= room).last()?;
+            lines.push(text[..end].trim_end());
+            text = text[end..].trim_start();
+        }
+        lines.extend(Some(text).filter(|rest| !rest.is_empty()));
+        (lines.len() <= most).then_some(lines)
     }
 
-    /// A sentence in one line, or in two if it would get too small.
-    pub fn lines<'t>(&self, sentence: &'t str, room: f64) -> Vec<&'t str> {
-        if self.width(sentence) * 0.85 <= room {
-            return vec![sentence];
-        }
-        let signs = sentence.match_indices([' ', '，', '。', '；']);
-        let ends = signs.map(|(at, sign)| at + sign.len());
-        match ends.take_while(|end| self.width(&sentence[..*end]) <= room).last() {
-            Some(end) => vec![sentence[..end].trim_end(), &sentence[end..]],
-            None => vec![sentence],
-        }
-    }
-
-    /// A text within `room`: a little smaller if that is enough, and else shortened too.
-    pub fn write(&self, (x, y): (f64, f64), room: f64, text: &str) -> String {
-        let fitting = (self.size * room / self.width(text).max(1.0) * 2.0).floor() / 2.0;
-        let size = fitting.clamp(self.size * 0.8, self.size);
-        let text = shortened(text, size, self.bold, room);
+    pub fn write(&self, (x, y): (f64, f64), text: &str) -> String {
+        let size = self.size;
         let (class, bold) = (self.class, if self.bold { " f-b" } else { "" });
         let size =
-            if size == Pen::SIZE { String::new() } else { format!(" font-size=\"{}\"", Num(size)) };
+            if size == SMALL { String::new() } else { format!(" font-size=\"{}\"", Num(size)) };
         let anchor = match self.anchor {
             Anchor::Start => "",
             Anchor::Middle => " text-anchor=\"middle\"",
             Anchor::End => " text-anchor=\"end\"",
         };
-        let (x, y, text) = (Num(x), Num(y), Escaped(&text));
+        let (x, y, text) = (Num(x), Num(y), Escaped(text));
         format!("<text class=\"{class}{bold}\" x=\"{x}\" y=\"{y}\"{size}{anchor}>{text}</text>")
     }
 }
@@ -105,30 +113,10 @@ impl Sketch {
         self.elements.push((layer, element));
     }
 
-    pub fn text(&mut self, pen: Pen<'_>, at: (f64, f64), room: f64, text: &str) {
-        if !text.is_empty() {
-            self.add(Layer::Texts, pen.write(at, room, text));
-        }
-    }
-
-    pub fn glyph(&mut self, class: &str, at: (f64, f64), glyph: Glyph) {
-        self.add(Layer::Texts, path(class, at, glyph.outline()));
-    }
-
-    pub fn layer(&self, layer: Layer) -> impl Iterator<Item = &str> {
-        let own = self.elements.iter().filter(move |(own, _)| *own == layer);
-        own.map(|(_, element)| element.as_str())
-    }
-
-    /// All of it, with the trails' dashes moved on by `shift`.
-    pub fn markup(&self, shift: f64) -> String {
-        use Layer::*;
-        let mut out: String = self.layer(Zones).chain(self.layer(Links)).collect();
-        out += &format!("<g stroke-dashoffset=\"{}\">", Num(-shift));
-        out.extend(self.layer(Trails).chain(["</g>\n"]));
-        for layer in [Boxes, Records, Signs, Texts] {
-            out.extend(self.layer(layer).flat_map(|element| [element, "\n"]));
-        }
-        out
+    pub fn markup(&self) -> String {
+        let places = order::distinct(
+            self.elements.iter().enumerate().map(|(index, own)| (own.0 as usize, index)),
+        );
+        places.into_iter().flat_map(|(_, index)| [&self.elements[index].1, "\n"]).collect()
     }
 }

@@ -74,7 +74,7 @@ impl Flow {
     /// The step after another one, or the one before it; `None` if there is none.
     #[doc(hidden)]
     pub fn step(&self, run: &Run, from: &Step, forwards: bool) -> Option<Step> {
-        let (mut around, reach) = (from.time, self.traffic.stretch);
+        let (mut around, reach) = (from.time, self.chosen().traffic.stretch);
         loop {
             let window = (Time(around.0.saturating_sub(reach.0)), (around + reach).min(run.now()));
             let all = self.events(run, window);
@@ -143,7 +143,8 @@ impl Flow {
 
     /// Ascending by time.
     fn events(&self, run: &Run, window: (Time, Time)) -> Vec<Timed> {
-        let (own, trips) = (self.history(run), self.traffic.between(run, window.0, window.1));
+        let (own, trips) =
+            (self.history(run), self.chosen().traffic.between(run, window.0, window.1));
         let leader = |time| own.changes_until(time).last()?.2.registration.leader;
         let mut all: Vec<Timed> = self
             .moments
@@ -263,7 +264,7 @@ impl Flow {
                     Kind::Confirm => words.confirms(from, to, records),
                     Kind::Acknowledge => words.acknowledges(from, records),
                     Kind::Read => words.reads(to, records, from),
-                    Kind::Refuse | Kind::Lose => words.answers_error(from, to),
+                    Kind::Refuse => words.answers_error(from, to),
                 };
                 if trip.stops[1].1 < 1.0 { words.held(&text) } else { text }
             }

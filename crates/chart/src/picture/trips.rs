@@ -1,7 +1,9 @@
 //! The messages that carry a partition's records, or answer for them, from a replay of the run.
 
-use super::links::SIGN;
+use super::facts::Facts;
+use super::parts::Part;
 use super::scene::Party;
+use super::{Flow, Motion};
 use highwater_protocol::message::{Message, RequestId};
 use highwater_protocol::{ErrorCode, Micros, NodeId, Offset, PartitionId, RecordBatch, Time};
 use highwater_sim::view::MessageView;
@@ -11,7 +13,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 /// Where on its way a message waits at a cut.
-const BEFORE_CUT: f64 = SIGN / 2.0;
+const BEFORE_CUT: f64 = 0.35;
 /// Where it waits for a paused process, or is dropped.
 const BEFORE_END: f64 = 0.88;
 
@@ -27,8 +29,16 @@ pub(crate) enum Kind {
     Confirm,
     /// Records for a consumer.
     Read,
-    /// No message: lost records on their way to the tray.
-    Lose,
+}
+
+impl Kind {
+    pub fn part(self) -> Part {
+        match self {
+            Kind::Send | Kind::Copy | Kind::Read => Part::Brokers,
+            Kind::Confirm => Part::Fetches,
+            Kind::Acknowledge | Kind::Refuse => Part::Acks,
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -72,7 +82,7 @@ impl Trip {
 }
 
 /// The trips around an instant. The last stretch that was replayed is kept.
-pub(super) struct Traffic {
+pub(crate) struct Traffic {
     partition: PartitionId,
     /// How much is replayed at once.
     pub stretch: Micros,
@@ -87,19 +97,15 @@ impl Traffic {
         Traffic { partition, stretch, kept: RefCell::default() }
     }
 
-    /// How long a link shows that records have crossed it.
-    pub fn trail(&self) -> Micros {
-        Micros(self.stretch.0 / 2)
-    }
-
-    /// At least those that are under way at a time, or ended within [`Traffic::trail`] before it.
+    /// At least those that are under way at a time.
     pub fn around(&self, run: &Run, time: Time) -> Rc<[Trip]> {
         let start = Time(time.0 / self.stretch.0 * self.stretch.0);
         let mut kept = self.kept.borrow_mut();
         if let Some((_, trips)) = kept.as_ref().filter(|(of, _)| *of == start) {
             return Rc::clone(trips);
         }
-        let from = Time(start.0.saturating_sub(self.trail().0));
+        // A fetch confirms the records that came before it.
+        let from = Time(start.0.saturating_sub(self.stretch.0 / 2));
         let trips = self.between(run, from, start + self.stretch);
         Rc::clone(&kept.insert((start, trips.into())).1)
     }
@@ -144,6 +150,25 @@ impl Traffic {
             });
         }
         trips
+    }
+}
+
+impl Flow {
+    /// The messages that move for long enough to be seen. One that is held up is not drawn: the
+    /// cut or the pause is.
+    pub(super) fn under_way(
+        &self,
+        run: &Run,
+        facts: &Facts,
+        (time, motion): (Time, &Motion),
+    ) -> Vec<Trip> {
+        let is_shown = |trip: &&Trip| {
+            self.parts.has(trip.kind.part())
+                && trip.sent() < time
+                && time < trip.stops[1].0
+                && trip.length() >= motion.glimpse()
+        };
+        facts.traffic.around(run, time).iter().filter(is_shown).cloned().collect()
     }
 }
 

@@ -2,6 +2,8 @@
 
 use super::Theme;
 use super::style::properties;
+use crate::cover::fitted;
+use crate::look::LARGE;
 use crate::options::Options;
 use crate::palette::colours;
 use crate::picture::sketch::Pen;
@@ -25,7 +27,7 @@ pub(crate) fn rules(theme: Theme) -> String {
 #[doc(hidden)]
 pub fn cluster((flow, run): (&Flow, &Run), time: Time, options: &Options, theme: Theme) -> String {
     let width = options.width.clamp(Options::WIDTH_MIN, Options::WIDTH_MAX);
-    let size = (width, flow.natural_height(run, width));
+    let size = (width, flow.captioned_height(run, width));
     let picture = flow.picture(run, time, size, &Motion::Paused, false);
     let (root, body) = picture.split_once('\n').unwrap_or_default();
     let id = if options.id.is_empty() { "hw-cluster" } else { &options.id };
@@ -44,10 +46,10 @@ pub fn figure(panes: &[(String, Flow, Run)], time: Time, options: &Options) -> S
     for (heading, flow, run) in panes {
         let top = y + if heading.is_empty() { 0 } else { HEADING };
         if top > y {
-            let pen = Pen::new("f-ink").bold(15.0);
-            body += &pen.write((f64::from(x + 8), f64::from(top - 5)), own.into(), heading);
+            let pen = Pen::new("f-ink").bold(LARGE);
+            body += &fitted(pen, (f64::from(x + 4), f64::from(top - 5)), own.into(), heading);
         }
-        let size = (own, flow.natural_height(run, own));
+        let size = (own, flow.captioned_height(run, own));
         let picture = flow.picture(run, time.min(run.now()), size, &Motion::Paused, false);
         body += &format!("<g transform=\"translate({x} {top})\">{picture}</g>\n");
         height = height.max(top + size.1);

@@ -1,32 +1,30 @@
 //! Who is in the picture of a partition, and what the ledger has about each client. Of a large
 //! cluster, only the nodes that matter for the partition have a place.
 
-use super::Ledgers;
-use super::program::Program;
+use super::{Ledgers, is_touched};
+use crate::topics::ordinary;
 use highwater_protocol::group::GroupId;
-use highwater_protocol::{ErrorCode, Event, NodeId, PartitionId, order};
-use highwater_sim::ledger::{DELAY, Interval, Repeat, Skip, total};
+use highwater_protocol::{ErrorCode, Event, NodeId, Offset, PartitionId, Time, order};
+use highwater_sim::ledger::{DELAY, Fate, Interval, ProgramLedger, Repeat, Skip, total};
 use highwater_sim::{Ledger, PartitionHistory, Run, TraceEvent};
 use std::cmp::Reverse;
 
-/// So many producers have a box, and so many groups or consumers.
+/// So many producers have a card, and so many groups or consumers.
 const CLIENTS_MAX: usize = 4;
-/// So many racks without a replica have a line.
-const BARE_RACKS_MAX: usize = 2;
 
-pub(super) struct Cast {
+pub struct Cast {
     /// The one that fared worst first, as with the readers.
     pub writers: Vec<Writer>,
     pub readers: Vec<Reader>,
     pub program: Option<Program>,
-    /// How many producers and how many readers have no box.
-    pub hidden: [usize; 2],
-    pub zones: Vec<Zone>,
+    /// How many clients have no card.
+    pub hidden: usize,
+    pub others: Vec<NodeId>,
     /// Whether the picture has all partitions.
     pub is_whole: bool,
 }
 
-pub(super) struct Writer {
+pub struct Writer {
     pub producer: u16,
     /// The partition of its outages.
     pub partition: PartitionId,
@@ -39,7 +37,7 @@ pub(super) struct Writer {
 }
 
 /// A broker kept refusing a producer's records.
-pub(super) struct Refusal {
+pub struct Refusal {
     pub during: Interval,
     pub broker: NodeId,
     pub partition: PartitionId,
@@ -47,7 +45,7 @@ pub(super) struct Refusal {
 }
 
 /// A consumer group, or a consumer without one.
-pub(super) struct Reader {
+pub struct Reader {
     pub group: Option<GroupId>,
     pub members: Vec<u16>,
     /// The partition of its outages.
@@ -55,23 +53,39 @@ pub(super) struct Reader {
     pub outages: Vec<Interval>,
     pub skipped: Vec<Skip>,
     pub repeated: Vec<Repeat>,
+    /// Without a group: when it went past which offsets.
+    pub missed: Vec<(Time, Offset, Offset)>,
     /// When its coordinator couldn't commit.
     pub stuck: Vec<Interval>,
 }
 
-/// The brokers of a rack, or those that are in none that is shown.
-pub(super) struct Zone {
-    pub rack: Option<u16>,
-    pub replicas: Vec<NodeId>,
-    /// Brokers without a replica; first those that the script does something to.
-    pub others: Vec<NodeId>,
+/// Its counts are those at the end of the run so far, which is the instant that a live page shows.
+pub struct Program {
+    pub lost: u64,
+    pub refused: u64,
+    pub fetched: u64,
+    pub refusals: Vec<Refusal>,
 }
 
-impl Zone {
-    /// Whether it has a line for its name and its other brokers.
-    pub fn has_line(&self) -> bool {
-        self.rack.is_some() || !self.others.is_empty()
+impl Program {
+    pub fn new(ledger: &ProgramLedger) -> Program {
+        Program {
+            lost: ledger.count(Fate::Lost),
+            refused: ledger.refusals.iter().map(|(_, batches)| batches).sum(),
+            fetched: ledger.fetched,
+            refusals: Vec::new(),
+        }
     }
+}
+
+/// Who has a card. Writers and readers are named by their place in the cast.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    Program,
+    Writer(usize),
+    Reader(usize),
+    Controller,
+    Others,
 }
 
 impl Cast {
@@ -82,9 +96,14 @@ impl Cast {
             (it.elsewhere.is_some(), Reverse(total(&it.outages)))
         });
         order::sort_by_key(&mut readers, |it| {
-            Reverse((!it.skipped.is_empty(), !it.repeated.is_empty(), total(&it.outages)))
+            Reverse((
+                it.skipped.len() + it.missed.len() > 0,
+                !it.repeated.is_empty(),
+                total(&it.outages),
+            ))
         });
-        let hidden = [writers.len(), readers.len()].map(|all| all.saturating_sub(CLIENTS_MAX));
+        let hidden =
+            [writers.len(), readers.len()].map(|all| all.saturating_sub(CLIENTS_MAX)).iter().sum();
         writers.truncate(CLIENTS_MAX);
         readers.truncate(CLIENTS_MAX);
         let mut program = run.history().program.is_live.then(|| Program::new(real));
@@ -95,7 +114,10 @@ impl Cast {
             program,
             hidden,
             is_whole,
-            zones: if is_whole { Vec::new() } else { zones(run, own) },
+            others: others(
+                run,
+                &if is_whole { ordinary(run.history()).collect() } else { vec![own] },
+            ),
         }
     }
 
@@ -110,7 +132,7 @@ fn first_used(run: &Run, topic: u16, index: Option<u16>) -> Option<PartitionId> 
     Some(run.history().partitions.iter().find(|own| uses(own, topic, index))?.partition)
 }
 
-pub(super) fn uses(own: &PartitionHistory, topic: u16, index: Option<u16>) -> bool {
+fn uses(own: &PartitionHistory, topic: u16, index: Option<u16>) -> bool {
     topic == own.topic.0 && index.is_none_or(|index| index == own.index)
 }
 
@@ -180,6 +202,8 @@ fn readers(run: &Run, ledger: &Ledger, only: Option<&PartitionHistory>) -> Vec<R
         let history = group.and_then(|group| run.history().groups.get(usize::from(group.0)));
         let offsets = history.and_then(|it| it.offsets_partition);
         let offsets = ledger.partitions.iter().find(|it| Some(it.partition) == offsets);
+        let has_missed =
+            ledger.consumers.get(usize::from(index)).is_some_and(|it| !it.missed.is_empty());
         readers.push(Reader {
             group,
             members: vec![index],
@@ -187,32 +211,18 @@ fn readers(run: &Run, ledger: &Ledger, only: Option<&PartitionHistory>) -> Vec<R
             outages: outages.map_or_else(Vec::new, |it| it.of_partition(id).to_vec()),
             skipped: skipped.filter(|it| is_shown(it.offsets.partition)).cloned().collect(),
             repeated: repeated.filter(|it| is_shown(it.offsets.partition)).cloned().collect(),
+            missed: if has_missed { run.missed_offsets(index.into(), id) } else { Vec::new() },
             stuck: offsets.map_or_else(Vec::new, |it| it.stuck.clone()),
         });
     }
     readers
 }
 
-fn zones(run: &Run, own: &PartitionHistory) -> Vec<Zone> {
-    let schedule = run.schedule();
-    let is_touched = |id: &NodeId| schedule.actions.iter().any(|it| it.action.node() == Some(*id));
-    let mut rest: Vec<NodeId> = run.history().brokers.iter().map(|it| it.broker).collect();
-    let zone = |rack: Option<u16>, brokers: Vec<NodeId>| {
-        let (replicas, mut others): (Vec<_>, Vec<_>) =
-            brokers.into_iter().partition(|id| own.replica(*id).is_some());
-        order::sort_by_key(&mut others, |id| !is_touched(id));
-        Zone { rack, replicas, others }
-    };
-    let has_replica = |nodes: &[NodeId]| nodes.iter().any(|id| own.replica(*id).is_some());
-    let mut bare: Vec<_> = schedule.racks().filter(|(_, it)| !has_replica(&it.nodes)).collect();
-    order::sort_by_key(&mut bare, |(_, rack)| !rack.nodes.iter().any(is_touched));
-    bare.truncate(BARE_RACKS_MAX);
-    let mut zones = Vec::new();
-    for (number, rack) in schedule.racks().filter(|it| has_replica(&it.1.nodes)).chain(bare) {
-        let inside;
-        (inside, rest) = rest.into_iter().partition(|id| rack.nodes.contains(id));
-        zones.push(zone(Some(number), inside));
-    }
-    zones.extend((!rest.is_empty()).then(|| zone(None, rest)));
-    zones
+/// The brokers without a replica; first those that the script does something to.
+fn others(run: &Run, shown: &[&PartitionHistory]) -> Vec<NodeId> {
+    let all = run.history().brokers.iter().map(|own| own.broker);
+    let mut all: Vec<_> =
+        all.filter(|id| shown.iter().all(|own| own.replica(*id).is_none())).collect();
+    order::sort_by_key(&mut all, |id| !is_touched(run, *id));
+    all
 }

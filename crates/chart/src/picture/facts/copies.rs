@@ -7,18 +7,20 @@ use highwater_sim::ledger::{Answer, LogPosition, ProgramRecords, RecordRun};
 use std::ops::Range;
 
 /// Records of one producer that follow each other in a log.
-pub(super) struct Written {
+pub struct Written {
     /// The producer, and how far the offsets are from the records' numbers. Two logs have the same
     /// record at an offset if they agree in this.
-    source: (NodeId, i64),
+    pub source: (NodeId, i64),
     pub offsets: Range<Offset>,
     pub since: Time,
     /// Whether the leader answered only once they were committed.
     waits_for_isr: bool,
     pub is_duplicate: bool,
+    /// Where the first copy of these records begins.
+    pub first_try: Offset,
 }
 
-pub(super) struct Copies {
+pub struct Copies {
     /// Ascending by source and offset.
     acknowledged: Vec<Written>,
     /// What was acknowledged to a real program by the end of the run so far.
@@ -57,6 +59,7 @@ impl Copies {
                         since: place.appended?.0,
                         waits_for_isr: run.schedule().producers[producer].config.acks == Acks::All,
                         is_duplicate,
+                        first_try: records.place?.offset,
                     })
                 };
                 let first = |is_wanted: bool| written(records.place.filter(|_| is_wanted)?, false);
@@ -97,20 +100,5 @@ impl Copies {
             own.offsets.start.max(start)..own.offsets.end.min(end)
         });
         scripted.chain(real)
-    }
-
-    pub fn oddity(&self, record: &RecordBatch) -> Option<&Written> {
-        self.odd
-            .iter()
-            .find(|own| own.offsets.contains(&record.base_offset) && own.source == source(record))
-    }
-
-    /// How many duplicates were written so far, and how many records out of order.
-    pub fn odd_until(&self, time: Time) -> [i64; 2] {
-        let mut counts = [0; 2];
-        for own in self.odd.iter().take_while(|own| own.since <= time) {
-            counts[usize::from(!own.is_duplicate)] += own.offsets.end - own.offsets.start;
-        }
-        counts
     }
 }

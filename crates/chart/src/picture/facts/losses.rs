@@ -1,8 +1,6 @@
 //! The ledger's lost records over time: since when, and in whose log.
 
 use super::Ledgers;
-use super::scene::Party;
-use super::trips::{Kind, Trip};
 use crate::program;
 use highwater_protocol::{Micros, NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::Run;
@@ -11,8 +9,6 @@ use std::ops::Range;
 
 /// Losses that follow each other more closely are told as one.
 const TOGETHER: Micros = Micros::from_secs(1);
-/// How long lost records take to the tray.
-const FALL: Micros = Micros::from_millis(300);
 
 struct Lost {
     /// `None` for a real program.
@@ -31,10 +27,10 @@ struct Lost {
 }
 
 /// Ascending by time.
-pub(crate) struct Losses(Vec<Lost>);
+pub struct Losses(Vec<Lost>);
 
 impl Losses {
-    pub(super) fn new(run: &Run, (ledger, real): Ledgers, only: Option<PartitionId>) -> Losses {
+    pub fn new(run: &Run, (ledger, real): Ledgers, only: Option<PartitionId>) -> Losses {
         let mut all = Vec::new();
         for (producer, own) in ledger.producers.iter().enumerate() {
             let lost = own
@@ -58,7 +54,7 @@ impl Losses {
     }
 
     /// How many records are lost so far, of the producers and partitions that are `wanted`.
-    pub(super) fn count_at(
+    pub fn count_at(
         &self,
         run: &Run,
         time: Time,
@@ -70,7 +66,7 @@ impl Losses {
     }
 
     /// The offsets of the lost records that a broker's log still has, or may yet get.
-    pub(super) fn held_by(&self, broker: NodeId, time: Time) -> Vec<Range<Offset>> {
+    pub fn held_by(&self, broker: NodeId, time: Time) -> Vec<Range<Offset>> {
         let holds = |(holder, until): &(NodeId, Time)| *holder == broker && time < *until;
         let held = self.until(time).filter(|lost| lost.holders.iter().any(holds));
         let offsets =
@@ -78,24 +74,9 @@ impl Losses {
         held.filter_map(offsets).collect()
     }
 
-    /// Each loss on its way from where the records were to the tray.
-    pub(super) fn falls(&self) -> impl Iterator<Item = Trip> {
-        self.losses().map(|together| {
-            let (time, place) = (together[0].span.0, together[0].place);
-            let sender =
-                together[0].producer.map_or(Party::Program, |it| Party::Producer(it as u16));
-            Trip {
-                kind: Kind::Lose,
-                from: place.map_or(sender, |(leader, _)| Party::Broker(leader)),
-                to: Party::Tray,
-                offsets: 0..together.iter().map(|lost| lost.count as Offset).sum(),
-                request: None,
-                batch: Vec::new(),
-                stops: [(time, 0.0), (time + FALL, 1.0)],
-                ended: time + FALL,
-                is_taken: true,
-            }
-        })
+    /// When each loss began.
+    pub fn beginnings(&self) -> impl Iterator<Item = Time> {
+        self.losses().map(|together| together[0].span.0)
     }
 
     /// When the first record of a loss is produced next, from a time on.

@@ -1,0 +1,184 @@
+//! From a run and an instant to SVG.
+
+use super::content::Instant;
+use super::draw::{Canvas, Drawing};
+use super::facts::Form;
+use super::layout::{Layout, Needs};
+use super::scene::{Node, Scene};
+use super::{Flow, Motion};
+use crate::svg::{Escaped, Num};
+use highwater_protocol::Time;
+use highwater_sim::Run;
+
+impl Flow {
+    /// The cluster at an instant, in a size in CSS pixels: an `<svg>` element for a page that has
+    /// the rules of `picture/style.css`. It is higher if its text wouldn't fit otherwise. Nothing
+    /// travels in a picture that is `still`.
+    pub fn picture(
+        &self,
+        run: &Run,
+        time: Time,
+        size: (u32, u32),
+        motion: &Motion,
+        still: bool,
+    ) -> String {
+        let layout = Layout::new(&self.needs(run, true), pixels(size));
+        scene(self.draw(run, &layout, (time, motion), still), &layout, time).svg
+    }
+
+    /// Internal: the same without a caption, and with what can be clicked.
+    #[doc(hidden)]
+    pub fn scene(
+        &self,
+        run: &Run,
+        time: Time,
+        size: (u32, u32),
+        motion: &Motion,
+        still: bool,
+    ) -> Scene {
+        let layout = Layout::new(&self.needs(run, false), pixels(size));
+        scene(self.draw(run, &layout, (time, motion), still), &layout, time)
+    }
+
+    /// Internal: the chosen partition beside that of an earlier run, each below its heading.
+    #[doc(hidden)]
+    #[expect(clippy::too_many_arguments, reason = "those of `scene`, and the other run")]
+    pub fn scene_beside(
+        &self,
+        run: &Run,
+        before: (&Flow, &Run),
+        headings: [&str; 2],
+        time: Time,
+        size: (u32, u32),
+        motion: &Motion,
+        still: bool,
+    ) -> Scene {
+        let layout = Layout::new(&self.needs_beside(run, before), pixels(size));
+        let mut canvas = Canvas::new(&layout, still);
+        for (index, (flow, run)) in [before, (self, run)].into_iter().enumerate() {
+            let (facts, time) = (flow.chosen(), time.min(run.now()));
+            let trips = flow.under_way(run, facts, (time, motion));
+            run.probe(time, |probe| {
+                let instant =
+                    Instant::new((flow, run), (facts, &facts.cast), probe, (time, motion));
+                // Clicks edit the later run.
+                canvas.is_clickable = index == 1;
+                if index == 1 {
+                    canvas.cards(&Instant::new(
+                        (flow, run),
+                        (facts, &flow.cast),
+                        probe,
+                        (time, motion),
+                    ));
+                }
+                canvas.pane(&instant, &layout.panes[index], Some(headings[index]), &trips);
+                canvas.conclude(&instant);
+            });
+        }
+        scene(canvas.drawing, &layout, time)
+    }
+
+    /// Internal: the height of a scene of this width at which nothing gives way.
+    #[doc(hidden)]
+    pub fn natural_height(&self, run: &Run, width: u32) -> u32 {
+        Layout::heights(&self.needs(run, false), width.into()).1 as u32
+    }
+
+    /// Internal: the least height of a scene of this width.
+    #[doc(hidden)]
+    pub fn least_height(&self, run: &Run, width: u32) -> u32 {
+        Layout::heights(&self.needs(run, false), width.into()).0 as u32
+    }
+
+    /// Internal: the least and the natural height of [`Flow::scene_beside`].
+    #[doc(hidden)]
+    pub fn heights_beside(&self, run: &Run, before: (&Flow, &Run), width: u32) -> (u32, u32) {
+        let (least, natural) = Layout::heights(&self.needs_beside(run, before), width.into());
+        (least as u32, natural as u32)
+    }
+
+    /// The natural height of [`Flow::picture`].
+    pub(crate) fn captioned_height(&self, run: &Run, width: u32) -> u32 {
+        Layout::heights(&self.needs(run, true), width.into()).1 as u32
+    }
+
+    /// The layout on a slide, which can't scroll.
+    pub(crate) fn sheet_layout(&self, run: &Run, size: (f64, f64)) -> Layout {
+        let mut needs = self.needs(run, true);
+        needs.can_scroll = false;
+        Layout::new(&needs, size)
+    }
+
+    fn needs(&self, run: &Run, has_caption: bool) -> Needs<'_> {
+        let mut needs = Needs::new((self, run), None);
+        needs.has_caption = has_caption;
+        needs
+    }
+
+    fn needs_beside(&self, run: &Run, before: (&Flow, &Run)) -> Needs<'_> {
+        Needs::new((self, run), Some(before))
+    }
+
+    pub(crate) fn draw(
+        &self,
+        run: &Run,
+        layout: &Layout,
+        when: (Time, &Motion),
+        still: bool,
+    ) -> Drawing {
+        let panes = self.logs.iter().zip(&layout.panes);
+        let trips: Vec<_> =
+            panes.clone().map(|(facts, _)| self.under_way(run, facts, when)).collect();
+        run.probe(when.0, |probe| {
+            let whole = Instant::new((self, run), (self.chosen(), &self.cast), probe, when);
+            let mut canvas = Canvas::new(layout, still);
+            canvas.caption(&whole);
+            canvas.cards(&whole);
+            if let (Form::Grid(grid), Some(table)) = (&self.form, &layout.table) {
+                canvas.grid(&whole, grid, table);
+            }
+            for ((facts, pane), trips) in panes.zip(&trips) {
+                let own = self
+                    .cast
+                    .is_whole
+                    .then(|| Instant::new((self, run), (facts, &facts.cast), probe, when));
+                canvas.pane(own.as_ref().unwrap_or(&whole), pane, None, trips);
+            }
+            canvas.conclude(&whole);
+            canvas.drawing
+        })
+    }
+
+    /// A node's button "Send 1". A member's output sends only what it has read.
+    pub(super) fn can_send(&self, run: &Run, node: Node) -> Option<Node> {
+        let Node::Producer(index) = node else { return None };
+        let is_output = run.schedule().producers[usize::from(index)].config.input.is_some();
+        (self.has_controls && !is_output).then_some(Node::Send(index))
+    }
+}
+
+fn pixels((width, height): (u32, u32)) -> (f64, f64) {
+    /// Names and a few cells need so much.
+    const WIDTH_MIN: u32 = 260;
+    (width.max(WIDTH_MIN).into(), height.into())
+}
+
+fn scene(drawing: Drawing, layout: &Layout, time: Time) -> Scene {
+    let mut body = drawing.sketch.markup();
+    for token in &drawing.tokens {
+        let (x, y) = token.place(time);
+        body += &format!(
+            "<g class=\"f-trip\" transform=\"translate({} {})\">{}</g>\n",
+            Num(x),
+            Num(y),
+            token.markup
+        );
+    }
+    let (width, height) = (Num(layout.width), Num(layout.height));
+    let svg = format!(
+        "<svg class=\"hwf\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+         font-size=\"12\" role=\"img\" aria-label=\"{}\">\n{body}</svg>",
+        Escaped(&drawing.said.join(" ")),
+    );
+    Scene { svg, height: layout.height as u32, ..drawing.scene }
+}

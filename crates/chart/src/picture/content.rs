@@ -1,0 +1,143 @@
+//! What the picture shows at one instant: words, states and offsets, but no pixels.
+
+mod brokers;
+mod controllers;
+pub mod grid;
+mod harm;
+mod instant;
+mod links;
+mod log;
+mod note;
+mod pointers;
+mod producers;
+mod program;
+mod readers;
+mod records;
+mod transactions;
+mod waits;
+
+pub use instant::Instant;
+pub use note::{Note, Rank, seconds};
+
+use super::scene::{Node, Party};
+use highwater_protocol::{NodeId, Offset};
+use highwater_sim::Process;
+use std::ops::Range;
+
+/// A client, a group, the controllers, or the brokers without a replica.
+pub struct Card {
+    pub node: Option<Node>,
+    pub title: Note,
+    pub members: Vec<Member>,
+    pub notes: Vec<Note>,
+}
+
+/// A process that has no card of its own.
+pub struct Member {
+    pub node: Node,
+    pub name: String,
+    pub process: Process,
+    /// The active controller, or the consumer that has the partition.
+    pub is_active: bool,
+}
+
+/// What a cell's colour and shape say of its records.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum State {
+    Committed,
+    Uncommitted,
+    /// Acknowledged, and in no other log.
+    Alone,
+    Lost,
+    /// In a log that is out of reach.
+    Down,
+    /// Removed by retention.
+    Deleted,
+    /// Not what another replica has there, or visible although it was aborted.
+    Wrong,
+    Duplicate,
+    OutOfOrder,
+    Repeated,
+    Skipped,
+    /// In a transaction that has no marker yet.
+    Open,
+    Aborted,
+    CommitMarker,
+    AbortMarker,
+}
+
+pub type Span = (Range<Offset>, State);
+
+/// One partition.
+#[derive(Default)]
+pub struct Log {
+    pub rows: Vec<Row>,
+    pub high_watermark: Option<(Offset, Note)>,
+    pub last_stable: Option<(Offset, Note)>,
+    /// What is said about some records, the most important first.
+    pub brackets: Vec<Bracket>,
+    pub readers: Vec<Reading>,
+    pub numbers: Option<Numbers>,
+    pub writes: Vec<Write>,
+    /// The verdict's harm, for when no other note gets to name it.
+    pub harm: Option<Note>,
+    /// The records that the harm concerns.
+    pub focus: Option<Range<Offset>>,
+    /// Whether records arrive too fast to read their offsets.
+    pub is_fast: bool,
+}
+
+/// One replica.
+pub struct Row {
+    pub broker: NodeId,
+    pub role: Note,
+    pub is_in_isr: bool,
+    pub leads: bool,
+    pub end: Offset,
+    /// A later span lies over an earlier one.
+    pub spans: Vec<Span>,
+    pub fetch: Option<Fetch>,
+    /// The records that it lacks, if those are more than usual.
+    pub behind: Option<Bracket>,
+    /// The most urgent first.
+    pub notes: Vec<Note>,
+}
+
+/// A follower asks for the record after its last.
+#[derive(Clone, Copy)]
+pub struct Fetch {
+    pub leader: NodeId,
+    pub is_cut: bool,
+}
+
+/// Where a client sends its records.
+pub struct Write {
+    pub from: Party,
+    pub to: NodeId,
+    pub is_cut: bool,
+    pub is_refused: bool,
+}
+
+#[derive(Clone)]
+pub struct Bracket {
+    pub offsets: Range<Offset>,
+    pub note: Note,
+}
+
+/// A consumer or a group in one partition.
+#[derive(Default)]
+pub struct Reading {
+    pub members: Vec<u16>,
+    pub position: Option<(Offset, Note)>,
+    pub committed: Option<(Offset, Note)>,
+    pub lag: Option<Bracket>,
+    /// Records that it skipped or repeated.
+    pub misread: Vec<Bracket>,
+}
+
+/// A producer's own numbers of its records, which show duplicates and order.
+pub struct Numbers {
+    pub name: Note,
+    /// Offsets, and the number at the first of them.
+    pub runs: Vec<(Range<Offset>, u64)>,
+}

@@ -1,0 +1,95 @@
+//! Links that are cut or slow, and how long it is until the script ends a fault.
+
+use super::{Instant, Note, Rank};
+use crate::look::Tone;
+use crate::picture::parts::Part;
+use crate::scale::length_label;
+use highwater_protocol::{Micros, NodeId, Time};
+use highwater_sim::probe::{Countdown, LinkState};
+use highwater_sim::schedule::{Endpoint, LinkSpec};
+use highwater_sim::{Action, Process};
+use highwater_words::bytes;
+
+/// A link with less latency than this is not worth a note.
+const SLOW_LINK: Micros = Micros::from_millis(10);
+
+impl Instant<'_> {
+    /// What is wrong with the link to a node of this `name`. A speed that the script only declares
+    /// is no fault.
+    pub(super) fn link_note(&self, link: LinkState, name: &str) -> Option<Note> {
+        let words = self.words();
+        if link.is_cut {
+            return Some(Note::new(Rank::Harm, Tone::Bad, words.cut_off(name)).of(Part::Roles));
+        }
+        let speed = match link.latency >= SLOW_LINK {
+            true => length_label(link.latency),
+            false => format!("{}/s", bytes(link.bandwidth?)),
+        };
+        let is_fault = self.actions().any(|(time, action)| {
+            time <= self.now.time && matches!(action, Action::Slow(_, to) if *to == link.latency)
+        });
+        let text = words.slow_link(name, &speed);
+        Some(match is_fault {
+            true => Note::new(Rank::Cause, Tone::Warn, text).of(Part::Roles),
+            false => Note::new(Rank::Detail, Tone::Muted, text),
+        })
+    }
+
+    /// Two round trips on the slowest link that the script declares. So long a wait is no news.
+    pub(super) fn usual_delay(&self) -> Micros {
+        let network = &self.run.schedule().environment;
+        network.links.iter().filter_map(|own| own.latency).fold(network.latency, Micros::max) * 4
+    }
+
+    fn actions(&self) -> impl DoubleEndedIterator<Item = (Time, &Action)> {
+        let all = &self.run.schedule().actions;
+        self.run
+            .history()
+            .actions
+            .iter()
+            .map(|(time, index, _)| (*time, &all[*index as usize].action))
+    }
+
+    /// When a broker that is down or paused goes on.
+    pub(super) fn return_note(&self, id: NodeId) -> Option<Note> {
+        let states = &self.run.history().broker(id)?.states;
+        let next = states.partition_point(|own| own.0 <= self.now.time);
+        let (from, to) = (states.get(next.checked_sub(1)?)?, states.get(next)?);
+        match (from.1, to.1) {
+            (Process::Down, Process::Starting | Process::Running) => {
+                self.until((from.0, to.0), &|left| self.words().starts_in(left))
+            }
+            (Process::Paused, Process::Running) => {
+                self.until((from.0, to.0), &|left| self.words().resumes_in(left))
+            }
+            _ => None,
+        }
+    }
+
+    /// When the cut between two brokers is healed, if one action heals both directions.
+    pub(super) fn heal_note(&self, one: NodeId, other: NodeId) -> Option<Note> {
+        let racks = &self.run.schedule().environment.racks;
+        let has = |end: Endpoint, id| {
+            [Endpoint::Node(id), Endpoint::Everyone].contains(&end)
+                || end.rack_nodes(racks).contains(&id)
+        };
+        let joins = |link: &LinkSpec| {
+            has(link.from, one) && has(link.to, other) || has(link.from, other) && has(link.to, one)
+        };
+        let (since, _) = self.actions().rfind(|(time, action)| {
+            *time <= self.now.time && matches!(action, Action::Cut(link) if joins(link))
+        })?;
+        let mut later = self.actions().filter(|(time, _)| *time > self.now.time);
+        let (until, is_whole) = later.find_map(|(time, action)| match action {
+            Action::Heal(link) if joins(link) => Some((time, link.both)),
+            Action::HealAll => Some((time, true)),
+            _ => None,
+        })?;
+        self.until((since, until), &|left| self.words().heals_in(left)).filter(|_| is_whole)
+    }
+
+    fn until(&self, (since, end): (Time, Time), words: &dyn Fn(&str) -> String) -> Option<Note> {
+        let note = self.countdown(Countdown { since, length: end.since(since) }, words)?;
+        Some(Note { rank: Rank::Figure, tone: Tone::Muted, ..note })
+    }
+}

@@ -1,0 +1,221 @@
+//! Records that stand out in a log: lost, in one log only, written twice, or out of order.
+
+use super::{Bracket, Instant, Log, Note, Numbers, Rank, Row, State};
+use crate::look::Tone;
+use crate::picture::facts::copies::Written;
+use crate::picture::parts::Part;
+use highwater_protocol::{NodeId, Offset, order};
+use highwater_sim::ledger::TransactionFate;
+use highwater_sim::ledger::harms::Kind;
+use highwater_words::count;
+use std::ops::Range;
+
+/// Of many ranges with one state, only so many of the latest are marked.
+pub(super) const RANGES_MAX: usize = 24;
+
+/// Ascending, with those that touch as one.
+pub(super) fn joined(mut all: Vec<Range<Offset>>) -> Vec<Range<Offset>> {
+    all.retain(|own| !own.is_empty());
+    order::sort_by_key(&mut all, |own| own.start);
+    all.dedup_by(|next, kept| {
+        let touches = next.start <= kept.end;
+        kept.end = if touches { kept.end.max(next.end) } else { kept.end };
+        touches
+    });
+    all
+}
+
+pub(super) fn size(all: &[Range<Offset>]) -> u64 {
+    all.iter().map(|own| own.end.abs_diff(own.start)).sum()
+}
+
+/// From the first of some ascending ranges to the last.
+pub(super) fn bounds(all: &[Range<Offset>]) -> Option<Range<Offset>> {
+    Some(all.first()?.start..all.last()?.end)
+}
+
+impl Row {
+    pub(super) fn paint(&mut self, ranges: &[Range<Offset>], state: State) {
+        let deleted =
+            self.spans.iter().find(|span| span.1 == State::Deleted).map_or(0, |span| span.0.end);
+        let (latest, end) = (&ranges[ranges.len().saturating_sub(RANGES_MAX)..], self.end);
+        self.spans
+            .extend(latest.iter().map(|own| (own.start.max(deleted)..own.end.min(end), state)));
+    }
+}
+
+impl Log {
+    /// Marks records in the logs that have what the leader has.
+    pub(super) fn paint(&mut self, ranges: &[Range<Offset>], state: State) {
+        for row in self.rows.iter_mut().filter(|row| row.leads || row.is_in_isr) {
+            row.paint(ranges, state);
+        }
+    }
+
+    /// The verdict's harm takes the focus from any other.
+    pub(super) fn look_at(&mut self, offsets: &Range<Offset>, rank: Rank) {
+        if self.focus.is_none() || rank == Rank::Point {
+            self.focus = Some(offsets.clone());
+        }
+    }
+}
+
+impl Instant<'_> {
+    pub(super) fn mark_losses(&self, log: &mut Log) {
+        let (words, all) = (self.words(), self.lost(Some(self.facts.partition)));
+        let held: Vec<_> = log.rows.iter().map(|row| self.lost_in(row.broker)).collect();
+        let mut is_named = false;
+        for (row, lost) in log.rows.iter_mut().zip(&held) {
+            let alone = self.alone_in(row);
+            row.paint(&alone, State::Alone);
+            if !alone.is_empty() {
+                let text = words.one_copy(&count(size(&alone)));
+                row.notes.push(Note::new(Rank::Harm, Tone::Warn, text).of(Part::Lost));
+            }
+            self.mark_divergence(row, &mut log.focus);
+            let Some(offsets) = bounds(lost) else { continue };
+            row.paint(lost, State::Lost);
+            if !is_named {
+                log.focus = Some(offsets);
+            }
+            let note = match size(lost) {
+                own if own == all && !is_named => {
+                    Note::new(Rank::Point, Tone::Bad, words.lost(&count(own)))
+                }
+                own => Note::new(Rank::Harm, Tone::Bad, words.of_the_lost(&count(own))),
+            };
+            is_named |= note.rank == Rank::Point;
+            row.notes.push(note.of(Part::Lost));
+        }
+        if all > 0 && self.now.replicas.iter().all(|own| self.lost_in(own.broker).is_empty()) {
+            log.harm =
+                log.harm.take().map(|own| own.reworded(&|it| words.in_no_log(it)).or(&own.texts));
+        }
+    }
+
+    fn end_of(&self, id: NodeId) -> Offset {
+        self.now
+            .replicas
+            .iter()
+            .find(|own| own.broker == id)
+            .and_then(|own| own.log_end_offset)
+            .unwrap_or(0)
+    }
+
+    /// The lost records that a log still has.
+    fn lost_in(&self, id: NodeId) -> Vec<Range<Offset>> {
+        let (time, end) = (self.now.time, self.end_of(id));
+        let hidden = self
+            .facts
+            .decided
+            .0
+            .iter()
+            .filter(|it| it.fate == TransactionFate::Hidden && it.stable <= time);
+        let all = self
+            .facts
+            .losses
+            .held_by(id, time)
+            .into_iter()
+            .chain(hidden.map(|it| it.offsets.clone()));
+        joined(all.map(|own| own.start..own.end.min(end)).collect())
+    }
+
+    /// The acknowledged records that only this log has, and that aren't lost yet.
+    fn alone_in(&self, row: &Row) -> Vec<Range<Offset>> {
+        let kept = |id| self.lost_in(id).first().map_or(self.end_of(id), |first| first.start);
+        let others = self.now.replicas.iter().filter(|other| other.broker != row.broker);
+        let copied = others.map(|other| kept(other.broker)).max();
+        let (log, history) =
+            (self.probe.log(row.broker, self.facts.partition), self.history().replica(row.broker));
+        let (Some(copied), Some(log), Some(history)) = (copied, log, history) else {
+            return Vec::new();
+        };
+        // Records that are copied before a reader could see them would only flicker.
+        let seen = history.log_end_offset.at(self.ago(self.motion.glimpse())).unwrap_or(0);
+        let end = kept(row.broker).min(seen).min(row.end);
+        let committed = history.high_watermark.at(self.now.time).unwrap_or(0);
+        let batches =
+            log.since(copied.max(log.start())).take_while(|batch| batch.base_offset < end);
+        let all = batches
+            .flat_map(|batch| self.facts.copies.acknowledged(batch, committed, self.now.time));
+        joined(all.map(|own| own.start..own.end.min(end)).collect())
+    }
+
+    /// Marks where a follower has other records than the leader, and will keep them.
+    fn mark_divergence(&self, row: &mut Row, focus: &mut Option<Range<Offset>>) {
+        let Some(leader) = self.now.leader.filter(|_| !row.leads) else { return };
+        let record = |id, offset| self.probe.record(id, self.facts.partition, offset);
+        let differ = self.facts.diverged.iter().filter(|(pair, offsets)| {
+            let both = record(leader, offsets.start).zip(record(row.broker, offsets.start));
+            pair.contains(&leader)
+                && pair.contains(&row.broker)
+                && both.is_some_and(|(one, other)| one != other)
+        });
+        let differ = joined(differ.map(|own| own.1.clone()).collect());
+        if let Some(offsets) = bounds(&differ) {
+            row.paint(&differ, State::Wrong);
+            row.notes.push(Note::new(Rank::Harm, Tone::Bad, self.words().differs).of(Part::Lost));
+            *focus = Some(offsets);
+        }
+    }
+
+    /// Marks duplicates and records out of order, with their producer's numbers.
+    pub(super) fn mark_copies(&self, log: &mut Log) {
+        let (words, odd) = (self.words(), &self.facts.copies.odd);
+        let past = &odd[..odd.partition_point(|own| own.since <= self.now.time)];
+        for (kind, state) in
+            [(Kind::Duplicated, State::Duplicate), (Kind::Reordered, State::OutOfOrder)]
+        {
+            let is_duplicate = kind == Kind::Duplicated;
+            let ranges = |all: &[Written]| {
+                joined(
+                    all.iter()
+                        .filter(|own| own.is_duplicate == is_duplicate)
+                        .map(|own| own.offsets.clone())
+                        .collect(),
+                )
+            };
+            let own = ranges(past);
+            let Some(offsets) = bounds(&own) else { continue };
+            let (figure, rank) = (count(size(&own)), self.rank_of(kind, size(&ranges(odd))));
+            let text =
+                if is_duplicate { words.duplicates(&figure) } else { words.out_of_order(&figure) };
+            // What came before is the first try, or what overtook them.
+            let last = &own[own.len() - 1];
+            let before = past.iter().find(|it| it.offsets.start == last.start && it.is_duplicate);
+            let start = before.map_or(last.start - 1, |it| it.first_try).clamp(0, last.start);
+            log.paint(&own, state);
+            log.look_at(&(start..last.end), rank);
+            log.brackets.push(Bracket { offsets, note: Note::new(rank, Tone::Warn, text) });
+            let tries = past.iter().filter(|it| it.is_duplicate && is_duplicate);
+            let tries = joined(
+                tries
+                    .map(|it| it.first_try..it.first_try + it.offsets.end - it.offsets.start)
+                    .collect(),
+            );
+            if let [offsets] = &tries[..] {
+                log.brackets.push(Bracket {
+                    offsets: offsets.clone(),
+                    note: Note::plain(Tone::Muted, words.first_try),
+                });
+            }
+        }
+        log.numbers =
+            past.last().zip(log.focus.as_ref()).and_then(|(last, near)| self.numbers(last, near));
+    }
+
+    fn numbers(&self, odd: &Written, near: &Range<Offset>) -> Option<Numbers> {
+        let log = self.probe.log(self.now.leader?, self.facts.partition)?;
+        let producer = odd.source.0;
+        let batches =
+            log.since((near.start - RANGES_MAX as Offset).max(log.start())).take(3 * RANGES_MAX);
+        let runs = batches.filter(|own| {
+            own.producer == producer && own.kind == highwater_protocol::BatchKind::Data
+        });
+        let name = self.names().producer(self.run.producer_index(producer)?);
+        Some(Numbers {
+            name: Note::plain(Tone::Muted, self.words().numbers_of(name)),
+            runs: runs.map(|own| (own.base_offset..own.next_offset(), own.first_value)).collect(),
+        })
+    }
+}

@@ -1,0 +1,128 @@
+//! The cells and stacks of one log.
+
+use super::{Canvas, around};
+use crate::look::{CELL, COLUMN, LARGE, SMALL, Tone};
+use crate::picture::content::{Instant, Row, State};
+use crate::picture::layout::folds::Folds;
+use crate::picture::sketch::{Layer, Pen, path, rounded};
+use crate::scene::Rect;
+use crate::svg::Num;
+use highwater_protocol::Offset;
+use highwater_words::count;
+use std::ops::Range;
+
+/// Between two cells.
+pub(super) const GAP: f64 = COLUMN - CELL;
+/// The edges of the records below the top of a stack.
+const EDGES: f64 = 7.0;
+
+/// The classes of a cell, and of its text.
+pub(super) fn look(state: State) -> (&'static str, &'static str) {
+    match state {
+        State::Committed => ("f-solid f-accent", "f-on"),
+        State::Uncommitted => ("f-solid f-pale", "f-ink"),
+        State::Alone | State::Duplicate | State::OutOfOrder | State::Open => {
+            ("f-solid f-alert", "f-on-alert")
+        }
+        State::Lost => ("f-solid f-bad", "f-on"),
+        State::Down => ("f-solid f-grey", "f-muted"),
+        State::Deleted => ("f-hollow f-dashed f-muted", "f-muted"),
+        State::Wrong => ("f-hollow f-bad", "f-bad"),
+        State::Repeated => ("f-solid f-group", "f-on"),
+        State::Skipped => ("f-hollow f-group", "f-group"),
+        State::Aborted => ("f-hollow f-muted", "f-muted"),
+        State::CommitMarker | State::AbortMarker => ("f-hollow f-ink", "f-ink"),
+    }
+}
+
+fn frame(state: State) -> Option<&'static str> {
+    match state {
+        State::Duplicate => Some("f-frame f-warn"),
+        State::Repeated => Some("f-frame f-group"),
+        State::Open => Some("f-frame f-dashed f-warn"),
+        _ => None,
+    }
+}
+
+/// What a cell or a stack reads, if that fits into `room`, and in which size.
+pub(super) fn label(offsets: &Range<Offset>, room: f64) -> Option<(String, f64)> {
+    let (first, last) = (offsets.start, offsets.end - 1);
+    let (whole, short) = match first == last {
+        true => (count(first), format!("…{:02}", first % 100)),
+        false => (
+            format!("{}–{}", count(first), count(last)),
+            format!("…{:02}–{:02}", first % 100, last % 100),
+        ),
+    };
+    let short = (first >= 1_000 && last - first < 100).then_some((short, SMALL));
+    let mut all = [(whole.clone(), LARGE), (whole, SMALL)].into_iter().chain(short);
+    all.find(|(text, size)| Pen { size: *size, ..Pen::new("") }.width(text) <= room - 3.0)
+}
+
+impl Canvas<'_> {
+    /// Returns the right edge and the last offset of each cell.
+    pub(super) fn cells(
+        &mut self,
+        instant: &Instant,
+        row: &Row,
+        folds: &Folds,
+        y: f64,
+    ) -> Vec<(f64, Offset)> {
+        let mut all = Vec::new();
+        for (offsets, left, right) in folds.columns().filter(|own| own.0.start < row.end) {
+            // Only where there is no room for a break does a log end within a column.
+            let right = if row.end < offsets.end {
+                folds.x(row.end).max(left + EDGES + 2.0 * GAP)
+            } else {
+                right
+            };
+            let offsets = offsets.start..offsets.end.min(row.end);
+            let covering = row
+                .spans
+                .iter()
+                .rfind(|own| own.0.start <= offsets.start && offsets.end <= own.0.end);
+            let state = covering.map_or(State::Committed, |own| own.1);
+            let rect = around(left, y, right - left - GAP, CELL);
+            self.cell(instant, &offsets, state, rect);
+            all.push((state, rect, offsets.end - 1));
+        }
+        for alike in all.chunk_by(|one, next| one.0 == next.0) {
+            let (left, right) =
+                (alike[0].1.x - GAP / 2.0, alike[alike.len() - 1].1.right() + GAP / 2.0);
+            if let Some(class) = frame(alike[0].0) {
+                self.add(
+                    Layer::Signs,
+                    rounded(class, around(left, y, right - left, CELL + 5.0), 6.0),
+                );
+            }
+        }
+        all.into_iter().map(|(_, rect, last)| (rect.right() + GAP, last)).collect()
+    }
+
+    fn cell(&mut self, instant: &Instant, offsets: &Range<Offset>, state: State, mut rect: Rect) {
+        let ((fill, ink), x, y) = (look(state), rect.x, super::middle(rect));
+        if matches!(state, State::CommitMarker | State::AbortMarker) {
+            self.add(Layer::Records, rounded(fill, around(x + 2.0, y, 25.0, 25.0), 13.0));
+            let sign = if state == State::CommitMarker { "l4 4 7-8" } else { "m1-4.5 9 9m0-9-9 9" };
+            return self.stroke(Tone::Ink, (x + 9.0, y), sign);
+        }
+        if offsets.end - offsets.start > 1 && state != State::Deleted {
+            let colour = fill.rsplit(' ').next().unwrap_or_default();
+            self.add(
+                Layer::Records,
+                path(&format!("f-frame {colour}"), (x + 1.0, y - 10.0), "v20m3.5 2v-24"),
+            );
+            (rect.x, rect.width) = (x + EDGES, rect.width - EDGES);
+        }
+        self.add(Layer::Records, rounded(fill, rect, 5.0));
+        if state == State::Aborted {
+            let strokes = format!("l6-6M{} {}l-6 6", Num(rect.right() - 2.0), Num(rect.y + 2.0));
+            self.stroke(Tone::Muted, (rect.x + 2.0, rect.bottom() - 2.0), &strokes);
+        }
+        let is_named = state == State::Deleted
+            && self.centred(Pen::new(ink), instant.words().deleted, rect).is_some();
+        if let Some((text, size)) = label(offsets, rect.width).filter(|_| !is_named) {
+            self.centred(Pen { size, ..Pen::new(ink) }, &text, rect);
+        }
+    }
+}

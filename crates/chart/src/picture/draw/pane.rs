@@ -1,0 +1,247 @@
+//! One partition: its heading, and each row with its cells and its note.
+
+use super::labels::{Line, Side, fit};
+use super::{Canvas, around, new_target};
+use crate::look::{CELL, CHIP, COLUMN, LINE, Tone};
+use crate::picture::content::grid::role_mark;
+use crate::picture::content::{Instant, Log, Note, Rank, Row};
+use crate::picture::layout::Pane;
+use crate::picture::layout::folds::Folds;
+use crate::picture::parts::Part;
+use crate::picture::scene::{Node, Target};
+use crate::picture::sketch::{Layer, rounded};
+use crate::picture::trips::Trip;
+use crate::scene::Rect;
+use crate::words::band_name;
+use highwater_words::count;
+
+/// From a cell or a line to the note beside it.
+const BESIDE: f64 = 6.0;
+
+/// A log in its place.
+pub(super) struct Placed<'a> {
+    pub instant: &'a Instant<'a>,
+    pub pane: &'a Pane,
+    pub log: &'a Log,
+    pub folds: Folds,
+}
+
+impl Placed<'_> {
+    /// Whether the brokers' names stand outside, for two logs.
+    fn shares_names(&self) -> bool {
+        self.pane.names.is_none_or(|names| names[2] <= self.pane.band.x)
+    }
+
+    /// The first row that the high watermark's line crosses.
+    pub fn first_marked(&self) -> usize {
+        let members = self.log.rows.iter().filter(|row| row.is_in_isr);
+        members.filter_map(|row| self.pane.row_of(row.broker)).min().unwrap_or(0)
+    }
+}
+
+impl Canvas<'_> {
+    /// The `heading` of one of two runs takes the place of the partition's name.
+    pub fn pane(&mut self, instant: &Instant, pane: &Pane, heading: Option<&str>, trips: &[Trip]) {
+        let log = &instant.log(trips, pane.brokers.is_empty());
+        let placed = &Placed { instant, pane, log, folds: Folds::new(log, pane.left, pane.right) };
+        self.point = None;
+        self.heading(placed, heading);
+        self.band(instant, pane, log);
+        if let Some([x, end, _]) = pane.names {
+            let racks = Vec::from_iter(pane.brokers.iter().map(|own| own.0));
+            self.racks(
+                instant,
+                &racks,
+                Rect { x, y: pane.band.y, width: end - x, height: pane.row },
+            );
+        }
+        log.rows.iter().for_each(|row| self.row(placed, row));
+        for (_, id) in
+            pane.brokers.iter().filter(|own| log.rows.iter().all(|row| row.broker != own.1))
+        {
+            self.broker(instant, pane, (*id, &instant.broker_state(*id)), "");
+        }
+        self.messages(placed, trips);
+        self.labels(placed);
+        if let Some(rect) =
+            self.point.filter(|_| instant.lost(None) > 0 && instant.flow.has_controls)
+        {
+            self.target(instant, Node::Lost, rect, "");
+        }
+        if pane.hidden > 0 {
+            let note = Note::plain(Tone::Muted, instant.words().more_replicas(&count(pane.hidden)));
+            self.label(&note, Line::of(pane, pane.marks), 0.0, &[Side::Near]);
+        }
+    }
+
+    fn heading(&mut self, Placed { instant, pane, log, .. }: &Placed, own: Option<&str>) {
+        let (id, mut width) = (instant.facts.partition, 0.0);
+        let (node, name) = (Node::Partition(id), instant.names().partition(id));
+        let replica = |row: &Row| {
+            let rect = around(pane.left, pane.middle(pane.row_of(row.broker)?), COLUMN, CELL);
+            let (mark, state) = (
+                format!("{name}@{}", row.broker),
+                role_mark(instant.registration(id)?, row.broker)?,
+            );
+            Some(Target { mark, state, ..new_target(instant, node, rect, "") })
+        };
+        let parts: Vec<Target> = log.rows.iter().filter_map(replica).collect();
+        if pane.heading.is_some() || instant.flow.cast.is_whole {
+            self.say(
+                instant,
+                own.unwrap_or(&name),
+                &[&instant.words().replicas(&count(instant.now.replicas.len()))],
+                &[],
+            );
+        }
+        if let Some(y) = pane.heading {
+            let short = own.and_then(|own| own.split([':', '：']).next()).unwrap_or_default();
+            let note = Note::plain(Tone::Ink, own.unwrap_or(&name)).or(short);
+            width = self
+                .name(&note, (pane.area.x + 4.0, y), pane.area.width * 0.6)
+                .unwrap_or(CHIP)
+                .ceil()
+                + 8.0;
+            self.take(Line::of(pane, y), pane.area.x, pane.area.x + width + 8.0);
+        }
+        if own.is_none() && pane.heading.is_some() {
+            let rect = Rect { width, height: CHIP, ..pane.area };
+            self.offer(Target { parts, ..new_target(instant, node, rect, "") });
+        } else if self.layout.caption_lines > 0 {
+            parts.iter().for_each(|part| self.marked(part, ["data-replica", "data-role"]));
+        }
+    }
+
+    fn row(&mut self, placed: &Placed, row: &Row) {
+        let (Placed { instant, pane, folds, .. }, id) = (placed, row.broker);
+        let own = instant.now.replicas.iter().find(|own| own.broker == id);
+        let band = own.and_then(|own| own.band).filter(|_| instant.shows(Part::Details));
+        let role = band.map_or(row.role.longest(), |band| band_name(band, instant.flow.lang));
+        let end =
+            instant.words().log_end(&count(own.and_then(|own| own.log_end_offset).unwrap_or(0)));
+        let behind = row.behind.as_ref().map_or("", |own| own.note.longest());
+        let hint =
+            self.say(instant, &instant.name(Node::Broker(id)), &[role, &end, behind], &row.notes);
+        let Some(index) = pane.row_of(id) else { return };
+        let mut notes: Vec<&Note> =
+            row.notes.iter().filter(|note| note.rank < Rank::Detail).collect();
+        if placed.shares_names() {
+            self.broker(instant, pane, (id, &instant.broker_state(id)), &hint);
+            if instant.broker_state(id).texts != row.role.texts
+                && (row.leads || notes.is_empty() && !row.is_in_isr)
+            {
+                notes.insert(
+                    usize::from(notes.first().is_some_and(|own| own.rank == Rank::Point)),
+                    &row.role,
+                );
+            }
+        } else {
+            self.broker(instant, pane, (id, &row.role), &hint);
+        }
+        let cells = self.cells(instant, row, folds, pane.middle(index));
+        if self.is_clickable && instant.facts.partition == instant.flow.partition {
+            let rect = around(pane.left, pane.middle(index), pane.right - pane.left, CELL);
+            let shares =
+                cells.into_iter().map(|(right, last)| ((right - rect.x) / rect.width, last));
+            self.drawing.scene.cells.push((id, shares.collect()));
+            self.target(instant, Node::Log(id), rect, "");
+        }
+        self.row_notes(placed, (row, index), notes);
+    }
+
+    /// A row's note stands right after its last cell if nothing is in the way, and else after all
+    /// logs. The gap between the two shows how far behind the replica is.
+    fn row_notes<'n>(
+        &mut self,
+        placed: &Placed,
+        (row, index): (&'n Row, usize),
+        mut notes: Vec<&'n Note>,
+    ) {
+        let Placed { pane, log, folds, instant } = placed;
+        let after = |row: &Row| folds.x(row.end) + if row.fetch.is_some() { COLUMN } else { 0.0 };
+        let (own, y) = (after(row), pane.middle(index));
+        let lines = [&log.high_watermark, &log.last_stable]
+            .into_iter()
+            .flatten()
+            .filter(|_| index >= placed.first_marked());
+        let fetches = log.rows.iter().filter(|other| {
+            let ends = other
+                .fetch
+                .and_then(|fetch| pane.row_of(fetch.leader).zip(pane.row_of(other.broker)));
+            other.broker != row.broker
+                && ends
+                    .is_some_and(|(one, other)| (one.min(other)..=one.max(other)).contains(&index))
+        });
+        let obstacles = lines
+            .map(|line| (folds.x(line.0), 0.0))
+            .chain(fetches.map(|other| (folds.x(other.end), COLUMN)));
+        let (mut next, mut last) = (pane.end, own);
+        for (x, width) in obstacles.filter(|(x, width)| x + width > own) {
+            (next, last) = (next.min(x), last.max(x + width));
+        }
+        // Copies arrive after the last cell of a follower that runs.
+        let is_copying = !row.leads
+            && instant.now.leader.is_some()
+            && row.fetch.is_none_or(|own| !own.is_cut)
+            && instant.serves(row.broker);
+        if is_copying || row.behind.is_some() {
+            last = log
+                .rows
+                .iter()
+                .filter(|other| other.leads)
+                .fold(last, |last, leader| last.max(folds.x(leader.end)));
+        }
+        let mut is_gap_free = !is_copying;
+        if let Some(behind) = &row.behind {
+            match self.measure(
+                &behind.note,
+                (own + 3.0, next.min(folds.x(behind.offsets.end)) - 7.0),
+                y + 4.0,
+            ) {
+                true => is_gap_free = false,
+                false => notes.push(&behind.note),
+            }
+        }
+        let is_whole =
+            |note: &Note, room| fit(note, room).is_some_and(|own| own.0 == note.longest());
+        let in_gap = is_gap_free
+            && (notes.iter().take(2).all(|note| is_whole(note, next - own - 2.0 * BESIDE))
+                || next - own > pane.end - last + BESIDE);
+        let (x, room) = if in_gap {
+            (own + BESIDE, next - own - 2.0 * BESIDE)
+        } else {
+            (last + BESIDE, pane.end - last - BESIDE)
+        };
+        if pane.has_notes_below && !notes.iter().take(2).all(|note| is_whole(note, room)) {
+            let is_beside =
+                notes[0].rank == Rank::Point && self.note(notes[0], (x, y + 5.0), room).is_some();
+            return self.notes_below(pane, (row, y), &notes[usize::from(is_beside)..]);
+        }
+        notes.retain(|note| fit(note, room).is_some());
+        let first = if notes.len() > 1 { y - 3.0 } else { y + 5.0 };
+        for (note, y) in notes.into_iter().zip([first, first + LINE]) {
+            self.note(note, (x, y), room);
+        }
+    }
+
+    /// Lines and arrows pass behind these.
+    fn notes_below(&mut self, pane: &Pane, (row, y): (&Row, f64), notes: &[&Note]) {
+        let (mut x, y) = (pane.left, y + CELL / 2.0 + 12.5);
+        let second = notes.get(1).and_then(|own| {
+            own.texts.rsplit('|').next().map(|text| super::labels::pen(own).width(text) + 26.0)
+        });
+        for (note, kept) in notes.iter().zip([second.unwrap_or(0.0), 0.0]) {
+            let Some(wording) = fit(note, pane.end - x - kept).or_else(|| fit(note, pane.end - x))
+            else {
+                continue;
+            };
+            let ground = if row.is_in_isr { "f-wash" } else { "f-ground" };
+            self.add(
+                Layer::Grounds,
+                rounded(ground, around(x - 2.0, y - 4.0, wording.1 + 4.0, 14.0), 0.0),
+            );
+            self.write(note, wording, (x, y));
+            x += wording.1 + 8.0;
+        }
+    }
+}

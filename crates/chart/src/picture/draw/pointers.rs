@@ -1,0 +1,203 @@
+//! What stands above and below a log: the high watermark, the harm, brackets and consumers.
+
+use super::cells::GAP;
+use super::labels::{Line, Side};
+use super::pane::Placed;
+use super::{Canvas, around};
+use crate::look::{LINE, Tone};
+use crate::picture::content::{Bracket, Note, Rank, Reading};
+use crate::picture::sketch::{Layer, Pen, class, path};
+use crate::svg::Num;
+use highwater_protocol::Offset;
+use highwater_words::count;
+
+/// Half the width of a pointer, with its outline.
+const POINTER: f64 = 8.0;
+
+impl Placed<'_> {
+    /// The middle of the gap before an offset.
+    fn before(&self, offset: Offset) -> f64 {
+        self.folds.x(offset) - GAP / 2.0
+    }
+
+    fn extent(&self, bracket: &Bracket) -> (f64, f64) {
+        (self.folds.x(bracket.offsets.start), self.folds.x(bracket.offsets.end) - GAP)
+    }
+}
+
+impl Canvas<'_> {
+    /// Signs take their places first, and then the labels by their importance.
+    pub(super) fn labels(&mut self, placed: &Placed) {
+        let Placed { instant, pane, log, .. } = placed;
+        let (line, readers) = (|y| Line::of(pane, y), log.readers.iter().zip(&pane.readers));
+        for (reading, lines) in readers.clone() {
+            self.pointers(placed, reading, line(lines.pointers));
+        }
+        self.marks(placed);
+        let mut above: Vec<&Bracket> = log.brackets.iter().collect();
+        for (reading, lines) in readers.clone() {
+            for own in &reading.misread {
+                match lines.misread {
+                    Some(y) => self.span(&own.note, line(y), placed.extent(own)),
+                    None => above.push(own),
+                }
+            }
+        }
+        above
+            .iter()
+            .filter(|own| own.note.rank == Rank::Point)
+            .for_each(|own| self.bracket(placed, own));
+        if let Some(harm) = log.harm.as_ref().filter(|_| self.point.is_none()) {
+            [pane.heading.unwrap_or(pane.above), pane.marks]
+                .into_iter()
+                .any(|y| self.label(harm, line(y), 0.0, &[Side::Near]));
+        }
+        above
+            .iter()
+            .filter(|own| own.note.rank != Rank::Point)
+            .for_each(|own| self.bracket(placed, own));
+        for (reading, lines) in readers {
+            if let Some(lag) = &reading.lag {
+                let (from, to) = placed.extent(lag);
+                let from = from + if lines.lag == lines.pointers { POINTER } else { -GAP / 2.0 };
+                self.pointer_names(placed, reading, line(lines.pointers));
+                self.span(
+                    &lag.note,
+                    line(lines.lag),
+                    (from, to - if lines.lag == pane.marks { GAP } else { 0.0 }),
+                );
+            } else {
+                self.pointer_names(placed, reading, line(lines.pointers));
+            }
+        }
+        self.numbers(placed);
+        let pointers = log.readers.iter().flat_map(|own| [&own.position, &own.committed]).flatten();
+        let brackets = log
+            .readers
+            .iter()
+            .flat_map(|own| own.lag.iter().chain(&own.misread))
+            .chain(&log.brackets);
+        let all =
+            log.harm.iter().chain(pointers.map(|own| &own.1)).chain(brackets.map(|own| &own.note));
+        let all: Vec<&str> = all.map(Note::longest).collect();
+        if !all.is_empty() {
+            self.say(instant, instant.words().in_the_log, &all, &[]);
+        }
+    }
+
+    /// The lines of the high watermark and the last stable offset, with their names attached.
+    fn marks(&mut self, placed: &Placed) {
+        let Placed { instant, pane, log, .. } = placed;
+        let (line, top) = (Line::of(pane, pane.marks), pane.top(placed.first_marked()) + 3.0);
+        let is_shared = pane.readers.first().is_some_and(|own| own.pointers == pane.marks);
+        for (offset, note) in [&log.high_watermark, &log.last_stable].into_iter().flatten() {
+            let (x, class) = (placed.before(*offset), format!("f-mark {}", class(note.tone)));
+            self.add(
+                Layer::Lines,
+                path(
+                    &class,
+                    (x, top),
+                    &format!("V{}", Num(line.y + if is_shared { 0.0 } else { 3.0 })),
+                ),
+            );
+            self.take(line, x - GAP, x + GAP);
+        }
+        if let Some((offset, note)) = &log.high_watermark {
+            let is_right = is_shared || instant.now.last_stable_offset.is_some();
+            let sides: [&[Side]; 3] = [&[Side::Right], &[Side::Left, Side::Right], &[Side::Near]];
+            sides[usize::from(!is_right)..]
+                .iter()
+                .any(|sides| self.label(note, line, placed.before(*offset), sides));
+            self.drawing.said.push(instant.words().committed_said(&count(*offset)));
+        }
+        if let Some((offset, note)) = &log.last_stable {
+            self.label(note, line, placed.before(*offset), &[Side::Left, Side::Right]);
+            self.drawing.said.push(instant.words().stable_said(&count(*offset)));
+        }
+    }
+
+    fn pointers(&mut self, placed: &Placed, reading: &Reading, line: Line) {
+        let both = [
+            (&reading.committed, Layer::Signs, "f-hollow"),
+            (&reading.position, Layer::Texts, "f-solid"),
+        ];
+        for (pointer, layer, look) in both {
+            let Some((offset, _)) = pointer else { continue };
+            let x = placed.before(*offset);
+            self.add(
+                layer,
+                path(&format!("f-pointer {look} f-group"), (x, line.y - 10.0), "l6 11h-12z"),
+            );
+            self.take(line, x - POINTER, x + POINTER);
+        }
+    }
+
+    fn pointer_names(&mut self, placed: &Placed, reading: &Reading, line: Line) {
+        let x = |pointer: &(Offset, Note)| placed.before(pointer.0);
+        match (&reading.committed, &reading.position) {
+            (Some(committed), Some(position)) if committed.0 == position.0 => {
+                let both = position.1.reworded(&|text| placed.instant.words().pointer_both(text));
+                self.label(
+                    &both.or(&position.1.texts),
+                    line,
+                    x(position),
+                    &[Side::Left, Side::Right],
+                );
+            }
+            (Some(committed), Some(position)) => {
+                self.label(&position.1, line, x(position), &[Side::Right, Side::Left]);
+                self.label(&committed.1, line, x(committed), &[Side::Left, Side::Right]);
+            }
+            (Some(only), None) | (None, Some(only)) => {
+                // The lag is at its right.
+                [Side::Left, Side::Right]
+                    .into_iter()
+                    .any(|side| self.label(&only.1, line, x(only), &[side]));
+            }
+            (None, None) => {}
+        }
+    }
+
+    /// A bracket over some records, if its note has room.
+    fn bracket(&mut self, placed: &Placed, bracket: &Bracket) {
+        let (pane, (from, to)) = (placed.pane, placed.extent(bracket));
+        if self.label(&bracket.note, Line::of(pane, pane.above), from.midpoint(to), &[Side::Over]) {
+            self.stroke(
+                bracket.note.tone,
+                (from, pane.band.y + 1.0),
+                &format!("v-4H{}v4", Num(to)),
+            );
+        }
+    }
+
+    /// The producer's own numbers, below the cells.
+    fn numbers(&mut self, Placed { pane, log, folds, .. }: &Placed) {
+        let Some((numbers, y)) = log.numbers.as_ref().zip(pane.numbers) else { return };
+        let number = |offset: Offset| {
+            let (run, first) = numbers.runs.iter().find(|own| own.0.contains(&offset))?;
+            Some(first + offset.abs_diff(run.start))
+        };
+        let mut leftmost = None;
+        for (offsets, left, right) in folds.columns() {
+            let Some((first, last)) = number(offsets.start).zip(number(offsets.end - 1)) else {
+                continue;
+            };
+            let text = match offsets.end - offsets.start {
+                1 => format!("#{first}|…{:02}", first % 100),
+                size if first + size.unsigned_abs() == last + 1 => format!("#{first}–{last}"),
+                _ => continue,
+            };
+            let is_odd = log.focus.as_ref().is_some_and(|focus| focus.contains(&offsets.start));
+            let pen = Pen {
+                bold: is_odd,
+                ..Pen::new(class(if is_odd { Tone::Warn } else { Tone::Muted }))
+            };
+            let written =
+                self.centred(pen, &text, around(left - GAP / 2.0, y - 4.0, right - left, LINE));
+            leftmost = leftmost.or(written.map(|_| left));
+        }
+        if leftmost.is_some() {
+            self.label(&numbers.name, Line::of(pane, y), pane.left + GAP, &[Side::Left]);
+        }
+    }
+}

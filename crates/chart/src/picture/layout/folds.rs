@@ -1,0 +1,135 @@
+//! The columns of a partition's logs. Each is one offset or a stack of them, alike in every row.
+
+use crate::look::text::text_width;
+use crate::look::{COLUMN, LARGE, SMALL};
+use crate::picture::content::{Log, State};
+use highwater_protocol::{Offset, order};
+use std::ops::Range;
+
+/// What a stack takes beside its label: its edges, its padding and the gap to the next.
+pub const STACK: f64 = 16.0;
+/// A harm to more records than this stays a stack.
+const FOCUS_MAX: Offset = 12;
+
+pub struct Folds {
+    /// Where each column begins, and where the last one ends.
+    edges: Vec<(Offset, f64)>,
+}
+
+/// The width of a column whose label has this size.
+fn width(first: Offset, end: Offset, size: f64) -> f64 {
+    let number = |offset: Offset| {
+        let digits = offset.max(1).ilog10();
+        f64::from(digits + 1) + f64::from(digits / 3) / 2.0
+    };
+    match end - first {
+        1 => COLUMN,
+        _ => (STACK + (number(first) + 1.0 + number(end - 1)) * text_width("0", size, false) + 0.1)
+            .ceil(),
+    }
+}
+
+fn total(breaks: &[Offset], size: f64) -> f64 {
+    breaks.windows(2).map(|pair| width(pair[0], pair[1], size)).sum()
+}
+
+/// The offsets at which stacks must break, the most important first.
+fn landmarks(log: &Log) -> Vec<Offset> {
+    let mut all = Vec::from_iter(log.high_watermark.iter().map(|own| own.0));
+    all.extend(log.focus.iter().flat_map(|own| [own.start, own.end]));
+    all.extend(log.rows.iter().map(|row| row.end));
+    let pointers = log.readers.iter().flat_map(|own| [&own.position, &own.committed]);
+    all.extend(pointers.chain([&log.last_stable]).flatten().map(|own| own.0));
+    let spans = log.rows.iter().flat_map(|row| &row.spans);
+    let spans = spans.filter(|own| {
+        matches!(own.1, State::Lost | State::Alone | State::Deleted | State::Uncommitted)
+    });
+    let brackets = log.brackets.iter().chain(log.readers.iter().flat_map(|own| &own.misread));
+    let ranges = spans.map(|own| &own.0).chain(brackets.map(|own| &own.offsets));
+    all.extend(ranges.filter(|own| !own.is_empty()).flat_map(|own| [own.start, own.end]));
+    all
+}
+
+fn breaks(log: &Log, room: f64) -> Vec<Offset> {
+    let (landmarks, most) = (landmarks(log), (room / COLUMN) as usize);
+    let end = landmarks.iter().copied().max().unwrap_or(0);
+    if end <= most as Offset && !log.is_fast {
+        return (0..=end).collect();
+    }
+    let mut all = order::distinct([0, end]);
+    for offset in landmarks {
+        if let (Err(place @ 1..), true) = (all.binary_search(&offset), all.len() <= most) {
+            all.insert(place, offset);
+        }
+    }
+    // Spare room opens the harm, then other changes of state, and then the tip.
+    let mut open = |offsets: &mut dyn Iterator<Item = Offset>, size: f64| {
+        let more = order::distinct(
+            all.iter().copied().chain(offsets.filter(|own| (0..end).contains(own))),
+        );
+        let fits = total(&more, size) <= room;
+        if fits {
+            all = more;
+        }
+        fits
+    };
+    if let Some(focus) =
+        log.focus.as_ref().filter(|own| own.end - own.start <= FOCUS_MAX && !log.is_fast)
+    {
+        open(&mut focus.clone(), SMALL);
+    }
+    let spans = log.rows.iter().flat_map(|row| &row.spans).filter(|own| !own.0.is_empty());
+    let spans = order::distinct(spans.map(|own| (own.0.end, own.0.start)));
+    let tip = log.rows.iter().map(|row| row.end).max().unwrap_or(0);
+    // Offsets that have lost their first digits say little.
+    let cells = if tip > 1_000 { 3 } else { most as Offset };
+    if !log.is_fast {
+        spans.iter().rev().all(|own| open(&mut [own.0, own.1].into_iter(), SMALL));
+        (1..=cells).all(|back| open(&mut [tip - back].into_iter(), LARGE));
+    }
+    all
+}
+
+impl Folds {
+    pub fn new(log: &Log, left: f64, right: f64) -> Folds {
+        let room = right - left;
+        let breaks = breaks(log, room);
+        let size = if total(&breaks, LARGE) <= room { LARGE } else { SMALL };
+        let mut widths: Vec<f64> =
+            breaks.windows(2).map(|pair| width(pair[0], pair[1], size)).collect();
+        let mut spare = room - total(&breaks, size);
+        // The oldest stacks lose their labels first, and those of the harm last.
+        for is_last_resort in [false, true] {
+            for (own, first) in widths.iter_mut().zip(&breaks) {
+                let is_harm = log.focus.as_ref().is_some_and(|focus| focus.contains(first));
+                if spare < 0.0 && is_harm == is_last_resort {
+                    (spare, *own) = (spare + *own - COLUMN, COLUMN);
+                }
+            }
+        }
+        // Stacks share the rest by their sizes, so the tip stays in its place.
+        let folded = (breaks[breaks.len() - 1] - widths.len() as Offset).max(1) as f64;
+        let (mut edges, mut x) = (vec![(0, left)], left);
+        for (pair, own) in breaks.windows(2).zip(widths) {
+            x += own + spare.max(0.0) * (pair[1] - pair[0] - 1) as f64 / folded;
+            edges.push((pair[1], x.round()));
+        }
+        Folds { edges }
+    }
+
+    /// Each column's offsets, and its left and right edge.
+    pub fn columns(&self) -> impl Iterator<Item = (Range<Offset>, f64, f64)> {
+        self.edges.windows(2).map(|pair| (pair[0].0..pair[1].0, pair[0].1, pair[1].1))
+    }
+
+    /// Where an offset begins.
+    pub fn x(&self, offset: Offset) -> f64 {
+        let within = self.columns().find(|(own, ..)| offset < own.end);
+        within.map_or(self.edges[self.edges.len() - 1].1, |(own, left, right)| {
+            (left
+                + (right - left) * (offset - own.start).max(0) as f64
+                    / (own.end - own.start) as f64)
+                .round()
+        })
+    }
+}

@@ -1,0 +1,153 @@
+//! What a layout must have room for at any instant of a run.
+
+use super::NARROW;
+use crate::look::SMALL;
+use crate::look::text::text_width;
+use crate::picture::Flow;
+use crate::picture::facts::cast::Role;
+use crate::picture::facts::grid::Grid;
+use crate::picture::facts::{Facts, Form, is_touched, rack_of};
+use crate::picture::parts::Part;
+use crate::picture::scene::Node;
+use crate::program::commits;
+use highwater_protocol::{NodeId, order};
+use highwater_sim::Run;
+
+pub struct Needs<'a> {
+    pub has_caption: bool,
+    pub can_scroll: bool,
+    pub(super) has_controls: bool,
+    /// Whether the logs are of two runs.
+    pub(super) compares: bool,
+    pub(super) has_isr: bool,
+    pub(super) has_groups: bool,
+    pub(super) cards: Vec<CardNeeds>,
+    pub(super) logs: Vec<LogNeeds>,
+    /// Those with a replica, each with its rack. The ones that matter least are last.
+    pub(super) brokers: Vec<(Option<u16>, NodeId)>,
+    /// The width of the longest name of a rack; 0 without racks.
+    pub(super) rack_width: f64,
+    /// Whether each log has one row, instead of one for each broker.
+    pub(super) is_collapsed: bool,
+    pub(super) grid: Option<&'a Grid>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct CardNeeds {
+    pub role: Role,
+    /// Whether it has a row of members or a button.
+    pub has_buttons: bool,
+    /// The most lines of notes.
+    pub lines: u8,
+}
+
+pub(super) struct LogNeeds {
+    pub has_numbers: bool,
+    pub has_transactions: bool,
+    pub readers: Vec<ReaderNeeds>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct ReaderNeeds {
+    pub is_group: bool,
+    /// Whether it ever skips or repeats records.
+    pub misreads: bool,
+}
+
+impl<'a> Needs<'a> {
+    /// With a run from `before`, the logs are the chosen one of each.
+    pub fn new((flow, run): (&'a Flow, &Run), before: Option<(&Flow, &Run)>) -> Needs<'a> {
+        let logs: Vec<(&Facts, &Run)> = match before {
+            Some((other, earlier)) => vec![(other.chosen(), earlier), (flow.chosen(), run)],
+            None => flow.logs.iter().map(|own| (own, run)).collect(),
+        };
+        let replicas = logs.iter().flat_map(|(own, run)| &own.history(run).replicas);
+        let mut brokers =
+            order::distinct(replicas.map(|own| (rack_of(run, own.broker), own.broker)));
+        let leads =
+            |id| flow.history(run).changes.iter().any(|own| own.2.registration.leader == Some(id));
+        order::sort_by_key(&mut brokers, |(_, id)| (!leads(*id), !is_touched(run, *id)));
+        let racks =
+            order::distinct(run.schedule().brokers.iter().filter_map(|own| own.config.broker_rack));
+        let racks =
+            racks.iter().map(|rack| text_width(&flow.name_of(run, Node::Rack(*rack)), SMALL, true));
+        let grid =
+            if let (Form::Grid(grid), 1) = (&flow.form, logs.len()) { Some(grid) } else { None };
+        let is_collapsed = matches!(flow.form, Form::Partitions)
+            && before.is_none_or(|(other, _)| matches!(other.form, Form::Partitions));
+        let mut cards = cards(flow, run);
+        cards.retain(|own| own.role != Role::Others || grid.is_none() && !is_collapsed);
+        Needs {
+            has_caption: false,
+            can_scroll: true,
+            has_controls: flow.has_controls,
+            compares: before.is_some(),
+            has_isr: flow.parts.has(Part::Isr),
+            has_groups: flow.parts.has(Part::Consumers)
+                && flow.cast.readers.iter().any(|own| own.group.is_some()),
+            cards,
+            logs: logs.iter().map(|(own, run)| LogNeeds::new(flow, own, run)).collect(),
+            brokers,
+            rack_width: racks.fold(0.0, f64::max).ceil(),
+            is_collapsed,
+            grid,
+        }
+    }
+
+    /// Whether two logs stand side by side.
+    pub(super) fn is_pair(&self, width: f64) -> bool {
+        self.logs.len() > 1 && !self.is_collapsed && width >= NARROW
+    }
+
+    /// The room for the racks' names and brackets.
+    pub(super) fn racks(&self, width: f64) -> f64 {
+        match self.rack_width > 0.0 && !self.is_collapsed {
+            true if width < NARROW => 26.0,
+            true => self.rack_width.min(72.0) + 18.0,
+            false => 0.0,
+        }
+    }
+}
+
+fn cards(flow: &Flow, run: &Run) -> Vec<CardNeeds> {
+    let (cast, mut all) = (&flow.cast, Vec::new());
+    let mut add = |is_shown: bool, role, has_buttons, lines| {
+        all.extend(is_shown.then_some(CardNeeds { role, has_buttons, lines }));
+    };
+    let has = |part| flow.parts.has(part);
+    add(has(Part::Producers) && cast.program.is_some(), Role::Program, false, 5);
+    for (index, own) in cast.writers.iter().enumerate() {
+        let can_send = flow.can_send(run, Node::Producer(own.producer)).is_some();
+        let lines = if has(Part::Acks) || has(Part::Latency) { 3 } else { 0 };
+        add(has(Part::Producers), Role::Writer(index), can_send, lines);
+    }
+    for (index, own) in cast.readers.iter().enumerate() {
+        add(
+            has(Part::Consumers),
+            Role::Reader(index),
+            own.group.is_some(),
+            1 + u8::from(own.group.is_some()),
+        );
+    }
+    // Where only clients fail, the controller has nothing to do.
+    let has_controller = has(Part::Controller) && !matches!(flow.form, Form::Partitions);
+    add(has_controller, Role::Controller, run.schedule().voters.len() > 1, 2);
+    add(!cast.others.is_empty() && has(Part::Details), Role::Others, true, 0);
+    all
+}
+
+impl LogNeeds {
+    fn new(flow: &Flow, own: &Facts, run: &Run) -> LogNeeds {
+        let scripted = own.cast.readers.iter().map(|it| ReaderNeeds {
+            is_group: it.group.is_some(),
+            misreads: it.skipped.len() + it.repeated.len() + it.missed.len() > 0,
+        });
+        let real = commits(run.history(), own.partition).into_iter().take(2);
+        let all = scripted.chain(real.map(|_| ReaderNeeds { is_group: false, misreads: false }));
+        LogNeeds {
+            has_numbers: !own.copies.odd.is_empty(),
+            has_transactions: run.history().last_stable(own.partition).is_some(),
+            readers: all.filter(|_| flow.parts.has(Part::Consumers)).collect(),
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! The places of a partition's rows, and of the lines of labels above and below them.
+
+use super::needs::{LogNeeds, Needs};
+use super::{EDGE, NARROW, Step};
+use crate::look::{COLUMN, CONTROL, LABELS};
+use crate::scene::Rect;
+use highwater_protocol::{NodeId, order};
+
+/// The least height of a row that has a line for notes below its cells.
+pub(super) const ROW_WITH_NOTE: f64 = 52.0;
+/// The widths of the band's name, of a broker's name and of the notes beside a log.
+const BAND: f64 = 26.0;
+const NAME: f64 = 84.0;
+const NOTES: f64 = 176.0;
+/// A log that would have less than this beside its notes has them below.
+const LOG: f64 = 7.0 * COLUMN;
+
+/// The buttons of a broker.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub enum Controls {
+    #[default]
+    None,
+    /// Its name is its menu.
+    Name,
+    Menu,
+    CrashAndMenu,
+}
+
+impl Controls {
+    pub fn width(self) -> f64 {
+        match self {
+            Controls::None | Controls::Name => 4.0,
+            Controls::Menu => CONTROL + 6.0,
+            Controls::CrashAndMenu => CONTROL + 74.0,
+        }
+    }
+}
+
+/// The baselines of a reader's labels. Where height is short, they are the same.
+#[derive(Clone, Copy)]
+pub struct ReaderLines {
+    pub pointers: f64,
+    pub lag: f64,
+    /// `None` if those labels stand above the log.
+    pub misread: Option<f64>,
+}
+
+#[derive(Clone, Default)]
+pub struct Pane {
+    /// With its lines of labels.
+    pub area: Rect,
+    /// All rows, as wide as the ISR's band.
+    pub band: Rect,
+    /// Each row's broker, after its rack. Empty if the partition is one row.
+    pub brokers: Vec<(Option<u16>, NodeId)>,
+    /// How many replicas have no row.
+    pub hidden: usize,
+    pub row: f64,
+    /// Where the racks begin, where the brokers' names begin, and where those end. Of two panes
+    /// side by side, only the second draws them.
+    pub names: Option<[f64; 3]>,
+    pub controls: Controls,
+    /// Where the cells begin and end, and where the notes beside them end.
+    pub left: f64,
+    pub right: f64,
+    pub end: f64,
+    pub has_notes_below: bool,
+    /// The baselines of its labels.
+    pub heading: Option<f64>,
+    pub above: f64,
+    pub numbers: Option<f64>,
+    pub marks: f64,
+    pub readers: Vec<ReaderLines>,
+}
+
+impl Pane {
+    pub fn top(&self, row: usize) -> f64 {
+        self.band.y + row as f64 * self.row
+    }
+
+    /// The middle of a row's cells.
+    pub fn middle(&self, row: usize) -> f64 {
+        self.top(row) + self.row / 2.0 - if self.has_notes_below { 6.0 } else { 0.0 }
+    }
+
+    pub fn row_of(&self, broker: NodeId) -> Option<usize> {
+        if self.brokers.is_empty() {
+            Some(0)
+        } else {
+            self.brokers.iter().position(|own| own.1 == broker)
+        }
+    }
+
+    /// Shares the room from `left` to `end` between cells and notes.
+    fn across(&mut self, left: f64, end: f64) {
+        let room = end - left;
+        self.has_notes_below = room - NOTES < LOG && self.row >= ROW_WITH_NOTE;
+        let beside = match self.has_notes_below {
+            true => (room - LOG - COLUMN).clamp(COLUMN, 2.5 * COLUMN),
+            false => NOTES.min(room * 0.4),
+        };
+        (self.left, self.right, self.end) = (left, (end - beside).floor(), end);
+    }
+
+    /// Gives out the baselines below the rows.
+    fn below(&mut self, log: &LogNeeds, step: Step) {
+        let mut y = self.band.bottom() - 4.0;
+        let mut next = || {
+            y += LABELS;
+            y
+        };
+        self.numbers = log.has_numbers.then(&mut next);
+        self.marks = next();
+        let has_above = self.above < self.band.y;
+        // With its name at its right, the high watermark leaves its line to the first reader.
+        let shares = self.end - self.right >= 4.0 * COLUMN && !log.has_transactions && has_above;
+        for (index, reader) in log.readers.iter().enumerate() {
+            let pointers = if index == 0 && shares { self.marks } else { next() };
+            let lag = if reader.is_group { next() } else { pointers };
+            let misread = match reader.misreads {
+                true if self.brokers.is_empty() && has_above => None,
+                true if !(step.is_tight && reader.is_group) => Some(next()),
+                _ => Some(lag),
+            };
+            self.readers.push(ReaderLines { pointers, lag, misread });
+        }
+        self.above = self.above.min(self.marks);
+        self.area.height = y + 4.0 - self.area.y;
+    }
+}
+
+pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f64) -> Vec<Pane> {
+    let controls = match width {
+        _ if !needs.has_controls => Controls::None,
+        ..NARROW => Controls::Name,
+        760.0.. if !needs.is_collapsed => Controls::CrashAndMenu,
+        _ => Controls::Menu,
+    };
+    let kept = if needs.is_collapsed { 0 } else { needs.brokers.len() - step.merges };
+    let brokers = order::distinct(needs.brokers[..kept].iter().copied());
+    let row = if needs.is_collapsed { step.row.min(ROW_WITH_NOTE) } else { step.row };
+    let (is_pair, band, right) =
+        (needs.is_pair(width), if needs.has_isr { BAND } else { 6.0 }, width - EDGE);
+    let racks = if is_pair { x } else { x + band };
+    let name = racks + needs.racks(width);
+    let names = [racks, name, name + if width < NARROW { NAME - 8.0 } else { NAME }];
+    let has_brackets = needs.logs.iter().any(|own| own.has_numbers || own.has_transactions);
+    let has_heading = needs.logs.len() > 1 && !needs.is_collapsed || needs.compares;
+    let has_above = match has_heading {
+        true => has_brackets && !step.is_tight,
+        false => !step.is_tight || width < NARROW || has_brackets || needs.is_collapsed,
+    };
+    let mut panes = Vec::new();
+    for (index, log) in needs.logs.iter().enumerate() {
+        let y = top + f64::from(u8::from(has_heading) + u8::from(has_above)) * (LABELS + 4.0);
+        let mut pane = Pane {
+            band: Rect::from_edges(x, y, right, y + row * kept.max(1) as f64),
+            brokers: brokers.clone(),
+            hidden: if needs.is_collapsed { 0 } else { step.merges },
+            row,
+            names: (!is_pair || index == 1).then_some(names),
+            controls,
+            heading: has_heading.then_some(top + LABELS - 4.0),
+            above: if y > top { y - 8.0 } else { f64::MAX },
+            ..Pane::default()
+        };
+        if is_pair {
+            let half = ((right - controls.width() - names[2]) / 2.0).floor();
+            (pane.band.x, pane.band.width) = (names[2] + half * index as f64, half - 8.0);
+            pane.across(pane.band.x + band, pane.band.right() - 4.0);
+        } else {
+            pane.across(names[2], right - controls.width());
+        }
+        pane.area = Rect { y: top, ..pane.band };
+        pane.below(log, step);
+        top = if is_pair { top } else { pane.area.bottom() };
+        panes.push(pane);
+    }
+    panes
+}
