@@ -1,7 +1,7 @@
 //! The charts of a run, stacked on one time axis.
 //!
-//! [`content`] decides what to show, as the rows of [`model`]. [`layout`] decides what gives way and
-//! where each row goes, and [`draw`] makes shapes of it.
+//! [`content`] decides what to show, as the rows of [`model`]. [`layout`] decides what gives way
+//! and where each row goes, and [`draw`] makes shapes of it.
 
 pub(crate) mod content;
 mod description;

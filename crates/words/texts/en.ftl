@@ -3686,7 +3686,6 @@ legend-position-other = another consumer
 legend-committed = committed records, up to the high watermark (HW)
 legend-leader-log-end = written: the end of the leader's log (LEO)
 legend-lost = acknowledged records that are lost
-legend-magnifier = a small loss, magnified: the log ends while those records were written
 legend-ghost = the same line in the earlier run
 legend-ghost-loss = records that the earlier run lost
 legend-parting = from here on the two runs differ

@@ -2418,7 +2418,6 @@ legend-position-other = 另一个消费者
 legend-committed = 已提交的消息，上沿是高水位（HW）
 legend-leader-log-end = 已写入：leader 的日志末尾（LEO）
 legend-lost = 已确认却丢失的消息
-legend-magnifier = 少量丢失的放大图：写入这些消息时各副本的日志末端（LEO）
 legend-ghost = 之前那次运行中的同一条线
 legend-ghost-loss = 之前那次运行丢失的消息
 legend-parting = 两次运行从这里起不同

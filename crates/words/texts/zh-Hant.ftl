@@ -2418,7 +2418,6 @@ legend-position-other = 另一個消費者
 legend-committed = 已提交的訊息，上緣是高水位（HW）
 legend-leader-log-end = 已寫入：leader 的日誌結尾（LEO）
 legend-lost = 已確認卻遺失的訊息
-legend-magnifier = 少量遺失的放大圖：寫入這些訊息時各副本的日誌末端（LEO）
 legend-ghost = 之前那次執行中的同一條線
 legend-ghost-loss = 之前那次執行遺失的訊息
 legend-parting = 兩次執行從這裡起不同

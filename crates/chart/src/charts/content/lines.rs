@@ -1,4 +1,4 @@
-//! The lines of a plot of offsets. One that never visibly differs from the high watermark is left out.
+//! The lines of a plot of offsets: the high watermark, and those that visibly differ from it.
 
 use super::readers;
 use crate::charts::model::{Line, Piece, Plot, Subject, Texts, latest, split};
@@ -12,7 +12,7 @@ use highwater_sim::{Process, ReplicaHistory, Role, Series};
 use highwater_words::count;
 use std::cmp::Reverse;
 
-/// At how many instants two lines are compared. It is prime, so as not to keep step with a producer.
+/// At how many instants two lines are compared: a prime, so as not to keep step with a producer.
 const SAMPLES: u64 = 211;
 /// More would hide the chart.
 const LINES_MAX: usize = 5;

@@ -1,5 +1,5 @@
-//! The labels within a plot. A gap's is at its top or its foot. A mark's touches one of its sides, or else is at
-//! the top too, where the scale leaves room for the first of each. Others may go without.
+//! The labels within a plot. A gap's is at its top or foot, and a mark's on one of its sides. The
+//! scale keeps the top free for the verdict's harm; others are left out if their places are taken.
 
 use super::plot::Points;
 use crate::account::Records;
@@ -96,8 +96,8 @@ impl Labels {
         true
     }
 
-    /// Labels the largest of some marks, which take the `boxes`. Returns their tooltip, unless there
-    /// is no room for them.
+    /// Labels the largest of some marks, which take the `boxes`. Returns their tooltip, unless
+    /// there is no room for them.
     pub fn of_marks(
         &mut self,
         frame: &mut Frame,
