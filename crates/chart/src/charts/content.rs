@@ -188,8 +188,7 @@ fn titled(title: Title<'static>, lanes: Vec<Lane>) -> Vec<Row<'static>> {
 
 fn offsets_title(frame: &Frame, Plot { subject, .. }: &Plot) -> Title<'static> {
     let words = frame.words;
-    let unknown =
-        |_| vec![listed(words, words.unknown, words.known_offsets), words.unknown.to_owned()];
+    let unknown = |_| vec![words.known_offsets.to_owned(), words.unknown.to_owned()];
     Title {
         text: words.offsets_title,
         headings: subject.headings.clone(),

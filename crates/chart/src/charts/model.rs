@@ -230,6 +230,22 @@ pub(super) fn bands(
 }
 
 impl Frame<'_> {
+    /// Each of some ascending spans with its index. Many in a row that are too short to tell apart
+    /// become one, without an index.
+    pub(super) fn thinned(&self, spans: &[Interval]) -> Vec<(Interval, Option<usize>)> {
+        const MANY: usize = 8;
+        let (least, mut index, mut found) = (self.picture.axis.micros_per(6.0), 0, Vec::new());
+        let is_short = |(from, to): &Interval| to.since(*from).0 < least;
+        for run in spans.chunk_by(|one, next| is_short(one) && is_short(next) && one.1 == next.0) {
+            match run.len() >= MANY {
+                true => found.push(((run[0].0, run[run.len() - 1].1), None)),
+                false => found.extend(run.iter().copied().zip((index..).map(Some))),
+            }
+            index += run.len();
+        }
+        found
+    }
+
     /// The least and the greatest value of a piece.
     pub(super) fn extent(
         &mut self,

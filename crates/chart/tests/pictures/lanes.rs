@@ -76,3 +76,18 @@ fn a_gap_in_real_logs_shows_no_state() {
         assert_eq!(flaws_of_texts(&picture), [""; 0]);
     }
 }
+
+#[test]
+fn changes_that_are_too_dense_become_one_band() {
+    let pauses =
+        String::from_iter((1..20).map(|i| format!("at {}s pause broker 3 for 4s\n", 8 * i)));
+    let script = format!(
+        "brokers 1..3 replica.lag.time.max.ms=2s\n\
+         topic t replicas=[1,2,3] min.insync.replicas=3\n\
+         producer tx transactional.id=tx rate=1/s\n{pauses}run 20m"
+    );
+    let rows = rows(&Fitted::new(&script).draw(SIZES[0], None).0).join("\n");
+    for text in ["many changes | in sync", "often too few", "short transactions"] {
+        assert!(rows.contains(text), "{text} in {rows}");
+    }
+}

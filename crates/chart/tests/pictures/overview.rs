@@ -115,6 +115,7 @@ fn the_last_row_has_the_rest() {
     let example = Example::of("rest", script);
     let picture = example.draw(&sized((630, 250)));
     assert_eq!(labels(&picture), ["t/0", "5 others"]);
+    assert!(texts(&picture).any(|it| it.2 == "some: no working leader"));
 
     let lower = example.draw(&sized((630, 170)));
     assert_eq!((lower.height, lower.overview_rows()), (170.0, vec![]));

@@ -20,7 +20,17 @@ pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     let all: Vec<PartitionId> = ordinary(frame.names.history).map(|it| it.partition).collect();
     let Some(account) = frame.account.filter(|_| all.len() > 1) else { return Vec::new() };
     let lane = |(group, is_rest): (&Group, bool)| {
-        let (names, bands) = (names(frame, group, is_rest), course(frame, account, group));
+        let (names, mut bands) = (names(frame, group, is_rest), course(frame, account, group));
+        // The rest are not alike, and their lane shows the worst of them.
+        for band in bands
+            .iter_mut()
+            .filter(|it| is_rest && !matches!(it.class, Class::Healthy | Class::Track))
+        {
+            let short = (band.class == Class::ProducerWaits).then_some(frame.words.mark_no_writes);
+            let texts =
+                [&*band.note].into_iter().chain(short).map(|it| frame.words.some_of_them(it));
+            *band = Band::new(band.span, band.class, texts.collect());
+        }
         let is_chosen = frame.partition.is_some_and(|it| group.members.contains(&it.partition));
         let summary =
             Summary { sentence: described(frame, group), is_chosen, losses: group.losses.clone() };
@@ -74,6 +84,10 @@ fn course(frame: &Frame, account: &Account, group: &Group) -> Vec<Band> {
             Some(health) if is_written && health >= Health::IsrReduced => {
                 (Class::Healthy, split(words.takes_writes))
             }
+            Some(Health::NoLeader) => (
+                Class::NoLeader,
+                vec![words.health_no_leader.to_owned(), words.mark_no_writes.to_owned()],
+            ),
             Some(health) => (class(health), split(name_in(frame, health))),
             None => {
                 (Class::Track, frame.observed.map(|_| split(words.unknown)).unwrap_or_default())

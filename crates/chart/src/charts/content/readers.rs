@@ -2,7 +2,7 @@
 
 use super::titled;
 use crate::account::Account;
-use crate::charts::model::{Band, Lane, Row, Title, Value, bands, covers, edges, split};
+use crate::charts::model::{Band, Lane, Row, Title, Value, bands, covers, cut, edges, split};
 use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::scale::length_label;
@@ -181,7 +181,16 @@ pub(super) fn transactions(frame: &Frame, most: usize) -> Vec<Row<'static>> {
                 _ => (Class::Track, Vec::new()),
             }
         };
-        let bands = bands(frame.window(), states.iter().map(|it| it.0).collect(), &state);
+        let spans = frame.thinned(&cut(frame.window(), states.iter().map(|it| it.0).collect()));
+        let bands = spans.into_iter().map(|(span, single)| {
+            let (class, texts) = if single.is_some() {
+                state(span.0)
+            } else {
+                (Class::Track, split(words.many_transactions))
+            };
+            Band::new(span, class, texts)
+        });
+        let bands = bands.filter(|band| !band.texts.is_empty()).collect();
         Lane::new(PanelKind::Groups, None, vec![id.clone()], bands)
     });
     let hidden = history.transactions.len().saturating_sub(most);

@@ -1,7 +1,7 @@
 //! The row "ISR": its members, and above them a step plot of their number if there are no lanes.
 
 use super::{baseline, titles};
-use crate::charts::model::{Isr, Members, Texts, split};
+use crate::charts::model::{Isr, Members, Texts, overlap, split};
 use crate::frame::Frame;
 use crate::look::LANE_TIGHT;
 use crate::scale::ValueScale;
@@ -36,11 +36,17 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
         );
     }
     let (mut last_tick, mut last_short) = (f64::MIN, f64::MIN);
-    for (span, members) in &isr.steps {
-        let own = frame.stretch(row, *span, 1.0);
-        let (class, texts) = members
-            .as_ref()
-            .map_or((Class::Caption, split(frame.words.unknown)), |it| named(frame.words, it));
+    for (span, index) in frame.thinned(&Vec::from_iter(isr.steps.iter().map(|it| it.0))) {
+        let (own, words) = (frame.stretch(row, span, 1.0), frame.words);
+        let mut within = isr.steps.iter().filter(|it| overlap(it.0, span)).flat_map(|it| &it.1);
+        let (class, texts) = match index.map(|index| &isr.steps[index].1) {
+            Some(Some(members)) => named(words, members),
+            Some(None) => (Class::Caption, split(words.unknown)),
+            None if within.any(|it| named(words, it).0 == Class::BelowMinLabel) => {
+                (Class::BelowMinLabel, split(words.often_short))
+            }
+            None => (Class::IsrLabel, split(words.many_changes)),
+        };
         let note = frame.during(says(frame.words, "ISR", &texts[0]), span.0, span.1);
         if class == Class::BelowMinLabel && own.right() >= last_short + 1.0 {
             frame.noted(Class::BelowMin, Shape::Rect(own), note);

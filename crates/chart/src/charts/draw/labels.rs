@@ -178,9 +178,14 @@ impl Labels {
         );
         for ((x, y), class, text) in points {
             let places = |width: f64| {
-                Vec::from_iter(
-                    [x + 5.0, x - 5.0 - width].map(|x| self.at(x, y - LINE / 2.0, width)),
-                )
+                let (level, middle) = (y - LINE / 2.0, x - width / 2.0);
+                let sides = [
+                    (x + 5.0, level),
+                    (x - 5.0 - width, level),
+                    (middle, y + 6.0),
+                    (middle, y - LINE - 6.0),
+                ];
+                Vec::from_iter(sides.map(|(x, y)| self.at(x, y, width)))
             };
             if let Some((text, place)) = self.choose(std::slice::from_ref(text), *class, &places) {
                 self.write(frame, *class, text, place);

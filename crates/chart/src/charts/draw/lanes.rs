@@ -1,7 +1,7 @@
 //! A lane: its name, and a band with a word for each state.
 
 use super::baseline;
-use crate::charts::model::{Lane, Summary};
+use crate::charts::model::{Band, Lane, Summary, split};
 use crate::frame::Frame;
 use crate::look::LOSS;
 use crate::options::PanelKind;
@@ -39,10 +39,23 @@ pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
             .picture
             .push(Class::ChosenRow, Shape::Rect(Rect { x: row.x - 4.0, width: 2.0, ..row }));
     }
+    draw_bands(frame, lane, row, is_named, &losses);
+    let lost = |records: u64| frame.words.mark_lost(&count(records));
+    let all = Vec::from_iter(losses.iter().map(|it| it.1).reduce(|a, b| a + b).map(lost));
+    frame.write_in_margin(Class::BelowMinLabel, &all, baseline(row));
+    for (rect, records) in losses {
+        frame.noted(Class::LossDisk, Shape::Rect(rect), frame.words.mark_lost(&count(records)));
+    }
+}
+
+/// Their words keep clear of the `losses`, and begin with the lane's name if the gutter lacks it.
+fn draw_bands(frame: &mut Frame, lane: &Lane, row: Rect, is_named: bool, losses: &[(Rect, u64)]) {
     let broker =
         lane.ids.first().filter(|_| lane.kind == PanelKind::Replicas).map(|id| NodeId(*id));
     let mut free = row.x;
-    for band in &lane.bands {
+    for (span, index) in frame.thinned(&Vec::from_iter(lane.bands.iter().map(|it| it.span))) {
+        let many = Band::new(span, Class::Mixed, split(frame.words.many_changes));
+        let band = index.map_or(&many, |index| &lane.bands[index]);
         // Most rebalances take less than a pixel, and must be seen all the same.
         let own =
             frame.stretch(row, band.span, if band.class == Class::Rebalance { 4.0 } else { 0.0 });
@@ -58,7 +71,7 @@ pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
             band.span.1,
         );
         frame.of_broker(band.class, broker, Shape::Rect(rect), Some(note));
-        for (loss, _) in &losses {
+        for (loss, _) in losses {
             if loss.overlaps(&rect) {
                 let (before, after) = (loss.x - rect.x, rect.right() - loss.right());
                 (rect.x, rect.width) =
@@ -76,12 +89,6 @@ pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
             _ => {}
         }
         frame.write_on(class, &texts, rect);
-    }
-    let lost = |records: u64| frame.words.mark_lost(&count(records));
-    let all = Vec::from_iter(losses.iter().map(|it| it.1).reduce(|a, b| a + b).map(lost));
-    frame.write_in_margin(Class::BelowMinLabel, &all, baseline(row));
-    for (rect, records) in losses {
-        frame.noted(Class::LossDisk, Shape::Rect(rect), frame.words.mark_lost(&count(records)));
     }
 }
 

@@ -17,8 +17,11 @@ pub(super) fn draw(frame: &mut Frame, partition: &PartitionHistory, rect: Rect, 
         .flat_map(|own| own.truncations.iter().map(|it| (it.0, it.1, own.broker, true)));
     let ends = replicas
         .flat_map(|own| own.log_end_offset.iter().map(|it| (it.0, it.1, own.broker, false)));
-    let points =
-        Vec::from_iter(cuts.chain(ends).filter(|it| (axis.from..=frame.end).contains(&it.0)));
+    let mut points = Vec::from_iter(
+        cuts.clone().chain(ends).filter(|it| (axis.from..=frame.end).contains(&it.0)),
+    );
+    // A ring would hide the cross.
+    points.retain(|it| it.3 || !cuts.clone().any(|cut| cut == (it.0, it.1, it.2, true)));
     let offsets = points.iter().map(|it| it.1);
     let Some((low, high)) = offsets.clone().min().zip(offsets.max()) else {
         return frame.write_on(Class::Caption, &split(words.no_known_offsets), rect);
