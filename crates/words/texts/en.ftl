@@ -3469,7 +3469,11 @@ chart-not-yet-committed = not yet committed
 chart-up-to = up to { $count }
 chart-only = only { $brokers }
 chart-mark-lost = { $count } lost
-chart-mark-duplicated = { $count } written twice
+chart-mark-duplicated =
+    { $count ->
+        [one] { $count } duplicate
+       *[other] { $count } duplicates
+    }
 chart-mark-twice = { $count } processed twice
 chart-mark-output-twice = { $count } twice in the output
 chart-mark-missed = { $count } never read
