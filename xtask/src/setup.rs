@@ -8,6 +8,7 @@
 
 mod browser;
 mod debian;
+mod fonts;
 mod node;
 mod rustup;
 mod target;
@@ -61,6 +62,12 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
         && let Err(error) = step("chromium", || browser::find_alone(context, &mut workshop))
     {
         say(&format!("{error:#}\nWithout it, the page has no first picture."));
+    }
+    if workshop.has("CHROMIUM")
+        && debian::is_here()
+        && let Err(error) = step("fonts", || fonts::set_up(context, &mut workshop))
+    {
+        say(&format!("{error:#}\nTests of layout need Arial or Liberation Sans."));
     }
     Ok(workshop)
 }

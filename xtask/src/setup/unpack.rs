@@ -1,4 +1,4 @@
-//! Debian's Chromium, unpacked into the cache. That needs no root, and doesn't change the system.
+//! Debian's packages, unpacked into the cache. That needs no root, and doesn't change the system.
 
 use super::{debian, say};
 use crate::process;
@@ -10,16 +10,7 @@ use std::process::Command;
 /// Unpacks the browser, its driver and the libraries that the system lacks into `folder`. Returns
 /// the scripts that start the browser and the driver.
 pub fn chromium(folder: &Path) -> Result<[PathBuf; 2]> {
-    ensure!(debian::is_here(), "this machine has no Debian packages to fall back on");
-    say(&format!("unpacking Debian's chromium and chromium-driver into {}", folder.display()));
-    if folder.exists() {
-        fs::remove_dir_all(folder)?;
-    }
-    let state = folder.join("apt");
-    for archive in download(&state, &["chromium", "chromium-common", "chromium-driver"])? {
-        process::run(Command::new("dpkg-deb").arg("--extract").arg(archive).arg(folder))?;
-    }
-    fs::remove_dir_all(state)?;
+    packages(folder, &["chromium", "chromium-common", "chromium-driver"])?;
     fs::write(folder.join("fonts.conf"), FONTS)?;
     let starters = ["chromium", "chromedriver"].map(|name| folder.join(name));
     for starter in &starters {
@@ -29,13 +20,27 @@ pub fn chromium(folder: &Path) -> Result<[PathBuf; 2]> {
     Ok(starters)
 }
 
+/// Replaces `folder` by these packages and their missing dependencies.
+pub fn packages(folder: &Path, names: &[&str]) -> Result<()> {
+    ensure!(debian::is_here(), "this machine has no Debian packages to fall back on");
+    say(&format!("unpacking Debian's {} into {}", names.join(", "), folder.display()));
+    if folder.exists() {
+        fs::remove_dir_all(folder)?;
+    }
+    let state = folder.join("apt");
+    for archive in download(&state, names)? {
+        process::run(Command::new("dpkg-deb").arg("--extract").arg(archive).arg(folder))?;
+    }
+    Ok(fs::remove_dir_all(state)?)
+}
+
 /// Starts the unpacked program that has the script's own name.
 const STARTER: &str = r#"#!/bin/sh
 here=$(dirname "$0")
 for libraries in "$here"/lib/*-linux-* "$here"/usr/lib/*-linux-*; do
   export LD_LIBRARY_PATH="$libraries:$libraries/pulseaudio${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
 done
-[ -f /etc/fonts/fonts.conf ] || export FONTCONFIG_FILE="$here/fonts.conf"
+[ -f /etc/fonts/fonts.conf ] || export FONTCONFIG_FILE="${FONTCONFIG_FILE:-$here/fonts.conf}"
 exec "$here/usr/lib/chromium/$(basename "$0")" "$@"
 "#;
 
