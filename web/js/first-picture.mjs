@@ -67,8 +67,8 @@ async function visit(browser, url, screen, take) {
  */
 async function draw(browser, url, locale) {
   const drawings = () => JSON.stringify([".flow .drawn", ".charts .canvas"].map((part) => document.querySelector(`#app ${part} > svg`)?.outerHTML));
-  const wide = await visit(browser, url, { locale, viewport: { width: 1440, height: 900 } }, picture);
-  const narrow = await visit(browser, url, { locale, viewport: { width: 390, height: 844 } }, drawings);
+  const wide = await visit(browser, url, { locale, viewport: { width: 1366, height: 768 } }, picture);
+  const narrow = await visit(browser, url, { locale, viewport: { width: 375, height: 844 } }, drawings);
   const [first, crashed] = wide.map((html, index) => {
     const [cluster, charts] = JSON.parse(narrow[index]);
     const renamed = charts.replace(/(?<=#|id="|by="|-title )charts/g, "narrow");

@@ -46,7 +46,6 @@ pub mod verdict;
 pub mod why_card;
 pub mod workspace;
 
-use crate::text::{broker_names, colour};
 use yew::prelude::*;
 
 /// The head of a panel that opens with a click: its title, and while it is closed what is in it.
@@ -89,13 +88,4 @@ pub fn prose(text: &str) -> Html {
         _ => html! { <code>{ part.to_owned() }</code> },
     };
     text.split('`').enumerate().map(part).collect()
-}
-
-/// A sentence in which each broker has its colour.
-fn coloured(sentence: &str) -> Html {
-    let piece = |(text, broker): (&str, Option<_>)| match broker {
-        Some(broker) => html! { <span class={classes!("named", colour(broker))}>{ text }</span> },
-        None => html! { text.to_owned() },
-    };
-    broker_names(sentence).into_iter().map(piece).collect()
 }

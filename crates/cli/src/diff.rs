@@ -42,7 +42,8 @@ pub struct Arguments {
 /// An earlier run, compared with a later one.
 pub struct Earlier {
     run: Run,
-    ledger: Ledger,
+    account: Account,
+    headings: [String; 2],
     pub contrast: Contrast,
 }
 
@@ -59,11 +60,13 @@ impl Earlier {
             Side { text: &before.text, run: &run, outcome: &old.0, ledger: &old.1 },
             Side { text: &after.0.text, run: after.1, outcome: &new.0, ledger: &new.1 },
         );
-        Ok(Earlier { run, ledger: old.1, contrast })
+        let (account, headings) = (Account::new(&run, &old.1), contrast.headings(after.0.lang));
+        Ok(Earlier { run, account, headings, contrast })
     }
 
     pub fn ghost(&self) -> Ghost<'_> {
-        Ghost { run: &self.run, ledger: &self.ledger, parting: self.contrast.parting }
+        let [before, after] = &self.headings;
+        Ghost { run: &self.run, account: &self.account, headings: [before, after] }
     }
 }
 

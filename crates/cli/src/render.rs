@@ -60,6 +60,7 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
         }
         View::Charts => {
             let (account, cache) = (Account::of(run), &mut Cache::default());
+            let extras = Extras { is_whole: options.partition.is_empty(), ..extras };
             written(Picture::with_extras((run, &account), &picture_options, cache, extras))
         }
         View::Cluster => cluster(options, run, &picture_options)?,
@@ -89,7 +90,7 @@ fn check_options(options: &Render) -> Result<(), Failure> {
 }
 
 fn cluster(asked: &Render, run: &Run, options: &Options) -> Result<String, Failure> {
-    let is_whole = asked.all_partitions || asked.partition.is_empty() && Flow::has_several(run);
+    let is_whole = asked.all_partitions || asked.partition.is_empty() && Flow::has_overview(run);
     let flow = Flow::showing(run, &run.ledger(), (options.partition, is_whole), options.language)
         .ok_or_else(|| {
         Failure::new("the run has no partition to draw", "add a topic to the script")

@@ -114,6 +114,20 @@ impl Contrast {
         Row { name, cells: [0, 1].map(cell), trend: Ordering::Equal }
     }
 
+    /// Internal: what stands above each run in a picture. It names the change, if that is short.
+    #[doc(hidden)]
+    pub fn headings(&self, lang: Lang) -> [String; 2] {
+        const LETTERS_MAX: usize = 24;
+        let (t, cells) = (highwater_words::diff(lang), self.script(lang).cells);
+        let is_short = cells.iter().all(|cell| cell.len() <= LETTERS_MAX);
+        [(t.before, &cells[0]), (t.after, &cells[1])].map(|(side, change)| {
+            match is_short && !change.is_empty() {
+                true => highwater_words::chart(lang).says(side, change),
+                false => side.to_owned(),
+            }
+        })
+    }
+
     /// What became of the worst harm; `None` if neither run has one that is measured.
     pub fn fate(&self, lang: Lang) -> Option<String> {
         let (t, [before, after]) = (highwater_words::diff(lang), self.tallies());

@@ -3,6 +3,7 @@
 // All figures of a page share one engine, which is loaded when the first comes into view or is clicked.
 // There is no inline style or script, so it works with a strict content security policy.
 
+import { Clock, CLOCK_STYLE } from "./clock.js";
 import { Control, CONTROL_STYLE, SIGNS } from "./control.js";
 import { adoptPicture, awaitsHydration, beside, blockAround, blockOf, FENCES, figureIn, make, scriptIn } from "./markup.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
@@ -42,39 +43,35 @@ looks.replaceSync(`
 :host #hw{font:inherit;line-height:1.5;--hw-ink:currentColor}
 :host([theme]) #hw{--hw-ink:initial;color:var(--c-ink);background:var(--c-panel);padding:.8em}
 p{margin:0 0 .8em;white-space:pre-line}
-svg{display:block;width:100%;height:auto;font-family:inherit!important}
+svg{display:block}
+#stage,#chart>div{overflow-x:auto}
 svg .bg{fill:none!important}
 table{margin:0 0 .8em;font-size:13px}
 caption,th,td{padding:0 1em 0 0;text-align:left}
 #stage{margin-bottom:.5em}
 #stage .f-ground{fill:none}
-#controls,#chart{position:relative}
-#controls{display:flex;justify-content:space-between;align-items:center;height:32px;margin-top:14px;font-size:12px}
-#controls span{position:absolute;right:0;bottom:26px}
+#timed,#chart{position:relative}
+#controls{display:flex;gap:8px;align-items:center;font:bold 14px Arial,sans-serif}
+#controls span{min-width:4em}
 .waits::slotted(:not(pre)){cursor:pointer}
 ::slotted(img){max-width:100%}
 #start{display:block;min-height:44px;margin-top:.5em;padding:0 1em;border:1px solid;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
 #controls button{width:32px;height:32px;padding:8px;border:0;background:none;cursor:pointer}
 button path{fill:var(--c-accent)!important}
-input{position:absolute;--from:max(32px,var(--left) - 8px);left:var(--from);width:calc(min(100%,var(--left) + var(--width) + 8px) - var(--from));margin:0;accent-color:var(--c-accent)}
-#chart>i{position:absolute;top:0;bottom:24px;left:var(--now);border-left:1.5px solid var(--c-accent);pointer-events:none}
-a{font-size:13px;color:var(--c-accent)}${CONTROL_STYLE}${PANES_STYLE}
+#controls input{flex:1;margin:0;accent-color:var(--c-accent)}
+#controls:has(+:not([hidden])) input{position:absolute;z-index:1;bottom:0;left:calc(var(--left) - 8px);width:min(var(--width) + 16px,100% - var(--left) + 8px);height:28px;opacity:0;cursor:ew-resize}
+a{font-size:13px;color:var(--c-accent)}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}
 @media print{#bar,#hw:has(#bar) a,slot:has(+.has-still)+#hw{display:none}.live:has(+.has-still)::slotted(:not(pre)){display:block!important}}`);
 
 const SHAPE = `<slot></slot><div id="hw" hidden><p id="verdict" role="status"></p><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
-<div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><input type="range"><span></span></div>
-<div id="chart" hidden><div></div><i></i></div><a target="_blank" rel="noopener"></a></div>`;
+<div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
+<div id="chart" hidden><div></div><i></i><b aria-hidden="true"></b></div></div><a target="_blank" rel="noopener"></a></div>`;
 
 const split = (parts) => parts?.split(/[\s,]+/).filter(Boolean) ?? [];
 
 const STYLE = /<style>(.*)<\/style>/s;
 /** A picture without its styles and its id: the figure has both. */
 const bare = (svg) => svg.replace(STYLE, "").replace('id="hw"', "");
-
-/** Sets lengths as custom properties, from shares of the whole. */
-function place(element, shares) {
-  for (const name in shares) element.style.setProperty(`--${name}`, `${shares[name] * 100}%`);
-}
 
 class HighWater extends HTMLElement {
   static observedAttributes = ["show", "theme", "lang", "partition", "loading", "parts"];
@@ -88,7 +85,7 @@ class HighWater extends HTMLElement {
   #reports;
   #script;
   #link;
-  #plot;
+  #clock;
   #width;
   #end = 0;
   #time = 0;
@@ -113,8 +110,8 @@ class HighWater extends HTMLElement {
     this.#part("#controls button").onclick = () => (this.#playing ? this.pause() : this.play());
     this.#part("#controls input").oninput = ({ target }) => this.seek(+target.value);
     this.#part("#chart").onclick = ({ clientX }) => {
-      const { left, width } = this.#part("#chart").getBoundingClientRect();
-      this.seek((((clientX - left) / width - this.#plot.left) / this.#plot.width) * this.#end);
+      const { left, right } = this.#clock;
+      this.seek(((clientX - this.#part("#chart").getBoundingClientRect().left - left) / (right - left)) * this.#end);
     };
     // When a site switches between light and dark, the colour of its text changes.
     this.ontransitionend = () => this.#dress();
@@ -315,6 +312,10 @@ class HighWater extends HTMLElement {
     return { lang: this.#language, partition: this.getAttribute("partition") ?? undefined };
   }
 
+  get #drawing() {
+    return { ...this.#options, id: "hw", width: this.#width, all_partitions: this.#shown.includes("cluster") };
+  }
+
   #see(seen) {
     this.#seen = seen;
     if (this.isConnected && this.#script === undefined) this.#offer();
@@ -377,19 +378,18 @@ class HighWater extends HTMLElement {
     chart.hidden = !panels.length;
     // The text below a control stays where it is, also if a value makes the picture lower.
     const stage = this.#part("#stage");
-    stage.style.minHeight = this.#control && this.#width === box.clientWidth ? `${stage.offsetHeight}px` : "";
-    this.#width = box.clientWidth;
-    // Beside the cluster, values at the lines' ends would contradict those of its instant.
-    const svg = run.svg({ ...this.#options, id: "hw", width: this.#width, panels, no_values: shown.includes("stage") });
+    const width = this.#part("#timed").clientWidth;
+    stage.style.minHeight = this.#control && this.#width === width ? `${stage.offsetHeight}px` : "";
+    this.#width = width;
+    // Beside the cluster, the values of the run's end would contradict those of its instant.
+    const svg = run.svg({ ...this.#drawing, panels, no_values: shown.includes("stage") });
     const [ofChart, ofCluster] = [svg, this.#cluster].map((it) => STYLE.exec(it)?.[1] ?? "");
     // The charts' rules for text must not reach the cluster.
     this.#css = ofChart.replaceAll("#hw ", "#chart ") + ofCluster;
     fill(chart.firstChild, bare(svg));
-    const [wide, left, right] = /viewBox="0 0 (\S+).*class="ax"[^>]*M(\S+) \S+H([\d.]+)/s
-      .exec(svg)
-      .slice(1);
-    this.#plot = { left: left / wide, width: (right - left) / wide };
-    place(box, this.#plot);
+    const { left, right } = (this.#clock = new Clock(chart));
+    box.style.setProperty("--left", `${left}px`);
+    box.style.setProperty("--width", `${right - left}px`);
     const { open, time } = this.#engine.words(this.#language);
     this.#part("a").textContent = open;
     this.#part("#controls input").ariaLabel = time;
@@ -406,6 +406,7 @@ class HighWater extends HTMLElement {
     // Colours such as `oklch(0.9 …)` begin with the lightness.
     const light = color.startsWith("rgb") ? first + green + blue > 382 : first > 0.6;
     const theme = this.getAttribute("theme") ?? (light ? "dark" : "light");
+    this.#part("#chart").style.colorScheme = theme;
     const query = theme === "dark" ? "all" : "not all";
     this.#colours.replaceSync(this.#css.replaceAll("(prefers-color-scheme:dark)", query));
   }
@@ -413,7 +414,7 @@ class HighWater extends HTMLElement {
   /** Updates what changes with time. */
   #move() {
     const run = this.#run;
-    if (!run || !this.#plot) return;
+    if (!run || !this.#clock) return;
     const time = this.#time;
     const words = this.#engine.words(this.#language);
     const said = `${(time / 1e6).toFixed(1)} s`;
@@ -422,8 +423,7 @@ class HighWater extends HTMLElement {
     this.#part("#controls button").ariaLabel = this.#playing ? words.pause : words.play;
     const shape = this.#playing ? SIGNS.pause : SIGNS.play;
     this.#part("#controls path").setAttribute("d", shape);
-    const { left, width } = this.#plot;
-    place(this.#part("#chart"), { now: left + (width * time) / this.#end });
+    if (!this.#part("#chart").hidden) this.#clock.show(time / this.#end, said);
     const open = this.getAttribute("playground") ?? playground;
     this.#part("a").hidden = open === undefined || this.#panes !== undefined;
     this.#part("a").href = `${new URL(open ?? "", document.baseURI)}${this.#link}&t=${Math.round(time / 1e3)}ms`;
@@ -437,9 +437,8 @@ class HighWater extends HTMLElement {
   get #cluster() {
     const at_us = Math.round(this.#time);
     const isShown = !this.#part("#stage").hidden && this.#run.readings(at_us, this.#options).length > 0;
-    const all_partitions = split(this.getAttribute("show") ?? "").includes("cluster");
     const parts = this.getAttribute("parts") ?? undefined;
-    return isShown ? this.#run.svg({ ...this.#options, id: "hw", width: this.#width, view: "cluster", at_us, all_partitions, parts }) : "";
+    return isShown ? this.#run.svg({ ...this.#drawing, view: "cluster", at_us, parts }) : "";
   }
 }
 

@@ -19,7 +19,7 @@ use highwater_protocol::{PartitionId, Time};
 use highwater_report::Report;
 use highwater_report::diff::DiffReport;
 use highwater_scenario::{Lang, Plan, compile};
-use highwater_sim::{Ledger, Progress, Recording, Run, Schedule};
+use highwater_sim::{Progress, Recording, Run, Schedule};
 use js_sys::{JsString, Number};
 use std::cell::Cell;
 use std::sync::Arc;
@@ -43,8 +43,8 @@ pub struct Simulation {
     flow: Option<((Reached, Shown, Lang), Flow)>,
     /// Likewise for the verdict.
     causes: Cell<Option<(Reached, Arc<Causes>)>>,
-    /// An earlier run for the charts, and the instant at which the two part.
-    earlier: Option<(Run, Ledger, Option<Time>)>,
+    /// An earlier run for the charts, and the headings of both.
+    earlier: Option<(Run, Account, [String; 2])>,
 }
 
 #[wasm_bindgen]
@@ -102,7 +102,7 @@ impl Simulation {
     }
 
     /// Compares the run so far with an earlier one, as `highwater diff --json` does. From now on,
-    /// the charts have that run as a ghost.
+    /// the charts show that run too.
     #[wasm_bindgen(js_name = compareWith, unchecked_return_type = "Diff")]
     pub fn compare_with(
         &mut self,
@@ -117,8 +117,8 @@ impl Simulation {
             outcome,
             ledger,
         });
-        let (contrast, ledger) = (Contrast::new(old, new), before.2);
-        self.earlier = Some((earlier.run.clone(), ledger, contrast.parting));
+        let (contrast, account) = (Contrast::new(old, new), Account::new(&earlier.run, &before.2));
+        self.earlier = Some((earlier.run.clone(), account, contrast.headings(lang)));
         Ok(to_js(&DiffReport::new(&contrast, lang)))
     }
 
@@ -152,12 +152,12 @@ impl Simulation {
         self.account.take_if(|known| (known.0, known.1) != (events, now));
         let (.., account) =
             self.account.get_or_insert_with(|| (events, now, Account::of(&self.run)));
-        let ghost = self.earlier.as_ref().map(|(run, ledger, parting)| Ghost {
+        let ghost = self.earlier.as_ref().map(|(run, account, [before, after])| Ghost {
             run,
-            ledger,
-            parting: *parting,
+            account,
+            headings: [before, after],
         });
-        let extras = Extras { has_clock, ghost, ..Extras::default() };
+        let extras = Extras { has_clock, ghost, is_whole, ..Extras::default() };
         let picture =
             Picture::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
         Ok(svg::render(&picture, theme))

@@ -57,7 +57,9 @@ impl Backend {
             Request::Invite(number, fragment) => {
                 let opening =
                     Opening { embed: true, fragment, lang: self.state.lang, ..Opening::default() };
-                self.guest = Some((number, Box::new(Backend::open(opening))));
+                let mut guest = Box::new(Backend::open(opening));
+                guest.state.is_guest = true;
+                self.guest = Some((number, guest));
             }
             Request::Dismiss(number) => drop(self.guest.take_if(|(own, _)| *own == number)),
             Request::Guest(number, request) => {

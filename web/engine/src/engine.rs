@@ -30,7 +30,7 @@ pub use advice::{Advised, Variant, tried};
 pub use causes::Inquiring;
 pub use compare::{Compared, scheme_name};
 pub use contrast::Contrasted;
-pub use drawing::{Subject, picture};
+pub use drawing::{Overlaid, Subject, picture};
 pub use faults::{Fault, faults, moved, read_action, words};
 pub use fields::fields;
 pub use flow::Flowing;

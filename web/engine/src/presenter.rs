@@ -63,6 +63,8 @@ struct Snapshot<'a> {
     partition: PartitionId,
     /// Whether the picture has all partitions.
     is_whole: bool,
+    /// Whether it has buttons.
+    has_controls: bool,
     /// The instant to show. While the replay continues, `view` can be at another one.
     time: Time,
     /// The first and the last instant that the charts show.
@@ -167,6 +169,7 @@ impl State {
             view,
             partition,
             is_whole: self.pictured().1,
+            has_controls: self.has_controls(),
             time,
             window,
             lang,
@@ -174,6 +177,7 @@ impl State {
         };
         let run = (done.clone(), partition, lang);
         let cluster = (run.clone(), view.clone());
+        let shape = (now.is_whole, now.has_controls, ghost);
         let with_causes = (run.clone(), done.has_causes());
         let (compared, stage) = (&self.comparison, &self.comparison.stage);
         match query {
@@ -185,7 +189,7 @@ impl State {
             Query::BeforeAfter => {
                 memo.view((ghost, self.before.is_pinned, lang), || self.before_after())
             }
-            Query::Charts(size) => memo.view((run, window, ghost), || now.charts(*size)),
+            Query::Charts(size) => memo.view((run, window, shape), || now.charts(*size)),
             Query::ChartsTable => memo.view(run, || now.charts_table()),
             Query::Clients => memo.view(cluster, || now.clients()),
             Query::Comparison => memo.view((run, compared.shown()), || self.comparison(&now)),
@@ -210,10 +214,11 @@ impl State {
             Query::Flow(size) => {
                 let (motion, is_still) =
                     (self.motion(), self.flow != FlowShown::Moving && self.step_shown().is_none());
-                memo.view((cluster, now.is_whole, motion.clone(), is_still), || {
+                memo.view((cluster, shape, motion.clone(), is_still), || {
                     now.flow(*size, &motion, is_still)
                 })
             }
+            Query::FlowHeights(width) => memo.view((run, shape), || now.flow_heights(*width)),
             Query::Groups => memo.view(run, || now.groups()),
             Query::MessageNote(options, at) => {
                 memo.view((run, time), || now.message_note(options, *at))
@@ -227,20 +232,18 @@ impl State {
             }
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
-            Query::Phases(width) => memo.view((with_causes, window), || now.phases(*width)),
             Query::Story => {
                 let current =
                     done.answer(lang).into_iter().flat_map(|story| stories::current(story, time));
                 memo.view((with_causes, current.collect::<Vec<bool>>()), || now.story())
             }
-            Query::Pins(width) => memo.view((with_causes, window), || now.pins(*width)),
             Query::Present => {
                 let past = self.listing.count_until(done.facts(), time);
                 memo.view((self.listing.clone(), past), || now.present(&self.listing, past))
             }
             Query::Guarantees => memo.view(run, || View::Guarantees(done.guarantees(lang))),
             Query::Readout(size, at) => {
-                memo.view((run, time, window, ghost), || now.readout(*size, *at))
+                memo.view((run, time, window, shape), || now.readout(*size, *at))
             }
             Query::Records => memo.view((run, self.records), || now.records(self.records)),
             Query::Stage => {
@@ -251,7 +254,7 @@ impl State {
                 memo.view((cluster, self.zoom, menu), || now.stage(self.zoom, menu))
             }
             Query::State => memo.view((run, time), || now.state()),
-            Query::Values => memo.view((run, time), || now.values()),
+            Query::Values(size) => memo.view((run, time, window, shape), || now.values(*size)),
             Query::Verdict => {
                 let (next, edited) = (self.next_step(), self.edited && self.preset.is_some());
                 let in_lesson = self.lessons.place.is_some();

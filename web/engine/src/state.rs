@@ -56,6 +56,8 @@ use std::collections::VecDeque;
 pub struct State {
     /// Whether it stands in a frame of another page: no editor, no list of events.
     pub embed: bool,
+    /// Whether it runs beside the reader's script, only to be looked at.
+    pub is_guest: bool,
     /// Whether the cluster and the charts take turns on the screen.
     is_small: bool,
     pub lang: Lang,

@@ -8,7 +8,7 @@ use highwater_scenario::ast::ProcessVerb;
 use serde::{Deserialize, Serialize};
 
 pub use crate::view::{Asked, Place};
-pub use highwater_chart::Node;
+pub use highwater_chart::{Node, Party};
 pub use highwater_lesson::Markdown;
 pub use highwater_scenario::edit::{Build, Control, Owner};
 pub use highwater_scenario::link::Theme;

@@ -1,41 +1,31 @@
-//! Where faults stand on the time axis: each at its instant, in the first row with room. Those that
-//! find none stand together as one.
+//! Where the handles of faults lie: over their names in the charts. Those that are too close for a
+//! handle each share one.
 
 use crate::msg::DragHandle;
 use crate::text::Num;
-use crate::view::Look;
 use highwater_protocol::{Time, order};
 
-pub const ROWS: usize = 2;
-/// Width of the handle at the end of a fault, in CSS pixels.
-pub const END_WIDTH: f64 = 24.0;
-
-/// Width of the handle at its start.
-pub fn width(look: &Look) -> f64 {
-    match look.mark.len() {
-        0 => 26.0,
-        letters => 28.0 + 8.0 * letters as f64,
-    }
-}
+/// The least width of a handle, in CSS pixels.
+const WIDTH: f64 = 24.0;
+/// How far it begins before its instant.
+const LEAD: f64 = 4.0;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Item {
     pub line: u32,
     pub time: Time,
     pub end: Option<Time>,
-    pub width: f64,
 }
 
-/// One handle on the axis, or two with a bar between them.
+/// A handle. Lengths are CSS pixels from the start of the axis.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Spot {
-    /// The lines of the faults that stand here; more than one if there is no room for each.
-    pub lines: Vec<u32>,
-    pub row: usize,
-    /// Middle of the handle, in CSS pixels from the left.
-    pub x: f64,
-    pub width: f64,
-    pub end: Option<f64>,
+    /// More than one if there is no room for each.
+    pub grips: Vec<DragHandle>,
+    pub left: f64,
+    pub right: f64,
+    /// Whether the charts have a name or a tick there.
+    pub is_named: bool,
 }
 
 /// The time axis: how wide it is in CSS pixels, and the instants at its ends.
@@ -83,67 +73,53 @@ impl Axis {
         Time(steps * step).clamp(self.from, self.to)
     }
 
-    pub fn alone(self, item: &Item, row: usize) -> Spot {
-        let x = self.x_of(item.time);
-        // The end of a short fault stands beside its start, not on it.
-        let end = item.end.map(|end| self.x_of(end).max(x + (item.width + END_WIDTH) / 2.0));
-        Spot { lines: vec![item.line], row, x, width: item.width, end }
+    /// The handles of a fault's start and end. `names` has the edges of the names in the charts.
+    pub fn alone(self, item: &Item, names: &[(f64, f64)]) -> Vec<Spot> {
+        let spot = |end, x: f64, names: &[(f64, f64)]| {
+            let name = names.iter().rfind(|(left, right)| (left - 1.0..=right + 1.0).contains(&x));
+            let (left, right) = name.copied().unwrap_or((x, x));
+            let (grips, left) = (vec![DragHandle { line: item.line, end }], left.min(x - LEAD));
+            Spot { grips, left, right: right.max(left + WIDTH), is_named: name.is_some() }
+        };
+        let start = spot(false, self.x_of(item.time), names);
+        let end = item.end.map(|end| match spot(true, self.x_of(end), names) {
+            // The end of a short fault lies beside its start, not on it.
+            own if own.left < start.left + WIDTH => {
+                Spot { left: start.right, right: own.right.max(start.right + WIDTH), ..own }
+            }
+            own => own,
+        });
+        [start].into_iter().chain(end).collect()
     }
 
-    /// Places faults, given in any order.
-    pub fn place(self, items: &[Item]) -> Vec<Spot> {
-        let mut items = items.to_vec();
-        order::sort_by_key(&mut items, |item| item.time);
-        let mut spots: Vec<Spot> = Vec::new();
-        for item in &items {
-            let wanted = (0..ROWS).map(|row| self.alone(item, row));
-            let free = wanted.into_iter().find(|new| !spots.iter().any(|spot| spot.touches(new)));
-            if let Some(spot) = free {
-                spots.push(spot);
-                continue;
+    /// The handles of all faults, from left to right.
+    pub fn place(self, items: &[Item], names: &[(f64, f64)]) -> Vec<Spot> {
+        let mut all: Vec<Spot> = items.iter().flat_map(|item| self.alone(item, names)).collect();
+        order::sort_by(&mut all, |a, b| a.left.total_cmp(&b.left));
+        all.dedup_by(|next, last| {
+            let is_close = next.left < last.left + WIDTH;
+            if is_close {
+                last.grips.append(&mut next.grips);
             }
-            let x = self.x_of(item.time);
-            let last = spots.iter_mut().filter(|spot| spot.row == ROWS - 1);
-            let distance = |spot: &&mut Spot| (spot.x - x).abs() as u64;
-            if let Some(nearest) = last.min_by_key(distance) {
-                nearest.lines.push(item.line);
-                nearest.end = None;
-            }
-        }
-        spots
+            last.right =
+                if is_close { last.right.max(next.right) } else { last.right.min(next.left) };
+            is_close
+        });
+        all
     }
 }
 
 impl Spot {
-    /// The free width from `start` up to the next handle of its row, or to `edge`.
-    pub fn room(&self, start: f64, all: &[Spot], edge: f64) -> f64 {
-        let handles = all.iter().filter(|it| it.row == self.row).flat_map(Spot::handles);
-        let next = handles.filter(|(_, right)| *right > start + 0.5).map(|(left, _)| left);
-        next.fold(edge, f64::min) - start
-    }
-
-    fn handles(&self) -> impl Iterator<Item = (f64, f64)> {
-        let around = |x: f64, width: f64| (x - width / 2.0, x + width / 2.0);
-        let end = self.end.map(|end| around(end, END_WIDTH));
-        [around(self.x, self.width)].into_iter().chain(end)
-    }
-
-    fn touches(&self, other: &Spot) -> bool {
-        let meet = |a: (f64, f64), b: (f64, f64)| a.0 < b.1 && b.0 < a.1;
-        self.row == other.row && self.handles().any(|a| other.handles().any(|b| meet(a, b)))
+    pub fn lines(&self) -> Vec<u32> {
+        self.grips.iter().map(|grip| grip.line).collect()
     }
 }
 
 /// Every handle in the order of time, as the keyboard goes from one to the next.
 pub fn stops(spots: &[Spot]) -> Vec<DragHandle> {
-    let grips = |spot: &Spot| {
-        let grip = |end| DragHandle { line: spot.lines[0], end };
-        let end = spot.end.map(|x| (x, grip(true)));
-        [(spot.x, grip(false))].into_iter().chain(end).collect::<Vec<_>>()
-    };
-    let mut all: Vec<(f64, DragHandle)> = spots.iter().flat_map(grips).collect();
-    order::sort_by(&mut all, |a, b| a.0.total_cmp(&b.0));
-    all.into_iter().map(|(_, grip)| grip).collect()
+    let mut all = spots.to_vec();
+    order::sort_by(&mut all, |a, b| a.left.total_cmp(&b.left));
+    all.iter().map(|spot| spot.grips[0]).collect()
 }
 
 #[cfg(test)]
@@ -154,14 +130,15 @@ mod tests {
 
     fn item(line: u32, millis: u64, end: Option<u64>) -> Item {
         let time = |millis| Time(millis * 1_000);
-        Item { line, time: time(millis), end: end.map(time), width: 34.0 }
+        Item { line, time: time(millis), end: end.map(time) }
     }
 
     #[test]
-    fn a_pause_and_a_crash_within_it_have_a_row_each() {
-        let spots = AXIS.place(&[item(6, 6_000, None), item(5, 5_000, Some(7_000))]);
-        let rows: Vec<_> = spots.iter().map(|spot| (spot.lines.clone(), spot.row)).collect();
-        assert_eq!(rows, [(vec![5], 0), (vec![6], 1)]);
+    fn a_pause_and_a_crash_within_it_have_handles_over_their_names() {
+        let names = [(99.0, 150.0), (159.0, 210.0)];
+        let spots = AXIS.place(&[item(6, 8_000, None), item(5, 5_000, Some(12_000))], &names);
+        let places: Vec<_> = spots.iter().map(|it| (it.left, it.right, it.is_named)).collect();
+        assert_eq!(places, [(96.0, 150.0, true), (156.0, 210.0, true), (236.0, 260.0, false)]);
         let grip = |line, end| DragHandle { line, end };
         assert_eq!(stops(&spots), [grip(5, false), grip(6, false), grip(5, true)]);
     }
@@ -170,13 +147,11 @@ mod tests {
     fn two_hundred_faults_stay_apart() {
         let items: Vec<Item> =
             (0..200).map(|i| item(i + 1, u64::from(i) * 150, Some(29_000))).collect();
-        let spots = AXIS.place(&items);
+        let spots = AXIS.place(&items, &[]);
         assert!(spots.len() < 40, "{} handles", spots.len());
-        let mut lines: Vec<u32> = spots.iter().flat_map(|spot| spot.lines.clone()).collect();
-        order::sort(&mut lines);
-        assert_eq!(lines, (1..=200).collect::<Vec<_>>(), "none is left out");
-        for (i, spot) in spots.iter().enumerate() {
-            assert!(!spots[..i].iter().any(|other| other.touches(spot)), "{spot:?}");
+        assert_eq!(spots.iter().flat_map(Spot::lines).count(), 400, "no end is left out");
+        for pair in spots.windows(2) {
+            assert!((pair[0].left + WIDTH..=pair[1].left).contains(&pair[0].right), "{pair:?}");
         }
     }
 

@@ -71,6 +71,8 @@ pub enum Query {
     },
     /// The cluster, in this width and height.
     Flow((u32, u32)),
+    /// The heights that suit the cluster at this width.
+    FlowHeights(u32),
     Groups,
     /// Help on the word at a place of a text.
     Hover(String, u32),
@@ -81,10 +83,6 @@ pub enum Query {
     MessageNote(MessageOptions, (f64, f64)),
     /// The marks of a slider of this width.
     Marks(u32),
-    /// The steps to the worst harm, for a slider of this width.
-    Pins(u32),
-    /// The phases of the worst outage, for the same.
-    Phases(u32),
     /// The story of each harm.
     Story,
     /// The messages around the instant shown.
@@ -121,8 +119,8 @@ pub enum Query {
     Sweep,
     /// The tokens of a text.
     Tokens(String),
-    /// The offsets at the instant shown.
-    Values,
+    /// The values at the instant shown, for charts of this size.
+    Values(Size),
     Verdict,
     Why,
     ZooKeeper,
@@ -150,6 +148,8 @@ pub enum View {
     Faults(Vec<Fault>),
     FaultChoices(FaultChoices),
     Flow(Cluster),
+    /// The least without scrolling, and the one at which nothing gives way.
+    FlowHeights(u32, u32),
     Groups(Vec<GroupRow>),
     Hover(Hover),
     Legend(Legend),
@@ -157,8 +157,6 @@ pub enum View {
     Losses(Losses),
     MessageNote(MessageNote),
     Marks(Vec<Mark>),
-    Pins(Vec<Pin>),
-    Phases(Vec<PhaseBand>),
     Story(Steps),
     Messages(Messages),
     Metrics(Vec<Metric>),
@@ -183,8 +181,8 @@ pub enum View {
     Sweep(Box<Sweep>),
     /// Start, end and kind of each token, in one flat list.
     Tokens(Vec<u32>),
-    /// The class of each value's colour, and its words.
-    Values(Vec<(String, String)>),
+    /// The place of each value, and its words.
+    Values(Vec<(Bounds, String)>),
     Verdict(VerdictView),
     Why(Why),
     ZooKeeper(ZooKeeper),

@@ -176,7 +176,7 @@ impl Charted {
                 (charts.picture(Some(&self.partition), &options)?, charts.names(&self.partition));
             let name = |id: PartitionId| names[usize::from(id.0)].clone();
             let drawing = Drawing::of(&picture, self.partition.clone(), name);
-            self.drawn = Some((wanted, picture, Drawing { values_y: None, ..drawing }));
+            self.drawn = Some((wanted, picture, drawing));
         }
         self.drawn.as_ref().filter(|_| size.0 > 0).map(|(_, picture, drawing)| (picture, drawing))
     }

@@ -161,20 +161,19 @@ impl Layout<'_> {
                 }
                 <div class={classes!("run", page.run.is_some().then_some("panel"))}>
                     if let Some(run) = &page.run {
-                        <Transport run={run.clone()} tab={page.tab} {is_plain}
-                            overlay={page.overlay.clone()} />
                         <CaptionBar is_whole={run.is_whole}
                             can_build={!embed && !is_plain}
                             is_building={open == Some(Node::Cluster)} />
-                        <Flow {open} is_editable={!is_plain}
-                            offers_group={!embed && page.lesson.is_none()} />
+                        <Flow {open} is_editable={!is_plain} />
                         if !embed {
                             <Splitter pane={Pane::Cluster} label={self.x.resize_cluster} />
                         }
+                        <Transport run={run.clone()} tab={page.tab} {is_plain}
+                            overlay={page.overlay.clone()} />
                     }
                     if let Some(run) = run {
                         <Charts time={run.time} end={run.end} overlay={page.overlay.clone()}
-                            is_compact={page.tab == Tab::Flow}
+                            clock={run.clock.clone()} is_compact={page.tab == Tab::Flow}
                             asks_when={page.tab == Tab::Why && !embed && page.lesson.is_none()} />
                     }
                     { tabs::tabs(self.ui, page, self.x) }

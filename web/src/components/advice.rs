@@ -1,7 +1,6 @@
 //! What would have helped: changes that were tried, each to be made with a click. The list lies
 //! over what is below the verdict.
 
-use super::coloured;
 use super::drop::Popup;
 use crate::browser::dom;
 use crate::i18n::Texts;
@@ -56,10 +55,10 @@ pub fn AdviceList() -> Html {
     html! {
         <Popup id="advice" title={x.advice} {status} finished={*finished}>
             if !finished { <progress aria-label={x.advice}></progress> }
-            if let Some(first) = first { <p data-testid="first-advice">{ coloured(first) }</p> }
+            if let Some(first) = first { <p data-testid="first-advice">{ first }</p> }
             { for harms.iter().map(|harm| html! {
                 <div class="harm">
-                    <h3>{ coloured(&harm.words) }</h3>
+                    <h3>{ &harm.words }</h3>
                     { tried_against(&ui, harm, x) }
                 </div>
             }) }
@@ -109,7 +108,7 @@ pub fn offer(
     html! {
         <li {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <span>{ coloured(words) }</span>
+            <span>{ words }</span>
             <button class="quiet" onclick={make} title={x.advice_try_help} aria-label={label}>
                 { x.advice_try }
             </button>

@@ -1,5 +1,6 @@
-//! The charts under their time axis, which is track of faults, slider and zoom at once.
+//! The charts, and what lies over them: the handles of faults, the clock and its slider.
 
+mod clock;
 mod overview;
 mod readout;
 pub(super) mod size;
@@ -17,6 +18,7 @@ use crate::shared::Shared;
 use crate::store::{use_ui, use_view};
 use crate::text::Num;
 use crate::view::{ChartPoint, Drawing, Query, View, ZoomButton};
+use clock::Pill;
 use highwater_protocol::Time;
 use highwater_web_messages::gesture::{Gesture, Pointer, Step, Wish};
 use readout::readout;
@@ -35,6 +37,8 @@ const CONTROLS: &str = "button, input, select, .fault, .popup";
 #[derive(Properties, PartialEq)]
 pub struct ChartsProps {
     pub time: Time,
+    /// The same by the wall clock.
+    pub clock: Option<String>,
     /// The end of the run.
     pub end: Time,
     pub overlay: Option<Overlay>,
@@ -73,6 +77,12 @@ pub fn Charts(props: &ChartsProps) -> Html {
     let whole = ui.maybe(|event: MouseEvent| {
         (!takes_gestures(&event)).then_some(Msg::Window(WindowChange::Whole))
     });
+    let pill = drawing.map(|it| Pill::new(it, props.time, props.clock.as_deref()));
+    let clock = drawing.zip(pill.as_ref()).map(|(it, pill)| pill.draw(it, props.time));
+    let canvas = field.canvas.clone();
+    use_effect(move || {
+        pill.and_then(|pill| pill.make_room(&canvas));
+    });
     html! {
         <section class={classes!("charts", ui.stale.then_some("stale"))} aria-label={x.charts}
             style={drawing.map(axis_style)} data-testid="charts"
@@ -83,15 +93,7 @@ pub fn Charts(props: &ChartsProps) -> Html {
                 onpointermove={field.pointer(Step::Move)} onpointerup={field.pointer(Step::Up)}
                 onpointercancel={field.pointer(Step::Cancel)} onpointerleave={field.leave()}
                 onwheel={field.wheel()} ondblclick={whole}>
-                <div class="timeline">
-                    if let Some((from, to)) = window {
-                        <div inert={props.is_fixed}>
-                            <FaultTrack window={(from, to)} end={props.end}
-                                overlay={props.overlay.clone()} />
-                        </div>
-                        <Scrub time={props.time} {from} {to} />
-                    }
-                </div>
+                <div class="timeline">{ drawing.map(|it| timeline(props, it)) }</div>
                 <div class="canvas" ref={&field.canvas} tabindex="0" role="group"
                     aria-label={x.charts_keys} onkeydown={field.keys()} onfocusin={field.focus()}
                     onfocusout={field.blur()}>
@@ -99,8 +101,8 @@ pub fn Charts(props: &ChartsProps) -> Html {
                         <Drawn svg={drawing.svg.clone()} />
                         { overview::rows(&ui, drawing, x) }
                         <div>{ for drawing.zooms.iter().map(|zoom| field.zoom_button(zoom)) }</div>
-                        if let Some(top) = drawing.values_y { <Values {top} /> }
-                        <div class="cursor" style={drawing.cursor(props.time)}></div>
+                        <Values {size} />
+                        { clock }
                         if let Some((from, to)) = *field.range {
                             <div class="range" style={drawing.between(from, to)}></div>
                         }
@@ -116,7 +118,21 @@ pub fn Charts(props: &ChartsProps) -> Html {
     }
 }
 
-/// Whether a control takes drags and double clicks too. The magnifier only takes a click.
+/// The controls along the time axis.
+fn timeline(props: &ChartsProps, drawing: &Drawing) -> Html {
+    let (from, to) = (drawing.axis.from, drawing.axis.to);
+    html! {
+        <>
+            if let Some(y) = drawing.faults_y.filter(|_| !props.is_fixed) {
+                <FaultTrack axis={drawing.axis} {y} names={Rc::clone(&drawing.fault_names)}
+                    end={props.end} overlay={props.overlay.clone()} />
+            }
+            <Scrub time={props.time} {from} {to} />
+        </>
+    }
+}
+
+/// Whether a control takes drags and double clicks too. The label of a loss only takes a click.
 fn takes_gestures(event: &Event) -> bool {
     dom::is_within(event, CONTROLS) && !dom::is_within(event, ".canvas")
 }
@@ -163,7 +179,6 @@ impl Field {
 
     fn follow(&self, step: Step, event: &PointerEvent) {
         let Some((drawing, (x, y))) = self.place(event) else { return };
-        let is_control = dom::is_within(event, CONTROLS);
         let step = match step {
             Step::Down if takes_gestures(event) || event.button() != 0 => Step::Cancel,
             // The button was released elsewhere.
@@ -180,7 +195,8 @@ impl Field {
             let _ = self.canvas.cast::<Element>().map(|it| it.set_pointer_capture(id));
         }
         self.range.set(if let Wish::Select(from) = wish { Some((from, x)) } else { None });
-        let (time, is_over) = (drawing.axis.time_at(x), y >= 0.0 && !is_control);
+        let (time, is_over) =
+            (drawing.axis.time_at(x), !dom::is_within(event, "button, .timeline"));
         match wish {
             Wish::Nothing => {}
             Wish::Read => {

@@ -1,6 +1,6 @@
 //! The list of events: facts as sentences, filtered; a click goes to the instant.
 
-use super::{coloured, options};
+use super::options;
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -125,9 +125,9 @@ fn Row(props: &RowProps) -> Html {
             <button onclick={ui.say(Msg::Why(time, asked))} data-time-us={time.0.to_string()}>
                 <time>{ instant(time) }</time>
                 <span class={classes!("kind", class)} role="img" aria-label={words}>{ sign }</span>
-                <span>{ coloured(sentence) }</span>
+                <span>{ sentence }</span>
                 if let Some(cause) = cause {
-                    <small>{ x.because }{ x.colon }{ coloured(cause) }</small>
+                    <small>{ x.because }{ x.colon }{ cause }</small>
                 }
             </button>
         </li>

@@ -1,5 +1,5 @@
-//! The cluster at the instant shown, as large as the parent's box. The picture is replaced with
-//! each frame, so the buttons of its nodes lie over it and stay.
+//! The cluster at the instant shown, in the box that the style sheet gives it. The picture is
+//! replaced with each frame, so the buttons of its nodes lie over it and stay.
 
 mod caption;
 mod menu;
@@ -14,6 +14,8 @@ use crate::store::{use_ui, use_view};
 use crate::view::{Query, View};
 use nodes::Nodes;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -22,8 +24,6 @@ pub struct FlowProps {
     pub open: Option<Node>,
     /// Whether the reader may change the script.
     pub is_editable: bool,
-    /// Whether a cluster without consumers offers to add some.
-    pub offers_group: bool,
 }
 
 #[component]
@@ -32,6 +32,10 @@ pub fn Flow(props: &FlowProps) -> Html {
     let canvas = use_node_ref();
     let (width, height) = use_size(&canvas);
     let view = use_view(Query::Flow((width, height.unwrap_or(0))));
+    let heights = use_view(Query::FlowHeights(width));
+    use_effect_with((heights, canvas.clone()), |(heights, canvas)| {
+        ask_for_room(heights, canvas);
+    });
     // Asked with every picture, since the reader can change it at any time.
     let shown = match dom::matches_media("(prefers-reduced-motion: reduce)") {
         _ if width == 0 => FlowShown::No,
@@ -54,6 +58,7 @@ pub fn Flow(props: &FlowProps) -> Html {
         View::Flow(cluster) => Some(cluster),
         _ => None,
     };
+    let scrolled = cluster.map(|it| it.height).filter(|own| Some(*own) > height);
     // The cells change with each frame, and the buttons don't.
     let latest = use_mut_ref(|| view.clone());
     latest.replace(view.clone());
@@ -64,16 +69,24 @@ pub fn Flow(props: &FlowProps) -> Html {
     });
     html! {
         <section class={classes!("flow", ui.stale.then_some("stale"))} aria-label={x.flow}
-            ref={canvas} data-testid="flow">
-            <div class="drawn">
+            ref={canvas} tabindex={scrolled.map(|_| "0")} data-testid="flow">
+            <div class="drawn" style={scrolled.map(|height| format!("height:{height}px"))}>
                 if let Some(cluster) = cluster {
                     { Html::from_html_unchecked(Rc::clone(&cluster.svg).into()) }
                 }
             </div>
             if let Some(cluster) = cluster {
                 <Nodes targets={Rc::clone(&cluster.targets)} open={props.open}
-                    offers_group={props.offers_group} is_editable={props.is_editable} {pick} />
+                    is_editable={props.is_editable} {pick} />
             }
         </section>
     }
+}
+
+/// Tells the style sheet which heights suit the picture. It shares the room with the charts.
+fn ask_for_room(heights: &View, canvas: &NodeRef) -> Option<()> {
+    let View::FlowHeights(least, natural) = heights else { return None };
+    let style = canvas.get()?.parent_element()?.unchecked_into::<HtmlElement>().style();
+    style.set_property("--least", &format!("{least}px")).ok()?;
+    style.set_property("--natural", &format!("{natural}px")).ok()
 }

@@ -1,6 +1,6 @@
 //! Small pictures on buttons, drawn so that they do not depend on the reader's fonts.
 
-use crate::view::{Icon, Sign};
+use crate::view::Icon;
 use yew::prelude::*;
 
 /// The outline on a grid of 16 by 16, and whether it is filled.
@@ -46,17 +46,6 @@ pub fn icon(icon: Icon) -> Html {
         <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" fill={fill}
             stroke={stroke} stroke-width="1.7" stroke-linecap="round" stroke-linejoin="round">
             <path d={path} />
-        </svg>
-    }
-}
-
-/// A sign of the charts, in the colour of its class.
-pub fn sign(Sign { class, outline, open }: &Sign) -> Html {
-    let open = open.then_some("open");
-    html! {
-        <svg class={classes!("glyph", class.clone(), open)} viewBox="-5 -5 10 10" width="10"
-            height="10" aria-hidden="true">
-            <path d={outline.clone()} />
         </svg>
     }
 }

@@ -1,6 +1,5 @@
 //! One broker's row: who it is, what it is, what can be done to it, and its log.
 
-use super::colour;
 use super::icon::icon;
 use super::menu::Menu;
 use super::stage::left;
@@ -27,7 +26,7 @@ pub fn LaneRow(props: &LaneProps) -> Html {
     let log_end = lane.log.as_ref().map_or_else(String::new, |log| log.end.to_string());
     let shape = if bare { "bare" } else { "lane" };
     html! {
-        <div class={classes!(shape, colour(lane.broker))}
+        <div class={shape}
             data-testid={format!("broker-{}", lane.broker)} data-status={lane.status.clone()}
             data-process={lane.process.clone()} data-log-end={log_end}
             data-hw={lane.high_watermark.to_string()}>

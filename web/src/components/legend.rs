@@ -1,11 +1,10 @@
-//! What the marks mean: those that this run's charts have and those of the slider; on request,
+//! What the marks mean: those that this run's charts have; on request,
 //! those of the other views. The samples are drawn by what draws the marks themselves.
 
 use super::dialogs::Dialog;
-use super::icon::sign;
 use crate::i18n::Texts;
 use crate::store::{use_ui, use_view};
-use crate::view::{LEGEND, Legend, Query, Sample, Sign, View};
+use crate::view::{LEGEND, Legend, Query, Sample, View};
 use yew::prelude::*;
 
 #[component]
@@ -19,7 +18,6 @@ pub fn LegendDialog() -> Html {
                 { Html::from_html_unchecked(legend.shared.clone().into()) }
                 <div class="sections">
                     { charts(&legend.charts, x) }
-                    { section(x.legend_slider, slider(legend, x)) }
                 </div>
                 <details>
                     <summary>{ x.legend_others }</summary>
@@ -54,7 +52,7 @@ fn logs(legend: &Legend, x: &'static Texts) -> Vec<Row> {
     let bar = |process: Option<&'static str>, parts: &[&'static str], said: &'static str| {
         let parts = parts.iter().map(|part| html! { <span class={classes!("seg", *part)} /> });
         let sample = html! {
-            <span class="strip r1" data-process={process}>{ for parts }</span>
+            <span class="strip" data-process={process}>{ for parts }</span>
         };
         (sample, said.into())
     };
@@ -76,17 +74,4 @@ fn logs(legend: &Legend, x: &'static Texts) -> Vec<Row> {
         }),
     );
     rows
-}
-
-/// What stands above and below the slider, and the lines at an instant.
-fn slider(legend: &Legend, x: &'static Texts) -> Vec<Row> {
-    let below = |mark: &Sign| html! { <span class="mark">{ sign(mark) }</span> };
-    let above = legend.above.iter().map(sign);
-    vec![
-        (html! { <span class="mark">{ for above }</span> }, x.legend_above.into()),
-        (below(&legend.below[0]), x.legend_new_leader.into()),
-        (below(&legend.below[1]), x.legend_isr_change.into()),
-        (html! { <span class="line cursor" /> }, x.legend_cursor.into()),
-        (html! { <span class="line ghost" /> }, x.legend_ghost.into()),
-    ]
 }

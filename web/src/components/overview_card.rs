@@ -1,6 +1,5 @@
 //! All partitions with their leaders, if there are several.
 
-use super::colour;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::Msg;
@@ -61,12 +60,9 @@ fn table(ui: &Ui, shown: &Overview, x: &'static Texts) -> Html {
     let columns = shown.brokers.is_some();
     let row = |row: &OverviewRow| {
         let choose = ui.say(Msg::Partition(row.partition));
-        let cells = row.cells.iter().map(|(broker, sign)| {
-            let class = classes!("r", colour(*broker));
-            match columns {
-                true => html! { <td {class}>{ sign }</td> },
-                false => html! { <span {class}>{ sign }</span> },
-            }
+        let cells = row.cells.iter().map(|sign| match columns {
+            true => html! { <td class="r">{ sign }</td> },
+            false => html! { <span class="r">{ sign }</span> },
         });
         let cells: Html = cells.collect();
         html! {
@@ -95,7 +91,7 @@ fn head(broker: &OverviewBroker, x: &'static Texts) -> Html {
     let OverviewBroker { id, down, leads } = broker;
     let title = x.leaders_per_broker(&leads.to_string());
     html! {
-        <th scope="col" class={classes!("r", colour(*id))} title={title}
+        <th scope="col" class="r" title={title}
             data-broker={id.to_string()} data-leads={leads.to_string()}>
             { down.then_some("✕ ") }{ id.to_string() }<br />{ format!("★{leads}") }
         </th>

@@ -3,7 +3,6 @@
 
 mod service;
 
-use super::coloured;
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -104,7 +103,7 @@ fn row(ui: &Ui, row: &RecordRow, x: &'static Texts) -> Html {
                     <span class="muted">{ place }</span>
                 </span>
                 <span class="marks">{ for fates.iter().map(mark) }</span>
-                <small>{ coloured(story) }</small>
+                <small>{ story }</small>
             </button>
         </li>
     }

@@ -1,19 +1,13 @@
-//! The slider on the time axis, with marks where something happens.
-
-mod marks;
-mod pins;
+//! The slider on the time axis. It is transparent: the clock's pill is its handle.
 
 use super::charts::size::use_size;
 use crate::browser::dom;
 use crate::msg::Msg;
 use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
-use crate::text::instant;
+use crate::text::{Num, instant};
 use crate::view::{Mark, Query, View};
 use highwater_protocol::Time;
-use marks::{at, draw, explain, near};
-use pins::{Phases, Pins};
-use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -38,46 +32,10 @@ pub fn Scrub(props: &ScrubProps) -> Html {
         let millis = js_sys::Number::parse_float(&dom::value(&event));
         Some(Msg::Seek(Time((millis * 1_000.0).round() as u64).clamp(from, to)))
     });
-    let hovered = use_state_eq(|| None::<usize>);
-    let focused = use_state_eq(|| false);
-    let set_focused = |on: bool| {
-        let focused = focused.clone();
-        Callback::from(move |_: FocusEvent| focused.set(on))
-    };
-    let under = {
-        let (field, view) = (field.clone(), view.clone());
-        move |x: i32, y: i32, reach: f64| {
-            let rect = field.cast::<Element>()?.get_bounding_client_rect();
-            let above = f64::from(y) < rect.top() + rect.height() / 2.0;
-            near(found(&view), f64::from(x) - rect.left(), above, reach)
-        }
-    };
-    let point = {
-        let (hovered, under) = (hovered.clone(), under.clone());
-        Callback::from(move |event: PointerEvent| {
-            hovered.set(under(event.client_x(), event.client_y(), MOUSE_REACH));
-        })
-    };
-    let leave = {
-        let hovered = hovered.clone();
-        Callback::from(move |_: PointerEvent| hovered.set(None))
-    };
-    // A click beside a mark means the mark.
-    let click = {
-        let view = view.clone();
-        ui.maybe(move |event: PointerEvent| {
-            let reach = if event.pointer_type() == "touch" { TOUCH_REACH } else { MOUSE_REACH };
-            let mark = under(event.client_x(), event.client_y(), reach)?;
-            found(&view).get(mark).map(|mark| Msg::Seek(mark.time))
-        })
-    };
     let keys = paging(&ui, props.time, view.clone());
-    let present = at(marks, props.time);
-    let shown = hovered.or(present.filter(|_| *focused)).and_then(|mark| marks.get(mark));
+    let present = marks.iter().find(|mark| mark.time == props.time);
     let value = match present {
-        Some(mark) => {
-            format!("{} {}", instant(props.time), marks[mark].said.join(x.list_separator))
-        }
+        Some(mark) => format!("{} {}", instant(props.time), mark.said.join(x.list_separator)),
         None => instant(props.time),
     };
     // In microseconds. The ends are rounded outwards, so that they can be reached.
@@ -87,17 +45,13 @@ pub fn Scrub(props: &ScrubProps) -> Html {
         _ => steps.to_string(),
     };
     html! {
-        <div class="scrub" onpointermove={point} onpointerleave={leave}
-            onfocusin={set_focused(true)} onfocusout={set_focused(false)}>
+        <div class="scrub">
             <div class="marks" ref={field} aria-hidden="true">
-                <Phases {width} time={props.time} />
-                { for marks.iter().map(draw) }
-                <Pins {width} time={props.time} />
-                if let Some(mark) = shown { { explain(mark) } }
+                { for present.map(explain) }
             </div>
             <input type="range" min={millis(from.0 / step)} max={millis(to.0.div_ceil(step))}
                 step={millis(1)} value={millis(props.time.0 / step)} oninput={seek}
-                onpointerup={click} onkeydown={keys}
+                onkeydown={keys}
                 aria-label={x.time_slider} aria-valuetext={value} data-testid="scrub" />
         </div>
     }
@@ -110,9 +64,21 @@ fn found(view: &View) -> &[Mark] {
     }
 }
 
-/// How near to a mark a mouse must be to mean it, in CSS pixels; and a finger.
-const MOUSE_REACH: f64 = 6.0;
-const TOUCH_REACH: f64 = 14.0;
+/// What happens at a mark.
+fn explain(mark: &Mark) -> Html {
+    const LINES_MAX: usize = 8;
+    let more = mark.said.len().saturating_sub(LINES_MAX);
+    let style = match mark.late {
+        true => format!("right:calc(100% - {}px)", Num(mark.x)),
+        false => format!("left:{}px", Num(mark.x)),
+    };
+    html! {
+        <span class="said" {style} data-testid="mark">
+            { for mark.said.iter().take(LINES_MAX).map(|said| html! { <span>{ said }</span> }) }
+            if more > 0 { <span>{ format!("+{more}") }</span> }
+        </span>
+    }
+}
 
 /// Page up and page down go to the next mark and to the one before.
 fn paging(ui: &Ui, now: Time, view: Shared<View>) -> Callback<KeyboardEvent> {

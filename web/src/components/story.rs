@@ -4,7 +4,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::coloured;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Query, Steps, StoryStep, View};
@@ -40,7 +39,7 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
         html! {
             <li aria-current={step.is_now.then_some("step")}>
                 <button class="quiet" onclick={ui.say(Msg::Seek(step.time))}>
-                    <time>{ &step.label }</time>{ " " }<span>{ coloured(&step.text) }</span>
+                    <time>{ &step.label }</time>{ " " }<span>{ &step.text }</span>
                 </button>
             </li>
         }
@@ -48,9 +47,9 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
     html! {
         <div class="harm" data-testid={id}>
             <p>{ &story.title }</p>
-            <p class="second" data-testid="reason">{ coloured(&story.reason) }</p>
+            <p class="second" data-testid="reason">{ &story.reason }</p>
             <ol class="steps">{ for story.steps.iter().map(step) }</ol>
-            { for story.notes.iter().map(|note| html! { <p>{ coloured(note) }</p> }) }
+            { for story.notes.iter().map(|note| html! { <p>{ note }</p> }) }
         </div>
     }
 }

@@ -5,7 +5,6 @@ mod details;
 mod more;
 
 use super::advice::fix_button;
-use super::coloured;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay};
 use crate::store::{Ui, use_ui, use_view};
@@ -47,7 +46,7 @@ pub fn VerdictPanel(props: &VerdictProps) -> Html {
             data-held={held.to_string()} data-expected={verdict.expectations.len().to_string()}>
             <p class={classes!("sentence", is_long.then_some("long"))} role="status">
                 <span class="sign" aria-hidden="true">{ sign(tone) }</span>
-                <span>{ coloured(&verdict.sentence) }</span>
+                <span>{ &verdict.sentence }</span>
             </p>
             <div class="next">
                 { next(&ui, &verdict.next, x) }
@@ -71,7 +70,7 @@ pub fn VerdictPanel(props: &VerdictProps) -> Html {
             if !verdict.remarks.is_empty() {
                 <p class="remarks" data-testid="remarks">
                     { for verdict.remarks.iter().map(|text| html! {
-                        <span>{ coloured(text) }{ " " }</span>
+                        <span>{ text }{ " " }</span>
                     }) }
                     if let Some([words, lines]) = &verdict.run_on {
                         <button class="quiet" onclick={ui.say(Msg::RunOn)} title={lines.clone()}
@@ -95,10 +94,10 @@ pub(super) fn sign(tone: &str) -> &'static str {
 /// Screen readers get the whole text, which says what the sign shows.
 fn part(VerdictPart { name, tone, short, whole }: &VerdictPart) -> Html {
     html! {
-        <li class={tone.to_string()} data-part={name.clone()} data-tone={tone.clone()}
-            title={whole.clone()}>
+        <li class={classes!(tone.to_string(), short.is_empty().then_some("visually-hidden"))}
+            data-part={name.clone()} data-tone={tone.clone()} title={whole.clone()}>
             <span class="sign" role="img" aria-label={whole.clone()}>{ sign(tone) }</span>
-            <span aria-hidden="true">{ coloured(short) }</span>
+            <span aria-hidden="true">{ short }</span>
         </li>
     }
 }

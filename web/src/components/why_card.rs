@@ -1,7 +1,6 @@
 //! Why: what happened last up to the instant shown, the reason in one sentence, and the story of
 //! faults and settings behind it.
 
-use super::coloured;
 use super::icon::icon;
 use super::story::steps;
 use crate::msg::Msg;
@@ -35,9 +34,9 @@ pub fn WhyCard(props: &WhyProps) -> Html {
     let line = |(words, way): &(String, Option<WhyTarget>)| match way {
         Some(way) => {
             let go = ask(&ui, *way);
-            html! { <li><button class="quiet" onclick={go}>{ coloured(words) }</button></li> }
+            html! { <li><button class="quiet" onclick={go}>{ words }</button></li> }
         }
-        None => html! { <li>{ coloured(words) }</li> },
+        None => html! { <li>{ words }</li> },
     };
     let page = |(url, title): &(String, String)| {
         html! { <a href={url.clone()} target="_blank" rel="noopener">{ title }</a> }
@@ -51,9 +50,9 @@ pub fn WhyCard(props: &WhyProps) -> Html {
                 { step(&ui, why.after, x.why_after, Icon::Next) }
             </div>
             <p class={classes!("subject", why.later.then_some("future"))}>
-                <time>{ short_instant(why.time) }</time>{ " " }{ coloured(&why.subject) }
+                <time>{ short_instant(why.time) }</time>{ " " }{ &why.subject }
             </p>
-            <p class="reason" data-testid="why-reason">{ coloured(&why.gist) }</p>
+            <p class="reason" data-testid="why-reason">{ &why.gist }</p>
             <details open={story} data-testid="why-story">
                 <summary onclick={toggle}>{ x.why_story }</summary>
                 { for why.steps.iter().map(|harm| steps(&ui, harm, "why-steps")) }

@@ -175,7 +175,8 @@ impl Viewer {
         view.cluster = svg::cluster((&flow, run), run.now(), &options, Theme::Auto);
         let options = Options { id: "hw-charts".to_owned(), ..options };
         let (account, cache) = (Account::new(run, &ledger), &mut Cache::default());
-        let charts = Picture::with_extras((run, &account), &options, cache, Extras::default());
+        let extras = Extras { is_whole, ..Extras::default() };
+        let charts = Picture::with_extras((run, &account), &options, cache, extras);
         view.charts = svg::render(&charts, Theme::Auto);
         Some(())
     }

@@ -163,7 +163,7 @@ fn run(place: &Place, Figure { place: own, outcome }: &Figure) -> Markup {
         p { a.open href=(place.playground_address(&outcome.link)) { (x.page.open_playground) } }
         @let partition = outcome.focus.as_ref().map(|(name, _)| name);
         @let at = outcome.focus.as_ref().map(|(_, at)| format!("{}ms", at.0.div_ceil(1000)));
-        @let cluster = if outcome.has_several_partitions { "cluster " } else { "stage " };
+        @let cluster = if outcome.has_overview { "cluster " } else { "stage " };
         high-water show={ (cluster) (SHOWN) } partition=[partition] at=[at] {
             pre hidden { (outcome.script) }
             img src=(place.to(&own.file("svg"))) alt=(first);

@@ -22,7 +22,7 @@ pub struct Outcome {
     pub verdict: Vec<String>,
     /// The partition that fared worst, and the instant that tells most about it.
     pub focus: Option<(String, Time)>,
-    pub has_several_partitions: bool,
+    pub has_overview: bool,
     /// As SVG.
     pub charts: String,
     /// As SVG.
@@ -42,7 +42,7 @@ pub struct Shown<'a> {
 /// The instant at which a figure shows the failure: that of a loss, else the example's own, else
 /// the middle of an outage, else the gravest turning point. By the end, most runs have healed.
 fn opening(run: &Run, partition: PartitionId, moment: Option<Time>) -> Option<Time> {
-    let flow = Flow::showing(run, &run.ledger(), (partition, Flow::has_several(run)), Lang::En)?;
+    let flow = Flow::showing(run, &run.ledger(), (partition, Flow::has_overview(run)), Lang::En)?;
     let telling = Some(flow.telling((Time::ZERO, run.now()))).filter(|time| *time < run.now());
     let has_loss = run.outcome().producers.iter().any(|own| own.lost > 0);
     telling.filter(|_| has_loss).or(moment).or(telling).or(flow.news(Time::ZERO, run.now()))
@@ -76,7 +76,7 @@ pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
             script,
             verdict: verdict.lines(),
             focus: focus.clone(),
-            has_several_partitions: Flow::has_several(&run),
+            has_overview: Flow::has_overview(&run),
             charts: svg::render(&charts, svg::Theme::Auto),
             slide: slide((&run, &account), partition, None, &cover(synopsis, shown.title), sheet),
         })

@@ -1,6 +1,7 @@
 //! The run shown beside an earlier one.
 
 use super::run::Done;
+use crate::i18n::Lang;
 use crate::shared::Shared;
 use highwater_chart::{Extras, Ghost, time_of_day};
 use highwater_explain::contrast::{Contrast, Side};
@@ -9,7 +10,7 @@ use highwater_protocol::Time;
 pub struct Contrasted {
     /// No other one on the page has the same.
     pub number: u32,
-    earlier: Shared<Done>,
+    pub earlier: Shared<Done>,
     pub contrast: Contrast,
 }
 
@@ -24,12 +25,18 @@ impl Done {
         Side { text: &self.text, run: &self.run, outcome: &self.outcome, ledger: &self.ledger }
     }
 
-    /// Calls `draw` with the earlier run's ghost and the wall clock, as far as there are any.
-    pub fn with_extras<T>(&self, beside: Option<&Contrasted>, draw: impl FnOnce(Extras) -> T) -> T {
-        let ghost = beside.map(|Contrasted { earlier, contrast, .. }| Ghost {
+    /// Calls `draw` with the earlier run and the wall clock, as far as there are any.
+    pub fn with_extras<T>(
+        &self,
+        beside: Option<&Contrasted>,
+        lang: Lang,
+        draw: impl FnOnce(Extras) -> T,
+    ) -> T {
+        let beside = beside.map(|it| (&it.earlier, it.contrast.headings(lang)));
+        let ghost = beside.as_ref().map(|(earlier, [before, after])| Ghost {
             run: &earlier.run,
-            ledger: &earlier.ledger,
-            parting: contrast.parting,
+            account: &earlier.account,
+            headings: [before, after],
         });
         let wall = self.wall.as_ref().map(|clock| |time| clock.at(time));
         let wall = wall.as_ref().map(|wall| wall as &dyn Fn(Time) -> Time);

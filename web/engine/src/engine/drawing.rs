@@ -1,52 +1,49 @@
 //! The charts of a run.
 
 use super::Contrasted;
+use super::flow::Shown;
 use super::run::{Control, Done, first_written};
 use crate::i18n::Lang;
 use crate::view::Size;
-use highwater_chart::{Account, Cache, Extras, Options, PanelKind, Picture, Theme, Zoom, svg};
-use highwater_protocol::{PartitionId, Time};
+use highwater_chart::{Account, Cache, Extras, Options, Overlay, PanelKind, Picture, Theme, svg};
+use highwater_protocol::Time;
 use std::rc::Rc;
 
-/// The partition, window, size and language of a picture.
-pub type Subject = (PartitionId, (Time, Time), Size, Lang);
+/// The partitions, window, size and language of a picture.
+pub type Subject = (Shown, (Time, Time), Size, Lang);
 
 /// The same, and the number of the earlier run beside it.
 pub(super) type Charted = (Subject, Option<u32>);
 
-pub type Zoomable = (Picture, Vec<Zoom>);
+pub type Overlaid = (Picture, Overlay);
 
 impl Done {
     /// The charts of a run in this size, in CSS pixels. The last picture is kept, so that a pointer
     /// can read values from it.
-    pub fn charts(&self, subject: Subject, beside: Option<&Contrasted>) -> Rc<Zoomable> {
+    pub fn charts(&self, subject: Subject, beside: Option<&Contrasted>) -> Rc<Overlaid> {
         let charted = (subject, beside.map(|it| it.number));
         let mut drawn = self.drawn.borrow_mut();
         if let Some((_, picture)) = drawn.as_ref().filter(|(of, _)| *of == charted) {
             return Rc::clone(picture);
         }
-        let (partition, window, (width, height_wanted), language) = subject;
+        let ((partition, is_whole), window, (width, height_wanted), language) = subject;
         let options = Options {
             width,
             height_wanted,
             partition,
             window: Some(window),
-            panels: self.panels(),
+            panels: Vec::new(),
             language,
             id: "charts".to_owned(),
         };
-        let picture = self.with_extras(beside, |extras| {
-            let (extras, cache) =
-                (Extras { has_clock: true, fits: true, ..extras }, &mut self.charts.borrow_mut());
-            Picture::with_zooms((&self.run, &self.account), &options, cache, extras)
+        let picture = self.with_extras(beside, language, |extras| {
+            let (extras, cache) = (
+                Extras { has_clock: true, fits: true, is_whole, ..extras },
+                &mut self.charts.borrow_mut(),
+            );
+            Picture::with_overlay((&self.run, &self.account), &options, cache, extras)
         });
         Rc::clone(&drawn.insert((charted, Rc::new(picture))).1)
-    }
-
-    /// The page has its own track for the actions.
-    fn panels(&self) -> Vec<PanelKind> {
-        let suited = PanelKind::suited(self.run.history()).into_iter();
-        suited.filter(|kind| *kind != PanelKind::Actions).collect()
     }
 }
 
@@ -89,18 +86,18 @@ const PICTURE_WIDTH: u32 = 800;
 /// Draws the charts of a run under a heading, as an SVG document that needs no page around it.
 pub fn picture(
     (done, beside): (&Done, Option<&Contrasted>),
-    partition: PartitionId,
+    (partition, is_whole): Shown,
     heading: &svg::Heading,
     theme: Theme,
     lang: Lang,
 ) -> String {
     let options = Options { width: PICTURE_WIDTH, partition, language: lang, ..Options::default() };
-    let picture = done.with_extras(beside, |extras| {
+    let picture = done.with_extras(beside, lang, |extras| {
         Picture::with_extras(
             (&done.run, &done.account),
             &options,
             &mut done.charts.borrow_mut(),
-            extras,
+            Extras { is_whole, ..extras },
         )
     });
     svg::render_under(heading, &picture, theme)

@@ -14,18 +14,17 @@ pub type Shown = (PartitionId, bool);
 
 /// The picture of the cluster.
 pub struct Flowing {
-    of: (Shown, Lang),
+    of: (Shown, bool, Lang),
     pub flow: Flow,
 }
 
 impl Done {
     /// `None` if there is no such partition. The last one is kept.
-    pub fn flowing(&self, shown: Shown, lang: Lang) -> Option<Rc<Flowing>> {
-        let mut kept = self.flowing.borrow_mut();
-        if kept.as_ref().is_none_or(|kept| kept.of != (shown, lang)) {
+    pub fn flowing(&self, shown: Shown, has_controls: bool, lang: Lang) -> Option<Rc<Flowing>> {
+        let (mut kept, of) = (self.flowing.borrow_mut(), (shown, has_controls, lang));
+        if kept.as_ref().is_none_or(|kept| kept.of != of) {
             let flow = Flow::showing(&self.run, &self.ledger, shown, lang)?;
-
-            *kept = Some(Rc::new(Flowing { of: (shown, lang), flow }));
+            *kept = Some(Rc::new(Flowing { of, flow: flow.with_controls(has_controls) }));
         }
         kept.clone()
     }

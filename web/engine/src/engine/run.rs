@@ -1,6 +1,6 @@
 //! Runs, and what a finished run holds for the page.
 
-use super::drawing::{Charted, Zoomable};
+use super::drawing::{Charted, Overlaid};
 use super::flow::Flowing;
 use super::messages::{Drawn, Wanted};
 use super::script::Script;
@@ -209,7 +209,7 @@ pub struct Done {
     /// Speeds up drawing the charts.
     pub(super) charts: RefCell<Cache>,
     /// The last drawing of the charts.
-    pub(super) drawn: RefCell<Option<(Charted, Rc<Zoomable>)>>,
+    pub(super) drawn: RefCell<Option<(Charted, Rc<Overlaid>)>>,
     /// The last drawing of the messages.
     pub(super) mail: RefCell<Option<(Wanted, Rc<Drawn>)>>,
     pub(super) flowing: RefCell<Option<Rc<Flowing>>>,

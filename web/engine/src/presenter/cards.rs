@@ -219,8 +219,8 @@ impl Snapshot<'_> {
                 _ if known.replicas.contains(&id) => Status::OutOfSync.sign(),
                 _ => "",
             };
-            let column = |broker: &BrokerView| (broker.broker, sign(broker.broker).to_owned());
-            let named = |id: &NodeId| (*id, format!("{}{id} ", sign(*id)));
+            let column = |broker: &BrokerView| sign(broker.broker).to_owned();
+            let named = |id: &NodeId| format!("{}{id} ", sign(*id));
             Some(OverviewRow {
                 partition: *partition,
                 name: roster.partition(*partition).to_owned(),

@@ -1,33 +1,43 @@
 //! The charts, the values at the pointer, and the same data as a table.
 
 use super::Snapshot;
+use crate::engine::Overlaid;
 use crate::text::figures::{count, instant, list};
-use crate::text::{colour, state_name};
-use crate::view::{ChartPoint, ChartsRow, ChartsTable, Drawing, Readout, Size, View, ZoomButton};
+use crate::text::state_name;
+use crate::view::{
+    ChartPoint, ChartsRow, ChartsTable, Drawing, Readout, Size, View, ZoomButton, bounds,
+};
 use highwater_chart::{Class, GroupReadout, PanelKind, ReplicaReadout, readout};
 use highwater_protocol::{Offset, Time};
+use std::rc::Rc;
 
 const ROWS_MAX: usize = 300;
 /// More groups than these would make the values at the pointer higher than the charts.
 const GROUPS_MAX: usize = 3;
 
 impl Snapshot<'_> {
+    fn drawn(&self, size: Size) -> Rc<Overlaid> {
+        let shown = (self.partition, self.is_whole);
+        self.done.charts((shown, self.window, size, self.lang), self.beside)
+    }
+
     /// The window as a picture; nothing if the size is 0.
     pub fn charts(&self, size: Size) -> View {
         if size.0 == 0 {
             return View::Nothing;
         }
-        let (picture, zooms) =
-            &*self.done.charts((self.partition, self.window, size, self.lang), self.beside);
+        let (picture, overlay) = &*self.drawn(size);
         let name = |partition| self.done.roster.partition(partition).to_owned();
-        let zooms = zooms.iter().map(|own| ZoomButton {
+        let zooms = overlay.zooms.iter().map(|own| ZoomButton {
             name: [self.x.zoom_loss, self.x.colon, &own.name].concat(),
             window: own.window,
-            place: [own.rect.x, own.rect.y, own.rect.width, own.rect.height]
-                .map(|length| length as i32),
+            place: bounds(own.rect),
         });
+        let start = picture.axis.x0;
+        let names = overlay.faults.iter().map(|own| (own.rect.x - start, own.rect.right() - start));
         View::Charts(Drawing {
             zooms: zooms.collect(),
+            fault_names: names.collect(),
             ..Drawing::of(picture, name(self.partition), name)
         })
     }
@@ -35,8 +45,7 @@ impl Snapshot<'_> {
     /// The values at the pointer.
     pub fn readout(&self, size: Size, pointed: ChartPoint) -> View {
         let x = self.x;
-        let (picture, _) =
-            &*self.done.charts((self.partition, self.window, size, self.lang), self.beside);
+        let (picture, _) = &*self.drawn(size);
         let (time, across) = match pointed {
             ChartPoint::Under(x, _) => (picture.axis.time_at(x), x),
             ChartPoint::Shown(_) => (self.time, picture.axis.x_of(self.time)),
@@ -75,35 +84,13 @@ impl Snapshot<'_> {
         })
     }
 
-    /// The offsets at the instant shown: the high watermark, the leader's log end, and the readers.
-    pub fn values(&self) -> View {
-        let (run, words) = (&self.done.run, highwater_words::chart(self.lang));
-        let Some(read) = readout(run.history(), self.partition, self.time) else {
+    /// What stands beside the charts' titles at the instant shown.
+    pub fn values(&self, size: Size) -> View {
+        if size.0 == 0 {
             return View::Nothing;
-        };
-        let value =
-            |class: &str, name: &str, value| (class.to_owned(), words.says(name, &offset(value)));
-        // Beside groups and transactions, "committed" could mean three offsets.
-        let plain = read.groups.is_empty() && read.last_stable_offset.is_none();
-        let name = if plain { words.committed_short } else { words.high_watermark };
-        let mut all = vec![value("strong", name, read.high_watermark)];
-        all.extend(read.last_stable_offset.map(|it| value("", words.last_stable, Some(it))));
-        let leader = read.replicas.iter().find(|it| Some(it.broker) == read.leader);
-        all.extend(
-            leader.map(|it| value(&colour(it.broker), words.log_end_short, it.log_end_offset)),
-        );
-        let groups = read.groups.iter().take(GROUPS_MAX);
-        all.extend(groups.map(|it| {
-            value("", &words.offset_short(run.schedule().group_name(it.group)), it.committed_offset)
-        }));
-        let alone = run.schedule().consumers.iter().zip(&read.positions);
-        let alone = alone.filter(|(spec, position)| spec.group().is_none() && position.is_some());
-        all.extend(
-            alone
-                .take(GROUPS_MAX)
-                .map(|(spec, position)| value("", &words.read_by(&spec.name), *position)),
-        );
-        View::Values(all)
+        }
+        let values = self.drawn(size).1.values(&self.done.run, self.time);
+        View::Values(values.into_iter().map(|(rect, words)| (bounds(rect), words)).collect())
     }
 
     fn group_words(&self, group: &GroupReadout) -> (String, Vec<String>) {

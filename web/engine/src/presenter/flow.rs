@@ -1,33 +1,74 @@
 //! The cluster at the instant shown, and its caption.
 
 use super::Snapshot;
+use crate::engine::{Contrasted, Flowing};
 use crate::state::State;
-use crate::view::{Caption, Cluster, Target, View};
+use crate::view::{Caption, Cluster, Target, View, bounds};
 use highwater_chart::{Motion, Severity};
+use std::rc::Rc;
+
+/// A narrower picture shows only the later of two runs.
+const BESIDE_WIDTH: u32 = 600;
 
 fn target(own: highwater_chart::Target) -> Target {
     Target {
         node: own.node,
         mark: own.mark.into(),
         name: own.name.into(),
-        place: [own.rect.x, own.rect.y, own.rect.width, own.rect.height]
-            .map(|it| it.round() as i32),
+        hint: (!own.hint.is_empty()).then(|| own.hint.into()),
+        place: bounds(own.rect),
         state: (!own.state.is_empty()).then(|| own.state.into()),
         parts: own.parts.into_iter().map(target).collect(),
     }
 }
 
 impl Snapshot<'_> {
+    pub(super) fn flowing(&self) -> Option<Rc<Flowing>> {
+        self.done.flowing((self.partition, self.is_whole), self.has_controls, self.lang)
+    }
+
+    /// The same partition in the earlier run, if there is room for both.
+    fn earlier(&self, width: u32) -> Option<(&Contrasted, Rc<Flowing>)> {
+        let beside = self.beside.filter(|_| width >= BESIDE_WIDTH && !self.is_whole)?;
+        let name = self.done.roster.partition(self.partition);
+        let shown = (beside.earlier.roster.find_partition(name)?, false);
+        Some((beside, beside.earlier.flowing(shown, self.has_controls, self.lang)?))
+    }
+
+    pub fn flow_heights(&self, width: u32) -> View {
+        let Some(shown) = self.flowing().filter(|_| width > 0) else { return View::Nothing };
+        let (flow, run) = (&shown.flow, &self.done.run);
+        let (least, natural) = match self.earlier(width) {
+            Some((beside, own)) => {
+                flow.heights_beside(run, (&own.flow, &beside.earlier.run), width)
+            }
+            None => (flow.least_height(run, width), flow.natural_height(run, width)),
+        };
+        View::FlowHeights(least, natural)
+    }
+
     /// Nothing if there is no room.
     pub fn flow(&self, size: (u32, u32), motion: &Motion, is_still: bool) -> View {
-        let flowing = self.done.flowing((self.partition, self.is_whole), self.lang);
-        let Some(shown) = flowing.filter(|_| size.0 > 0 && size.1 > 0) else {
+        let Some(shown) = self.flowing().filter(|_| size.0 > 0 && size.1 > 0) else {
             return View::Nothing;
         };
         // Not `self.time`: during a long replay, the messages of that instant aren't quick to get.
-        let scene = shown.flow.scene(&self.done.run, self.view.time, size, motion, is_still);
+        let (flow, run, time) = (&shown.flow, &self.done.run, self.view.time);
+        let scene = match self.earlier(size.0) {
+            Some((beside, own)) => {
+                let [before, after] = &beside.contrast.headings(self.lang);
+                let earlier = (&own.flow, &beside.earlier.run);
+                flow.scene_beside(run, earlier, [before, after], time, size, motion, is_still)
+            }
+            None => flow.scene(run, time, size, motion, is_still),
+        };
         let targets = scene.targets.into_iter().map(target).collect();
-        View::Flow(Cluster { svg: scene.svg.into(), targets, cells: scene.cells })
+        View::Flow(Cluster {
+            svg: scene.svg.into(),
+            targets,
+            cells: scene.cells,
+            height: scene.height,
+        })
     }
 }
 

@@ -37,11 +37,7 @@ impl Snapshot<'_> {
         let stages = record.and_then(|own| self.stages(own)).into_iter().flatten();
         let entries =
             stages.map(|(time, words)| entry("Stage", Icon::Down, (&words, ""), Msg::Seek(time)));
-        let name = self.done.flowing((self.partition, self.is_whole), self.lang)?.flow.record_name(
-            &self.done.run,
-            record,
-            offset,
-        );
+        let name = self.flowing()?.flow.record_name(&self.done.run, record, offset);
         Some(NodeMenu {
             title: x.life_title(&name),
             entries: entries.collect(),

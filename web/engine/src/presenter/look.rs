@@ -4,7 +4,7 @@ use crate::i18n::{self, Lang};
 use crate::text::duration;
 use crate::view::{Icon, Look};
 use highwater_explain::message;
-use highwater_protocol::{Micros, NodeId};
+use highwater_protocol::Micros;
 use highwater_scenario::ast::{
     Action, LinkRef, LinkVerb, LogDirVerb, NodeRef, ProcessVerb, TransactionVerb,
 };
@@ -13,10 +13,10 @@ use highwater_scenario::span::Spanned;
 /// How a fault of a node, a link or a disk is shown.
 pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
     let x = i18n::texts(lang);
-    let mut look = match action {
+    let (icon, words) = match action {
         Action::Process { verb, node } => {
             let who = &name(&node.value, lang);
-            let (icon, words) = match verb {
+            match verb {
                 ProcessVerb::Crash => (Icon::Crash, x.do_crash(who)),
                 ProcessVerb::PowerLoss => (Icon::Power, x.do_power_loss(who)),
                 ProcessVerb::Stop => (Icon::Stop, x.do_stop(who)),
@@ -24,12 +24,11 @@ pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
                 ProcessVerb::Pause => (Icon::Pause, x.do_pause(who)),
                 ProcessVerb::Resume => (Icon::Play, x.do_resume(who)),
                 ProcessVerb::Wipe => (Icon::Disk, x.do_wipe(who)),
-            };
-            of_node(icon, &node.value, words)
+            }
         }
         Action::Roll { node, .. } => {
             let words = x.do_roll(&name(&node.value, lang));
-            of_node(Icon::Restart, &node.value, words)
+            (Icon::Restart, words)
         }
         Action::LogDir { verb, dir, node } => {
             let who = &name(&node.value, lang);
@@ -37,72 +36,42 @@ pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
                 LogDirVerb::Fail => x.do_fail_dir(who, &dir.value),
                 LogDirVerb::Replace => x.do_replace_dir(who, &dir.value),
             };
-            of_node(Icon::Disk, &node.value, words)
+            (Icon::Disk, words)
         }
         Action::Space { fills, dir: None, node } => {
             let who = &name(&node.value, lang);
-            of_node(Icon::Disk, &node.value, if *fills { x.do_fill(who) } else { x.do_free(who) })
+            (Icon::Disk, if *fills { x.do_fill(who) } else { x.do_free(who) })
         }
-        Action::Space { node, .. }
-        | Action::DeleteShutdownFile { node }
-        | Action::Truncate { node, .. } => of_node(Icon::Disk, &node.value, action.to_string()),
+        Action::Space { .. } | Action::DeleteShutdownFile { .. } | Action::Truncate { .. } => {
+            (Icon::Disk, action.to_string())
+        }
         Action::Link { verb, link, .. } => {
             let link = &link_name(link, lang);
-            let (icon, words) = match verb {
+            match verb {
                 LinkVerb::Cut => (Icon::Cut, x.do_cut(link)),
                 LinkVerb::Slow => (Icon::Slow, x.do_slow(link)),
                 LinkVerb::Heal => (Icon::Heal, x.do_heal(link)),
-            };
-            plain(icon, words)
+            }
         }
-        Action::SlowDisk { node, .. } => {
-            of_node(Icon::Slow, &node.value, x.do_slow_disk(&name(&node.value, lang)))
-        }
-        Action::SlowBroker { node, .. } => {
-            of_node(Icon::Slow, &node.value, x.do_slow_broker(&name(&node.value, lang)))
-        }
+        Action::SlowDisk { node, .. } => (Icon::Slow, x.do_slow_disk(&name(&node.value, lang))),
+        Action::SlowBroker { node, .. } => (Icon::Slow, x.do_slow_broker(&name(&node.value, lang))),
         Action::HealNode { disk, node } => {
             let who = &name(&node.value, lang);
             let words = if *disk { x.do_heal_disk(who) } else { x.do_heal_broker(who) };
-            of_node(Icon::Heal, &node.value, words)
+            (Icon::Heal, words)
         }
-        Action::HealAll => plain(Icon::Heal, x.do_heal_all.to_owned()),
+        Action::HealAll => (Icon::Heal, x.do_heal_all.to_owned()),
         Action::Transaction { verb: TransactionVerb::Commit, producer } => {
-            plain(Icon::Next, x.do_commit_transaction(&producer.value))
+            (Icon::Next, x.do_commit_transaction(&producer.value))
         }
         Action::Transaction { verb: TransactionVerb::Abort, producer } => {
-            plain(Icon::Stop, x.do_abort_transaction(&producer.value))
+            (Icon::Stop, x.do_abort_transaction(&producer.value))
         }
         // What is no fault speaks for itself.
-        other => plain(Icon::Next, other.to_string()),
+        other => (Icon::Next, other.to_string()),
     };
-    if let Some(length) = length {
-        look.words = x.fault_for(&look.words, &duration(length));
-    }
-    look
-}
-
-fn plain(icon: Icon, words: String) -> Look {
-    Look { icon, words, mark: String::new(), broker: None }
-}
-
-fn of_node(icon: Icon, node: &NodeRef, words: String) -> Look {
-    let ids = match node {
-        NodeRef::Brokers(ids) => ids,
-        NodeRef::Racks(names) => return Look { mark: rack_mark(names), ..plain(icon, words) },
-        _ => return plain(icon, words),
-    };
-    let broker = ids.iter().next().filter(|_| ids.is_single());
-    Look { icon, words, mark: ids.to_string(), broker: broker.map(NodeId) }
-}
-
-/// The ends of the racks' names, where they differ: `1a` for `eu-west-1a`.
-fn rack_mark(names: &[Spanned<String>]) -> String {
-    let end = |name: &Spanned<String>| {
-        let last = name.value.rsplit(['-', '/', '_']).next().unwrap_or_default();
-        last.chars().skip(last.chars().count().saturating_sub(4)).collect::<String>()
-    };
-    names.iter().map(end).collect::<Vec<_>>().join(",")
+    let lasting = length.map(|length| x.fault_for(&words, &duration(length)));
+    Look { icon, words: lasting.unwrap_or(words) }
 }
 
 fn listed(names: &[Spanned<String>]) -> String {

@@ -1,25 +1,18 @@
-//! The marks on the slider: the script's actions above it, the controller's below it. And the
-//! legend. The signs and their samples are those of the charts.
+//! The stops of the slider: the script's actions and the controller's. And the legend.
 
 use super::Snapshot;
 use crate::engine::Done;
 use crate::i18n::Lang;
 use crate::stage::Status;
 use crate::text::instant;
-use crate::view::{LEGEND, Legend, Mark, Sample, Sign, View};
+use crate::view::{LEGEND, Legend, Mark, Sample, View};
 use highwater_chart::{
-    ActionSign, Class, Glyph, SAMPLE_HEIGHT, SAMPLE_WIDTH, TimeAxis, action_signs, legend, svg,
+    ActionSign, SAMPLE_HEIGHT, SAMPLE_WIDTH, TimeAxis, action_signs, legend, svg,
 };
 use highwater_protocol::{FactId, PartitionId, Time};
 
 /// Marks closer than this are joined, in CSS pixels.
 const APART: f64 = 11.0;
-
-/// A sign of the charts, in the colour of its class.
-pub fn sign(class: Class, glyph: Glyph) -> Sign {
-    let outline = format!("M0 0{}", glyph.outline());
-    Sign { class: class.word().to_owned(), outline, open: glyph.is_open() }
-}
 
 impl Snapshot<'_> {
     /// The marks of a slider of this width, in the order of time.
@@ -30,35 +23,28 @@ impl Snapshot<'_> {
         }
         let (from, to) = (self.window.0, self.window.1.max(Time(1)));
         let axis = TimeAxis { from, to, x0: 0.0, x1: f64::from(width) };
-        let mark = |time, x, above, sign, said| {
+        let mark = |time, x, said| {
             let late = x > axis.x1 / 2.0;
-            Mark { time, x, late, above, sign, said }
+            Mark { time, x, late, said }
         };
         let writer = done.fact_writer(self.lang);
         let timed = |time, said: &str| format!("{}{}{said}", instant(time), self.x.colon);
         let action = |found: ActionSign| {
             let said = found.actions.iter().map(|(at, i)| timed(*at, &writer.action(*i)));
             let time = found.actions.first().map_or(Time::ZERO, |(time, _)| *time);
-            mark(time, found.x, true, sign(found.class(), found.glyph), said.collect())
+            mark(time, found.x, said.collect())
         };
         let signs = action_signs(history, &done.plan.schedule, &axis, APART);
         let mut marks: Vec<Mark> = signs.into_iter().map(action).collect();
         let partition = history.partition(self.partition);
         let changes = partition.map_or(&[][..], |partition| &partition.changes);
-        let above = marks.len();
-        for pair in changes.windows(2).filter(|pair| (from..=to).contains(&pair[1].0)) {
-            let (time, fact, ref change) = pair[1];
-            let same = change.registration.leader == pair[0].2.registration.leader;
+        let actions = marks.len();
+        for change in changes.iter().skip(1).filter(|change| (from..=to).contains(&change.0)) {
+            let (time, fact, _) = *change;
             let (x, said) = (axis.x_of(time), timed(time, &self.sentence(fact)));
-            let sign = sign(Class::Dot, if same { Glyph::Dot } else { Glyph::Star });
-            match marks[above..].last_mut() {
-                Some(last) if x - last.x < APART => {
-                    last.said.push(said);
-                    if !same {
-                        last.sign = sign;
-                    }
-                }
-                _ => marks.push(mark(time, x, false, sign, vec![said])),
+            match marks[actions..].last_mut() {
+                Some(last) if x - last.x < APART => last.said.push(said),
+                _ => marks.push(mark(time, x, vec![said])),
             }
         }
         View::Marks(marks)
@@ -100,17 +86,10 @@ pub fn explained(
         (section.title.into(), samples.collect())
     });
     let mut charts: Vec<_> = charts.collect();
-    let above = [
-        (Class::FaultGlyph, Glyph::Cross),
-        (Class::MendGlyph, Glyph::Play),
-        (Class::ActionGlyph, Glyph::Diamond),
-    ];
     View::Legend(Legend {
         others: charts.split_off(count),
         charts,
         shared,
         statuses: Status::ALL.map(|status| (status.sign().into(), status.words(lang))).into(),
-        above: above.map(|(class, glyph)| sign(class, glyph)).into(),
-        below: [Glyph::Star, Glyph::Dot].map(|glyph| sign(Class::Dot, glyph)),
     })
 }

@@ -1,8 +1,9 @@
 //! The menu of each part of the cluster's picture: its faults, and its settings.
 
 use super::Snapshot;
+use super::building::entry;
 use crate::engine::{self, Script};
-use crate::msg::{Msg, Node, Owner};
+use crate::msg::{Msg, Node, Overlay, Owner};
 use crate::text::figures::short_instant;
 use crate::view::{Entry, Icon, NodeMenu, View};
 use highwater_chart::Party;
@@ -37,6 +38,9 @@ const OF_MEMBER: [&str; 9] = [
     "group.protocol",
 ];
 
+/// A menu offers so many links. "Add a fault" has all.
+const LINKS_MAX: usize = 8;
+
 type Wanted = Vec<(Owner, &'static str)>;
 
 fn of(owner: &Owner, keys: &[&'static str]) -> Wanted {
@@ -49,12 +53,16 @@ impl Snapshot<'_> {
         if let Node::Record(broker, offset) = node {
             return self.life(broker, offset).map_or(View::Nothing, View::NodeMenu);
         }
-        let flowing = self.done.flowing((self.partition, self.is_whole), self.lang);
+        let node = if let Node::More(id) = node { Node::Broker(id) } else { node };
+        let flowing = self.flowing();
         let Some(((entries, wanted), flowing)) = self.offers(node).zip(flowing) else {
             return View::Nothing;
         };
         let name = flowing.flow.name_of(&self.done.run, node);
-
+        let links = self.links(node).unwrap_or_default().into_iter().map(|link| {
+            let words = self.x.link_menu(&flowing.flow.name_of(&self.done.run, link));
+            entry("Link", Icon::Cut, (&words, ""), Msg::Open(Some(Overlay::Node(link))))
+        });
         let title = if node == Node::Cluster {
             self.x.build.to_owned()
         } else {
@@ -63,9 +71,32 @@ impl Snapshot<'_> {
         View::NodeMenu(NodeMenu {
             title,
             entries,
-            further: self.building(node, &name),
+            further: links.chain(self.building(node, &name)).collect(),
             fields: engine::fields(script, &wanted, self.lang),
         })
+    }
+
+    /// The links of a node that the partition shown depends on. Each begins at the node.
+    fn links(&self, node: Node) -> Option<Vec<Node>> {
+        let (schedule, known) =
+            (self.done.run.schedule(), self.view.metadata.partition(self.partition)?);
+        let own = match node {
+            Node::Broker(id) => Party::Broker(id),
+            Node::Controller(_) => Party::Controller,
+            Node::Producer(index) => Party::Producer(index),
+            Node::Consumer(index) => Party::Consumer(index),
+            _ => return None,
+        };
+        let mut others: Vec<Party> = known.replicas.iter().map(|id| Party::Broker(*id)).collect();
+        if let Party::Broker(id) = own {
+            others.push(Party::Controller);
+            if known.leader == Some(id) {
+                others.extend((0..schedule.producers.len() as u16).map(Party::Producer));
+                others.extend((0..schedule.consumers.len() as u16).map(Party::Consumer));
+            }
+        }
+        let others = others.into_iter().filter(|other| *other != own).take(LINKS_MAX);
+        Some(others.map(|other| Node::Link(own, other)).collect())
     }
 
     fn offers(&self, node: Node) -> Option<(Vec<Entry>, Wanted)> {
@@ -127,9 +158,8 @@ impl Snapshot<'_> {
                     of(&self.link_owner(one, other)?, &["latency", "bandwidth"]),
                 )
             }
-            Node::Program => return None,
-            Node::NewGroup | Node::Cluster => (vec![new_group], Vec::new()),
-            Node::Send(_) | Node::Partition(_) | Node::Log(_) | Node::Record(..) => return None,
+            Node::Cluster => (vec![new_group], Vec::new()),
+            _ => return None,
         })
     }
 
@@ -139,6 +169,10 @@ impl Snapshot<'_> {
         let spec = schedule.producers.get(usize::from(index))?;
         let (own, input) = (Client::Producer(index), spec.config.input);
         let mut entries = self.client_faults(input.map_or(own, Client::Consumer), self.view.time);
+        if input.is_none() {
+            let words = highwater_words::flow(self.lang).send_one;
+            entries.push(entry("SendOne", Icon::Next, (words, ""), Msg::SendOne(index)));
+        }
         let mut keys = OF_PRODUCER.to_vec();
         if spec.config.transactional_id.is_some() {
             let calls = [
@@ -173,7 +207,7 @@ impl Snapshot<'_> {
             Party::Consumer(index) => Endpoint::Consumer(index),
             Party::Program => Endpoint::Program,
             Party::Broker(id) => Endpoint::Node(id),
-            Party::Controller | Party::Tray => {
+            Party::Controller => {
                 let active = self.done.run.probe(self.view.time, |probe| probe.session_keeper());
                 let schedule = &self.done.plan.schedule;
                 Endpoint::Node(schedule.node_id(active.unwrap_or(schedule.controller)))

@@ -138,7 +138,7 @@ impl Snapshot<'_> {
             None if assessment.about(part).next().is_some() => None,
             None => (tone == Tone::Neutral).then(|| x.part_untested.to_owned()),
         };
-        let label = note.map_or_else(|| label.to_owned(), |note| [label, x.colon, &note].concat());
+        let label = note.map_or_else(String::new, |note| [label, x.colon, &note].concat());
         VerdictPart {
             name: name.into(),
             tone: tone.word().into(),

@@ -125,9 +125,9 @@ impl State {
         self.listing = Shared::new(listing.unwrap_or_default());
     }
 
-    /// Whether the picture has all partitions; `None` if there is only one.
+    /// Whether the picture has all partitions; `None` if the run has no such overview.
     pub fn is_whole(&self) -> Option<bool> {
-        Flow::has_several(&self.done.as_ref()?.run).then_some(!self.is_partition_alone)
+        Flow::has_overview(&self.done.as_ref()?.run).then_some(!self.is_partition_alone)
     }
 
     /// The partition shown, and whether the picture has all others too.
@@ -135,7 +135,14 @@ impl State {
         (self.partition, self.is_whole() == Some(true))
     }
 
+    /// Whether the reader may change the script through the picture.
+    pub fn has_controls(&self) -> bool {
+        let only_watches =
+            self.lessons.step().is_some_and(|it| it.goal.is_empty()) && !self.editing;
+        !(self.is_guest || self.lessons.is_guessing() || only_watches)
+    }
+
     pub fn flowing(&self) -> Option<Rc<Flowing>> {
-        self.done.as_ref()?.flowing(self.pictured(), self.lang)
+        self.done.as_ref()?.flowing(self.pictured(), self.has_controls(), self.lang)
     }
 }

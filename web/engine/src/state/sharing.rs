@@ -245,7 +245,7 @@ impl State {
         Some(match form {
             Share::Slide | Share::SlidePng => {
                 compared.into_iter().for_each(|sentence| cover.compare(sentence));
-                done.with_extras(beside, |extras| {
+                done.with_extras(beside, lang, |extras| {
                     slide_with(
                         (&done.run, &done.account),
                         self.pictured(),
@@ -257,7 +257,8 @@ impl State {
                 })
             }
             Share::Animation => {
-                animation((&self.flowing()?.flow, &done.run), window, &cover, sheet)
+                let flowing = done.flowing(self.pictured(), false, lang)?;
+                animation((&flowing.flow, &done.run), window, &cover, sheet)
             }
             _ => {
                 let sentence = compared.unwrap_or_else(|| self.sentence());
@@ -267,7 +268,7 @@ impl State {
                     Some(Theme::Light) => PictureTheme::Light,
                     Some(Theme::Dark) => PictureTheme::Dark,
                 };
-                engine::picture((done, beside), partition, &heading, theme, lang)
+                engine::picture((done, beside), self.pictured(), &heading, theme, lang)
             }
         })
     }

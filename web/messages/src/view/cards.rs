@@ -97,7 +97,7 @@ pub struct OverviewRow {
     pub partition: PartitionId,
     pub name: String,
     /// The roles of the brokers: one per column, or only those with a replica.
-    pub cells: Vec<(NodeId, String)>,
+    pub cells: Vec<String>,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -1,10 +1,10 @@
 //! The charts and the time line: values at the pointer, a table, marks on the slider, and faults.
 
-use super::{Entry, Icon, Sign};
+use super::{Entry, Icon};
 use crate::text::Num;
 pub use highwater_chart::TimeAxis;
-use highwater_chart::{OverviewRow, PanelKind, Picture, Theme, svg};
-use highwater_protocol::{Micros, NodeId, PartitionId, Time};
+use highwater_chart::{OverviewRow, PanelKind, Picture, Rect, Theme, svg};
+use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -20,23 +20,33 @@ pub struct Drawing {
     pub axis: TimeAxis,
     /// The height at which the line of the time axis runs.
     pub axis_y: f64,
-    /// The top of the first panel, and the height of all panels together.
-    pub panels: (f64, f64),
-    /// The top of the row for the values at the instant shown.
-    pub values_y: Option<f64>,
+    /// Where the clock's line begins.
+    pub top: f64,
+    /// The labels behind which that line passes, from top to bottom.
+    pub labels: Vec<Bounds>,
+    /// The middle of the row of faults.
+    pub faults_y: Option<f64>,
+    /// The left and the right edge of each name there, from the start of the axis.
+    pub fault_names: Rc<[(f64, f64)]>,
     /// The upper and the lower edge of each replica's band.
     pub bands: Vec<(f64, f64)>,
     pub rows: Vec<PartitionRow>,
     pub zooms: Vec<ZoomButton>,
 }
 
-/// The label or the magnifier of a loss.
+/// Left, top, width and height, in CSS pixels.
+pub type Bounds = [i32; 4];
+
+pub fn bounds(rect: Rect) -> Bounds {
+    [rect.x, rect.y, rect.width, rect.height].map(|length| length.round() as i32)
+}
+
+/// The label of a loss.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ZoomButton {
     pub name: String,
     pub window: (Time, Time),
-    /// Left, top, width and height.
-    pub place: [i32; 4],
+    pub place: Bounds,
 }
 
 /// A row of the overview of partitions.
@@ -65,7 +75,9 @@ impl Drawing {
             top: row.rect.y,
             height: row.rect.height,
         };
-        let plot = picture.plot();
+        let mut labels: Vec<Bounds> = picture.clock_gaps().into_iter().map(bounds).collect();
+        order::sort_by_key(&mut labels, |label| label[1]);
+        let faults = picture.panel(PanelKind::Actions).map(|panel| panel.rect);
         let rows = picture.panel(PanelKind::Replicas).map_or(&[][..], |panel| &panel.rows);
         Drawing {
             svg: svg::render(picture, Theme::Auto).into(),
@@ -74,8 +86,10 @@ impl Drawing {
             height: picture.height,
             axis: picture.axis,
             axis_y: picture.axis_y(),
-            panels: (plot.y, plot.height),
-            values_y: picture.clock_row().map(|row| row.y),
+            top: picture.plot().y,
+            labels,
+            faults_y: faults.map(|row| row.y + row.height / 2.0),
+            fault_names: Rc::default(),
             bands: rows.iter().map(|(_, row)| (row.y, row.bottom())).collect(),
             rows: picture.overview_rows().into_iter().map(row).collect(),
             zooms: Vec::new(),
@@ -112,8 +126,22 @@ impl Drawing {
 
     /// Style of a line through all panels at an instant.
     pub fn cursor(&self, time: Time) -> String {
-        let (top, height) = (Num(self.panels.0), Num(self.panels.1));
+        let (top, height) = (Num(self.top), Num(self.axis_y - self.top));
         format!("left:{:.3}%;top:{top:.0}px;height:{height:.0}px", Num(self.across(time)))
+    }
+
+    /// The upper and the lower end of each piece of the clock's line at `x`.
+    pub fn clock_line(&self, x: i32) -> Vec<(i32, i32)> {
+        let (mut pieces, mut from, end) = (Vec::new(), self.top as i32, self.axis_y as i32);
+        for &[left, top, width, height] in &self.labels {
+            if (left..=left + width).contains(&x) {
+                pieces.push((from, top.min(end)));
+                from = from.max(top + height);
+            }
+        }
+        pieces.push((from, end));
+        pieces.retain(|(from, to)| from < to);
+        pieces
     }
 
     /// Style of a box beside that line, on the side with more room. In a narrow picture, the box is
@@ -196,20 +224,7 @@ pub struct Mark {
     /// Distance from the left end of the slider in CSS pixels.
     pub x: f64,
     pub late: bool,
-    pub above: bool,
-    pub sign: Sign,
     pub said: Vec<String>,
-}
-
-/// Steps to the worst harm that lie close together on the time axis.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Pin {
-    pub time: Time,
-    /// Distance from the left end of the slider in CSS pixels.
-    pub x: f64,
-    pub numbers: String,
-    /// A line for each step.
-    pub said: String,
 }
 
 /// A fault of the script, or an action that ends one.
@@ -235,9 +250,6 @@ pub struct Look {
     pub icon: Icon,
     /// Such as `Crash broker 1`.
     pub words: String,
-    /// The brokers in short form, such as `1` or `2..3`; empty for links.
-    pub mark: String,
-    pub broker: Option<NodeId>,
 }
 
 /// Every fault that can be added at an instant.

@@ -1,6 +1,6 @@
 //! The picture of the cluster, its caption, and the menus of its parts.
 
-use super::{Entry, Field};
+use super::{Bounds, Entry, Field};
 use crate::AttrValue;
 use crate::msg::Node;
 use highwater_protocol::{NodeId, Offset};
@@ -11,8 +11,10 @@ use std::rc::Rc;
 pub struct Cluster {
     pub svg: Rc<str>,
     pub targets: Rc<[Target]>,
-    /// For each log, the offset that each of its cells stands for.
-    pub cells: Vec<(NodeId, Vec<Option<Offset>>)>,
+    /// For each log, the right edge of each cell from 0 to 1, and its offset.
+    pub cells: Vec<(NodeId, Vec<(f64, Offset)>)>,
+    /// It can be more than was asked for.
+    pub height: u32,
 }
 
 /// What can be clicked in the picture.
@@ -22,11 +24,12 @@ pub struct Target {
     /// Its `data-node`, such as `broker-1`.
     pub mark: AttrValue,
     pub name: AttrValue,
-    /// Left, top, width and height, in CSS pixels.
-    pub place: [i32; 4],
+    /// Its notes in full.
+    pub hint: Option<AttrValue>,
+    pub place: Bounds,
     /// `down` or `paused`, or the role of a replica.
     pub state: Option<AttrValue>,
-    /// The replicas in a row of the whole cluster.
+    /// The replicas in a column of the whole cluster.
     pub parts: Vec<Target>,
 }
 

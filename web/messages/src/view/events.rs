@@ -115,10 +115,3 @@ pub struct StoryStep {
     /// Whether the clock is at this step.
     pub is_now: bool,
 }
-
-/// A phase on the time axis, in CSS pixels from the left end of the slider.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct PhaseBand {
-    pub x: f64,
-    pub width: f64,
-}

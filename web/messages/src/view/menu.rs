@@ -48,16 +48,6 @@ pub enum Icon {
     Key,
 }
 
-/// A sign of the charts.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Sign {
-    /// The class in the style sheet.
-    pub class: String,
-    /// Its outline around the centre, as SVG path data.
-    pub outline: String,
-    pub open: bool,
-}
-
 /// The id of the element that must hold the samples of the charts.
 pub const LEGEND: &str = "legend";
 
@@ -71,9 +61,6 @@ pub struct Legend {
     pub others: Vec<(AttrValue, Vec<Sample>)>,
     /// The roles of brokers for a partition: a sign and its meaning.
     pub statuses: Vec<(AttrValue, String)>,
-    pub above: Vec<Sign>,
-    /// The marks below the slider: a new leader, and an ISR change.
-    pub below: [Sign; 2],
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

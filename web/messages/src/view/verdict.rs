@@ -50,7 +50,7 @@ pub struct VerdictPart {
     /// `data`, `writes` or `reads`.
     pub name: AttrValue,
     pub tone: AttrValue,
-    /// What the first sentence leaves out, or else only the part's name.
+    /// What the first sentence leaves out, if anything.
     pub short: String,
     pub whole: String,
 }

@@ -1,7 +1,6 @@
 //! What the charts say at one instant: the thing pointed at, the partition, each broker, each
 //! consumer group.
 
-use crate::components::colour;
 use crate::i18n::Texts;
 use crate::view::{Drawing, Readout};
 use highwater_protocol::NodeId;
@@ -15,7 +14,7 @@ pub fn readout(drawing: &Drawing, read: &Readout, y: Option<f64>, x: &'static Te
     };
     let replica = |(broker, state, end): &(NodeId, String, String)| {
         html! {
-            <tr class={colour(*broker)}>
+            <tr>
                 <th scope="row">{ x.broker(&broker.to_string()) }</th>
                 <td>{ state }</td>
                 <td>{ end }</td>

@@ -42,7 +42,7 @@ fn watch(element: &HtmlElement, measure: Callback<()>) -> Option<(ResizeObserver
 
 fn dimensions(element: &HtmlElement) -> (u32, Option<u32>) {
     let size = |pixels: i32| u32::try_from(pixels).unwrap_or(0);
-    (size(element.offset_width()), fits(element).then(|| size(element.client_height())))
+    (size(element.client_width()), fits(element).then(|| size(element.client_height())))
 }
 
 fn fits(element: &HtmlElement) -> bool {

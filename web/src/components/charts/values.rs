@@ -1,24 +1,20 @@
-//! The offsets at the instant shown, in the row that the charts leave free for them.
+//! The values at the instant shown, beside the charts' titles.
 
 use crate::store::use_view;
-use crate::text::Num;
-use crate::view::{Query, View};
+use crate::view::{Bounds, Query, Size, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct ValuesProps {
-    pub top: f64,
+    pub size: Size,
 }
 
 #[component]
 pub fn Values(props: &ValuesProps) -> Html {
-    let view = use_view(Query::Values);
+    let view = use_view(Query::Values(props.size));
     let View::Values(values) = &*view else { return Html::default() };
-    let value =
-        |(class, words): &(String, String)| html! { <span class={class.clone()}>{ words }</span> };
-    html! {
-        <p class="values" style={format!("top:{}px", Num(props.top))} data-testid="values">
-            { for values.iter().map(value) }
-        </p>
-    }
+    let value = |([left, top, ..], words): &(Bounds, String)| {
+        html! { <span style={format!("left:{left}px;top:{top}px")}>{ words }</span> }
+    };
+    html! { <p class="values" data-testid="values">{ for values.iter().map(value) }</p> }
 }

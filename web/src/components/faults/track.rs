@@ -3,22 +3,26 @@
 
 use super::handles::selector;
 use crate::browser::dom;
-use crate::components::charts::size::use_size;
 use crate::i18n;
 use crate::msg::{DragHandle, FaultChange, Msg, Overlay};
 use crate::shared::Shared;
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Fault, Query, View};
+use crate::text::Num;
+use crate::view::{Fault, Query, TimeAxis, View};
 use highwater_protocol::{Time, order};
-use highwater_web_messages::track::{Axis, Item, Spot, stops, width};
+use highwater_web_messages::track::{Axis, Item, Spot, stops};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct FaultTrackProps {
-    /// The first and the last instant shown.
-    pub window: (Time, Time),
+    pub axis: TimeAxis,
+    /// The middle of its row in the charts.
+    pub y: f64,
+    /// The edges of the names that the charts have there.
+    pub names: Rc<[(f64, f64)]>,
     /// The end of the run.
     pub end: Time,
     pub overlay: Option<Overlay>,
@@ -27,12 +31,12 @@ pub struct FaultTrackProps {
 #[component]
 pub fn FaultTrack(props: &FaultTrackProps) -> Html {
     let (ui, _) = use_ui();
-    let node = use_node_ref();
-    let (width, _) = use_size(&node);
+    let TimeAxis { from, to, x0, x1 } = props.axis;
+    let axis = Axis { width: x1 - x0, from, to };
     let faults = use_view(Query::Faults);
     html! {
-        <div class="faults" ref={node}>
-            <Track {ui} {faults} window={props.window} end={props.end} {width}
+        <div class="faults" style={format!("top:{}px", Num(props.y))}>
+            <Track {ui} {faults} {axis} names={Rc::clone(&props.names)} end={props.end}
                 overlay={props.overlay.clone()} />
         </div>
     }
@@ -43,17 +47,10 @@ pub(super) struct TrackProps {
     pub ui: Ui,
     /// The faults in the script.
     pub faults: Shared<View>,
-    pub window: (Time, Time),
+    pub axis: Axis,
+    pub names: Rc<[(f64, f64)]>,
     pub end: Time,
     pub overlay: Option<Overlay>,
-    /// In CSS pixels.
-    pub width: u32,
-}
-
-impl TrackProps {
-    fn axis(&self) -> Axis {
-        Axis { width: f64::from(self.width), from: self.window.0, to: self.window.1 }
-    }
 }
 
 /// A pointer that moves less than this, in CSS pixels, clicks.
@@ -78,7 +75,6 @@ pub(super) enum Event {
 pub(super) struct Held {
     pub grip: DragHandle,
     pub time: Time,
-    from: Item,
     /// The axis as it was: a run without a length of its own ends later with its last fault.
     axis: Axis,
     /// Let go, and the script not read yet.
@@ -100,7 +96,7 @@ pub(super) struct Track {
     /// The handle that was used last: Tab leads there.
     active: Option<DragHandle>,
     /// A fault chosen among several in one place: it has a handle of its own while it is used.
-    picked: Option<u32>,
+    pub picked: Option<u32>,
     /// The handle with the focus is about to go.
     removing: bool,
     place: NodeRef,
@@ -188,24 +184,22 @@ impl Component for Track {
         let (axis, spots) = self.spots(props);
         let stops = stops(&spots);
         let tab = self.active.filter(|grip| stops.contains(grip)).or(stops.first().copied());
-        let rows = spots.iter().map(|spot| spot.row + 1).max().unwrap_or(1);
         let add = ctx.link().callback(Event::Add);
         html! {
             <div class="track" ref={self.place.clone()} role="group" aria-label={x.faults}
-                aria-describedby="faults-help" style={format!("--rows:{rows}")}
+                aria-describedby="faults-help"
                 onfocusout={ctx.link().callback(Event::Blur)}
                 // In a frame there is no room for all that can happen.
                 onclick={(!props.ui.embed).then_some(add)}
                 title={(spots.is_empty() && !props.ui.embed).then_some(x.faults_none)}
                 data-testid="faults">
                 <span id="faults-help" class="visually-hidden">{ x.faults_keys }</span>
-                { for spots.iter().map(|spot| self.spot(ctx, axis, spot, tab)) }
-                { for spots.iter().map(|spot| self.label(axis, spot, &spots)) }
+                <>{ for spots.iter().filter_map(|spot| self.spot(ctx, axis, spot, tab)) }</>
                 if let Some(Overlay::AddFault(Some(time))) = props.overlay {
                     <span class="here" style={axis.left(axis.x_of(time))}
                         data-testid="fault-here">{ "+" }</span>
                 }
-                { self.menu(ctx) }
+                { self.menu(ctx, &spots) }
             </div>
         }
     }
@@ -230,28 +224,19 @@ impl Track {
         held.or(if grip.end { fault.end() } else { Some(fault.time) })
     }
 
-    /// Where everything stands, by line. What is held moves in its own row, and the others stay.
+    /// Where everything stands, by line. What is held or picked shares no handle.
     fn spots(&self, props: &TrackProps) -> (Axis, Vec<Spot>) {
         let held = self.held.filter(|held| !held.free);
-        let axis = held.map_or(props.axis(), |held| held.axis);
+        let axis = held.map_or(props.axis, |held| held.axis);
         let mut items: Vec<Item> = self.faults().iter().map(|fault| self.item(fault)).collect();
         items.retain(|item| axis.shows(item, props.end));
         let apart = held.map(|held| held.grip.line).or(self.picked);
         let apart = items.iter().copied().find(|item| Some(item.line) == apart);
-        if let Some(held) = held {
-            let own = items.iter_mut().filter(|item| item.line == held.grip.line);
-            own.for_each(|item| *item = held.from);
-        }
-        let mut spots = axis.place(&items);
-        if let Some(item) = apart
-            && let Some(at) = spots.iter().position(|spot| spot.lines.contains(&item.line))
-        {
-            let row = spots[at].row;
-            spots[at].lines.retain(|line| *line != item.line);
-            spots.retain(|spot| !spot.lines.is_empty());
-            spots.push(axis.alone(&item, row));
-        }
-        order::sort_by_key(&mut spots, |spot| spot.lines[0]);
+        items.retain(|item| Some(*item) != apart);
+        let mut spots = axis.place(&items, &props.names);
+        let names = if held.is_some() { &[] } else { &*props.names };
+        spots.extend(apart.iter().flat_map(|item| axis.alone(item, names)));
+        order::sort_by_key(&mut spots, |spot| (spot.grips[0].line, spot.grips[0].end));
         (axis, spots)
     }
 
@@ -266,7 +251,7 @@ impl Track {
             }
             None => {}
         }
-        Item { line: fault.line, time, end, width: width(&fault.look) }
+        Item { line: fault.line, time, end }
     }
 
     fn press(&mut self, grip: DragHandle, event: &PointerEvent) {
@@ -287,24 +272,19 @@ impl Track {
         }
         press.moved = true;
         let (grip, from) = (press.grip, press.time);
-        let axis = self.held.filter(|held| !held.free).map_or(props.axis(), |held| held.axis);
+        let axis = self.held.filter(|held| !held.free).map_or(props.axis, |held| held.axis);
         let step = axis.steps()[usize::from(event.shift_key())];
         self.hold(props, grip, axis.shifted(from, pixels, step))
     }
 
     /// Moves one end of a fault; the script follows.
     fn hold(&mut self, props: &TrackProps, grip: DragHandle, time: Time) -> bool {
-        if self.time_of(grip) == Some(time) {
+        if self.time_of(grip).is_none_or(|now| now == time) {
             return false;
         }
         match self.held.as_mut().filter(|held| held.grip == grip && !held.free) {
             Some(held) => held.time = time,
-            None => {
-                let Some(from) = self.fault(grip.line).map(|fault| self.item(fault)) else {
-                    return false;
-                };
-                self.held = Some(Held { grip, time, from, axis: props.axis(), free: false });
-            }
+            None => self.held = Some(Held { grip, time, axis: props.axis, free: false }),
         }
         self.active = Some(grip);
         props.ui.on.emit(Msg::Move(grip, time));
@@ -325,10 +305,10 @@ impl Track {
     fn open(&mut self, props: &TrackProps, grip: DragHandle) {
         self.let_go(true, &props.ui.on);
         let spots = self.spots(props).1;
-        let spot = spots.into_iter().find(|spot| spot.lines[0] == grip.line);
-        let overlay = spot.map(|spot| match spot.lines[..] {
+        let spot = spots.into_iter().find(|spot| spot.grips[0] == grip);
+        let overlay = spot.map(|spot| match spot.lines()[..] {
             [line] => Overlay::Fault(line),
-            _ => Overlay::Bundle(spot.lines),
+            _ => Overlay::Bundle(spot.lines()),
         });
         let again = overlay == props.overlay;
         props.ui.on.emit(Msg::Open(overlay.filter(|_| !again)));
@@ -338,7 +318,7 @@ impl Track {
         let (axis, spots) = self.spots(props);
         let stops = stops(&spots);
         let at = stops.iter().position(|stop| *stop == grip).unwrap_or(0);
-        let together = spots.iter().any(|s| s.lines[0] == grip.line && s.lines.len() > 1);
+        let together = spots.iter().any(|s| s.grips[0] == grip && s.grips.len() > 1);
         match event.key().as_str() {
             arrow @ ("ArrowLeft" | "ArrowRight") if !together => {
                 let sign = if arrow == "ArrowLeft" { -1 } else { 1 };
@@ -373,7 +353,7 @@ impl Track {
             return;
         };
         let across = f64::from(event.client_x()) - track.get_bounding_client_rect().left();
-        let axis = props.axis();
+        let axis = props.axis;
         let time = axis.shifted(axis.from, across, axis.steps()[0]);
         props.ui.on.emit(Msg::Open(Some(Overlay::AddFault(Some(time)))));
     }

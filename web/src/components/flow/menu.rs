@@ -24,7 +24,12 @@ pub fn NodeMenu(props: &NodeMenuProps) -> Html {
     let view = use_view(Query::NodeMenu(props.node));
     let node = use_popup(&props.opener);
     let (shown, opener) = (node.clone(), props.opener.clone());
-    use_effect_with(matches!(*view, View::Nothing), move |_| {
+    // An entry can lead to the menu of a link or a record, which has no further entries.
+    let stage = match &*view {
+        View::NodeMenu(menu) => Some(menu.further.is_empty()),
+        _ => None,
+    };
+    use_effect_with(stage, move |_| {
         if let Some(popup) = shown.cast::<HtmlElement>() {
             dom::float(&popup, &opener);
             dom::walk(&popup, ENTRIES, "Home");

@@ -1,31 +1,44 @@
-//! The buttons that lie over the picture of the cluster.
+//! The transparent buttons that lie over the picture of the cluster.
 
 use super::menu::NodeMenu;
 use crate::browser::dom;
-use crate::components::icon::icon;
-use crate::msg::{Msg, Node, Overlay};
+use crate::msg::{Msg, Node, Overlay, Party};
 use crate::store::{Ui, use_ui};
-use crate::view::{Icon, Target, View};
+use crate::view::{Fate, Target, View};
 use highwater_protocol::{NodeId, Offset};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// Takes a click on a log, and its place there from 0 to 1. A key has no place.
+type Pick = Callback<(NodeId, Option<f64>)>;
 
 #[derive(Properties, PartialEq)]
 pub struct NodesProps {
     pub targets: Rc<[Target]>,
     pub open: Option<Node>,
-    pub offers_group: bool,
     /// Otherwise only the partitions have buttons.
     pub is_editable: bool,
-    /// Takes a click on a log, and its place there from 0 to 1. A key has no place.
-    pub pick: Callback<(NodeId, Option<f64>)>,
+    pub pick: Pick,
 }
 
 /// The offset of the cell at a place of a log, or else of its last one.
 pub fn offset_at(view: &View, broker: NodeId, share: Option<f64>) -> Option<Offset> {
     let View::Flow(cluster) = view else { return None };
     let (_, cells) = cluster.cells.iter().find(|(own, _)| *own == broker)?;
-    *share.map_or(cells.iter().max(), |share| cells.get((share * cells.len() as f64) as usize))?
+    let cell = share.map_or(cells.last(), |share| cells.iter().find(|(edge, _)| share <= *edge));
+    cell.map(|(_, offset)| *offset)
+}
+
+/// Whether the menu of `node` leads to that of `open`.
+fn leads_to(node: Node, open: Node) -> bool {
+    match (open, node) {
+        (Node::Record(id, _), Node::Log(own))
+        | (Node::Record(id, _) | Node::Link(Party::Broker(id), _), Node::Broker(own)) => id == own,
+        (Node::Link(Party::Producer(index), _), Node::Producer(own))
+        | (Node::Link(Party::Consumer(index), _), Node::Consumer(own)) => index == own,
+        (Node::Link(Party::Controller, _), Node::Controller(_)) => true,
+        _ => false,
+    }
 }
 
 #[component]
@@ -33,64 +46,71 @@ pub fn Nodes(props: &NodesProps) -> Html {
     let (ui, _) = use_ui();
     let targets = props.targets.iter().filter(|target| match target.node {
         Node::Partition(_) => true,
-        Node::NewGroup => props.is_editable && props.offers_group,
+        Node::Lost => props.is_editable && !ui.embed,
         _ => props.is_editable,
     });
-    html! { <div class="nodes">{ for targets.map(|target| button(&ui, props, target)) }</div> }
+    let nodes = || props.targets.iter().map(|target| target.node);
+    let opener = props.open.and_then(|open| {
+        nodes().find(|node| *node == open).or_else(|| nodes().rfind(|node| leads_to(*node, open)))
+    });
+    let buttons = targets.map(|target| {
+        button(&ui, &props.pick, target, props.open.filter(|_| opener == Some(target.node)))
+    });
+    html! { <div class="nodes">{ for buttons }</div> }
 }
 
-fn button(ui: &Ui, props: &NodesProps, target: &Target) -> Html {
+/// What a click does at once, if it opens no menu.
+fn action(node: Node) -> Option<Msg> {
+    Some(match node {
+        Node::Send(index) => Msg::SendOne(index),
+        Node::Partition(id) => Msg::OpenPartition(id),
+        Node::Crash(id) => Msg::Act(format!("crash broker {id}")),
+        Node::Start(id) => Msg::Act(format!("start broker {id}")),
+        Node::Lost => Msg::FindRecords(Fate::Lost),
+        _ => return None,
+    })
+}
+
+fn button(ui: &Ui, pick: &Pick, target: &Target, open: Option<Node>) -> Html {
     let (Target { node, mark, name, .. }, [left, top, width, height]) = (target, target.place);
-    let open = props.open.filter(|open| match *open {
-        Node::Record(broker, _) => *node == Node::Log(broker),
-        other => other == *node,
-    });
-    let toggle = ui.say(Msg::Open(open.is_none().then_some(Overlay::Node(*node))));
-    let x = highwater_words::page(ui.lang);
-    let replica = |part: &Target| {
-        let style = format!("left:{}px;width:{}px", part.place[0] - left, part.place[2]);
-        html! { <span {style} data-replica={&part.mark} data-role={part.state.clone()} /> }
+    let replica = |Target { place: [x, y, width, height], mark, state, .. }: &Target| {
+        let (x, y) = (x - left, y - top);
+        let style = format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px");
+        html! { <span {style} data-replica={mark} data-role={state.clone()} /> }
     };
-    let (class, onclick, content) = match *node {
-        Node::NewGroup => (
-            "vacancy",
-            ui.say(Msg::AddMember(None)),
-            Some(html! { <>{ icon(Icon::New) }{ x.group_button }</> }),
-        ),
-        Node::Send(index) => (
-            "send-one",
-            ui.say(Msg::SendOne(index)),
-            Some(highwater_words::flow(ui.lang).send_one.into()),
-        ),
-        Node::Partition(id) => (
-            "row",
-            ui.say(Msg::OpenPartition(id)),
-            Some(target.parts.iter().map(replica).collect()),
-        ),
-        Node::Log(broker) => {
-            let share = |event: MouseEvent| {
-                (event.detail() > 0)
-                    .then(|| dom::place_in(&event.target_unchecked_into(), 1.0, &event).0)
-            };
-            ("cells", props.pick.reform(move |event| (broker, share(event))), None)
-        }
-        Node::Link(..) => ("link", toggle, None),
-        _ => ("node", toggle, None),
+    let action = action(*node);
+    let has_menu = action.is_none();
+    let (class, onclick) = if let Node::Log(broker) = *node {
+        let share = |event: MouseEvent| {
+            (event.detail() > 0)
+                .then(|| dom::place_in(&event.target_unchecked_into(), 1.0, &event).0)
+        };
+        ("cells", pick.reform(move |event| (broker, share(event))))
+    } else {
+        let toggle = Msg::Open(open.is_none().then_some(Overlay::Node(*node)));
+        ("node", ui.say(action.unwrap_or(toggle)))
     };
-    let style = format!("left:{left}px;top:{top}px;width:{width}px;--height:{height}px");
+    // "Crash" becomes "Start", and keeps the focus.
+    let key = match node {
+        Node::Crash(id) | Node::Start(id) => id.to_string(),
+        _ => mark.to_string(),
+    };
+    let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
     let opener =
         format!("#app [data-node=\"{}\"]", mark.replace('\\', "\\\\").replace('"', "\\\""));
     // These can be small. The keyboard reaches the same through the caption's bar and a broker's
     // menu.
     let tabindex = matches!(node, Node::Log(_) | Node::Partition(_)).then_some("-1");
-    let has_menu = content.is_none();
+    let title = target.hint.as_ref().unwrap_or(name);
     html! {
-        <div key={&**mark}>
-            <button {class} {style} {onclick} {tabindex} title={name} aria-label={name}
+        <div {key}>
+            <button {class} {style} {onclick} {tabindex} {title} aria-label={name}
                 aria-haspopup={has_menu.then_some("dialog")}
                 aria-expanded={has_menu.then(|| open.is_some().to_string())}
                 data-node={mark} data-state={target.state.clone()}
-                data-testid={matches!(node, Node::Send(_)).then_some(class)}>{ content }</button>
+                data-testid={matches!(node, Node::Send(_)).then_some("send-one")}>
+                { for target.parts.iter().map(replica) }
+            </button>
             if let Some(node) = open { <NodeMenu {node} {opener} /> }
         </div>
     }

@@ -88,11 +88,11 @@ fn Simulated() -> Html {
             <p class="simulated" data-testid="simulated">{ x.simulated(&verdict.sentence) }</p>
             <Compared id="runs-compared" can_end=false shows_script=false />
             <div class="run panel">
-                <Transport run={run.clone()} tab={Tab::Charts} is_plain=true overlay={None} />
                 <CaptionBar is_whole={run.is_whole} />
-                <Flow open={None} is_editable=false offers_group=false />
+                <Flow open={None} is_editable=false />
+                <Transport run={run.clone()} tab={Tab::Charts} is_plain=true overlay={None} />
                 <Charts time={run.time} end={run.end} overlay={None} asks_when=false
-                    is_fixed=true />
+                    clock={run.clock} is_fixed=true />
             </div>
             <Dialogs overlay={page.overlay} shortcuts=false />
         </>
@@ -129,7 +129,8 @@ fn Observed(props: &ObservedProps) -> Html {
                 </label>
                 <button onclick={save} data-testid="incident-save">{ x.save_svg }</button>
             </Transport>
-            <Charts time={run.time} end={run.end} overlay={None} asks_when=false is_fixed=true />
+            <Charts time={run.time} end={run.end} overlay={None} asks_when=false is_fixed=true
+                clock={run.clock} />
         </div>
     }
 }
