@@ -114,7 +114,7 @@ export const ui = {
   stopRun: by("stop-run"),
   runAgain: by("run-again"),
 
-  // The bar above the picture
+  // The bar below the picture
   play: by("play"),
   speed: by("speed"),
   step: by("step"),
@@ -145,16 +145,14 @@ export const ui = {
   wholeCluster: by("whole-cluster"),
   sendOne: by("send-one"),
   addProducer: by("add-producer"),
-  addGroup: part("new-group"),
   build: by("build"),
-  ...behind(by("build"), { undoInMenu: entry("Undo"), redo: entry("Redo") }),
+  ...behind(by("build"), { addGroup: entry("AddGroup"), undoInMenu: entry("Undo"), redo: entry("Redo") }),
 
   // The charts
   scrub: by("scrub"),
   faultTrack: by("faults"),
   faultHandle: ".track .fault",
   grip: "[data-grip]",
-  pin: by("pin"),
   zoomLoss: by("zoom-loss"),
   overviewRows: by("overview-rows"),
   overviewRow: by("overview-row"),

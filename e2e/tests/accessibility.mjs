@@ -56,7 +56,7 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await lookInBoth(page, "a group, and the reference", found);
   await use(page, ui.openReference).click();
   await use(page, ui.reset).click();
-  await page.waitForSelector(ui.addGroup);
+  await page.waitForSelector(by("group-table"), { state: "detached" });
   await use(page, ui.crashLeader).click();
   await page.waitForSelector(ui.cure);
   await lookInBoth(page, "a loss", found);

@@ -1,4 +1,4 @@
-// The causes of a harm: steps on the time axis, and the part that each fault's line plays.
+// The causes of a harm: its steps, and the part that each fault's line plays.
 import assert from "node:assert/strict";
 import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
@@ -16,7 +16,7 @@ run 30s
 const labels = (page) =>
   page.locator(".cm-line[data-role]").evaluateAll((lines) => lines.map((line) => [line.textContent, line.dataset.label]));
 
-test("the editor marks each fault, and the steps to a loss are on the time axis", async ({ page, url }) => {
+test("the editor marks each fault, and the steps to a loss lead to their instants", async ({ page, url }) => {
   await open(page, url + link(SCRIPT));
   await page.waitForSelector('.cm-line[data-role="bystander"]');
   assert.deepEqual(await labels(page), [
@@ -24,16 +24,16 @@ test("the editor marks each fault, and the steps to a loss are on the time axis"
     ["at 10s pause brokers 2..3 for 3s", "cause"],
     ["at 12s crash broker 1", "cause"],
   ]);
-  await use(page, `${ui.pin}[title*="Broker 1 crashed"]`).click();
+  await find.storyStep(page.locator(by("story")), "Broker 1 crashed").click();
   await page.waitForSelector(`${by("time")}[data-time-us="12000000"]`);
-  const pinned = await page.locator(ui.pin).evaluateAll((pins) => pins.flatMap((pin) => pin.title.split("\n")));
+  const told = await page.locator(`${by("story")} li span`).allTextContents();
   await use(page, ui.explainWorst).click();
   await use(page, ui.storyToggle).click();
   await page.waitForSelector(by("why-steps"));
   const listed = await page.locator(`${ui.whyStep} > span`).allTextContents();
-  assert.deepEqual(pinned.toSorted(), listed.map((step, place) => `${place + 1}. ${step}`));
+  assert.deepEqual(listed, told);
   await write(page, SCRIPT.replace(/^at 1.*\n/gm, ""));
-  await page.waitForSelector(ui.pin, { state: "detached" });
+  await page.waitForSelector(".cm-line[data-role]", { state: "detached" });
   assert.deepEqual(await labels(page), [], "without a harm there are no causes");
 });
 
@@ -42,13 +42,11 @@ test("an outage's story stands beside the picture, and follows the clock", async
   await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
   const steps = page.locator(`${by("story")} li`);
   await page.locator(`${by("story")} ${by("reason")}`, { hasText: "request.timeout.ms (30 s)" }).waitFor();
-  await page.locator(by("phase")).nth(1).waitFor();
-  for (const hasText of ["the session of broker 1", "the former leader"]) {
+  for (const [hasText, drawn] of [["the session of broker 1", /session/], ["the former leader", /waits/]]) {
     await find.buttonOf(steps.filter({ hasText })).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
-    await page.waitForSelector(".f-chain", { state: "attached" });
+    await page.locator(`${by("flow")} text`, { hasText: drawn }).first().waitFor();
   }
-  assert.equal(await page.locator(by("phase")).count(), 2);
 });
 
 test("after a normal failover the verdict says to change nothing", async ({ page, url }) => {

@@ -83,7 +83,7 @@ test("a mouse zooms by a drag and by the wheel, and the track and the offsets fo
   assertNear(await shown(page), [3, 5], 0.05);
   assert.ok(!(await ticks()).includes("20,000"), "the offsets have a new scale");
   const fault = await page.locator(ui.faultHandle).boundingBox();
-  assertNear([fault.x + fault.width / 2], [at(10)[0]], 30);
+  assertNear([fault.x], [at(10)[0]], 30);
 
   await page.mouse.dblclick(...at(10));
   await page.waitForSelector(`${by("charts")}[data-to-us="20000000"]`);
@@ -111,7 +111,7 @@ test("a range can be dragged on the track too, and adds no fault", async ({ page
 test("keys zoom down to a millisecond, and the window and the values follow the clock", async ({ page, url }) => {
   await crash(page, url);
   const values = await page.textContent(by("values"));
-  assert.match(values, /committed: \d/);
+  assert.match(values, /3 of 3.*3,99\d/);
   for (let i = 0; i < 16; i += 1) await page.keyboard.press("+");
   assert.deepEqual(await shown(page), [3.9995, 4.0005]);
   await page.keyboard.press("Shift+ArrowRight");
@@ -173,16 +173,14 @@ test("Why? zooms to what it explains, and a link keeps all that is in view", asy
   assert.ok(from > 2 && from < 4 && to > 11.275 && to < 14, `${from} to ${to}`);
   assert.equal(await now(page), 11.275);
   assert.equal(await page.getAttribute(by("why"), "data-time-us"), "11275000");
-  await page.waitForSelector(".reason .named");
-  const colours = await page.evaluate(() => [getComputedStyle(document.querySelector(".reason .named")).color, getComputedStyle(document.querySelector(".canvas .row.r1")).fill]);
-  assert.equal(colours[0], colours[1], "broker 1 has one colour");
+  await page.waitForSelector('.reason:has-text("Broker 1")');
   await use(page, ui.storyToggle).click();
   await page.waitForFunction(() => location.hash.includes("story"));
   const other = await newPage();
   for (const address of [page.url(), page.url().replace("#", "?embed#")]) {
     await open(other, address);
     assert.deepEqual([await shown(other), await now(other)], [[from, to], 11.275]);
-    await other.waitForSelector(".reason .named");
+    await other.waitForSelector('.reason:has-text("Broker 1")');
     assert.equal(await other.textContent(by("why")), await page.textContent(by("why")));
     await other.waitForSelector(`${by("why-story")}[open]`);
   }

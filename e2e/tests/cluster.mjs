@@ -1,8 +1,8 @@
 // The picture of the cluster: it plays by itself, and its parts offer faults and settings.
 import assert from "node:assert/strict";
-import { by, crashPart, tab, ui, use } from "../controls.mjs";
+import { actOn, by, crashPart, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { open, openExample, script, seek, uncovered } from "../page.mjs";
+import { hasFocus, link, open, openExample, script, seek, uncovered } from "../page.mjs";
 
 const now = async (page) => Number(await page.getAttribute(by("time"), "data-time-us"));
 const plays = (page, is) => page.waitForSelector(`${ui.play}[data-playing="${is}"]`);
@@ -50,7 +50,7 @@ test("on a laptop the picture and the charts are both in sight", async ({ page, 
   await page.waitForSelector(`${ui.scrub}[max="60000"]`);
   await seek(page, 40_000);
   await shows(page, "1 of 3 up: no majority");
-  await uncovered(page, `${ui.part("controller-101")}, ${ui.part("rack-a")}, ${ui.part("broker-4")}, .charts .canvas`);
+  await uncovered(page, `${ui.part("controller-101")}, ${ui.part("rack-a")}, ${ui.part("broker-4")}, .charts .plot`);
 });
 
 for (const [name, width, height, query] of [["a phone", 390, 844, ""], ["a frame", 640, 360, "?embed"]]) {
@@ -92,4 +92,36 @@ test("the keyboard reaches a controller's crash, and returns to the controller",
   await page.keyboard.press("Enter");
   assert.match(await script(page), /^at 3s crash controller 101$/m);
   await page.waitForSelector(`${ui.part("controller-101")}:focus`);
+});
+
+test("a broker's button crashes and starts it, and the label of a loss lists its records", async ({ page, url }) => {
+  await open(page, url);
+  await use(page, ui.part("crash-1")).press("Enter");
+  await page.waitForSelector(`${ui.part("start-1")}:focus`);
+  await seek(page, 15_000);
+  await use(page, ui.part("start-1")).click();
+  assert.match(await script(page), /^at 4s crash broker 1\nat 15s start broker 1$/m);
+  await use(page, ui.part("lost")).click();
+  await page.waitForSelector(ui.recordRow);
+});
+
+test("the menu of either end leads to a link's faults", async ({ page, url }) => {
+  await open(page, url);
+  for (const [end, id, line] of [["more-2", "Cut", "cut broker 2 <-> broker 1"], ["broker-1", "Heal", "heal broker 1 <-> broker 2"], ["producer-web", "Slow", "slow producer web <-> broker 1"]]) {
+    await actOn(page, end, "Link");
+    await page.waitForSelector(`${ui.entry("Cut")}:focus`);
+    await use(page, ui.entry(id)).click();
+    assert.ok((await script(page)).includes(`at 4s ${line}`), await script(page));
+  }
+});
+
+test("a picture that can't get low enough scrolls, by keyboard too, and the charts stay", async ({ page, url }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await open(page, `${url}?embed${link("brokers 1..7\ntopic t replication.factor=7\nproducer p rate=2/s\nrun 5s")}`);
+  await use(page, ui.crashLeader).focus();
+  await page.keyboard.press("Tab");
+  assert.ok(await hasFocus(page, by("flow")));
+  await page.keyboard.press("PageDown");
+  await page.waitForFunction((flow) => document.querySelector(flow).scrollTop > 0, by("flow"));
+  await uncovered(page, ".charts .plot");
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { by, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, open, script, seek } from "../page.mjs";
+import { editor, link, open, script, seek } from "../page.mjs";
 
 const holds = (page, words) =>
   page.waitForFunction(
@@ -78,7 +78,7 @@ test("a pause is added by menu and stretched", async ({ page, url }) => {
   await editor(page);
   await add(page, "Pause");
   await holds(page, "\nat 4s pause broker 2 for 2s\n");
-  await page.locator(`${ui.faultTrack} .label`, { hasText: "Pause broker 2" }).waitFor();
+  await page.locator(`${by("charts")} text`, { hasText: "pause 2" }).waitFor();
   const end = page.locator(`${ui.faultHandle}.end`);
   const { x, y, width, height } = await end.boundingBox();
   const { width: all } = await page.locator(ui.faultTrack).boundingBox();
@@ -88,4 +88,15 @@ test("a pause is added by menu and stretched", async ({ page, url }) => {
   await page.mouse.up();
   await holds(page, "\nat 4s pause broker 2 for 3s\n");
   assert.equal(await page.locator(ui.grip).count(), 2);
+});
+
+test("faults at one instant share a handle, and each can be chosen and moved", async ({ page, url }) => {
+  await open(page, url + link("topic t replicas=[1,2,3]\nat 5s crash broker 1\nat 5s pause broker 2\nrun 20s\n"));
+  assert.equal(await page.locator(ui.grip).count(), 1);
+  await use(page, ui.grip).press("Enter");
+  await use(page, `${ui.entry("Pick")} >> nth=1`).press("Enter");
+  await page.waitForSelector(ui.entry("Remove"));
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Shift+ArrowRight");
+  await holds(page, "at 5s crash broker 1\nat 6s pause broker 2\n");
 });

@@ -42,7 +42,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     await uncovered(page, `${ui.examples} :text("(edited)")`);
     await inSight(page, ui.tab("why"));
     await use(page, ui.tab("why")).click();
-    await page.waitForSelector(`${by("why-reason")} .named`);
+    await page.waitForSelector(`${by("why-reason")}:has-text("Broker 1")`);
     await inSight(page, by("why-reason"));
     const reason = await page.textContent(by("why-reason"));
     const acks = "Broker 1 was the leader. With acks=1 it acknowledged them without waiting for its followers.";
@@ -77,7 +77,7 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await fitsAcross(page);
     await inSight(page, ui.whyWorst);
     await use(page, ui.whyWorst).click();
-    await page.waitForSelector(`${by("why-reason")} .named`);
+    await page.waitForSelector(`${by("why-reason")}:has-text("Broker 1")`);
     await inSight(page, by("why-reason"));
     await uncovered(page, ".note, .brand, .why .reason");
     await inSight(page, ui.cure);
@@ -125,7 +125,7 @@ test("a small phone shows the reason and the lost records, and a note leaves the
   await use(page, ui.crashLeader).click();
   await use(page, ui.explainWorst).click();
   // The reason grows when its causes are found.
-  await page.waitForSelector(`:root:not([data-busy]) ${by("pane")}:focus .reason .named`);
+  await page.waitForSelector(`:root:not([data-busy]) ${by("pane")}:focus .reason:has-text("Broker 1")`);
   await uncovered(page, ".note, .why .reason");
   await use(page, ui.tab("charts")).click();
   await use(page, ui.listLost).click();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { actOnLog, by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, fitsAcross, leads, open, openExample, preset, ready, seek } from "../page.mjs";
+import { editor, fitsAcross, leads, open, openExample, preset, ready, seek, uncovered } from "../page.mjs";
 
 test("on a narrow screen everything is reached by tabs and fits", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -83,27 +83,14 @@ test("in a sandboxed frame: stage, charts, transport, and no editor", async (too
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
 });
 
-test("in a frame, every mark of a fault is in sight", async ({ page, site, url }) => {
-  const script = "brokers 1..3\ntopic orders\nat 5s pause brokers 2..3 for 2s\nat 6s crash broker 1\nrun 30s\n";
+test("in a frame, every fault is named and can be grasped", async ({ page, site, url }) => {
+  const script = "brokers 1..3\ntopic orders\nat 5s pause brokers 2..3 for 12s\nat 11s crash broker 1\nrun 30s\n";
   await page.goto(site.put("book.html", FRAME(`${url}?embed#p:${encodeURIComponent(script)}`)));
   const frame = page.frames().find((f) => f.url().includes("?embed"));
   await ready(frame);
-  await tab(frame, "charts");
-  await frame.waitForSelector(".scrub .mark.above");
-  const boxes = await frame.evaluate((handle) => {
-    const places = (part) => [...document.querySelectorAll(part)].map((e) => e.getBoundingClientRect());
-    const meet = (a, b) => a.right > b.left && b.right > a.left && a.bottom > b.top && b.bottom > a.top;
-    const [handles, marks] = [places(handle), places(".scrub .mark.above")];
-    const [panel] = places("section.charts");
-    const isInside = (box) => box.top >= panel.top && box.bottom <= panel.bottom;
-    return {
-      count: marks.length,
-      outside: [...handles, ...marks].filter((box) => !isInside(box)).length,
-      covered: marks.filter((mark) => handles.some((it) => meet(mark, it))).length,
-    };
-  }, ui.faultHandle);
-  assert.ok(boxes.count > 0);
-  assert.deepEqual([boxes.outside, boxes.covered], [0, 0]);
+  for (const hasText of ["pause", "crash 1", "resume"]) await frame.locator(`${by("charts")} text`, { hasText }).first().waitFor();
+  assert.equal(await frame.locator(ui.faultHandle).count(), 3);
+  await uncovered(frame, ui.faultHandle);
 });
 
 test("in a frame, the values of an instant are all in sight", async ({ page, site, url }) => {

@@ -21,7 +21,7 @@ test("a band too short for a word says its state, to a mouse and the keyboard", 
   await page.mouse.move(at.x + at.width / 2, at.y + at.height / 2);
   const readout = page.locator(by("readout"));
   assert.match(await readout.locator("p").textContent(), /^broker 2: paused, still in the ISR/);
-  assert.match(await readout.locator("tr.r2").textContent(), /broker 2paused, still in the ISR\d+/);
+  assert.match(await readout.locator("tr", { hasText: "broker 2" }).textContent(), /broker 2paused, still in the ISR\d+/);
   await page.mouse.move(0, 0);
   await readout.waitFor({ state: "detached" });
 
@@ -75,7 +75,7 @@ test("a finger that scrolls over the charts leaves time alone", async ({ page, u
   await moved(tapped);
 });
 
-test("the slider's marks say what happened, and page keys go through them", async (tools) => {
+test("the slider's stops say what happened, and page keys go through them", async (tools) => {
   const { page, url } = tools;
   await open(page, `${url}#p:${encodeURIComponent(PAUSED)}`);
   const slider = await reach(page, ui.scrub);
@@ -88,9 +88,6 @@ test("the slider's marks say what happened, and page keys go through them", asyn
   }
   assert.ok(seen.some((said) => /ISR/.test(said)), seen.join("\n"));
   await page.waitForSelector(by("mark"));
-  await page.keyboard.press("Home");
-  const mark = await page.locator(".scrub .mark.below").first().boundingBox();
-  await page.mouse.move(mark.x + mark.width / 2, mark.y + mark.height / 2);
   assert.match(await page.locator(by("mark")).textContent(), /\d s: \w+/);
 });
 

@@ -83,7 +83,7 @@ test("the tool writes a site with a page for each example and error, and an exam
     await page.goto(link);
     await use(page, ui.openExample).click();
     await page.waitForSelector(`${by("time")}[data-time-us="7125000"]`);
-    await page.waitForSelector(ui.pin); // the causes redraw the editor
+    await page.waitForSelector(".cm-line[data-role]"); // the causes redraw the editor
     await write(page, SCRIPT);
     await page.waitForFunction(() => document.title.startsWith("Two pauses"));
     assert.match(await share(), /\/(index\.html)?#d1:/);
