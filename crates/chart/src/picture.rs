@@ -121,7 +121,12 @@ impl Flow {
     pub fn telling(&self, (from, to): (Time, Time)) -> Time {
         let harm = self.point.as_ref().and_then(|point| point.label(None, self.lang));
         let since = harm.map(|harm| harm.since).filter(|since| *since <= to).unwrap_or(from);
-        let outages = self.cast.outages().map(|(start, end)| (start.max(from), end.min(to)));
+        let lasting = self.point.as_ref().filter(|point| point.harm.kind.is_time());
+        let outages: Vec<_> = match lasting {
+            Some(point) => point.harm.parts.iter().map(|part| part.when).collect(),
+            None => self.cast.outages().collect(),
+        };
+        let outages = outages.into_iter().map(|(start, end)| (start.max(from), end.min(to)));
         let longest = outages.filter(|(start, end)| start < end).max_by_key(|it| it.1.since(it.0));
         let middle = longest.map(|(start, end)| Time(start.0.midpoint(end.0)));
         let loss = self.losses.end().filter(|time| (from..to).contains(time));

@@ -3929,7 +3929,6 @@ flow-reads = { $consumer } reads { $record } from { $broker }.
 flow-held = { $what } The message doesn't get through.
 flow-no-later-step = No record moves after this. Choose "Send 1" or "Keep going".
 flow-no-earlier-step = No record moved before this.
-flow-last-digits = last { $count } digits
 flow-written-again = a retry wrote records a second time
 flow-written-late = records were written after later ones
 flow-duplicates =
@@ -3943,12 +3942,6 @@ flow-being-added = being added
 flow-being-removed = being removed
 # $isr, $epoch
 flow-registered = ISR [{ $isr }], leader epoch { $epoch }|ISR [{ $isr }]
-flow-grid-broker = broker
-flow-grid-leads = leads
-flow-grid-clients = writes → reads
-flow-grid-moving = moving
-flow-grid-out = out of sync
-flow-grid-waits = no writes
 # $topic, $count
 flow-grid-folded = { $topic } ×{ $count }
 flow-leads = leads { $count }
@@ -4012,7 +4005,6 @@ flow-fetch-cut = can't fetch: link cut|link cut
 flow-asks-for = asks the leader for { $offset }|asks for { $offset }
 flow-so-confirms = and so confirms { $offset }|confirms { $offset }
 flow-of-the-lost = has { $count } of the lost|{ $count } of them
-flow-in-no-log = { $lost }: no log has them now
 flow-in-the-log = Log
 flow-differs = not the leader's records|other records
 flow-deleted = deleted by retention|deleted
@@ -4027,7 +4019,7 @@ flow-pointer-waits = { $name } waits here|{ $name } waits|{ $name }
 flow-pointer-commit = { $group }'s committed offset { $offset }|committed offset { $offset }|committed { $offset }|commit
 flow-pointer-both = committed offset; { $position }
 flow-lag-of = lag { $count }
-flow-held-back = { $count } held back
+flow-held-back = { $count } held back|{ $count } held
 flow-takes = { $time } for each record|{ $time } a record
 flow-never-read = { $count } never read
 # $count, $cause
@@ -4052,9 +4044,11 @@ flow-column-too-few = below the minimum of { $minimum }|minimum { $minimum }|nee
 flow-row-partition = partition
 flow-row-readers = read by
 flow-row-in-sync = in sync
+flow-failed-but-kept = { $count } failed, yet in the log
+flow-by-the-end = by the end: { $harm }
+flow-idle = { $name } has no partition
 flow-follower = follower
 flow-took = the last took { $time }|took { $time }
-flow-group-offset = committed offset { $offset }
 
 ## Examples
 

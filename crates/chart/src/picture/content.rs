@@ -53,7 +53,7 @@ pub enum State {
     Down,
     /// Removed by retention.
     Deleted,
-    /// Not what another replica has there, or visible although it was aborted.
+    /// Not what the leader has there, visible although it was aborted, or missing from an output.
     Wrong,
     Duplicate,
     OutOfOrder,
@@ -99,6 +99,8 @@ pub struct Row {
     pub fetch: Option<Fetch>,
     /// The records that it lacks, if those are more than usual.
     pub behind: Option<Bracket>,
+    /// Acknowledged records that are neither committed nor in another log.
+    pub alone: Option<Bracket>,
     /// The most urgent first.
     pub notes: Vec<Note>,
 }
@@ -140,4 +142,6 @@ pub struct Numbers {
     pub name: Note,
     /// Offsets, and the number at the first of them.
     pub runs: Vec<(Range<Offset>, u64)>,
+    /// Where its records follow each other.
+    pub stretches: Vec<Range<Offset>>,
 }

@@ -67,11 +67,11 @@ impl<'a> Canvas<'a> {
     /// Writes the remarks into what is left of the lines of labels, and ends the description.
     pub fn conclude(&mut self, instant: &Instant) {
         let layout = self.layout;
-        let table = layout.table.as_ref().map(|table| Line {
-            y: table.harm,
-            from: 2.0,
-            to: layout.width - 2.0,
-        });
+        let table = layout
+            .table
+            .as_ref()
+            .filter(|own| own.harm != own.troubles)
+            .map(|table| Line { y: table.harm, from: 2.0, to: layout.width - 2.0 });
         let own = layout.panes.last().map(|pane| Line::of(pane, pane.above));
         let strip = layout.cards.lines.last().map(|(_, rect)| Line::within(*rect));
         highwater_protocol::order::sort_by_key(&mut self.remarks, |note| note.rank);

@@ -45,14 +45,18 @@ struct Step {
 fn steps(needs: &Needs, width: f64) -> Vec<Step> {
     let step = |row, cards, is_tight| Step { row, cards, is_tight, merges: 0 };
     if let Some(grid) = needs.grid {
-        let styles = [(ROW, Style::Buttons), (ROW_TIGHT, Style::Buttons), (ROW_LEAST, Style::None)];
+        let styles = [
+            (ROW, Style::Buttons),
+            (ROW_TIGHT, Style::Buttons),
+            (ROW_LEAST, Style::Buttons),
+            (ROW_LEAST, Style::None),
+        ];
         let each = |merges| styles.map(|(row, cards)| Step { merges, ..step(row, cards, false) });
         return (0..grid.rows.len()).flat_map(each).collect();
     }
     let first = cards::roomiest(needs, width);
     // A narrow log has its notes below its cells.
-    let tight =
-        if width < NARROW || needs.is_pair(width) { panes::ROW_WITH_NOTE } else { ROW_TIGHT };
+    let tight = if width < NARROW { panes::ROW_WITH_NOTE } else { ROW_TIGHT };
     vec![
         step(ROW, first, false),
         step(panes::ROW_WITH_NOTE, first, false),
@@ -109,8 +113,18 @@ impl Layout {
                 layout.table.insert(Table::new(needs, grid, step, (corner.1, width))).bottom
             }
             None => {
-                layout.panes = panes::all(needs, step, corner, width);
-                layout.panes.iter().fold(0.0, |end, pane| pane.area.bottom().max(end))
+                let end = |panes: &[Pane]| {
+                    panes.iter().fold(0.0, |end, pane| pane.area.bottom().max(end))
+                };
+                // Beside higher cards, the logs stand in the middle.
+                let spare = layout.cards.bottom() - end(&panes::all(needs, step, corner, width));
+                layout.panes = panes::all(
+                    needs,
+                    step,
+                    (corner.0, corner.1 + (spare.max(0.0) / 2.0).floor()),
+                    width,
+                );
+                end(&layout.panes)
             }
         };
         layout.cards.align(layout.panes.first().map_or(top, |pane| pane.band.y), end);

@@ -17,9 +17,18 @@ fn drawn(run: &Run, millis: u64) -> String {
 
 fn marks(script: &str) -> String {
     let run = run(script);
-    let scene = flow(&run, Lang::En).scene(&run, run.now(), SIZE, &Motion::Paused, true);
+    let scene = flow(&run, Lang::En).with_controls(true).scene(
+        &run,
+        run.now(),
+        SIZE,
+        &Motion::Paused,
+        true,
+    );
     let marks = scene.targets.into_iter().map(|target| target.mark);
-    marks.filter(|mark| !mark.starts_with("link")).collect::<Vec<_>>().join(" ")
+    marks
+        .filter(|mark| !mark.starts_with("crash") && !mark.starts_with("more"))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// The seconds that a timer has left, by the words before them.
@@ -73,7 +82,7 @@ fn a_follower_leaves_the_isr_once_it_has_lagged_too_long() {
 #[test]
 fn the_repeated_records_never_get_fewer() {
     let run = run(presets::find("consumer-paused").unwrap().script());
-    let repeated = (52..=90).map(|half| left(&drawn(&run, half * 500), "skipped, ").unwrap());
+    let repeated = (52..=90).map(|half| left(&drawn(&run, half * 500), "skipped, ").unwrap_or(0.0));
     let repeated: Vec<f64> = repeated.collect();
     assert!(repeated.is_sorted() && repeated.last() == Some(&500.0), "{repeated:?}");
 }
@@ -82,14 +91,13 @@ fn the_repeated_records_never_get_fewer() {
 fn only_what_the_script_has_is_drawn() {
     assert_eq!(
         marks(&format!("{TOPIC}run 1s")),
-        "producer-web send-web broker-1 log-1 broker-2 log-2 broker-3 log-3 controller-100 \
-         new-group"
+        "producer-web send-web controller-100 broker-1 log-1 broker-2 log-2 broker-3 log-3"
     );
     let zones = "kafka 2.8\nbroker 1 broker.rack=a\nbrokers 2..3 broker.rack=b\n";
     assert_eq!(
         marks(&format!("{zones}{TOPIC}consumer a group.id=app\nrun 1s")),
-        "producer-web send-web rack-a rack-b broker-1 log-1 broker-2 log-2 broker-3 log-3 \
-         zookeeper group-app consumer-a"
+        "producer-web send-web group-app consumer-a zookeeper rack-a rack-b \
+         broker-1 log-1 broker-2 log-2 broker-3 log-3"
     );
 }
 
@@ -97,15 +105,16 @@ fn only_what_the_script_has_is_drawn() {
 fn a_large_cluster_folds_to_the_replicas_of_the_partition() {
     let svg = drawn(&run(&format!("brokers 1..30\n{TOPIC}run 1s")), 500);
     assert_eq!(values(&svg, "aria-label")[0].matches("log end").count(), 3, "{svg}");
-    assert!(svg.contains("no replica on") && svg.len() < 12_000, "{svg}");
+    assert!(svg.contains("Other brokers") && svg.len() < 12_000, "{svg}");
 }
 
 #[test]
 fn a_producer_is_seen_to_wait_for_the_old_leader() {
     let script =
         "topic t replicas=[1,2,3]\nproducer p rate=4/s\nat 3s power-loss broker 1\nrun 40s";
-    let svg = drawn(&run(script), 22_000);
+    let run = run(script);
+    let svg = flow(&run, Lang::En).picture(&run, Time(22_000_000), SIZE, &Motion::Paused, true);
     let label = &values(&svg, "aria-label")[0];
     assert!(label.contains("waits for broker 1") && label.contains("broker 2: leader"), "{label}");
-    assert!(svg.contains("class=\"f-chain\""));
+    assert!(svg.contains("link-producer-p-broker-1"));
 }

@@ -1,98 +1,154 @@
-//! Every example can be read on a laptop, on a phone and in a frame, in English and in Chinese.
+//! The picture of every example can be read on a laptop, on a phone and in a frame, in English and
+//! in Chinese, at each step of its story.
 
+use crate::fitted::hard_cases;
 use crate::flow::values;
-use crate::{Example, run, sized, texts};
-use highwater_chart::{Account, Cache, Flow, Lang, Motion, Options, Picture, Rect, text_width};
+use crate::legible::figures;
+use crate::run;
+use highwater_chart::{
+    Account, Flow, Lang, Motion, Node, Rect, Scene, first_partition, text_width,
+};
+use highwater_explain::Verdict;
 use highwater_protocol::Time;
 use highwater_scenario::presets;
 use highwater_sim::Run;
 
-/// What the page gives the cluster and the charts on each screen.
-const SCREENS: [[(u32, u32); 2]; 3] =
-    [[(924, 172), (924, 380)], [(376, 340), (376, 330)], [(634, 190), (634, 200)]];
-/// Besides the instant that an example opens at.
-const INSTANTS: u64 = 12;
+const SIZES: [(u32, u32); 3] = [(920, 265), (376, 270), (636, 132)];
 
-type Label = (String, Rect);
+pub fn number(tag: &str, attribute: &str) -> f64 {
+    values(tag, attribute)[0].parse().unwrap()
+}
 
-/// The texts of the cluster's picture with the room that they take, and the room that there is.
-fn labels_of(svg: &str) -> (Vec<Label>, Rect) {
-    let number = |text: &str| text.parse::<f64>().unwrap();
+/// Each text with its whole square, which Chinese fills, and its size.
+pub fn labels(svg: &str) -> Vec<(String, Rect, f64)> {
     let label = |element: &str| {
         let (tag, text) = element.split_once("</text>").unwrap().0.split_once('>').unwrap();
         let text = text.replace("&lt;", "<").replace("&gt;", ">").replace("&#39;", "'");
-        let size = values(tag, "font-size").first().map_or(12.0, |size| number(size));
+        let size = if tag.contains("font-size") { number(tag, "font-size") } else { 12.0 };
         let width = text_width(&text, size, tag.contains(" f-b\""));
         let before = match values(tag, "text-anchor")[..] {
             ["middle"] => width / 2.0,
             ["end"] => width,
             _ => 0.0,
         };
-        let (x, y) = (number(values(tag, " x")[0]), number(values(tag, " y")[0]));
-        (text, Rect { x: x - before, y: y - size * 0.72, width, height: size * 0.72 })
+        let (x, y) = (number(tag, " x"), number(tag, " y"));
+        let rect = match tag.contains("rotate(-90") {
+            true => Rect { x: x - size * 0.85, y: y - before, width: size, height: width },
+            false => Rect { x: x - before, y: y - size * 0.85, width, height: size },
+        };
+        (text, rect, size)
     };
-    let view: Vec<f64> = values(svg, "viewBox")[0].split(' ').map(number).collect();
-    let ground = Rect { width: view[2], height: view[3], ..Rect::default() };
-    (svg.split("<text").skip(1).map(label).collect(), ground)
+    svg.split("<text").skip(1).map(label).collect()
 }
 
-fn flaws((labels, ground): (Vec<Label>, Rect)) -> Vec<String> {
-    let mut flaws = Vec::new();
-    for (index, (text, rect)) in labels.iter().enumerate() {
-        if !ground.contains(rect) || text.ends_with('…') {
-            flaws.push(format!("{text:?} is clipped"));
+/// The rectangles whose classes begin so.
+pub fn boxes(svg: &str, class: &str) -> Vec<Rect> {
+    let rect = |tag: &str| {
+        let [x, y, width, height] = [" x", " y", " width", " height"].map(|it| number(tag, it));
+        Rect { x, y, width, height }
+    };
+    let start = format!("<rect class=\"{class}");
+    svg.lines().filter(|line| line.starts_with(&start)).map(rect).collect()
+}
+
+fn flaws(svg: &str) -> Vec<String> {
+    let root = svg.lines().next().unwrap();
+    let ground =
+        Rect { width: number(root, " width"), height: number(root, " height"), ..Rect::default() };
+    assert_eq!(values(root, "viewBox"), [format!("0 0 {} {}", ground.width, ground.height)]);
+    let (labels, mut flaws) = (labels(svg), Vec::new());
+    let cells = ["f-solid", "f-hollow", "f-box"].map(|class| boxes(svg, class)).concat();
+    for (index, (text, rect, size)) in labels.iter().enumerate() {
+        if *size < 12.0 || !ground.contains(rect) || text.ends_with('…') {
+            flaws.push(format!("{text:?} is small or cut"));
         }
-        if let Some((other, _)) = labels[..index].iter().find(|other| rect.overlaps(&other.1)) {
+        if let Some((other, ..)) = labels[..index].iter().find(|other| rect.overlaps(&other.1)) {
             flaws.push(format!("{text:?} covers {other:?}"));
+        }
+        if cells.iter().any(|cell| cell.overlaps(rect) && !cell.contains(rect)) {
+            flaws.push(format!("{text:?} crosses an edge"));
         }
     }
     flaws
 }
 
-fn flaws_of_charts(picture: &Picture) -> Vec<String> {
-    let labels: Vec<Label> = texts(picture).map(|(_, rect, text)| (text.into(), rect)).collect();
-    let is_letter = |text: &str| text.len() == 1 && text.starts_with(char::is_uppercase);
-    let letters = labels.iter().filter(|(text, _)| is_letter(text));
-    let letters: Vec<_> = letters.map(|(text, _)| format!("{text} is a bare letter")).collect();
-    let ground = Rect { width: picture.width, height: picture.height, ..Rect::default() };
-    [letters, flaws((labels, ground))].concat()
+/// What may not move while the run plays.
+fn frame(scene: &Scene) -> (u32, Vec<Rect>) {
+    let fixed = scene.targets.iter().filter(|own| !matches!(own.node, Node::Link(..) | Node::Lost));
+    (scene.height, fixed.map(|own| own.rect).collect())
 }
 
-fn flaws_of(run: &Run, opens_at: Option<Time>) -> Vec<String> {
-    let (history, schedule) = (run.history().clone(), run.schedule().clone());
-    let example = Example { name: "", history, schedule, account: Account::of(run), lost: 0 };
-    let partition = example.account.worst().unwrap_or_default();
-    let (ledger, mut cache, mut found) = (run.ledger(), Cache::default(), Vec::new());
-    let flows = [Lang::En, Lang::ZhHans].map(|language| {
-        for [_, size] in SCREENS {
-            let options = Options { language, partition, ..sized(size) };
-            let extras = highwater_chart::Extras { has_clock: true, ..Default::default() };
-            let picture =
-                Picture::with_extras((run, &example.account), &options, &mut cache, extras);
-            found.extend(flaws_of_charts(&picture).iter().map(|it| format!("{size:?}: {it}")));
-        }
-        [false, Flow::has_several(run)].map(|is_whole| {
-            Flow::showing(run, &ledger, (partition, is_whole), language).expect("it has a topic")
+pub fn flaws_of(run: &Run, opens_at: Option<Time>) -> Vec<String> {
+    let (verdict, mut found) = (Verdict::new(run, Lang::En), Vec::new());
+    let (ledger, story) = (verdict.ledger(), verdict.story());
+    let partition = Account::new(run, ledger).worst().unwrap_or(first_partition(run.history()));
+    let steps = story.steps.iter().flat_map(|step| [step.when.0, step.when.1]);
+    let others = (0..=4).map(|part| Time(run.now().0 * part / 4)).chain(opens_at);
+    let times = std::collections::BTreeSet::from_iter(steps.chain(others));
+    let has_overview = Flow::has_overview(run);
+    let views = [false, true].into_iter().filter(|is_whole| has_overview || !is_whole);
+    let flows = views.flat_map(|is_whole| {
+        [Lang::En, Lang::ZhHans].map(|lang| {
+            (
+                Flow::showing(run, ledger, (partition, is_whole), lang)
+                    .unwrap()
+                    .with_controls(true),
+                is_whole,
+            )
         })
     });
-    for time in (1..=INSTANTS).map(|part| Time(run.now().0 / INSTANTS * part)).chain(opens_at) {
-        for (flow, [size, _]) in flows
-            .iter()
-            .flat_map(|both| &both[..=Flow::has_several(run).into()])
-            .flat_map(|flow| SCREENS.map(|it| (flow, it)))
+    let (flows, mut frames) = (Vec::from_iter(flows), Vec::new());
+    for time in times {
+        for (index, ((flow, is_whole), size)) in
+            flows.iter().flat_map(|own| SIZES.map(|it| (own, it))).enumerate()
         {
-            let svg = flow.scene(run, time, size, &Motion::Paused, true).svg;
-            found.extend(flaws(labels_of(&svg)).iter().map(|it| format!("{size:?} {time}: {it}")));
+            let scene = flow.scene(run, time, size, &Motion::Paused, true);
+            let mut flaws = flaws(&scene.svg);
+            frames.extend((frames.len() == index).then(|| frame(&scene)));
+            flaws.extend((frames[index] != frame(&scene)).then(|| "the layout jumps".to_owned()));
+            let labels = labels(&scene.svg);
+            let is_mark = |text: &str| {
+                text.contains("watermark") || text.contains("高水位") || text == "committed"
+            };
+            if labels.iter().filter(|own| is_mark(&own.0)).count()
+                != scene.svg.matches("f-mark f-ink").count()
+            {
+                flaws.push("a high watermark has no name".to_owned());
+            }
+            if time == run.now() && *is_whole == has_overview && index % 6 < 3 {
+                flaws.extend(missing_harm(run, &story.headline, &labels));
+            }
+            found.extend(flaws.iter().map(|flaw| format!("{size:?} {time}: {flaw}")));
         }
     }
     found
 }
 
+/// If the charts name the harm with a figure of the verdict, so does the picture.
+fn missing_harm(run: &Run, verdict: &str, labels: &[(String, Rect, f64)]) -> Option<String> {
+    let charts = crate::legible::on_arrival(
+        (run, &Account::of(run)),
+        (918, 340),
+        Lang::En,
+        &mut <_>::default(),
+    );
+    let harms = crate::legible::harms(&charts);
+    let figure =
+        harms.iter().flat_map(|own| figures(own)).find(|own| figures(verdict).contains(own))?;
+    let is_other =
+        |text: &str| ["Broker", "watermark", "acknowledged"].iter().any(|own| text.contains(own));
+    let is_named = labels
+        .iter()
+        .any(|own| own.0.contains(' ') && !is_other(&own.0) && figures(&own.0).contains(&figure));
+    (!is_named).then(|| format!("no {harms:?}"))
+}
+
 #[test]
-fn no_label_is_clipped_or_covers_another() {
-    let found = presets::all().iter().flat_map(|preset| {
-        let flaws = flaws_of(&run(preset.script()), preset.moment());
-        flaws.into_iter().map(|flaw| format!("{} {flaw}\n", preset.id))
+fn no_label_is_small_cut_or_covered_and_nothing_jumps() {
+    let examples = presets::all().iter().map(|own| (own.id, own.script(), own.moment()));
+    let all = examples.chain(hard_cases().map(|(name, script)| (name, script, None)));
+    let found = all.flat_map(|(name, script, opens_at)| {
+        flaws_of(&run(script), opens_at).into_iter().map(move |flaw| format!("{name} {flaw}\n"))
     });
     let found: String = found.collect();
     assert!(found.is_empty(), "\n{found}");
@@ -100,9 +156,17 @@ fn no_label_is_clipped_or_covers_another() {
 
 #[test]
 fn such_flaws_would_be_found() {
-    let svg = "<svg viewBox=\"0 0 100 40\"><text x=\"5\" y=\"15\">one</text>\
-        <text x=\"30\" y=\"18\" text-anchor=\"end\">two</text>\
-        <text x=\"90\" y=\"35\">three</text><text x=\"5\" y=\"35\">fo…</text></svg>";
-    let expected = ["\"two\" covers \"one\"", "\"three\" is clipped", "\"fo…\" is clipped"];
-    assert_eq!(flaws(labels_of(svg)), expected);
+    let svg = "<svg width=\"100\" height=\"60\" viewBox=\"0 0 100 60\">\n\
+        <rect class=\"f-solid\" x=\"50\" y=\"40\" width=\"15\" height=\"20\"/>\n\
+        <text x=\"5\" y=\"15\">one</text><text x=\"30\" y=\"18\" text-anchor=\"end\">two</text>\
+        <text x=\"90\" y=\"35\">three</text><text x=\"5\" y=\"35\">fo…</text>\
+        <text x=\"5\" y=\"55\" font-size=\"11\">five</text><text x=\"55\" y=\"55\">six</text></svg>";
+    let expected = [
+        "\"two\" covers \"one\"",
+        "\"three\" is small or cut",
+        "\"fo…\" is small or cut",
+        "\"five\" is small or cut",
+        "\"six\" crosses an edge",
+    ];
+    assert_eq!(flaws(svg), expected);
 }

@@ -41,7 +41,7 @@ pub fn hard_case(name: &str) -> &'static str {
     hard_cases().find(|it| it.0 == name).expect("there is such a case").1
 }
 
-fn hard_cases() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn hard_cases() -> impl Iterator<Item = (&'static str, &'static str)> {
     include_str!("hard-cases.txt").split("== ").filter_map(|case| case.split_once('\n'))
 }
 

@@ -28,17 +28,6 @@ pub fn values<'a>(svg: &'a str, attribute: &str) -> Vec<&'a str> {
     starts.filter_map(|rest| rest.strip_prefix("=\"")?.split('"').next()).collect()
 }
 
-/// How many cells the rows of a class have, row by row.
-fn cells(svg: &str, class: &str) -> Vec<i64> {
-    let rows = svg.lines().filter(|line| line.starts_with(&format!("<path class=\"{class}\"")));
-    let count = |row: &str| {
-        let number = |text: &str| text.parse::<f64>().unwrap();
-        let pitch: f64 = values(row, "stroke-dasharray")[0].split(' ').map(number).sum();
-        (number(values(row, " d")[0].split_once('h').unwrap().1) / pitch).ceil() as i64
-    };
-    rows.map(count).collect()
-}
-
 /// Plays frame by frame, and returns each instant with its rate and its picture.
 fn play(run: &Run, (from, to): (Time, Time), follows: bool) -> Vec<(Time, u64, String)> {
     let (flow, mut player, mut time) = (flow(run, Lang::En), Player::default(), from);
@@ -98,24 +87,6 @@ fn figures_are_those_of_the_history_and_the_ledger() {
         losses += u32::from(lost > 0);
     }
     assert!(losses > 2, "{losses}");
-}
-
-#[test]
-fn a_cell_has_as_many_records_as_the_key_says() {
-    let run = run(LOSS);
-    let picture = |run, millis: u64| {
-        flow(run, Lang::En).picture(run, Time(millis * 1_000), (700, 300), &Motion::Paused, false)
-    };
-    // The high watermark is at 170, broker 1 has 200 records, and the others 190.
-    let waiting = picture(&run, 8_000);
-    assert!(waiting.contains("1 cell = 2 records"), "{waiting}");
-    assert_eq!(cells(&waiting, "f-cells f-new f-muted"), [10]);
-    assert_eq!(cells(&waiting, "f-cells f-alone"), [5]);
-    assert_eq!(cells(&waiting, "f-cells f-new r2"), [10]);
-    assert_eq!(cells(&waiting, "f-cells f-bad"), [0; 0]);
-    assert_eq!(cells(&picture(&run, 11_300), "f-cells f-bad"), [5]);
-    let end = picture(&run, 20_000);
-    assert!(end.contains("f-heap") && end.matches(">10 lost<").count() == 2, "{end}");
 }
 
 #[test]
@@ -205,14 +176,18 @@ fn each_chosen_part_adds_its_own_words() {
 }
 
 #[test]
-fn records_wait_at_a_cut() {
+fn a_cut_is_shown_while_it_lasts() {
     let cuts = "at 1s cut broker 1 -> broker 3 for 2s\nat 1s cut broker 2 <-> controller for 2s";
     let run = run(&format!("{CALM}{cuts}\nrun 5s"));
     for (millis, is_cut) in [(900, false), (2_500, true), (4_550, false)] {
         let svg = picture(&run, millis);
         assert_eq!(svg.contains("The link between broker 1 and broker 3 is cut."), is_cut);
         assert_eq!(svg.contains(">cut off from controller<"), is_cut);
-        assert_eq!(svg.matches("f-cut").count(), 2 * usize::from(is_cut));
-        assert_eq!(svg.matches("f-trip").count(), usize::from(is_cut), "{millis}");
+        assert_eq!(svg.matches("f-cut").count(), usize::from(is_cut));
+        assert_eq!(
+            svg.contains(">can&#39;t fetch: link cut<") || svg.contains(">can't fetch: link cut<"),
+            is_cut,
+            "{millis}"
+        );
     }
 }

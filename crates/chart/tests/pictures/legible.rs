@@ -79,7 +79,7 @@ pub fn harms(picture: &Picture) -> Vec<String> {
     said(picture, &[Class::LostLabel, Class::HarmLabel, Class::RepeatedLabel])
 }
 
-fn figures(text: &str) -> Vec<&str> {
+pub fn figures(text: &str) -> Vec<&str> {
     let parts = text.split(|c: char| !c.is_ascii_alphanumeric() && !".,".contains(c));
     let parts = parts.map(|it| it.trim_end_matches(['.', ',']));
     parts.filter(|it| it.starts_with(|c: char| c.is_ascii_digit())).collect()

@@ -19,6 +19,7 @@ mod messages;
 mod overview;
 mod program;
 mod readout;
+mod scenes;
 mod sizes;
 mod steps;
 mod takeaways;

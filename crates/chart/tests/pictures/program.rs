@@ -117,7 +117,10 @@ fn a_program_is_drawn_with_its_losses_and_commits() {
         &values(&cluster, "data-node").join(" "),
         &["program-app", "link-program-app-broker-1"],
     );
-    assert_has(&cluster, &["27 acknowledged", "7 acknowledged, only here", "&lt;a¦b&gt;: 12"]);
+    assert_has(
+        &cluster,
+        &["27 acknowledged", "7 acknowledged, only here", ">committed offset 12<", "&lt;a¦b&gt;"],
+    );
 
     pass(&mut run, 9_000);
     let (cluster, charts) = draw(&run, &options, false);

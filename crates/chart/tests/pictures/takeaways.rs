@@ -38,7 +38,7 @@ fn both_are_16_to_9_and_ask_nothing_of_their_viewer() {
         assert!(svg.contains(">&lt;script&gt; &amp; more</text>") && svg.contains(">10 lost<"));
         assert!(["<script", "var(", "color-scheme", "href"].iter().all(|it| !svg.contains(it)));
     }
-    assert!(of(SHEET).contains("scale(1.100)"), "labels of 11 pixels get 12 points");
+    assert!(!of(SHEET).contains("scale("), "labels of 12 pixels get 12 points");
     assert!(of(SHEET).contains("data-node=\"broker-1\"") && of(SHEET).contains("data-chart"));
 }
 
@@ -54,12 +54,12 @@ fn settings_that_do_not_fit_are_counted() {
 fn an_animation_tells_the_run_in_order_over_a_still_of_the_loss() {
     let svg = animated(&run(LOSS), None);
     let (still, film) = svg.split_once("class=\"f-film\"").unwrap();
-    assert!(still.contains(">11.275 s<") && still.contains("f-heap") && !still.contains("<set"));
+    assert!(still.contains(">11.275 s<") && still.contains(">10 lost<") && !still.contains("<set"));
     let first = |text: &str| {
         let lines = film.lines().filter(|line| line.contains(text));
         lines.map(|line| seconds(values(line, "begin")[0])).reduce(f64::min).expect(text)
     };
-    let order = ["sends a record", "followers fetch", "broker 1 crashed", "f-heap"];
+    let order = ["sends a record", "followers fetch", "broker 1 crashed", ">10 lost<"];
     assert!(order.map(first).is_sorted(), "{:?}", order.map(first));
     // No message stays behind after it has arrived.
     let motions = film.split("<animateMotion").skip(1);

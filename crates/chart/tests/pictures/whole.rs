@@ -21,7 +21,13 @@ fn every_replica_of_every_example_has_its_role() {
             let topic = &run.schedule().topic_specs().nth(own.topic.0.into()).unwrap().name;
             for (time, ..) in own.changes.iter().take(6) {
                 let now = &own.changes_until(*time).last().unwrap().2.registration;
-                let svg = flow.picture(&run, *time, (920, 700), &Motion::Paused, false);
+                let draw =
+                    |flow: &Flow| flow.picture(&run, *time, (920, 700), &Motion::Paused, false);
+                let mut svg = draw(&flow);
+                // A partition that is one row shows its replicas when it is opened.
+                if !svg.contains("data-node=\"broker-") {
+                    svg = draw(&Flow::new(&run, &run.ledger(), own.partition, Lang::En).unwrap());
+                }
                 for id in history.brokers.iter().map(|broker| broker.broker) {
                     let cell =
                         svg.split_once(&format!("data-replica=\"{topic}/{}@{id}\"", own.index));
@@ -62,7 +68,7 @@ fn two_thousand_partitions_fold_and_hide_no_trouble() {
     let end = flow.picture(&run, run.now(), (920, 240), &Motion::Paused, false);
     assert!(
         end.contains("broker 2: leads 0")
-            && end.contains("f-out")
+            && end.contains(">down ×")
             && !end.contains("no working leader")
     );
 }

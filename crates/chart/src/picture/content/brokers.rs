@@ -35,7 +35,10 @@ impl Instant<'_> {
     /// A word below the broker's name, without the differences that the picture's parts don't explain.
     pub(super) fn role(&self, replica: &ReplicaReadout) -> Note {
         let (words, chart, id) = (self.words(), self.names().words, replica.broker);
-        if let Some(note) = self.process_note(self.probe.process(id)) {
+        // A broker is elected as it is unfenced, a moment before it knows of either.
+        let process = self.probe.process(id);
+        let is_elected = process == Process::Starting && self.now.leader == Some(id);
+        if let Some(note) = self.process_note(process).filter(|_| !is_elected) {
             return note;
         }
         let (tone, text) = match replica.state.map_or(Role::Unassigned, |own| own.role) {
@@ -53,7 +56,7 @@ impl Instant<'_> {
     }
 
     /// Whether a broker goes on as the leader, although the controller has replaced it.
-    fn is_zombie(&self, id: NodeId) -> bool {
+    pub(super) fn is_zombie(&self, id: NodeId) -> bool {
         self.now.leader != Some(id)
             && self.serves(id)
             && self.probe.acts_as_leader(id, self.facts.partition)
@@ -189,7 +192,7 @@ impl Instant<'_> {
 
     fn leader_notes(&self, id: NodeId) -> Vec<Note> {
         let (words, history, mut notes) = (self.words(), self.history(), Vec::new());
-        if !self.serves(id) {
+        if matches!(self.probe.process(id), Process::Down | Process::Paused) {
             notes.push(Note::new(Rank::Cause, Tone::Bad, words.still_leader).of(Part::Roles));
         }
         let end =
@@ -205,7 +208,7 @@ impl Instant<'_> {
                 );
             }
             if after.registration.is_elected_uncleanly(&before.registration) {
-                notes.push(Note::new(Rank::Cause, Tone::Bad, words.unclean).of(Part::Roles));
+                notes.push(Note::new(Rank::Harm, Tone::Bad, words.unclean).of(Part::Roles));
             }
         }
         let size = self.now.isr.len() as i64;

@@ -76,7 +76,7 @@ pub struct Column {
 
 impl Instant<'_> {
     pub fn column(&self, grid: &Grid, ids: &[PartitionId], rows: &[Vec<NodeId>]) -> Column {
-        let (words, names) = (self.words(), self.names());
+        let words = self.words();
         let all: Vec<_> =
             ids.iter().filter_map(|id| Some((*id, self.registration(*id)?))).collect();
         let troubles: Vec<_> =
@@ -91,9 +91,9 @@ impl Instant<'_> {
             .then(|| Note::plain(Tone::Bad, words.lost(&count(lost))));
         let trouble = worst.filter(|_| self.shows(Part::Roles)).map(|(worst, _)| {
             match troubles.iter().filter(|own| own.0 == *worst).count() {
-                alike if alike < ids.len() => self
-                    .trouble_note(*worst)
-                    .reworded(&|text| names.words.says(&count(alike), text)),
+                alike if alike < ids.len() => {
+                    self.trouble_note(*worst).reworded(&|text| format!("{text} ×{}", count(alike)))
+                }
                 _ => self.trouble_note(*worst),
             }
         });
@@ -179,7 +179,7 @@ impl Instant<'_> {
                 let standing = match (role, self.serves(*broker)) {
                     ("leader", false) => Standing::LeaderAway,
                     ("in-sync" | "removing", false) => Standing::Awaited,
-                    ("eligible", _) => Standing::Eligible,
+                    ("eligible", serves) if serves || own.leader.is_none() => Standing::Eligible,
                     (_, false) => Standing::Away,
                     ("adding", _) => Standing::Adding,
                     ("out-of-sync", _) => Standing::Out,
@@ -211,8 +211,14 @@ impl Instant<'_> {
             Note::plain(Tone::Muted, text),
             replicas.iter().filter(|own| own.0 == standing).count(),
         );
-        let text = if replicas.len() > 1 {
-            note.reworded(&|it| format!("{it} ×{}", count(alike))).or(text)
+        let text = if replicas.len().max(partitions.len()) > 1 {
+            // The word alone would speak for all of the column.
+            let short = if alike < partitions.len() {
+                format!("×{}", count(alike))
+            } else {
+                text.to_owned()
+            };
+            note.reworded(&|it| format!("{it} ×{}", count(alike))).or(&short)
         } else {
             note
         };

@@ -1,6 +1,7 @@
 //! The verdict's harm, and the outages of clients.
 
-use super::{Instant, Note, Rank};
+use super::records::{bounds, joined};
+use super::{Bracket, Instant, Log, Note, Rank, State};
 use crate::look::Tone;
 use crate::picture::parts::Part;
 use crate::scale::length_label;
@@ -30,8 +31,38 @@ impl Instant<'_> {
         let mut parts = point.parts(only).map(|own| own.0);
         let is_over =
             point.harm.kind.is_time() && !parts.any(|it| (it.when.0..=it.when.1).contains(&time));
-        let note = if is_over { note.reworded(&|text| self.words().over(text)) } else { note };
-        self.shows(Part::Details).then_some(note)
+        let failures = self.now.producers.iter().zip(&self.run.history().producers);
+        let grows = match point.harm.kind {
+            Kind::Failed => {
+                failures.into_iter().any(|(now, all)| now.refused < all.refused.highest())
+            }
+            kind => !kind.is_time() && point.parts(only).any(|(_, onset)| onset > time),
+        };
+        self.shows(Part::Details).then(|| match () {
+            _ if is_over => note.reworded(&|text| self.words().over(text)).or(&note.texts),
+            _ if grows => note.reworded(&|text| self.words().by_the_end(text)).or(&note.texts),
+            _ => note,
+        })
+    }
+
+    pub(super) fn is_about(&self, kind: Kind) -> bool {
+        self.flow.point.as_ref().is_some_and(|point| point.harm.kind == kind)
+    }
+
+    /// Marks the inputs that a group's output lacks, or has twice.
+    pub(super) fn mark_output(&self, log: &mut Log) -> Option<()> {
+        let point = self.flow.point.as_ref().filter(|point| point.harm.kind.is_of_output())?;
+        let past = point.parts(Some(self.facts.partition)).filter(|own| own.1 <= self.now.time);
+        let all =
+            joined(past.filter_map(|(part, _)| part.offsets).map(|own| own.0..own.1).collect());
+        let (offsets, note) = (bounds(&all)?, log.harm.clone()?);
+        log.paint(
+            &all,
+            if self.is_about(Kind::Unwritten) { State::Wrong } else { State::Repeated },
+        );
+        log.look_at(&offsets, Rank::Point);
+        log.brackets.push(Bracket { offsets, note });
+        Some(())
     }
 
     /// How many records are lost so far.

@@ -92,6 +92,19 @@ impl<'a> Instant<'a> {
         Note::plain(Tone::Ink, name)
     }
 
+    /// The partition's name, or its topic's if that has no other.
+    pub fn heading(&self) -> Note {
+        let (own, names) = (self.history(), self.names());
+        let is_only =
+            names.history.partitions.iter().filter(|other| other.topic == own.topic).count() == 1;
+        let name = if is_only {
+            self.words().topic(names.topic(own.topic))
+        } else {
+            names.partition(own.partition)
+        };
+        Note::plain(Tone::Ink, name).or(&self.words().partition(&own.index.to_string()))
+    }
+
     pub fn shows(&self, part: Part) -> bool {
         self.flow.parts.has(part)
     }

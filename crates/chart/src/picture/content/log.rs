@@ -33,6 +33,8 @@ impl Instant<'_> {
             self.now.replicas.iter().filter(is_shown).map(|own| self.row(own, trips)).collect();
         if self.shows(Part::Details) {
             self.mark_transactions(&mut log);
+            self.mark_failures(&mut log);
+            self.mark_output(&mut log);
         }
         self.mark_copies(&mut log);
         if self.shows(Part::Consumers) {
@@ -107,6 +109,7 @@ impl Instant<'_> {
             spans,
             fetch: None,
             behind: None,
+            alone: None,
             notes: self.replica_notes(replica),
         };
         if let Some(leader) =
@@ -173,10 +176,25 @@ impl Instant<'_> {
         }
     }
 
+    /// Of two brokers that act as the leader, a producer writes to the one with its latest record.
+    fn destination(&self, producer: NodeId) -> Option<NodeId> {
+        const RECENT: Offset = 100;
+        let latest = |id| {
+            let log = self.probe.log(id, self.facts.partition)?;
+            let own = log
+                .since((log.end() - RECENT).max(log.start()))
+                .filter(|it| it.producer == producer);
+            own.last().map(|it| it.first_value + u64::from(it.count))
+        };
+        let mut old =
+            self.now.replicas.iter().map(|own| own.broker).filter(|id| self.is_zombie(*id));
+        old.find(|id| latest(*id) > self.now.leader.and_then(latest)).or(self.now.leader)
+    }
+
     fn writes(&self) -> Vec<Write> {
         let (id, time) = (self.facts.partition, self.now.time);
         let write = |from: Party, node: NodeId, refusals: &[Refusal]| {
-            let to = self.awaited_replica(node).or(self.now.leader)?;
+            let to = self.awaited_replica(node).or_else(|| self.destination(node))?;
             let is_refused = refusals.iter().any(|it| {
                 (it.broker, it.partition) == (to, id) && (it.during.0..it.during.1).contains(&time)
             });

@@ -59,7 +59,12 @@ impl Instant<'_> {
 
     fn lag(&self, from: Offset) -> Option<Bracket> {
         let offsets = self.steady(from)..self.now.high_watermark?;
-        let note = Note::plain(Tone::Reader, self.words().lag_of(&count(offsets.end - from)));
+        let lag = offsets.end.abs_diff(from);
+        let note = Note::new(
+            self.rank_of(Kind::Behind, lag),
+            Tone::Reader,
+            self.words().lag_of(&count(lag)),
+        );
         (!offsets.is_empty()).then_some(Bracket { offsets, note })
     }
 
@@ -69,7 +74,7 @@ impl Instant<'_> {
         let (name, node) = (self.names().consumer(member.into()), self.consumer_node(member));
         let position = match group {
             Some(group) => group.position.filter(|_| group.member.is_some()),
-            None => self.now.positions[usize::from(member)],
+            None => self.now.positions[usize::from(member)].or(self.held_at(reader)),
         };
         let committed = group.and_then(|group| group.committed_offset);
         let trouble = self
@@ -82,7 +87,13 @@ impl Instant<'_> {
             }
             None => Note::plain(Tone::Reader, words.pointer_position(name, &count(offset))),
         };
-        let mut lag = committed.or(position).and_then(|from| self.lag(from));
+        // The verdict counts what a group has yet to process. Kafka's tools count from its commit.
+        let from = if self.is_about(Kind::Behind) {
+            position.or(committed)
+        } else {
+            committed.or(position)
+        };
+        let mut lag = from.and_then(|from| self.lag(from));
         if let Some(lag) =
             lag.as_mut().filter(|lag| self.held_at(reader) == Some(lag.offsets.start))
         {
@@ -118,7 +129,11 @@ impl Instant<'_> {
         let all: Vec<_> = past.flat_map(|skip| ranges(&skip.offsets, Offset::MAX)).collect();
         let rank =
             self.rank_of(Kind::Skipped, reader.skipped.iter().map(|it| it.offsets.count()).sum());
-        let note = Note::new(rank, Tone::Reader, words.skipped_here(&count(size(&all)), cause));
+        let note = Note::new(
+            rank,
+            crate::harm::tone(Kind::Skipped),
+            words.skipped_here(&count(size(&all)), cause),
+        );
         Some((joined(all), State::Skipped, note))
     }
 

@@ -69,15 +69,16 @@ impl Instant<'_> {
             ));
         }
         if !self.facts.copies.odd.is_empty() {
-            let text = if spec.config.enable_idempotence {
-                words.idempotent
-            } else {
-                words.not_idempotent
-            };
-            notes.push(Note::new(Rank::Cause, Tone::Ink, text));
+            notes.push(match spec.config.enable_idempotence {
+                true => Note::new(Rank::Cost, Tone::Muted, words.idempotent),
+                false => Note::new(Rank::Cause, Tone::Ink, words.not_idempotent),
+            });
         }
         let lost = self.flow.losses.count_at(self.run, self.now.time, &|own, _| own == index);
-        if lost > 0 && (self.now.producers.len() > 1 || self.cast.program.is_some()) {
+        if lost > 0
+            && (self.facts.cast.writers.iter().filter(|own| own.elsewhere.is_none()).count() > 1
+                || self.cast.program.is_some())
+        {
             notes.push(Note::new(Rank::Harm, Tone::Bad, words.lost(&count(lost))));
         }
         notes.extend(self.unacknowledged_notes(index));

@@ -171,7 +171,7 @@ impl Instant<'_> {
             .then(|| Note::new(Rank::Detail, Tone::Reader, text).of(Part::Consumers))
     }
 
-    /// The lag in all of a group's partitions, and how long a member takes for a record.
+    /// How long a member takes for a record, who has nothing to do, and the lag in all partitions.
     fn work_notes(
         &self,
         reader: &Reader,
@@ -182,11 +182,28 @@ impl Instant<'_> {
         let lag =
             read.iter().filter_map(|own| own.lag(history, self.now.time)).reduce(|a, b| a + b);
         let lag =
-            lag.filter(|lag| self.cast.is_whole && *lag >= 0).map(|lag| words.lag_of(&count(lag)));
+            lag.filter(|lag| read.len() > 1 && *lag >= 0).map(|lag| words.lag_of(&count(lag)));
         let takes = self.run.schedule().consumers[usize::from(self.member_at_work(reader))]
             .config
             .process_time;
         let takes = (takes.0 > 0).then(|| words.takes(&crate::scale::length_label(takes)));
-        [lag, takes].into_iter().flatten().map(|text| Note::new(Rank::Figure, Tone::Muted, text))
+        let has_none = |member: &&u16| {
+            let owners =
+                read.iter().map(|own| own.owners.iter().rfind(|it| it.0 <= self.now.time)?.1);
+            let has_begun =
+                self.run.schedule().consumers[usize::from(**member)].start <= self.now.time;
+            has_begun
+                && self.serves(self.consumer_node(**member))
+                && owners.into_iter().all(|own| own.is_some_and(|own| own != **member))
+        };
+        let idle = reader
+            .members
+            .iter()
+            .find(has_none)
+            .map(|own| words.idle(self.names().consumer((*own).into())));
+        [takes, idle, lag]
+            .into_iter()
+            .flatten()
+            .map(|text| Note::new(Rank::Figure, Tone::Muted, text))
     }
 }

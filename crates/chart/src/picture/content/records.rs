@@ -66,12 +66,7 @@ impl Instant<'_> {
         let held: Vec<_> = log.rows.iter().map(|row| self.lost_in(row.broker)).collect();
         let mut is_named = false;
         for (row, lost) in log.rows.iter_mut().zip(&held) {
-            let alone = self.alone_in(row);
-            row.paint(&alone, State::Alone);
-            if !alone.is_empty() {
-                let text = words.one_copy(&count(size(&alone)));
-                row.notes.push(Note::new(Rank::Harm, Tone::Warn, text).of(Part::Lost));
-            }
+            self.mark_alone(row);
             self.mark_divergence(row, &mut log.focus);
             let Some(offsets) = bounds(lost) else { continue };
             row.paint(lost, State::Lost);
@@ -88,8 +83,25 @@ impl Instant<'_> {
             row.notes.push(note.of(Part::Lost));
         }
         if all > 0 && self.now.replicas.iter().all(|own| self.lost_in(own.broker).is_empty()) {
-            log.harm =
-                log.harm.take().map(|own| own.reworded(&|it| words.in_no_log(it)).or(&own.texts));
+            log.harm = log.harm.take().map(|own| own.reworded(&|it| words.over(it)).or(&own.texts));
+        }
+    }
+
+    /// Committed records stay blue, also where the ISR is one replica.
+    fn mark_alone(&self, row: &mut Row) {
+        let (all, mark) = (self.alone_in(row), self.now.high_watermark.unwrap_or(0));
+        let note = |rank, all: &[Range<Offset>]| {
+            Note::new(rank, Tone::Warn, self.words().one_copy(&count(size(all)))).of(Part::Lost)
+        };
+        match bounds(&all) {
+            Some(offsets) if offsets.end > mark => {
+                row.paint(&all, State::Alone);
+                row.alone = Some(Bracket { offsets, note: note(Rank::Harm, &all) });
+            }
+            Some(_) => {
+                row.notes.push(note(if row.leads { Rank::Cost } else { Rank::Detail }, &all))
+            }
+            None => {}
         }
     }
 
@@ -213,9 +225,26 @@ impl Instant<'_> {
             own.producer == producer && own.kind == highwater_protocol::BatchKind::Data
         });
         let name = self.names().producer(self.run.producer_index(producer)?);
+        let runs: Vec<_> =
+            runs.map(|own| (own.base_offset..own.next_offset(), own.first_value)).collect();
+        let stretches = joined(runs.iter().map(|own| own.0.clone()).collect());
         Some(Numbers {
             name: Note::plain(Tone::Muted, self.words().numbers_of(name)),
-            runs: runs.map(|own| (own.base_offset..own.next_offset(), own.first_value)).collect(),
+            runs,
+            stretches,
         })
+    }
+
+    /// Marks the records whose producers gave up, and which the log has all the same.
+    pub(super) fn mark_failures(&self, log: &mut Log) {
+        let past = self.facts.copies.failed.iter().filter(|own| own.0 <= self.now.time);
+        let all = joined(past.map(|own| own.1.clone()).collect());
+        let end = log.rows.iter().find(|row| row.leads).map_or(0, |row| row.end);
+        if let Some(offsets) = bounds(&all).filter(|own| own.end <= end) {
+            let text = self.words().failed_but_kept(&count(size(&all)));
+            let note = Note::new(self.rank_of(Kind::Failed, size(&all)), Tone::Warn, text);
+            log.look_at(&offsets, note.rank);
+            log.brackets.push(Bracket { offsets, note });
+        }
     }
 }

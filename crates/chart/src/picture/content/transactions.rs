@@ -10,6 +10,7 @@ use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::transaction::{Decision, Ending, TransactionState};
 use highwater_protocol::{BatchKind, NodeId, Offset};
 use highwater_sim::ledger::TransactionFate;
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::probe::Countdown;
 use highwater_words::count;
 use std::ops::Range;
@@ -34,8 +35,9 @@ impl Instant<'_> {
         log.paint(&exposed, State::Wrong);
         if let Some(offsets) = bounds(&exposed) {
             log.look_at(&offsets, Rank::Harm);
-            log.brackets
-                .push(Bracket { offsets, note: Note::new(Rank::Harm, Tone::Bad, words.exposed) });
+            let harm = log.harm.clone().filter(|_| self.is_about(Kind::Exposed));
+            let note = harm.unwrap_or(Note::new(Rank::Harm, Tone::Bad, words.exposed));
+            log.brackets.push(Bracket { offsets, note });
         }
         if let Some(offsets) = aborted.last().cloned() {
             log.brackets.push(Bracket { offsets, note: Note::plain(Tone::Muted, words.aborted) });

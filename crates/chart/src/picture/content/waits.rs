@@ -49,16 +49,15 @@ impl Instant<'_> {
     pub(super) fn wait_note(&self, node: NodeId, rank: Rank) -> Option<Note> {
         // Keys end their chain, but say more than its first wait.
         let keys = self.shown_waits().filter(|wait| wait.kind == WaitKind::Keys);
-        let text =
-            keys.chain(self.shown_waits()).filter(|wait| wait.node == node).find_map(|wait| {
-                let ids: Vec<String> = wait.peers.iter().map(NodeId::to_string).collect();
-                let whom =
-                    self.names().words.named_brokers(&ids.join(", "), &ids.len().to_string());
-                let partition =
-                    self.names().partition(wait.partition.unwrap_or(self.facts.partition));
-                by_kind::note(self.flow.lang, wait.kind.name(), ["", &whom, &partition, "", ""])
-            });
-        Some(Note::new(rank, Tone::Warn, text?))
+        keys.chain(self.shown_waits()).filter(|wait| wait.node == node).find_map(|wait| {
+            let whom = self.some_brokers(&wait.peers).unwrap_or_default();
+            let partition = self.names().partition(wait.partition.unwrap_or(self.facts.partition));
+            let text =
+                by_kind::note(self.flow.lang, wait.kind.name(), ["", &whom, &partition, "", ""])?;
+            // These name no cause, and take turns too fast to be read.
+            let is_routine = matches!(wait.kind, WaitKind::Retry | WaitKind::Backoff);
+            Some(Note::new(if is_routine { Rank::Detail } else { rank }, Tone::Warn, text))
+        })
     }
 
     /// The replica whose answer a client waits for. It need not be the leader any more.

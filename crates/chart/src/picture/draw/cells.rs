@@ -29,7 +29,7 @@ pub(super) fn look(state: State) -> (&'static str, &'static str) {
         State::Deleted => ("f-hollow f-dashed f-muted", "f-muted"),
         State::Wrong => ("f-hollow f-bad", "f-bad"),
         State::Repeated => ("f-solid f-group", "f-on"),
-        State::Skipped => ("f-hollow f-group", "f-group"),
+        State::Skipped => ("f-hollow f-dashed f-group", "f-group"),
         State::Aborted => ("f-hollow f-muted", "f-muted"),
         State::CommitMarker | State::AbortMarker => ("f-hollow f-ink", "f-ink"),
     }

@@ -61,7 +61,9 @@ impl Canvas<'_> {
             let index =
                 ids.iter().position(|own| worst.is_some_and(|id| own.contains(&id))).unwrap_or(0);
             let line = Line { y: table.harm, from: table.names[0], to: table.end };
-            self.label(&harm, line, table.columns(index, 1).x + table.column / 2.0, &[Side::Near]);
+            let strip = self.layout.cards.lines.first().filter(|_| table.harm == table.troubles);
+            let lines = [strip.map_or(line, |own| Line::within(own.1)), line];
+            self.harm(&harm, &lines, table.columns(index, 1).x + table.column / 2.0);
             self.say(instant, &instant.name(Node::Cluster), &[], &[harm]);
         }
         self.troubles(table, &columns);

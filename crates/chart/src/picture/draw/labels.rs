@@ -158,6 +158,14 @@ impl Canvas<'_> {
         true
     }
 
+    /// Names the verdict's harm in the first of some lines with room: large, or else small.
+    pub(super) fn harm(&mut self, note: &Note, lines: &[Line], x: f64) {
+        let small = Note { rank: Rank::Harm, ..note.clone() };
+        [note, &small]
+            .into_iter()
+            .any(|note| lines.iter().any(|line| self.label(note, *line, x, &[Side::Near])));
+    }
+
     /// A measure from one place to another with its note in it. Returns `false` if that doesn't fit.
     pub(super) fn measure(&mut self, note: &Note, (from, to): (f64, f64), y: f64) -> bool {
         let Some(wording) = fit(note, to - from - 14.0) else { return false };

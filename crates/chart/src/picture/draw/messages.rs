@@ -3,7 +3,7 @@
 use super::cells::{GAP, label};
 use super::pane::Placed;
 use super::{Canvas, around, middle};
-use crate::look::{CELL, CHIP, LARGE, SMALL, Tone};
+use crate::look::{CELL, CHIP, LARGE, ROW_TIGHT, SMALL, Tone};
 use crate::picture::content::{Instant, Row, Write};
 use crate::picture::nodes::node_of;
 use crate::picture::scene::{Node, Party};
@@ -41,12 +41,17 @@ fn badge(tone: Tone, (x, y): Point, sign: &str) -> String {
 }
 
 /// Records under way.
-fn parcel(tone: Tone, rect: Rect, text: Option<(String, f64)>) -> String {
-    let text = text.map(|(text, size)| {
-        let pen = Pen { size, ..Pen::new(class(tone)).anchored(Anchor::Middle) };
-        pen.write((rect.x + rect.width / 2.0, 4.5), &text)
-    });
-    rounded(&format!("f-hollow {}", class(tone)), rect, 5.0) + &text.unwrap_or_default()
+fn parcel(tone: Tone, rect: Rect, (text, size): (String, f64)) -> String {
+    let pen = Pen { size, ..Pen::new(class(tone)).anchored(Anchor::Middle) };
+    rounded(&format!("f-hollow {}", class(tone)), rect, 5.0)
+        + &pen.write((rect.x + rect.width / 2.0, 4.5), &text)
+}
+
+/// The same by their number, around `x`.
+fn counted(tone: Tone, trip: &Trip, x: f64) -> String {
+    let text = format!("+{}", count(trip.count()));
+    let width = Pen::new("").width(&text).ceil() + 8.0;
+    parcel(tone, around(x - width / 2.0, 0.0, width, 20.0), (text, SMALL))
 }
 
 impl Placed<'_> {
@@ -64,10 +69,10 @@ impl Placed<'_> {
             self.folds.columns().map(|(own, ..)| own.start.max(all.start)..own.end.min(all.end));
         let each = parts.filter(|own| !own.is_empty()).map(|own| {
             let (left, right) = (self.folds.x(own.start), self.folds.x(own.end));
-            let rect = around(left - origin, 0.0, (right - left - GAP).max(2.0 * GAP), CELL);
-            parcel(tone, rect, label(&own, rect.width))
+            let rect = around(left - origin, 0.0, right - left - GAP, CELL);
+            Some(parcel(tone, rect, label(&own, rect.width)?))
         });
-        each.collect()
+        each.collect::<Option<String>>().unwrap_or_else(|| counted(tone, trip, CELL / 2.0))
     }
 }
 
@@ -133,10 +138,10 @@ impl Canvas<'_> {
             &format!("l4 {} 4 {}", Num(5.0 * down), Num(-5.0 * down)),
         );
         if fetch.is_cut {
-            // Below the cells, the sign would meet a note.
-            let at = match placed.pane.has_notes_below {
+            // Between tight rows, the sign would meet a note or a cell.
+            let at = match placed.pane.has_notes_below || placed.pane.row < ROW_TIGHT {
                 true => (x + 13.0, from - 12.0),
-                false => (x, from + (placed.pane.row / 2.0 - 3.0).max(18.0) * down),
+                false => (x, from + (placed.pane.row / 2.0 - 3.0) * down),
             };
             self.link(
                 placed.instant,
@@ -181,16 +186,7 @@ impl Canvas<'_> {
         };
         Some(match (trip.kind, trip.from, trip.to) {
             (Kind::Send, client, Party::Broker(id)) => {
-                let text = format!("+{}", count(trip.count()));
-                let width = Pen::new("").width(&text).ceil() + 8.0;
-                (
-                    way_in(client, id)?,
-                    parcel(
-                        Tone::Accent,
-                        around(-width / 2.0, 0.0, width, 20.0),
-                        Some((text, SMALL)),
-                    ),
-                )
+                (way_in(client, id)?, counted(Tone::Accent, trip, 0.0))
             }
             (Kind::Acknowledge | Kind::Refuse, Party::Broker(id), client) => {
                 let [to, from] = way_in(client, id)?;

@@ -96,9 +96,14 @@ impl Canvas<'_> {
         }
         if let Some(y) = pane.heading {
             let short = own.and_then(|own| own.split([':', '：']).next()).unwrap_or_default();
-            let note = Note::plain(Tone::Ink, own.unwrap_or(&name)).or(short);
+            let note =
+                own.map_or_else(|| instant.heading(), |own| Note::plain(Tone::Ink, own).or(short));
             width = self
-                .name(&note, (pane.area.x + 4.0, y), pane.area.width * 0.6)
+                .name(
+                    &note,
+                    (pane.area.x + 4.0, y),
+                    pane.area.width * if own.is_some() { 0.6 } else { 0.4 },
+                )
                 .unwrap_or(CHIP)
                 .ceil()
                 + 8.0;
@@ -119,24 +124,29 @@ impl Canvas<'_> {
         let role = band.map_or(row.role.longest(), |band| band_name(band, instant.flow.lang));
         let end =
             instant.words().log_end(&count(own.and_then(|own| own.log_end_offset).unwrap_or(0)));
-        let behind = row.behind.as_ref().map_or("", |own| own.note.longest());
-        let hint =
-            self.say(instant, &instant.name(Node::Broker(id)), &[role, &end, behind], &row.notes);
+        let [behind, alone] =
+            [&row.behind, &row.alone].map(|own| own.as_ref().map_or("", |own| own.note.longest()));
+        let hint = self.say(
+            instant,
+            &instant.name(Node::Broker(id)),
+            &[role, &end, behind, alone],
+            &row.notes,
+        );
         let Some(index) = pane.row_of(id) else { return };
-        let mut notes: Vec<&Note> =
-            row.notes.iter().filter(|note| note.rank < Rank::Detail).collect();
-        if placed.shares_names() {
-            self.broker(instant, pane, (id, &instant.broker_state(id)), &hint);
-            if instant.broker_state(id).texts != row.role.texts
-                && (row.leads || notes.is_empty() && !row.is_in_isr)
-            {
-                notes.insert(
-                    usize::from(notes.first().is_some_and(|own| own.rank == Rank::Point)),
-                    &row.role,
-                );
-            }
-        } else {
-            self.broker(instant, pane, (id, &row.role), &hint);
+        // Two logs side by side have room for the urgent notes only.
+        let least = if placed.shares_names() { Rank::Cost } else { Rank::Figure };
+        let mut notes: Vec<&Note> = row.notes.iter().filter(|note| note.rank <= least).collect();
+        let is_free_above =
+            index == 0 && placed.log.harm.is_none() && placed.log.brackets.is_empty();
+        if let Some(alone) =
+            row.alone.as_ref().filter(|own| !(is_free_above && self.bracket(placed, own)))
+        {
+            notes.insert(notes.partition_point(|note| note.rank <= Rank::Harm), &alone.note);
+        }
+        let role = if placed.shares_names() { &instant.broker_state(id) } else { &row.role };
+        self.broker(instant, pane, (id, role), &hint);
+        if role.texts != row.role.texts && (row.leads || notes.is_empty() && !row.is_in_isr) {
+            notes.insert(notes.partition_point(|note| note.rank == Rank::Point), &row.role);
         }
         let cells = self.cells(instant, row, folds, pane.middle(index));
         if self.is_clickable && instant.facts.partition == instant.flow.partition {

@@ -35,41 +35,32 @@ impl Canvas<'_> {
         }
         self.marks(placed);
         let mut above: Vec<&Bracket> = log.brackets.iter().collect();
-        for (reading, lines) in readers.clone() {
+        for (reading, lines) in readers {
             for own in &reading.misread {
                 match lines.misread {
                     Some(y) => self.span(&own.note, line(y), placed.extent(own)),
                     None => above.push(own),
                 }
             }
-        }
-        above
-            .iter()
-            .filter(|own| own.note.rank == Rank::Point)
-            .for_each(|own| self.bracket(placed, own));
-        if let Some(harm) = log.harm.as_ref().filter(|_| self.point.is_none()) {
-            [pane.heading.unwrap_or(pane.above), pane.marks]
-                .into_iter()
-                .any(|y| self.label(harm, line(y), 0.0, &[Side::Near]));
-        }
-        above
-            .iter()
-            .filter(|own| own.note.rank != Rank::Point)
-            .for_each(|own| self.bracket(placed, own));
-        for (reading, lines) in readers {
+            self.pointer_names(placed, reading, line(lines.pointers));
             if let Some(lag) = &reading.lag {
                 let (from, to) = placed.extent(lag);
                 let from = from + if lines.lag == lines.pointers { POINTER } else { -GAP / 2.0 };
-                self.pointer_names(placed, reading, line(lines.pointers));
-                self.span(
-                    &lag.note,
-                    line(lines.lag),
-                    (from, to - if lines.lag == pane.marks { GAP } else { 0.0 }),
-                );
-            } else {
-                self.pointer_names(placed, reading, line(lines.pointers));
+                let to = to - if lines.lag == pane.marks { GAP } else { 0.0 };
+                self.span(&lag.note, line(lines.lag), (from, to));
             }
         }
+        let (first, rest): (Vec<_>, Vec<_>) =
+            above.into_iter().partition(|own| own.note.rank == Rank::Point);
+        first.into_iter().for_each(|own| _ = self.bracket(placed, own));
+        if let Some(harm) = log.harm.as_ref().filter(|_| self.point.is_none()) {
+            self.harm(
+                harm,
+                &[pane.heading.unwrap_or(pane.above), pane.above, pane.marks].map(line),
+                0.0,
+            );
+        }
+        rest.into_iter().for_each(|own| _ = self.bracket(placed, own));
         self.numbers(placed);
         let pointers = log.readers.iter().flat_map(|own| [&own.position, &own.committed]).flatten();
         let brackets = log
@@ -90,17 +81,13 @@ impl Canvas<'_> {
         let Placed { instant, pane, log, .. } = placed;
         let (line, top) = (Line::of(pane, pane.marks), pane.top(placed.first_marked()) + 3.0);
         let is_shared = pane.readers.first().is_some_and(|own| own.pointers == pane.marks);
-        for (offset, note) in [&log.high_watermark, &log.last_stable].into_iter().flatten() {
+        let stable = Line::of(pane, pane.stable);
+        for (mark, own) in [(&log.high_watermark, line), (&log.last_stable, stable)] {
+            let Some((offset, note)) = mark else { continue };
             let (x, class) = (placed.before(*offset), format!("f-mark {}", class(note.tone)));
-            self.add(
-                Layer::Lines,
-                path(
-                    &class,
-                    (x, top),
-                    &format!("V{}", Num(line.y + if is_shared { 0.0 } else { 3.0 })),
-                ),
-            );
-            self.take(line, x - GAP, x + GAP);
+            let end = Num(own.y + if is_shared { 0.0 } else { 3.0 });
+            self.add(Layer::Lines, path(&class, (x, top), &format!("V{end}")));
+            [own, stable].into_iter().for_each(|line| self.take(line, x - GAP, x + GAP));
         }
         if let Some((offset, note)) = &log.high_watermark {
             let is_right = is_shared || instant.now.last_stable_offset.is_some();
@@ -111,7 +98,7 @@ impl Canvas<'_> {
             self.drawing.said.push(instant.words().committed_said(&count(*offset)));
         }
         if let Some((offset, note)) = &log.last_stable {
-            self.label(note, line, placed.before(*offset), &[Side::Left, Side::Right]);
+            self.label(note, stable, placed.before(*offset), &[Side::Left, Side::Right]);
             self.drawing.said.push(instant.words().stable_said(&count(*offset)));
         }
     }
@@ -159,15 +146,23 @@ impl Canvas<'_> {
     }
 
     /// A bracket over some records, if its note has room.
-    fn bracket(&mut self, placed: &Placed, bracket: &Bracket) {
+    pub(super) fn bracket(&mut self, placed: &Placed, bracket: &Bracket) -> bool {
         let (pane, (from, to)) = (placed.pane, placed.extent(bracket));
-        if self.label(&bracket.note, Line::of(pane, pane.above), from.midpoint(to), &[Side::Over]) {
+        let fits = pane.above < pane.band.y
+            && self.label(
+                &bracket.note,
+                Line::of(pane, pane.above),
+                from.midpoint(to),
+                &[Side::Over],
+            );
+        if fits {
             self.stroke(
                 bracket.note.tone,
                 (from, pane.band.y + 1.0),
                 &format!("v-4H{}v4", Num(to)),
             );
         }
+        fits
     }
 
     /// The producer's own numbers, below the cells.

@@ -27,6 +27,8 @@ pub struct Copies {
     program: Vec<ProgramRecords>,
     /// Duplicates and records out of order, ascending by time.
     pub odd: Vec<Written>,
+    /// Records that are in the log although their producer gave up, and when it did.
+    pub failed: Vec<(Time, Range<Offset>)>,
     /// For each producer: when its first record was out of order, its number, and the one before
     /// it.
     pub overtaken: Vec<Option<(Time, u64, u64)>>,
@@ -49,7 +51,7 @@ fn overtaken(runs: &[RecordRun], partition: PartitionId) -> Option<(Time, u64, u
 
 impl Copies {
     pub fn new(run: &Run, (ledger, real): Ledgers, partition: PartitionId) -> Copies {
-        let (mut acknowledged, mut odd) = (Vec::new(), Vec::new());
+        let (mut acknowledged, mut odd, mut failed) = (Vec::new(), Vec::new(), Vec::new());
         for (producer, own) in ledger.producers.iter().enumerate() {
             for records in own.runs.iter().filter(|records| records.partition == Some(partition)) {
                 let written = |place: LogPosition, is_duplicate| {
@@ -65,6 +67,8 @@ impl Copies {
                 let first = |is_wanted: bool| written(records.place.filter(|_| is_wanted)?, false);
                 acknowledged.extend(first(records.answer == Answer::Acknowledged));
                 odd.extend(first(records.out_of_order));
+                let kept = first(records.is_failed_but_present()).zip(records.answered);
+                failed.extend(kept.map(|(own, answered)| (own.since.max(answered.1), own.offsets)));
                 odd.extend(records.copies.iter().filter_map(|copy| written(copy.place, true)));
             }
         }
@@ -73,7 +77,7 @@ impl Copies {
         let overtaken =
             ledger.producers.iter().map(|own| overtaken(&own.runs, partition)).collect();
         let program = real.runs.iter().filter(|it| it.partition == partition).copied().collect();
-        Copies { acknowledged, program, odd, overtaken }
+        Copies { acknowledged, program, odd, failed, overtaken }
     }
 
     /// The offsets of a batch that are acknowledged by `time`, with this high watermark.

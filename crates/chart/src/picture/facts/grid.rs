@@ -32,7 +32,7 @@ impl Grid {
                 .get(usize::from(id))
                 .is_some_and(|it| it.time_without_working_leader() > DELAY);
             let is_hit = total(&outages[usize::from(id)]) > longest / 2;
-            let fate = 2 * u16::from(is_hit) + u16::from(is_leaderless);
+            let fate = u16::from(if longest.0 > 0 { is_hit } else { is_leaderless });
             let leader = leader.map_or(0, |id| id.0);
             (id, [[id, 0, 0], [topic, fate, leader], [topic, fate, 0], [0, fate, 0], [0; 3]])
         });

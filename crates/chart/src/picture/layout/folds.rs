@@ -7,7 +7,7 @@ use highwater_protocol::{Offset, order};
 use std::ops::Range;
 
 /// What a stack takes beside its label: its edges, its padding and the gap to the next.
-pub const STACK: f64 = 16.0;
+const STACK: f64 = 16.0;
 /// A harm to more records than this stays a stack.
 const FOCUS_MAX: Offset = 12;
 
@@ -46,6 +46,7 @@ fn landmarks(log: &Log) -> Vec<Offset> {
     });
     let brackets = log.brackets.iter().chain(log.readers.iter().flat_map(|own| &own.misread));
     let ranges = spans.map(|own| &own.0).chain(brackets.map(|own| &own.offsets));
+    let ranges = ranges.chain(log.numbers.iter().flat_map(|own| own.stretches.iter().take(3)));
     all.extend(ranges.filter(|own| !own.is_empty()).flat_map(|own| [own.start, own.end]));
     all
 }
@@ -73,19 +74,22 @@ fn breaks(log: &Log, room: f64) -> Vec<Offset> {
         }
         fits
     };
-    if let Some(focus) =
-        log.focus.as_ref().filter(|own| own.end - own.start <= FOCUS_MAX && !log.is_fast)
-    {
-        open(&mut focus.clone(), SMALL);
-    }
     let spans = log.rows.iter().flat_map(|row| &row.spans).filter(|own| !own.0.is_empty());
     let spans = order::distinct(spans.map(|own| (own.0.end, own.0.start)));
-    let tip = log.rows.iter().map(|row| row.end).max().unwrap_or(0);
-    // Offsets that have lost their first digits say little.
-    let cells = if tip > 1_000 { 3 } else { most as Offset };
+    let running = log.rows.iter().filter(|row| row.spans[0].1 != State::Down);
+    let tip = running.map(|row| row.end).max().unwrap_or(0);
+    // Long numbers side by side are hard to read, and a harm is opened whole or not at all.
+    let cells = if end > 100 { 2 } else { most as Offset };
+    let is_in_harm =
+        |offset| log.focus.as_ref().is_some_and(|own| own.start < offset && offset < own.end);
+    let is_open = log.focus.as_ref().is_some_and(|own| {
+        own.end - own.start <= FOCUS_MAX && !log.is_fast && open(&mut own.clone(), SMALL)
+    });
     if !log.is_fast {
         spans.iter().rev().all(|own| open(&mut [own.0, own.1].into_iter(), SMALL));
-        (1..=cells).all(|back| open(&mut [tip - back].into_iter(), LARGE));
+        (tip - cells..tip)
+            .rev()
+            .all(|own| (is_open || !is_in_harm(own)) && open(&mut (own..=own), LARGE));
     }
     all
 }

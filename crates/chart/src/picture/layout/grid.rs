@@ -6,7 +6,7 @@ use crate::picture::facts::grid::Grid;
 use crate::scene::Rect;
 
 /// The least width of a column, which a word needs, and the greatest.
-const COLUMN: (f64, f64) = (46.0, 120.0);
+const COLUMN: (f64, f64) = (46.0, 104.0);
 /// The room for the brokers' notes, as far as the columns leave it.
 const NOTES: f64 = 180.0;
 
@@ -48,8 +48,15 @@ impl Table {
         };
         let column_merging = grid.columns.iter().position(fits).unwrap_or(grid.columns.len() - 1);
         let count = grid.columns[column_merging].len() as f64;
-        let notes =
-            if width >= NARROW && room - NOTES >= count * 1.2 * COLUMN.0 { NOTES } else { 0.0 };
+        let partitions: usize = grid.columns[0].iter().map(Vec::len).sum();
+        let notes = if width >= NARROW
+            && room - NOTES
+                >= count * if count as usize == partitions { 1.2 } else { 2.0 } * COLUMN.0
+        {
+            NOTES
+        } else {
+            0.0
+        };
         let column = ((room - notes) / count).min(COLUMN.1).floor();
         let row = if step.row == ROW { CHIP + 4.0 } else { CHIP };
         let height = row * grid.rows[step.merges].len() as f64;

@@ -23,6 +23,8 @@ pub struct Needs<'a> {
     pub(super) has_groups: bool,
     pub(super) cards: Vec<CardNeeds>,
     pub(super) logs: Vec<LogNeeds>,
+    /// The log with the verdict's harm.
+    pub(super) worst: usize,
     /// Those with a replica, each with its rack. The ones that matter least are last.
     pub(super) brokers: Vec<(Option<u16>, NodeId)>,
     /// The width of the longest name of a rack; 0 without racks.
@@ -75,6 +77,7 @@ impl<'a> Needs<'a> {
             if let (Form::Grid(grid), 1) = (&flow.form, logs.len()) { Some(grid) } else { None };
         let is_collapsed = matches!(flow.form, Form::Partitions)
             && before.is_none_or(|(other, _)| matches!(other.form, Form::Partitions));
+        let worst = flow.point.as_ref().and_then(|point| point.worst);
         let mut cards = cards(flow, run);
         cards.retain(|own| own.role != Role::Others || grid.is_none() && !is_collapsed);
         Needs {
@@ -86,6 +89,7 @@ impl<'a> Needs<'a> {
             has_groups: flow.parts.has(Part::Consumers)
                 && flow.cast.readers.iter().any(|own| own.group.is_some()),
             cards,
+            worst: logs.iter().position(|own| Some(own.0.partition) == worst).unwrap_or(0),
             logs: logs.iter().map(|(own, run)| LogNeeds::new(flow, own, run)).collect(),
             brokers,
             rack_width: racks.fold(0.0, f64::max).ceil(),

@@ -10,10 +10,10 @@ use highwater_protocol::{NodeId, order};
 pub(super) const ROW_WITH_NOTE: f64 = 52.0;
 /// The widths of the band's name, of a broker's name and of the notes beside a log.
 const BAND: f64 = 26.0;
-const NAME: f64 = 84.0;
-const NOTES: f64 = 176.0;
+const NAME: f64 = 80.0;
+const NOTES: f64 = 168.0;
 /// A log that would have less than this beside its notes has them below.
-const LOG: f64 = 7.0 * COLUMN;
+const LOG: f64 = 5.0 * COLUMN;
 
 /// The buttons of a broker.
 #[derive(Clone, Copy, PartialEq, Default)]
@@ -69,6 +69,7 @@ pub struct Pane {
     pub heading: Option<f64>,
     pub above: f64,
     pub numbers: Option<f64>,
+    pub stable: f64,
     pub marks: f64,
     pub readers: Vec<ReaderLines>,
 }
@@ -96,8 +97,9 @@ impl Pane {
         let room = end - left;
         self.has_notes_below = room - NOTES < LOG && self.row >= ROW_WITH_NOTE;
         let beside = match self.has_notes_below {
-            true => (room - LOG - COLUMN).clamp(COLUMN, 2.5 * COLUMN),
-            false => NOTES.min(room * 0.4),
+            false if room - NOTES >= LOG => NOTES,
+            false if !self.brokers.is_empty() => room * 0.3,
+            _ => 1.5 * COLUMN,
         };
         (self.left, self.right, self.end) = (left, (end - beside).floor(), end);
     }
@@ -110,15 +112,17 @@ impl Pane {
             y
         };
         self.numbers = log.has_numbers.then(&mut next);
-        self.marks = next();
+        let has_margin = self.end - self.right >= 4.0 * COLUMN;
+        self.stable = next();
+        self.marks = if log.has_transactions && !has_margin { next() } else { self.stable };
         let has_above = self.above < self.band.y;
         // With its name at its right, the high watermark leaves its line to the first reader.
-        let shares = self.end - self.right >= 4.0 * COLUMN && !log.has_transactions && has_above;
+        let shares = has_margin && !log.has_transactions && has_above;
         for (index, reader) in log.readers.iter().enumerate() {
             let pointers = if index == 0 && shares { self.marks } else { next() };
             let lag = if reader.is_group { next() } else { pointers };
             let misread = match reader.misreads {
-                true if self.brokers.is_empty() && has_above => None,
+                true if self.brokers.is_empty() && has_above && index == 0 => None,
                 true if !(step.is_tight && reader.is_group) => Some(next()),
                 _ => Some(lag),
             };
@@ -143,15 +147,17 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
         (needs.is_pair(width), if needs.has_isr { BAND } else { 6.0 }, width - EDGE);
     let racks = if is_pair { x } else { x + band };
     let name = racks + needs.racks(width);
-    let names = [racks, name, name + if width < NARROW { NAME - 8.0 } else { NAME }];
+    let names = [racks, name, name + if width < NARROW { NAME - 4.0 } else { NAME }];
     let has_brackets = needs.logs.iter().any(|own| own.has_numbers || own.has_transactions);
     let has_heading = needs.logs.len() > 1 && !needs.is_collapsed || needs.compares;
     let has_above = match has_heading {
         true => has_brackets && !step.is_tight,
         false => !step.is_tight || width < NARROW || has_brackets || needs.is_collapsed,
     };
-    let mut panes = Vec::new();
-    for (index, log) in needs.logs.iter().enumerate() {
+    let mut panes = vec![Pane::default(); needs.logs.len()];
+    // Below each other, the log with the harm comes first: the other may be out of sight.
+    let first = if needs.is_collapsed { 0 } else { needs.worst };
+    for (index, log) in needs.logs.iter().enumerate().cycle().skip(first).take(panes.len()) {
         let y = top + f64::from(u8::from(has_heading) + u8::from(has_above)) * (LABELS + 4.0);
         let mut pane = Pane {
             band: Rect::from_edges(x, y, right, y + row * kept.max(1) as f64),
@@ -174,7 +180,7 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
         pane.area = Rect { y: top, ..pane.band };
         pane.below(log, step);
         top = if is_pair { top } else { pane.area.bottom() };
-        panes.push(pane);
+        panes[index] = pane;
     }
     panes
 }

@@ -1,0 +1,191 @@
+//! The picture draws its ideas: the band, the line, states as colours, folds, fetches and pointers.
+
+use crate::examples::{boxes, labels};
+use crate::fitted::hard_case;
+use crate::flow::values;
+use crate::run;
+use highwater_chart::{Flow, Lang, Motion, Pace, Rect, Scene, first_partition};
+use highwater_protocol::Time;
+use highwater_scenario::presets;
+use highwater_sim::Run;
+
+const SIZE: (u32, u32) = (920, 265);
+const SLOW: &str = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=500ms\n\
+    topic orders replicas=[1,2,3]\nproducer web acks=1 rate=2/s\nat 5.2s crash broker 1\nrun 20s";
+
+fn on_arrival(run: &Run) -> Flow {
+    let shown = (first_partition(run.history()), Flow::has_overview(run));
+    Flow::showing(run, &run.ledger(), shown, Lang::En).unwrap().with_controls(true)
+}
+
+fn scene(script: &str, millis: u64) -> Scene {
+    let run = run(script);
+    on_arrival(&run).scene(&run, Time(millis * 1_000), SIZE, &Motion::Paused, false)
+}
+
+fn example(id: &str) -> &'static str {
+    presets::find(id).expect(id).script()
+}
+
+/// What the cells of a colour read, row by row.
+fn cells(scene: &Scene, colour: &str) -> String {
+    let all = boxes(&scene.svg, &format!("f-solid f-{colour}\""));
+    let inside = labels(&scene.svg)
+        .into_iter()
+        .filter(|own| all.iter().any(|it| it.height == 29.0 && it.contains(&own.1)));
+    Vec::from_iter(inside.map(|own| own.0)).join(" ")
+}
+
+#[track_caller]
+fn assert_says(scene: &Scene, wanted: &[&str]) {
+    let all = Vec::from_iter(labels(&scene.svg).into_iter().map(|own| own.0));
+    assert!(wanted.iter().all(|text| all.iter().any(|own| own == text)), "{wanted:?} in {all:?}");
+}
+
+fn place(scene: &Scene, mark: &str) -> Rect {
+    scene.targets.iter().find(|own| own.mark == mark).expect(mark).rect
+}
+
+#[test]
+fn a_record_has_the_colour_of_its_state() {
+    let before = scene(SLOW, 5_100);
+    assert_eq!([cells(&before, "alert"), cells(&before, "pale")], ["9 10", "7 8 7 8 7 8"]);
+    assert_says(&before, &["2 acknowledged, only here", "committed (high watermark) 7"]);
+    let after = scene(SLOW, 13_600);
+    assert_eq!([cells(&after, "bad"), cells(&after, "grey")], ["9 10", "0 1 2 3 4 5 6 7 8"]);
+    assert_says(&after, &["2 lost", "Start", "elected broker 2"]);
+}
+
+#[test]
+fn a_declared_latency_is_no_fault() {
+    for tenths in 0..52 {
+        let svg = scene(SLOW, tenths * 100).svg;
+        let mut warnings =
+            svg.lines().filter(|own| own.contains("<text class=\"f-warn") || own.contains("f-bad"));
+        assert_eq!(warnings.find(|own| !own.contains("only here")), None, "{tenths}");
+    }
+}
+
+#[test]
+fn a_copy_travels_down_its_column() {
+    let at = |millis| {
+        let own = scene(SLOW, millis);
+        let (still, moving) = own.svg.split_once("<g class=\"f-trip\"").unwrap();
+        let (x, y) = values(moving, "transform")[0]["translate(".len()..]
+            .trim_end_matches(')')
+            .split_once(' ')
+            .unwrap();
+        let first = labels(still).into_iter().find(|it| it.0 == labels(moving)[0].0).unwrap().1;
+        let (x, y) = (x.parse::<f64>().unwrap(), y.parse::<f64>().unwrap());
+        assert!((x..x + 29.0).contains(&first.x), "{x} {first:?}");
+        y
+    };
+    assert!(at(4_600) < at(4_900));
+}
+
+#[test]
+fn the_isr_is_one_band_with_a_notch_and_a_cut_stands_on_the_fetch() {
+    let own = scene(hard_case("pull"), 10_400);
+    assert_eq!(own.svg.matches("class=\"f-band\"").count(), 1);
+    assert_eq!(own.svg.matches(">ISR<").count(), 2, "one name above the notch, and one below");
+    assert_says(
+        &own,
+        &["asks the leader for 11", "can't fetch: link cut", "heals in 12.6 s", "8 behind"],
+    );
+    let [follower, cut, leader] =
+        ["broker-2", "link-broker-3-broker-2", "broker-3"].map(|it| place(&own, it).y);
+    assert!(follower < cut && cut < leader);
+}
+
+#[test]
+fn long_logs_fold_alike_in_every_row() {
+    let own = scene(hard_case("rate"), 21_500);
+    assert!(cells(&own, "grey").starts_with("0–7,985 7,986–"), "{}", cells(&own, "grey"));
+    assert_eq!(cells(&own, "accent"), cells(&own, "grey") + " 0–7,985");
+    assert_says(&own, &["6 lost", "committed (high watermark) 13,992"]);
+}
+
+#[test]
+fn fast_records_play_as_stacks_and_the_line_stands_still() {
+    let run = run(hard_case("rate"));
+    let (flow, playing) = (on_arrival(&run), Motion::Playing(Pace::steady(1_000_000)));
+    let lines = (0..60).map(|frame| {
+        let own = flow.scene(&run, Time(3_000_000 + frame * 16_667), SIZE, &playing, false);
+        assert!(
+            cells(&own, "accent").split(' ').all(|it| it.contains('–'))
+                && cells(&own, "pale").is_empty()
+        );
+        own.svg.lines().find(|line| line.contains("f-mark")).unwrap().to_owned()
+    });
+    assert_eq!(std::collections::BTreeSet::from_iter(lines).len(), 1);
+}
+
+#[test]
+fn consumers_are_pointers_with_brackets() {
+    let group = scene(hard_case("group"), 23_200);
+    assert_eq!(cells(&group, "group"), "10 11 12");
+    assert_says(
+        &group,
+        &[
+            "orders/0",
+            "orders/1",
+            "3 processed twice: by a, then by b",
+            "b's position 15",
+            "lag 10",
+        ],
+    );
+    assert_says(
+        &scene(example("consumer-crosses-truncation"), 20_000),
+        &["5 lost", "5 never read"],
+    );
+    assert_says(
+        &scene(example("read-from-follower"), 12_000),
+        &["near reads this replica", "plain: cut off from broker 1"],
+    );
+    let behind = scene(example("consumer-falls-behind"), 60_000);
+    assert_eq!(behind.svg.matches(">lag ").count(), 1, "the lag has one figure");
+}
+
+#[test]
+fn duplicates_and_transactions_have_their_marks() {
+    let twice = scene(hard_case("duplicates"), 8_000);
+    assert_eq!((&*cells(&twice, "alert"), twice.svg.matches(">#4<").count()), ("7 8 9", 2));
+    assert_says(&twice, &["first try", "3 duplicates"]);
+    let open = scene(hard_case("transactions"), 15_000);
+    assert_eq!((&*cells(&open, "alert"), boxes(&open.svg, "f-frame f-dashed").len()), ("6 7 8", 1));
+    assert_says(&open, &["aborted", "last stable offset 6", "audit waits here", "7 held back"]);
+    assert_says(&scene(example("after-append"), 30_000), &["5 failed, yet in the log"]);
+}
+
+#[test]
+fn two_partitions_or_runs_share_their_brokers() {
+    let both = scene(example("all-replicas-die"), 23_000);
+    assert_eq!(
+        (&*cells(&both, "bad"), both.svg.matches(">Broker 1<").count()),
+        ("30–89 90–149 30–89", 1)
+    );
+    assert_says(
+        &both,
+        &["Topic safe", "Topic quick", "120 lost", "unclean election", "out of sync: may not lead"],
+    );
+    let (before, after) = (run(SLOW), run(&SLOW.replace("acks=1", "acks=all")));
+    let earlier = (&on_arrival(&before), &before);
+    let runs = on_arrival(&after).scene_beside(
+        &after,
+        earlier,
+        ["Before", "After"],
+        Time(13_600_000),
+        SIZE,
+        &Motion::Paused,
+        true,
+    );
+    assert_eq!((&*cells(&runs, "bad"), runs.svg.matches(">Broker 1<").count()), ("9 10", 1));
+    assert_says(&runs, &["Before", "After", "2 lost"]);
+}
+
+#[test]
+fn a_producer_points_at_the_old_leader_while_it_writes_there() {
+    let run = run(example("producer-knows-old-leader"));
+    let svg = on_arrival(&run).picture(&run, Time(30_000_000), (920, 300), &Motion::Paused, true);
+    assert!(svg.contains("link-producer-web-broker-1") && svg.contains(">old leader<"), "{svg}");
+}
