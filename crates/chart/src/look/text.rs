@@ -21,7 +21,7 @@ pub fn text_width(text: &str, size: f64, bold: bool) -> f64 {
         ' '..='~' => u32::from(widths[c as usize - 32]),
         '\u{a0}' => 28,
         '·' => 34,
-        '–' => 56,
+        '–' | '≤' => 56,
         '×' | '−' | 'µ' => 59,
         // An ideograph fills its square.
         _ => 100,

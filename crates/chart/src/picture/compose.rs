@@ -104,9 +104,7 @@ impl Flow {
 
     /// The layout on a slide, which can't scroll.
     pub(crate) fn sheet_layout(&self, run: &Run, size: (f64, f64)) -> Layout {
-        let mut needs = self.needs(run, true);
-        needs.can_scroll = false;
-        Layout::new(&needs, size)
+        Layout::new(&self.needs(run, true).without_scrolling(), size)
     }
 
     fn needs(&self, run: &Run, has_caption: bool) -> Needs<'_> {

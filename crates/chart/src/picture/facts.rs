@@ -12,7 +12,7 @@ use cast::Cast;
 use copies::Copies;
 use decided::Decided;
 use grid::Grid;
-use highwater_protocol::{NodeId, Offset, PartitionId};
+use highwater_protocol::{NodeId, Offset, PartitionId, Time};
 use highwater_sim::ledger::ProgramLedger;
 use highwater_sim::schedule::{ActionTarget, Endpoint};
 use highwater_sim::{ActionKind, Ledger, PartitionHistory, Run};
@@ -78,10 +78,15 @@ pub fn is_about_clients(run: &Run) -> bool {
 
 /// Whether the script does something to a broker, or to a link of its own.
 pub fn is_touched(run: &Run, id: NodeId) -> bool {
-    run.schedule().actions.iter().any(|timed| match timed.action.target() {
+    first_touched(run, id).is_some()
+}
+
+fn first_touched(run: &Run, id: NodeId) -> Option<Time> {
+    let first = run.schedule().actions.iter().find(|timed| match timed.action.target() {
         ActionTarget::Link(link) => [link.from, link.to].contains(&Endpoint::Node(id)),
         _ => timed.action.node() == Some(id),
-    })
+    });
+    first.map(|timed| timed.at)
 }
 
 pub fn rack_of(run: &Run, id: NodeId) -> Option<u16> {

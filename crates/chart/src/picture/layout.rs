@@ -52,7 +52,9 @@ fn steps(needs: &Needs, width: f64) -> Vec<Step> {
             (ROW_LEAST, Style::None),
         ];
         let each = |merges| styles.map(|(row, cards)| Step { merges, ..step(row, cards, false) });
-        return (0..grid.rows.len()).flat_map(each).collect();
+        // The last merging joins brokers with different fates. Scrolling is better than that.
+        let mergings = (grid.rows.len() - usize::from(needs.can_scroll)).max(1);
+        return (0..mergings).flat_map(each).collect();
     }
     let first = cards::roomiest(needs, width);
     // A narrow log has its notes below its cells.

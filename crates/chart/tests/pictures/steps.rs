@@ -76,7 +76,10 @@ fn duplicates_and_records_out_of_order_stand_out() {
         let time = odd.map(|place| place.appended.unwrap().0).min().unwrap();
         let [before, after] = [Time(time.0 - 1), time].map(|time| picture(&run, time));
         assert!(
-            !before.contains("f-odd") && after.contains("f-odd") && after.contains(mark),
+            !before.contains(">#")
+                && after.contains(">#")
+                && after.contains("f-alert")
+                && after.contains(mark),
             "{after}"
         );
     }

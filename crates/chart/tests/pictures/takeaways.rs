@@ -2,7 +2,7 @@
 
 use crate::flow::{LOSS, flow, values};
 use crate::run;
-use highwater_chart::{Account, Cover, Lang, Severity, Sheet, animation, slide};
+use highwater_chart::{Account, Cover, Flow, Lang, Severity, Sheet, animation, slide, slide_with};
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::Run;
 
@@ -40,6 +40,19 @@ fn both_are_16_to_9_and_ask_nothing_of_their_viewer() {
     }
     assert!(!of(SHEET).contains("scale("), "labels of 12 pixels get 12 points");
     assert!(of(SHEET).contains("data-node=\"broker-1\"") && of(SHEET).contains("data-chart"));
+}
+
+#[test]
+fn the_charts_stay_on_the_slide_whatever_the_cluster() {
+    for (name, script) in crate::fitted::hard_cases() {
+        let run = run(script);
+        let (shown, extras) = ((PartitionId(0), Flow::has_overview(&run)), <_>::default());
+        let svg = slide_with((&run, &Account::of(&run)), shown, None, &cover(40), SHEET, extras);
+        let (before, charts) = svg.rsplit_once("<svg ").unwrap();
+        let place = values(before, "transform").pop().unwrap().trim_end_matches(')');
+        let top: f64 = place.split_once(' ').unwrap().1.parse().unwrap();
+        assert!(top + crate::examples::number(charts, " height") <= 540.0, "{name}");
+    }
 }
 
 #[test]

@@ -60,14 +60,12 @@ fn two_thousand_partitions_fold_and_hide_no_trouble() {
             rows.map(|count| count.replace(',', "").parse::<u32>().unwrap()).sum::<u32>(),
             2_000
         );
-        assert!(
-            scene.svg.contains("no working leader") && scene.svg.contains("broker 2: leads 400")
-        );
+        assert!(scene.svg.contains("no working leader") && scene.svg.contains("s, leads 400"));
         assert!(scene.targets.iter().any(|own| own.mark == "broker-2" && own.state == "down"));
     }
     let end = flow.picture(&run, run.now(), (920, 240), &Motion::Paused, false);
     assert!(
-        end.contains("broker 2: leads 0")
+        end.contains("broker 2: down, leads 0")
             && end.contains(">down ×")
             && !end.contains("no working leader")
     );

@@ -265,8 +265,8 @@ fn above(series: &Series, value: i64, (from, to): Interval) -> Vec<Interval> {
 }
 
 impl Run {
-    /// Internal: when a consumer without a group went past committed offsets, the first of them, and
-    /// the one after the last.
+    /// Internal: when a consumer without a group went past committed offsets, the first of them,
+    /// and the one after the last.
     #[doc(hidden)]
     pub fn missed_offsets(&self, consumer: usize, id: PartitionId) -> Vec<(Time, Offset, Offset)> {
         let (history, node) = (self.history(), self.consumer_node(consumer));

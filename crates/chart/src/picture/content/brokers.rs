@@ -32,7 +32,8 @@ impl Instant<'_> {
         Some(session).filter(|_| is_overdue || is_cut_off || is_silent)
     }
 
-    /// A word below the broker's name, without the differences that the picture's parts don't explain.
+    /// A word below the broker's name, without the differences that the picture's parts don't
+    /// explain.
     pub(super) fn role(&self, replica: &ReplicaReadout) -> Note {
         let (words, chart, id) = (self.words(), self.names().words, replica.broker);
         // A broker is elected as it is unfenced, a moment before it knows of either.
@@ -75,7 +76,7 @@ impl Instant<'_> {
         } else if replica.band.is_some() {
             notes.extend(self.candidate_note(id));
         }
-        notes.extend(self.assignment_note(id));
+        notes.extend(self.assignment_note(id).filter(|_| self.candidate_note(id).is_none()));
         notes.extend(self.machine_notes(id));
         notes.extend(
             self.wait_note(id, if self.now.leader == Some(id) { Rank::Cause } else { Rank::Cost }),
@@ -94,7 +95,8 @@ impl Instant<'_> {
         notes
     }
 
-    /// Without a leader: why a replica that runs isn't elected, or that one which doesn't is awaited.
+    /// Without a leader: why a replica that runs isn't elected, or that one which doesn't is
+    /// awaited.
     fn candidate_note(&self, id: NodeId) -> Option<Note> {
         let own = self.registration(self.facts.partition).filter(|own| own.leader.is_none())?;
         let text = match (own.isr.contains(&id) || own.elr.contains(&id), self.serves(id)) {

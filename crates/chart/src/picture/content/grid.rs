@@ -1,4 +1,5 @@
-//! The whole cluster at one instant: what each broker is to each partition, and which take no writes.
+//! The whole cluster at one instant: what each broker is to each partition, and which take no
+//! writes.
 
 use super::{Instant, Note, Rank, State};
 use crate::look::Tone;

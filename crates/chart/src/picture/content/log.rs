@@ -67,7 +67,8 @@ impl Instant<'_> {
         if rate > READABLE_RATE { rate / 5 + 1 } else { 0 }
     }
 
-    /// An offset as it is drawn. One that would only flicker around the high watermark is drawn there.
+    /// An offset as it is drawn. One that would only flicker around the high watermark is drawn
+    /// there.
     pub(super) fn steady(&self, offset: Offset) -> Offset {
         let mark = self.now.high_watermark.unwrap_or(0);
         let advances =
@@ -120,8 +121,8 @@ impl Instant<'_> {
         row
     }
 
-    /// Where the committed records of a log end. Outside the ISR, it may have other records than the
-    /// leader, and then only its own high watermark counts.
+    /// Where the committed records of a log end. Outside the ISR, it may have other records than
+    /// the leader, and then only its own high watermark counts.
     fn committed_in(&self, replica: &ReplicaReadout) -> Offset {
         let mark = self.now.high_watermark.unwrap_or(0);
         let last = replica.log_end_offset.unwrap_or(0).min(mark) - 1;

@@ -1,7 +1,7 @@
 //! Consumers and groups in a log: where they are, and what they lag by, skipped and repeated.
 
 use super::records::{bounds, joined, size};
-use super::{Bracket, Instant, Log, Note, Reading, State};
+use super::{Bracket, Instant, Log, Note, Rank, Reading, State};
 use crate::look::Tone;
 use crate::picture::facts::cast::Reader;
 use crate::picture::moments::skip_cause;
@@ -27,13 +27,19 @@ impl Instant<'_> {
                 let Some(offsets) = bounds(&all) else { continue };
                 log.paint(&all, state);
                 log.look_at(&offsets, note.rank);
+                let name =
+                    reader.group.map_or(self.names().consumer(reader.members[0].into()), |id| {
+                        self.names().group(id.0.into())
+                    });
+                let named = note.reworded(&|text| self.names().words.says(name, text));
+                let note = if self.cast.readers.len() > 1 { named.or(&note.texts) } else { note };
                 reading.misread.push(Bracket { offsets, note });
             }
             let member = self.member_at_work(reader);
             let source = self.probe.read_replica(self.consumer_node(member), self.facts.partition);
             if let Some(row) = log.rows.iter_mut().find(|row| Some(row.broker) == source) {
                 let text = self.words().reads_here(self.names().consumer(member.into()));
-                row.notes.push(Note::plain(Tone::Reader, text));
+                row.notes.push(Note { rank: Rank::Cause, ..Note::plain(Tone::Reader, text) });
             }
             log.readers.push(reading);
         }

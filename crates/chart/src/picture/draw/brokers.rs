@@ -52,7 +52,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// A bracket with its name around the rows of each rack. `first` is their room in the first row.
+    /// A bracket with its name around the rows of each rack. `first` is their room in the first
+    /// row.
     pub(super) fn racks(&mut self, instant: &Instant, racks: &[Option<u16>], first: Rect) {
         let mut top = first.y;
         for rows in racks.chunk_by(|one, next| one == next) {

@@ -3,12 +3,12 @@
 use super::{Canvas, around};
 use crate::look::{CELL, COLUMN, LARGE, SMALL, Tone};
 use crate::picture::content::{Instant, Row, State};
-use crate::picture::layout::folds::Folds;
+use crate::picture::layout::folds::{Folds, labels};
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::scene::Rect;
 use crate::svg::Num;
 use highwater_protocol::Offset;
-use highwater_words::count;
+
 use std::ops::Range;
 
 /// Between two cells.
@@ -46,16 +46,8 @@ fn frame(state: State) -> Option<&'static str> {
 
 /// What a cell or a stack reads, if that fits into `room`, and in which size.
 pub(super) fn label(offsets: &Range<Offset>, room: f64) -> Option<(String, f64)> {
-    let (first, last) = (offsets.start, offsets.end - 1);
-    let (whole, short) = match first == last {
-        true => (count(first), format!("…{:02}", first % 100)),
-        false => (
-            format!("{}–{}", count(first), count(last)),
-            format!("…{:02}–{:02}", first % 100, last % 100),
-        ),
-    };
-    let short = (first >= 1_000 && last - first < 100).then_some((short, SMALL));
-    let mut all = [(whole.clone(), LARGE), (whole, SMALL)].into_iter().chain(short);
+    let [whole, short] = labels(offsets);
+    let mut all = [(whole.clone(), LARGE), (whole, SMALL), (short, SMALL)].into_iter();
     all.find(|(text, size)| Pen { size: *size, ..Pen::new("") }.width(text) <= room - 3.0)
 }
 

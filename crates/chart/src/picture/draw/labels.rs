@@ -166,7 +166,8 @@ impl Canvas<'_> {
             .any(|note| lines.iter().any(|line| self.label(note, *line, x, &[Side::Near])));
     }
 
-    /// A measure from one place to another with its note in it. Returns `false` if that doesn't fit.
+    /// A measure from one place to another with its note in it. Returns `false` if that doesn't
+    /// fit.
     pub(super) fn measure(&mut self, note: &Note, (from, to): (f64, f64), y: f64) -> bool {
         let Some(wording) = fit(note, to - from - 14.0) else { return false };
         let left = ((from + to - wording.1) / 2.0).round();

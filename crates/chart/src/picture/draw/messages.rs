@@ -19,7 +19,6 @@ type Point = (f64, f64);
 const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
 
 /// A message on its straight way.
-
 pub struct Token {
     pub trip: Trip,
     pub way: [Point; 2],
@@ -158,7 +157,8 @@ impl Canvas<'_> {
         self.add(Layer::Arrows, path(&format!("f-sign {}{cut}", class(tone)), from, outline));
     }
 
-    /// The sign of a cut, which is the link's button. A picture that stands alone marks a sound link too.
+    /// The sign of a cut, which is the link's button. A picture that stands alone marks a sound
+    /// link too.
     fn link(&mut self, instant: &Instant, (from, to): (Party, Party), at: Point, is_cut: bool) {
         if is_cut {
             self.add(Layer::Texts, badge(Tone::Bad, at, CROSS));
@@ -208,7 +208,7 @@ impl Canvas<'_> {
             }
             (Kind::Copy, Party::Broker(leader), Party::Broker(id)) => {
                 let ((_, from), (_, to)) = (placed.row(leader)?, placed.row(id)?);
-                let middle = x.midpoint(placed.folds.x(trip.offsets.end) - GAP);
+                let middle = x + CELL / 2.0;
                 self.add(Layer::Arrows, path("f-trail", (middle, from), &format!("V{}", Num(to))));
                 ([(x, from), (x, to)], placed.copy(trip, Tone::Accent))
             }

@@ -133,8 +133,10 @@ impl Canvas<'_> {
             &row.notes,
         );
         let Some(index) = pane.row_of(id) else { return };
-        // Two logs side by side have room for the urgent notes only.
-        let least = if placed.shares_names() { Rank::Cost } else { Rank::Figure };
+        // A narrow log has room for the urgent notes only, unless a figure has chosen its parts.
+        let is_narrow =
+            placed.shares_names() || pane.has_notes_below && instant.shows(Part::Details);
+        let least = if is_narrow { Rank::Cost } else { Rank::Figure };
         let mut notes: Vec<&Note> = row.notes.iter().filter(|note| note.rank <= least).collect();
         let is_free_above =
             index == 0 && placed.log.harm.is_none() && placed.log.brackets.is_empty();
@@ -203,8 +205,9 @@ impl Canvas<'_> {
         }
         let mut is_gap_free = !is_copying;
         if let Some(behind) = &row.behind {
+            let note = behind.note.clone().or(&count(behind.offsets.end - behind.offsets.start));
             match self.measure(
-                &behind.note,
+                &note,
                 (own + 3.0, next.min(folds.x(behind.offsets.end)) - 7.0),
                 y + 4.0,
             ) {

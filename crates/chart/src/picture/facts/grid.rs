@@ -1,6 +1,6 @@
 //! The rows and columns of the whole cluster. Those that are alike merge where room is short.
 
-use super::{is_touched, rack_of};
+use super::{first_touched, rack_of};
 use highwater_protocol::{NodeId, PartitionId, order};
 use highwater_sim::ledger::{DELAY, Interval, merged, total};
 use highwater_sim::{Ledger, PartitionHistory, Run};
@@ -40,9 +40,21 @@ impl Grid {
             run.schedule().brokers.iter().map(|own| (rack_of(run, own.id), own.id)),
         );
         let brokers = brokers.into_iter().map(|(rack, id)| {
-            let (rack, touched) = (rack.unwrap_or(u16::MAX), u16::from(is_touched(run, id)));
-            let (own, alike) = ([rack, touched, touched * id.0], [rack, touched, 0]);
-            (id.0, [[id.0, 0, 0], own, alike, [0, touched, 0], [0; 3]])
+            // Brokers that fail at the same instant are alike.
+            let (rack, first) = (rack.unwrap_or(u16::MAX), first_touched(run, id));
+            let fate = run.schedule().actions.iter().position(|own| Some(own.at) == first);
+            let (fate, touched) =
+                (fate.map_or(0, |index| index as u16 + 1), u16::from(first.is_some()));
+            (
+                id.0,
+                [
+                    [id.0, 0, 0],
+                    [rack, fate, touched * id.0],
+                    [rack, fate, 0],
+                    [0, fate, 0],
+                    [0, touched, 0],
+                ],
+            )
         });
         let rows = mergings(&Vec::from_iter(brokers), NodeId);
         Grid { rows, columns: mergings(&Vec::from_iter(partitions), PartitionId), outages }

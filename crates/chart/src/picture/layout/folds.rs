@@ -4,6 +4,7 @@ use crate::look::text::text_width;
 use crate::look::{COLUMN, LARGE, SMALL};
 use crate::picture::content::{Log, State};
 use highwater_protocol::{Offset, order};
+use highwater_words::count;
 use std::ops::Range;
 
 /// What a stack takes beside its label: its edges, its padding and the gap to the next.
@@ -16,7 +17,18 @@ pub struct Folds {
     edges: Vec<(Offset, f64)>,
 }
 
-/// The width of a column whose label has this size.
+/// What a cell or a stack reads: in full, and where that doesn't fit.
+pub fn labels(offsets: &Range<Offset>) -> [String; 2] {
+    let (first, last) = (offsets.start, offsets.end - 1);
+    let whole = format!("{}–{}", count(first), count(last));
+    match last - first {
+        0 => [count(first), format!("…{:02}", first % 100)],
+        ..100 if first >= 1_000 => [whole, format!("…{:02}–{:02}", first % 100, last % 100)],
+        _ => [whole, format!("≤{}", count(last))],
+    }
+}
+
+/// The width of a column whose full label has this size.
 fn width(first: Offset, end: Offset, size: f64) -> f64 {
     let number = |offset: Offset| {
         let digits = offset.max(1).ilog10();
@@ -79,7 +91,11 @@ fn breaks(log: &Log, room: f64) -> Vec<Offset> {
     let running = log.rows.iter().filter(|row| row.spans[0].1 != State::Down);
     let tip = running.map(|row| row.end).max().unwrap_or(0);
     // Long numbers side by side are hard to read, and a harm is opened whole or not at all.
-    let cells = if end > 100 { 2 } else { most as Offset };
+    let cells = match end {
+        ..=100 => most as Offset,
+        _ if tip < end => 0,
+        _ => 3,
+    };
     let is_in_harm =
         |offset| log.focus.as_ref().is_some_and(|own| own.start < offset && offset < own.end);
     let is_open = log.focus.as_ref().is_some_and(|own| {
@@ -102,12 +118,16 @@ impl Folds {
         let mut widths: Vec<f64> =
             breaks.windows(2).map(|pair| width(pair[0], pair[1], size)).collect();
         let mut spare = room - total(&breaks, size);
-        // The oldest stacks lose their labels first, and those of the harm last.
-        for is_last_resort in [false, true] {
-            for (own, first) in widths.iter_mut().zip(&breaks) {
-                let is_harm = log.focus.as_ref().is_some_and(|focus| focus.contains(first));
-                if spare < 0.0 && is_harm == is_last_resort {
-                    (spare, *own) = (spare + *own - COLUMN, COLUMN);
+        // Labels shorten and then go: the oldest first, and those of the harm last.
+        for (keeps_label, of_harm) in [(true, false), (true, true), (false, false), (false, true)] {
+            for (own, pair) in widths.iter_mut().zip(breaks.windows(2)) {
+                let is_harm = log.focus.as_ref().is_some_and(|focus| focus.contains(&pair[0]));
+                if spare < 0.0 && is_harm == of_harm {
+                    let [_, short] = labels(&(pair[0]..pair[1]));
+                    let needed =
+                        if keeps_label { STACK + text_width(&short, SMALL, false) } else { 0.0 };
+                    let less = needed.ceil().clamp(COLUMN, *own);
+                    (spare, *own) = (spare + *own - less, less);
                 }
             }
         }

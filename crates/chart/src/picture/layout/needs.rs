@@ -15,7 +15,7 @@ use highwater_sim::Run;
 
 pub struct Needs<'a> {
     pub has_caption: bool,
-    pub can_scroll: bool,
+    pub(super) can_scroll: bool,
     pub(super) has_controls: bool,
     /// Whether the logs are of two runs.
     pub(super) compares: bool,
@@ -96,6 +96,13 @@ impl<'a> Needs<'a> {
             is_collapsed,
             grid,
         }
+    }
+
+    /// The same on a slide, which has room only for the readers that fared worst.
+    pub fn without_scrolling(mut self) -> Needs<'a> {
+        let most = if self.is_collapsed && self.logs.len() > 1 { 1 } else { 2 };
+        self.logs.iter_mut().for_each(|log| log.readers.truncate(most));
+        Needs { can_scroll: false, ..self }
     }
 
     /// Whether two logs stand side by side.

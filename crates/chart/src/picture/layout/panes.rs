@@ -93,12 +93,13 @@ impl Pane {
     }
 
     /// Shares the room from `left` to `end` between cells and notes.
-    fn across(&mut self, left: f64, end: f64) {
+    fn across(&mut self, left: f64, end: f64, is_pair: bool) {
         let room = end - left;
-        self.has_notes_below = room - NOTES < LOG && self.row >= ROW_WITH_NOTE;
+        self.has_notes_below =
+            room - NOTES < LOG - if is_pair { COLUMN } else { 0.0 } && self.row >= ROW_WITH_NOTE;
         let beside = match self.has_notes_below {
-            false if room - NOTES >= LOG => NOTES,
-            false if !self.brokers.is_empty() => room * 0.3,
+            false if room - NOTES >= LOG + COLUMN => NOTES,
+            false if !self.brokers.is_empty() => room * 0.36,
             _ => 1.5 * COLUMN,
         };
         (self.left, self.right, self.end) = (left, (end - beside).floor(), end);
@@ -173,9 +174,9 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
         if is_pair {
             let half = ((right - controls.width() - names[2]) / 2.0).floor();
             (pane.band.x, pane.band.width) = (names[2] + half * index as f64, half - 8.0);
-            pane.across(pane.band.x + band, pane.band.right() - 4.0);
+            pane.across(pane.band.x + band, pane.band.right() - 4.0, true);
         } else {
-            pane.across(names[2], right - controls.width());
+            pane.across(names[2], right - controls.width(), false);
         }
         pane.area = Rect { y: top, ..pane.band };
         pane.below(log, step);
