@@ -78,7 +78,7 @@ pub struct Options {
 }
 
 impl Options {
-    pub const WIDTH_MIN: u32 = 300;
+    pub const WIDTH_MIN: u32 = 260;
     pub const WIDTH_MAX: u32 = 2400;
 }
 

@@ -6,6 +6,7 @@ use super::facts::Form;
 use super::layout::{Layout, Needs};
 use super::scene::{Node, Scene};
 use super::{Flow, Motion};
+use crate::options::Options;
 use crate::svg::{Escaped, Num};
 use highwater_protocol::Time;
 use highwater_sim::Run;
@@ -156,9 +157,7 @@ impl Flow {
 }
 
 fn pixels((width, height): (u32, u32)) -> (f64, f64) {
-    /// Names and a few cells need so much.
-    const WIDTH_MIN: u32 = 260;
-    (width.max(WIDTH_MIN).into(), height.into())
+    (width.max(Options::WIDTH_MIN).into(), height.into())
 }
 
 fn scene(drawing: Drawing, layout: &Layout, time: Time) -> Scene {

@@ -68,6 +68,11 @@ impl<'a> Pen<'a> {
             let breaks =
                 text.char_indices().skip(1).filter(|own| matches!(own.1, ' ' | '一'..='鿿'));
             let (end, _) = breaks.take_while(|own| self.width(&text[..own.0]) <= room).last()?;
+            // A clause is better kept whole.
+            let clause = text[..end].rfind([':', ',']).map(|at| at + 1);
+            let is_last =
+                |at: &usize| text[*at..].starts_with(' ') && self.width(&text[*at..]) <= room;
+            let end = clause.filter(is_last).unwrap_or(end);
             lines.push(text[..end].trim_end());
             text = text[end..].trim_start();
         }

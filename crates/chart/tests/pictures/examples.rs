@@ -13,7 +13,11 @@ use highwater_protocol::Time;
 use highwater_scenario::presets;
 use highwater_sim::Run;
 
-const SIZES: [(u32, u32); 3] = [(920, 265), (376, 270), (636, 132)];
+type Sizes = [(u32, u32); 3];
+
+/// What the page gives the picture, and the extremes of each layout.
+const PAGE: Sizes = [(902, 260), (368, 240), (626, 153)];
+const EXTREMES: Sizes = [(1450, 420), (260, 300), (570, 250)];
 
 pub fn number(tag: &str, attribute: &str) -> f64 {
     values(tag, attribute)[0].parse().unwrap()
@@ -78,7 +82,7 @@ fn frame(scene: &Scene) -> (u32, Vec<Rect>) {
     (scene.height, fixed.map(|own| own.rect).collect())
 }
 
-pub fn flaws_of(run: &Run, opens_at: Option<Time>) -> Vec<String> {
+fn flaws_of(run: &Run, opens_at: Option<Time>, sizes: Sizes) -> Vec<String> {
     let (verdict, mut found) = (Verdict::new(run, Lang::En), Vec::new());
     let (ledger, story) = (verdict.ledger(), verdict.story());
     let partition = Account::new(run, ledger).worst().unwrap_or(first_partition(run.history()));
@@ -100,7 +104,7 @@ pub fn flaws_of(run: &Run, opens_at: Option<Time>) -> Vec<String> {
     let (flows, mut frames) = (Vec::from_iter(flows), Vec::new());
     for time in times {
         for (index, ((flow, is_whole), size)) in
-            flows.iter().flat_map(|own| SIZES.map(|it| (own, it))).enumerate()
+            flows.iter().flat_map(|own| sizes.map(|it| (own, it))).enumerate()
         {
             let scene = flow.scene(run, time, size, &Motion::Paused, true);
             let mut flaws = flaws(&scene.svg);
@@ -145,10 +149,15 @@ fn missing_harm(run: &Run, verdict: &str, labels: &[(String, Rect, f64)]) -> Opt
 
 #[test]
 fn no_label_is_small_cut_or_covered_and_nothing_jumps() {
-    let examples = presets::all().iter().map(|own| (own.id, own.script(), own.moment()));
-    let all = examples.chain(hard_cases().map(|(name, script)| (name, script, None)));
-    let found = all.flat_map(|(name, script, opens_at)| {
-        flaws_of(&run(script), opens_at).into_iter().map(move |flaw| format!("{name} {flaw}\n"))
+    let examples = presets::all().iter().map(|own| (own.id, own.script(), own.moment(), PAGE));
+    let all = examples.chain(
+        hard_cases()
+            .flat_map(|(name, script)| [PAGE, EXTREMES].map(|sizes| (name, script, None, sizes))),
+    );
+    let found = all.flat_map(|(name, script, opens_at, sizes)| {
+        flaws_of(&run(script), opens_at, sizes)
+            .into_iter()
+            .map(move |flaw| format!("{name} {flaw}\n"))
     });
     let found: String = found.collect();
     assert!(found.is_empty(), "\n{found}");
@@ -160,7 +169,8 @@ fn such_flaws_would_be_found() {
         <rect class=\"f-solid\" x=\"50\" y=\"40\" width=\"15\" height=\"20\"/>\n\
         <text x=\"5\" y=\"15\">one</text><text x=\"30\" y=\"18\" text-anchor=\"end\">two</text>\
         <text x=\"90\" y=\"35\">three</text><text x=\"5\" y=\"35\">fo…</text>\
-        <text x=\"5\" y=\"55\" font-size=\"11\">five</text><text x=\"55\" y=\"55\">six</text></svg>";
+        <text x=\"5\" y=\"55\" font-size=\"11\">five</text>\
+        <text x=\"55\" y=\"55\">six</text></svg>";
     let expected = [
         "\"two\" covers \"one\"",
         "\"three\" is small or cut",

@@ -9,7 +9,7 @@ use highwater_explain::headline::Totals;
 use highwater_sim::Run;
 
 /// On a laptop, on a phone, in a frame, and the least that there is.
-pub const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (300, 104)];
+pub const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (260, 104)];
 
 /// The charts as the page asks for them on arrival.
 pub fn on_arrival(

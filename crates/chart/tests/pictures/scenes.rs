@@ -9,7 +9,7 @@ use highwater_protocol::Time;
 use highwater_scenario::presets;
 use highwater_sim::Run;
 
-const SIZE: (u32, u32) = (920, 265);
+const SIZE: (u32, u32) = (902, 265);
 const SLOW: &str = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=500ms\n\
     topic orders replicas=[1,2,3]\nproducer web acks=1 rate=2/s\nat 5.2s crash broker 1\nrun 20s";
 
@@ -166,7 +166,14 @@ fn two_partitions_or_runs_share_their_brokers() {
     );
     assert_says(
         &both,
-        &["Topic safe", "Topic quick", "120 lost", "unclean election", "out of sync: may not lead"],
+        &[
+            "Topic safe",
+            "Topic quick",
+            "120 lost",
+            "unclean election",
+            "out of sync:",
+            "may not lead",
+        ],
     );
     let (before, after) = (run(SLOW), run(&SLOW.replace("acks=1", "acks=all")));
     let earlier = (&on_arrival(&before), &before);

@@ -66,7 +66,7 @@ fn two_thousand_partitions_fold_and_hide_no_trouble() {
     let end = flow.picture(&run, run.now(), (920, 240), &Motion::Paused, false);
     assert!(
         end.contains("broker 2: down, leads 0")
-            && end.contains(">down ×")
+            && end.contains("f-grey")
             && !end.contains("no working leader")
     );
 }

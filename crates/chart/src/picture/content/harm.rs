@@ -16,7 +16,12 @@ impl Instant<'_> {
         let (point, time) = (self.flow.point.as_ref()?, self.now.time);
         if point.harm.kind == Kind::Lost {
             let lost = self.lost(only);
-            let note = Note::new(Rank::Point, Tone::Bad, self.words().lost(&count(lost)));
+            // Once a partition's share is complete, the label has the verdict's sum too.
+            let is_complete = lost == point.parts(only).map(|own| own.0.amount).sum::<u64>();
+            let label = point.label(only, self.flow.lang).filter(|_| is_complete);
+            let text =
+                label.map_or_else(|| self.words().lost(&count(lost)), |own| own.texts.join("|"));
+            let note = Note::new(Rank::Point, Tone::Bad, text);
             return (lost > 0 && self.shows(Part::Lost)).then_some(note);
         }
         let label = point.label(only, self.flow.lang).filter(|label| label.since <= time)?;
@@ -73,13 +78,10 @@ impl Instant<'_> {
     }
 
     /// The rank of a note that counts records with this harm, up to `all` by the end of the run. It
-    /// stands for the verdict's harm if it counts all of that in this partition.
+    /// stands for the verdict's harm if it counts all of that.
     pub(super) fn rank_of(&self, kind: Kind, all: u64) -> Rank {
-        let harm = self.flow.point.iter().map(|point| &point.harm).filter(|harm| harm.kind == kind);
-        let here = harm
-            .flat_map(|harm| &harm.parts)
-            .filter(|it| it.partition == Some(self.facts.partition));
-        if here.map(|part| part.amount).sum::<u64>() == all { Rank::Point } else { Rank::Harm }
+        let harm = self.flow.point.as_ref().map(|point| (point.harm.kind, point.harm.amount()));
+        if harm == Some((kind, all)) { Rank::Point } else { Rank::Harm }
     }
 
     /// Whether the instant is in one of a client's outages.

@@ -64,7 +64,8 @@ impl Instant<'_> {
     pub(super) fn mark_losses(&self, log: &mut Log) {
         let (words, all) = (self.words(), self.lost(Some(self.facts.partition)));
         let held: Vec<_> = log.rows.iter().map(|row| self.lost_in(row.broker)).collect();
-        let mut is_named = false;
+        let in_the_end = self.facts.losses.count_at(self.run, self.run.now(), &|_, _| true);
+        let (rank, mut is_named) = (self.rank_of(Kind::Lost, in_the_end), false);
         for (row, lost) in log.rows.iter_mut().zip(&held) {
             self.mark_alone(row);
             self.mark_divergence(row, &mut log.focus);
@@ -75,11 +76,11 @@ impl Instant<'_> {
             }
             let note = match size(lost) {
                 own if own == all && !is_named => {
-                    Note::new(Rank::Point, Tone::Bad, words.lost(&count(own)))
+                    Note::new(rank, Tone::Bad, words.lost(&count(own)))
                 }
                 own => Note::new(Rank::Harm, Tone::Bad, words.of_the_lost(&count(own))),
             };
-            is_named |= note.rank == Rank::Point;
+            is_named |= size(lost) == all;
             row.notes.push(note.of(Part::Lost));
         }
         if all > 0 && self.now.replicas.iter().all(|own| self.lost_in(own.broker).is_empty()) {

@@ -61,20 +61,15 @@ impl Canvas<'_> {
         y: f64,
     ) -> Vec<(f64, Offset)> {
         let mut all = Vec::new();
-        for (offsets, left, right) in folds.columns().filter(|own| own.0.start < row.end) {
+        for (offsets, left, _) in folds.columns().filter(|own| own.0.start < row.end) {
             // Only where there is no room for a break does a log end within a column.
-            let right = if row.end < offsets.end {
-                folds.x(row.end).max(left + EDGES + 2.0 * GAP)
-            } else {
-                right
-            };
             let offsets = offsets.start..offsets.end.min(row.end);
             let covering = row
                 .spans
                 .iter()
                 .rfind(|own| own.0.start <= offsets.start && offsets.end <= own.0.end);
             let state = covering.map_or(State::Committed, |own| own.1);
-            let rect = around(left, y, right - left - GAP, CELL);
+            let rect = around(left, y, folds.x(offsets.end) - left - GAP, CELL);
             self.cell(instant, &offsets, state, rect);
             all.push((state, rect, offsets.end - 1));
         }

@@ -160,10 +160,15 @@ impl Canvas<'_> {
 
     /// Names the verdict's harm in the first of some lines with room: large, or else small.
     pub(super) fn harm(&mut self, note: &Note, lines: &[Line], x: f64) {
-        let small = Note { rank: Rank::Harm, ..note.clone() };
-        [note, &small]
-            .into_iter()
-            .any(|note| lines.iter().any(|line| self.label(note, *line, x, &[Side::Near])));
+        let strip = self.layout.cards.lines.last().map(|(_, rect)| Line::within(*rect));
+        for text in note.texts.split('|') {
+            for note in [Rank::Point, Rank::Harm].map(|rank| Note::new(rank, note.tone, text)) {
+                if lines.iter().chain(&strip).any(|line| self.label(&note, *line, x, &[Side::Near]))
+                {
+                    return;
+                }
+            }
+        }
     }
 
     /// A measure from one place to another with its note in it. Returns `false` if that doesn't

@@ -1,6 +1,6 @@
 //! One partition: its heading, and each row with its cells and its note.
 
-use super::labels::{Line, Side, fit};
+use super::labels::{Line, Side, fit, pen};
 use super::{Canvas, around, new_target};
 use crate::look::{CELL, CHIP, COLUMN, LINE, Tone};
 use crate::picture::content::grid::role_mark;
@@ -230,6 +230,18 @@ impl Canvas<'_> {
                 notes[0].rank == Rank::Point && self.note(notes[0], (x, y + 5.0), room).is_some();
             return self.notes_below(pane, (row, y), &notes[usize::from(is_beside)..]);
         }
+        self.notes_beside(notes, (x, y), room);
+    }
+
+    /// Two notes, or one that may take both lines.
+    fn notes_beside(&mut self, mut notes: Vec<&Note>, (x, y): (f64, f64), room: f64) {
+        if let [only @ Note { left: None, .. }] = notes[..]
+            && only.rank != Rank::Point
+            && let Some([one, two]) = pen(only).wrap(only.longest(), room, 2).as_deref()
+        {
+            self.write(only, (one, room), (x, y - 3.0));
+            return self.write(only, (two, room), (x, y - 3.0 + LINE));
+        }
         notes.retain(|note| fit(note, room).is_some());
         let first = if notes.len() > 1 { y - 3.0 } else { y + 5.0 };
         for (note, y) in notes.into_iter().zip([first, first + LINE]) {
@@ -240,9 +252,9 @@ impl Canvas<'_> {
     /// Lines and arrows pass behind these.
     fn notes_below(&mut self, pane: &Pane, (row, y): (&Row, f64), notes: &[&Note]) {
         let (mut x, y) = (pane.left, y + CELL / 2.0 + 12.5);
-        let second = notes.get(1).and_then(|own| {
-            own.texts.rsplit('|').next().map(|text| super::labels::pen(own).width(text) + 26.0)
-        });
+        let second = notes
+            .get(1)
+            .and_then(|own| own.texts.rsplit('|').next().map(|text| pen(own).width(text) + 26.0));
         for (note, kept) in notes.iter().zip([second.unwrap_or(0.0), 0.0]) {
             let Some(wording) = fit(note, pane.end - x - kept).or_else(|| fit(note, pane.end - x))
             else {

@@ -9,10 +9,10 @@ use crate::scene::Rect;
 pub const CARD_PADDING: f64 = 10.0;
 /// The height of a card's title.
 pub const CARD_TITLE: f64 = 28.0;
-const WIDTH: f64 = 152.0;
+const WIDTH: f64 = 146.0;
 /// Between two cards, and from the cards to the logs.
 const GAP: f64 = 6.0;
-const ARROW: f64 = 32.0;
+const ARROW: f64 = 30.0;
 /// So many cards can each have a line.
 const LINES_MAX: usize = 3;
 

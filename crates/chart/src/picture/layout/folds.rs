@@ -149,11 +149,9 @@ impl Folds {
     /// Where an offset begins.
     pub fn x(&self, offset: Offset) -> f64 {
         let within = self.columns().find(|(own, ..)| offset < own.end);
-        within.map_or(self.edges[self.edges.len() - 1].1, |(own, left, right)| {
-            (left
-                + (right - left) * (offset - own.start).max(0) as f64
-                    / (own.end - own.start) as f64)
-                .round()
-        })
+        let Some((own, left, right)) = within else { return self.edges[self.edges.len() - 1].1 };
+        // A part of a stack is still wide enough to be seen.
+        let share = (offset - own.start) as f64 / (own.end - own.start) as f64;
+        if share > 0.0 { (left + STACK + (right - left - STACK) * share).round() } else { left }
     }
 }

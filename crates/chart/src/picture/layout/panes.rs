@@ -11,7 +11,7 @@ pub(super) const ROW_WITH_NOTE: f64 = 52.0;
 /// The widths of the band's name, of a broker's name and of the notes beside a log.
 const BAND: f64 = 26.0;
 const NAME: f64 = 80.0;
-const NOTES: f64 = 168.0;
+const NOTES: f64 = 158.0;
 /// A log that would have less than this beside its notes has them below.
 const LOG: f64 = 5.0 * COLUMN;
 
@@ -130,7 +130,7 @@ impl Pane {
             self.readers.push(ReaderLines { pointers, lag, misread });
         }
         self.above = self.above.min(self.marks);
-        self.area.height = y + 4.0 - self.area.y;
+        self.area.height = y + 5.0 - self.area.y;
     }
 }
 
