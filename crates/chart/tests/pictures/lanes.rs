@@ -23,6 +23,13 @@ fn assert_row(mut fitted: Fitted, wanted: &str) {
 }
 
 #[test]
+fn a_fault_just_before_another_action_keeps_its_name() {
+    let script = "topic t replicas=[1,2,3]\nproducer p rate=5/s\n\
+        at 10s pause brokers 2..3 for 3s\nat 12s crash broker 1\nrun 30s";
+    assert_row(Fitted::new(script), " | crash");
+}
+
+#[test]
 fn lanes_say_what_brokers_and_clients_are() {
     for (case, row) in [
         ("pull", "cut 2↔3 | cut 1↔3 | heal 1,2↔3"),

@@ -88,10 +88,7 @@ fn the_isr_is_one_band_with_a_notch_and_a_cut_stands_on_the_fetch() {
     let own = scene(hard_case("pull"), 10_400);
     assert_eq!(own.svg.matches("class=\"f-band\"").count(), 1);
     assert_eq!(own.svg.matches(">ISR<").count(), 2, "one name above the notch, and one below");
-    assert_says(
-        &own,
-        &["asks the leader for 11", "can't fetch: link cut", "heals in 12.6 s", "8 behind"],
-    );
+    assert_says(&own, &["asks for 11", "can't fetch: link cut", "heals in 12.6 s", "8 behind"]);
     let [follower, cut, leader] =
         ["broker-2", "link-broker-3-broker-2", "broker-3"].map(|it| place(&own, it).y);
     assert!(follower < cut && cut < leader);

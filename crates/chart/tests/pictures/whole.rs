@@ -67,6 +67,6 @@ fn two_thousand_partitions_fold_and_hide_no_trouble() {
     assert!(
         end.contains("broker 2: down, leads 0")
             && end.contains("f-grey")
-            && !end.contains("no working leader")
+            && !end.contains("f-troubled")
     );
 }

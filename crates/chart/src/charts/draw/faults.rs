@@ -22,6 +22,12 @@ pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
     let axis = frame.picture.axis;
     let all = faults::within(frame, axis.micros_per(2.0 * HALF));
     let ticks = Vec::from_iter(all.iter().map(|it| axis.x_of(it.actions[0].0)));
+    let room_after =
+        |i: usize| ticks.get(i + 1).map_or(limit, |next| next - HALF) - ticks[i] - INDENT;
+    let is_cramped = |(i, own): (usize, &Fault)| {
+        own.is_harmful && fitting(&own.texts, Class::FaultLabel, room_after(i)).is_none()
+    };
+    let cramped = Vec::from_iter(all.iter().enumerate().map(is_cramped));
     let (mut free, mut last_verb) = (0.0, String::new());
     for (i, Fault { actions, is_harmful, texts, verb, target, note }) in all.into_iter().enumerate()
     {
@@ -32,11 +38,13 @@ pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
         // After "crash 1", "2" says more than "crash".
         let (x, short) = (ticks[i], [if verb == last_verb { target } else { verb.clone() }]);
         frame.noted(line, Shape::Line(vec![(x, row.y + 1.0), (x, row.bottom())]), note.clone());
-        let after =
-            (Anchor::Start, ticks.get(i + 1).map_or(limit, |next| next - HALF) - x - INDENT);
+        let after = (Anchor::Start, room_after(i));
         // Further from the name before it than from its own tick.
-        let before = (Anchor::End, x - free - 3.0 * INDENT);
-        let places = [(&texts[..], after), (&texts, before), (&short, after), (&short, before)];
+        let before = (Anchor::End, x - free - 2.5 * INDENT);
+        // A fault with no room after its tick needs that before it.
+        let [one, other] =
+            if cramped.get(i + 1) == Some(&true) { [before, after] } else { [after, before] };
+        let places = [(&texts[..], one), (&texts, other), (&short, one), (&short, other)];
         let name = places.into_iter().find_map(|(texts, (anchor, room))| {
             Some((fitting(texts, class, room)?.clone(), anchor))
         });

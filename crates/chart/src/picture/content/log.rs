@@ -168,9 +168,12 @@ impl Instant<'_> {
         };
         if trips.iter().any(asks) && row.end > 0 && self.blur() == 0 {
             row.fetch = Some(Fetch { leader, is_cut: false });
-            // At full speed these would only flash, unless a figure is about them.
+            // Said once, and only where it can be followed, unless a figure is about fetches.
             let is_slow = !matches!(self.motion, Motion::Playing(pace) if pace.rate >= SECOND / 4);
-            if is_slow || !self.shows(Part::Details) {
+            let is_first = trips.iter().find(|own| own.kind == Kind::Confirm).is_some_and(asks);
+            let is_calm =
+                leader_end(self.now.time) - leader_end(self.ago(Micros(SECOND))) <= READABLE_RATE;
+            if is_slow && is_first && is_calm || !self.shows(Part::Details) {
                 row.notes.push(Note::plain(Tone::Accent, words.asks_for(&count(row.end))));
                 row.notes.push(Note::plain(Tone::Muted, words.so_confirms(&count(row.end - 1))));
             }

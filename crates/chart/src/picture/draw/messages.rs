@@ -40,17 +40,16 @@ fn badge(tone: Tone, (x, y): Point, sign: &str) -> String {
 }
 
 /// Records under way.
-fn parcel(tone: Tone, rect: Rect, (text, size): (String, f64)) -> String {
-    let pen = Pen { size, ..Pen::new(class(tone)).anchored(Anchor::Middle) };
-    rounded(&format!("f-hollow {}", class(tone)), rect, 5.0)
-        + &pen.write((rect.x + rect.width / 2.0, 4.5), &text)
+fn parcel(rect: Rect, (text, size): (String, f64)) -> String {
+    let pen = Pen { size, ..Pen::new("f-accent").anchored(Anchor::Middle) };
+    rounded("f-hollow f-accent", rect, 5.0) + &pen.write((rect.x + rect.width / 2.0, 4.5), &text)
 }
 
 /// The same by their number, around `x`.
-fn counted(tone: Tone, trip: &Trip, x: f64) -> String {
+fn counted(trip: &Trip, x: f64) -> String {
     let text = format!("+{}", count(trip.count()));
     let width = Pen::new("").width(&text).ceil() + 8.0;
-    parcel(tone, around(x - width / 2.0, 0.0, width, 20.0), (text, SMALL))
+    parcel(around(x - width / 2.0, 0.0, width, 20.0), (text, SMALL))
 }
 
 impl Placed<'_> {
@@ -62,16 +61,16 @@ impl Placed<'_> {
     }
 
     /// The records of a trip, in the columns that they have in every log.
-    fn copy(&self, trip: &Trip, tone: Tone) -> String {
+    fn copy(&self, trip: &Trip) -> String {
         let (origin, all) = (self.folds.x(trip.offsets.start), &trip.offsets);
         let parts =
             self.folds.columns().map(|(own, ..)| own.start.max(all.start)..own.end.min(all.end));
         let each = parts.filter(|own| !own.is_empty()).map(|own| {
             let (left, right) = (self.folds.x(own.start), self.folds.x(own.end));
             let rect = around(left - origin, 0.0, right - left - GAP, CELL);
-            Some(parcel(tone, rect, label(&own, rect.width)?))
+            Some(parcel(rect, label(&own, rect.width)?))
         });
-        each.collect::<Option<String>>().unwrap_or_else(|| counted(tone, trip, CELL / 2.0))
+        each.collect::<Option<String>>().unwrap_or_else(|| counted(trip, CELL / 2.0))
     }
 }
 
@@ -185,9 +184,7 @@ impl Canvas<'_> {
             Some(self.way_in(placed, client, y).unwrap_or([(x, placed.pane.area.y + 10.0), (x, y)]))
         };
         Some(match (trip.kind, trip.from, trip.to) {
-            (Kind::Send, client, Party::Broker(id)) => {
-                (way_in(client, id)?, counted(Tone::Accent, trip, 0.0))
-            }
+            (Kind::Send, client, Party::Broker(id)) => (way_in(client, id)?, counted(trip, 0.0)),
             (Kind::Acknowledge | Kind::Refuse, Party::Broker(id), client) => {
                 let [to, from] = way_in(client, id)?;
                 let (tone, sign) = if trip.kind == Kind::Refuse {
@@ -210,14 +207,16 @@ impl Canvas<'_> {
                 let ((_, from), (_, to)) = (placed.row(leader)?, placed.row(id)?);
                 let middle = x + CELL / 2.0;
                 self.add(Layer::Arrows, path("f-trail", (middle, from), &format!("V{}", Num(to))));
-                ([(x, from), (x, to)], placed.copy(trip, Tone::Accent))
+                ([(x, from), (x, to)], placed.copy(trip))
             }
             (Kind::Read, Party::Broker(id), Party::Consumer(member)) => {
                 let mut readers = placed.log.readers.iter().zip(&placed.pane.readers);
                 let (_, lines) = readers.find(|own| own.0.members.contains(&member))?;
+                // Whole cells would cover the labels below the log.
+                let (x, from) = (x - GAP / 2.0, placed.row(id)?.1);
                 (
-                    [(x, placed.row(id)?.1), (x, lines.pointers - 12.0)],
-                    placed.copy(trip, Tone::Reader),
+                    [(x, from), (x, lines.pointers - 12.0)],
+                    rounded("f-solid f-group", around(-6.0, 0.0, 12.0, 12.0), 3.0),
                 )
             }
             _ => return None,
