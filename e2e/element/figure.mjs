@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { gzipSync } from "node:zlib";
 import { test } from "../harness.mjs";
+import { illegible } from "../legibility.mjs";
 import { fitsAcross } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
@@ -60,9 +61,9 @@ test("a script in a page becomes a figure", async ({ page, site }) => {
   assert.equal(await figure.locator("button").getAttribute("aria-label"), "Play");
 });
 
-test("whatever it shows, each log has its broker's colour", async ({ page, site }) => {
-  await page.goto(publish(site, `<high-water show="stage isr">${FENCE}</high-water>`));
-  const names = page.locator("high-water #stage text").filter({ hasText: /^broker \d$/ });
+test("whatever it shows, each broker's role has its word and its colour", async ({ page, site }) => {
+  await page.goto(publish(site, `<high-water at="20s" show="stage isr">${FENCE}</high-water>`));
+  const names = page.locator("high-water #stage text").filter({ hasText: /^(down|leader|follower)$/ });
   await names.nth(2).waitFor();
   const colours = await names.evaluateAll((all) => all.map((name) => getComputedStyle(name).fill));
   assert.equal(new Set(colours).size, 3);
@@ -79,7 +80,7 @@ test("a figure holds an earlier run too", async ({ page, site }) => {
   const fixed = FENCE.replace("acks=1", "acks=all");
   await page.goto(publish(site, `<div id="old">${FENCE}</div><high-water before="#old">${fixed}</high-water>`));
   const figure = page.locator("high-water[before]");
-  await figure.locator("#chart text", { hasText: "before: 99 lost" }).waitFor();
+  for (const hasText of ["Before: acks=1", "99 lost", "After: acks=all"]) await figure.locator("#chart text", { hasText }).first().waitFor();
   assert.match(await figure.locator("#compared").innerText(), /producer web\s+acks=1\s+acks=all\s+lost\s+99\s+0/);
   assert.match(await figure.locator("a").getAttribute("href"), /&b=/);
 });
@@ -116,7 +117,7 @@ test("another page can steer it and hears of it", async ({ page, site }) => {
   });
   assert.deepEqual(await page.evaluate(() => globalThis.seen), ["ready", "verdict", "time"]);
   assert.doesNotMatch(await figure.locator("#verdict").innerText(), /were lost/);
-  assert.equal(await figure.locator("svg .isr").count(), 1);
+  assert.equal(await figure.locator("[data-chart=isr]").count(), 1);
   await figure.evaluate((figure) => figure.load("brokers 1..3\nat 2s crush broker 1\n"));
   assert.match(await figure.locator("#verdict").innerText(), /^at 2s crush broker 1\n→ .*crush/);
   assert.equal(await page.evaluate(() => globalThis.seen.at(-1)), "error");
@@ -131,7 +132,7 @@ test("it needs nothing that a strict policy forbids", async ({ page, site }) => 
   await told(figure);
   const colour = (selector) =>
     figure.locator(selector).first().evaluate((element) => getComputedStyle(element).fill);
-  assert.equal(await colour("#chart text.row.r1"), "rgb(116, 186, 234)", "coloured, for dark");
+  assert.equal(await colour("#chart .b-l"), "rgb(109, 179, 242)", "coloured, for dark");
   assert.equal(await colour("#chart text.hd"), "rgb(238, 238, 238)", "as the text around it");
 });
 
@@ -140,15 +141,15 @@ test("it follows the page's own switch between light and dark", async ({ page, s
   await page.goto(publish(site, FENCE, { css }));
   const figure = page.locator("high-water");
   await told(figure);
-  const name = figure.locator("#stage text.r1").first();
+  const name = figure.locator("#stage text.f-accent").first();
   const colour = () => name.evaluate((element) => getComputedStyle(element).fill);
   const light = await colour();
   await page.evaluate(() => document.documentElement.classList.add("dark"));
   await page.waitForFunction((light) => {
-    const name = document.querySelector("high-water").shadowRoot.querySelector("#stage text.r1");
+    const name = document.querySelector("high-water").shadowRoot.querySelector("#stage text.f-accent");
     return getComputedStyle(name).fill !== light;
   }, light);
-  assert.equal(await colour(), "rgb(116, 186, 234)");
+  assert.equal(await colour(), "rgb(109, 179, 242)");
 });
 
 test("it works in a frame without an origin, in Chinese", async ({ page, site }) => {
@@ -179,6 +180,7 @@ test("several share one download, fit narrow columns, and rest off screen", asyn
       Math.max(...[...shadowRoot.querySelectorAll("#hw *")].map((e) => e.getBoundingClientRect().right)),
     );
     assert.ok(inner <= width + 1, `${inner} in ${width}`);
+    assert.deepEqual(await figure.locator("#stage, #chart").evaluateAll(illegible), [], `in ${width}`);
   }
   await fitsAcross(page);
   assert.equal(loaded.filter((name) => name.endsWith(".wasm")).length, 1);

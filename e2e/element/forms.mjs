@@ -44,11 +44,11 @@ test("a click plays the run, also below a block without a language", async ({ pa
   assert.equal(await page.getByAltText("A picture").isVisible(), false);
 });
 
-test("the cluster's badges have no halo, as the charts' labels have", async ({ page, site }) => {
+test("the charts' rules for text don't reach the cluster's cells", async ({ page, site }) => {
   await page.goto(publish(site, FENCE));
-  const stroke = (selector) => page.locator(selector).first().evaluate((text) => getComputedStyle(text).stroke);
-  assert.equal(await stroke("#stage text.f-on"), "none");
-  assert.notEqual(await stroke("#chart text.hd"), "none");
+  const fill = (selector) => page.locator(selector).first().evaluate((text) => getComputedStyle(text).fill);
+  assert.equal(await fill("#stage text.f-on"), "rgb(255, 255, 255)");
+  assert.equal(await fill("#chart text.hd"), "rgb(0, 0, 0)");
 });
 
 test("a figure that waits is started by its page too", async ({ page, site }) => {
@@ -121,7 +121,7 @@ test("the slider covers neither the time nor the button", async ({ page, site })
       return shadowRoot.querySelector("#chart svg").viewBox.baseVal.width === clientWidth;
     });
     const [button, slider, time] = await Promise.all(["button", "input", "span"].map((part) => page.locator(`#controls ${part}`).boundingBox()));
-    assert.ok(slider.x >= button.x + button.width && time.y + time.height <= slider.y + 1, `at ${width}`);
+    assert.ok(button.y + button.height <= slider.y && time.y + time.height <= slider.y + 1, `at ${width}`);
     assert.ok(slider.width > width / 3, `at ${width}`);
   }
 });

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
+import { illegible } from "../legibility.mjs";
 import { fitsAcross, open, ready } from "../page.mjs";
 
 const PAGES = ["learn.html", "learn.zh-Hans.html", "learn.zh-Hant.html"];
@@ -27,11 +28,11 @@ test("the first screen leads to the article, whose controls do what its text say
   const log = await figure(page, "a-log");
   assert.equal(await page.locator("main > high-water #bar").count(), 1, "figures out of sight don't run");
   await find.sendRecord(log).click();
-  await shows(log, "at offset 4");
+  await shows(log, "position 4");
   await find.sendRecord(log).click();
-  await shows(log, "at offset 5");
+  await shows(log, "position 5");
   await find.startAgain(log).click();
-  await shows(log, "at offset 1");
+  await shows(log, "position 1");
 
   const minimum = await figure(page, "the-minimum");
   await find.slider(minimum, "min.insync.replicas").press("ArrowRight");
@@ -98,6 +99,7 @@ test("the article fits a phone, and axe-core finds nothing", async ({ page, url 
       await each.locator("#bar").waitFor();
     }
     await fitsAcross(page);
+    assert.deepEqual(await page.locator("#stage:visible").evaluateAll(illegible), [], name);
     await page.addScriptTag({ path: createRequire(import.meta.url).resolve("axe-core") });
     const { violations } = await page.evaluate(() => globalThis.axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa", "best-practice"] }));
     assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes[0].target]), [], name);

@@ -40,7 +40,7 @@ test("records move, slowly around a failure, and lost ones stay in sight", async
   await says(page, "broker 1 crashed");
   await use(page, ui.play).press("Enter");
   await seek(page, 15_000);
-  await page.waitForSelector(`${FLOW}[role="img"][aria-label$="Records lost so far: 10."] .f-heap`, { state: "attached" });
+  await page.waitForSelector(`${FLOW}[role="img"][aria-label$="Records lost so far: 10."] text:text("10 lost")`, { state: "attached" });
 });
 
 test("with reduced motion no record travels", async ({ page, url }) => {

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { Bench, TOOL, until } from "../clients/cluster.mjs";
 import { find, ui } from "../controls.mjs";
 import { test } from "../harness.mjs";
+import { illegible } from "../legibility.mjs";
 import kafkajs from "kafkajs";
 
 const AXE = readFileSync(join(import.meta.dirname, "../../node_modules/axe-core/axe.min.js"), "utf8");
@@ -30,21 +31,22 @@ test("a click crashes the leader under a running program", async ({ page }) => {
     await producer.connect();
     const write = () => producer.send({ topic: "orders", messages: [{ value: "a" }, { value: "b" }] });
     const picture = (text) => page.waitForSelector(`#cluster svg[aria-label*="${text}"]`, { state: "attached" });
-    const leader = () => page.evaluate(() => document.querySelector("#cluster .f-leads")?.getAttribute("data-node"));
+    const leader = () => page.evaluate(() => document.querySelector("#cluster [data-role=leader]").dataset.replica.replace(/.*@/, "broker-"));
     await write();
     await picture("program app: 2 acknowledged");
 
     const first = await leader();
     const [x, y] = await page.evaluate(() => {
-      const { x, y } = document.querySelector("#cluster .f-leads").getBoundingClientRect();
-      return [x + 40, y + 10];
+      const { x, y } = document.querySelector("#cluster [data-role=leader]").getBoundingClientRect();
+      return [x + 10, y + 10];
     });
     await page.mouse.click(x, y);
-    await page.waitForSelector(`#cluster .f-leads:not([data-node=${first}])`, { state: "attached" });
+    await page.waitForSelector(`#cluster [data-role=leader]:not([data-replica$="@${first.at(-1)}"])`, { state: "attached" });
     await find.start(page, first.replace("-", " ")).waitFor();
     assert.match(await page.textContent("#script"), new RegExp(`\nat \\S+ crash ${first.replace("-", " ")}\n$`));
     await write();
     await picture("program app: 4 acknowledged");
+    assert.deepEqual(await page.locator("#cluster, #charts").evaluateAll(illegible), []);
     await page.evaluate(AXE);
     assert.deepEqual(await page.evaluate("axe.run().then(({ violations }) => violations.map(({ id }) => id))"), []);
 

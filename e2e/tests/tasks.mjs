@@ -23,13 +23,14 @@ test("all leaders move, and a partition opens and is shared", async ({ page, url
   for (const [millis, led] of [[5_000, 2], [12_000, 0], [44_000, 2]]) {
     await seek(page, millis);
     assert.equal(await page.locator('[data-replica$="@2"][data-role="leader"]').count(), led);
-    assert.equal(await page.locator(`${ui.part("broker-2")}[data-state="down"], .f-moved`).count(), led ? 0 : 3);
+    assert.equal(await page.locator(`${ui.part("broker-2")}[data-state="down"]`).count(), led ? 0 : 1);
   }
   await use(page, ui.replicaOf("orders/3")).click();
   await page.waitForURL(/r=orders\/3$/);
   const other = await newPage();
   await open(other, page.url());
-  await says(other, "flow", /orders\/3: \d+ committed/);
+  await draws(other, "orders/3");
+  await other.waitForSelector(ui.part("log-3"));
   await use(other, ui.wholeCluster).click();
   await other.waitForSelector(ui.part("partition-orders/9"));
 });

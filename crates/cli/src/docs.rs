@@ -19,7 +19,7 @@ use blocks::{Block, Skipped};
 use document::Document;
 use figure::Element;
 use gallery::{Found, Gallery};
-use highwater_chart::{Account, Cache, Options, Picture, first_partition, svg};
+use highwater_chart::{Account, Cache, Extras, Options, Picture, first_partition, svg};
 use highwater_explain::Verdict;
 use highwater_explain::message::figures::count;
 use highwater_report::Report;
@@ -182,8 +182,8 @@ impl<W: Write> Work<'_, W> {
         }
         let options = Options { width, partition, language, ..Options::default() };
         let (account, mut cache) = (Account::of(&run), Cache::default());
-        let picture =
-            Picture::with_account(run.history(), run.schedule(), &account, &options, &mut cache);
+        let extras = Extras { is_whole: true, ..Extras::default() };
+        let picture = Picture::with_extras((&run, &account), &options, &mut cache, extras);
         let sentence = verdict.assessment.first_line(language);
         Ok(Some(Drawing { svg: svg::render(&picture, svg::Theme::Auto), sentence, place }))
     }

@@ -43,6 +43,7 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
     let written = |picture: Picture| {
         let drawing = svg::render(&picture, options.theme.into());
         let is_usual = picture_options.partition == first_partition(run.history())
+            && (options.partition.is_empty() || !Flow::has_several(run))
             && picture_options.window.is_none()
             && options.seed.is_none()
             && earlier.is_none()

@@ -292,7 +292,7 @@ pub struct SvgOptions {
     /// By default `auto`.
     theme: Option<Colours>,
     /// Such as `orders/0`; by default the first partition.
-    partition: Option<String>,
+    pub(crate) partition: Option<String>,
     /// BCP 47: `en`, `zh-Hans`, `zh-Hant`.
     lang: Option<String>,
     /// By default the start of the run.

@@ -136,6 +136,7 @@ impl Simulation {
         let parts =
             options.parts.as_deref().map_or(Ok(Parts::ALL), |it| Parts::parse(it, Lang::En));
         let (is_whole, parts) = (options.all_partitions, parts.map_err(Refusal::option)?);
+        let charts_all = is_whole || options.partition.is_none();
         let (picture_options, theme) = options.resolve(&self.run)?;
         if view == View::Cluster {
             return Ok(self.cluster((time, is_whole, parts), &picture_options, theme)?);
@@ -157,7 +158,7 @@ impl Simulation {
             account,
             headings: [before, after],
         });
-        let extras = Extras { has_clock, ghost, is_whole, ..Extras::default() };
+        let extras = Extras { has_clock, ghost, is_whole: charts_all, ..Extras::default() };
         let picture =
             Picture::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
         Ok(svg::render(&picture, theme))

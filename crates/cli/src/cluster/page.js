@@ -110,13 +110,14 @@ async function send(line) {
 }
 
 /**
- * The broker under the pointer. The picture may be replaced during a click, so its elements get no events.
+ * The broker whose name or log is under the pointer. The picture may be replaced during a click, so its elements get no events.
  * @param {MouseEvent} event
  */
 function brokerAt({ clientX: x, clientY: y }) {
   const brokers = controls.disabled ? [] : [...by("cluster").querySelectorAll("[data-node^=broker-]")];
   return brokers.find((broker) => {
-    const { left, right, top, bottom } = broker.getBoundingClientRect();
+    const log = by("cluster").querySelector(`[data-node=${broker.getAttribute("data-node")?.replace("broker", "log")}]`);
+    const [{ left, top, bottom }, { right }] = [broker, log ?? broker].map((part) => part.getBoundingClientRect());
     return left <= x && x <= right && top <= y && y <= bottom;
   });
 }

@@ -2,7 +2,9 @@
 
 use crate::failure::Failure;
 use crate::render::covered::cover;
-use highwater_chart::{Account, Cache, Flow, Options, Picture, Sheet, first_partition, slide, svg};
+use highwater_chart::{
+    Account, Cache, Extras, Flow, Options, Picture, Sheet, first_partition, slide, svg,
+};
 use highwater_explain::{Synopsis, Verdict};
 use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::link::{self, View};
@@ -64,8 +66,9 @@ pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
         let verdict = Verdict::of(&plan, &run, language);
         verdict.set_causes(Arc::clone(&causes));
         let options = Options { width: WIDTH, partition, language, ..Options::default() };
-        let (history, cache) = (run.history(), &mut Cache::default());
-        let charts = Picture::with_account(history, run.schedule(), &account, &options, cache);
+        let extras = Extras { is_whole: true, ..Extras::default() };
+        let charts =
+            Picture::with_extras((&run, &account), &options, &mut Cache::default(), extras);
         let synopsis =
             Synopsis::new((&text, &plan), verdict.why(), &verdict.assessment, partition, language);
         let sheet = Sheet { width: Sheet::WIDTH, is_dark: false, language };

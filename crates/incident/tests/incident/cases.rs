@@ -181,7 +181,7 @@ fn pictures_have_clock_times_and_show_gaps() {
         svg::render(&picture.expect("it has partitions"), Theme::Light)
     };
     for case in cases() {
-        assert!(draw(&files(&case), None).contains("Replicas of orders/"), "{case}");
+        assert!(draw(&files(&case), None).contains(">In-sync replicas<"), "{case}");
     }
     let files = files("combined-kill-then-pause");
     let whole = draw(&files, Some("orders/2"));
