@@ -14,11 +14,13 @@ export function illegible(parts) {
       const { left, right, top, bottom, width, height } = text.getBoundingClientRect();
       // A line's box is higher than its letters.
       const [across, down] = b ? [(width - size) / 2 + 1, 0.5] : [0.5, (height - size) / 2 + 1];
-      return { words: text.textContent, size, left: left + across, right: right - across, top: top + down, bottom: bottom - down };
+      // A record on its way passes over whatever lies between.
+      const moves = text.closest(".f-trip") !== null;
+      return { words: text.textContent, size, moves, left: left + across, right: right - across, top: top + down, bottom: bottom - down };
     });
     if (!frame || texts.length === 0) return ["nothing is drawn"];
-    return texts.flatMap(({ words, size, left, right, top, bottom }, index) => {
-      const met = texts.slice(0, index).filter((it) => it.left < right && left < it.right && it.top < bottom && top < it.bottom);
+    return texts.flatMap(({ words, size, moves, left, right, top, bottom }, index) => {
+      const met = texts.slice(0, index).filter((it) => !moves && !it.moves && it.left < right && left < it.right && it.top < bottom && top < it.bottom);
       const found = met.map((other) => `"${words}" overlaps "${other.words}"`);
       if (size < 11.99) found.push(`"${words}" has ${size} px`);
       if (left < frame.left || right > frame.right || top < frame.top || bottom > frame.bottom) found.push(`"${words}" is outside`);

@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { by, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
+import { illegible } from "../legibility.mjs";
 import { bring, fitsAcross, link, open, script, write } from "../page.mjs";
 
 const LOGS = join(import.meta.dirname, "../../crates/incident/tests/cases/unclean-election");
@@ -65,7 +66,9 @@ for (const [screen, width, height, means, press] of WAYS) {
     await page.getByText("Link copied").waitFor();
     const other = await newPage();
     await open(other, await clipboard(page));
-    await other.locator(`${by("charts")} text`, { hasText: "before: 6 lost" }).waitFor();
+    for (const [part, hasText] of [["charts", "6 lost"], ["charts", "After: acks=all"], ["flow", "Before: acks=1"], ["flow", "After: acks=all"]]) {
+      await other.locator(`${by(part)} text`, { hasText }).first().waitFor();
+    }
     assert.deepEqual(await rows(other), await rows(page));
     await use(other, ui.unpin).click();
     await other.waitForFunction(() => !location.hash.includes("&b="));
@@ -93,7 +96,8 @@ for (const [screen, width, height, means, press] of WAYS) {
     const names = readdirSync(LOGS, { recursive: true }).filter((name) => name.endsWith(".gz"));
     await bring(page, "header.bar", Object.fromEntries(names.map((name) => [name, [...readFileSync(join(LOGS, name))]])));
     await page.locator(by("answer")).getByText("Committed records were lost in orders/0.").waitFor();
-    await page.locator(`${by("setup")} ${by("charts")} text`, { hasText: "no working leader" }).first().waitFor();
+    await page.locator(`${by("setup")} ${by("charts")} rect`, { hasText: "no working leader" }).first().waitFor();
+    assert.deepEqual(await page.locator(".charts .canvas").evaluateAll(illegible), []);
     await fitsAcross(page);
     await press(page, ui.playAgain);
     await page.locator(by("clock")).getByText(/\d\d:\d\d:\d\d/).waitFor();

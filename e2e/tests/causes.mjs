@@ -24,8 +24,8 @@ test("the editor marks each fault, and the steps to a loss lead to their instant
     ["at 10s pause brokers 2..3 for 3s", "cause"],
     ["at 12s crash broker 1", "cause"],
   ]);
-  await find.storyStep(page.locator(by("story")), "Broker 1 crashed").click();
-  await page.waitForSelector(`${by("time")}[data-time-us="12000000"]`);
+  await find.storyStep(page.locator(by("story")), "were paused").click();
+  await page.waitForSelector(`${by("time")}[data-time-us="10000000"]`);
   const told = await page.locator(`${by("story")} li span`).allTextContents();
   await use(page, ui.explainWorst).click();
   await use(page, ui.storyToggle).click();

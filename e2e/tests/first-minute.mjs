@@ -55,7 +55,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     assert.match(await script(page), /^producer web acks=all rate=1000\/s$/m);
     assert.match(await page.textContent(by("before-after")), /Before\s*acks=1\s*6.*After\s*acks=all\s*0/s);
     await inSight(page, by("fate"));
-    assert.equal(await page.locator('[data-mark="lost"]').count(), 0);
+    await page.locator(`${by("charts")} text`, { hasText: /^0 lost/ }).waitFor();
     const verdict = await inSight(page, by("verdict"));
     if (name === "a desk") assert.equal(verdict.height, loss.height, "the verdict keeps its height");
     await uncovered(page, `.note, .verdict .sentence, .why .reason, ${ui.faultHandle}`);
