@@ -7,7 +7,7 @@
 export function illegible(parts) {
   return parts.flatMap((part) => {
     const frame = [...part.querySelectorAll("svg")].find((it) => it.checkVisibility())?.getBoundingClientRect();
-    const shown = [...part.querySelectorAll("text, .values span, .pill")].filter((it) => it.checkVisibility({ visibilityProperty: true }));
+    const shown = [...part.querySelectorAll("text, .values span, .pill")].filter((it) => it.getBoundingClientRect().width > 0 && it.checkVisibility({ visibilityProperty: true }));
     const texts = shown.filter((it) => it.textContent?.trim()).map((text) => {
       const { a, b } = (text instanceof SVGGraphicsElement && text.getScreenCTM()) || { a: 1, b: 0 };
       const size = parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);

@@ -19,7 +19,7 @@ test("the picture plays on arrival, and the crash is watched with its verdict al
   const start = await now(page);
   assert.equal(await page.getAttribute(ui.part("broker-1"), "data-state"), "down");
   await page.waitForFunction(([time, from]) => document.querySelector(time).dataset.timeUs > from, [by("time"), start]);
-  await shows(page, "down, still leader");
+  await shows(page, "session ends in");
 });
 
 test("the clock rests while the browser's tab is hidden", async ({ page, url }) => {

@@ -2,7 +2,7 @@
 // `HIGHWATER_EXAMPLES=all` tries every example.
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
-import { by, ui } from "../controls.mjs";
+import { ui } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { illegible } from "../legibility.mjs";
 import { openExample, seek } from "../page.mjs";
@@ -21,6 +21,12 @@ function outOfSight() {
   });
 }
 
+/** Runs in the page. The verdict's words, and where the picture and the charts are. */
+function layout() {
+  const boxes = [".flow .drawn", "section.charts"].map((part) => document.querySelector(part).getBoundingClientRect());
+  return [document.querySelector(".verdict").textContent, boxes.map(({ top, bottom }) => [top, bottom]).join()];
+}
+
 for (const [screen, width, height, query] of SCREENS) {
   for (const lang of ["en", "zh-Hans"]) {
     test(`on ${screen} the picture and the charts are in sight, stay in place and can be read: ${lang}`, async ({ page, url }) => {
@@ -31,13 +37,15 @@ for (const [screen, width, height, query] of SCREENS) {
         await openExample(page, `${url}?lang=${lang}${query}`, id);
         await page.waitForSelector(":root:not([data-busy], :has(.finding)) .pill");
         for (const part of await page.evaluate(outOfSight)) found.add(`${id}: ${part} is out of sight`);
-        const [end, places] = [await page.getAttribute(ui.scrub, "max"), new Set()];
+        const [end, places] = [await page.getAttribute(ui.scrub, "max"), new Map()];
         for (const share of [null, 0.3, 0.6, 1]) {
           if (share) await seek(page, Math.floor(end * share));
           for (const fault of await page.locator(".flow .drawn, .charts .canvas").evaluateAll(illegible)) found.add(`${id}: ${fault}`);
-          places.add(JSON.stringify([await page.locator(".flow .drawn").boundingBox(), await page.locator(by("charts")).boundingBox()]));
+          const [verdict, place] = await page.evaluate(layout);
+          // The verdict is completed once, when its causes are found.
+          if (places.has(verdict) && places.get(verdict) !== place) found.add(`${id} moves from ${places.get(verdict)} to ${place}`);
+          places.set(verdict, place);
         }
-        if (places.size > 1) found.add(`${id} moves: ${[...places]}`);
       }
       assert.ok(found.size === 0, [...found].join("\n"));
     });

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
+import { illegible } from "../legibility.mjs";
 import { editor, hold, holdEngine, open, ready, replaceAll, script, seek } from "../page.mjs";
 
 test("the document holds the first example, for readers without scripts too", async (tools) => {
@@ -35,6 +36,8 @@ for (const [width, height] of [[1440, 900], [1280, 680], [390, 844]]) {
     await page.goto(url, { waitUntil: "commit" });
     await page.waitForSelector(".first-picture .transport");
     const before = await places("#placeholder");
+    await page.waitForSelector(".first-picture .tabs");
+    assert.deepEqual(await page.locator(".first-picture :is(.drawn, .canvas)").evaluateAll(illegible), []);
     start();
     await ready(page);
     assert.deepEqual(await places("#app"), before);
@@ -103,7 +106,7 @@ test("the rest of the first picture is inert, and says that the page is loading"
   await use(page, ui.earlyCrash).click();
   await page.waitForSelector(".first-picture .verdict.bad");
   assert.deepEqual(await live(), []);
-  // The charts are scaled to fit, so a fault's handle would be at the wrong time.
+  // The charts are drawn for another screen, so a fault's handle would be at the wrong time.
   await page.waitForSelector(`.first-picture ${ui.grip}`, { state: "hidden" });
 });
 

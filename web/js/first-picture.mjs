@@ -9,6 +9,9 @@ import { serve } from "./server.mjs";
 
 const PLACE = /(?<=<div class="first-picture">)(?=<\/div>)/;
 const CRASH = '[data-testid="crash-leader"]';
+const WIDE = { width: 1366, height: 768 };
+/** Further screens that get drawings of their own. web/style/layout.css chooses among them. */
+const SCREENS = { "wide-low": { width: 1366, height: 640 }, narrow: { width: 375, height: 844 }, "narrow-low": { width: 360, height: 660 } };
 
 /**
  * Runs in the page. Returns its HTML, with every control inert except the one that `live` selects.
@@ -59,23 +62,32 @@ async function visit(browser, url, screen, take) {
   return [first, crashed];
 }
 
+/** Runs in the page. Returns the cluster, the charts and the heights that the cluster asks for, as JSON. */
+function drawings() {
+  const drawn = [".flow .drawn", ".charts .canvas"].map((part) => document.querySelector(`#app ${part} > svg`)?.outerHTML);
+  return JSON.stringify([...drawn, document.querySelector("#app .run")?.getAttribute("style")]);
+}
+
 /**
- * The two pictures in a language. Each has the cluster and the charts a second time, as a phone draws them.
+ * The two pictures in a language. Each has the cluster and the charts for every screen.
  * @param {import("playwright-core").Browser} browser
  * @param {string} url
  * @param {string} locale
  */
 async function draw(browser, url, locale) {
-  const drawings = () => JSON.stringify([".flow .drawn", ".charts .canvas"].map((part) => document.querySelector(`#app ${part} > svg`)?.outerHTML));
-  const wide = await visit(browser, url, { locale, viewport: { width: 1366, height: 768 } }, picture);
-  const narrow = await visit(browser, url, { locale, viewport: { width: 375, height: 844 } }, drawings);
-  const [first, crashed] = wide.map((html, index) => {
-    const [cluster, charts] = JSON.parse(narrow[index]);
-    const renamed = charts.replace(/(?<=#|id="|by="|-title )charts/g, "narrow");
-    return html
-      .replace('<div class="drawn">', (own) => `<div class="drawn narrow">${cluster}</div>${own}`)
-      .replace(/<div [^>]*class="canvas"[^>]*>/, (own) => own + renamed);
-  });
+  const places = [/<div [^>]*class="drawn"[^>]*>/, /<div [^>]*class="canvas"[^>]*>/];
+  const wide = await visit(browser, url, { locale, viewport: WIDE }, picture);
+  let pictures = wide.map((html) => html.replace(/(?<=class="(drawn|canvas)"[^>]*><svg) /g, ' data-screen="wide" '));
+  for (const [name, viewport] of Object.entries(SCREENS)) {
+    const drawn = await visit(browser, url, { locale, viewport }, drawings);
+    pictures = pictures.map((html, index) => {
+      const [cluster, charts, heights] = JSON.parse(drawn[index]);
+      const own = [cluster, charts.replace(/(?<=#|id="|by="|-title )charts/g, name)].map((svg) => svg.replace("<svg", `<svg data-screen="${name}"`));
+      const sized = name === "narrow" ? html.replace("--least:", `${heights.replaceAll("--", "--narrow-")} --least:`) : html;
+      return places.reduce((all, place, part) => all.replace(place, (start) => start + own[part]), sized);
+    });
+  }
+  const [first, crashed] = pictures;
   return { first, crashed };
 }
 

@@ -36,7 +36,10 @@ impl Snapshot<'_> {
     }
 
     pub fn flow_heights(&self, width: u32) -> View {
-        let Some(shown) = self.flowing().filter(|_| width > 0) else { return View::Nothing };
+        if width == 0 {
+            return View::Nothing;
+        }
+        let Some(shown) = self.flowing() else { return View::FlowHeights(0, 0) };
         let (flow, run) = (&shown.flow, &self.done.run);
         let (least, natural) = match self.earlier(width) {
             Some((beside, own)) => {

@@ -24,8 +24,10 @@ impl Pill {
             20_000..3_000_000 => 3,
             _ => 1,
         };
-        let fraction = time.0 % 1_000_000 / 10_u64.pow(6 - decimals as u32);
-        let seconds = || format!("{}.{fraction:0decimals$} s", time.0 / 1_000_000);
+        let unit = 10_u64.pow(6 - decimals as u32);
+        let rounded = time.0 + unit / 2;
+        let (whole, fraction) = (rounded / 1_000_000, rounded % 1_000_000 / unit);
+        let seconds = || format!("{whole}.{fraction:0decimals$} s");
         let words = wall.map_or_else(seconds, str::to_owned);
         let width = LETTER * (words.len() + 1) as f64;
         let left = (drawing.axis.x_of(time) - width / 2.0).min(drawing.width - width).max(0.0);
