@@ -193,3 +193,15 @@ fn a_producer_points_at_the_old_leader_while_it_writes_there() {
     let svg = on_arrival(&run).picture(&run, Time(30_000_000), (920, 300), &Motion::Paused, true);
     assert!(svg.contains("link-producer-web-broker-1") && svg.contains(">old leader<"), "{svg}");
 }
+
+#[test]
+fn a_phone_keeps_the_most_urgent_note_and_a_sign_for_a_broker_that_is_down() {
+    for (id, millis, text) in
+        [("min-insync-replicas", 17_200, "minimum 2"), ("keys", 19_200, "1 ×")]
+    {
+        let run = run(example(id));
+        let own =
+            on_arrival(&run).scene(&run, Time(millis * 1_000), (368, 240), &Motion::Paused, true);
+        assert!(labels(&own.svg).iter().any(|label| label.0.ends_with(text)), "{id}: {}", own.svg);
+    }
+}

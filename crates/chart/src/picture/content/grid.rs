@@ -282,7 +282,10 @@ impl Instant<'_> {
             notes.extend(self.some_brokers(&cut).map(note));
         }
         if ids.iter().all(|id| self.probe.process(*id) == Process::Down) {
-            name.tone = Tone::Bad;
+            name = Note {
+                tone: Tone::Bad,
+                ..name.reworded(&|text| format!("{text} ×")).or(&name.texts)
+            };
         }
         (name, self.ranked(notes))
     }

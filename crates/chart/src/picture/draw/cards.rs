@@ -1,6 +1,6 @@
 //! The clients and the controller: as cards, or as buttons where room is short.
 
-use super::labels::{Line, Side, fit, pen};
+use super::labels::{Line, Side, fit, wrapped};
 use super::{Canvas, middle};
 use crate::look::{CHIP, LARGE, LINE, SMALL, Tone};
 use crate::picture::content::{Card, Instant, Member, Note, Rank};
@@ -109,13 +109,8 @@ impl Canvas<'_> {
         let (mut free, mut chosen) = ((area.height / LINE) as usize, vec![Vec::new(); notes.len()]);
         for index in by_urgency(notes) {
             let note = &notes[index];
-            let wrapped = || {
-                note.texts
-                    .split('|')
-                    .find_map(|text| pen(note).wrap(text, area.width, 2))
-                    .filter(|_| note.left.is_none())
-            };
-            let lines = fit(note, area.width).map(|own| vec![own.0]).or_else(wrapped);
+            let lines =
+                fit(note, area.width).map(|own| vec![own.0]).or_else(|| wrapped(note, area.width));
             chosen[index] = lines.filter(|lines| lines.len() <= free).unwrap_or_default();
             free -= chosen[index].len();
         }

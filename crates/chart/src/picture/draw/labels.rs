@@ -61,6 +61,14 @@ pub(super) fn fit(note: &Note, room: f64) -> Option<(&str, f64)> {
     wordings(note).find(|(_, width)| *width <= room)
 }
 
+/// The longest wording that fits on two lines. A countdown stays on one.
+pub(super) fn wrapped(note: &Note, room: f64) -> Option<Vec<&str>> {
+    note.texts
+        .split('|')
+        .find_map(|text| pen(note).wrap(text, room, 2))
+        .filter(|_| note.left.is_none())
+}
+
 impl Canvas<'_> {
     /// Writes a wording of a note from `x` on.
     pub(super) fn write(

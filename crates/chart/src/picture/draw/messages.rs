@@ -6,6 +6,7 @@ use super::{Canvas, around, middle};
 use crate::look::{CELL, CHIP, LARGE, ROW_TIGHT, SMALL, Tone};
 use crate::picture::content::{Instant, Row, Write};
 use crate::picture::nodes::node_of;
+use crate::picture::parts::Part;
 use crate::picture::scene::{Node, Party};
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
 use crate::picture::trips::{Kind, Trip};
@@ -207,6 +208,12 @@ impl Canvas<'_> {
                 let ((_, from), (_, to)) = (placed.row(leader)?, placed.row(id)?);
                 let middle = x + CELL / 2.0;
                 self.add(Layer::Arrows, path("f-trail", (middle, from), &format!("V{}", Num(to))));
+                // Between the rows of a narrow log, a copy would cover the notes.
+                if self.drawing.sketch.elements.iter().any(|own| own.0 == Layer::Grounds)
+                    && placed.instant.shows(Part::Details)
+                {
+                    return None;
+                }
                 ([(x, from), (x, to)], placed.copy(trip))
             }
             (Kind::Read, Party::Broker(id), Party::Consumer(member)) => {

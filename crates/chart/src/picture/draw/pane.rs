@@ -1,6 +1,6 @@
 //! One partition: its heading, and each row with its cells and its note.
 
-use super::labels::{Line, Side, fit, pen};
+use super::labels::{Line, Side, fit, pen, wrapped};
 use super::{Canvas, around, new_target};
 use crate::look::{CELL, CHIP, COLUMN, LINE, Tone};
 use crate::picture::content::grid::role_mark;
@@ -233,14 +233,14 @@ impl Canvas<'_> {
         self.notes_beside(notes, (x, y), room);
     }
 
-    /// Two notes, or one that may take both lines.
+    /// Two notes, or the first on both lines if it is alone or needs them.
     fn notes_beside(&mut self, mut notes: Vec<&Note>, (x, y): (f64, f64), room: f64) {
-        if let [only @ Note { left: None, .. }] = notes[..]
-            && only.rank != Rank::Point
-            && let Some([one, two]) = pen(only).wrap(only.longest(), room, 2).as_deref()
+        if let Some(first) = notes.first().filter(|own| own.rank != Rank::Point)
+            && (notes.len() == 1 || fit(first, room).is_none())
+            && let Some([one, two]) = wrapped(first, room).as_deref()
         {
-            self.write(only, (one, room), (x, y - 3.0));
-            return self.write(only, (two, room), (x, y - 3.0 + LINE));
+            self.write(first, (one, room), (x, y - 3.0));
+            return self.write(first, (two, room), (x, y - 3.0 + LINE));
         }
         notes.retain(|note| fit(note, room).is_some());
         let first = if notes.len() > 1 { y - 3.0 } else { y + 5.0 };
