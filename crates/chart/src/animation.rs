@@ -29,6 +29,8 @@ const FRAME: Wall = 160_000;
 const HOLD: Wall = 3 * SECOND;
 /// Further messages are left out.
 const TRIPS_MAX: usize = 200;
+/// A README shows the file smaller than it is, so the picture is enlarged where it has the room.
+const ZOOM: f64 = 1.2;
 /// The middle of the progress track.
 const TRACK: f64 = HEIGHT - 24.0;
 
@@ -42,8 +44,12 @@ pub fn animation(
     let (from, to) = window.unwrap_or((Time::ZERO, run.now()));
     let (heading, top) = cover.heading();
     let stage = Rect::from_edges(MARGIN / 2.0, top + 6.0, WIDTH - MARGIN / 2.0, TRACK - 18.0);
-    let layout = flow.sheet_layout(run, (stage.width, stage.height));
-    let place = format!("translate({} {})", Num(stage.x), Num(stage.y));
+    let is_small =
+        f64::from(flow.captioned_height(run, (stage.width / ZOOM) as u32)) * ZOOM <= stage.height;
+    let zoom = if is_small { ZOOM } else { 1.0 };
+    let layout =
+        flow.sheet_layout(run, ((stage.width / zoom).floor(), (stage.height / zoom).floor()));
+    let place = format!("translate({} {}) scale({})", Num(stage.x), Num(stage.y), Num(zoom));
     let axis = TimeAxis { from, to: to.max(from + Micros(1)), x0: 90.0, x1: WIDTH - 110.0 };
     let timeline = Timeline::new(flow, run, (from, to));
 

@@ -22,6 +22,7 @@ pub(crate) const LABELS: f64 = 19.0;
 /// The height of a button, and of a small one.
 pub(crate) const CONTROL: f64 = 32.0;
 pub(crate) const CHIP: f64 = 24.0;
+pub(crate) const CHIP_GAP: f64 = 4.0;
 
 /// A broker in the charts.
 pub(crate) const LANE: f64 = 22.0;

@@ -4026,7 +4026,7 @@ flow-never-read = { $count } never read
 flow-skipped-here = { $count } skipped: { $cause }|{ $count } skipped
 flow-twice = { $count } processed twice
 # $count, $one, $other
-flow-twice-by = { $count } processed twice: by { $one }, then by { $other }
+flow-twice-by = { $count } processed twice: by { $one } and by { $other }
 flow-again = { $count } processed again
 flow-aborted = aborted
 flow-exposed = not committed, yet visible|visible
@@ -4047,6 +4047,13 @@ flow-row-in-sync = in sync
 flow-failed-but-kept = { $count } failed, yet in the log
 flow-by-the-end = by the end: { $harm }
 flow-idle = { $name } has no partition
+flow-so-far = { $harm } so far
+flow-works-on = { $name } is out, but works on|{ $name } works on
+flow-last-known = the last known leader
+flow-cut-back = truncated { $count }
+flow-cut-to-mark = truncated { $count }, to its own high watermark
+flow-not-on-disk = { $count } gone from its disk
+flow-unflushed = { $count } unflushed, now gone|{ $count } unflushed
 flow-follower = follower
 flow-took = the last took { $time }|took { $time }
 

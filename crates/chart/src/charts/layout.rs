@@ -16,7 +16,7 @@ const STEPS: [(Squeeze, f64); 9] = [
     (Squeeze::None, 100.0),
     (Squeeze::Merged, 90.0),
     (Squeeze::Tight, 72.0),
-    (Squeeze::NoExtras, 72.0),
+    (Squeeze::NoExtras, 64.0),
     (Squeeze::NoBrokers, 64.0),
     (Squeeze::FewLanes, 56.0),
     (Squeeze::NoLanes, 44.0),

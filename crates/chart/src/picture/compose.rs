@@ -74,6 +74,7 @@ impl Flow {
                 }
                 canvas.pane(&instant, &layout.panes[index], Some(headings[index]), &trips);
                 canvas.conclude(&instant);
+                canvas.had_losses = instant.lost(None) > 0;
             });
         }
         scene(canvas.drawing, &layout, time)

@@ -37,6 +37,8 @@ pub struct Drawing {
 pub(super) struct Canvas<'a> {
     pub drawing: Drawing,
     pub is_clickable: bool,
+    /// Whether the run before the one that is being drawn has lost records by now.
+    pub had_losses: bool,
     layout: &'a Layout,
     is_still: bool,
     /// What labels have taken of their lines: the baseline, and from where to where.
@@ -55,6 +57,7 @@ impl<'a> Canvas<'a> {
         Canvas {
             drawing,
             is_clickable: true,
+            had_losses: false,
             layout,
             is_still,
             taken,

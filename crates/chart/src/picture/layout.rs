@@ -7,7 +7,7 @@ mod grid;
 mod needs;
 mod panes;
 
-pub use cards::{CARD_PADDING, CARD_TITLE, Cards};
+pub use cards::{CARD_PADDING, CARD_TITLE, Cards, chip_width};
 pub use grid::Table;
 pub use needs::Needs;
 pub use panes::{Controls, Pane};

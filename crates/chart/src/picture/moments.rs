@@ -312,7 +312,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Where the high watermark went back, although the new leader has the records.
+    /// Where the high watermark fell and stayed low, although the new leader has the records.
     fn falls(&self) -> impl Iterator<Item = Moment> {
         let marks = &self.own.high_watermark;
         self.own.changes.windows(2).filter_map(move |pair| {
@@ -323,8 +323,9 @@ impl Teller<'_> {
                 .filter(|new| Some(*new) != pair[0].2.registration.leader)?;
             let (before, next) = (marks.at(pair[1].0)?, marks.count_until(pair[1].0));
             let (time, after) = (next < marks.len()).then(|| marks.get(next))?;
-            let has_fallen =
-                after < before && self.own.replica(leader)?.log_end_offset.at(time)? >= before;
+            let has_fallen = marks.at(time + TOGETHER)? < before
+                && after < before
+                && self.own.replica(leader)?.log_end_offset.at(time)? >= before;
             let leads = self.own.changes_until(time).last()?.2.registration.leader == Some(leader);
             (has_fallen && leads && !self.cast.is_whole).then(|| Moment {
                 time,

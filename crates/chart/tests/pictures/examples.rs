@@ -112,9 +112,13 @@ fn flaws_of(run: &Run, opens_at: Option<Time>, sizes: Sizes) -> Vec<String> {
             flaws.extend((frames[index] != frame(&scene)).then(|| "the layout jumps".to_owned()));
             let labels = labels(&scene.svg);
             let is_mark = |text: &str| {
-                text.contains("watermark") || text.contains("高水位") || text == "committed"
+                ["high watermark", "committed (high", "高水位", "已提交（"]
+                    .iter()
+                    .any(|own| text.starts_with(own))
+                    || text == "committed"
             };
-            if labels.iter().filter(|own| is_mark(&own.0)).count()
+            let names: String = scene.svg.lines().filter(|own| own.contains("f-ink f-b")).collect();
+            if self::labels(&names).iter().filter(|own| is_mark(&own.0)).count()
                 != scene.svg.matches("f-mark f-ink").count()
             {
                 flaws.push("a high watermark has no name".to_owned());

@@ -98,3 +98,10 @@ fn changes_that_are_too_dense_become_one_band() {
         assert!(rows.contains(text), "{text} in {rows}");
     }
 }
+
+#[test]
+fn a_failed_disk_is_no_truncation() {
+    let script = highwater_scenario::presets::find("log-dir-failure").unwrap().script();
+    let rows = rows(&Fitted::new(script).draw(SIZES[0], None).0).concat();
+    assert!(!rows.contains("truncated"), "{rows}");
+}

@@ -123,13 +123,7 @@ fn consumers_are_pointers_with_brackets() {
     assert_eq!(cells(&group, "group"), "10 11 12");
     assert_says(
         &group,
-        &[
-            "orders/0",
-            "orders/1",
-            "3 processed twice: by a, then by b",
-            "b's position 15",
-            "lag 10",
-        ],
+        &["orders/0", "orders/1", "3 processed twice: by a and by b", "b's position 15", "lag 10"],
     );
     assert_says(
         &scene(example("consumer-crosses-truncation"), 20_000),
@@ -184,7 +178,7 @@ fn two_partitions_or_runs_share_their_brokers() {
         true,
     );
     assert_eq!((&*cells(&runs, "bad"), runs.svg.matches(">Broker 1<").count()), ("9 10", 1));
-    assert_says(&runs, &["Before", "After", "2 lost"]);
+    assert_says(&runs, &["Before", "After", "2 lost", "0 lost"]);
 }
 
 #[test]
@@ -204,4 +198,53 @@ fn a_phone_keeps_the_most_urgent_note_and_a_sign_for_a_broker_that_is_down() {
             on_arrival(&run).scene(&run, Time(millis * 1_000), (368, 240), &Motion::Paused, true);
         assert!(labels(&own.svg).iter().any(|label| label.0.ends_with(text)), "{id}: {}", own.svg);
     }
+}
+
+#[test]
+fn each_of_three_or_five_controllers_has_its_button() {
+    for last in ["103", "105"] {
+        assert_says(&scene(&format!("controllers 101..{last}\n{SLOW}"), 1_000), &["101", last]);
+    }
+}
+
+#[test]
+fn a_high_watermark_that_dips_for_a_moment_is_no_news() {
+    let run = run(SLOW);
+    let text = on_arrival(&run).caption(Time(13_600_000), &Motion::Paused).text;
+    assert!(text.contains("became leader") && !text.contains("fell"), "{text}");
+}
+
+#[test]
+fn a_paused_member_repeats_records_only_when_it_goes_on() {
+    let script = example("consumer-paused");
+    assert_says(&scene(script, 29_000), &["99 processed twice: by a and by b"]);
+    assert_says(
+        &scene(script, 40_000),
+        &["a is out, but works on", "audit's position 800", "300 processed twice: by a and by b"],
+    );
+}
+
+#[test]
+fn a_log_that_became_shorter_says_why() {
+    for (id, millis, text) in [
+        ("truncation-to-high-watermark", 6_000, "to its own high watermark"),
+        ("last-replica-standing", 8_000, "4 unflushed"),
+    ] {
+        let svg = scene(example(id), millis).svg;
+        assert!(svg.contains(text), "{svg}");
+    }
+}
+
+#[test]
+fn the_last_known_leader_is_not_called_unclean() {
+    let script = "topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 2s crash broker 2,3\n\
+        at 15s crash broker 1\nat 32s start broker 1\nrun 45s";
+    assert_says(&scene(script, 40_000), &["the last known leader"]);
+}
+
+#[test]
+fn the_grid_shows_an_old_leader_and_a_loss_that_grows() {
+    let script = "brokers 1..5\ntopic orders partitions=6 replication.factor=3\n\
+        producer web acks=1 rate=60/s\nat 5s cut broker 1 -> controller\nat 20s heal all\nrun 30s";
+    assert_says(&scene(script, 18_000), &["old leader", "44 lost so far"]);
 }

@@ -44,7 +44,7 @@ fn six_replicas_leave_room_for_isr_and_offsets() {
         assert_eq!((picture.width, picture.height), (size.0.into(), size.1.into()));
         assert!(ALWAYS.iter().all(|kind| picture.panel(*kind).is_some()), "{size:?}");
         assert_eq!(picture.plot().bottom(), picture.height - 22.0);
-        assert_eq!(picture.panel(PanelKind::Replicas).is_some(), size.1 >= 260);
+        assert_eq!(picture.panel(PanelKind::Replicas).is_some(), size.1 >= 230);
         assert_readable(&picture);
     }
 }

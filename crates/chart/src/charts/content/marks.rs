@@ -210,7 +210,13 @@ fn add_gaps(plot: &mut Plot, own: &PartitionAccount) {
 
 /// What was cut from the replicas' logs, in the order of time.
 fn truncations(subject: &Subject) -> Vec<Records> {
-    let cuts = subject.partition.replicas.iter().flat_map(|replica| &replica.truncations);
+    let cuts = subject.partition.replicas.iter().flat_map(|replica| {
+        // A log that went with its disk was not truncated, and its lane says so.
+        let is_offline = |time| {
+            replica.states.iter().rfind(|own| own.0 <= time).is_some_and(|own| own.1.offline)
+        };
+        replica.truncations.iter().filter(move |own| !is_offline(own.0))
+    });
     let cuts = cuts.filter(|(.., count)| *count > 0).map(|(time, to, count)| {
         Records::at(*time, u64::from(*count), Some((*to, to + i64::from(*count))))
     });

@@ -6,11 +6,11 @@ use crate::picture::parts::Part;
 use crate::readout::ReplicaReadout;
 use crate::scale::length_label;
 use crate::scene::Class;
-use highwater_protocol::{Micros, NodeId};
+use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::probe::Countdown;
 use highwater_sim::schedule::USUAL_HANDLING;
-use highwater_sim::{Process, Role};
+use highwater_sim::{Action, Process, Role};
 use highwater_words::{bytes, count};
 
 /// From so many per cent on, a disk is nearly full.
@@ -78,6 +78,7 @@ impl Instant<'_> {
         }
         notes.extend(self.assignment_note(id).filter(|_| self.candidate_note(id).is_none()));
         notes.extend(self.machine_notes(id));
+        notes.extend(self.removal_note(id).filter(|_| replica.band.is_some()));
         notes.extend(
             self.wait_note(id, if self.now.leader == Some(id) { Rank::Cause } else { Rank::Cost }),
         );
@@ -93,6 +94,32 @@ impl Instant<'_> {
         }
         notes.extend(self.return_note(id));
         notes
+    }
+
+    /// Why a log has become shorter: for a while, and for as long as it hasn't grown again.
+    fn removal_note(&self, id: NodeId) -> Option<Note> {
+        let (words, own) = (self.words(), self.history().replica(id)?);
+        let &(time, to, removed) =
+            own.truncations.iter().rfind(|it| it.0 <= self.now.time && it.2 > 0)?;
+        if time < self.ago(DELAY * 2) && own.log_end_offset.at(self.now.time) > Some(to) {
+            return None;
+        }
+        let (state, figure) = (own.states.iter().rfind(|it| it.0 <= time)?.1, count(removed));
+        let is_unflushed = self.actions().any(|(at, action)| match action {
+            Action::PowerLoss(node) | Action::LoseTail { node, .. } => (at, *node) == (time, id),
+            _ => false,
+        });
+        let is_to_mark = !self.run.schedule().features.leader_epoch_cache
+            && own.high_watermark.at(Time(time.0.saturating_sub(1))) == Some(to);
+        let text = match () {
+            _ if is_unflushed => words.unflushed(&figure),
+            _ if state.process == Process::Down || state.offline => words.not_on_disk(&figure),
+            _ if is_to_mark => {
+                format!("{}|{}", words.cut_to_mark(&figure), words.cut_back(&figure))
+            }
+            _ => words.cut_back(&figure),
+        };
+        Some(Note::new(Rank::Cause, Tone::Warn, text))
     }
 
     /// Without a leader: why a replica that runs isn't elected, or that one which doesn't is
@@ -210,7 +237,16 @@ impl Instant<'_> {
                 );
             }
             if after.registration.is_elected_uncleanly(&before.registration) {
-                notes.push(Note::new(Rank::Harm, Tone::Bad, words.unclean).of(Part::Roles));
+                // Kafka counts this one as unclean too, but makes it whatever the topic allows.
+                let leaders = history.changes.iter().take_while(|own| own.0 < *time);
+                let is_last =
+                    leaders.filter_map(|own| own.2.registration.leader).last() == Some(id);
+                let (tone, text) = if is_last {
+                    (Tone::Warn, words.last_known)
+                } else {
+                    (Tone::Bad, words.unclean)
+                };
+                notes.push(Note::new(Rank::Harm, tone, text).of(Part::Roles));
             }
         }
         let size = self.now.isr.len() as i64;

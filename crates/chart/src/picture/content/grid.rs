@@ -28,6 +28,8 @@ pub fn role_mark(own: &PartitionRegistration, id: NodeId) -> Option<&'static str
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Standing {
     LeaderAway,
+    /// Replaced, and still acting as the leader.
+    OldLeader,
     /// In the ISR, so that the leader waits for it.
     Awaited,
     Eligible,
@@ -88,8 +90,13 @@ impl Instant<'_> {
             .flow
             .losses
             .count_at(self.run, self.now.time, &|_, id| ids.binary_search(&id).is_ok());
-        let lost = (lost > 0 && self.shows(Part::Lost))
-            .then(|| Note::plain(Tone::Bad, words.lost(&count(lost))));
+        let lost = (lost > 0 && self.shows(Part::Lost)).then(|| {
+            // All of them are counted once, as the verdict's harm.
+            Note::plain(
+                Tone::Bad,
+                if lost < self.lost(None) { words.lost(&count(lost)) } else { String::new() },
+            )
+        });
         let trouble = worst.filter(|_| self.shows(Part::Roles)).map(|(worst, _)| {
             match troubles.iter().filter(|own| own.0 == *worst).count() {
                 alike if alike < ids.len() => {
@@ -127,6 +134,14 @@ impl Instant<'_> {
         own.leader
             .map(|id| format!("{} {id}, ISR [{isr}]", self.words().the_leader))
             .unwrap_or_default()
+    }
+
+    /// The number of replicas of some partitions, if it is the same for all.
+    pub fn replication(&self, ids: &[PartitionId]) -> Option<Note> {
+        let mut all = ids.iter().filter_map(|id| Some(self.registration(*id)?.replicas.len()));
+        let first = all.next()?;
+        all.all(|own| own == first)
+            .then(|| Note::plain(Tone::Muted, self.words().replicas(&count(first))))
     }
 
     /// The topic of some partitions, if they have only one.
@@ -179,6 +194,9 @@ impl Instant<'_> {
                 let role = role_mark(own, *broker)?;
                 let standing = match (role, self.serves(*broker)) {
                     ("leader", false) => Standing::LeaderAway,
+                    (_, true) if role != "leader" && self.probe.acts_as_leader(*broker, *id) => {
+                        Standing::OldLeader
+                    }
                     ("in-sync" | "removing", false) => Standing::Awaited,
                     ("eligible", serves) if serves || own.leader.is_none() => Standing::Eligible,
                     (_, false) => Standing::Away,
@@ -197,8 +215,10 @@ impl Instant<'_> {
             .process_note(self.probe.process(example.1))
             .map(|note| note.texts)
             .unwrap_or_default();
+        let old = format!("{}|{}?", words.old_leader, words.the_leader);
         let (look, text) = match standing {
             Standing::LeaderAway => (State::Lost, words.the_leader),
+            Standing::OldLeader => (State::Wrong, &*old),
             Standing::Awaited => (State::Alone, words.cell_awaited),
             Standing::Eligible => (State::Down, words.cell_eligible),
             Standing::Away => (State::Down, &*away),

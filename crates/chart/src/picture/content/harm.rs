@@ -21,6 +21,8 @@ impl Instant<'_> {
             let label = point.label(only, self.flow.lang).filter(|_| is_complete);
             let text =
                 label.map_or_else(|| self.words().lost(&count(lost)), |own| own.texts.join("|"));
+            let text =
+                if is_complete { text } else { format!("{}|{text}", self.words().so_far(&text)) };
             let note = Note::new(Rank::Point, Tone::Bad, text);
             return (lost > 0 && self.shows(Part::Lost)).then_some(note);
         }

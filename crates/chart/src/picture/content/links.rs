@@ -41,7 +41,7 @@ impl Instant<'_> {
         network.links.iter().filter_map(|own| own.latency).fold(network.latency, Micros::max) * 4
     }
 
-    fn actions(&self) -> impl DoubleEndedIterator<Item = (Time, &Action)> {
+    pub(super) fn actions(&self) -> impl DoubleEndedIterator<Item = (Time, &Action)> {
         let all = &self.run.schedule().actions;
         self.run
             .history()

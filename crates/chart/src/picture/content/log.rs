@@ -168,19 +168,18 @@ impl Instant<'_> {
         };
         if trips.iter().any(asks) && row.end > 0 && self.blur() == 0 {
             row.fetch = Some(Fetch { leader, is_cut: false });
-            // Said once, and only where it can be followed, unless a figure is about fetches.
+            // Said only where it can be followed, unless a figure is about fetches.
             let is_slow = !matches!(self.motion, Motion::Playing(pace) if pace.rate >= SECOND / 4);
-            let is_first = trips.iter().find(|own| own.kind == Kind::Confirm).is_some_and(asks);
             let is_calm =
                 leader_end(self.now.time) - leader_end(self.ago(Micros(SECOND))) <= READABLE_RATE;
-            if is_slow && is_first && is_calm || !self.shows(Part::Details) {
+            if is_slow && is_calm || !self.shows(Part::Details) {
                 row.notes.push(Note::plain(Tone::Accent, words.asks_for(&count(row.end))));
                 row.notes.push(Note::plain(Tone::Muted, words.so_confirms(&count(row.end - 1))));
             }
         }
     }
 
-    /// Of two brokers that act as the leader, a producer writes to the one with its latest record.
+    /// Of two brokers that act as the leader, the one that took a producer's latest record.
     fn destination(&self, producer: NodeId) -> Option<NodeId> {
         const RECENT: Offset = 100;
         let latest = |id| {
@@ -192,7 +191,8 @@ impl Instant<'_> {
         };
         let mut old =
             self.now.replicas.iter().map(|own| own.broker).filter(|id| self.is_zombie(*id));
-        old.find(|id| latest(*id) > self.now.leader.and_then(latest)).or(self.now.leader)
+        old.find(|id| latest(*id).is_some() && latest(*id) >= self.now.leader.and_then(latest))
+            .or(self.now.leader)
     }
 
     fn writes(&self) -> Vec<Write> {

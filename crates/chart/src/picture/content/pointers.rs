@@ -6,7 +6,7 @@ use crate::look::Tone;
 use crate::picture::facts::cast::Reader;
 use crate::picture::moments::skip_cause;
 use crate::program::commits;
-use highwater_protocol::Offset;
+use highwater_protocol::{Offset, Time};
 use highwater_sim::Series;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Offsets, Repeat};
@@ -78,6 +78,9 @@ impl Instant<'_> {
         let (words, group, member) =
             (self.words(), self.group_now(reader), self.member_at_work(reader));
         let (name, node) = (self.names().consumer(member.into()), self.consumer_node(member));
+        // The position is that of whoever worked last. With two at work, it has the group's name.
+        let shared = reader.group.filter(|_| self.straggler(reader).is_some());
+        let name = shared.map_or(name, |id| self.names().group(id.0.into()));
         let position = match group {
             Some(group) => group.position.filter(|_| group.member.is_some()),
             None => self.now.positions[usize::from(member)].or(self.held_at(reader)),
@@ -115,6 +118,16 @@ impl Instant<'_> {
             lag,
             misread: Vec::new(),
         }
+    }
+
+    /// A member that was replaced, and still works on the records that it had.
+    pub(super) fn straggler(&self, reader: &Reader) -> Option<u16> {
+        let is_now = |own: &&Repeat| {
+            (own.times.0..own.earlier.1).contains(&self.now.time)
+                && own.earlier.0 != own.start.consumer
+        };
+        let mut members = reader.repeated.iter().filter(is_now).map(|own| own.earlier.0);
+        members.find(|own| self.serves(self.consumer_node(*own)))
     }
 
     fn skipped(&self, reader: &Reader) -> Option<(Vec<Range<Offset>>, State, Note)> {
@@ -173,7 +186,19 @@ impl Instant<'_> {
             let own: &Series = &group.partition(repeat.offsets.partition)?.position;
             // A member that was replaced may be further than its successor.
             let first = own.count_until(repeat.times.0).saturating_sub(1);
-            own.range(first..own.count_until(time)).map(|point| point.1).max()
+            let points = own.range(first..own.count_until(time)).map(|point| point.1);
+            if repeat.earlier.1 <= time {
+                return points.max();
+            }
+            // While both are at work, records are repeated only as far as the slower one has come.
+            let before = own.at(Time(repeat.start.time.0.saturating_sub(1)))?;
+            let mut furthest = before;
+            points
+                .map(|point| {
+                    furthest = furthest.max(point);
+                    if point < furthest { point } else { before }
+                })
+                .max()
         };
         let begun = reader.repeated.iter().filter(|repeat| repeat.times.0 <= time);
         let end = |repeat: &Repeat| {

@@ -95,6 +95,13 @@ impl Instant<'_> {
         {
             notes.push(Note::new(Rank::Harm, Tone::Bad, words.offsets_only_on(&only.to_string())));
         }
+        if let Some(member) = self.straggler(reader) {
+            notes.push(Note::new(
+                Rank::Cause,
+                Tone::Warn,
+                words.works_on(self.names().consumer(member.into())),
+            ));
+        }
         notes.extend(self.misread_note(reader));
         notes.extend(self.work_notes(reader, now));
         notes.extend(self.reading_notes(reader));

@@ -76,14 +76,22 @@ impl Instant<'_> {
             }
             let note = match size(lost) {
                 own if own == all && !is_named => {
-                    Note::new(rank, Tone::Bad, words.lost(&count(own)))
+                    let note = Note::new(rank, Tone::Bad, words.lost(&count(own)));
+                    if own < in_the_end {
+                        note.reworded(&|it| words.so_far(it)).or(&note.texts)
+                    } else {
+                        note
+                    }
                 }
                 own => Note::new(Rank::Harm, Tone::Bad, words.of_the_lost(&count(own))),
             };
             is_named |= size(lost) == all;
             row.notes.push(note.of(Part::Lost));
         }
-        if all > 0 && self.now.replicas.iter().all(|own| self.lost_in(own.broker).is_empty()) {
+        if all == in_the_end
+            && all > 0
+            && self.now.replicas.iter().all(|own| self.lost_in(own.broker).is_empty())
+        {
             log.harm = log.harm.take().map(|own| own.reworded(&|it| words.over(it)).or(&own.texts));
         }
     }

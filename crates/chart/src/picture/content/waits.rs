@@ -47,6 +47,8 @@ impl Instant<'_> {
     }
 
     pub(super) fn wait_note(&self, node: NodeId, rank: Rank) -> Option<Note> {
+        let change = self.history().changes_until(self.now.time).last();
+        let is_fresh = change.is_some_and(|own| own.0 > self.ago(WAIT));
         // Keys end their chain, but say more than its first wait.
         let keys = self.shown_waits().filter(|wait| wait.kind == WaitKind::Keys);
         keys.chain(self.shown_waits()).filter(|wait| wait.node == node).find_map(|wait| {
@@ -54,8 +56,9 @@ impl Instant<'_> {
             let partition = self.names().partition(wait.partition.unwrap_or(self.facts.partition));
             let text =
                 by_kind::note(self.flow.lang, wait.kind.name(), ["", &whom, &partition, "", ""])?;
-            // These name no cause, and take turns too fast to be read.
-            let is_routine = matches!(wait.kind, WaitKind::Retry | WaitKind::Backoff);
+            // These name no cause, and pass too fast to be read.
+            let is_routine = matches!(wait.kind, WaitKind::Retry | WaitKind::Backoff)
+                || wait.kind == WaitKind::MetadataUpdate && is_fresh;
             Some(Note::new(if is_routine { Rank::Detail } else { rank }, Tone::Warn, text))
         })
     }

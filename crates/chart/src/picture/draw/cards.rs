@@ -2,9 +2,9 @@
 
 use super::labels::{Line, Side, fit, wrapped};
 use super::{Canvas, middle};
-use crate::look::{CHIP, LARGE, LINE, SMALL, Tone};
+use crate::look::{CHIP, CHIP_GAP, LARGE, LINE, SMALL, Tone};
 use crate::picture::content::{Card, Instant, Member, Note, Rank};
-use crate::picture::layout::{CARD_PADDING, CARD_TITLE};
+use crate::picture::layout::{CARD_PADDING, CARD_TITLE, chip_width};
 use crate::picture::scene::Node;
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::scene::Rect;
@@ -12,12 +12,11 @@ use highwater_protocol::order;
 use highwater_sim::Process;
 use highwater_words::count;
 
-const GAP: f64 = 4.0;
 /// The room for the sign of a menu, or of a process that has stopped.
 const SIGN: f64 = 10.0;
 
 fn button_width(text: &str) -> f64 {
-    (Pen::new("").width(text) + 12.0 + SIGN).ceil()
+    chip_width(text) + CHIP_GAP
 }
 
 /// The indices of the notes that may be shown, the most urgent first.
@@ -51,7 +50,7 @@ impl Canvas<'_> {
                 self.say(instant, &name, &[], &said)
             };
             match places.column.iter().find(|own| own.0 == *role) {
-                Some((_, rect)) => self.card(instant, &card, &hint, *rect),
+                Some((_, rect, rows)) => self.card(instant, &card, &hint, (*rect, *rows)),
                 None if places.lines.iter().any(|own| own.0 == [*role]) => {}
                 None => self.remark(instant, &card),
             }
@@ -78,7 +77,7 @@ impl Canvas<'_> {
         );
     }
 
-    fn card(&mut self, instant: &Instant, card: &Card, hint: &str, rect: Rect) {
+    fn card(&mut self, instant: &Instant, card: &Card, hint: &str, (rect, rows): (Rect, u8)) {
         let (left, room) = (rect.x + CARD_PADDING, rect.width - 2.0 * CARD_PADDING);
         let has_menu = instant.flow.has_controls && card.node.is_some();
         self.add(Layer::Boxes, rounded("f-box", rect, 12.0));
@@ -87,9 +86,9 @@ impl Canvas<'_> {
             self.menu_sign((left + room - 6.0, rect.y + 16.0));
         }
         let send = card.node.and_then(|node| instant.flow.can_send(instant.run, node));
-        let buttons = Rect { x: left, y: rect.bottom() - CHIP - 7.0, width: room, height: CHIP };
-        let bottom =
-            if send.is_some() || !card.members.is_empty() { buttons.y } else { rect.bottom() };
+        let height = f64::from(rows) * (CHIP + CHIP_GAP) - CHIP_GAP;
+        let buttons = Rect { x: left, y: rect.bottom() - height - 7.0, width: room, height };
+        let bottom = if rows > 0 { buttons.y } else { rect.bottom() };
         if let Some(node) = card.node {
             self.target(instant, node, Rect { height: bottom - rect.y, ..rect }, hint);
             self.clients.push((node, rect));
@@ -131,7 +130,7 @@ impl Canvas<'_> {
             own.members.iter().map(|it| &*it.name).chain([own.title.longest()])
         });
         let is_short =
-            names.chain(send.map(|_| text)).map(|name| button_width(name) + GAP).sum::<f64>()
+            names.chain(send.map(|_| text)).map(|name| button_width(name) + CHIP_GAP).sum::<f64>()
                 > rect.width;
         let mut x = rect.x;
         for (index, (card, hint)) in cards.iter().enumerate() {
@@ -144,7 +143,7 @@ impl Canvas<'_> {
             if own.right() + if card.node.is_none() { 2.0 * CHIP } else { 0.0 } > rect.right() {
                 continue;
             }
-            x = own.right() + GAP;
+            x = own.right() + CHIP_GAP;
             match card.node {
                 Some(node) => self.chip(instant, (node, title, hint), own, false),
                 None => _ = self.centred(Pen::new("f-muted"), title, own),
@@ -156,17 +155,17 @@ impl Canvas<'_> {
                     instant,
                     send,
                     text,
-                    (Rect { x, width: button_width(text) - GAP, ..rect }, SMALL),
+                    (Rect { x, width: button_width(text) - CHIP_GAP, ..rect }, SMALL),
                 );
                 x += button_width(text);
             }
             x = self.members(
                 instant,
                 &card.members,
-                Rect { x, width: (rect.right() - x).min(200.0), ..rect },
+                Rect { x, width: (rect.right() - x).min(220.0), ..rect },
             );
         }
-        self.take(line, rect.x, x + GAP);
+        self.take(line, rect.x, x + CHIP_GAP);
         if let [(card, _)] = cards {
             by_urgency(&card.notes)
                 .into_iter()
@@ -175,17 +174,23 @@ impl Canvas<'_> {
     }
 
     /// Draws as many members as fit, and counts the others. Returns where they end.
-    fn members(&mut self, instant: &Instant, members: &[Member], area: Rect) -> f64 {
+    fn members(&mut self, instant: &Instant, members: &[Member], mut area: Rect) -> f64 {
         let mut x = area.x;
         for (index, member) in members.iter().enumerate() {
-            let rect = Rect { x, width: button_width(&member.name) - GAP / 2.0, ..area };
-            if rect.right() + if index + 1 < members.len() { CHIP } else { 0.0 } > area.right() {
+            let width = chip_width(&member.name);
+            if x + width > area.right() && area.height > CHIP {
+                (x, area.y, area.height) =
+                    (area.x, area.y + CHIP + CHIP_GAP, area.height - CHIP - CHIP_GAP);
+            }
+            let rect = Rect { x, width, height: CHIP, ..area };
+            let may_count = index + 1 < members.len() && area.height == CHIP;
+            if rect.right() + if may_count { CHIP } else { 0.0 } > area.right() {
                 let rest = format!("+{}", members.len() - index);
                 return x
                     + self
                         .text(Pen::new("f-muted"), &rest, (x, middle(area) + 4.0), area.right() - x)
                         .unwrap_or(0.0)
-                    + GAP;
+                    + CHIP_GAP;
             }
             self.chip(
                 instant,
@@ -193,7 +198,7 @@ impl Canvas<'_> {
                 rect,
                 member.is_active && member.process == Process::Running,
             );
-            x = rect.right() + GAP;
+            x = rect.right() + CHIP_GAP;
         }
         x
     }

@@ -45,7 +45,11 @@ impl Canvas<'_> {
             let (rect, name) = (table.columns(first, alike.len()), instant.topic_of(&alike[0]));
             let name =
                 Note::plain(Tone::Ink, name.map(|name| words.topic(name)).unwrap_or_default());
-            self.name(&name, (rect.x + 2.0, table.topics), rect.width - 6.0);
+            if let Some(width) = self.name(&name, (rect.x + 2.0, table.topics), rect.width - 6.0)
+                && let Some(note) = instant.replication(&alike.concat())
+            {
+                self.note(&note, (rect.x + width + 12.0, table.topics), rect.width - width - 20.0);
+            }
             first += alike.len();
         }
         for (text, y) in [

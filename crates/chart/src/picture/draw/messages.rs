@@ -4,6 +4,7 @@ use super::cells::{GAP, label};
 use super::pane::Placed;
 use super::{Canvas, around, middle};
 use crate::look::{CELL, CHIP, LARGE, ROW_TIGHT, SMALL, Tone};
+use crate::picture::Motion;
 use crate::picture::content::{Instant, Row, Write};
 use crate::picture::nodes::node_of;
 use crate::picture::parts::Part;
@@ -113,7 +114,8 @@ impl Canvas<'_> {
 
     /// A fetch begins at the follower's next empty place, and points at the leader.
     fn fetch(&mut self, placed: &Placed, row: &Row) -> Option<()> {
-        let fetch = row.fetch.filter(|own| own.is_cut || !self.is_still)?;
+        let would_flash = self.is_still && *placed.instant.motion != Motion::Paused;
+        let fetch = row.fetch.filter(|own| own.is_cut || !would_flash)?;
         let ((_, from), (leader, to)) = (placed.row(row.broker)?, placed.row(fetch.leader)?);
         let tone = if fetch.is_cut { Tone::Bad } else { Tone::Accent };
         let place = |y| around(placed.folds.x(row.end) + 1.0, y, CELL - 1.0, CELL - 1.0);
@@ -178,6 +180,9 @@ impl Canvas<'_> {
 
     fn token(&mut self, placed: &Placed, trip: &Trip) -> Option<([Point; 2], String)> {
         let x = placed.folds.x(trip.offsets.start);
+        // A message stays between its follower and the next row, and never rests in another log.
+        let next_row =
+            |follower: f64, leader: f64| follower + placed.pane.row * (leader - follower).signum();
         // Without a card, a producer's records come from above, into the next empty place.
         let way_in = |client, id| {
             let (row, y) = placed.row(id)?;
@@ -200,7 +205,7 @@ impl Canvas<'_> {
                 let (x, down) = (placed.folds.x(row.end) + 15.0, 17.0 * (to - from).signum());
                 row.fetch.filter(|own| !own.is_cut)?;
                 (
-                    [(x, from + down), (x, to - down)],
+                    [(x, from + down), (x, next_row(from, to) - down)],
                     rounded("f-solid f-accent", around(-3.5, 0.0, 7.0, 7.0), 4.0),
                 )
             }
@@ -214,7 +219,7 @@ impl Canvas<'_> {
                 {
                     return None;
                 }
-                ([(x, from), (x, to)], placed.copy(trip))
+                ([(x, next_row(to, from)), (x, to)], placed.copy(trip))
             }
             (Kind::Read, Party::Broker(id), Party::Consumer(member)) => {
                 let mut readers = placed.log.readers.iter().zip(&placed.pane.readers);

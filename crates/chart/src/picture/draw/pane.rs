@@ -108,6 +108,10 @@ impl Canvas<'_> {
                 .ceil()
                 + 8.0;
             self.take(Line::of(pane, y), pane.area.x, pane.area.x + width + 8.0);
+            if self.had_losses && instant.flow.losses.end().is_none() {
+                let note = Note::plain(Tone::Ink, instant.words().lost("0"));
+                self.label(&note, Line::of(pane, y), 0.0, &[Side::Near]);
+            }
         }
         if own.is_none() && pane.heading.is_some() {
             let rect = Rect { width, height: CHIP, ..pane.area };
@@ -147,7 +151,11 @@ impl Canvas<'_> {
         }
         let role = if placed.shares_names() { &instant.broker_state(id) } else { &row.role };
         self.broker(instant, pane, (id, role), &hint);
-        if role.texts != row.role.texts && (row.leads || notes.is_empty() && !row.is_in_isr) {
+        let is_told =
+            notes.iter().take(2).any(|note| note.part == Part::Lost && note.tone == Tone::Accent);
+        if role.texts != row.role.texts
+            && (row.leads && !is_told || notes.is_empty() && !row.is_in_isr)
+        {
             notes.insert(notes.partition_point(|note| note.rank == Rank::Point), &row.role);
         }
         let cells = self.cells(instant, row, folds, pane.middle(index));

@@ -91,8 +91,9 @@ impl Canvas<'_> {
         }
         if let Some((offset, note)) = &log.high_watermark {
             let is_right = is_shared || instant.now.last_stable_offset.is_some();
-            let sides: [&[Side]; 3] = [&[Side::Right], &[Side::Left, Side::Right], &[Side::Near]];
-            sides[usize::from(!is_right)..]
+            let first = if is_right { Side::Right } else { Side::Left };
+            let sides: [&[Side]; 3] = [&[first], &[Side::Left, Side::Right], &[Side::Near]];
+            sides[usize::from(!is_right && pane.heading.is_none())..]
                 .iter()
                 .any(|sides| self.label(note, line, placed.before(*offset), sides));
             self.drawing.said.push(instant.words().committed_said(&count(*offset)));

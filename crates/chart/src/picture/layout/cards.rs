@@ -2,7 +2,8 @@
 
 use super::needs::{CardNeeds, Needs};
 use super::{EDGE, NARROW};
-use crate::look::{CHIP, LINE};
+use crate::look::text::text_width;
+use crate::look::{CHIP, CHIP_GAP, LINE, SMALL};
 use crate::picture::facts::cast::Role;
 use crate::scene::Rect;
 
@@ -28,10 +29,22 @@ pub(super) enum Style {
 
 #[derive(Default)]
 pub struct Cards {
-    pub column: Vec<(Role, Rect)>,
+    /// Each with its number of rows of buttons.
+    pub column: Vec<(Role, Rect, u8)>,
     pub lines: Vec<(Vec<Role>, Rect)>,
     /// Also those without a place.
     pub all: Vec<Role>,
+}
+
+/// With room for a sign, so that nothing moves when a process fails.
+pub fn chip_width(name: &str) -> f64 {
+    (text_width(name, SMALL, false) + 18.0).ceil().max(CHIP)
+}
+
+/// How many rows of a card these members get.
+pub(super) fn chip_rows(names: &[String]) -> u8 {
+    let all: f64 = names.iter().map(|name| chip_width(name) + CHIP_GAP).sum();
+    1 + u8::from(all - CHIP_GAP > WIDTH - 2.0 * CARD_PADDING)
 }
 
 pub(super) fn roomiest(needs: &Needs, width: f64) -> Style {
@@ -71,23 +84,24 @@ impl Cards {
     }
 
     pub(super) fn bottom(&self) -> f64 {
-        self.column.last().map_or(0.0, |(_, rect)| rect.bottom())
+        self.column.last().map_or(0.0, |own| own.1.bottom())
     }
 
     /// Moves the column down to `top`, as far as it then ends above `bottom`.
     pub(super) fn align(&mut self, top: f64, bottom: f64) {
-        let Some((_, first)) = self.column.first() else { return };
+        let Some((_, first, _)) = self.column.first() else { return };
         let down = (top - first.y).min(bottom - EDGE - self.bottom()).max(0.0);
-        self.column.iter_mut().for_each(|(_, rect)| rect.y += down);
+        self.column.iter_mut().for_each(|own| own.1.y += down);
     }
 }
 
 /// Each card has a line for notes, and gets more in turn while there is room.
-fn column(cards: &[CardNeeds], top: f64, bottom: f64) -> Vec<(Role, Rect)> {
+fn column(cards: &[CardNeeds], top: f64, bottom: f64) -> Vec<(Role, Rect, u8)> {
     let least = |own: &CardNeeds| {
         CARD_TITLE
             + f64::from(own.lines.min(1)) * LINE
-            + if own.has_buttons { CHIP + 10.0 } else { 5.0 }
+            + f64::from(own.buttons) * (CHIP + CHIP_GAP)
+            + 5.0
     };
     let mut heights: Vec<f64> = cards.iter().map(least).collect();
     let mut spare = bottom - top + GAP - heights.iter().map(|own| own + GAP).sum::<f64>();
@@ -102,7 +116,7 @@ fn column(cards: &[CardNeeds], top: f64, bottom: f64) -> Vec<(Role, Rect)> {
     let place = |(own, height): (&CardNeeds, f64)| {
         let rect = Rect { x: EDGE, y, width: WIDTH, height };
         y += height + GAP;
-        (own.role, rect)
+        (own.role, rect, own.buttons)
     };
     cards.iter().zip(heights).map(place).collect()
 }

@@ -1,6 +1,7 @@
 //! What a layout must have room for at any instant of a run.
 
 use super::NARROW;
+use super::cards::chip_rows;
 use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::picture::Flow;
@@ -37,8 +38,8 @@ pub struct Needs<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct CardNeeds {
     pub role: Role,
-    /// Whether it has a row of members or a button.
-    pub has_buttons: bool,
+    /// Its rows of members, or that of its button.
+    pub buttons: u8,
     /// The most lines of notes.
     pub lines: u8,
 }
@@ -122,28 +123,27 @@ impl<'a> Needs<'a> {
 
 fn cards(flow: &Flow, run: &Run) -> Vec<CardNeeds> {
     let (cast, mut all) = (&flow.cast, Vec::new());
-    let mut add = |is_shown: bool, role, has_buttons, lines| {
-        all.extend(is_shown.then_some(CardNeeds { role, has_buttons, lines }));
+    let mut add = |is_shown: bool, role, buttons, lines| {
+        all.extend(is_shown.then_some(CardNeeds { role, buttons, lines }));
     };
     let has = |part| flow.parts.has(part);
-    add(has(Part::Producers) && cast.program.is_some(), Role::Program, false, 5);
+    add(has(Part::Producers) && cast.program.is_some(), Role::Program, 0, 5);
     for (index, own) in cast.writers.iter().enumerate() {
         let can_send = flow.can_send(run, Node::Producer(own.producer)).is_some();
         let lines = if has(Part::Acks) || has(Part::Latency) { 3 } else { 0 };
-        add(has(Part::Producers), Role::Writer(index), can_send, lines);
+        add(has(Part::Producers), Role::Writer(index), can_send.into(), lines);
     }
     for (index, own) in cast.readers.iter().enumerate() {
-        add(
-            has(Part::Consumers),
-            Role::Reader(index),
-            own.group.is_some(),
-            1 + u8::from(own.group.is_some()),
-        );
+        let names =
+            own.members.iter().map(|it| run.schedule().consumers[usize::from(*it)].name.clone());
+        let (buttons, lines) = own.group.map_or((0, 1), |_| (chip_rows(&Vec::from_iter(names)), 2));
+        add(has(Part::Consumers), Role::Reader(index), buttons, lines);
     }
     // Where only clients fail, the controller has nothing to do.
     let has_controller = has(Part::Controller) && !matches!(flow.form, Form::Partitions);
-    add(has_controller, Role::Controller, run.schedule().voters.len() > 1, 2);
-    add(!cast.others.is_empty() && has(Part::Details), Role::Others, true, 0);
+    let voters = Vec::from_iter(run.schedule().controller_ids().iter().map(NodeId::to_string));
+    add(has_controller, Role::Controller, if voters.len() > 1 { chip_rows(&voters) } else { 0 }, 2);
+    add(!cast.others.is_empty() && has(Part::Details), Role::Others, 1, 0);
     all
 }
 
