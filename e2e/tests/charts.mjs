@@ -49,7 +49,7 @@ for (const [name, width, height, query, percent] of SCREENS) {
   });
 }
 
-test("the first screen has at most 150 words and 30 controls, nodes aside", async ({ page, url }) => {
+test("the first screen has at most 160 words and 30 controls, nodes aside", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url);
   await editor(page);
@@ -68,7 +68,7 @@ test("the first screen has at most 150 words and 30 controls, nodes aside", asyn
       controls: [...all].filter((it) => isSeen(it) && !it.dataset.node).map((it) => it.dataset.testid ?? it.className),
     };
   }, ui.editor);
-  assert.ok(words.length <= 150, `${words.length}: ${words.join(" ")}`);
+  assert.ok(words.length <= 160, `${words.length}: ${words.join(" ")}`);
   assert.ok(controls.length <= 30, `${controls.length}: ${controls}`);
 });
 

@@ -97,7 +97,8 @@ for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone
   test(`one record is sent, stepped to its read, and tells its life: ${screen}`, async ({ page, url }) => {
     await page.setViewportSize({ width, height });
     await open(page, url + query + ONE_RECORD);
-    await use(page, ui.sendOne).click();
+    // The frame has no room for the producer's card.
+    await (screen === "frame" ? actOn(page, "broker-1", "SendOne") : use(page, ui.sendOne).click());
     await says(page, "caption", "Producer web sends record 0 to broker 1.");
     const told = [];
     for (let step = 0; step < 8; step++) {
@@ -120,7 +121,9 @@ for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone
     const bottom = screen === "laptop" ? height : tabs.y + 1;
     assert.ok(isr.height > 15 && offsets.height > 25 && offsets.y + offsets.height <= bottom && tabs.y + tabs.height <= height);
     if (screen === "laptop") return;
-    await page.mouse.click(width - 60, offsets.y + offsets.height / 2);
+    // A click enlarges only charts that are too low to read values from.
+    if (screen === "frame") await page.mouse.click(width - 60, offsets.y + offsets.height / 2);
+    else await use(page, ui.tab("charts")).click();
     assert.ok((await box("offsets")).height > 1.5 * offsets.height);
   });
 }

@@ -30,11 +30,13 @@ test("panes are resized by pointer and by keyboard, and stay so", async ({ page,
   await open(page, url);
   const box = (selector) => page.locator(selector).boundingBox();
   const sizes = async () => [(await box(".script")).width, (await box(by("flow"))).height];
-  const [[width, height], edge] = [await sizes(), await box(ui.splitScript)];
+  const [[width], edge] = [await sizes(), await box(ui.splitScript)];
   await page.mouse.move(edge.x, 400);
   await page.mouse.down();
   await page.mouse.move(edge.x + 100, 400);
   await page.mouse.up();
+  // The picture's own height depends on its width.
+  const [, height] = await sizes();
   await use(page, ui.splitCluster).press("ArrowUp");
   assert.deepEqual(await sizes(), [width + 100, height - 24]);
   await open(page, url);

@@ -2,39 +2,34 @@
 
 export const CLOCK_STYLE = `
 #chart>i,#chart>b{position:absolute;top:0;pointer-events:none}
-#chart>i{width:1px;height:100%;background:var(--c-ink)}
-#chart>b{padding:0 6px;border-radius:10px;background:CanvasText;color:Canvas;font:bold 12px/19px Arial,sans-serif;white-space:nowrap}
-#timed:has(input:focus-visible) b{outline:2px solid var(--c-accent);outline-offset:1px}`;
+#chart>i{width:100%;height:100%;background:var(--c-ink)}
+#chart>b{padding:0 6px;border-radius:8px;background:var(--c-ink);-webkit-text-fill-color:var(--c-panel);font-size:12px;white-space:nowrap}
+#controls:has(input:focus-visible)+* b{outline:auto}`;
 
-export class Clock {
-  #box;
-  #labels;
+/**
+ * The left, right, upper and lower edge of the plots.
+ * @param {Element} chart
+ */
+export const edges = (chart) => chart.querySelector("svg")?.getAttribute("data-axis")?.split(" ").map(Number) ?? [];
 
-  /** @param {HTMLElement} box It holds the charts, the line and the pill. */
-  constructor(box) {
-    const axis = box.querySelector("[data-axis]")?.getAttribute("data-axis") ?? "0 0 0 0";
-    [this.left, this.right, this.top, this.bottom] = axis.split(" ").map(Number);
-    this.#box = box;
-    this.#labels = [...box.querySelectorAll("text")].map((text) => ({ text, place: text.getBBox() }));
+/**
+ * @param {Element} chart It holds the charts, the line and the pill.
+ * @param {number} share How much of the run has passed.
+ * @param {string} words
+ */
+export function showClock(chart, share, words) {
+  const [, line, pill] = /** @type {HTMLElement[]} */ ([...chart.children]);
+  const [from, to, top, bottom] = edges(chart);
+  pill.textContent = words;
+  const now = from + (to - from) * share;
+  const length = pill.clientWidth;
+  const left = Math.min(now - length / 2, chart.clientWidth - length);
+  let outline = `M${now} ${top}h1V${bottom}h-1`;
+  for (const text of chart.querySelectorAll("text")) {
+    const { x, y, width, height } = text.getBBox();
+    if (y > bottom) text.style.visibility = left < x + width && x < left + length ? "hidden" : "";
+    else if (y > top && x < now && now < x + width) outline += `M${now} ${y}v${height}h1V${y}`;
   }
-
-  /**
-   * @param {number} share How much of the run has passed.
-   * @param {string} words
-   */
-  show(share, words) {
-    const [, line, pill] = /** @type {HTMLElement[]} */ ([...this.#box.children]);
-    const x = this.left + (this.right - this.left) * share;
-    pill.textContent = words;
-    const width = pill.offsetWidth;
-    const left = Math.max(0, Math.min(x - width / 2, this.#box.clientWidth - width));
-    let outline = `M0 ${this.top}h1V${this.bottom}H0`;
-    for (const { text, place } of this.#labels) {
-      const right = place.x + place.width + 2;
-      if (text.matches(".time")) text.style.visibility = left < right && place.x - 2 < left + width ? "hidden" : "";
-      else if (place.y >= this.top && place.x - 2 < x && x < right) outline += `M0 ${place.y}v${place.height}h1V${place.y}`;
-    }
-    Object.assign(line.style, { left: `${x}px`, clipPath: `path("${outline}")` });
-    Object.assign(pill.style, { left: `${left}px`, top: `${this.bottom + 3}px` });
-  }
+  line.style.clipPath = `path("${outline}")`;
+  pill.style.translate = `${left}px ${bottom + 3}px`;
 }

@@ -21,7 +21,7 @@ export const CONTROL_STYLE = `
 #bar svg{width:18px;margin:auto}
 #bar :disabled{visibility:hidden}
 #slider{flex:1;max-width:24em;margin-right:auto;font:.85em ui-monospace,monospace}
-#slider input{position:static;display:block;width:100%;height:28px;outline-offset:-3px;cursor:pointer}
+#slider input{display:block;width:100%;height:28px;outline-offset:-3px;cursor:pointer}
 #slider div{display:flex;justify-content:space-between}
 #slider .chosen{color:var(--c-accent);font-weight:700}
 #said{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}`;

@@ -3,7 +3,7 @@
 // All figures of a page share one engine, which is loaded when the first comes into view or is clicked.
 // There is no inline style or script, so it works with a strict content security policy.
 
-import { Clock, CLOCK_STYLE } from "./clock.js";
+import { CLOCK_STYLE, edges, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE, SIGNS } from "./control.js";
 import { adoptPicture, awaitsHydration, beside, blockAround, blockOf, FENCES, figureIn, make, scriptIn } from "./markup.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
@@ -43,29 +43,28 @@ looks.replaceSync(`
 :host #hw{font:inherit;line-height:1.5;--hw-ink:currentColor}
 :host([theme]) #hw{--hw-ink:initial;color:var(--c-ink);background:var(--c-panel);padding:.8em}
 p{margin:0 0 .8em;white-space:pre-line}
-svg{display:block}
-#stage,#chart>div{overflow-x:auto}
+svg{display:block;max-width:100%}
 svg .bg{fill:none!important}
 table{margin:0 0 .8em;font-size:13px}
 caption,th,td{padding:0 1em 0 0;text-align:left}
 #stage{margin-bottom:.5em}
 #stage .f-ground{fill:none}
 #timed,#chart{position:relative}
-#controls{display:flex;gap:8px;align-items:center;font:bold 14px Arial,sans-serif}
+#controls{display:flex;align-items:center;gap:4px}
 #controls span{min-width:4em}
 .waits::slotted(:not(pre)){cursor:pointer}
 ::slotted(img){max-width:100%}
 #start{display:block;min-height:44px;margin-top:.5em;padding:0 1em;border:1px solid;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
 #controls button{width:32px;height:32px;padding:8px;border:0;background:none;cursor:pointer}
 button path{fill:var(--c-accent)!important}
-#controls input{flex:1;margin:0;accent-color:var(--c-accent)}
-#controls:has(+:not([hidden])) input{position:absolute;z-index:1;bottom:0;left:calc(var(--left) - 8px);width:min(var(--width) + 16px,100% - var(--left) + 8px);height:28px;opacity:0;cursor:ew-resize}
+input{flex:1;margin:0;accent-color:var(--c-accent)}
+#controls:has(+:not([hidden])) input{position:absolute;z-index:1;bottom:0;left:var(--left);width:var(--width);height:28px;opacity:0;cursor:pointer}
 a{font-size:13px;color:var(--c-accent)}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}
 @media print{#bar,#hw:has(#bar) a,slot:has(+.has-still)+#hw{display:none}.live:has(+.has-still)::slotted(:not(pre)){display:block!important}}`);
 
 const SHAPE = `<slot></slot><div id="hw" hidden><p id="verdict" role="status"></p><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
 <div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
-<div id="chart" hidden><div></div><i></i><b aria-hidden="true"></b></div></div><a target="_blank" rel="noopener"></a></div>`;
+<div id="chart" hidden><div></div><i></i><b></b></div></div><a target="_blank" rel="noopener"></a></div>`;
 
 const split = (parts) => parts?.split(/[\s,]+/).filter(Boolean) ?? [];
 
@@ -85,7 +84,6 @@ class HighWater extends HTMLElement {
   #reports;
   #script;
   #link;
-  #clock;
   #width;
   #end = 0;
   #time = 0;
@@ -110,7 +108,7 @@ class HighWater extends HTMLElement {
     this.#part("#controls button").onclick = () => (this.#playing ? this.pause() : this.play());
     this.#part("#controls input").oninput = ({ target }) => this.seek(+target.value);
     this.#part("#chart").onclick = ({ clientX }) => {
-      const { left, right } = this.#clock;
+      const [left, right] = edges(this.#part("#chart"));
       this.seek(((clientX - this.#part("#chart").getBoundingClientRect().left - left) / (right - left)) * this.#end);
     };
     // When a site switches between light and dark, the colour of its text changes.
@@ -387,9 +385,9 @@ class HighWater extends HTMLElement {
     // The charts' rules for text must not reach the cluster.
     this.#css = ofChart.replaceAll("#hw ", "#chart ") + ofCluster;
     fill(chart.firstChild, bare(svg));
-    const { left, right } = (this.#clock = new Clock(chart));
-    box.style.setProperty("--left", `${left}px`);
-    box.style.setProperty("--width", `${right - left}px`);
+    const [left, right] = edges(chart);
+    box.style.setProperty("--left", `${left - 8}px`);
+    box.style.setProperty("--width", `${Math.min(right + 8, width) - left + 8}px`);
     const { open, time } = this.#engine.words(this.#language);
     this.#part("a").textContent = open;
     this.#part("#controls input").ariaLabel = time;
@@ -406,7 +404,6 @@ class HighWater extends HTMLElement {
     // Colours such as `oklch(0.9 …)` begin with the lightness.
     const light = color.startsWith("rgb") ? first + green + blue > 382 : first > 0.6;
     const theme = this.getAttribute("theme") ?? (light ? "dark" : "light");
-    this.#part("#chart").style.colorScheme = theme;
     const query = theme === "dark" ? "all" : "not all";
     this.#colours.replaceSync(this.#css.replaceAll("(prefers-color-scheme:dark)", query));
   }
@@ -414,7 +411,7 @@ class HighWater extends HTMLElement {
   /** Updates what changes with time. */
   #move() {
     const run = this.#run;
-    if (!run || !this.#clock) return;
+    if (!run || !this.#css) return;
     const time = this.#time;
     const words = this.#engine.words(this.#language);
     const said = `${(time / 1e6).toFixed(1)} s`;
@@ -423,7 +420,7 @@ class HighWater extends HTMLElement {
     this.#part("#controls button").ariaLabel = this.#playing ? words.pause : words.play;
     const shape = this.#playing ? SIGNS.pause : SIGNS.play;
     this.#part("#controls path").setAttribute("d", shape);
-    if (!this.#part("#chart").hidden) this.#clock.show(time / this.#end, said);
+    showClock(this.#part("#chart"), time / this.#end, said);
     const open = this.getAttribute("playground") ?? playground;
     this.#part("a").hidden = open === undefined || this.#panes !== undefined;
     this.#part("a").href = `${new URL(open ?? "", document.baseURI)}${this.#link}&t=${Math.round(time / 1e3)}ms`;

@@ -71,9 +71,22 @@ impl Snapshot<'_> {
         View::NodeMenu(NodeMenu {
             title,
             entries,
-            further: links.chain(self.building(node, &name)).collect(),
+            further: links.chain(self.sending(node)).chain(self.building(node, &name)).collect(),
             fields: engine::fields(script, &wanted, self.lang),
         })
+    }
+
+    /// A low picture has no producer's card, so the leader's menu sends a record too.
+    fn sending(&self, node: Node) -> Option<Entry> {
+        let (run, known) = (&self.done.run, self.view.metadata.partition(self.partition)?);
+        known.leader.filter(|id| node == Node::Broker(*id))?;
+        let topic = run.history().partition(self.partition)?.topic;
+        let mut producers = (0..).zip(&run.schedule().producers);
+        let (index, _) =
+            producers.find(|(_, it)| it.topic == topic.0 && it.config.input.is_none())?;
+        let (words, who) =
+            (highwater_words::flow(self.lang).send_one, self.done.names(self.lang).producer(index));
+        Some(entry("SendOne", Icon::Next, (words, &who), Msg::SendOne(index)))
     }
 
     /// The links of a node that the partition shown depends on. Each begins at the node.
