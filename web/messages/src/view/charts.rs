@@ -86,7 +86,7 @@ impl Drawing {
             height: picture.height,
             axis: picture.axis,
             axis_y: picture.axis_y(),
-            top: picture.plot().y,
+            top: faults.map_or(picture.plot().y, |row| row.bottom()),
             labels,
             faults_y: faults.map(|row| row.y + row.height / 2.0),
             fault_names: Rc::default(),
