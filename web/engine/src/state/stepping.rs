@@ -52,6 +52,7 @@ impl State {
     }
 
     pub(super) fn send_one(&mut self, producer: u16) {
+        self.overlay = None;
         let Some(done) = self.done.clone() else { return };
         let Some(spec) = done.plan.schedule.producers.get(usize::from(producer)) else { return };
         let mut action = format!("produce {} 1", spec.name);

@@ -140,7 +140,8 @@ impl Drawing {
             }
         }
         pieces.push((from, end));
-        pieces.retain(|(from, to)| from < to);
+        // A shorter piece would look like an accent on a label.
+        pieces.retain(|(from, to)| to - from > 4);
         pieces
     }
 
