@@ -45,7 +45,7 @@ const SLOW_TESTS: &[&str] = &[
     "every_shape_and_letter",
     "every_word_can_be_hovered",
     "ids::",
-    "no_label_is_clipped_or_covers_another",
+    "no_label_is_small_cut_or_covered_and_nothing_jumps",
     "nothing_is_invented_when_logs_are_missing",
     "omissions::",
     "releases::calls::",
