@@ -1,6 +1,5 @@
 //! A menu: a title, and entries that arrows move between.
 
-use super::icon::icon;
 use crate::browser::dom;
 use crate::msg::Msg;
 use crate::store::{Ui, use_popup, use_ui};
@@ -81,7 +80,7 @@ fn button(ui: &Ui, entry: &Entry, key: String, within: Within) -> Html {
         <button {key} role={in_menu.then_some("menuitem")} tabindex={in_menu.then_some("-1")}
             onclick={ui.say(entry.msg.clone())} data-act={entry.id.clone()}
             data-testid={(is_crash && within == Within::Node).then_some("crash-node")}>
-            { icon(entry.icon) }<span>{ &entry.words }</span>
+            <span>{ &entry.words }</span>
             if !entry.help.is_empty() { <small>{ &entry.help }</small> }
         </button>
     }
