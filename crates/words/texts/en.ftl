@@ -301,6 +301,51 @@ page-settings-more = More settings
 page-settings-broken = The script has errors. Fix them to use the controls.
 page-settings-topic = Topic
 page-settings-producer = Producer
+page-settings-done = Done
+page-settings-find = Find a setting
+page-settings-further = { $count } more
+page-settings-fewer = Fewer
+page-settings-of-topic = Replicas and partitions
+page-settings-of-cluster = Brokers, zones, controllers, links
+page-settings-cluster = Cluster
+page-settings-default = { $value }, default
+page-settings-other = Other…
+page-value-now = now
+page-value-java = Java's default
+page-value-reference = Reference: { $word }
+page-value-meaning = : { $meaning }
+page-value-drag = You can also drag the value in the script.
+page-value-keys = Choices for the value at the cursor
+page-value-acks = who must have a record before it counts as written?
+page-value-acks-all = every in-sync replica
+page-value-acks-leader = the leader
+page-value-acks-none = nobody
+page-value-at = when this happens
+page-value-for = how long this lasts
+page-value-from = when this client starts
+page-value-slow = how many times slower the broker works
+page-value-produce = how many records are sent
+page-value-brokers = how many brokers the cluster has
+page-fold-comments =
+    { $count ->
+        [one] { $count } comment
+       *[other] { $count } comments
+    }
+page-fold-expectations =
+    { $count ->
+        [one] { $count } expectation
+       *[other] { $count } expectations
+    }
+page-fold-brokers =
+    { $count ->
+        [one] { $count } broker
+       *[other] { $count } brokers
+    }
+page-fold-clients =
+    { $count ->
+        [one] { $count } client
+       *[other] { $count } clients
+    }
 page-set-brokers = Brokers
 page-set-racks = Racks (zones)
 page-set-controllers = Controllers

@@ -407,6 +407,7 @@ impl State {
             Msg::LangOfLink(lang) => self.speak_as_linked(lang),
             Msg::NoTexts(lang) => self.miss_texts(lang),
             Msg::Shortcuts(on) => self.set_shortcuts(on),
+            Msg::SettingsOf(_) => self.show_settings(true),
             Msg::ShowSettings(open) => self.show_settings(open),
             Msg::Theme(theme) => self.set_theme(theme),
         }

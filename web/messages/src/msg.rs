@@ -96,6 +96,8 @@ pub enum Msg {
     /// Choose a partition, and draw it alone.
     OpenPartition(PartitionId),
     ShowSettings(bool),
+    /// Open the settings, with all those of this part first.
+    SettingsOf(Owner),
     ShowReference(bool),
     /// The reader is typing a word that ends here (UTF-16 code units), or no longer is.
     Typing(Option<u32>),
