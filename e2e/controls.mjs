@@ -1,6 +1,6 @@
 // Every control that tests use, and the way to it. When a control moves, only this file changes.
 //
-//   await use(page, ui.theme).selectOption("dark");   opens the menus that hide the control, then acts
+//   await use(page, ui.theme("dark")).click();        opens the menus that hide the control, then acts
 //   await page.waitForSelector(`${ui.cure}:focus`);   `ui` holds plain selectors
 //   await find.restart(page).click();                 `find` holds the controls that are known by their role and name
 //
@@ -21,7 +21,7 @@ function behind(opener, controls) {
   return Object.fromEntries(Object.entries(controls).map(([name, control]) => [name, noted(control)]));
 }
 
-const shareForm = (form) => `.share ${entry(form)}`;
+const shareForm = (form) => `.dropdown ${entry(form)}`;
 const { usualForm, otherForms } = behind(by("share-menu"), { usualForm: shareForm, otherForms: entry("formats") });
 const { rareForm } = behind(otherForms, { rareForm: shareForm });
 
@@ -44,12 +44,9 @@ export const ui = {
   }),
   checkSetup: by("check-setup"),
   language: by("language"),
-  theme: by("theme"),
-  help: by("help"),
-  ...behind(by("help"), { shortcuts: by("shortcuts"), legendInHelp: "dialog.help button[aria-haspopup=dialog]" }),
+  ...behind(by("help"), { shortcuts: by("shortcuts"), legend: by("legend"), docs: "a.docs" }),
   article: by("article"),
-  docs: "a.docs",
-  share: by("share"),
+  ...behind(by("share-menu"), { share: by("share") }),
   shareMenu: by("share-menu"),
   shareAs: (form) => (["link", "html", "png", "animation", "page"].includes(form) ? usualForm : rareForm)(form),
   copyText: by("copy-text"),
@@ -60,17 +57,25 @@ export const ui = {
   cure: by("cure"),
   cureAsk: by("cure-ask"),
   whyWorst: by("why-worst"),
-  listLost: `${by("verdict")} [data-number="lost"] button`,
   more: by("more"),
   ...behind(by("more"), {
-    explainWorst: entry("why-worst"),
+    explainWorst: entry("tab-why"),
     advise: entry("advise"),
     pinRun: entry("pin"),
     sweep: entry("sweep"),
     losses: entry("losses"),
-    details: entry("details"),
+    details: entry("tab-details"),
+    tabInMenu: (name) => entry(`tab-${name}`),
+    help: by("help"),
+    openReference: by("open-reference"),
+    theme: (name) => `${by("theme")} ${entry(name)}`,
+    // On narrow screens
+    shareInMore: by("share-forms"),
+    undoInMore: `.more ${entry("Undo")}`,
+    firstSetup: by("first-setup"),
   }),
-  heldExpectation: `${by("verdict")} li.holds button`,
+  ...behind(entry("tab-details"), { listLost: `${by("details")} [data-number="lost"] button` }),
+  heldExpectation: `${by("details")} li.holds button`,
   unpin: by("unpin"),
 
   // A sweep, and the search for losses
@@ -96,7 +101,6 @@ export const ui = {
   problemCount: ".problems .summary",
   reset: by("reset"),
   useLines: by("use-lines"),
-  openReference: by("open-reference"),
   settingsToggle: by("settings-toggle"),
   moreSettings: by("more-settings"),
   ...behind(by("more-settings"), {
@@ -110,22 +114,29 @@ export const ui = {
 
   // Notes and banners
   undo: by("undo"),
+  noteUndo: by("note-undo"),
   noteNext: by("note-next"),
   stopRun: by("stop-run"),
   runAgain: by("run-again"),
 
   // The bar below the picture
   play: by("play"),
-  speed: by("speed"),
+  speedMenu: by("speed"),
+  ...behind(by("speed"), {
+    speed: (name) => `.speed [role=menuitemradio]:has(:text-is("${name}"))`,
+    zoomIn: by("zoom-in"),
+    zoomOut: by("zoom-out"),
+    zoomWholeInMenu: entry("zoom-whole"),
+    /** A frame has its views, `Undo`, `keep-going` and `legend` there too. */
+    inFrameMenu: (id) => `.speed ${entry(id)}`,
+  }),
   step: by("step"),
   stepBack: by("step-back"),
   previous: by("previous"),
   next: by("next"),
   keepGoing: by("keep-going"),
   partition: by("partition"),
-  zoomIn: by("zoom-in"),
   zoomWhole: by("zoom-whole"),
-  legend: by("legend"),
   addFault: by("add-fault"),
   ...behind(by("add-fault"), {
     faultBroker: by("fault-broker"),
@@ -157,10 +168,10 @@ export const ui = {
   overviewRows: by("overview-rows"),
   overviewRow: by("overview-row"),
 
-  // The tabs, and what is in them
+  // The pages of a narrow screen, the views, and what is in them
   tab: (name) => by(`tab-${name}`),
   anyTab: ".tabs button",
-  ...behind(by("tab-more"), { tabInMenu: (name) => entry(`tab-${name}`) }),
+  ...behind(by("tab-more"), { otherView: (name) => `.view-head ${entry(`tab-${name}`)}` }),
   closeTab: by("close-tab"),
   storyToggle: `${by("why-story")} summary`,
   whyStep: `${by("why-steps")} li button`,
@@ -192,7 +203,6 @@ export const ui = {
   nextStep: by("next-step"),
 
   // Files, logs and errors that the reader brings
-  firstSetup: by("first-setup"),
   setupExample: by("setup-example"),
   chooseFolder: by("choose-folder"),
   question: `${by("setup")} textarea`,
@@ -301,20 +311,20 @@ export async function actOnLog(page, broker, id) {
   await use(page, entry(id)).click();
 }
 
-/** Opens a tab below the charts by keyboard, on a large screen. */
-export const tabByKeys = (page, name) => use(page, name === "why" ? ui.tab(name) : ui.tabInMenu(name)).press("Enter");
+/** Opens a view by keyboard. */
+export const tabByKeys = (page, name) => use(page, ui.tabInMenu(name)).press("Enter");
 
-/** Opens a tab below the charts, unless it is open. Most are in a menu. */
+/** Opens a view or a page of a narrow screen, unless it is open. Outside frames, `charts` and `animation` are both the cluster. */
 export async function tab(page, name) {
-  const isOpen = await page.locator(`main[data-tab="${name}"]:not(.editing)`).count();
-  const own = page.locator(ui.tab(name));
-  if (!isOpen) {
-    await own.waitFor({ state: "attached" });
-    // Another tab that is hidden waits for its run.
-    const isInMenu = await own.evaluate((it) => it.matches(".further") && !it.checkVisibility());
-    // A large screen has the charts in the cluster's tab.
-    const shown = name === "charts" ? `:is(${ui.tab("charts")}, ${ui.tab("animation")}):visible` : ui.tab(name);
-    await use(page, isInMenu ? ui.tabInMenu(name) : shown).click();
+  const has = (selector) => page.locator(selector).count();
+  await page.waitForSelector("#app main", { state: "attached" });
+  if (await has(".embed")) {
+    if (!(await has(`main[data-tab="${name}"]`))) await use(page, ui.inFrameMenu(`tab-${name}`)).click();
+  } else if (["charts", "animation"].includes(name)) {
+    const back = `:is(${ui.closeTab}, ${ui.tab("animation")}:not([aria-current])):visible`;
+    if (await has(back)) await use(page, back).click();
+  } else if (!(await has(`main[data-tab="${name}"] ${by("pane")}:visible`))) {
+    await use(page, (await has(`.tabs ${ui.tab(name)}:visible`)) ? ui.tab(name) : ui.tabInMenu(name)).click();
   }
   await page.waitForSelector(":root:not([data-busy])");
 }

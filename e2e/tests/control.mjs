@@ -66,7 +66,7 @@ test("time moves by keys, buttons, events, charts and playing", async ({ page, u
   await use(page, ui.play).click();
   await use(page, `${ui.play}[data-playing="true"]`).click();
   await page.keyboard.press("Home");
-  await use(page, ui.speed).selectOption({ index: 0 });
+  await use(page, ui.speed("¼×")).click();
   await use(page, ui.eventsHeading).click();
   await page.keyboard.press("Space");
   await later(0);
@@ -76,7 +76,7 @@ test("time moves by keys, buttons, events, charts and playing", async ({ page, u
   assert.equal(await time(), stopped);
 
   // At the speed before, this would take minutes.
-  await use(page, ui.speed).selectOption({ label: "16×" });
+  await use(page, ui.speed("16×")).click();
   await use(page, ui.play).click();
   await later(34_000_000 - 1);
 });

@@ -31,11 +31,11 @@ test("records move, slowly around a failure, and lost ones stay in sight", async
   await openFlow(page, url, 1_000);
   const [pane, picture] = await Promise.all([by("flow"), FLOW].map((it) => page.locator(it).boundingBox()));
   assert.ok(Math.abs(pane.width - picture.width) < 2 && Math.abs(pane.height - picture.height) < 2);
-  await use(page, ui.speed).selectOption({ label: "Follow a record" });
+  await use(page, ui.speed("Follow a record")).click();
   await use(page, ui.play).press("Enter");
   await says(page, "Producer web sends record");
   await page.waitForSelector(`${FLOW} .f-trip`);
-  await use(page, ui.speed).selectOption({ label: "Slow at faults" });
+  await use(page, ui.speed("Slow at faults")).click();
   await use(page, ui.scrub).fill("3900");
   await says(page, "broker 1 crashed");
   await use(page, ui.play).press("Enter");
@@ -49,7 +49,7 @@ test("with reduced motion no record travels", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await seek(page, 3_901);
   await page.waitForSelector(`${FLOW}[aria-label*="3.901 s"]:not(:has(.f-trip))`);
-  await use(page, ui.speed).selectOption({ label: "Slow at faults" });
+  await use(page, ui.speed("Slow at faults")).click();
   await use(page, ui.play).click();
   await says(page, "slow motion 1/4");
   assert.equal(await page.locator(`${FLOW} .f-trip`).count(), 0);

@@ -142,7 +142,7 @@ test("pictures have a heading, charts, and a background of their own", async ({ 
   assert.match(svg.toString(), />No acknowledged record was lost\.<\/text>/);
   const grounds = { light: [255, 255, 255, 255], dark: [23, 30, 38, 255] };
   for (const [theme, ground] of Object.entries(grounds)) {
-    await use(page, ui.theme).selectOption(theme);
+    await use(page, ui.theme(theme)).click();
     const [name, png] = await save(page, "png");
     assert.equal(name, "mine-3-brokers-acks-1.png");
     const seen = await page.evaluate(async (base64) => {

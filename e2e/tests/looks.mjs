@@ -110,14 +110,14 @@ test("dark, by the system or by choice", async ({ page, url }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await open(page, url);
   const dark = await background();
-  await use(page, ui.theme).selectOption("light");
+  await use(page, ui.theme("light")).click();
   const light = await background();
   assert.notEqual(dark, light);
   await page.waitForLoadState("networkidle");
   await page.reload();
   await ready(page);
   assert.equal(await background(), light, "the choice is kept");
-  await use(page, ui.theme).selectOption("auto");
+  await use(page, ui.theme("auto")).click();
   assert.equal(await background(), dark);
 });
 

@@ -113,7 +113,7 @@ test("the charts can be read as a table, and the state is heard", async ({ page,
 test("the legend fits a phone and opens from the help", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url);
-  await use(page, ui.legendInHelp).click();
+  await use(page, ui.legend).click();
   await page.waitForSelector("dialog.legend[open]");
   await fitsAcross(page);
   await page.keyboard.press("Escape");

@@ -49,7 +49,7 @@ test("a second producer comes and goes, with undo", onLaptop("", async (page) =>
 test("crash 2, crash 1 and start 2, while it plays", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, url + link("topic orders replicas=[1,2,3]\nproducer web rate=5/s\nrun 600s"));
-  await use(page, ui.speed).selectOption({ label: "8×" });
+  await use(page, ui.speed("8×")).click();
   for (const [broker, entry, isr] of [[2, "Crash", "[1,3]"], [1, "Crash", "[3]"], [2, "Start", "[2,3]"]]) {
     await actOn(page, `broker-${broker}`, entry);
     await draws(page, `ISR ${isr}`);

@@ -8,8 +8,10 @@ pub mod cards;
 pub mod charts;
 pub mod compare;
 pub mod decided;
+pub mod details;
 pub mod dialogs;
 pub mod drop;
+pub mod dropdown;
 pub mod editor;
 pub mod empty;
 pub mod events;
@@ -26,6 +28,7 @@ pub mod losses;
 pub mod menu;
 pub mod messages;
 pub mod metrics;
+pub mod more;
 pub mod number;
 pub mod overview_card;
 pub mod preset_menu;
@@ -40,9 +43,9 @@ pub mod splitter;
 pub mod stage;
 pub mod story;
 pub mod sweep;
-pub mod tabs;
 pub mod transport;
 pub mod verdict;
+pub mod views;
 pub mod why_card;
 pub mod workspace;
 
@@ -57,7 +60,7 @@ fn fold(
 ) -> Html {
     html! {
         <div class="phead">
-            <button class="quiet" onclick={toggle} aria-expanded={open.to_string()}
+            <button class="link" onclick={toggle} aria-expanded={open.to_string()}
                 data-testid={id}>
                 <span aria-hidden="true">{ if open { "▾ " } else { "▸ " } }</span>
                 { title }

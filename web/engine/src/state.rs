@@ -431,8 +431,14 @@ impl State {
 
     fn say(&mut self, text: String, undo: bool) {
         self.notes += 1;
-        self.note = Some(Note { number: self.notes, text, undo, next: false });
+        self.note = Some(Note { number: self.notes, text, undo, next: false, is_echo: false });
         self.effects.push(Effect::After(8_000, Msg::NoteOver(self.notes)));
+    }
+
+    /// Tells screen readers of a change that other readers can see.
+    fn echo(&mut self, text: String) {
+        self.say(text, false);
+        self.note.iter_mut().for_each(|note| note.is_echo = true);
     }
 
     /// Asks to be reminded to write down what a reload must find; often asked, seldom done.

@@ -1,4 +1,4 @@
-//! What pointers over the charts ask for. A mouse clicks an instant, drags a range to zoom to, or
+//! What pointers over the charts ask for. A mouse clicks an instant, drags the clock, or
 //! with Shift drags the window. A finger taps an instant or drags it sideways; moved up or down it
 //! scrolls the page. Two fingers zoom and move the window. Places are pixels of the picture.
 
@@ -34,10 +34,6 @@ pub enum Wish {
     Click,
     /// Show the instant under the pointer.
     Scrub,
-    /// Mark the range from this place to the pointer.
-    Select(f64),
-    /// Zoom to that range.
-    Zoom(f64),
     /// Multiply the window's length, and move what is at one place to another.
     Move {
         factor: f64,
@@ -53,8 +49,6 @@ pub enum Gesture {
     Idle,
     Pressed(Pointer),
     Scrubs(Pointer),
-    /// From this place on.
-    Selects(f64),
     /// The pointer was last seen here.
     Pans(f64),
     Pinches(Pointer, Pointer),
@@ -71,12 +65,10 @@ impl Gesture {
             (Idle, Step::Move) if !now.is_finger => (Idle, Wish::Read),
             (Pressed(first), Step::Move) => begin_drag(first, now),
             (Scrubs(_), Step::Move) => (Scrubs(now), Wish::Scrub),
-            (Selects(from), Step::Move) => (Selects(from), Wish::Select(from)),
             (Pans(from), Step::Move) => (Pans(now.x), Wish::Move { factor: 1.0, from, to: now.x }),
             (Pinches(a, b), Step::Move) if now.id == a.id => pinch(a, now, b),
             (Pinches(a, b), Step::Move) if now.id == b.id => pinch(b, now, a),
             (Pressed(first), Step::Up) if (now.y - first.y).abs() <= STILL => (Idle, Wish::Click),
-            (Selects(from), Step::Up) if (now.x - from).abs() > STILL => (Idle, Wish::Zoom(from)),
             _ => (Idle, Wish::Nothing),
         };
         *self = next;
@@ -88,12 +80,10 @@ fn begin_drag(first: Pointer, now: Pointer) -> (Gesture, Wish) {
     let (across, down) = ((now.x - first.x).abs(), (now.y - first.y).abs());
     if across <= STILL || (now.is_finger && across <= down) {
         (Gesture::Pressed(first), Wish::Nothing)
-    } else if now.is_finger {
-        (Gesture::Scrubs(now), Wish::Scrub)
     } else if first.shift {
         (Gesture::Pans(now.x), Wish::Move { factor: 1.0, from: first.x, to: now.x })
     } else {
-        (Gesture::Selects(first.x), Wish::Select(first.x))
+        (Gesture::Scrubs(now), Wish::Scrub)
     }
 }
 
@@ -118,10 +108,10 @@ mod tests {
     }
 
     #[test]
-    fn a_drag_that_returns_to_its_start_neither_zooms_nor_clicks() {
+    fn a_drag_moves_the_clock_and_is_no_click_even_back_at_its_start() {
         let steps = [(Step::Down, 50.0), (Step::Move, 90.0), (Step::Move, 52.0), (Step::Up, 52.0)];
         let wishes = play(&steps.map(|(step, x)| (step, 0, x, 0.0)));
-        assert_eq!(wishes, [Wish::Select(50.0); 2]);
+        assert_eq!(wishes, [Wish::Scrub; 2]);
     }
 
     #[test]

@@ -370,13 +370,13 @@ pub const SLOW_AT_FAULTS: usize = SPEEDS.len();
 pub const FOLLOW: usize = SPEEDS.len() + 1;
 
 highwater_words::words! {
-    /// What is shown besides the charts, in the order of the tabs. Links contain these words.
+    /// What is shown besides the charts, in the order of the menu. Links contain these words.
     #[derive(Default, Serialize, Deserialize)]
     pub enum Tab {
-        /// The charts; on a large screen, below the cluster.
+        /// The cluster above the charts. In a low frame, only the charts.
         #[default]
         Charts = "charts",
-        /// The same on a large screen; on a small one, the cluster above compact charts.
+        /// The cluster above the charts, in any frame too.
         Flow = "animation",
         Why = "why",
         Logs = "logs",
@@ -384,11 +384,17 @@ highwater_words::words! {
         Controller = "controller",
         Events = "events",
         Records = "records",
+        Details = "details",
         Compare = "compare",
     }
 }
 
 impl Tab {
+    /// Whether it takes the place of the cluster's picture.
+    pub fn has_pane(self) -> bool {
+        !matches!(self, Tab::Charts | Tab::Flow)
+    }
+
     /// Whether a frame of another page has it.
     pub fn is_in_frames(self) -> bool {
         matches!(self, Tab::Charts | Tab::Flow | Tab::Why | Tab::Logs)
@@ -420,11 +426,10 @@ pub enum Overlay {
     Presets,
     Advice,
     Losses,
-    /// The verdict's menu, and the two that only it opens.
     More,
-    Details,
+    Speed,
     Sweep,
-    /// The tabs under "More".
+    /// The list of views, above the one that is open.
     Tabs,
     Help,
     Legend,

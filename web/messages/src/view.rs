@@ -196,4 +196,6 @@ pub struct Note {
     pub undo: bool,
     /// Whether it leads to the next step of a lesson.
     pub next: bool,
+    /// Whether it repeats what the page shows, so that only screen readers get it.
+    pub is_echo: bool,
 }

@@ -18,6 +18,9 @@ pub fn send_aside(to: Callback<Msg>) {
 
 fn send(msg: Msg, on: &Callback<Msg>) {
     let is_aside = dom::query(".workspace").is_some();
+    if is_aside && msg == Msg::Open(None) {
+        ASIDE.with_borrow(Clone::clone).emit(Msg::Open(None));
+    }
     if !is_aside || matches!(msg, Msg::Open(_)) {
         on.emit(msg);
     } else if matches!(msg, Msg::Step(_) | Msg::Window(_) | Msg::TogglePlay | Msg::Faster(_)) {
@@ -31,7 +34,7 @@ pub fn listen(on: &Callback<Msg>) {
         let to = on.clone();
         hear(turn, move |event: Event| {
             if dom::leaves_popup(&event) {
-                to.emit(Msg::Open(None));
+                send(Msg::Open(None), &to);
             }
         });
     }

@@ -1,17 +1,17 @@
 //! Where the parts of the page stand.
 
-use crate::browser::{address, dom};
+use crate::browser::dom;
 use crate::components::{
-    about::About, before_after::Compared, cards::*, charts::Charts, charts::ChartsSoFar,
-    charts::TablePanel, compare::ComparePanel, dialogs::*, editor::Editor, editor::Port,
-    empty::Empty, events::Events, flow::CaptionBar, flow::Flow, groups::GroupTable, header::*,
-    lesson::LessonPanel, messages::MessagesPanel, metrics::MetricsPanel,
-    overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
-    settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Story, tabs,
-    transport::Transport, verdict::VerdictPanel, why_card::WhyCard, workspace::WorkspacePanel,
+    before_after::Compared, cards::*, charts::Charts, charts::ChartsSoFar, charts::TablePanel,
+    compare::ComparePanel, details::Details, dialogs::*, editor::Editor, editor::Port,
+    empty::Empty, events::Events, flow::Flow, header::*, lesson::LessonPanel,
+    messages::MessagesPanel, metrics::MetricsPanel, more, overview_card::OverviewCard, problems::*,
+    records::RecordsPanel, reference::Reference, settings::Settings, splitter::Pane,
+    splitter::Splitter, stage::Stage, story::Story, transport::Transport, verdict::VerdictPanel,
+    views, why_card::WhyCard, workspace::WorkspacePanel,
 };
 use crate::i18n::{self, Texts};
-use crate::msg::{Desk, Msg, Node, Overlay, Tab};
+use crate::msg::{Desk, Msg, Overlay, Tab};
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_measure, use_page, use_root};
 use crate::text::figures::coarse_instant;
@@ -52,12 +52,19 @@ fn Whole(props: &AppProps) -> Html {
     }
     let (lang, embed) = (page.appearance.lang, page.appearance.embed);
     let ui = Ui { lang, embed, stale: page.stale, on: props.on.clone() };
-    let layout = Layout { port: &props.port, page: &page, ui: &ui, x: i18n::texts(lang) };
+    let reading = use_state_eq(|| false);
+    let stop = reading.setter();
+    // The story gives way to whatever the reader opens next.
+    let opened = (page.tab, page.editing, page.name.clone(), page.overlay.is_some());
+    use_effect_with(opened, move |_| stop.set(false));
+    let layout = Layout { port: &props.port, reading, page: &page, ui: &ui, x: i18n::texts(lang) };
     html! { <ContextProvider<Ui> context={ui.clone()}>{ layout.draw() }</ContextProvider<Ui>> }
 }
 
 struct Layout<'a> {
     port: &'a Shared<Port>,
+    /// Whether a narrow screen shows the story in place of the run.
+    reading: UseStateHandle<bool>,
     page: &'a Page,
     ui: &'a Ui,
     x: &'static Texts,
@@ -67,27 +74,23 @@ impl Layout<'_> {
     fn draw(&self) -> Html {
         let (page, ui, x) = (self.page, self.ui, self.x);
         let is_brought = page.desk == Desk::Brought;
-        let head = if ui.embed {
-            frame_header(&page.name, format!("{}{}", address::base(), page.link), x)
-        } else {
-            let menu_open = page.overlay == Some(Overlay::Presets);
-            let share_open = page
-                .overlay
-                .clone()
-                .filter(|open| matches!(open, Overlay::Share | Overlay::Formats));
-            let theme = page.appearance.theme;
-            let name = page.name.clone();
-            html! { <Header {theme} {name} {menu_open} {share_open} {is_brought} /> }
+        let head = if ui.embed { frame_header(ui, page, x) } else { header(ui, page, x) };
+        let side = if *self.reading { Some("reading") } else { page.editing.then_some("editing") };
+        let learning = page.learning.then_some("learning");
+        let class = if is_brought { classes!("brought") } else { classes!(side, learning) };
+        // The story's buttons act on the run, so that comes back into sight.
+        let reading = self.reading.setter();
+        let onclick = move |event: MouseEvent| {
+            if dom::is_within(&event, ".stories button") {
+                reading.set(false);
+            }
         };
-        let (editing, learning) =
-            (page.editing.then_some("editing"), page.learning.then_some("learning"));
-        let class = if is_brought { classes!("brought") } else { classes!(editing, learning) };
         let lesson = page.lesson.filter(|_| !is_brought);
         html! {
             <>
                 { head }
                 <main data-tab={if is_brought { Tab::Charts } else { page.tab }.word()} {class}
-                    data-lesson={lesson.map(|goal| if goal { "goal" } else { "watch" })}>
+                    {onclick} data-lesson={lesson.map(|goal| if goal { "goal" } else { "watch" })}>
                     if !ui.embed {
                         if !is_brought { { self.intro() } }
                         // It stays behind the reader's files, with its history.
@@ -97,6 +100,7 @@ impl Layout<'_> {
                     }
                     if is_brought { <WorkspacePanel /> } else { { self.center() } }
                 </main>
+                if !ui.embed && !is_brought { { views::pages(ui, page, &self.reading, x) } }
                 { note_bar(ui, page.note.as_ref(), x) }
                 <Dialogs overlay={page.overlay.clone()}
                     shortcuts={page.appearance.shortcuts} />
@@ -116,11 +120,8 @@ impl Layout<'_> {
                             data-testid="back-to-files">
                             { "← " }{ if is_lookup { x.back_to_answer } else { x.back_to_files } }
                         </button>
-                    } else {
-                        <About />
                     }
                 </div>
-                if page.lesson.is_none() { <GroupTable /> }
             </>
         }
     }
@@ -143,7 +144,9 @@ impl Layout<'_> {
         // While the reader of a lesson has to guess, all but the cluster would give the answers
         // away.
         let run = page.run.as_ref().filter(|_| !page.guessing);
-        let has_pane = !matches!(page.tab, Tab::Charts | Tab::Flow);
+        let has_pane = page.tab.has_pane() && run.is_some();
+        let class =
+            classes!("run", page.run.as_ref().map(|_| "panel"), has_pane.then_some("viewing"));
         let is_plain = page.guessing || (page.lesson == Some(false) && !page.editing);
         let open = match page.overlay {
             Some(Overlay::Node(node)) => Some(node),
@@ -159,11 +162,18 @@ impl Layout<'_> {
                         is_learning={page.learning} odds={run.odds.clone()} />
                     <Compared id="before-after" can_end={!embed} />
                 }
-                <div class={classes!("run", page.run.is_some().then_some("panel"))}>
+                if !embed { { more::experiment(page.overlay.as_ref()) } }
+                <div {class}>
                     if let Some(run) = &page.run {
-                        <CaptionBar is_whole={run.is_whole}
-                            can_build={!embed && !is_plain}
-                            is_building={open == Some(Node::Cluster)} />
+                        if has_pane || (embed && page.tab == Tab::Charts) {
+                            { views::head(self.ui, page, self.x) }
+                        }
+                        if has_pane {
+                            <div class="pane" role="group" tabindex="-1" data-testid="pane"
+                                aria-label={views::words(page.tab, self.x)[0]}>
+                                { self.pane(run) }
+                            </div>
+                        }
                         <Flow {open} is_editable={!is_plain} />
                         if !embed {
                             <Splitter pane={Pane::Cluster} label={self.x.resize_cluster} />
@@ -173,24 +183,28 @@ impl Layout<'_> {
                     }
                     if let Some(run) = run {
                         <Charts time={run.time} end={run.end} overlay={page.overlay.clone()}
-                            clock={run.clock.clone()} is_compact={page.tab == Tab::Flow}
+                            clock={run.clock.clone()}
                             asks_when={page.tab == Tab::Why && !embed && page.lesson.is_none()} />
-                    }
-                    { tabs::tabs(self.ui, page, self.x) }
-                    if let Some(run) = run.filter(|_| has_pane) {
-                        <div class="pane" role="group" tabindex="-1" data-testid="pane"
-                            aria-label={tabs::name(page.tab, self.x)}>{ self.pane(run) }</div>
                     }
                 </div>
             </div>
         }
     }
 
-    /// What the open tab shows.
+    /// The view in place of the picture.
     fn pane(&self, run: &ShownRun) -> Html {
         match self.page.tab {
             Tab::Charts | Tab::Flow => Html::default(),
-            Tab::Why => html! { <WhyCard story={run.story} /> },
+            Tab::Why => html! {
+                <>
+                    <WhyCard story={run.story} />
+                    if run.has_harms && !self.ui.embed {
+                        <button class="link" onclick={self.ui.say(Msg::Advise)}>
+                            { self.x.advice_more }
+                        </button>
+                    }
+                </>
+            },
             Tab::Logs => html! { <Stage /> },
             Tab::Requests => html! { <><MessagesPanel /><NetworkCard /></> },
             Tab::Controller => html! {
@@ -210,6 +224,7 @@ impl Layout<'_> {
                 </>
             },
             Tab::Records => html! { <RecordsPanel fate={run.fate} /> },
+            Tab::Details => html! { <Details /> },
             Tab::Compare => html! { <ComparePanel /> },
         }
     }

@@ -109,7 +109,7 @@ pub fn offer(
         <li {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>
             <span>{ words }</span>
-            <button class="quiet" onclick={make} title={x.advice_try_help} aria-label={label}>
+            <button class="link" onclick={make} title={x.advice_try_help} aria-label={label}>
                 { x.advice_try }
             </button>
         </li>

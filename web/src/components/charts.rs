@@ -13,7 +13,7 @@ use super::decided::DecidedRow;
 use super::faults::FaultTrack;
 use super::scrub::Scrub;
 use crate::browser::dom;
-use crate::msg::{Msg, Overlay, Tab, WindowChange};
+use crate::msg::{Msg, Overlay, WindowChange};
 use crate::shared::Shared;
 use crate::store::{use_ui, use_view};
 use crate::text::Num;
@@ -29,8 +29,8 @@ use values::Values;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Charts that are lower than this are only the track of the clock.
-const COMPACT: u32 = 200;
+/// Charts that are lower than this have no room for the values under the pointer.
+const COMPACT: u32 = 170;
 /// What handles pointers by itself.
 const CONTROLS: &str = "button, input, select, .fault, .popup";
 
@@ -47,9 +47,6 @@ pub struct ChartsProps {
     /// Whether there is no script of the reader's to add faults to.
     #[prop_or_default]
     pub is_fixed: bool,
-    /// Whether a click enlarges them.
-    #[prop_or_default]
-    pub is_compact: bool,
 }
 
 /// The picture is drawn anew only when run, partition, window, size or language change.
@@ -61,9 +58,9 @@ pub fn Charts(props: &ChartsProps) -> Html {
     let view = use_view(Query::Charts(size));
     let reading = use_state_eq(|| None::<ChartPoint>);
     let read = use_view(reading.map_or(Query::Nothing, |pointed| Query::Readout(size, pointed)));
-    let (gesture, range) = (use_mut_ref(Gesture::default), use_state_eq(|| None));
-    let is_compact = props.is_compact && size.1 < Some(COMPACT);
-    let field = Field { canvas, view, reading, range, gesture, is_compact, on: ui.on.clone() };
+    let gesture = use_mut_ref(Gesture::default);
+    let is_compact = size.1.is_some_and(|height| height < COMPACT);
+    let field = Field { canvas, view, reading, gesture, is_compact, on: ui.on.clone() };
     let drawing = drawing(&field.view);
     let read = match &*read {
         View::Readout(read) => Some(read),
@@ -103,9 +100,6 @@ pub fn Charts(props: &ChartsProps) -> Html {
                         <div>{ for drawing.zooms.iter().map(|zoom| field.zoom_button(zoom)) }</div>
                         <Values {size} />
                         { clock }
-                        if let Some((from, to)) = *field.range {
-                            <div class="range" style={drawing.between(from, to)}></div>
-                        }
                         if let Some(read) = read { { readout(drawing, read, y, x) } }
                     }
                 </div>
@@ -158,8 +152,6 @@ struct Field {
     /// The picture, once there is one.
     view: Shared<View>,
     reading: UseStateHandle<Option<ChartPoint>>,
-    /// The ends of the range that is being dragged, in pixels of the picture.
-    range: UseStateHandle<Option<(f64, f64)>>,
     gesture: Rc<RefCell<Gesture>>,
     is_compact: bool,
     on: Callback<Msg>,
@@ -190,11 +182,10 @@ impl Field {
         let (id, is_finger) = (event.pointer_id(), event.pointer_type() == "touch");
         let pointer = Pointer { id, x, y, is_finger, shift: event.shift_key() };
         let wish = self.gesture.borrow_mut().step(step, pointer);
-        if matches!(wish, Wish::Scrub | Wish::Select(_) | Wish::Move { .. }) {
+        if matches!(wish, Wish::Scrub | Wish::Move { .. }) {
             // The drag goes on outside the picture too, and ends without a click on the track.
             let _ = self.canvas.cast::<Element>().map(|it| it.set_pointer_capture(id));
         }
-        self.range.set(if let Wish::Select(from) = wish { Some((from, x)) } else { None });
         let (time, is_over) =
             (drawing.axis.time_at(x), !dom::is_within(event, "button, .timeline"));
         match wish {
@@ -204,12 +195,11 @@ impl Field {
             }
             // A click on the track adds a fault.
             Wish::Click if !is_over => {}
-            Wish::Click if self.is_compact => self.on.emit(Msg::Tab(Tab::Charts)),
-            Wish::Scrub if self.is_compact => self.on.emit(Msg::Seek(time)),
             Wish::Click | Wish::Scrub => {
                 let read =
                     if is_finger { ChartPoint::Shown(Some(y)) } else { ChartPoint::Under(x, y) };
-                self.reading.set(Some(read));
+                // During a drag, the picture tells the instant.
+                self.reading.set((wish == Wish::Click && !self.is_compact).then_some(read));
                 // A click on a partition's name leaves the time alone.
                 if x >= drawing.axis.x0 || wish == Wish::Scrub {
                     self.on.emit(Msg::Seek(time));
@@ -219,8 +209,6 @@ impl Field {
                     self.on.emit(Msg::PartitionNamed(row.partition.clone()));
                 }
             }
-            Wish::Select(_) => self.reading.set(None),
-            Wish::Zoom(from) => self.zoom(WindowChange::Range(drawing.axis.time_at(from), time)),
             Wish::Move { factor, from, to } => {
                 let (from, to) = (drawing.share(from), drawing.share(to));
                 self.zoom(WindowChange::Move { factor, from, to });
@@ -232,12 +220,7 @@ impl Field {
         let (field, (from, to), [left, top, width, height]) =
             (self.clone(), zoom.window, zoom.place);
         let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
-        let onclick = move |_| {
-            if field.is_compact {
-                field.on.emit(Msg::Tab(Tab::Charts));
-            }
-            field.zoom(WindowChange::Range(from, to));
-        };
+        let onclick = move |_| field.zoom(WindowChange::Range(from, to));
         html! {
             <button {style} {onclick} aria-label={zoom.name.clone()} data-testid="zoom-loss" />
         }

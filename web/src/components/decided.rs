@@ -61,7 +61,7 @@ fn strip(ui: &Ui, decided: &Decided, (axis, width): (TimeAxis, f64)) -> Html {
 fn item(ui: &Ui, moment: &Moment) -> Html {
     html! {
         <li>
-            <button class="quiet" onclick={go(ui, moment.time)}
+            <button class="link" onclick={go(ui, moment.time)}
                 data-percent={moment.percent.to_string()}>
                 <span>{ instant(moment.time) }</span>
                 <b>{ format!("{}%", moment.percent) }</b>

@@ -81,14 +81,15 @@ fn help(ui: &Ui, shortcuts: bool, x: &'static Texts) -> Html {
             <p>{ x.help_picture }</p>
             <p>{ x.help_stage }</p>
             <p>{ x.help_time }</p>
-            <p><a href={DOCS} target="_blank" rel="noopener">{ x.docs }</a></p>
+            <p><a class="docs" href={DOCS} target="_blank" rel="noopener">{ x.docs }</a></p>
             <p>
                 <a href={FIDELITY} target="_blank" rel="noopener" data-testid="fidelity">
                     { x.fidelity }
                 </a>
             </p>
             <p>
-                <button onclick={ui.say(Msg::Open(Some(Overlay::Legend)))} aria-haspopup="dialog">
+                <button onclick={ui.say(Msg::Open(Some(Overlay::Legend)))} aria-haspopup="dialog"
+                    data-testid="legend">
                     { x.legend_title }
                 </button>
             </p>
@@ -165,11 +166,14 @@ pub fn note_bar(ui: &Ui, note: Option<&Note>, x: &'static Texts) -> Html {
     let undo = ui.say(Msg::Undo);
     let next = ui.say(Msg::Learn(Learn::Next));
     let note = note.map(|note| {
+        if note.is_echo {
+            return html! { <p class="visually-hidden" data-testid="note">{ &note.text }</p> };
+        }
         let close = ui.say(Msg::NoteOver(note.number));
         html! {
             <div class="note" data-testid="note">
                 <span>{ prose(&note.text) }</span>
-                if note.undo { <button onclick={undo} data-testid="undo">{ x.undo }</button> }
+                if note.undo { <button onclick={undo} data-testid="note-undo">{ x.undo }</button> }
                 if note.next {
                     <button onclick={next} data-testid="note-next">{ x.lesson_continue }</button>
                 }

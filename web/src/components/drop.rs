@@ -1,12 +1,12 @@
-//! A list that the verdict's menu opens over the page below it. It has the focus when it opens.
+//! An experiment's panel, over the picture. It has the focus when it opens.
 
 use crate::browser::dom;
 use crate::msg::Msg;
 use crate::store::{use_popup, use_ui};
 use yew::prelude::*;
 
-/// Selects the button of the verdict's menu, which opens them all.
-pub const MORE: &str = "[data-testid=more]";
+/// Selects the button of the header's menu, which opens them all.
+const MORE: &str = "[data-testid=more]";
 
 #[derive(Properties, PartialEq)]
 pub struct PopupProps {
@@ -34,7 +34,7 @@ pub fn Popup(props: &PopupProps) -> Html {
                 <h2>{ props.title }</h2>
                 <span class="muted" role="status">{ &props.status }</span>
                 <span class="grow"></span>
-                <button class="quiet" onclick={ui.say(Msg::Open(None))}>{ x.close }</button>
+                <button class="link" onclick={ui.say(Msg::Open(None))}>{ x.close }</button>
             </div>
             { props.children.clone() }
         </section>

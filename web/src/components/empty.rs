@@ -23,7 +23,7 @@ pub fn Empty() -> Html {
             <p>{ x.empty_text }</p>
             <div class="choices">
                 { for others.iter().map(choice) }
-                <button class="quiet" onclick={ui.say(Msg::Open(Some(Overlay::Presets)))}>
+                <button class="link" onclick={ui.say(Msg::Open(Some(Overlay::Presets)))}>
                     { x.preset_menu }
                 </button>
             </div>

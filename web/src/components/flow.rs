@@ -5,7 +5,7 @@ mod caption;
 mod menu;
 mod nodes;
 
-pub use caption::CaptionBar;
+pub use caption::Caption;
 
 use super::charts::size::use_size;
 use crate::browser::dom;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn GroupTable() -> Html {
-    let (ui, x) = use_ui();
+    let (_, x) = use_ui();
     let view = use_view(Query::Groups);
     let rows = match &*view {
         View::Groups(rows) if !rows.is_empty() => rows,
@@ -21,13 +21,9 @@ pub fn GroupTable() -> Html {
     let heads = [x.group_name, x.group_skipped, x.group_repeated, x.group_stalled];
     let heads = heads.map(|head| html! { <th scope="col">{ head }</th> });
     html! {
-        <section class={classes!("panel", "group-table", ui.stale.then_some("stale"))}
-            aria-label={x.groups_account} title={x.whole_run} tabindex="0"
-            data-testid="group-table">
-            <table>
-                <thead><tr>{ for heads }</tr></thead>
-                <tbody>{ for rows.iter().map(row) }</tbody>
-            </table>
-        </section>
+        <table class="group-table" title={x.whole_run} data-testid="group-table">
+            <thead><tr>{ for heads }</tr></thead>
+            <tbody>{ for rows.iter().map(row) }</tbody>
+        </table>
     }
 }

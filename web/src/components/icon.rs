@@ -49,14 +49,3 @@ pub fn icon(icon: Icon) -> Html {
         </svg>
     }
 }
-
-/// The mark of the project: a line above water.
-pub fn brand() -> Html {
-    html! {
-        <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true">
-            <path d="M2 15c3-3 5 3 8 0s5 3 8 0 3 1 4 0v7H2z" fill="currentColor" opacity=".35" />
-            <path d="M2 8h20" stroke="currentColor" stroke-width="2.4" />
-            <circle cx="12" cy="8" r="3" fill="currentColor" />
-        </svg>
-    }
-}

@@ -66,7 +66,7 @@ fn metric(ui: &Ui, group: &[Metric], x: &'static Texts) -> Html {
 
 fn row(ui: &Ui, reading: &Metric, metric: &str, x: &'static Texts) -> Html {
     let seek = |time: Time, words: String| {
-        html! { <button class="quiet" onclick={ui.say(Msg::Seek(time))}>{ words }</button> }
+        html! { <button class="link" onclick={ui.say(Msg::Seek(time))}>{ words }</button> }
     };
     let since = match reading.since {
         Some(since) => seek(since, short_instant(since)),

@@ -54,7 +54,7 @@ fn Contents(props: &RecordsProps) -> Html {
             <ol data-rows={records.count.to_string()}>
                 { for records.rows.iter().map(|found| row(&ui, found, x)) }
                 if hidden > 0 {
-                    <li><button class="more quiet" onclick={more} data-testid="records-more">
+                    <li><button class="more link" onclick={more} data-testid="records-more">
                         { x.fate_more(&count(hidden)) }
                     </button></li>
                 }

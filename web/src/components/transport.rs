@@ -1,13 +1,15 @@
-//! The buttons of the time axis: play, step, speed, zoom, and adding a fault.
+//! The bar between the picture and the charts: play, step, speed and zoom, and adding.
 
+use super::dropdown::{Dropdown, Item, Row, command};
 use super::faults::FaultPanel;
+use super::flow::Caption;
 use super::icon::icon;
-use super::options;
 use super::release::Release;
 use super::stage::PartitionPicker;
-use crate::browser::{clock, dom};
+use super::views;
+use crate::browser::clock;
 use crate::i18n::Texts;
-use crate::msg::{Msg, Overlay, SPEEDS, Step, Tab, WindowChange};
+use crate::msg::{FOLLOW, Msg, Overlay, SLOW_AT_FAULTS, SPEEDS, Step, Tab, WindowChange};
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::instant;
 use crate::view::{Icon, Query, ShownRun, View};
@@ -33,17 +35,14 @@ pub struct TransportProps {
 pub fn Transport(props: &TransportProps) -> Html {
     let (ui, x) = use_ui();
     let run = &props.run;
-    let button = |picture, words, msg, id| icon_button(picture, words, ui.say(msg), id);
-    let step = |picture, words, step, id| button(picture, words, Msg::Step(step), id);
     let (picture, words) = match run.playing {
         true => (Icon::Pause, x.pause),
         false => (Icon::Play, x.play),
     };
-    // Beside the picture, a step is a message. The other tabs go by events.
-    let steps =
-        !matches!(props.tab, Tab::Charts | Tab::Flow | Tab::Why) && !ui.embed || props.is_logged;
-
-    let legend = Msg::Open(Some(Overlay::Legend));
+    let zoom = |id: &'static str, words: &'static str, change| {
+        let onclick = ui.say(Msg::Window(change));
+        html! { <button class={classes!("link", id)} {onclick} data-testid={id}>{ words }</button> }
+    };
     let full = x.time_of(&instant(run.time), &instant(run.end));
     html! {
         <section class="transport" aria-label={x.transport}>
@@ -54,65 +53,60 @@ pub fn Transport(props: &TransportProps) -> Html {
                 </button>
                 <output aria-live="off" title={full} data-testid="time"
                     data-time-us={run.time.0.to_string()}>
-                    { instant(run.time) }
+                    { reading(run) }
                 </output>
             }
             if let Some(clock) = &run.clock {
                 <output aria-live="off" data-testid="clock">{ clock }</output>
             }
-            if steps {
-                { step(Icon::Previous, x.previous_event, Step::PreviousEvent, "previous") }
-                { step(Icon::Next, x.next_event, Step::NextEvent, "next") }
+            { steps(&ui, props, x) }
+            if props.is_logged {
+                { zoom("zoom-in", x.zoom_in, WindowChange::In) }
+                if run.zoomed { { zoom("zoom-out", x.zoom_out, WindowChange::Out) } }
             } else {
-                { step(Icon::Previous, x.step_back, Step::Message(false), "step-back") }
-                <button onclick={ui.say(Msg::Step(Step::Message(true)))} title={x.step_help}
-                    data-testid="step">{ x.step }{ icon(Icon::Next) }</button>
+                { speed(&ui, props, x) }
             }
-            if !props.is_logged { { speed(&ui, run.speed, x) } }
-            if !props.is_plain {
-                <button class={classes!("keep-going", (run.time == run.end).then_some("due"))}
-                    onclick={ui.say(Msg::KeepGoing)} title={x.keep_going_help}
-                    data-testid="keep-going">{ x.keep_going }</button>
-            }
+            if run.zoomed { { zoom("zoom-whole", x.zoom_run, WindowChange::Whole) } }
             <Announcer playing={run.playing} />
-            <span class="grow"></span>
             if ui.embed { <Release /> } else if !props.is_plain { <PartitionPicker /> }
+            if !props.is_logged && !props.tab.has_pane() { <Caption is_whole={run.is_whole} /> }
+            <span class="grow"></span>
             { props.children.clone() }
-            if run.zoomed { { zoom_out(&ui, x) } }
-            { button(Icon::ZoomIn, x.zoom_in, Msg::Window(WindowChange::In), "zoom-in") }
-            // Until something goes wrong, every mark has its name beside it.
-            if run.has_reasons { { button(Icon::Key, x.legend_title, legend, "legend") } }
             if !ui.embed && !props.is_plain { { add_fault(&ui, props, x) } }
         </section>
     }
 }
 
-fn icon_button(
-    picture: Icon,
-    words: &'static str,
-    onclick: Callback<MouseEvent>,
-    id: &'static str,
-) -> Html {
-    html! {
-        <button class={classes!("icon", id)} {onclick} title={words} aria-label={words}
-            data-testid={id}>{ icon(picture) }</button>
+/// The time in tenths of a second. At rest between two of those, it has all its digits.
+fn reading(run: &ShownRun) -> String {
+    const TENTH: u64 = 100_000;
+    let tenths = (run.time.0 + TENTH / 2) / TENTH;
+    match run.playing || run.time.0.is_multiple_of(TENTH) {
+        true => format!("{}.{} s", tenths / 10, tenths % 10),
+        false => instant(run.time),
     }
 }
 
-/// The ways back from a zoom.
-fn zoom_out(ui: &Ui, x: &'static Texts) -> Html {
-    let whole = ui.on.reform(|_: MouseEvent| {
-        // This button is about to go.
-        dom::focus("[data-testid=zoom-in]");
-        Msg::Window(WindowChange::Whole)
-    });
-    let out = ui.say(Msg::Window(WindowChange::Out));
-    html! {
-        <>
-            <button onclick={whole} data-testid="zoom-whole">{ x.zoom_run }</button>
-            { icon_button(Icon::ZoomOut, x.zoom_out, out, "zoom-out") }
-        </>
-    }
+/// Beside the picture, a step is a message. The other views go by events.
+fn steps(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Html {
+    let [back, on] = match props.tab.has_pane() || props.is_logged {
+        true => [
+            ("previous", x.previous_event, Step::PreviousEvent),
+            ("next", x.next_event, Step::NextEvent),
+        ],
+        false => [
+            ("step-back", x.step_back, Step::Message(false)),
+            ("step", x.step_help, Step::Message(true)),
+        ],
+    };
+    let button =
+        |(class, (id, title, step)): (&'static str, (&'static str, &'static str, Step))| {
+            html! {
+                <button {class} onclick={ui.say(Msg::Step(step))} {title} data-testid={id}
+                    aria-label={[x.step, x.colon, title].concat()}><span>{ x.step }</span></button>
+            }
+        };
+    [("backwards", back), ("forwards", on)].into_iter().map(button).collect()
 }
 
 /// The button that offers everything that can happen, at the instant shown or pointed at.
@@ -140,22 +134,52 @@ fn add_fault(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Html {
     }
 }
 
-fn speed(ui: &Ui, now: usize, x: &'static Texts) -> Html {
-    let change = ui.maybe(|event: Event| dom::value(&event).parse().ok().map(Msg::Speed));
-    let all = SPEEDS.map(|quarters| match quarters {
-        1 => "0.25×".to_owned(),
-        2 => "0.5×".to_owned(),
-        _ => format!("{}×", quarters / 4),
-    });
-    let all = all.iter().map(String::as_str).chain([x.speed_faults, x.speed_follow]);
-    html! {
-        <label class="pick" title={x.speed}>
-            <span class="visually-hidden">{ x.speed }</span>
-            <select onchange={change} data-testid="speed">
-                { options(&now, all.enumerate()) }
-            </select>
-        </label>
+/// The name of each of [`SPEEDS`].
+const FACTORS: [&str; SPEEDS.len()] = ["¼×", "½×", "1×", "2×", "4×", "8×", "16×"];
+
+fn speed(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Html {
+    let label = FACTORS.get(props.run.speed).unwrap_or(&x.speed_slow);
+    let rows = (props.overlay == Some(Overlay::Speed)).then(|| speed_rows(ui, props, x));
+    Dropdown {
+        id: "speed",
+        class: "opens",
+        label,
+        title: x.speed_menu,
+        opens: Overlay::Speed,
+        rows,
     }
+    .draw(ui)
+}
+
+fn speed_rows(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Vec<Row> {
+    let speed = |(index, words)| {
+        Item::new(format!("speed-{index}"), [words, ""], Msg::Speed(index))
+            .chosen(index == props.run.speed)
+    };
+    let whole = Msg::Window(WindowChange::Whole);
+    let mut rows = vec![
+        Row::Choice("speeds", x.speed, FACTORS.into_iter().enumerate().map(speed).collect()),
+        Row::Item(speed((SLOW_AT_FAULTS, x.speed_faults))),
+        Row::Item(speed((FOLLOW, x.speed_follow))),
+        Row::Line,
+        command("zoom-in", [x.zoom_in, x.zoom_in_help], Msg::Window(WindowChange::In)),
+        command("zoom-out", [x.zoom_out, ""], Msg::Window(WindowChange::Out)),
+        Row::Item(Item::new("zoom-whole", [x.zoom_run, x.zoom_run_help], whole)),
+    ];
+    // This is a frame's only menu.
+    if ui.embed {
+        let why = props.run.has_reasons.then_some(Tab::Why);
+        let tabs = [Tab::Flow, Tab::Charts, Tab::Logs].into_iter().chain(why);
+        rows.push(Row::Line);
+        rows.extend(tabs.map(|tab| views::row(tab, props.tab, x)));
+        rows.extend([
+            Row::Line,
+            Row::Item(Item::new("Undo", [x.undo, ""], Msg::Undo).marked("undo")),
+            command("keep-going", [x.keep_going, ""], Msg::KeepGoing),
+            command("legend", [x.legend_title, ""], Msg::Open(Some(Overlay::Legend))),
+        ]);
+    }
+    rows
 }
 
 /// Milliseconds without a change after which the text is read out.

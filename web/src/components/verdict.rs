@@ -1,16 +1,11 @@
 //! The verdict: one sentence with one action and a menu beside it, and below it the figures and the
 //! parts for data, writes and reads. Only remarks and long parts make it taller.
 
-mod details;
-mod more;
-
 use super::advice::fix_button;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Overlay};
 use crate::store::{Ui, use_ui, use_view};
-use crate::text::count;
-use crate::view::{Fate, Next, Query, VerdictPart, View};
-use more::More;
+use crate::view::{Next, Query, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -24,20 +19,12 @@ pub struct VerdictProps {
 }
 
 #[component]
-pub fn VerdictPanel(props: &VerdictProps) -> Html {
+pub fn VerdictPanel(_props: &VerdictProps) -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Verdict);
     let View::Verdict(verdict) = &*view else { return Html::default() };
     let tone = &verdict.tone;
     let is_long = verdict.sentence.chars().count() > 60;
-    let figure = |(fate, value): &(Fate, u64)| {
-        number(&ui, Some(*fate), *value, verdict.stated == Some(*fate), x)
-    };
-    let share = |(name, lost): &(String, u64)| {
-        html! {
-            <div class="hot" data-testid="lost-by"><dt>{ name }</dt><dd>{ count(*lost) }</dd></div>
-        }
-    };
     let held = verdict.expectations.iter().filter(|it| it.observed.is_none()).count();
     let stale = ui.stale.then_some("stale");
     html! {
@@ -50,22 +37,6 @@ pub fn VerdictPanel(props: &VerdictProps) -> Html {
             </p>
             <div class="next">
                 { next(&ui, &verdict.next, x) }
-                if !ui.embed {
-                    <More verdict={view.clone()} overlay={props.overlay.clone()}
-                        has_harms={props.has_harms} is_learning={props.is_learning} />
-                }
-            </div>
-            <div class="account">
-                <ul class="parts">{ for verdict.parts.iter().map(part) }</ul>
-                <div class="figures">
-                    <dl title={x.whole_run}>
-                        { number(&ui, None, verdict.acknowledged, false, x) }
-                        { for verdict.shares.iter().map(share) }
-                        { for verdict.figures.iter().map(figure) }
-                    </dl>
-                    if let Some(odds) = &props.odds { <span data-testid="odds">{ odds }</span> }
-                    if !ui.embed { { details::failures(&ui, verdict, x) } }
-                </div>
             </div>
             if !verdict.remarks.is_empty() {
                 <p class="remarks" data-testid="remarks">
@@ -88,17 +59,6 @@ pub(super) fn sign(tone: &str) -> &'static str {
         "fair" => "!",
         "bad" => "✖",
         _ => "–",
-    }
-}
-
-/// Screen readers get the whole text, which says what the sign shows.
-fn part(VerdictPart { name, tone, short, whole }: &VerdictPart) -> Html {
-    html! {
-        <li class={classes!(tone.to_string(), short.is_empty().then_some("visually-hidden"))}
-            data-part={name.clone()} data-tone={tone.clone()} title={whole.clone()}>
-            <span class="sign" role="img" aria-label={whole.clone()}>{ sign(tone) }</span>
-            <span aria-hidden="true">{ short }</span>
-        </li>
     }
 }
 
@@ -128,35 +88,5 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
                 </>
             }
         }
-    }
-}
-
-/// The number of records with a fate, or of those acknowledged. A click on a number above 0 lists
-/// those with a fate. A number that the sentence has stated leaves only that button.
-fn number(ui: &Ui, fate: Option<Fate>, value: u64, is_stated: bool, x: &'static Texts) -> Html {
-    let name = fate.map_or(x.acknowledged, |fate| fate.texts(x)[0]);
-    let key = fate.map_or("acknowledged", Fate::word);
-    let class = match (value, fate) {
-        (0, _) => "nil",
-        _ if is_stated && ui.embed => "nil",
-        (_, Some(_)) => "hot",
-        _ => "",
-    };
-    let (shown, fate) = (count(value), fate.filter(|_| value > 0));
-    let words = match fate.filter(|_| !ui.embed) {
-        None => html! { shown },
-        Some(fate) => {
-            let list = if fate == Fate::Lost { x.list_lost } else { x.fate_show };
-            let label = format!("{shown} {name}{}{list}", x.colon);
-            let shown = if is_stated { list } else { &shown };
-            let find = ui.say(Msg::FindRecords(fate));
-            html! { <button class="quiet" onclick={find} aria-label={label}>{ shown }</button> }
-        }
-    };
-    html! {
-        <div class={class} title={fate.map(|fate: Fate| fate.texts(x)[1])} data-number={key}
-            data-value={value.to_string()}>
-            <dt class={is_stated.then_some("visually-hidden")}>{ name }</dt><dd>{ words }</dd>
-        </div>
     }
 }

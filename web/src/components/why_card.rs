@@ -34,7 +34,7 @@ pub fn WhyCard(props: &WhyProps) -> Html {
     let line = |(words, way): &(String, Option<WhyTarget>)| match way {
         Some(way) => {
             let go = ask(&ui, *way);
-            html! { <li><button class="quiet" onclick={go}>{ words }</button></li> }
+            html! { <li><button class="link" onclick={go}>{ words }</button></li> }
         }
         None => html! { <li>{ words }</li> },
     };

@@ -41,7 +41,7 @@ impl State {
         self.pause();
         self.read_now();
         let edit = engine::insert_action(&self.script, time, action);
-        self.say(self.texts().line_added(&edit.line), true);
+        self.echo(self.texts().line_added(&edit.line));
         self.change(edit);
         self.time = self.time.max(time);
     }
@@ -63,7 +63,7 @@ impl State {
             FaultChange::Remove => self.texts().line_removed(&edit.line),
             _ => self.texts().line_changed(&edit.line),
         };
-        self.say(said, true);
+        self.echo(said);
         self.change(edit);
     }
 
@@ -116,7 +116,7 @@ impl State {
         }
         if keep && hold.written != hold.base {
             let line = line_of(&hold.written, hold.grip.line);
-            self.say(self.texts().line_changed(&line), true);
+            self.echo(self.texts().line_changed(&line));
         } else {
             self.take_back();
         }

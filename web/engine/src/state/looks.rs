@@ -103,7 +103,7 @@ impl State {
             return;
         }
         (self.tab, self.editing) = (tab, false);
-        if !matches!(tab, Tab::Charts | Tab::Flow) {
+        if tab.has_pane() {
             self.stop_watching();
         }
         if tab == Tab::Why {

@@ -61,11 +61,10 @@ impl State {
         if self.script.is_blank() {
             self.arrival = Some(Arrival::default());
         }
-        let note = match &written.removed[..] {
-            [] => self.texts().line_changed(&written.edit.line),
-            removed => self.texts().line_removed(&removed.join("; ")),
-        };
-        self.say(note, true);
+        match &written.removed[..] {
+            [] => self.echo(self.texts().line_changed(&written.edit.line)),
+            removed => self.say(self.texts().line_removed(&removed.join("; ")), true),
+        }
         self.change(written.edit);
         self.effects.push(Effect::Point(written.words));
     }

@@ -146,6 +146,9 @@ impl State {
             }
             let (frame, fragment) = match &lesson {
                 Some(lesson) => (LESSON_FRAME, lesson.clone()),
+                None if matches!(form, Share::Html | Share::Mdx) => {
+                    (SCRIPT_FRAME, self.frame_fragment())
+                }
                 None => (SCRIPT_FRAME, self.fragment_with_name()),
             };
             let text = self.shared_text(form, frame, &fragment);
@@ -159,6 +162,17 @@ impl State {
         if drawn {
             self.effects.push(Effect::SavePicture(form, self.picture_name(form)));
         }
+    }
+
+    /// A frame shows the cluster at a given instant only if its link names that view.
+    fn frame_fragment(&mut self) -> String {
+        let tab = self.tab;
+        if tab == Tab::Charts || !tab.is_in_frames() {
+            self.tab = Tab::Flow;
+        }
+        let fragment = self.fragment_with_name();
+        self.tab = tab;
+        fragment
     }
 
     /// The address of the example's own page, which has a preview, if that is what is shown.

@@ -113,12 +113,6 @@ impl Drawing {
         self.rows.iter().find(|row| (row.top - 1.0..=row.top + row.height + 1.0).contains(&y))
     }
 
-    /// Style of a box that reaches from one horizontal position to another.
-    pub fn between(&self, a: f64, b: f64) -> String {
-        let [a, b] = [a, b].map(|x| x.clamp(self.axis.x0, self.axis.x1) / self.width * 100.0);
-        format!("left:{:.3}%;width:{:.3}%", Num(a.min(b)), Num((a - b).abs()))
-    }
-
     /// Where a horizontal position is on the time axis, from 0 to 1.
     pub fn share(&self, x: f64) -> f64 {
         (x - self.axis.x0) / (self.axis.x1 - self.axis.x0)

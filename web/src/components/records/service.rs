@@ -18,7 +18,7 @@ pub fn availability(ui: &Ui, records: &Records, x: &'static Texts) -> Html {
         let show = ui.say(Msg::Partition(*partition));
         html! {
             <tr data-partition={partition.0.to_string()}>
-                <th scope="row"><button class="quiet" onclick={show}>{ name }</button></th>
+                <th scope="row"><button class="link" onclick={show}>{ name }</button></th>
                 { cell(ui, led, x) }{ cell(ui, progress, x) }{ cell(ui, writes, x) }
             </tr>
         }
@@ -56,7 +56,7 @@ fn cell(ui: &Ui, served: &Served, x: &'static Texts) -> Html {
         };
     };
     let stretch = |(from, words): &(Time, String)| {
-        html! { <button class="quiet" onclick={ui.say(Msg::Seek(*from))}>{ words }</button> }
+        html! { <button class="link" onclick={ui.say(Msg::Seek(*from))}>{ words }</button> }
     };
     html! {
         <td class="figures" data-ppm={served.ppm.to_string()}>

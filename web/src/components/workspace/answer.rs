@@ -57,14 +57,14 @@ pub fn findings(own: &Workspace, answer: &Answer, lang: Lang) -> Html {
         let is_open = index == own.chosen;
         html! {
             <li class={finding.is_grave.then_some("grave")}>
-                <button class="quiet title" onclick={changing(move |it| it.chosen = index)}
+                <button class="link title" onclick={changing(move |it| it.chosen = index)}
                     aria-expanded={is_open.to_string()} data-testid="finding">
                     <span aria-hidden="true">{ if is_open { "▾" } else { "▸" } }</span>
                     <span>{ prose(&finding.text) }</span>
                 </button>
                 { for finding.place.iter().map(|it| place(own, it, false, lang)) }
                 if is_open {
-                    { for finding.action.iter().map(|it| button(it, "quiet")) }
+                    { for finding.action.iter().map(|it| button(it, "link")) }
                     { items(own, &finding.more, lang) }
                 }
             </li>
@@ -108,7 +108,7 @@ fn items(own: &Workspace, all: &[Item], lang: Lang) -> Html {
                 { for item.moment.iter().map(|it| moment(own, it, lang)) }
                 { prose(&item.text) }
                 { for item.place.iter().map(|it| place(own, it, false, lang)) }
-                { for item.action.iter().map(|it| button(it, "quiet")) }
+                { for item.action.iter().map(|it| button(it, "link")) }
                 if let Some(code) = &item.code { <pre>{ code }</pre> }
                 { items(own, &item.more, lang) }
             </li>
@@ -126,7 +126,7 @@ fn place(own: &Workspace, place: &Place, is_named: bool, lang: Lang) -> Html {
     };
     let place = place.clone();
     html! {
-        <button class="quiet place" onclick={changing(move |it| it.visit(place.clone()))}
+        <button class="link place" onclick={changing(move |it| it.visit(place.clone()))}
             title={i18n::texts(lang).show_line} data-testid="show-line">{ words }</button>
     }
 }
@@ -138,7 +138,7 @@ fn moment(own: &Workspace, Moment { words, time, partition }: &Moment, lang: Lan
         dom::bring_into_sight(".workspace .run");
     };
     html! {
-        <button class="quiet moment" onclick={show}
+        <button class="link moment" onclick={show}
             title={i18n::texts(lang).log_moment}
             data-testid="show-moment">{ words }</button>
     }

@@ -5,8 +5,7 @@ use crate::brought::Answer;
 use crate::browser::picture;
 use crate::components::before_after::Compared;
 use crate::components::charts::Charts;
-use crate::components::dialogs::Dialogs;
-use crate::components::flow::{CaptionBar, Flow};
+use crate::components::flow::Flow;
 use crate::components::options;
 use crate::components::transport::Transport;
 use crate::msg::{Msg, Share, Tab};
@@ -88,13 +87,12 @@ fn Simulated() -> Html {
             <p class="simulated" data-testid="simulated">{ x.simulated(&verdict.sentence) }</p>
             <Compared id="runs-compared" can_end=false shows_script=false />
             <div class="run panel">
-                <CaptionBar is_whole={run.is_whole} />
                 <Flow open={None} is_editable=false />
-                <Transport run={run.clone()} tab={Tab::Charts} is_plain=true overlay={None} />
+                <Transport run={run.clone()} tab={Tab::Charts} is_plain=true
+                    overlay={page.overlay.clone()} />
                 <Charts time={run.time} end={run.end} overlay={None} asks_when=false
                     clock={run.clock} is_fixed=true />
             </div>
-            <Dialogs overlay={page.overlay} shortcuts=false />
         </>
     }
 }

@@ -25,7 +25,7 @@ pub fn source(ui: &Ui, own: &Workspace) -> Html {
             <div class="phead">
                 <h2>{ x.your_files }</h2>
                 <span class="grow"></span>
-                <button class="quiet" onclick={back} data-testid="close-setup">
+                <button class="link" onclick={back} data-testid="close-setup">
                     { x.back_to_script }
                 </button>
             </div>

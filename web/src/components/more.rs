@@ -1,0 +1,88 @@
+//! The header's menu: the other views of a run, experiments with it, and help.
+
+use super::advice::AdviceList;
+use super::dropdown::{Item, Row, command};
+use super::losses::LossesPanel;
+use super::sweep::SweepPanel;
+use super::views;
+use crate::i18n::{self, Texts};
+use crate::msg::{Desk, Msg, Overlay, Tab, Theme};
+use crate::view::Page;
+use yew::prelude::*;
+
+fn open(overlay: Overlay) -> Msg {
+    Msg::Open(Some(overlay))
+}
+
+/// On a narrow screen it also has what doesn't fit into the header.
+pub fn rows(page: &Page, is_narrow: bool) -> Vec<Row> {
+    let (x, has_script) = (i18n::texts(page.appearance.lang), page.desk != Desk::Brought);
+    let mut rows = Vec::new();
+    if is_narrow {
+        if has_script {
+            rows.push(command("share-forms", [x.share, "›"], open(Overlay::Share)));
+            rows.push(Row::Item(Item::new("Undo", [x.undo, ""], Msg::Undo)));
+        }
+        let check = command("first-setup", [x.check_setup, ""], Msg::Desk(Desk::Brought));
+        rows.extend([Row::Link(x.article, x.article_address), check, Row::Line]);
+    }
+    let groups = [(x.more_look, looks(page, x)), (x.more_experiment, experiments(page, x))];
+    for (heading, group) in groups {
+        if has_script && !group.is_empty() {
+            rows.push(Row::Heading(heading));
+            rows.extend(group);
+            rows.push(Row::Line);
+        }
+    }
+    rows.push(command("help", [x.help, x.help_hint], open(Overlay::Help)));
+    if has_script {
+        rows.push(command("open-reference", [x.more_reference, ""], Msg::ShowReference(true)));
+    }
+    rows.push(themes(page.appearance.theme, x));
+    rows
+}
+
+fn looks(page: &Page, x: &'static Texts) -> Vec<Row> {
+    let tabs = views::offered(page).into_iter().filter(|tab| *tab != Tab::Compare);
+    // A lesson's step without a goal hides the script.
+    let script = (page.lesson == Some(false)).then(|| {
+        let msg = if page.editing { Msg::Tab(page.tab) } else { Msg::ShowScript };
+        Row::Item(Item::new("tab-script", [x.tab_script, ""], msg).chosen(page.editing))
+    });
+    tabs.map(|tab| views::row(tab, page.tab, x)).chain(script).collect()
+}
+
+fn experiments(page: &Page, x: &'static Texts) -> Vec<Row> {
+    let Some(run) = page.run.as_ref().filter(|_| !page.guessing) else { return Vec::new() };
+    let (lang, is_free) = (page.appearance.lang, !page.learning);
+    let (diff, sweep) = (highwater_words::diff(lang), highwater_words::sweep(lang));
+    let row = |id: &'static str, words, msg| Row::Item(Item::new(id, words, msg));
+    let all = [
+        (run.has_harms, row("advise", [x.advice_more, ""], Msg::Advise)),
+        (is_free, row("pin", [diff.pin, diff.pin_help], Msg::Pin(true))),
+        (is_free, row("sweep", [sweep.title, ""], open(Overlay::Sweep))),
+        (is_free, row("losses", [x.losses, ""], open(Overlay::Losses))),
+        (page.lesson.is_none(), views::row(Tab::Compare, page.tab, x)),
+    ];
+    all.into_iter().filter_map(|(is_offered, row)| is_offered.then_some(row)).collect()
+}
+
+fn themes(now: Option<Theme>, x: &'static Texts) -> Row {
+    let all = [("auto", x.theme_auto), ("light", x.theme_light), ("dark", x.theme_dark)];
+    let item = |(id, words): (&'static str, _)| {
+        let theme = Theme::from_word(id);
+        Item::new(id, [words, ""], Msg::Theme(theme)).chosen(theme == now)
+    };
+    Row::Choice("theme", x.appearance, all.map(item).into())
+}
+
+/// The experiment that is open. It lies over the picture.
+pub fn experiment(open: Option<&Overlay>) -> Html {
+    html! {
+        <div class="drop">
+            if open == Some(&Overlay::Advice) { <AdviceList /> }
+            if open == Some(&Overlay::Sweep) { <SweepPanel /> }
+            <LossesPanel open={open == Some(&Overlay::Losses)} />
+        </div>
+    }
+}
