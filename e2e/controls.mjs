@@ -96,19 +96,34 @@ export const ui = {
   // The script and its settings
   editor: ".cm-content",
   plainEditor: by("plain-editor"),
-  unfold: ".cm-folded",
+  unfold: '.cm-content .fold[aria-expanded="false"]',
+  refold: '.cm-content .fold[aria-expanded="true"]',
+  /** A value in the script, and what its menu has. */
+  value: (text) => `.cm-content .tok-value:is(:text-is("${text}"), :has(:text-is("${text}")))`,
+  valueChoice: (id) => `${by("value-menu")} ${entry(id)}`,
+  valueSlider: `${by("value-menu")} input`,
   correct: by("correct"),
-  problemCount: ".problems .summary",
+  problemCount: by("problem-count"),
   reset: by("reset"),
   useLines: by("use-lines"),
   settingsToggle: by("settings-toggle"),
-  moreSettings: by("more-settings"),
-  ...behind(by("more-settings"), {
+  ...behind(by("settings-toggle"), {
+    findSetting: by("find-setting"),
+    settingsDone: by("settings-done"),
+    moreSettings: by("more-settings"),
+    moreOf: (kind) => by(`more-of-${kind}`),
     setting: (name) => by(`set-${name}`),
-    stepBrokers: (direction) => `[aria-label="Brokers: one ${direction}"]`,
+    /** A button of a setting that has one for each value. */
+    settingValue: (name, value) => `${by(`set-${name}`)} [data-value="${value}"]`,
+    otherValue: ".setting .other",
     releases: `${by("release")} select`,
+    release: (version) => `[data-release="${version}"]`,
   }),
-  release: (version) => `[data-release="${version}"]`,
+  ...behind(by("more-settings"), {
+    clusterSetting: (name) => `${by("set-cluster")} ${by(`set-${name}`)}`,
+    stepBrokers: (direction) => `[aria-label="Brokers: one ${direction}"]`,
+  }),
+  ...behind(by("more-of-topic"), { topicSetting: (name) => `${by("set-topic")} ${by(`set-${name}`)}` }),
   splitScript: by("split-script"),
   splitCluster: by("split-cluster"),
 
@@ -150,7 +165,7 @@ export const ui = {
   menuOf: part,
   /** An entry of the open menu of a part, or of a broker's log. */
   entry,
-  partField: (key) => by(`node-${key}`),
+  partField: (key) => `${by(`node-${key}`)} select`,
   crashPart: by("crash-node"),
   replicaOf: (partition) => `[data-replica^="${partition}@"]`,
   wholeCluster: by("whole-cluster"),

@@ -155,7 +155,6 @@ fn opening(texts: (Lang, String)) -> Opening {
         lang: language(),
         texts: Some(texts),
         no_shortcuts: storage::load(storage::SHORTCUTS).is_some(),
-        settings_folded: storage::load(storage::SETTINGS).is_some(),
         theme: chosen("theme", storage::THEME).and_then(|name| Theme::from_word(&name)),
     }
 }

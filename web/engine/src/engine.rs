@@ -10,6 +10,7 @@ mod drawing;
 mod faults;
 mod fields;
 mod flow;
+mod folds;
 mod guarantees;
 mod language;
 mod legend;
@@ -24,6 +25,8 @@ mod script;
 mod settings;
 mod story;
 mod title;
+mod tokens;
+mod values;
 mod why;
 
 pub use advice::{Advised, Variant, tried};
@@ -34,7 +37,8 @@ pub use drawing::{Overlaid, Subject, picture};
 pub use faults::{Fault, faults, moved, read_action, words};
 pub use fields::fields;
 pub use flow::Flowing;
-pub use language::{complete, explain, highlight, hover, reference};
+pub use folds::{folds_of_example, folds_of_lesson};
+pub use language::{complete, explain, hover, reference};
 pub use lessons::{
     Bet, Block, Goal, Lesson, Step, Style, authors_lesson, bets, is_lesson, lessons,
 };
@@ -49,8 +53,10 @@ pub use script::{
     Edit, Script, edit_between, in_common, insert_action, replaced, says_the_same, utf16_place,
     word_before,
 };
-pub use settings::{Written, edited, set, settings};
+pub use settings::{Listed, Written, chosen, edited, set, settings};
 pub use title::{example_changed, gist, name, named, plot};
+pub use tokens::{highlight, plain_html};
+pub use values::{dragged, value_menu};
 
 pub use highwater_chart::{Theme as PictureTheme, svg::Heading};
 pub use highwater_compare::{Comparing, CopiesNeeded, Scheme};

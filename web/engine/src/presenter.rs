@@ -6,6 +6,7 @@ mod cards;
 mod charts;
 mod choices;
 mod compare;
+mod editor;
 mod events;
 mod examples;
 mod faults;
@@ -111,7 +112,7 @@ impl State {
                 Some(svg.map_or(View::Nothing, |svg| View::Picture(svg.into())))
             }
             Query::Problems => {
-                let figures = (self.link_length(), self.preset, self.edited, self.typing());
+                let figures = (self.link_length(), self.typing());
                 memo.view((read, figures), || self.problems())
             }
             Query::Reference(words) => {
@@ -122,13 +123,11 @@ impl State {
                 let sources = (self.library.clone(), self.deleted.clone(), self.preset, lang);
                 memo.view(sources, || self.scripts(words))
             }
-            Query::Settings(producer) => {
-                let topic = self.topic_shown();
-                memo.view((read, topic.clone()), || {
-                    engine::settings(script, topic.as_deref(), Some(producer), lang)
-                        .map_or(View::Nothing, View::Settings)
-                })
-            }
+            Query::Settings(words) => self.listed_settings(words, memo),
+            Query::Outline => self.outline(memo),
+            Query::Value(place) => memo.view(read, || {
+                engine::value_menu(script, *place, lang).map_or(View::Nothing, View::Value)
+            }),
             Query::Sweep => {
                 let first = self.done.as_ref().and_then(|done| done.deciding_setting());
                 memo.view((read, self.sweep.version(), first), || self.sweep())

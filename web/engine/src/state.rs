@@ -129,7 +129,9 @@ pub struct State {
     pub reference: bool,
     /// Where the word ends that the reader is typing.
     typing: Option<u32>,
-    pub settings_folded: bool,
+    pub looked_up: AttrValue,
+    /// `None` while the settings are closed.
+    pub settings: Option<crate::engine::Listed>,
     /// Why the setting that was chosen last was not changed.
     pub refused: Option<Refused>,
     pub partition: PartitionId,
@@ -226,7 +228,6 @@ impl State {
             lessons: Lessons::new(&opening.lessons),
             arrival: Some(Arrival::default()),
             speed: SPEED_ONE,
-            settings_folded: opening.settings_folded,
             address: single::address_for_links(&opening.address),
             has_pages: opening.has_pages,
             ..State::default()
@@ -407,8 +408,13 @@ impl State {
             Msg::LangOfLink(lang) => self.speak_as_linked(lang),
             Msg::NoTexts(lang) => self.miss_texts(lang),
             Msg::Shortcuts(on) => self.set_shortcuts(on),
-            Msg::SettingsOf(_) => self.show_settings(true),
-            Msg::ShowSettings(open) => self.show_settings(open),
+            Msg::SettingsOf(owner) => self.show_settings_of(owner),
+            Msg::MoreSettings(owner) => self.list_more_settings(owner),
+            Msg::Choose(place, value) => self.choose_value(place, &value),
+            Msg::Drag(place, steps) => self.drag_value(place, steps),
+            Msg::TryAll(asked) => self.try_all(asked),
+            Msg::LookUp(word) => (self.reference, self.looked_up) = (true, word.into()),
+            Msg::ShowSettings(open) => self.settings = open.then(Default::default),
             Msg::Theme(theme) => self.set_theme(theme),
         }
     }

@@ -7,76 +7,24 @@ import {
   historyKeymap,
   isolateHistory,
   redo,
+  redoDepth,
   undo,
+  undoDepth,
 } from "@codemirror/commands";
-import { setDiagnostics } from "@codemirror/lint";
-import { Annotation, EditorState, RangeSetBuilder, StateEffect, StateField, Transaction } from "@codemirror/state";
+import { EditorState, StateEffect, Transaction } from "@codemirror/state";
 import {
   Decoration,
   EditorView,
-  ViewPlugin,
-  drawSelection,
-  highlightActiveLine,
   hoverTooltip,
   keymap,
   lineNumbers,
 } from "@codemirror/view";
-import { folding, setFolding } from "./editor/folding.js";
+import { closeFolds, fold, folding, reveal } from "./editor/folding.js";
+import { byPage, marks } from "./editor/parts.js";
+import { problems, setProblems } from "./editor/problems.js";
+import { highlighter } from "./editor/tokens.js";
 import { halfTyped, tabCompletes, withHelp } from "./editor/typing.js";
-
-// `ask.highlight(text)` gives triples: from, to, index into these classes.
-const KINDS = [
-  "keyword",
-  "action",
-  "node",
-  "key",
-  "number",
-  "name",
-  "text",
-  "operator",
-  "punctuation",
-  "comment",
-].map((kind) => Decoration.mark({ class: `tok-${kind}` }));
-
-/** Decorations that an effect sets, and that move with the text until the next one. */
-function marks(effect, draw) {
-  return StateField.define({
-    create: () => Decoration.none,
-    update(marks, { changes, effects, newDoc }) {
-      const found = effects.findLast((each) => each.is(effect));
-      return found ? draw(found.value, newDoc) : marks.map(changes);
-    },
-    provide: (field) => EditorView.decorations.from(field),
-  });
-}
-
-const setTokens = StateEffect.define();
-const tokenField = marks(setTokens, (tokens) => {
-  const builder = new RangeSetBuilder();
-  for (let i = 0; i + 2 < tokens.length; i += 3) {
-    const kind = KINDS[tokens[i + 2]];
-    if (kind && tokens[i] < tokens[i + 1]) builder.add(tokens[i], tokens[i + 1], kind);
-  }
-  return builder.finish();
-});
-
-/** Colours the text whenever it has changed. Until the answer comes, the colours move with it. */
-function highlighter(ask) {
-  const colour = async (view) => {
-    const { doc } = view.state;
-    const tokens = await ask.highlight(doc.toString());
-    if (view.state.doc === doc) view.dispatch({ effects: setTokens.of(tokens) });
-  };
-  const plugin = class {
-    constructor(view) {
-      colour(view);
-    }
-    update({ docChanged, view }) {
-      if (docChanged) colour(view);
-    }
-  };
-  return [tokenField, ViewPlugin.fromClass(plugin)];
-}
+import { values } from "./editor/values.js";
 
 function completer(ask) {
   return async (context) => {
@@ -127,9 +75,6 @@ const pointField = marks(point, (words) =>
 );
 const POINTED_MS = 2500;
 
-/** Marks changes that the page has made, so that they aren't reported back to it. */
-const byPage = Annotation.define();
-
 // `ask` holds the page's answers (highlight, complete, hover) and `leave()`, `changed(text, stepped)`:
 // whether undo or redo changed it.
 export function makeEditor(parent, text, label, ask) {
@@ -150,21 +95,22 @@ export function makeEditor(parent, text, label, ask) {
       extensions: [
         lineNumbers(),
         history(),
-        drawSelection(),
-        highlightActiveLine(),
         EditorView.lineWrapping,
         autocompletion({ override: [completer(ask)], icons: false, interactionDelay: 0 }),
         tabCompletes(),
         halfTyped(ask.typing),
         highlighter(ask),
         hover(ask),
+        values(ask),
+        problems(ask.send),
         nowField,
         roleField,
         pointField,
         folding,
         EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
-        EditorView.contentAttributes.of({ "aria-label": label, spellcheck: "false" }),
+        EditorView.contentAttributes.of({ "aria-label": label, "aria-keyshortcuts": "Alt+Enter", spellcheck: "false" }),
         EditorView.updateListener.of((update) => {
+          if (update.docChanged) ask.steps(undoDepth(update.state) > 0, redoDepth(update.state) > 0);
           const own = update.transactions.every((t) => !t.docChanged || t.annotation(byPage));
           if (own) return;
           const steps = ["undo", "redo"];
@@ -190,7 +136,8 @@ class Editor {
     if (doc.toString() === text) return;
     // Never one with what is typed right before or after.
     const annotations = [isolateHistory.of("full"), byPage.of(true), ...more];
-    this.view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations });
+    this.view.dispatch({ changes: { from: 0, to: doc.length, insert: text }, annotations, effects: closeFolds.of(null) });
+    this.view.scrollDOM.scrollTop = 0;
   }
 
   // One change made by a control of the page, shown on screen: a step of its own in the history, or
@@ -199,7 +146,7 @@ class Editor {
     const at = from + insert.length;
     this.view.dispatch({
       changes: { from, to, insert },
-      effects: EditorView.scrollIntoView(Math.min(at, this.view.state.doc.length)),
+      effects: joins ? [] : EditorView.scrollIntoView(at),
       userEvent: joins ? "input.type.compose" : "input.control",
       annotations: byPage.of(true),
     });
@@ -225,7 +172,7 @@ class Editor {
     const { doc, selection } = this.view.state;
     this.setText(oldest, Transaction.addToHistory.of(false));
     for (const text of [...later, doc.toString()]) this.setText(text);
-    this.view.dispatch({ selection });
+    this.view.dispatch({ selection, annotations: byPage.of(true) });
   }
 
   undo() {
@@ -236,7 +183,7 @@ class Editor {
     redo(this.view);
   }
 
-  // `found`: { from, to, severity, message } each.
+  // `found`: as in editor/problems.js.
   setDiagnostics(found) {
     const end = this.view.state.doc.length;
     const within = found.map((d) => ({
@@ -244,7 +191,7 @@ class Editor {
       from: Math.min(d.from, end),
       to: Math.min(Math.max(d.to, d.from), end),
     }));
-    this.view.dispatch(setDiagnostics(this.view.state, within));
+    this.view.dispatch({ effects: [setProblems.of(within), ...within.map(({ from }) => reveal.of(from))] });
   }
 
   // Called for every frame of playing. A transaction would have the editor measure itself each time.
@@ -264,9 +211,8 @@ class Editor {
     if (roles?.length || (roles && this.view.state.field(roleField).size)) this.view.dispatch({ effects: setRoles.of(roles) });
   }
 
-  /** @param {boolean} isOn Whether `expect` lines are folded. */
-  setFolding(isOn) {
-    if (isOn !== this.view.state.field(folding).isOn) this.view.dispatch({ effects: setFolding.of(isOn) });
+  setFolds(folds) {
+    fold(this.view, folds);
   }
 
   // Puts the cursor there and shows it.

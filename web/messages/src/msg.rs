@@ -98,6 +98,16 @@ pub enum Msg {
     ShowSettings(bool),
     /// Open the settings, with all those of this part first.
     SettingsOf(Owner),
+    /// List the further settings of this part, or no longer.
+    MoreSettings(Owner),
+    /// Write this in place of the script's value that begins here (UTF-16 code units).
+    Choose(u32, String),
+    /// Make that value so many steps larger than it was at first, until [`Msg::LetGo`].
+    Drag(u32, i32),
+    /// Open the sweep, and begin it with this, written as for `highwater sweep`.
+    TryAll(String),
+    /// Open the language's reference at this word.
+    LookUp(String),
     ShowReference(bool),
     /// The reader is typing a word that ends here (UTF-16 code units), or no longer is.
     Typing(Option<u32>),

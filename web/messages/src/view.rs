@@ -93,6 +93,7 @@ pub enum Query {
     /// The partitions with these words in their names. The reader can have chosen a page of the
     /// list; it counts only while the same partition is shown.
     Overview(String, Option<(PartitionId, usize)>),
+    Outline,
     Page,
     /// The partitions to choose from after typing these words.
     Partitions(String),
@@ -111,7 +112,7 @@ pub enum Query {
     Replay,
     /// The scripts that contain these words.
     Scripts(String),
-    /// The settings. Includes those of this producer, if it writes to the topic shown.
+    /// The settings that have these words.
     Settings(String),
     Stage,
     Start,
@@ -119,6 +120,8 @@ pub enum Query {
     Sweep,
     /// The tokens of a text.
     Tokens(String),
+    /// The menu of the script's value that begins at this place.
+    Value(u32),
     /// The values at the instant shown, for charts of this size.
     Values(Size),
     Verdict,
@@ -163,6 +166,7 @@ pub enum View {
     Network(Network),
     NodeMenu(NodeMenu),
     Overview(Overview),
+    Outline(Outline),
     Page(Box<Page>),
     Partitions(Partitions),
     Present(Present),
@@ -181,6 +185,7 @@ pub enum View {
     Sweep(Box<Sweep>),
     /// Start, end and kind of each token, in one flat list.
     Tokens(Vec<u32>),
+    Value(ValueMenu),
     /// The place of each value, and its words.
     Values(Vec<(Bounds, String)>),
     Verdict(VerdictView),

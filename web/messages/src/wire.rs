@@ -31,7 +31,6 @@ pub struct Opening {
     pub lang: Lang,
     /// The file with its texts; the English one if that could not be loaded.
     pub texts: Option<(Lang, String)>,
-    pub settings_folded: bool,
     /// The appearance chosen before, or asked for.
     pub theme: Option<Theme>,
     /// The reader has switched off shortcuts of a single character.

@@ -96,9 +96,10 @@ impl Layout<'_> {
                         // It stays behind the reader's files, with its history.
                         { self.script() }
                         <Splitter pane={Pane::Script} label={x.resize_script} />
-                        if page.reference && !is_brought { <Reference /> }
+                        if page.reference && !is_brought { <Reference word={&page.looked_up} /> }
                     }
                     if is_brought { <WorkspacePanel /> } else { { self.center() } }
+                    if ui.embed && page.settings { { self.settings() } }
                 </main>
                 if !ui.embed && !is_brought { { views::pages(ui, page, &self.reading, x) } }
                 { note_bar(ui, page.note.as_ref(), x) }
@@ -126,15 +127,17 @@ impl Layout<'_> {
         }
     }
 
+    fn settings(&self) -> Html {
+        html! { <Settings errors={self.page.errors} refused={self.page.refused.clone()} /> }
+    }
+
     fn script(&self) -> Html {
         let (page, port) = (self.page, self.port.clone());
         html! {
             <section class="panel script" aria-label={self.x.tab_script}>
-                <Settings folded={page.settings_folded} errors={page.errors}
-                    refused={page.refused.clone()} />
-                <Editor {port} in_lesson={page.lesson.is_some()} />
-                if !page.guessing && !self.ui.embed { <Story /> }
-                <Problems reference={page.reference} />
+                <Editor {port} settings={page.settings} />
+                if page.settings { { self.settings() } }
+                if !page.guessing { <Story /> }
             </section>
         }
     }

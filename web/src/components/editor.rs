@@ -2,15 +2,17 @@
 //! does not come, the plain field stays and does.
 
 mod answers;
+mod head;
 mod js;
 
+use super::problems::problem;
 use crate::browser::{address, document, dom};
 use crate::i18n::{self, Lang};
 use crate::msg::Msg;
 use crate::shared::Shared;
-use crate::store::{Store, Ui, use_store, use_ui};
-use crate::view::{LineRole, Problem};
-use answers::{answers, object};
+use crate::store::{Store, Ui, use_store, use_ui, use_view};
+use crate::view::{Fold, LineRole, Problem, Query, View};
+use answers::{answers, message, object, strings};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlTextAreaElement};
@@ -24,8 +26,7 @@ pub struct Port {
     text: RefCell<String>,
     /// The number of the message with what the reader typed last.
     typed: Cell<u32>,
-    /// Whether `expect` lines are folded.
-    folds: Cell<bool>,
+    folds: RefCell<[Fold; 2]>,
 }
 
 impl Port {
@@ -97,7 +98,7 @@ impl Port {
 
     /// Has undo lead back through these texts, the oldest first.
     pub fn set_history(&self, earlier: &[String]) {
-        self.with(|editor| editor.set_history(&earlier.iter().map(JsValue::from).collect()));
+        self.with(|editor| editor.set_history(&strings(earlier)));
     }
 
     /// Takes back the last step.
@@ -112,20 +113,29 @@ impl Port {
     /// Marks problems.
     pub fn mark(&self, problems: &[Problem]) {
         let list = js_sys::Array::new();
-        for Problem { from, to, error, message, help, .. } in problems {
-            let severity = if *error { "error" } else { "warning" };
-            let words = match help {
-                Some(help) => format!("{message}\n{help}"),
-                None => message.clone(),
-            };
+        for it in problems {
+            let correct = it.suggestion.as_ref().map(|_| message(&Msg::Correct(it.from)));
             list.push(&object(&[
-                ("from", (*from).into()),
-                ("to", (*to).into()),
-                ("severity", severity.into()),
-                ("message", words.into()),
+                ("from", it.from.into()),
+                ("to", it.to.into()),
+                ("line", it.line.into()),
+                ("column", it.column.into()),
+                ("code", (*it.code).into()),
+                ("severity", if it.error { "error" } else { "warning" }.into()),
+                ("message", (&it.message).into()),
+                ("help", it.help.as_deref().into()),
+                ("correct", correct.into()),
             ]));
         }
         self.with(|editor| editor.set_diagnostics(&list));
+    }
+
+    fn fold(&self) {
+        let fold = |Fold { label, parts }: &Fold| {
+            object(&[("label", label.into()), ("parts", strings(parts).into())])
+        };
+        let folds = self.folds.borrow().iter().map(fold).collect();
+        self.with(|editor| editor.set_folds(&folds));
     }
 
     /// Highlights a line as the present; 0 for none.
@@ -162,7 +172,8 @@ fn plain_field() -> Option<HtmlTextAreaElement> {
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
     pub port: Shared<Port>,
-    pub in_lesson: bool,
+    /// Whether the settings are open.
+    pub settings: bool,
 }
 
 #[component]
@@ -183,34 +194,64 @@ pub fn Editor(props: &EditorProps) -> Html {
             Msg::Open(None)
         })
     });
-    props.port.folds.set(props.in_lesson);
-    props.port.with(|editor| editor.set_folding(props.in_lesson));
-    use_full_editor(&ui, props, &store, &host, &field);
+    let steps = use_full_editor(&ui, props, &store, &host, &field);
+    let (outline, problems) = (use_view(Query::Outline), use_view(Query::Problems));
+    let mut plain = None;
+    if let View::Outline(outline) = &*outline {
+        plain = outline.plain.as_ref();
+        if props.port.folds.replace(outline.folds.clone()) != outline.folds {
+            props.port.fold();
+        }
+    }
+    let (problems, link_length) = match &*problems {
+        View::Problems(found) => (&found.list[..], found.link_length),
+        _ => (&[][..], None),
+    };
+    let html = plain.map(|(html, _)| Html::from_html_unchecked(html.clone().into()));
     html! {
-        <div class="editor">
-            <textarea ref={field} aria-label={x.script_label}
-                spellcheck="false" autocapitalize="off" autocomplete="off" oninput={typed}
-                onkeydown={leave} data-testid="plain-editor" />
-            <div class="host" ref={host} data-testid="editor"></div>
+        <div class="writing" data-testid="problems" data-count={problems.len().to_string()}>
+            { head::head(&ui, problems, plain.map_or(steps, |it| it.1), props.settings, x) }
+            <div class="editor">
+                <textarea ref={field} aria-label={x.script_label}
+                    spellcheck="false" autocapitalize="off" autocomplete="off" oninput={typed}
+                    onkeydown={leave} data-testid="plain-editor" />
+                <div class="plain" aria-hidden="true">{ html }</div>
+                <div class="host" ref={host} data-testid="editor"></div>
+            </div>
+            if plain.is_some() {
+                <ol class="problems">{ for problems.iter().map(|it| problem(&ui, it, x)) }</ol>
+            }
+            if let Some(length) = link_length {
+                <small>{ x.link_length(&length.to_string()) }</small>
+            }
         </div>
     }
 }
 
-/// Brings the full editor.
+/// Brings the full editor. Returns whether that has something to undo, and to redo.
 #[hook]
-fn use_full_editor(ui: &Ui, props: &EditorProps, store: &Store, host: &NodeRef, field: &NodeRef) {
+fn use_full_editor(
+    ui: &Ui,
+    props: &EditorProps,
+    store: &Store,
+    host: &NodeRef,
+    field: &NodeRef,
+) -> [bool; 2] {
+    let steps = use_state_eq(|| [false; 2]);
     let (host, field) = (host.clone(), field.clone());
     let (port, on, lang) = (props.port.clone(), ui.on.clone(), ui.lang);
-    let store = store.clone();
+    let (store, set_steps) = (store.clone(), steps.setter());
     use_effect_with((), move |()| {
         port.know(&port.text());
-        let answers = answers(&store, &port, on.clone());
+        let answers = answers(&store, &port, on.clone(), set_steps);
         wasm_bindgen_futures::spawn_local(async move {
             let module = js::load().await;
+            answers::add_tokens(&answers, &store, &port).await;
             let there = module.and_then(|m| install(&m, &port, &host, &field, lang, &answers));
             on.emit(Msg::Editor(there.is_ok()));
         });
     });
+    *steps
 }
 
 /// Puts the full editor in the place of the plain field.
@@ -233,8 +274,8 @@ fn install(
         let start = f.selection_start().ok().flatten()?;
         Some((start, f.selection_end().ok().flatten().unwrap_or(start)))
     });
-    editor.set_folding(port.folds.get());
     port.editor.replace(Some(editor));
+    port.fold();
     // Only what is shown can take the focus.
     host.parent_element().ok_or(JsValue::NULL)?.set_attribute("data-full", "true")?;
     if let Some((from, to)) = place {

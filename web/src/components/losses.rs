@@ -117,7 +117,7 @@ fn field(props: &SearchProps, kind: usize, disabled: bool, x: &'static Texts) ->
         next[kind] = value.parse().unwrap_or(0).min(MOST);
         budget.set(next);
     });
-    let number = Number { id, label, value, range: (0, MOST), disabled, described: None };
+    let number = Number { id, label, value, range: (0, MOST), disabled };
     html! {
         <div class="setting half">
             <label for={id}>{ label }</label>

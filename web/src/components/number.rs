@@ -5,20 +5,18 @@ use crate::i18n::Texts;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub struct Number {
+pub struct Number<'a> {
     /// The field's id, and its name for tests.
-    pub id: &'static str,
-    pub label: &'static str,
+    pub id: &'a str,
+    pub label: &'a str,
     pub value: Option<u64>,
     pub range: (u64, u64),
     pub disabled: bool,
-    /// The id of the element that describes it.
-    pub described: Option<String>,
 }
 
-impl Number {
+impl Number<'_> {
     pub fn draw(&self, set: &Callback<String>, x: &'static Texts) -> Html {
-        let Number { id, label, value, range: (min, max), disabled, .. } = *self;
+        let Number { id, label, value, range: (min, max), disabled } = *self;
         let field = NodeRef::default();
         let button = |sign: i64, help: String, words: &'static str| {
             let next = value.and_then(|now| now.checked_add_signed(sign));
@@ -36,10 +34,10 @@ impl Number {
         html! {
             <span class="count">
                 { button(-1, x.set_less(label), "−") }
-                <input {id} ref={&field} type="number" min={min.to_string()} max={max.to_string()}
+                <input id={id.to_owned()} ref={&field} type="number"
+                    min={min.to_string()} max={max.to_string()}
                     value={value.map(|value| value.to_string())} onchange={change}
-                    onkeydown={stepped_by_key(set)} {disabled}
-                    aria-describedby={self.described.clone()} data-testid={id} />
+                    onkeydown={stepped_by_key(set)} {disabled} data-testid={id.to_owned()} />
                 { button(1, x.set_more(label), "+") }
             </span>
         }

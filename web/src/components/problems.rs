@@ -1,4 +1,4 @@
-//! What is wrong with the script, below it.
+//! What is wrong with the script, as a list. The full editor shows each under its line instead.
 
 use super::prose;
 use crate::i18n::Texts;
@@ -7,60 +7,14 @@ use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Problem, Query, View};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct ProblemsProps {
-    /// Whether the language's reference is open.
-    pub reference: bool,
-}
-
-/// The list of problems, below a line that counts them.
-#[component]
-pub fn Problems(props: &ProblemsProps) -> Html {
-    let (ui, x) = use_ui();
-    let view = use_view(Query::Problems);
-    let View::Problems(found) = &*view else { return Html::default() };
-    let all = found.list.len();
-    let (class, words) = match (found.errors, all) {
-        (0, 0) if found.is_typing => ("muted", x.typing.to_owned()),
-        (0, 0) => ("ok", x.no_problems.to_owned()),
-        (0, _) => ("warn", x.problem_count(&all.to_string())),
-        _ => ("bad", x.problem_count(&all.to_string())),
-    };
-    let figures = found.link_length.map(|length| {
-        let lines = x.line_count(&found.lines.to_string());
-        format!("{lines} · {}", x.link_length(&length.to_string()))
-    });
-    html! {
-        <div class="problems" data-testid="problems" data-count={all.to_string()}>
-            <p class="summary">
-                <span class={classes!("chip", class)} role="status">{ words }</span>
-                if let Some(figures) = figures { <span class="muted">{ figures }</span> }
-                { for found.original.as_ref().map(|preset| reset(&ui, preset, x)) }
-                <button class="quiet last" onclick={ui.say(Msg::ShowReference(!props.reference))}
-                    aria-expanded={props.reference.to_string()} data-testid="open-reference">
-                    { x.reference }
-                </button>
-            </p>
-            <ol>{ for found.list.iter().map(|p| problem(&ui, p, x)) }</ol>
-        </div>
-    }
-}
-
-fn reset(ui: &Ui, preset: &AttrValue, x: &'static Texts) -> Html {
-    let load = ui.say(Msg::Preset(preset.to_string()));
-    html! {
-        <button class="quiet" onclick={load} data-testid="reset">{ x.reset_to_preset }</button>
-    }
-}
-
 /// A problem with a link to its place in the editor, and a button that corrects it.
-fn problem(ui: &Ui, problem: &Problem, x: &'static Texts) -> Html {
+pub fn problem(ui: &Ui, problem: &Problem, x: &'static Texts) -> Html {
     let jump = ui.say(Msg::Jump(problem.line, problem.column));
     let place = x.problem_at(&problem.line.to_string(), &problem.column.to_string());
     let correct = ui.say(Msg::Correct(problem.from));
     let help = match (&problem.help, &problem.suggestion) {
         (Some(help), Some(_)) => html! {
-            <button class="quiet help" onclick={correct} data-testid="correct">
+            <button class="link help" onclick={correct} data-testid="correct">
                 { prose(help) }
             </button>
         },

@@ -9,16 +9,26 @@ use crate::store::{use_ui, use_view};
 use crate::view::{Icon, Query, Section, View};
 use yew::prelude::*;
 
+#[derive(Properties, PartialEq)]
+pub struct ReferenceProps {
+    /// What to search for at first.
+    pub word: AttrValue,
+}
+
 #[component]
-pub fn Reference() -> Html {
+pub fn Reference(props: &ReferenceProps) -> Html {
     let (ui, x) = use_ui();
     let words = use_state_eq(String::new);
     let view = use_view(Query::Reference((*words).clone()));
-    use_effect_with((), |()| dom::focus("[data-testid=reference] input"));
+    let (asked, value) = (words.clone(), (*words).clone());
+    use_effect_with(props.word.clone(), move |word| {
+        asked.set(word.to_string());
+        dom::focus("[data-testid=reference] input");
+    });
     let search = Callback::from(move |event: InputEvent| words.set(dom::value(&event)));
     let close = ui.on.reform(|_: MouseEvent| {
         // This button is about to go.
-        dom::focus("[data-testid=open-reference]");
+        dom::focus("[data-testid=settings-toggle]");
         Msg::ShowReference(false)
     });
     let entry = |[word, text, values]: &[String; 3]| {
@@ -36,7 +46,7 @@ pub fn Reference() -> Html {
     html! {
         <section class="panel reference" aria-label={x.reference} data-testid="reference">
             <header>
-                <input type="search" oninput={search} aria-label={x.reference_search}
+                <input type="search" {value} oninput={search} aria-label={x.reference_search}
                     placeholder={x.reference_search} />
                 <button class="icon" onclick={close} aria-label={x.close}>
                     { icon(Icon::Close) }

@@ -13,7 +13,7 @@ pub fn Release() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Release);
     let View::Release(release) = &*view else { return Html::default() };
-    let view::Release { now, compared, help, .. } = release;
+    let view::Release { now, compared, .. } = release;
     if ui.embed && compared.is_empty() {
         return Html::default();
     }
@@ -30,11 +30,9 @@ pub fn Release() -> Html {
             data-now={now.clone()}>
             <span class="muted">{ x.release }</span>
             if !compared.is_empty() {
-                <span class="segmented">{ for compared.iter().map(button) }</span>
+                <span class="segments">{ for compared.iter().map(button) }</span>
             }
-            if !ui.embed {
-                <label class="pick" title={help.clone()}>{ versions(&ui, release, x) }</label>
-            }
+            if !ui.embed { { versions(&ui, release, x) } }
         </div>
     }
 }
@@ -45,7 +43,7 @@ fn versions(ui: &Ui, release: &view::Release, x: &'static Texts) -> Html {
     let other = (!offered.contains(now)).then_some(now);
     let all = other.into_iter().chain(offered).map(|version| (version, version));
     html! {
-        <select onchange={ui.value(Msg::Release)} aria-label={x.release}>
+        <select onchange={ui.value(Msg::Release)} aria-label={x.release} title={release.help.clone()}>
             { options(&now, all) }
         </select>
     }

@@ -9,10 +9,6 @@ use crate::view::Field;
 use highwater_explain::message;
 use highwater_scenario::edit::{Owner, Source};
 use highwater_scenario::{keys, vary};
-use highwater_sim::{ActionKind, ActionTarget};
-
-/// At most so many fields stand beside `acks` and the minimum.
-const MAIN_MAX: usize = 4;
 
 /// Those of the settings that the script's release has; none while the script has errors.
 pub fn fields(script: &Script, wanted: &[(Owner, &'static str)], lang: Lang) -> Vec<Field> {
@@ -85,49 +81,4 @@ fn field(
         choices: [(String::new(), default)].into_iter().chain(others).collect(),
         help: explain(script, key, lang),
     })
-}
-
-/// The settings that matter for a script: whether those of writes do, and the others. These are
-/// the settings of transactions and of a group's member, and those about failures that the script
-/// itself sets.
-pub(super) fn main_fields(script: &Script, topic: &str, lang: Lang) -> (bool, Vec<Field>) {
-    let Some(source) = source(script) else { return (true, Vec::new()) };
-    let schedule = &source.plan.schedule;
-    let faults = schedule.actions.iter().filter(|it| it.action.kind() != ActionKind::Workload);
-    let hit = faults.map(|timed| match timed.action.target() {
-        ActionTarget::Consumer(index) => schedule.consumers.get(usize::from(index)),
-        _ => None,
-    });
-    let hit: Vec<_> = hit.collect();
-    let consumers = hit.iter().flatten().copied().chain(&schedule.consumers);
-    let member = consumers.into_iter().find(|spec| spec.group().is_some());
-    let is_about_members = member.is_some() && !hit.is_empty() && hit.iter().all(Option::is_some);
-    let last = if is_about_members { "session.timeout.ms" } else { "auto.offset.reset" };
-    let of_member = member
-        .map(|it| ["client", "commit", last].map(|key| (Owner::Consumer(it.name.clone()), key)));
-    let deciding = [
-        (Owner::Topic(topic.to_owned()), "unclean.leader.election.enable"),
-        (Owner::Cluster, "replica.lag.time.max.ms"),
-        (Owner::Cluster, "broker.session.timeout.ms"),
-        (Owner::Cluster, "zookeeper.session.timeout.ms"),
-        (Owner::Cluster, "log.recovery.rate"),
-        (Owner::Cluster, "num.recovery.threads.per.data.dir"),
-    ];
-    let written = deciding.into_iter().filter(|(owner, key)| source.written(owner, key).is_some());
-    let writer = schedule.producers.iter().find(|it| it.config.transactional_id.is_some());
-    let of_transactions = writer.iter().flat_map(|writer| {
-        let reader = schedule.consumers.iter().find(|it| it.topic == writer.topic);
-        let level = reader.map(|it| (Owner::Consumer(it.name.clone()), "isolation.level"));
-        level.into_iter().chain([(Owner::Producer(writer.name.clone()), "transaction.timeout.ms")])
-    });
-    let wanted = of_transactions.chain(written.clone().filter(|_| writer.is_some()));
-    let wanted =
-        wanted.chain(of_member.into_iter().flatten()).chain(written.filter(|_| writer.is_none()));
-    let of_records = schedule.producers.iter().take(1).flat_map(|spec| {
-        ["keys", "max.request.size"].map(|key| (Owner::Producer(spec.name.clone()), key))
-    });
-    let wanted =
-        wanted.chain(of_records.filter(|(owner, key)| source.written(owner, key).is_some()));
-    let wanted: Vec<_> = wanted.take(MAIN_MAX).collect();
-    (!is_about_members && writer.is_none(), fields(script, &wanted, lang))
 }

@@ -5,17 +5,7 @@ use super::Script;
 use crate::i18n::{self, Lang};
 use crate::view::{Completions, Hover, Section};
 use highwater_scenario::editor;
-use highwater_scenario::span::{byte_offset, utf16_offset, utf16_ranges};
-
-/// The tokens of a text as triples: from, to, kind (the order of [`editor::TokenClass`] is that of
-/// `KINDS` in `editor.js`).
-pub fn highlight(text: &str) -> Vec<u32> {
-    let mut out = Vec::new();
-    for (range, class) in utf16_ranges(text, editor::highlight(text)) {
-        out.extend([range.start as u32, range.end as u32, class as u32]);
-    }
-    out
-}
+use highwater_scenario::span::{byte_offset, utf16_offset};
 
 /// What may stand at a place; `asked` if the reader asked, rather than typed.
 pub fn complete(text: &str, at: u32, asked: bool, lang: Lang) -> Option<Completions> {
@@ -40,18 +30,24 @@ pub fn explain(script: &Script, word: &str, lang: Lang) -> String {
     editor::explain(word, script.lines_read(), lang).as_ref().map_or_else(String::new, words)
 }
 
-/// The entries of the language's reference that have all of these words.
+/// The entries of the language's reference that have all of these words, their own one first.
 pub fn reference(script: &Script, words: &str, lang: Lang) -> Vec<Section> {
     let x = i18n::texts(lang);
     let section = |(before, mut entries): (&str, Vec<[String; 3]>)| {
         entries.retain(|entry| super::matches(words, &format!("{before} {}", entry.join(" "))));
+        if let Some(place) = entries.iter().position(|entry| entry[0] == words) {
+            entries.swap(0, place);
+        }
         let title = match before {
             "" => x.reference_statements.to_owned(),
             _ => x.reference_after(before),
         };
         (!entries.is_empty()).then_some(Section { title, entries })
     };
-    editor::reference(script.lines_read(), lang).into_iter().filter_map(section).collect()
+    let all = editor::reference(script.lines_read(), lang).into_iter().filter_map(section);
+    let (mut named, others): (Vec<_>, _) = all.partition(|it| it.entries[0][0] == words);
+    named.extend(others);
+    named
 }
 
 fn words(found: &editor::Hover) -> String {

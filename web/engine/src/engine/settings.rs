@@ -1,17 +1,16 @@
 //! Settings as controls: what holds, and the change of the text that gives another value.
 
-use super::fields::main_fields;
-use super::language::explain;
-use super::presets::first_preset;
+mod groups;
+mod rows;
+
+pub use groups::{Listed, settings};
+
 use super::script::{Edit, Script, edit_between};
+use super::values::Value;
 use crate::i18n::{self, Lang};
-use crate::view::{Refused, Setting, Settings};
-use highwater_explain::contrast::PRODUCERS_MAX;
-use highwater_protocol::PartitionId;
-use highwater_protocol::internal::TopicRole;
+use crate::view::Refused;
 use highwater_protocol::order;
 use highwater_scenario::edit::{self, Change, Control, Refusal, Source};
-use highwater_scenario::eras;
 use highwater_scenario::span::utf16_offset;
 
 /// A change of the script by a control.
@@ -23,104 +22,16 @@ pub struct Written {
     pub removed: Vec<String>,
 }
 
-/// What holds for a topic and a producer, or for the first ones; nothing for a script with errors.
-/// An empty script is taken for a plain cluster.
-pub fn settings(
-    script: &Script,
-    topic: Option<&str>,
-    producer: Option<&str>,
-    lang: Lang,
-) -> Option<Settings> {
-    if script.is_blank() {
-        return settings(&Script::read(&plain_cluster()), None, None, lang);
-    }
-    let source = source(script)?;
-    let schedule = &source.plan.schedule;
-    let mut first = 0;
-    let mut topics = Vec::new();
-    for spec in schedule.topic_specs() {
-        topics.push((spec.name.clone(), PartitionId(first)));
-        first += spec.partitions;
-    }
-    // The controls are for the script's own topics: Kafka makes the internal ones by itself.
-    let is_own = |(name, _): &(String, _)| TopicRole::of_name(name).is_none();
-    let chosen = topics.iter().position(|it| is_own(it) && Some(&*it.0) == topic);
-    let index = chosen.or_else(|| topics.iter().position(is_own)).unwrap_or(0);
-    let topic = topics.get(index).map_or_else(String::new, |(name, _)| name.clone());
-    let names = |all: bool| {
-        let producers = schedule.producers.iter();
-        let here = producers.filter(|producer| all || usize::from(producer.topic) == index);
-        here.map(|producer| producer.name.clone()).collect::<Vec<_>>()
-    };
-    let mut producers = names(false);
-    if producers.is_empty() {
-        producers = names(true);
-    }
-    let chosen = producers.iter().find(|name| Some(&***name) == producer);
-    let producer = chosen.or(producers.first()).cloned().unwrap_or_default();
-    let setting = |control, of: &str| setting(script, &source, control, (&topic, of), lang);
-    let mut settings: Vec<_> = Control::ALL.iter().map(|it| setting(it.0, &producer)).collect();
-    for other in producers.iter().filter(|name| **name != producer).take(PRODUCERS_MAX - 1) {
-        settings.push(setting(Control::Acks, other));
-    }
-    topics.retain(is_own);
-    let (are_writes_first, fields) = main_fields(script, &topic, lang);
-    Some(Settings { topics, topic, producers, producer, settings, are_writes_first, fields })
-}
-
 pub(super) fn source(script: &Script) -> Option<Source<'_>> {
     let plan = script.plan()?;
     Some(Source { text: script.text(), script: script.lines_read(), plan })
 }
 
-fn setting(
-    script: &Script,
-    source: &Source,
-    control: Control,
-    (topic, producer): (&str, &str),
-    lang: Lang,
-) -> Setting {
-    let x = i18n::texts(lang);
-    let link = source.slowest_link().map_or_else(String::new, ToString::to_string);
-    let of = match control {
-        Control::LinkLatency => &link,
-        Control::Racks | Control::Controllers | Control::Length => "",
-        Control::Consumers => topic,
-        Control::Brokers | Control::SessionTimeout | Control::ReplicaLag => "",
-        Control::Replicas | Control::Partitions | Control::MinInsyncReplicas => topic,
-        Control::Acks | Control::Rate | Control::RequestTimeout => producer,
-    };
-    let (key, value) = (control.key(source.plan), source.value(control, of));
-    let (exists, is_default) = (source.has(control), !source.is_written(control, of));
-    let mut note = match source.changed_later(control, of) {
-        _ if !exists => x.set_missing(&eras::release(script.lines_read())),
-        Some(line) => x.set_later(&line.to_string()),
-        None if is_default && (value.is_some() || control != Control::Rate) => {
-            x.set_default.to_owned()
-        }
-        None => String::new(),
-    };
-    if control == Control::Acks && source.plan.schedule.producers.len() > 1 {
-        let owner = highwater_explain::message::texts(lang).producer(of);
-        note = if note.is_empty() { owner } else { format!("{owner} · {note}") };
-    }
-    Setting {
-        control,
-        of: of.to_owned(),
-        key: key.into(),
-        value,
-        is_default,
-        exists,
-        range: source.range(control, of),
-        note,
-        help: explain(script, key, lang),
-    }
-}
-
-/// The cluster that a new script begins with: the first example with the usual network and rate.
-fn plain_cluster() -> String {
-    let lines = first_preset().script().lines().filter(|line| !line.starts_with("network "));
-    lines.map(|line| format!("{}\n", line.replace("=1000/s", "=50/s"))).collect()
+/// The cluster that an empty script is taken for.
+fn plain_cluster() -> Script {
+    let text =
+        "brokers 1..3\ntopic orders replicas=[1,2,3]\nproducer web acks=1 rate=2/s\nrun 20s\n";
+    Script::read(text)
 }
 
 /// The change that gives a setting another value; `None` if it has that value.
@@ -131,14 +42,8 @@ pub fn set(
     value: &str,
     lang: Lang,
 ) -> Result<Option<Written>, Refused> {
-    let first;
-    let base = match script.is_blank() {
-        true => {
-            first = Script::read(&plain_cluster());
-            &first
-        }
-        false => script,
-    };
+    let plain = script.is_blank().then(plain_cluster);
+    let base = plain.as_ref().unwrap_or(script);
     let Some(source) = source(base) else { return Ok(None) };
     let refused = |refusal| refused(control, refusal, lang);
     Ok(written(script, base, source.set(control, of, value).map_err(refused)?))
@@ -153,9 +58,26 @@ pub fn edited(
     lang: Lang,
     make: impl FnOnce(&Source) -> Result<Change, Refusal>,
 ) -> Result<Option<Written>, String> {
-    let source = source(script).ok_or_else(|| i18n::texts(lang).settings_broken.to_owned())?;
+    let plain = script.is_blank().then(plain_cluster);
+    let base = plain.as_ref().unwrap_or(script);
+    let source = source(base).ok_or_else(|| i18n::texts(lang).settings_broken.to_owned())?;
     // Only numbers are refused in a control's own words.
     let change = make(&source).map_err(|refusal| refused(Control::Acks, refusal, lang).why)?;
+    Ok(written(script, base, change))
+}
+
+/// The same for the value that begins at a place. It may also correct the script's only error.
+///
+/// # Errors
+/// Why it can't be made, as a sentence.
+pub fn chosen(
+    script: &Script,
+    place: u32,
+    new: &str,
+    lang: Lang,
+) -> Result<Option<Written>, String> {
+    let Some(value) = Value::at(script, place) else { return Ok(None) };
+    let change = value.change(script, new).map_err(|it| refused(Control::Acks, it, lang).why)?;
     Ok(written(script, script, change))
 }
 

@@ -70,6 +70,11 @@ impl State {
             let first = offered.remove(place);
             offered.insert(0, first);
         }
+        for varied in grid.iter().flat_map(|grid| &grid.variables) {
+            if offered.iter().all(|it| it.name != varied.name) {
+                offered.push(varied.clone());
+            }
+        }
         View::Sweep(Box::new(Sweep { offered, problem: sweep.problem.clone(), grid }))
     }
 }

@@ -37,15 +37,10 @@ pub fn start(lang: Lang) -> View {
 impl State {
     /// The problems of the script, and its size.
     pub(super) fn problems(&self) -> View {
-        let list = self.shown_problems();
         View::Problems(Problems {
-            errors: list.iter().filter(|problem| problem.error).count(),
-            is_typing: self.is_half_typed(),
-            list,
-            lines: self.script.lines(),
+            list: self.shown_problems(),
             // Many programs cut longer links.
             link_length: self.link_length().filter(|length| *length > 2_000),
-            original: self.preset.filter(|_| self.edited).map(|preset| preset.id.into()),
         })
     }
 

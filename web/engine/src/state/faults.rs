@@ -7,14 +7,21 @@ use crate::msg::{DragHandle, Effect, FaultChange, FlowShown, Overlay};
 use highwater_protocol::Time;
 use highwater_scenario::edit;
 
-/// A fault that is being moved: one step of the script's history, however many places it passes.
+/// What is being moved, and where to.
+#[derive(Clone, Copy)]
+enum Grip {
+    Fault(DragHandle, Time),
+    /// The script's value at a place, by so many steps.
+    Value(u32, i32),
+}
+
+/// A move under way: one step of the script's history, however many places it passes.
 pub(super) struct Hold {
-    grip: DragHandle,
+    grip: Grip,
     base: AttrValue,
     /// The script as it was last written; another text means that somebody else changed it.
     written: AttrValue,
     stepped: bool,
-    time: Time,
 }
 
 impl State {
@@ -69,12 +76,25 @@ impl State {
 
     /// The reader moves one end of a fault. The text follows once a frame.
     pub(super) fn move_fault(&mut self, grip: DragHandle, time: Time) {
-        let goes_on = |hold: &&mut Hold| hold.grip == grip && hold.written == self.text;
+        self.hold_at(Grip::Fault(grip, time));
+    }
+
+    pub(super) fn drag_value(&mut self, place: u32, steps: i32) {
+        self.hold_at(Grip::Value(place, steps));
+    }
+
+    fn hold_at(&mut self, grip: Grip) {
+        let is_same = |held| match (held, grip) {
+            (Grip::Fault(one, _), Grip::Fault(other, _)) => one == other,
+            (Grip::Value(one, _), Grip::Value(other, _)) => one == other,
+            _ => false,
+        };
+        let goes_on = |hold: &&mut Hold| is_same(hold.grip) && hold.written == self.text;
         if let Some(hold) = self.hold.as_mut().filter(goes_on) {
-            hold.time = time;
+            hold.grip = grip;
         } else {
             let (base, written) = (self.text.clone(), self.text.clone());
-            self.hold = Some(Hold { grip, base, written, stepped: false, time });
+            self.hold = Some(Hold { grip, base, written, stepped: false });
             self.playing = None;
         }
         self.soon(Work::WriteMoved);
@@ -84,7 +104,10 @@ impl State {
         let Some(hold) = self.hold.as_mut().filter(|hold| hold.written == self.text) else {
             return;
         };
-        let new = engine::moved(&hold.base, hold.grip, hold.time);
+        let new = match hold.grip {
+            Grip::Fault(handle, time) => engine::moved(&hold.base, handle, time),
+            Grip::Value(place, steps) => engine::dragged(&hold.base, place, steps),
+        };
         if *new == *self.text {
             return;
         }
@@ -115,7 +138,11 @@ impl State {
             return;
         }
         if keep && hold.written != hold.base {
-            let line = line_of(&hold.written, hold.grip.line);
+            let number = match hold.grip {
+                Grip::Fault(handle, _) => handle.line,
+                Grip::Value(place, _) => engine::word_before(&hold.base, place).0,
+            };
+            let line = line_of(&hold.written, number);
             self.echo(self.texts().line_changed(&line));
         } else {
             self.take_back();

@@ -60,12 +60,6 @@ impl State {
         self.effects.push(self.dress());
     }
 
-    pub(super) fn show_settings(&mut self, open: bool) {
-        self.settings_folded = !open;
-        let kept = if open { "" } else { "folded" };
-        self.effects.push(Effect::SaveChoice(storage::SETTINGS.to_owned(), kept.to_owned()));
-    }
-
     pub(super) fn set_theme(&mut self, theme: Option<Theme>) {
         self.theme = theme;
         let name = theme.map_or("", Theme::word);

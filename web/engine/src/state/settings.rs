@@ -6,6 +6,33 @@ use crate::msg::{Build, Control, Effect, FlowShown, Owner};
 use highwater_protocol::Time;
 
 impl State {
+    pub(super) fn show_settings_of(&mut self, owner: Owner) {
+        self.settings = Some(engine::Listed { first: Some(owner.clone()), opened: vec![owner] });
+        self.overlay = None;
+        self.editing |= self.is_small && !self.embed;
+        self.effects.push(Effect::Reveal("settings".to_owned()));
+    }
+
+    pub(super) fn list_more_settings(&mut self, owner: Owner) {
+        let opened = &mut self.settings.get_or_insert_default().opened;
+        match opened.iter().position(|it| *it == owner) {
+            Some(place) => drop(opened.remove(place)),
+            None => opened.push(owner),
+        }
+    }
+
+    /// Whether undo and redo are possible; `None` once the full editor keeps the history.
+    pub fn plain_steps(&self) -> Option<[bool; 2]> {
+        let can_redo = self.redo.last().is_some_and(|(before, _)| *before == self.text);
+        (!self.editor).then_some([!self.undo.is_empty(), can_redo])
+    }
+
+    /// Writes another value in place of one in the script, or says why not.
+    pub(super) fn choose_value(&mut self, place: u32, value: &str) {
+        self.read_now();
+        self.write_or_say(engine::chosen(&self.script, place, value, self.lang));
+    }
+
     /// Gives a setting another value, or says why not.
     pub(super) fn set_control(&mut self, control: Control, of: &str, value: &str) {
         self.read_now();

@@ -69,6 +69,11 @@ impl State {
         self.soon(Work::Sweep);
     }
 
+    pub(super) fn try_all(&mut self, asked: String) {
+        self.begin_sweep(&[asked]);
+        (self.overlay, self.editing) = (Some(Overlay::Sweep), false);
+    }
+
     pub(super) fn sweep_more(&mut self, spare: &mut dyn FnMut() -> bool) {
         match self.sweep.work.as_mut().map(|work| work.carry_on(spare)) {
             Some(None) => self.soon(Work::Sweep),

@@ -2,6 +2,7 @@
 import { acceptCompletion, completionStatus } from "@codemirror/autocomplete";
 import { Prec } from "@codemirror/state";
 import { ViewPlugin, keymap } from "@codemirror/view";
+import { element, prose } from "./parts.js";
 
 /** After this long without a key, a word that nothing completes counts as finished. */
 const REST_MS = 2500;
@@ -73,12 +74,6 @@ export function halfTyped(tell) {
  * @returns {import("@codemirror/autocomplete").Completion}
  */
 export function withHelp(option) {
-  const info = () => {
-    const help = document.createElement("div");
-    for (const [place, part] of option.help.split("`").entries()) {
-      help.append(place % 2 ? Object.assign(document.createElement("code"), { textContent: part }) : part);
-    }
-    return help;
-  };
+  const info = () => element("div", {}, ...prose(option.help));
   return option.help ? { ...option, info } : option;
 }

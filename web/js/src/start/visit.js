@@ -25,7 +25,7 @@ const tag = [query.get("lang"), kept(KEYS.LANGUAGE), ...navigator.languages].fin
 export const language = /^en/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "zh-Hant" : "zh-Hans";
 export const isEmbed = query.has("embed");
 /** Whether the page opens with the first example as the first picture shows it. */
-export const isFirstVisit = location.hash.length <= 1 && ![KEYS.SCRIPTS, KEYS.SCRIPT, KEYS.SETTINGS].some(kept) && !isEmbed;
+export const isFirstVisit = location.hash.length <= 1 && ![KEYS.SCRIPTS, KEYS.SCRIPT].some(kept) && !isEmbed;
 
 const theme = query.get("theme") ?? kept(KEYS.THEME);
 if (theme === "light" || theme === "dark") dataset.theme = theme;

@@ -33,7 +33,10 @@ pub struct Page {
     pub editing: bool,
     pub overlay: Option<Overlay>,
     pub note: Option<Note>,
-    pub settings_folded: bool,
+    /// Whether the settings are open.
+    pub settings: bool,
+    /// The word at which the language's reference opens.
+    pub looked_up: AttrValue,
     pub refused: Option<Refused>,
     /// Why the link that the page was opened with can't be read.
     pub bad_link: Option<String>,

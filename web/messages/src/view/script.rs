@@ -3,21 +3,15 @@
 
 use crate::AttrValue;
 use crate::library::ScriptId;
-use crate::msg::{Control, Owner};
-use highwater_protocol::PartitionId;
+use crate::msg::{Control, Msg, Owner};
 use serde::{Deserialize, Serialize};
 
 /// The problems of the script, and its size.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Problems {
-    pub errors: usize,
-    /// Whether a problem is held back, since the reader is typing its word.
-    pub is_typing: bool,
     /// In the order of the text.
     pub list: Vec<Problem>,
-    pub lines: usize,
     pub link_length: Option<usize>,
-    pub original: Option<AttrValue>,
 }
 
 /// An error or warning, in the reader's language.
@@ -43,21 +37,67 @@ pub struct Release {
     pub help: String,
 }
 
-/// The values of the controls.
+/// What the editor needs beside the text.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Outline {
+    /// The one that opens above the script, and the one that opens below it.
+    pub folds: [Fold; 2],
+    /// Until the full editor has come: the script as HTML, and whether undo and redo are possible.
+    pub plain: Option<(String, [bool; 2])>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Fold {
+    /// Empty if nothing is folded.
+    pub label: String,
+    /// The lines that it hides, and the comments at the ends of lines, by their text.
+    pub parts: Vec<String>,
+}
+
+/// What a click on a value of the script offers.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ValueMenu {
+    pub key: String,
+    /// Follows the key, and begins with a colon.
+    pub meaning: String,
+    pub choices: Vec<ValueEntry>,
+    pub further: Vec<ValueEntry>,
+    /// The values that dragging passes, if any, and the index of the present one.
+    pub steps: Vec<String>,
+    pub step: u32,
+    pub drag_help: String,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ValueEntry {
+    /// Of a choice, its value.
+    pub id: String,
+    pub words: String,
+    pub hint: String,
+    pub is_now: bool,
+    pub msg: Msg,
+}
+
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Settings {
-    /// Every topic with its first partition.
-    pub topics: Vec<(String, PartitionId)>,
-    pub topic: String,
-    /// The producers that write to it; all if none does.
-    pub producers: Vec<String>,
-    /// The producer that the controls are about; empty if there is none.
-    pub producer: String,
-    /// In the order of [`Control::ALL`], and then `acks` of a few other producers.
+    /// Whether the script has errors, so that the controls can't be used.
+    pub is_broken: bool,
+    pub groups: Vec<SettingGroup>,
+}
+
+/// The settings of one part of the cluster.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct SettingGroup {
+    pub owner: Owner,
+    pub title: String,
+    /// Whether the part's menu opened the settings.
+    pub is_asked: bool,
+    /// Whether Kafka's version is chosen here.
+    pub has_release: bool,
     pub settings: Vec<Setting>,
-    /// Whether `acks` and the minimum matter for this script, and what else does.
-    pub are_writes_first: bool,
-    pub fields: Vec<Field>,
+    /// The words of the button that lists more or fewer; empty for no button.
+    pub more: String,
+    pub is_open: bool,
 }
 
 /// A setting with a few values to choose from.
@@ -83,17 +123,24 @@ pub struct Section {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Input {
+    /// A button for each value.
+    Segments(Vec<String>),
+    /// `default` has the words for the empty value. If it `is_open`, others can be typed.
+    List { default: String, values: Vec<String>, is_open: bool },
+    /// Of this topic, or of the cluster, with the smallest and the largest valid number.
+    Number(Control, String, (u64, u64)),
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Setting {
-    pub control: Control,
-    /// The topic, producer or link that it belongs to; empty for the cluster.
-    pub of: String,
-    pub key: AttrValue,
-    /// `None` if there is no value, or several.
-    pub value: Option<String>,
+    /// Its name for tests.
+    pub id: String,
+    /// Its key; words for an [`Input::Number`].
+    pub label: String,
+    pub value: String,
     pub is_default: bool,
-    pub exists: bool,
-    /// The smallest and the largest valid number.
-    pub range: (u64, u64),
+    pub input: Input,
     /// A short note on the value; can be empty.
     pub note: String,
     pub help: String,

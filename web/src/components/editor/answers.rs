@@ -5,10 +5,11 @@ use crate::browser::dom;
 use crate::msg::Msg;
 use crate::shared::Shared;
 use crate::store::Store;
-use crate::view::{Completions, Hover, Query, View};
-use js_sys::{Array, Object, Promise, Reflect, Uint32Array};
+use crate::view::{Completions, Hover, Query, ValueEntry, View};
+use crate::wire::{decode, encode};
+use js_sys::{Array, Object, Promise, Reflect, Uint8Array, Uint32Array};
 use wasm_bindgen::prelude::*;
-use yew::Callback;
+use yew::{Callback, UseStateSetter};
 
 /// Has a question answered, as a promise.
 fn ask(store: &Store, want: &Query) -> JsValue {
@@ -20,8 +21,14 @@ fn ask(store: &Store, want: &Query) -> JsValue {
     answer.into()
 }
 
-/// Answers the editor's questions from the `store`; changes go to `on`.
-pub fn answers(store: &Store, port: &Shared<Port>, on: Callback<Msg>) -> Object {
+/// Answers the editor's questions from the `store`; changes go to `on`. `steps` hears whether
+/// undo and redo are possible.
+pub fn answers(
+    store: &Store,
+    port: &Shared<Port>,
+    on: Callback<Msg>,
+    steps: UseStateSetter<[bool; 2]>,
+) -> Object {
     let (tokens, words, place, sent) = (store.clone(), store.clone(), store.clone(), store.clone());
     let port = port.clone();
     let highlight: Closure<dyn FnMut(String) -> JsValue> =
@@ -30,6 +37,16 @@ pub fn answers(store: &Store, port: &Shared<Port>, on: Callback<Msg>) -> Object 
         Closure::new(move |text, at, asked| ask(&words, &Query::Completions(text, at, asked)));
     let hover: Closure<dyn FnMut(String, u32) -> JsValue> =
         Closure::new(move |text, at| ask(&place, &Query::Hover(text, at)));
+    let (values, chosen, dragged, dropped) = (store.clone(), on.clone(), on.clone(), on.clone());
+    let value: Closure<dyn FnMut(u32) -> JsValue> =
+        Closure::new(move |at| ask(&values, &Query::Value(at)));
+    let send: Closure<dyn FnMut(Vec<u8>)> =
+        Closure::new(move |bytes: Vec<u8>| chosen.emit(decode(&bytes)));
+    let drag: Closure<dyn FnMut(u32, i32)> =
+        Closure::new(move |at, by| dragged.emit(Msg::Drag(at, by)));
+    let let_go: Closure<dyn FnMut(bool)> = Closure::new(move |keep| dropped.emit(Msg::LetGo(keep)));
+    let steps: Closure<dyn FnMut(bool, bool)> =
+        Closure::new(move |undo, redo| steps.set([undo, redo]));
     let typed = on.clone();
     let typing: Closure<dyn FnMut(Option<u32>)> =
         Closure::new(move |at| typed.emit(Msg::Typing(at)));
@@ -43,10 +60,26 @@ pub fn answers(store: &Store, port: &Shared<Port>, on: Callback<Msg>) -> Object 
         ("highlight", highlight.into_js_value()),
         ("complete", complete.into_js_value()),
         ("hover", hover.into_js_value()),
+        ("value", value.into_js_value()),
+        ("send", send.into_js_value()),
+        ("drag", drag.into_js_value()),
+        ("letGo", let_go.into_js_value()),
+        ("steps", steps.into_js_value()),
         ("changed", changed.into_js_value()),
         ("typing", typing.into_js_value()),
         ("leave", leave.into_js_value()),
     ])
+}
+
+/// Lets the editor begin with its words marked, so that it looks like the plain script at once.
+pub async fn add_tokens(answers: &Object, store: &Store, port: &Port) {
+    let text = port.text();
+    let asked: Promise = ask(store, &Query::Tokens(text.clone())).unchecked_into();
+    if let Ok(tokens) = wasm_bindgen_futures::JsFuture::from(asked).await
+        && text == port.text()
+    {
+        let _ = Reflect::set(answers, &"tokens".into(), &tokens);
+    }
 }
 
 /// An answer in the editor's format.
@@ -68,8 +101,40 @@ fn answer_of(view: &View) -> JsValue {
             let (from, to, text) = ((*from).into(), (*to).into(), words.into());
             object(&[("from", from), ("to", to), ("text", text)]).into()
         }
+        View::Value(menu) => object(&[
+            ("key", (&menu.key).into()),
+            ("meaning", (&menu.meaning).into()),
+            ("choices", entries(&menu.choices)),
+            ("further", entries(&menu.further)),
+            ("steps", strings(&menu.steps).into()),
+            ("step", menu.step.into()),
+            ("dragHelp", (&menu.drag_help).into()),
+        ])
+        .into(),
         _ => JsValue::NULL,
     }
+}
+
+fn entries(all: &[ValueEntry]) -> JsValue {
+    let entry = |ValueEntry { id, words, hint, is_now, msg }: &ValueEntry| {
+        object(&[
+            ("id", id.into()),
+            ("words", words.into()),
+            ("hint", hint.into()),
+            ("isNow", (*is_now).into()),
+            ("msg", message(msg)),
+        ])
+    };
+    all.iter().map(entry).collect::<Array>().into()
+}
+
+/// A message in the form in which the editor sends it back.
+pub fn message(msg: &Msg) -> JsValue {
+    Uint8Array::from(&encode(msg)[..]).into()
+}
+
+pub fn strings(all: &[String]) -> Array {
+    all.iter().map(JsValue::from).collect()
 }
 
 pub fn object(members: &[(&str, JsValue)]) -> Object {

@@ -49,8 +49,8 @@ extern "C" {
     #[wasm_bindgen(method, js_name = setRoles)]
     pub fn set_roles(this: &Editor, roles: Option<&js_sys::Array>);
 
-    #[wasm_bindgen(method, js_name = setFolding)]
-    pub fn set_folding(this: &Editor, is_on: bool);
+    #[wasm_bindgen(method, js_name = setFolds)]
+    pub fn set_folds(this: &Editor, folds: &js_sys::Array);
 
     #[wasm_bindgen(method)]
     pub fn jump(this: &Editor, from: u32, to: u32);

@@ -1,0 +1,194 @@
+//! The values in a script's text that a reader can choose or drag, and the text with another one.
+
+mod ladder;
+mod menu;
+
+pub(super) use ladder::{is_same, near};
+pub use menu::value_menu;
+
+use super::script::Script;
+use super::settings::source;
+use highwater_scenario::ast::{self, Action, Ids, Setting, Statement};
+use highwater_scenario::edit::{self, Change, Control, Owner, Refusal, Replacement};
+use highwater_scenario::keys::{self, Kind};
+use highwater_scenario::span::{Span, byte_offset};
+use highwater_scenario::{Severity, compile};
+use ladder::Ladder;
+use std::ops::Range;
+
+pub struct Value {
+    /// Its bytes in the text.
+    pub range: Range<usize>,
+    line: u32,
+    /// A setting's key, or the word of the language that the value belongs to, such as `at`.
+    pub key: &'static str,
+    kind: Kind,
+    owner: Option<Owner>,
+}
+
+const COUNT: Kind = Kind::Count { min: 1, max: u64::MAX };
+
+/// In the order of the text. Names and lists are only typed.
+pub(super) fn values(script: &ast::Script) -> Vec<Value> {
+    let mut all = Vec::new();
+    for (line, statement) in script.statements() {
+        let (settings, owner) = settings_of(statement);
+        let mut add = |span: Span, key, kind| {
+            let owner = owner.clone();
+            all.push(Value { range: span.range(), line: line.number, key, kind, owner });
+        };
+        match statement {
+            Statement::Kafka(version) => add(version.span, "kafka", Kind::Text),
+            Statement::Seed(seed) => add(seed.span, "seed", COUNT),
+            Statement::Startup(time) => add(time.span, "startup", Kind::Duration),
+            Statement::Run(time) => add(time.span, "run", Kind::Duration),
+            Statement::Producer(client) | Statement::Consumer(client) => {
+                client.from.iter().for_each(|time| add(time.span, "from", Kind::Duration));
+            }
+            Statement::At { time, action, length } => {
+                add(time.span, "at", Kind::Duration);
+                match action {
+                    Action::SlowBroker { by, .. } => add(by.span, "slow", COUNT),
+                    Action::Produce { count, .. } => add(count.span, "produce", COUNT),
+                    _ => {}
+                }
+                length.iter().for_each(|time| add(time.span, "for", Kind::Duration));
+            }
+            _ => all_nodes(script, statement).into_iter().for_each(|it| add(it.1, it.0, COUNT)),
+        }
+        for setting in settings {
+            let Some(key) = keys::find(&setting.key.value) else { continue };
+            let is_typed = matches!(
+                key.kind,
+                Kind::Text | Kind::Names { .. } | Kind::Replicas | Kind::Throttled
+            );
+            if !is_typed && setting.value.value.word().is_some() {
+                add(setting.value.span, key.name, key.kind);
+            }
+        }
+    }
+    highwater_protocol::order::sort_by_key(&mut all, |value| value.range.start);
+    all
+}
+
+fn nodes(statement: &Statement) -> Option<(&'static str, Span, &Ids)> {
+    match statement {
+        Statement::Brokers { ids, .. } => Some(("brokers", ids.span, &ids.value)),
+        Statement::Controller { ids: Some(ids), .. } => Some(("controllers", ids.span, &ids.value)),
+        _ => None,
+    }
+}
+
+/// The ids in a statement, if they are those of all brokers or all controllers.
+fn all_nodes(script: &ast::Script, statement: &Statement) -> Option<(&'static str, Span)> {
+    let (word, span, own) = nodes(statement)?;
+    let mut others = script.statements().filter_map(|(_, other)| nodes(other));
+    let is_within = |ids: &Ids| ids.runs.iter().all(|it| own.contains(it.0) && own.contains(it.1));
+    others.all(|(kind, _, ids)| kind != word || is_within(ids)).then_some((word, span))
+}
+
+fn settings_of(statement: &Statement) -> (&[Setting], Option<Owner>) {
+    match statement {
+        Statement::Topic(it) | Statement::At { action: Action::CreateTopic(it), .. } => {
+            (&it.settings, Some(Owner::Topic(it.name.value.clone())))
+        }
+        Statement::Producer(it) => (&it.settings, Some(Owner::Producer(it.name.value.clone()))),
+        Statement::Consumer(it) => (&it.settings, Some(Owner::Consumer(it.name.value.clone()))),
+        Statement::Brokers { settings, .. }
+        | Statement::Controller { settings, .. }
+        | Statement::Cluster(settings) => (settings, Some(Owner::Cluster)),
+        Statement::ZooKeeper { settings, .. }
+        | Statement::Feature(settings)
+        | Statement::Network(settings)
+        | Statement::Link { settings, .. }
+        | Statement::At {
+            action:
+                Action::Roll { settings, .. }
+                | Action::Link { settings, .. }
+                | Action::SlowDisk { settings, .. }
+                | Action::Set { settings, .. }
+                | Action::Produce { settings, .. }
+                | Action::ThrottledMove { settings, .. },
+            ..
+        } => (settings, None),
+        _ => (&[], None),
+    }
+}
+
+impl Value {
+    /// The value that begins at a place, in UTF-16 code units.
+    pub fn at(script: &Script, place: u32) -> Option<Value> {
+        let start = byte_offset(script.text(), place as usize);
+        values(script.lines_read()).into_iter().find(|value| value.range.start == start)
+    }
+
+    /// Whether it is an instant or a stretch of the run. Those change in even steps.
+    pub(super) fn is_time(&self) -> bool {
+        matches!(self.key, "at" | "for" | "from" | "run")
+    }
+
+    pub(super) fn can_be_dragged(&self, text: &str) -> bool {
+        self.nodes().is_some() || ladder::number(self.kind, &text[self.range.clone()]).is_some()
+    }
+
+    /// Brokers and controllers are written as ids, and chosen by their number.
+    fn nodes(&self) -> Option<Control> {
+        [Control::Brokers, Control::Controllers].into_iter().find(|it| it.word() == self.key)
+    }
+
+    fn now(&self, script: &Script) -> String {
+        let count = self.nodes().and_then(|control| source(script)?.value(control, ""));
+        count.unwrap_or_else(|| script.text()[self.range.clone()].to_owned())
+    }
+
+    fn ladder(&self, script: &Script) -> Option<Ladder> {
+        let (source, now) = (source(script)?, self.now(script));
+        match self.nodes().map(|control| source.range(control, "")) {
+            Some((min, max)) => Ladder::around(Kind::Count { min, max }, &now),
+            None if self.is_time() => Ladder::in_run(self.key, &now, source.plan.schedule.end),
+            None => Ladder::around(self.kind, &now),
+        }
+    }
+
+    /// The change that writes `new` here, with what else has to change for it.
+    ///
+    /// # Errors
+    /// If the script couldn't run afterwards.
+    pub fn change(&self, script: &Script, new: &str) -> Result<Change, Refusal> {
+        let mut replacements = vec![Replacement { range: self.range.clone(), text: new.into() }];
+        let source = source(script);
+        if let Some(control) = self.nodes() {
+            return source.map_or(Ok(Change::default()), |it| it.set(control, "", new));
+        }
+        let found = compile(&edit::replace(script.text(), &mut replacements)).diagnostics;
+        let Some(error) = found.into_iter().find(|it| it.severity() == Severity::Error) else {
+            replacements.retain(|it| it.text != script.text()[it.range.clone()]);
+            return Ok(Change { replacements, ..Change::default() });
+        };
+        match (source, &self.owner, self.key) {
+            (Some(source), Some(owner), "enable.idempotence") => source.put(owner, self.key, new),
+            (Some(source), Some(Owner::Topic(topic)), "partitions") => {
+                source.set(Control::Partitions, topic, new)
+            }
+            _ => Err(Refusal::Error(error.start.line, Box::new(error))),
+        }
+    }
+}
+
+/// The text with the value at a place so many steps larger, or as near to that as can run.
+pub fn dragged(text: &str, place: u32, steps: i32) -> String {
+    let script = Script::read(text);
+    let change = Value::at(&script, place).and_then(|value| {
+        let ladder = value.ladder(&script)?;
+        let change = |steps| value.change(&script, ladder.step(steps)).ok();
+        change(steps).or_else(|| {
+            let (mut good, mut bad) = (0, steps);
+            while bad.abs_diff(good) > 1 {
+                let middle = good.midpoint(bad);
+                *(if change(middle).is_some() { &mut good } else { &mut bad }) = middle;
+            }
+            change(good)
+        })
+    });
+    edit::replace(text, &mut change.unwrap_or_default().replacements)
+}
