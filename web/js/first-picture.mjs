@@ -56,7 +56,7 @@ async function visit(browser, url, screen, take) {
   const first = await page.evaluate(take, CRASH);
   await page.dispatchEvent(CRASH, "click");
   await page.waitForSelector(`${settled} [data-testid="cure"]`);
-  await page.waitForSelector(`${settled} [data-testid="odds"]`);
+  await page.waitForSelector(`${settled} [data-testid="story"]`, { state: "attached" });
   const crashed = await page.evaluate(take, CRASH);
   await page.close();
   return [first, crashed];

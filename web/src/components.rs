@@ -20,6 +20,7 @@ pub mod fields;
 pub mod flow;
 pub mod groups;
 pub mod header;
+mod held;
 pub mod icon;
 pub mod lane;
 pub mod legend;

@@ -107,6 +107,15 @@ impl Assessment {
         &self.statements
     }
 
+    /// Internal: whether the data are safe, and nothing is left to say but an outage of writes.
+    #[doc(hidden)]
+    pub fn is_at_most_an_outage(&self) -> bool {
+        self.tone_of(Part::Data) == Tone::Good
+            && self.unfinished.is_none()
+            && self.notices.is_empty()
+            && self.statements.iter().filter_map(Headline::kind).all(|kind| kind == Kind::Writes)
+    }
+
     /// The notice that is the worst news, if nothing else went wrong.
     pub(crate) fn leading_notice(&self) -> Option<&Notice> {
         self.notices.first().filter(|it| !it.is_limit() && !self.headline().tone().is_harmful())

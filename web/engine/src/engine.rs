@@ -18,6 +18,7 @@ mod lessons;
 mod losses;
 mod messages;
 mod metrics;
+mod ordinary;
 mod presets;
 mod records;
 mod run;
@@ -29,7 +30,7 @@ mod tokens;
 mod values;
 mod why;
 
-pub use advice::{Advised, Variant, tried};
+pub use advice::{Advised, tried};
 pub use causes::Inquiring;
 pub use compare::{Compared, scheme_name};
 pub use contrast::Contrasted;

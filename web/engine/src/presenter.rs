@@ -11,6 +11,7 @@ mod events;
 mod examples;
 mod faults;
 mod flow;
+mod headline;
 mod lessons;
 mod life;
 mod look;
@@ -81,7 +82,8 @@ impl State {
         let read = (script.clone(), lang);
         match query {
             Query::About => {
-                memo.view((self.preset, self.lessons.place.is_some(), lang), || self.about())
+                let sources = (self.preset, self.edited, self.lessons.place.is_some(), lang);
+                memo.view(sources, || self.about())
             }
             Query::ChartsSoFar(size) => self.charts_so_far(*size, memo),
             Query::Completions(text, at, asked) => memo.view(lang, || {
@@ -234,7 +236,8 @@ impl State {
             Query::Story => {
                 let current =
                     done.answer(lang).into_iter().flat_map(|story| stories::current(story, time));
-                memo.view((with_causes, current.collect::<Vec<bool>>()), || now.story())
+                let offers = (self.next_step(), self.is_opening().then(|| self.suggestions()));
+                memo.view((with_causes, Vec::from_iter(current), offers), || self.narration(&now))
             }
             Query::Present => {
                 let past = self.listing.count_until(done.facts(), time);
@@ -255,10 +258,8 @@ impl State {
             Query::State => memo.view((run, time), || now.state()),
             Query::Values(size) => memo.view((run, time, window, shape), || now.values(*size)),
             Query::Verdict => {
-                let (next, edited) = (self.next_step(), self.edited && self.preset.is_some());
-                let in_lesson = self.lessons.place.is_some();
-                let sources = (with_causes, next.clone(), edited, in_lesson);
-                memo.view(sources, || now.verdict(next, edited, in_lesson))
+                let offered = self.offered(done);
+                memo.view((with_causes, offered.clone()), || now.verdict(offered))
             }
             Query::Why => memo.view((with_causes, time, self.asked()), || now.why(self.asked())),
             Query::ZooKeeper => memo.view(cluster, || now.zookeeper()),

@@ -7,7 +7,6 @@ mod causes;
 #[cfg(test)]
 mod clock_tests;
 mod comparing;
-mod crashing;
 mod deciding;
 mod faults;
 mod keeping;
@@ -103,7 +102,6 @@ pub struct State {
     /// The trials for the causes of the run shown, while they are under way.
     inquiry: Option<Inquiring>,
     search_for_advice: advising::Search,
-    trying: Option<advising::AppliedFix>,
     pub before: before::Before,
     pub sweep: sweeping::Sweep,
     pub desk: Desk,
@@ -122,7 +120,6 @@ pub struct State {
     pub flow: FlowShown,
     watching: watching::Watching,
     stepping: stepping::Stepping,
-    crash: crashing::Crash,
     /// Whether the reader or a link chose to see one of several partitions alone.
     is_partition_alone: bool,
     /// Whether the language's reference is open.
@@ -181,8 +178,6 @@ enum Work {
     Approach,
     /// Write the fault that is being moved into the script.
     WriteMoved,
-    /// Try the crash of the first example at other instants.
-    TryCrashes,
     /// Carry on with the earlier run of a link.
     RunEarlier,
     Sweep,
@@ -255,7 +250,6 @@ impl State {
             Some(Work::Approach) => self.approach(spare),
             Some(Work::WriteMoved) => self.write_moved(),
             Some(Work::RunEarlier) => self.run_earlier(spare),
-            Some(Work::TryCrashes) => self.try_crashes(spare),
             Some(Work::Sweep) => self.sweep_more(spare),
             Some(Work::Advise) => self.advise_more(spare),
             Some(Work::Compare) => self.compare_more(spare),
@@ -297,10 +291,11 @@ impl State {
             Msg::Preset(id) => self.choose_preset(&id),
             Msg::Own(msg) => self.own(msg),
             Msg::Learn(msg) => self.take_lesson(msg),
-            Msg::Try(harm, script) => self.try_variant(harm, script),
+            Msg::Try(harm, script) => self.try_variant(harm, &script),
             Msg::RunOn => self.run_on(),
             Msg::Advise => self.advise(),
             Msg::Pin(pinned) => self.pin(pinned),
+            Msg::Revert => self.revert(),
             Msg::Sweep(asked) => self.begin_sweep(&asked),
             Msg::StopSweep => self.sweep.stop(),
             Msg::OpenSwept(number) => self.open_swept(number),

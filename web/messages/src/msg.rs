@@ -28,13 +28,14 @@ pub enum Msg {
     Preset(String),
     /// Show what would have helped, and look for all of it.
     Advise,
-    /// Replace the script by this one, which was tried against the harm at this index. A note then
-    /// says what has changed.
+    /// Replace the script by this one, which was tried against the harm at this index.
     Try(usize, String),
     /// Make a run that ends in the middle of a failure longer, and repair what it waits for.
     RunOn,
     /// Keep the run shown, to compare later ones with it; `false` ends the comparison.
     Pin(bool),
+    /// Go back to the script of the earlier run.
+    Revert,
     /// Run the script with all values of these, written as for `highwater sweep`.
     Sweep(Vec<String>),
     StopSweep,
@@ -69,7 +70,7 @@ pub enum Msg {
     Fragment(String),
     /// Add this action to the script at the instant shown, or at the one that was pointed at.
     Act(String),
-    /// The same for the verdict's crash. In the first example, at the next instant with a loss.
+    /// The same for the verdict's crash. It comes at the next tenth of a second.
     Crash(String),
     /// Move one end of a fault in the script to this instant; further moves are the same step.
     Move(DragHandle, Time),

@@ -160,7 +160,7 @@ pub enum View {
     Losses(Losses),
     MessageNote(MessageNote),
     Marks(Vec<Mark>),
-    Story(Steps),
+    Story(Narration),
     Messages(Messages),
     Metrics(Vec<Metric>),
     Network(Network),

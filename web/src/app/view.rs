@@ -2,13 +2,13 @@
 
 use crate::browser::dom;
 use crate::components::{
-    before_after::Compared, cards::*, charts::Charts, charts::ChartsSoFar, charts::TablePanel,
-    compare::ComparePanel, details::Details, dialogs::*, editor::Editor, editor::Port,
-    empty::Empty, events::Events, flow::Flow, header::*, lesson::LessonPanel,
-    messages::MessagesPanel, metrics::MetricsPanel, more, overview_card::OverviewCard, problems::*,
-    records::RecordsPanel, reference::Reference, settings::Settings, splitter::Pane,
-    splitter::Splitter, stage::Stage, story::Story, transport::Transport, verdict::VerdictPanel,
-    views, why_card::WhyCard, workspace::WorkspacePanel,
+    cards::*, charts::Charts, charts::ChartsSoFar, charts::TablePanel, compare::ComparePanel,
+    details::Details, dialogs::*, editor::Editor, editor::Port, empty::Empty, events::Events,
+    flow::Flow, header::*, lesson::LessonPanel, messages::MessagesPanel, metrics::MetricsPanel,
+    more, overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
+    settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Story,
+    transport::Transport, verdict::VerdictPanel, views, why_card::WhyCard,
+    workspace::WorkspacePanel,
 };
 use crate::i18n::{self, Texts};
 use crate::msg::{Desk, Msg, Overlay, Tab};
@@ -160,10 +160,8 @@ impl Layout<'_> {
                 { self.banners() }
                 if page.empty { <Empty /> }
                 if page.errors && (embed || page.run.is_none()) { <NoRun /> }
-                if let Some(run) = run {
-                    <VerdictPanel overlay={page.overlay.clone()} has_harms={run.has_harms}
-                        is_learning={page.learning} odds={run.odds.clone()} />
-                    <Compared id="before-after" can_end={!embed} />
+                if run.is_some() {
+                    <VerdictPanel />
                 }
                 if !embed { { more::experiment(page.overlay.as_ref()) } }
                 <div {class}>

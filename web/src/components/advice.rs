@@ -2,45 +2,12 @@
 //! over what is below the verdict.
 
 use super::drop::Popup;
-use crate::browser::dom;
+use super::verdict::once;
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Advice, Harm, Helps, Next, Query, Suggestion, View};
+use crate::view::{Advice, Harm, Helps, Query, Suggestion, View};
 use yew::prelude::*;
-
-/// What has the focus once a change is made: the button for it goes.
-const AFTERWARDS: &str = "#cluster";
-
-/// One click that prevents the worst that came of the run, or for a long run one that looks for it.
-pub fn fix_button(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
-    let (ask, title, id, words) = match next {
-        Next::Prevent(fix) => (make(ui, fix), fix.words.clone(), "cure", x.cure(&fix.label)),
-        Next::Ask => {
-            let (help, words) = (x.advice_help.to_owned(), x.advice_ask.to_owned());
-            (ui.say(Msg::Advise), help, "cure-ask", words)
-        }
-        Next::Wait => return html! { <span class="muted finding">{ x.finding_fix }</span> },
-        Next::Normal => {
-            let words = highwater_words::remedy(ui.lang).normal;
-            return html! { <span class="normal" data-testid="change-nothing">{ words }</span> };
-        }
-        _ => return Html::default(),
-    };
-    html! { <button class="primary" onclick={ask} {title} data-testid={id}>{ words }</button> }
-}
-
-/// The callback that makes a tried change.
-fn make(ui: &Ui, suggestion: &Suggestion) -> Callback<MouseEvent> {
-    let (harm, script) = (suggestion.harm, suggestion.script.clone());
-    ui.maybe(move |event: MouseEvent| {
-        // The button can appear under the pointer in the middle of a double click.
-        (event.detail() < 2).then(|| {
-            dom::focus(AFTERWARDS);
-            Msg::Try(harm, script.clone())
-        })
-    })
-}
 
 /// What was tried against each harm.
 #[component]
@@ -93,7 +60,8 @@ fn item(ui: &Ui, suggestion: &Suggestion, x: &'static Texts) -> Html {
         (_, Helps::Partly) => ("partly", "◐"),
         (_, Helps::Not) => ("not", "✖"),
     };
-    offer((class, sign), &suggestion.label, &suggestion.words, make(ui, suggestion), x)
+    let make = once(ui, Msg::Try(suggestion.harm, suggestion.script.clone()));
+    offer((class, sign), &suggestion.label, &suggestion.words, make, x)
 }
 
 /// A change, and the button that makes it. `label` is the change in short form.

@@ -1,19 +1,17 @@
 //! Before and after: what changed in the script and in the result.
 
-use super::icon::icon;
-use crate::browser::dom;
+use super::verdict::{button, once};
 use crate::i18n::Lang;
 use crate::msg::Msg;
 use crate::store::{use_ui, use_view};
-use crate::view::{BeforeAfter, Icon, Pair, Query, View};
+use crate::view::{BeforeAfter, Pair, Query, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct ComparedProps {
     /// Its name for tests.
     pub id: &'static str,
-    /// Whether the reader can end the comparison.
-    pub can_end: bool,
+    /// Whether it belongs to the reader's script, and not to a simulation of their files.
     #[prop_or(true)]
     pub shows_script: bool,
 }
@@ -21,72 +19,50 @@ pub struct ComparedProps {
 /// The run shown beside the earlier one, if there is one.
 #[component]
 pub fn Compared(props: &ComparedProps) -> Html {
-    let (ui, _) = use_ui();
+    let (ui, x) = use_ui();
     let view = use_view(Query::BeforeAfter);
     let View::BeforeAfter(compared) = &*view else { return Html::default() };
     let t = highwater_words::diff(ui.lang);
     let script = compared.script.clone().filter(|_| props.shows_script);
     let compared = &BeforeAfter { script, ..BeforeAfter::clone(compared) };
-    let end = ui.on.reform(|_: MouseEvent| {
-        // This button is about to go.
-        dom::focus("#cluster");
-        Msg::Pin(false)
-    });
     html! {
-        <section class={classes!("panel", "before-after", ui.stale.then_some("stale"))}
-            aria-label={t.title}>
+        <section class="before-after" aria-label={t.title}>
+            if props.shows_script { <h2>{ x.what_changed }</h2> }
             { table(compared, props.id, ui.lang) }
             <p role="status" data-testid="fate">
                 { &compared.sentence }{ " " }
                 if let Some((time, words)) = &compared.parting {
-                    <button class="quiet" onclick={ui.say(Msg::Seek(*time))} data-testid="parting">
-                        { words }
-                    </button>
+                    { button("link", "parting", words, ui.say(Msg::Seek(*time))) }
                 }
             </p>
-            if props.can_end {
-                <button class="icon" onclick={end} title={t.unpin} aria-label={t.unpin}
-                    data-testid="unpin">
-                    { icon(Icon::Close) }
-                </button>
+            if props.shows_script && compared.is_pinned {
+                { button("link", "unpin", t.unpin, once(&ui, Msg::Pin(false))) }
             }
         </section>
     }
 }
 
-/// A row for each side. Colour is not the only sign of a change: its figure is bold too.
+/// A row for each measure. Colour is not the only sign of a change: its figure is bold too.
 pub fn table(compared: &BeforeAfter, id: &'static str, lang: Lang) -> Html {
     if compared.results.is_empty() {
         return Html::default();
     }
     let t = highwater_words::diff(lang);
-    let row = |(side, name): (usize, &'static str)| {
-        let cell = |pair: &Pair| {
-            let trend = pair.is_better.filter(|_| side == 1);
-            let class = trend.map(|is_better| if is_better { "better" } else { "worse" });
-            html! { <td {class}>{ &pair.cells[side] }</td> }
-        };
-        let words = compared.script.as_ref().map(|script| &script.cells[side]);
+    let row = |pair: &Pair| {
+        let class = pair.is_better.map(|is_better| if is_better { "better" } else { "worse" });
+        let [before, after] = pair.cells.each_ref().map(|it| if it.is_empty() { "–" } else { it });
         html! {
             <tr>
-                <th scope="row">{ name }</th>
-                if let Some(words) = words {
-                    <td class="changed">
-                        if words.is_empty() { { "–" } } else { <code>{ words }</code> }
-                    </td>
-                }
-                { for compared.results.iter().map(cell) }
+                <th scope="row">{ &pair.name }</th><td>{ before }</td><td {class}>{ after }</td>
             </tr>
         }
     };
-    let headings = compared.script.iter().chain(&compared.results);
     html! {
         <table data-testid={id}>
             <thead><tr>
-                <td></td>
-                { for headings.map(|it| html! { <th scope="col">{ &it.name }</th> }) }
+                <td></td><th scope="col">{ t.before }</th><th scope="col">{ t.after }</th>
             </tr></thead>
-            <tbody>{ for [t.before, t.after].into_iter().enumerate().map(row) }</tbody>
+            <tbody>{ for compared.script.iter().chain(&compared.results).map(row) }</tbody>
         </table>
     }
 }

@@ -1,33 +1,67 @@
-//! The story of the run, below the script. It follows the clock.
+//! What stands below the script: an example's summary, what a change has changed, and the story of
+//! the run, which follows the clock.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::about::About;
+use super::before_after::Compared;
+use super::held::use_held;
+use super::verdict::{button, once, remarks};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Query, Steps, StoryStep, View};
+use crate::view::{Entry, Narration, Query, Steps, StoryStep, View};
 
 #[component]
 pub fn Story() -> Html {
     let (ui, _) = use_ui();
-    let (view, panel) = (use_view(Query::Story), use_node_ref());
+    let (view, verdict, panel) = (use_view(Query::Story), use_view(Query::Verdict), use_node_ref());
     use_effect_with((view.clone(), panel.clone()), |(_, panel)| {
         reveal_current(panel);
     });
-    let View::Story(story) = &*view else { return Html::default() };
+    let (view, outdated) = use_held(Some(view).filter(|it| matches!(**it, View::Story(_))));
+    let View::Verdict(verdict) = &*verdict else { return Html::default() };
+    let rest = if verdict.needs_remarks { Html::default() } else { remarks(&ui, verdict) };
     html! {
-        <details class={classes!("stories", ui.stale.then_some("stale"))} open=true ref={panel}
-            data-testid="stories">
-            <summary>{ highwater_words::story(ui.lang).heading }</summary>
-            { steps(&ui, story, "story") }
-        </details>
+        <div class={classes!("stories", ui.stale.then_some("stale"))} ref={panel}>
+            <About />
+            <Compared id="before-after" />
+            if let Some(View::Story(own)) = view.as_deref() {
+                <div class={outdated} data-testid={own.story.as_ref().map(|_| "stories")}>
+                    { narration(&ui, own, rest) }
+                </div>
+            }
+        </div>
     }
 }
 
-/// Scrolls the panel, and nothing around it, unless the reader is at work there.
+fn narration(ui: &Ui, own: &Narration, remarks: Html) -> Html {
+    let x = highwater_words::page(ui.lang);
+    let suggestion = |it: &Entry| button("link", &it.id, &it.words, once(ui, it.msg.clone()));
+    html! {
+        <>
+            if !own.suggestions.is_empty() { <h2>{ x.or_try }</h2> }
+            { for own.suggestions.iter().map(suggestion) }
+            if let Some(story) = &own.story {
+                <h2>{ highwater_words::story(ui.lang).heading }</h2>
+                { steps(ui, story, "story") }
+            }
+            { remarks }
+            if let Some((id, words)) = &own.closing { <p data-testid={id}>{ words }</p> }
+            if own.story.is_some() {
+                { button("link", "every-step", x.every_step, ui.say(Msg::WhyWorst)) }
+            }
+        </>
+    }
+}
+
+/// Scrolls the panel, and nothing around it, unless the reader is at work there or it begins with
+/// a summary or a table.
 fn reveal_current(panel: &NodeRef) -> Option<()> {
-    let panel = panel.cast::<HtmlElement>().filter(|own| own.matches(":hover") == Ok(false))?;
+    let panel = panel
+        .cast::<HtmlElement>()
+        .filter(|own| own.matches(":hover, :has(.about, table)") == Ok(false))?;
     let step: HtmlElement = panel.query_selector("[aria-current]").ok()??.dyn_into().ok()?;
     let lowest = step.offset_top() + step.offset_height() - panel.client_height();
     panel.set_scroll_top(panel.scroll_top().max(lowest).min(step.offset_top()));
@@ -46,8 +80,6 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
     };
     html! {
         <div class="harm" data-testid={id}>
-            <p>{ &story.title }</p>
-            <p class="second" data-testid="reason">{ &story.reason }</p>
             <ol class="steps">{ for story.steps.iter().map(step) }</ol>
             { for story.notes.iter().map(|note| html! { <p>{ note }</p> }) }
         </div>

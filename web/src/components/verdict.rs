@@ -1,55 +1,50 @@
-//! The verdict: one sentence with one action and a menu beside it, and below it the figures and the
-//! parts for data, writes and reads. Only remarks and long parts make it taller.
+//! The verdict: two lines and one button. Only what limits its truth makes it taller.
 
-use super::advice::fix_button;
+use super::held::use_held;
+use crate::browser::dom;
 use crate::i18n::Texts;
-use crate::msg::{Msg, Overlay};
+use crate::msg::{Msg, Tab};
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Next, Query, View};
+use crate::view::{Next, Query, VerdictView, View};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct VerdictProps {
-    pub overlay: Option<Overlay>,
-    /// Whether a change of the script could prevent anything.
-    pub has_harms: bool,
-    /// Whether a lesson's answers are to be kept back.
-    pub is_learning: bool,
-    pub odds: Option<String>,
-}
+/// So many Latin letters of the large type fit beside the button on a laptop.
+const LARGE_MAX: usize = 66;
 
 #[component]
-pub fn VerdictPanel(_props: &VerdictProps) -> Html {
+pub fn VerdictPanel() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Verdict);
-    let View::Verdict(verdict) = &*view else { return Html::default() };
+    let verdict = if let View::Verdict(verdict) = &*view { Some(verdict) } else { None };
+    let (second, outdated) = use_held(verdict.and_then(|it| it.second.clone()));
+    let Some(verdict) = verdict else { return Html::default() };
     let tone = &verdict.tone;
-    let is_long = verdict.sentence.chars().count() > 60;
     let held = verdict.expectations.iter().filter(|it| it.observed.is_none()).count();
-    let stale = ui.stale.then_some("stale");
     html! {
-        <section class={classes!("panel", "verdict", tone.to_string(), stale)}
+        <section class={classes!("verdict", tone.to_string(), ui.stale.then_some("stale"))}
             aria-label={x.verdict} data-testid="verdict" data-tone={tone.clone()}
             data-held={held.to_string()} data-expected={verdict.expectations.len().to_string()}>
-            <p class={classes!("sentence", is_long.then_some("long"))} role="status">
-                <span class="sign" aria-hidden="true">{ sign(tone) }</span>
-                <span>{ &verdict.sentence }</span>
-            </p>
-            <div class="next">
-                { next(&ui, &verdict.next, x) }
-            </div>
-            if !verdict.remarks.is_empty() {
-                <p class="remarks" data-testid="remarks">
-                    { for verdict.remarks.iter().map(|text| html! {
-                        <span>{ text }{ " " }</span>
-                    }) }
-                    if let Some([words, lines]) = &verdict.run_on {
-                        <button class="quiet" onclick={ui.say(Msg::RunOn)} title={lines.clone()}
-                            data-testid="run-on">{ words }</button>
-                    }
-                </p>
+            { first_line(&verdict.sentence) }
+            <p class={classes!("second", outdated)} data-testid="reason">{ second }</p>
+            <div class="next">{ next(&ui, &verdict.next, x) }</div>
+            if let Some(why) = &verdict.no_effect {
+                <p class="remarks" role="status" data-testid="no-effect">{ why }</p>
             }
+            if verdict.needs_remarks { { remarks(&ui, verdict) } }
+            if !ui.embed { { failures(&ui, verdict, x) } }
         </section>
+    }
+}
+
+/// Of a long line, only the first sentence is large.
+fn first_line(text: &str) -> Html {
+    let is_long = |text: &str| (text.len() + text.chars().count()) / 2 > LARGE_MAX;
+    let mut sentences = text.split_inclusive(". ").flat_map(|own| own.split_inclusive('。'));
+    let lead = sentences.next().filter(|_| is_long(text)).unwrap_or(text);
+    html! {
+        <p class={classes!("sentence", is_long(lead).then_some("long"))} role="status">
+            <span>{ lead }<small>{ &text[lead.len()..] }</small></span>
+        </p>
     }
 }
 
@@ -62,31 +57,69 @@ pub(super) fn sign(tone: &str) -> &'static str {
     }
 }
 
-/// The next step. A frame has no menu, so "Why?" stands beside it there.
-fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
-    match next {
-        Next::Nothing => Html::default(),
-        Next::Crash(msg) => {
-            let crash = ui.say(msg.clone());
-            html! {
-                <button class="primary" onclick={crash} data-testid="crash-leader">
-                    { x.crash_leader }
-                </button>
-            }
-        }
-        Next::Late | Next::Learn | Next::Normal | Next::Wait | Next::Ask | Next::Prevent(_) => {
-            // A bare "Why?" would seem to ask why nothing was lost.
-            let why = if matches!(next, Next::Late) { x.why_late } else { x.why_ask };
-            let ask = ui.say(Msg::WhyWorst);
-            html! {
-                <>
-                    // What is found later comes at the left: nothing moves under the pointer.
-                    { fix_button(ui, next, x) }
-                    if ui.embed || matches!(next, Next::Late | Next::Learn | Next::Normal) {
-                        <button onclick={ask} data-testid="why-worst">{ why }</button>
-                    }
-                </>
-            }
+pub fn remarks(ui: &Ui, verdict: &VerdictView) -> Html {
+    html! {
+        if !verdict.remarks.is_empty() {
+            <p class="remarks" data-testid="remarks">
+                { verdict.remarks.join(" ") }{ " " }
+                if let Some([words, lines]) = &verdict.run_on {
+                    <button class="link" onclick={ui.say(Msg::RunOn)} title={lines.clone()}
+                        data-testid="run-on">{ words }</button>
+                }
+            </p>
         }
     }
+}
+
+/// A broken guarantee or expectation doesn't hide in a menu.
+fn failures(ui: &Ui, verdict: &VerdictView, x: &'static Texts) -> Html {
+    let failed = verdict.expectations.iter().filter(|e| e.observed.is_some()).count();
+    let words = if verdict.violated > 0 {
+        x.promises_broken(&verdict.violated.to_string())
+    } else if failed > 0 && !verdict.edited {
+        x.expect_failed(&failed.to_string(), &verdict.expectations.len().to_string())
+    } else {
+        return Html::default();
+    };
+    button("link fails", "failures", &words, ui.say(Msg::GoToTab(Tab::Details)))
+}
+
+pub fn button(class: &'static str, id: &str, words: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button {class} {onclick} data-testid={id.to_owned()}>{ words }</button> }
+}
+
+/// For a button that gives way to another one: the focus stays near, and the second half of a
+/// double click doesn't count.
+pub fn once(ui: &Ui, msg: Msg) -> Callback<MouseEvent> {
+    ui.maybe(move |event: MouseEvent| {
+        (event.detail() < 2).then(|| {
+            dom::focus("#cluster");
+            msg.clone()
+        })
+    })
+}
+
+/// A frame has no story, so "Why?" stands beside a fix there.
+fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
+    let primary = |id, words: &str, msg| Some(button("primary", id, words, once(ui, msg)));
+    let why = |class, words| Some(button(class, "why-worst", words, ui.say(Msg::WhyWorst)));
+    let aside = why("link", x.why_ask).filter(|_| ui.embed);
+    let both = match next {
+        Next::Nothing => [None, None],
+        Next::Crash(msg) => [None, primary("crash-leader", x.crash_leader, msg.clone())],
+        // A bare "Why?" would seem to ask why nothing was lost.
+        Next::Late => [None, why("", x.why_late)],
+        Next::Learn | Next::Normal => [None, why("", x.why_ask)],
+        Next::Wait => [None, Some(html! { <span class="muted finding">{ x.finding_fix }</span> })],
+        Next::Ask => [aside, primary("cure-ask", x.advice_ask, Msg::Advise)],
+        Next::Prevent(fix) => {
+            let words = fix.short().map_or(x.try_fix.to_owned(), |it| x.try_with(it));
+            [aside, primary("cure", &words, Msg::Try(fix.harm, fix.script.clone()))]
+        }
+        Next::Decide { back, keep } => [
+            Some(button("link", "revert", back, once(ui, Msg::Revert))),
+            primary("unpin", keep, Msg::Pin(false)),
+        ],
+    };
+    both.into_iter().flatten().collect()
 }

@@ -5,7 +5,7 @@ use super::script::Script;
 use crate::i18n::Lang;
 use crate::view::{self, Suggestion};
 use highwater_explain::counterfactual::{
-    Advice, AdviceWriter, Advisor, Change, Figures, Harm, Helps, Trial, grouped,
+    Advice, AdviceWriter, Advisor, Figures, Helps, Trial, grouped,
 };
 
 #[derive(Default)]
@@ -20,14 +20,6 @@ pub struct Advised {
     pub finished: bool,
 }
 
-/// A script with changed settings.
-pub struct Variant {
-    /// What was changed.
-    changes: Vec<Change>,
-    /// Against which harm.
-    harm: Harm,
-}
-
 impl Advised {
     pub fn new(advisor: &Advisor, finished: bool) -> Advised {
         let advice = advisor.advice().to_vec();
@@ -40,12 +32,10 @@ impl Advised {
         self.advisor.as_ref().is_some_and(Advisor::is_normal)
     }
 
-    /// The change in this script, which was tried against a harm.
-    pub fn variant(&self, harm: usize, script: &str) -> Option<Variant> {
-        let advice = self.advice.get(harm)?;
-        let mut trials = advice.singles.iter().chain(&advice.pairs);
-        let trial = trials.find(|trial| trial.script == script)?;
-        Some(Variant { changes: trial.changes.clone(), harm: advice.harm })
+    /// Whether this script was tried against the harm at this index.
+    pub fn has_tried(&self, harm: usize, script: &str) -> bool {
+        let advice = self.advice.get(harm).into_iter();
+        advice.flat_map(|own| own.singles.iter().chain(&own.pairs)).any(|it| it.script == script)
     }
 }
 
@@ -86,12 +76,6 @@ impl Done {
             }
         };
         grouped(&advised.advice).into_iter().map(harm).collect()
-    }
-
-    /// Describes the effect of a change to this run's script. `after` is the run with the change.
-    pub fn effect(&self, variant: &Variant, after: &Done, lang: Lang) -> String {
-        let figures = (self.figures(), after.figures());
-        self.advice_writer(lang).effect(&variant.changes, variant.harm, figures)
     }
 
     fn suggestion(&self, harm: usize, advice: &Advice, trial: &Trial, lang: Lang) -> Suggestion {

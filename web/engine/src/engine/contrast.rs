@@ -3,20 +3,37 @@
 use super::run::Done;
 use crate::i18n::Lang;
 use crate::shared::Shared;
+use crate::view::short_setting;
 use highwater_chart::{Extras, Ghost, time_of_day};
-use highwater_explain::contrast::{Contrast, Side};
-use highwater_protocol::Time;
+use highwater_explain::contrast::{Contrast, Measure, Side};
+use highwater_protocol::{Micros, Time};
 
 pub struct Contrasted {
     /// No other one on the page has the same.
     pub number: u32,
     pub earlier: Shared<Done>,
     pub contrast: Contrast,
+    /// Where slowed copies exaggerate a longer wait: both median latencies without them.
+    pub ordinary_latencies: Option<[Micros; 2]>,
 }
 
 impl Contrasted {
     pub fn new(number: u32, earlier: Shared<Done>, later: &Done) -> Contrasted {
-        Contrasted { number, contrast: Contrast::new(earlier.side(), later.side()), earlier }
+        let contrast = Contrast::new(earlier.side(), later.side());
+        let [before, after] =
+            contrast.summaries.each_ref().map(|own| own.tally.amount(Measure::Latency));
+        let waits_for_copies = later.slowed_copies().is_some_and(|copy| after >= before + copy.0);
+        let ordinary = || Some([earlier.ordinary_latency()?, later.ordinary_latency()?]);
+        let ordinary_latencies = waits_for_copies.then(ordinary).flatten();
+        Contrasted { number, contrast, ordinary_latencies, earlier }
+    }
+
+    /// The only setting that has changed, before and after, as far as it fits on a button.
+    pub fn settings(&self) -> [Option<&str>; 2] {
+        match &self.contrast.changes[..] {
+            [only] => only.cells.each_ref().map(|cell| short_setting(cell)),
+            _ => [None; 2],
+        }
     }
 }
 

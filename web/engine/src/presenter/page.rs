@@ -44,7 +44,6 @@ impl State {
             end: done.end(),
             partition: self.partition,
             is_whole: self.is_whole(),
-            odds: self.odds(),
             playing: self.playing.is_some(),
             speed: self.speed,
             has_harms: self.has_harms(),

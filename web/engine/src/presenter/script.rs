@@ -1,7 +1,6 @@
 //! Information on the script itself, even if it can't run, and scripts that can be opened.
 
 use super::examples::card;
-use crate::AttrValue;
 use crate::engine::{self, Preset, Script};
 use crate::i18n::{self, Lang};
 use crate::library::OwnScript;
@@ -85,11 +84,8 @@ impl State {
 
     /// What the example shows that the script is, or began as. The first one needs no words.
     pub(super) fn about(&self) -> View {
-        if self.lessons.place.is_some() {
-            // The lesson says it.
-            return View::About(About { summary: AttrValue::default(), sources: Vec::new() });
-        }
-        let preset = self.preset.filter(|preset| *preset != engine::first_preset());
+        let is_shown = !self.edited && self.lessons.place.is_none();
+        let preset = self.preset.filter(|preset| is_shown && *preset != engine::first_preset());
         preset.map_or(View::Nothing, |preset| {
             let sources =
                 engine::pages(preset).map(|(name, url)| (name.into(), url.into())).collect();

@@ -4,7 +4,9 @@ use highwater_explain::message::story::{Step, Story};
 use highwater_protocol::Time;
 
 use super::Snapshot;
-use crate::view::{Steps, StoryStep, View};
+use crate::state::State;
+use crate::text::figures::rough_duration;
+use crate::view::{Narration, Next, Steps, StoryStep, View};
 
 /// For each step, whether it goes on at a time, or else is the last that has happened.
 pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
@@ -28,14 +30,40 @@ impl Snapshot<'_> {
             is_now,
         };
         let steps = story.steps.iter().zip(current(story, self.time)).map(step).collect();
-        let (title, reason) = (story.headline.clone(), story.reason.clone());
-        Steps { title, reason, steps, notes: story.ending(self.lang) }
+        Steps { steps, notes: story.ending(self.lang) }
+    }
+}
+
+impl State {
+    pub(super) fn suggestions(&self) -> Vec<crate::view::Entry> {
+        Vec::new()
     }
 
-    /// Nothing for a run in which nothing happened.
-    pub fn story(&self) -> View {
-        let story = self.done.answer(self.lang);
-        let story = story.filter(|own| !own.steps.is_empty() || self.done.has_harms());
-        story.map_or(View::Nothing, |story| View::Story(self.steps(story)))
+    /// Nothing until the causes are known.
+    pub(super) fn narration(&self, now: &Snapshot) -> View {
+        let done = now.done;
+        if self.is_opening() {
+            let slowed = done.slowed_copies().map(|time| now.x.copy_takes(&rough_duration(time)));
+            let closing = slowed.map(|words| ("slowed".into(), words));
+            return View::Story(Narration {
+                suggestions: self.suggestions(),
+                story: None,
+                closing,
+            });
+        }
+        let Some(story) = done.answer(now.lang) else { return View::Nothing };
+        // The advice, where the verdict's button doesn't name it.
+        let id = match self.next_step() {
+            Next::Normal => Some("change-nothing"),
+            Next::Prevent(fix) if fix.short().is_none() => Some("fix"),
+            _ => None,
+        };
+        let advice =
+            |id: &'static str| Some((id.into(), done.first_advice(&*self.advised()?, now.lang)?));
+        View::Story(Narration {
+            suggestions: Vec::new(),
+            story: (!story.steps.is_empty() || done.has_harms()).then(|| now.steps(story)),
+            closing: id.and_then(advice),
+        })
     }
 }

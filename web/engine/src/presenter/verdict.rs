@@ -2,6 +2,7 @@
 //! harm was certain.
 
 use super::Snapshot;
+use super::headline::Lines;
 use crate::engine::{self, Advised, Odds, SCHEDULES, has_failures, join};
 use crate::i18n::Texts;
 use crate::state::{self, LossSearch, State};
@@ -14,6 +15,7 @@ use crate::view::{
 use highwater_explain::contrast::PRODUCERS_MAX;
 use highwater_explain::headline::Tone;
 use highwater_explain::message::{groups, headline};
+use highwater_explain::verdict::RemarkKind;
 use highwater_explain::{Headline, Part, Unfinished};
 use highwater_protocol::Time;
 use highwater_report::ExpectReport;
@@ -21,19 +23,35 @@ use highwater_search::Moment as Repeated;
 use highwater_sim::ProducerOutcome;
 use highwater_words::texts;
 
+/// What a verdict takes from the page's state.
+#[derive(Clone, PartialEq)]
+pub(super) struct Offered {
+    lines: Lines,
+    no_effect: Option<String>,
+    next: Next,
+    /// Whether the script is an example that was changed: its expectations may no longer apply.
+    edited: bool,
+    /// A lesson shows the expectations itself.
+    in_lesson: bool,
+    has_story: bool,
+}
+
 impl Snapshot<'_> {
     /// What would have helped, if someone has looked.
     pub fn advice(&self, found: Option<&Advised>) -> View {
         found.map_or(View::Nothing, |found| {
             let harms = self.done.harms(found, self.lang);
-            let first = self.done.first_advice(found, self.lang);
+            let mut first = self.done.first_advice(found, self.lang);
+            if self.done.slowed_copies().is_some() {
+                first = first.map(|words| join(&words, self.x.wait_exaggerated));
+            }
             View::Advice(Advice { tried: found.tried, finished: found.finished, first, harms })
         })
     }
 
-    /// What happened to the records, and what to do next. `edited` if the script is an example that
-    /// was changed, because its expectations may no longer apply. A lesson shows them itself.
-    pub fn verdict(&self, next: Next, edited: bool, in_lesson: bool) -> View {
+    /// What happened to the records, and what to do next.
+    pub fn verdict(&self, offered: Offered) -> View {
+        let Offered { lines, no_effect, next, edited, in_lesson, has_story } = offered;
         let (x, done, totals) = (self.x, self.done, &self.done.totals);
         let lost = |(i, own): (usize, &ProducerOutcome)| {
             let name = done.names(self.lang).producer(i as u16);
@@ -61,12 +79,15 @@ impl Snapshot<'_> {
         let open = done.assessment.unfinished.as_ref().filter(|_| !in_lesson);
         let warning =
             open.filter(|it| it.is_stuck && it.can_lose).map(|_| x.repair_can_lose.into());
-        let remarks = done.remarks(self.lang).into_iter().map(|remark| remark.text);
+        let remarks = done.remarks(self.lang);
+        let is_limited = remarks.iter().any(|own| own.kind == RemarkKind::NotSimulated);
         let applies =
             |part: &Part| *part != Part::Reads || !done.plan.schedule.consumers.is_empty();
         View::Verdict(VerdictView {
             tone: done.assessment.tone().word().into(),
-            sentence: done.assessment.first_line(self.lang),
+            sentence: lines.first,
+            second: lines.second,
+            no_effect,
             next,
             acknowledged: totals.acknowledged,
             figures: vec![
@@ -83,7 +104,8 @@ impl Snapshot<'_> {
             },
             shares: self.shares(),
             parts: Part::ALL.into_iter().filter(applies).map(|part| self.part(part)).collect(),
-            remarks: remarks.chain(warning).collect(),
+            remarks: remarks.into_iter().map(|own| own.text).chain(warning).collect(),
+            needs_remarks: is_limited || !has_story || done.assessment.tone() != Tone::Bad,
             run_on: open.map(run_on),
             restarts: done.restarts(self.lang),
             groups: groups::lines(&done.run, &done.ledger, self.lang),
@@ -174,6 +196,17 @@ impl Snapshot<'_> {
 }
 
 impl State {
+    pub(super) fn offered(&self, done: &engine::Done) -> Offered {
+        Offered {
+            lines: self.lines(done),
+            no_effect: None,
+            next: self.next_step(),
+            edited: self.edited && self.preset.is_some(),
+            in_lesson: self.lessons.place.is_some(),
+            has_story: !self.embed,
+        }
+    }
+
     pub(super) fn losses(&self, stage: &LossSearch, prevention: &state::Prevention) -> View {
         let found = |sentences| LossesFound {
             sentences,

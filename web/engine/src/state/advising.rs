@@ -1,16 +1,17 @@
 //! The next step that the page offers, and the search for what would have helped, in slices.
 
 use super::{State, Work};
-use crate::AttrValue;
-use crate::engine::{self, Advised, Advisor, Done, Variant, carry_on, words};
+use crate::engine::{self, Advised, Advisor, carry_on, words};
 use crate::msg::{Msg, Overlay};
 use crate::shared::Shared;
 use crate::view::Next;
 use highwater_explain::{counterfactual, headline::Tone};
+use highwater_protocol::{Micros, Time};
 use highwater_sim::Action;
 
 /// Simulated events between two looks at the clock.
 const EVENTS: u64 = 4_000;
+const TENTH: Micros = Micros::from_millis(100);
 
 /// The search for advice on the run shown.
 #[derive(Default)]
@@ -23,18 +24,18 @@ pub(super) struct Search {
     has_harms: bool,
 }
 
-/// A change that the reader tries, until the run with it is done.
-pub(super) struct AppliedFix {
-    text: AttrValue,
-    variant: Variant,
-    before: Shared<Done>,
-}
-
 impl State {
     pub fn next_step(&self) -> Next {
         let Some(done) = self.done.as_ref().filter(|_| !self.is_stale()) else {
             return Next::Nothing;
         };
+        if let Some(compared) = self.before.contrasted.as_ref().filter(|_| !self.before.is_pinned) {
+            let (x, [before, after]) = (self.texts(), compared.settings());
+            return Next::Decide {
+                back: before.map_or(x.revert.to_owned(), |it| x.revert_to(it)),
+                keep: after.map_or(x.keep_change.to_owned(), |it| x.keep_setting(it)),
+            };
+        }
         match done.assessment.tone() {
             Tone::Bad | Tone::Fair => self.prevention(),
             // The lesson says what to do.
@@ -49,8 +50,7 @@ impl State {
                 let crash = |leader| Msg::Crash(words(&done.plan, &Action::Crash(leader)));
                 leader.map_or(Next::Nothing, |leader| Next::Crash(crash(leader)))
             }
-            // A frame needs the room for the note on the fix.
-            _ if done.late.is_some() && !self.embed => Next::Late,
+            _ if done.late.is_some() => Next::Late,
             Tone::Good | Tone::Neutral => Next::Nothing,
         }
     }
@@ -149,20 +149,21 @@ impl State {
         self.search_for_advice = Search { has_harms, ..Search::default() };
     }
 
-    /// Makes a change that was tried against a harm. Once the new run is done, a note says what has
-    /// changed.
-    pub(super) fn try_variant(&mut self, harm: usize, script: String) {
+    /// Crashes the leader at a time that is easy to read, and after the first write.
+    pub(super) fn crash(&mut self, action: &str) {
+        let tenths = self.time.0.div_ceil(TENTH.0).max(1);
+        self.add_action(Time(tenths * TENTH.0), action);
+    }
+
+    /// Makes a change that was tried against a harm, and keeps the run before it for comparison.
+    pub(super) fn try_variant(&mut self, harm: usize, script: &str) {
         self.overlay = None;
-        self.playing = None;
         let found = self.search_for_advice.found.as_ref();
-        let Some(variant) = found.and_then(|found| found.variant(harm, &script)) else { return };
-        // Typed a moment ago: the change was made from another text.
-        let Some(before) = self.done.clone().filter(|_| self.script.text() == &*self.text) else {
-            return;
-        };
-        self.keep_as_earlier();
-        self.change_to(&script);
-        self.trying = Some(AppliedFix { text: AttrValue::from(script), variant, before });
+        // After typing a moment ago, the change would be one of another text.
+        if found.is_some_and(|it| it.has_tried(harm, script)) && self.script.text() == &*self.text {
+            self.keep_as_earlier();
+            self.change_to(script);
+        }
     }
 
     /// Makes the script's run long enough to show how its failure ends.
@@ -171,14 +172,6 @@ impl State {
         if let Some(open) = &done.assessment.unfinished {
             self.playing = None;
             self.change_to(&open.run_on(&self.text, &done.plan.schedule));
-        }
-    }
-
-    /// A run is done: if it is that of a change that the reader tries, says what it brought.
-    pub(super) fn tell_effect(&mut self) {
-        let Some(AppliedFix { text, variant, before }) = self.trying.take() else { return };
-        if let Some(done) = self.done.clone().filter(|_| text == self.text) {
-            self.say(before.effect(&variant, &done, self.lang), true);
         }
     }
 }

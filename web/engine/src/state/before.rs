@@ -38,6 +38,12 @@ impl State {
         }
     }
 
+    pub(super) fn revert(&mut self) {
+        if let Some(earlier) = self.before.earlier.clone() {
+            self.change_to(&earlier.text);
+        }
+    }
+
     pub(super) fn forget_earlier(&mut self) {
         self.before = Before { count: self.before.count, ..Before::default() };
     }

@@ -6,6 +6,9 @@ use crate::presenter::Memo;
 use crate::view::{Query, View};
 use highwater_protocol::{NodeId, Time};
 
+const FAST: &str = "brokers 1..3\nnetwork latency=3ms\ntopic orders replicas=[1,2,3]\n\
+    producer web acks=1 rate=1000/s\nrun 20s\n";
+
 fn send(state: &mut State, msg: Msg) {
     state.update(msg);
     while state.is_busy() {
@@ -40,16 +43,16 @@ fn captions(state: &mut State, frames: u32) -> Vec<(String, usize)> {
 
 #[test]
 fn the_first_crash_loses_records_at_once_whenever_it_is_clicked() {
-    for micros in [0, 1_234_567, 4_003_000, 9_003_000, 20_000_000] {
+    for tenths in 0..=200 {
         let mut state = playing("");
-        send(&mut state, Msg::Seek(Time(micros)));
-        send(&mut state, Msg::Crash("crash broker 1".into()));
-        let done = state.done.as_ref().unwrap();
-        assert!(done.totals.lost > 0, "{}", state.text);
-        assert_eq!(done.plan.schedule.actions[0].at, state.time);
-        assert!((micros..micros + 60_000).contains(&state.time.0) && state.playing.is_some());
-        let odds = state.odds().unwrap();
-        assert!((14..=26).any(|count| odds.contains(&format!(" {count} of 40"))), "{odds}");
+        send(&mut state, Msg::Seek(Time((tenths * 100_000_u64).saturating_sub(98_000))));
+        state.update(Msg::Crash("crash broker 1".into()));
+        while state.done.as_ref().unwrap().totals.lost == 0 {
+            assert!(state.is_busy(), "{}", state.text);
+            state.work(&mut || true);
+        }
+        assert_eq!(state.done.as_ref().unwrap().plan.schedule.actions[0].at, state.time);
+        assert!(state.time.0 == tenths.max(1) * 100_000 && state.playing.is_some());
     }
 }
 
@@ -78,7 +81,7 @@ fn following_shows_each_step_long_enough_and_then_plays_on() {
 
 #[test]
 fn a_cell_tells_the_life_of_its_own_record() {
-    let mut state = playing("");
+    let mut state = playing(FAST);
     send(&mut state, Msg::Seek(Time(4_000_000)));
     send(&mut state, Msg::Act("crash broker 1".into()));
     let life = |offset| {
@@ -111,7 +114,7 @@ fn a_cell_tells_the_life_of_its_own_record() {
 #[test]
 fn steps_are_retraced_in_both_directions() {
     for forwards in [true, false] {
-        let mut state = playing("");
+        let mut state = playing(FAST);
         send(&mut state, Msg::Seek(Time(1_040_000)));
         let mut step = |forwards| {
             send(&mut state, Msg::Step(crate::msg::Step::Message(forwards)));

@@ -150,7 +150,6 @@ impl State {
         if self.is_moving() && self.script.text() != &*self.text {
             return self.soon(Work::Compile);
         }
-        self.tell_effect();
         // The rest can take a moment, and the first picture doesn't need it.
         self.soon(Work::Examine);
     }

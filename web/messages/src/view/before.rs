@@ -11,6 +11,8 @@ pub struct BeforeAfter {
     pub results: Vec<Pair>,
     /// What became of the harm.
     pub sentence: String,
+    /// Whether the reader or a link chose the earlier run.
+    pub is_pinned: bool,
     /// When the two part, and that in words.
     pub parting: Option<(Time, String)>,
 }

@@ -89,8 +89,6 @@ pub struct Why {
 /// The story of a run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Steps {
-    pub title: String,
-    pub reason: String,
     pub steps: Vec<StoryStep>,
     /// Further harms, how much is chance, and how much is left out.
     pub notes: Vec<String>,

@@ -74,8 +74,6 @@ pub struct ShownRun {
     pub partition: PartitionId,
     /// Whether the picture has all partitions; `None` if there is only one.
     pub is_whole: Option<bool>,
-    /// How often the crash of the first example loses records.
-    pub odds: Option<String>,
     pub playing: bool,
     /// An index into [`SPEEDS`](crate::msg::SPEEDS).
     pub speed: usize,

@@ -12,6 +12,10 @@ pub struct VerdictView {
     /// `good`, `fair`, `bad` or `neutral`.
     pub tone: AttrValue,
     pub sentence: String,
+    /// Line two; `None` until the causes are known.
+    pub second: Option<String>,
+    /// Why the fault that was just added has changed nothing.
+    pub no_effect: Option<String>,
     pub next: Next,
     pub acknowledged: u64,
     /// The number of records with each bad fate.
@@ -24,6 +28,8 @@ pub struct VerdictView {
     pub parts: Vec<VerdictPart>,
     /// What a reader must know besides, one sentence each.
     pub remarks: Vec<String>,
+    /// Whether the two lines could mislead without them. Otherwise they follow the story.
+    pub needs_remarks: bool,
     /// If the run ends in the middle of a failure: the words of the button that runs on, and what
     /// it writes.
     pub run_on: Option<[String; 2]>,
@@ -72,6 +78,11 @@ pub enum Next {
     Ask,
     /// Offer this change, which prevents the harm.
     Prevent(Suggestion),
+    /// A fix is being tried: the words of the two buttons that end that.
+    Decide {
+        back: String,
+        keep: String,
+    },
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -123,6 +134,29 @@ pub struct Suggestion {
     pub weakens_durability: bool,
     pub harm: usize,
     pub script: String,
+}
+
+impl Suggestion {
+    /// The change, if a button can name it.
+    pub fn short(&self) -> Option<&str> {
+        short_setting(&self.label)
+    }
+}
+
+/// The words, if they are one setting that fits on a button.
+pub fn short_setting(words: &str) -> Option<&str> {
+    const LETTERS_MAX: usize = 24;
+    Some(words).filter(|it| it.len() <= LETTERS_MAX && it.contains('=') && !it.contains(' '))
+}
+
+/// What stands below the script.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Narration {
+    /// Before anything has failed: what the reader could try.
+    pub suggestions: Vec<super::Entry>,
+    pub story: Option<super::Steps>,
+    /// What follows either, with its name for tests.
+    pub closing: Option<(AttrValue, String)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

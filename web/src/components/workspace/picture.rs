@@ -85,7 +85,7 @@ fn Simulated() -> Html {
     html! {
         <>
             <p class="simulated" data-testid="simulated">{ x.simulated(&verdict.sentence) }</p>
-            <Compared id="runs-compared" can_end=false shows_script=false />
+            <Compared id="runs-compared" shows_script=false />
             <div class="run panel">
                 <Flow open={None} is_editable=false />
                 <Transport run={run.clone()} tab={Tab::Charts} is_plain=true
