@@ -13,6 +13,7 @@ fn main() {
     table("releases.txt", release);
     table("presets/presets.txt", preset);
     terms("presets/terms.txt");
+    println!("cargo::rerun-if-changed=presets/earlier");
 }
 
 /// Writes a slice with one `item` for each line, made from the line's columns. An indented line has
@@ -118,6 +119,7 @@ fn preset(columns: &[&str]) -> String {
     let file = format!("presets/{id}.hw");
     println!("cargo::rerun-if-changed={file}");
     let script = fs::read_to_string(&file).unwrap_or_else(|error| panic!("{file}: {error}"));
+    let earlier = fs::read_to_string(format!("presets/earlier/{id}.hw")).ok();
     let comments = match script.contains('#') {
         true => format!("Some(Text(|t| t.preset.{}_comments))", field(id)),
         false => "None".to_owned(),
@@ -127,7 +129,7 @@ fn preset(columns: &[&str]) -> String {
          title: Text(|t| t.preset.{field}_title), summary: Text(|t| t.preset.{field}_summary), \
          comments: {comments}, \
          statements: &{:?}, releases: &{:?}, sources: &{:?}, \
-         fingerprint: {}, script: || {script:?} }},\n",
+         fingerprint: {}, earlier: {:?}, script: || {script:?} }},\n",
         capital(group),
         Some(*moment).filter(|moment| *moment != "-"),
         Some(*scenario).filter(|scenario| *scenario != "-"),
@@ -135,6 +137,7 @@ fn preset(columns: &[&str]) -> String {
         list(releases),
         list(sources),
         fingerprint::fingerprint(&script),
+        earlier.as_deref().map(fingerprint::fingerprint),
         field = field(id),
     )
 }

@@ -20,6 +20,13 @@ fn presets_hold() {
     assert!(broken.is_empty(), "{broken:#?}");
 }
 
+#[test]
+fn earlier_scripts_hold() {
+    for (id, script) in highwater_testing::examples::all_earlier() {
+        assert_eq!(broken_in(id, script, 1), [""; 0]);
+    }
+}
+
 // Goal: a preset shows a rule, not a coincidence. Method: other seeds, hence other jitter, phases
 // of timers and other placements.
 #[test]

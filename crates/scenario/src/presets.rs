@@ -2,6 +2,8 @@
 
 mod comments;
 mod fingerprint;
+#[doc(hidden)]
+pub mod menu;
 pub mod search;
 mod sources;
 
@@ -20,7 +22,7 @@ pub use sources::source_url;
 pub struct Preset {
     /// Its name in links and on the command line.
     pub id: &'static str,
-    /// Its heading in the menu: what goes wrong.
+    /// Its heading: what goes wrong.
     pub group: Group,
     /// The instant at which it shows the answer, as in a script: `12500ms`.
     moment: Option<&'static str>,
@@ -30,8 +32,8 @@ pub struct Preset {
     pub summary: Text,
     /// The statements of the articles that it shows, by their ids.
     pub statements: &'static [&'static str],
-    /// The releases between which the outcome changes, oldest first, the script's own among them;
-    /// empty if it is about one release.
+    /// The releases between which the outcome changes, oldest first; empty if it is about one
+    /// release.
     pub releases: &'static [&'static str],
     /// Where to read on: `KIP-903`, `KAFKA-7128`, `apache/kafka#19973`.
     pub sources: &'static [&'static str],
@@ -39,6 +41,8 @@ pub struct Preset {
     pub comments: Option<Text>,
     /// The [`fingerprint`] of its script.
     pub fingerprint: u32,
+    /// That of its script in `presets/earlier`, which old links hold.
+    pub(crate) earlier: Option<u32>,
     /// A function, because the page loads a constant with the code that refers to it.
     script: fn() -> &'static str,
 }

@@ -83,14 +83,30 @@ pub fn shortened(title: &str) -> String {
 
 /// The example that a text is a changed form of, so that it is called as where it was changed.
 pub fn example_changed(text: &str) -> Option<&'static Preset> {
-    presets().iter().find(|preset| is_origin_of(preset, text) && has_heading_of(text, preset))
+    let is_it = |preset: &&Preset| is_origin_of(preset, text) && has_heading_of(text, preset);
+    earlier_example(text).or_else(|| presets().iter().find(is_it))
+}
+
+/// Internal: the example that had this script in an earlier release.
+#[doc(hidden)]
+pub fn earlier_example(text: &str) -> Option<&'static Preset> {
+    let own = Some(fingerprint(text));
+    // Where only the release has changed, it is still today's example.
+    let mut changed = presets().iter().filter(|it| it.earlier != Some(it.fingerprint));
+    changed.find(|preset| preset.earlier == own && has_heading_of(text, preset))
 }
 
 /// Whether a text begins like an example, in any language.
 pub fn has_heading_of(text: &str, preset: &Preset) -> bool {
     // Earlier releases broke the comment into lines at other places.
+    // They also had other figures in it.
+    let letters = |text: &str| letters(text).replace(|c: char| c.is_ascii_digit(), "");
     let begins_so = |own: Option<String>| match (heading(text), own) {
-        (Some(found), Some(own)) => letters(&found).starts_with(&letters(&own)),
+        (Some(found), Some(own)) => {
+            let (found, own) = (letters(&found), letters(&own));
+            // Longer figures left less room in the line.
+            found.starts_with(&own) || own.starts_with(&found) && found.len() * 4 >= own.len() * 3
+        }
         (found, own) => found == own,
     };
     Lang::ALL.iter().any(|(lang, _)| begins_so(heading(&preset.script_in(*lang))))
@@ -98,6 +114,9 @@ pub fn has_heading_of(text: &str, preset: &Preset) -> bool {
 
 /// Whether `text` may be a changed form of an example: half of its lines are still there.
 pub fn is_origin_of(preset: &Preset, text: &str) -> bool {
+    if preset.earlier == Some(fingerprint(text)) {
+        return true;
+    }
     let (text, own) = (without_comments(text).0, without_comments(preset.script()).0);
     let there: Vec<&str> = text.lines().collect();
     let lines = || own.lines().filter(|line| !line.is_empty());

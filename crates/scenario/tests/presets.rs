@@ -3,7 +3,7 @@
 use expect_test::expect_file;
 use highwater_scenario::ast::{Content, Line};
 use highwater_scenario::edit::set_release;
-use highwater_scenario::presets::{self, Group, Preset, source_url};
+use highwater_scenario::presets::{self, Group, Preset, menu, source_url};
 use highwater_scenario::{Lang, compile, eras, format, parse, title};
 use std::collections::BTreeSet;
 
@@ -126,7 +126,7 @@ fn presets_say_what_they_are_about() {
 
 // Goal: the page offers one click between the releases that a preset is about. Method: it offers
 // those that lines of the script tell apart; the script itself shows the older rules first,
-// unless the newer ones have the bug.
+// unless its title is about the newer ones.
 #[test]
 fn releases_are_those_that_lines_tell_apart() {
     for preset in presets::all() {
@@ -135,8 +135,12 @@ fn releases_are_those_that_lines_tell_apart() {
         for release in preset.releases {
             assert!(offered.iter().any(|name| name == release), "{}: {offered:?}", preset.id);
         }
-        let is_regression = preset.id == "skipped-marker";
-        if let Some(first) = preset.releases.get(usize::from(is_regression)) {
+        let first = match preset.id {
+            "skipped-marker" | "min-isr-freeze" => preset.releases.last(),
+            "defaults" | "slow-steady-follower" => Some(&"4.3"),
+            _ => preset.releases.first(),
+        };
+        if let Some(first) = first {
             assert_eq!(eras::release(&script), *first, "{}", preset.id);
         }
         assert_eq!(preset.releases.is_empty(), offered.is_empty(), "{}", preset.id);
@@ -149,5 +153,45 @@ fn every_statement_is_shown() {
     let lines = include_str!("statements.txt").lines().filter(|line| !line.starts_with('#'));
     let known: BTreeSet<&str> = lines.filter_map(|line| line.split(' ').next()).collect();
     let shown = presets::all().iter().flat_map(|preset| preset.statements.iter().copied());
-    assert_eq!(shown.collect::<BTreeSet<&str>>(), &known - &BTreeSet::from([""]));
+    let shown: BTreeSet<&str> = shown.collect();
+    assert_eq!(shown, &known - &BTreeSet::from([""]));
+    let first = menu::listed().take(12).flat_map(|(_, preset)| preset.statements.iter().copied());
+    assert_eq!(first.collect::<BTreeSet<&str>>(), shown);
+}
+
+#[test]
+fn the_menu_begins_with_a_dozen_and_a_search_finds_what_it_leaves_out() {
+    let (headings, listed): (Vec<Group>, Vec<&Preset>) = menu::listed().unzip();
+    let sizes: Vec<usize> = headings.chunk_by(|a, b| a == b).map(<[Group]>::len).collect();
+    assert_eq!((sizes[0], sizes.len()), (12, 8));
+    assert_eq!(listed.len() + 10, presets::all().len());
+    for preset in presets::all().iter().filter(|preset| !listed.contains(preset)) {
+        for (lang, _) in Lang::ALL {
+            assert!(presets::search(preset.title.get(lang)).contains(&preset), "{}", preset.id);
+        }
+    }
+    assert_eq!(presets::all().iter().flat_map(menu::related).count(), 3);
+}
+
+#[test]
+fn records_can_be_followed_unless_the_example_needs_its_rate() {
+    let is_fast = |preset: &&Preset| {
+        let words = preset.script().split_whitespace();
+        let mut rates = words.filter_map(|word| word.strip_prefix("rate=")?.strip_suffix("/s"));
+        rates.any(|rate| rate.parse::<u32>().unwrap() > 3)
+    };
+    let fast: Vec<&str> = presets::all().iter().filter(is_fast).map(|preset| preset.id).collect();
+    assert_eq!(fast, ["five-brokers", "compare", "burst-empties-isr"]);
+}
+
+#[test]
+fn an_earlier_script_keeps_its_title() {
+    for (id, script) in highwater_testing::examples::all_earlier() {
+        let preset = presets::find(id).unwrap();
+        let found = title::preset_of(script).or_else(|| title::earlier_example(script));
+        assert_eq!(found, Some(preset), "{id}");
+        assert!(title::is_origin_of(preset, script), "{id}");
+        assert_eq!(title::of(script, Lang::En), preset.title.get(Lang::En));
+        assert_eq!(title::of(&format!("# Mine\n{script}"), Lang::En), "Mine");
+    }
 }

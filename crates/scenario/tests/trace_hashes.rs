@@ -4,6 +4,7 @@
 
 use highwater_scenario::{compile, presets};
 use highwater_sim::{Progress, Recording, Run};
+use highwater_testing::examples;
 use std::{env, fs};
 
 const FROZEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/goldens/trace-hashes.txt");
@@ -28,10 +29,17 @@ fn hashes_are_as_they_were() {
 }
 
 #[test]
+fn earlier_scripts_run_as_they_did() {
+    let line = |(id, script)| format!("{id} {}\n", run(script, Recording::History, u64::MAX));
+    assert_eq!(examples::all_earlier().map(line).collect::<String>(), examples::HASHES);
+}
+
+#[test]
 fn neither_recording_nor_slices_change_a_run() {
-    for preset in presets::all() {
-        let whole = run(preset.script(), Recording::History, u64::MAX);
-        assert_eq!(run(preset.script(), Recording::Everything, 1_000), whole, "{}", preset.id);
-        assert_eq!(run(preset.script(), Recording::Outcome, 7), whole, "{}", preset.id);
+    let today = presets::all().iter().map(|preset| (preset.id, preset.script()));
+    for (id, script) in today.chain(examples::all_earlier()) {
+        let whole = run(script, Recording::History, u64::MAX);
+        assert_eq!(run(script, Recording::Everything, 1_000), whole, "{id}");
+        assert_eq!(run(script, Recording::Outcome, 7), whole, "{id}");
     }
 }

@@ -1,4 +1,6 @@
-//! Internal: how many random cases a test tries. Only tests use this crate.
+//! Internal: how many random cases a test tries, and shared scripts. Only tests use this crate.
+
+pub mod examples;
 
 use std::env;
 

@@ -107,7 +107,7 @@ page-list-separator = ,{ " " }
 page-colon = :{ " " }
 # $first, $last, $epoch, $state
 page-segment = { $first } – { $last }: { $epoch } ({ $state })
-page-find-script = Find a script or an error
+page-find-script = A word, an error or a question
 page-no-example = No example matches.
 page-look-up = Look it up as an error
 page-look-up-help = What it means, whether the record was written, and what to check
@@ -218,7 +218,7 @@ page-line-count =
     }
 page-link-length = link of { $count } characters
 page-line-added = Added to the script: { $line }
-page-reset-to-preset = Restore the example
+page-reset-to-preset = Restore
 
 ## Page: links
 
@@ -4186,13 +4186,13 @@ outcome-diverged = Logs diverge
 outcome-unfinished = It doesn't finish
 outcome-good = No record lost
 preset-crash-the-leader-title = Crash the leader
-preset-crash-the-leader-summary = Three brokers, 3 ms apart, and a producer that waits for the leader alone (acks=1). Crash the leader and see which records are lost.
+preset-crash-the-leader-summary = The producer waits for the leader alone (acks=1), and copies are slowed so that you can see them. Crash the leader and see which records are lost.
 preset-consumer-crashes-title = My consumer crashed: do automatic commits lose records, or repeat them?
 preset-consumer-crashes-summary = It depends on the client. Java and librdkafka repeat everything since the last commit. With kafka-go, ReadMessage commits first, so the current record is skipped.
 preset-consumer-crashes-comments = Three clients, each with the commits that it makes by default. All crash in the middle of a record. | The session timeout is 45 s by default, in kafka-go 30 s. | all since the last commit | ReadMessage commits before it returns
 preset-consumer-paused-title = Why do I get a CommitFailedException, and the same records twice?
 preset-consumer-paused-summary = A member that is silent for session.timeout.ms is replaced. When it goes on, it finishes its records, and only then learns that it may not commit. The offset is safe, but the work was done twice.
-preset-consumer-paused-comments = Member a holds 500 records, and is paused for longer than its session. Member b takes over. | The session timeout is 45 s by default. | as in a long garbage collection | the application gets a CommitFailedException
+preset-consumer-paused-comments = Member a holds 5 records, and is paused for longer than its session. Member b takes over. | The session timeout is 45 s by default. | as in a long garbage collection | the application gets a CommitFailedException
 preset-coordinator-down-title = One broker is down. Why has one of my consumer groups stopped?
 preset-coordinator-down-summary = With offsets.topic.replication.factor=1, a group has no coordinator while one broker is down. It can neither commit nor rebalance. Producers and other groups go on. Use three replicas.
 preset-coordinator-down-comments = The records have three replicas. The committed offsets of each group have only one. | as with offsets.topic.replication.factor=1 | its coordinator is broker 3 | its coordinator is broker 1 | it waits for its commit, and reads nothing
@@ -4203,14 +4203,14 @@ preset-coordinator-fails-over-title = The group coordinator crashed: are records
 preset-coordinator-fails-over-summary = No. Commits fail for about 9 s, then a follower takes over. The member keeps its partition and its position, and there is no rebalance.
 preset-coordinator-fails-over-comments = The coordinator is the leader of a partition of __consumer_offsets. A follower takes over, with the offsets and the members. | also a follower of orders, so reading waits until it is fenced | no commit is lost | only the one at the start
 preset-committed-offset-goes-back-title = Why did my committed offset go backwards?
-preset-committed-offset-goes-back-summary = An unclean election in __consumer_offsets takes back commits that had succeeded. The next member repeats 600 records. Turn unclean elections off for that topic.
-preset-committed-offset-goes-back-comments = Unclean elections are on for the whole cluster, and so for __consumer_offsets too. | its last commit is 400 | it becomes the coordinator | orders has lost nothing
+preset-committed-offset-goes-back-summary = An unclean election in __consumer_offsets takes back commits that had succeeded. The next member repeats 6 records. Turn unclean elections off for that topic.
+preset-committed-offset-goes-back-comments = Unclean elections are on for the whole cluster, and so for __consumer_offsets too. | its last commit is 4 | it becomes the coordinator | orders has lost nothing
 preset-offset-beyond-the-log-title = Why did my consumer group skip records after an unclean election?
-preset-offset-beyond-the-log-summary = New records took the offsets that the group had already committed. A group that commits the leader epoch too notices that and goes back. Without the epoch, it skips 200 records and gets no error.
-preset-offset-beyond-the-log-comments = Both groups have committed offset 1000. The new leader has only 800 of those records, and then takes others. | as sarama and KafkaJS commit | the Java client commits the leader epoch too | 800..1099 | it goes on at 1000, without an error | it goes back to 800
+preset-offset-beyond-the-log-summary = New records took the offsets that the group had already committed. A group that commits the leader epoch too notices that and goes back. Without the epoch, it skips 2 records and gets no error.
+preset-offset-beyond-the-log-comments = Both groups have committed offset 10. The new leader has only 8 of those records, and then takes others. | as sarama and KafkaJS commit | the Java client commits the leader epoch too | 8..10 | it goes on at 10, without an error | it goes back to 8
 preset-consumer-falls-behind-title = My consumer falls behind. Why doesn't a second one help?
 preset-consumer-falls-behind-summary = Only one member of a group reads a partition. With one partition, the second member has nothing to do, and the lag keeps growing. With two partitions, the group catches up.
-preset-consumer-falls-behind-comments = A member needs 25 ms for each record, so it can handle 40 a second. The producer writes 60. | with partitions=2, the group catches up | no partition is left for it
+preset-consumer-falls-behind-comments = A member needs 500 ms for each record, so it can handle 2 a second. The producer writes 3. | with partitions=2, the group catches up | no partition is left for it
 preset-retention-deletes-unread-title = Can retention delete records that my consumer hasn't read?
 preset-retention-deletes-unread-summary = Yes, retention doesn't wait for consumers. The committed offset is then out of range, and auto.offset.reset decides. With earliest, the group skips what was deleted. With latest, it also skips what is left.
 preset-retention-deletes-unread-comments = Records are kept for 20 s here, and for 7 days by default. Both groups are away for longer. | the default is latest | what retention deleted | and also what was still there
@@ -4269,7 +4269,7 @@ preset-keys-title = Why do only some of my records fail when a broker is down?
 preset-keys-summary = A record's key decides its partition, even if that has no leader. So the same keys fail every time, while the others go on. Without keys, the producer would avoid the partition.
 preset-keys-comments = Each partition has only one replica. | Try keys=0. | only the keys of orders/0 fail
 preset-record-too-large-title = I raised max.request.size. Why is my record still too large?
-preset-record-too-large-summary = There are two limits, each about 1 MB. The producer checks `max.request.size`, and the leader checks the topic's `max.message.bytes`. Raise both. The producer doesn't retry such a record.
+preset-record-too-large-summary = There are two limits, each about 1 MB. The producer checks max.request.size, and the leader checks the topic's max.message.bytes. Raise both. The producer doesn't retry such a record.
 preset-record-too-large-comments = The producer allows its records of 2 MB. | Now the topic does too.
 preset-controller-crashed-title = The active controller crashed: what stops?
 preset-controller-crashed-summary = Elections and ISR changes, until another controller takes over: about 3 s. Writes go on. But a broker that crashes meanwhile is replaced later than usual.
@@ -4287,10 +4287,10 @@ preset-one-slow-disk-title = One slow disk: why is everything slow?
 preset-one-slow-disk-summary = Broker 2 isn't the leader of any partition, but with acks=all every producer waits until its disk has written. Writes are fast again only when broker 2 is so slow that it leaves the ISR.
 preset-one-slow-disk-comments = Only the disk of broker 2 is slow. It is only a follower, but producers have to wait for it. | doesn't wait for followers | Now one write takes longer than replica.lag.time.max.ms. Broker 2 leaves the ISR, and then nobody waits for it any more.
 preset-producer-knows-old-leader-title = Why does a producer keep writing to the old leader?
-preset-producer-knows-old-leader-summary = The old leader is cut off from the controller. The producer is connected to no other broker, so it asks the old leader for metadata. With acks=1, the old leader acknowledges what the producer writes, and all of it is lost.
+preset-producer-knows-old-leader-summary = It asks only the old leader for metadata, and that broker is cut off from the controller. With acks=1, its writes are acknowledged there, and lost.
 preset-producer-knows-old-leader-comments = The producer is connected only to the leader, and asks it for metadata. | Broker 2 is elected at 13.5 s. Neither broker 1 nor the producer learns of it until the link is healed: what was written in between is truncated.
 preset-idle-producer-knows-old-leader-title = Why doesn't an idle producer hear of its new leader?
-preset-idle-producer-knows-old-leader-summary = Other brokers fail for a while, and the idle producer is left with one connection: to its leader. That leader is then cut off from the controller and replaced. The producer still asks it for metadata, and with acks=1 everything it writes there is lost.
+preset-idle-producer-knows-old-leader-summary = Its only remaining connection is to the old leader, which doesn't know that it was replaced. With acks=1, everything that it writes there is lost.
 preset-idle-producer-knows-old-leader-comments = An idle producer is connected to its leader and to one broker that it asked for metadata before, here 2 or 3. Once both of them have failed for a while, only the leader is left. | longer than request.timeout.ms, so the producer disconnects | acknowledged by broker 1, which is no longer the leader
 preset-isr-flapping-title = Why does the ISR keep shrinking and expanding?
 preset-isr-flapping-summary = Broker 3 pauses again and again for longer than replica.lag.time.max.ms. Each time, it leaves the ISR, catches up and joins again.
@@ -4338,11 +4338,11 @@ preset-five-brokers-title = Ten partitions on five brokers
 preset-five-brokers-summary = Leaders are spread evenly. A broker crashes, and three seconds later others become leaders of its partitions. It returns, catches up, and becomes their leader again.
 preset-five-brokers-comments = Ten partitions with three replicas each, spread over five brokers: each broker leads two. | in-sync followers take over its partitions | returns as a follower, and leads again within ten seconds
 preset-compare-title = Kafka, Raft and primary/backup compared
-preset-compare-summary = A follower is slow, then the leader crashes with records that nobody has copied, and then one replica is left. The page runs this with Kafka. Open the comparison to see the other schemes.
+preset-compare-summary = A follower is slow, then the leader crashes with records that nobody has copied, and then one replica is left. Each scheme gets the same failures.
 preset-compare-comments = Which replication scheme fits? `highwater compare` runs this script with others too. | One replica is slow: a scheme that waits for every replica is as slow as this one. | The leader crashes with records that no other replica has: a scheme that waits for none loses them. | One replica is left. Raft needs a majority and stops. Kafka can go on, if min.insync.replicas allows it.
 preset-defaults-title = Kafka's defaults for replicas and acks
-preset-defaults-summary = By default a topic has one replica, and a producer waits for all in-sync replicas (since 3.0).
-preset-defaults-comments = Nobody set anything for topic plain and producer web. What do they get? | one replica, Kafka's default; most people use three | acks=1: the leader alone is enough | acks=all waits for the followers
+preset-defaults-summary = By default a topic has one replica, so one crash stops its writes. A producer waits for all in-sync replicas (since 3.0).
+preset-defaults-comments = Nobody set anything for topic plain and producer web. What do they get? | one replica, Kafka's default; most people use three | the only replica of plain: its writes stop | acks=1: the leader alone is enough | acks=all waits for the followers
 preset-read-from-follower-title = Consumers can read from a follower
 preset-read-from-follower-summary = Two consumers can't reach the leader. The one that reads from the replica in its own rack continues; the other stops.
 preset-read-from-follower-comments = Consumers read from the leader or, if the cluster allows it, from a replica in their own rack. | reads from broker 2 (since Kafka 2.4) | reads from the leader, as articles say
@@ -4365,7 +4365,7 @@ preset-follower-admitted-too-early-title = A follower joins the ISR without comm
 preset-follower-admitted-too-early-summary = A new leader doesn't know yet how far the old one had committed. A follower that lacks committed records joins the ISR and is elected later. Since 2.0.1 it must first reach the start of the leader epoch.
 preset-follower-admitted-too-early-comments = A new leader lets a follower into the ISR that lacks committed records. Broker 1 is the controller. | the ISR is [2,3,5]; broker 4 returns with 0..5 | 6..9 are committed; brokers 3 and 5 only know a high watermark of 6 | the new leader doesn't learn what broker 5 has | broker 4 gets nothing from it | broker 4 has reached the high watermark, but not 10
 preset-unfenced-fetch-title = A follower asks a broker that missed two elections
-preset-unfenced-fetch-summary = A follower asks a broker where an epoch ends before that broker knows that it is the new leader. Its log will soon be truncated, so the follower keeps two records that no other replica has. Since 2.1, requests carry the leader epoch and are refused.
+preset-unfenced-fetch-summary = A follower checks its log against one that will soon be truncated, and so keeps two records that no other replica has. Since 2.1, such requests carry the leader epoch and are refused.
 preset-unfenced-fetch-comments = Broker 2 learns late of two elections, and broker 4 fetches from it meanwhile. Broker 1 is the controller. | broker 2 becomes leader in epoch 1 | the log of broker 3 ends at 5 | the log of broker 4 ends at 7 | broker 3 becomes leader in epoch 2; brokers 2 and 4 don't know | other records at 5..6 | broker 2 is elected in epoch 3; broker 3 doesn't know and continues | broker 4 has asked broker 2 where epoch 1 ends, and fetches at 20.1 s | broker 2 first follows broker 3, and only then becomes leader
 preset-consumer-crosses-truncation-title = A consumer misses records after an unclean election
 preset-consumer-crosses-truncation-summary = After an unclean election, other records take the offsets that a consumer has already read. Since 2.3 the consumer asks where its epoch ends and goes back. Earlier consumers read on and miss them.
@@ -4387,7 +4387,7 @@ preset-last-known-leader-summary = All replicas crash one after the other. Witho
 preset-last-known-leader-comments = Every replica crashes, the leader last. The two that return did not shut down cleanly. | only in the log of broker 1; the high watermark stays at 3 | after a crash it leaves the ELR and can't become leader | no replica is eligible, but this one was the last leader | without ELR the last member stays in the ISR | although the topic forbids unclean elections
 preset-unclean-election-title = Unclean election ignores the length of the logs
 preset-unclean-election-summary = The only in-sync replica crashes. Of the two others, the first in the assignment becomes leader, though the second has more records. The others truncate their logs to match.
-preset-unclean-election-comments = An unclean election takes the first running replica of the assignment, however short its log is. | the log of broker 2 ends at 50 | the log of broker 3 ends at 60 | truncates its log to 50, and follows | not broker 3, although its log is longer
+preset-unclean-election-comments = An unclean election takes the first running replica of the assignment, however short its log is. | the log of broker 2 ends at 5 | the log of broker 3 ends at 6 | truncates its log to 5, and follows | not broker 3, although its log is longer
 preset-acks-1-no-failure-title = acks=1 can lose a record without any failure
 preset-acks-1-no-failure-summary = Leadership moves back to the preferred replica, which has not copied the last record yet. The old leader truncates the record that it had acknowledged. This happens in every version.
 preset-acks-1-no-failure-comments = Nothing fails. Leadership moves back to the preferred replica, and an acknowledged record is lost. | back in the ISR, but now broker 2 is the leader | broker 2 has it and acknowledges it; broker 1 has not fetched it yet | broker 1 is in sync, so this is a clean election
@@ -4419,7 +4419,7 @@ preset-zookeeper-session-lost-title = A broker loses its ZooKeeper session
 preset-zookeeper-session-lost-summary = The leader is running, but ZooKeeper doesn't hear from it. Its session expires, and another broker becomes leader. With a new session, it returns as a follower.
 preset-zookeeper-session-lost-comments = Broker 2 runs and copies all the time, but ZooKeeper doesn't hear from it. | a new session
 preset-log-dir-failure-title = One of a broker's two disks fails
-preset-log-dir-failure-summary = Partitions on the failed disk lose a replica and get another leader. The other disk works as before. A new disk is used after the next start and filled from the leader. Before 1.0, and in KRaft before 3.7, one failed disk stopped the broker.
+preset-log-dir-failure-summary = Partitions on the failed disk lose a replica and get another leader. The other disk works as before. Before 1.0, and in KRaft before 3.7, one failed disk stopped the broker.
 preset-log-dir-failure-comments = Three disks per broker: d1 and d2 for logs, meta for metadata. orders/0 is on d1, orders/1 on d2. | noticed at the next append: orders/0 loses a replica and gets another leader | an empty disk, used after the next start | until now it has led orders/1 from its other disk | copies all of orders/0, and what it missed of orders/1
 preset-full-disk-title = Why do my brokers run out of disk one after another?
 preset-full-disk-summary = A broker stops when its only disk is full. The next leader stores the same records, so it soon stops too. The data stays, and is there again after a start with room.
@@ -4431,7 +4431,7 @@ preset-throttled-move-title = Why does my reassignment never finish?
 preset-throttled-move-summary = The throttle is above the rate of writes, but the follower in the ISR uses most of it. The new replica gets only the rest, and falls further and further behind.
 preset-throttled-move-comments = 1 MB a second | Broker 2 takes 1 MB/s of the leader's throttle, so too little is left for broker 3.
 preset-late-metadata-forgets-proposal-title = acks=all loses records in Kafka 4.3
-preset-late-metadata-forgets-proposal-summary = A delayed metadata update makes the leader drop a pending ISR change. It acknowledges records without a follower that the controller has already added to the ISR. Then it crashes, and that follower is elected. Reproduced on a real Kafka 4.3.0 cluster.
+preset-late-metadata-forgets-proposal-summary = Late metadata makes the leader forget a follower that is joining the ISR. It acknowledges records without that follower, which is then elected. Reproduced on a real Kafka 4.3.0 cluster.
 preset-late-metadata-forgets-proposal-comments = Requests from broker 1 reach the controller 1.4 s late, so metadata of a shrink arrives after its response. | a second later the leader asks for the ISR [1,3], | which the controller writes 1.4 s after that | the leader asks to add it again once the shrink is written | does the leader wait for broker 2? | for the controller, broker 2 is in the ISR again | a clean election, because it is in the ISR
 
 ## Settings of the script language, as the editor explains them

@@ -96,7 +96,7 @@ page-broker-count = { $count } 个 broker
 page-list-separator = 、
 page-colon = ：
 page-segment = { $first } – { $last }：{ $epoch }（{ $state }）
-page-find-script = 查找脚本或错误
+page-find-script = 关键词、错误或问题
 page-no-example = 没有匹配的示例。
 page-look-up = 当作错误来查询
 page-look-up-help = 它的含义、消息是否已写入，以及该检查什么
@@ -194,7 +194,7 @@ page-severity-warning = 警告
 page-line-count = { $count } 行
 page-link-length = 链接 { $count } 个字符
 page-line-added = 已加入脚本：{ $line }
-page-reset-to-preset = 还原示例
+page-reset-to-preset = 还原
 
 ## Page: links
 
@@ -2804,13 +2804,13 @@ outcome-diverged = 日志不一致
 outcome-unfinished = 一直没有完成
 outcome-good = 没有消息丢失
 preset-crash-the-leader-title = 让 leader 崩溃
-preset-crash-the-leader-summary = 三个 broker，相距 3 ms，生产者只等待 leader 确认（acks=1）。让 leader 崩溃，看看哪些消息会丢失。
+preset-crash-the-leader-summary = 生产者只等待 leader 确认（acks=1）。为了看得清，复制被放慢了。让 leader 崩溃，看看哪些消息会丢失。
 preset-consumer-crashes-title = 消费者崩溃了：自动提交会漏掉消息，还是重复处理？
 preset-consumer-crashes-summary = 取决于客户端。Java 和 librdkafka 会重复处理上次提交之后的所有消息。kafka-go 的 ReadMessage 先提交，所以正在处理的那条消息被跳过。
 preset-consumer-crashes-comments = 三个客户端，各自使用默认的提交方式。它们都在处理一条消息的中途崩溃。 | 会话超时默认为 45 s，kafka-go 为 30 s。 | 上次提交之后的全部 | ReadMessage 在返回之前就提交
 preset-consumer-paused-title = 为什么出现 CommitFailedException，消息还被处理了两次？
 preset-consumer-paused-summary = 成员沉默超过 session.timeout.ms 就会被替换。它恢复后先处理完手上的消息，然后才知道自己不能提交。偏移量没有问题，但这些消息处理了两次。
-preset-consumer-paused-comments = 成员 a 手上有 500 条消息，暂停的时间超过了它的会话超时。成员 b 接管。 | 会话超时默认为 45 s。 | 就像遇到长时间的垃圾回收 | 应用程序收到 CommitFailedException
+preset-consumer-paused-comments = 成员 a 手上有 5 条消息，暂停的时间超过了它的会话超时。成员 b 接管。 | 会话超时默认为 45 s。 | 就像遇到长时间的垃圾回收 | 应用程序收到 CommitFailedException
 preset-coordinator-down-title = 一个 broker 离线，为什么有个消费者组停了？
 preset-coordinator-down-summary = offsets.topic.replication.factor=1 时，一个 broker 离线，消费者组就没有协调器，既不能提交，也不能再均衡。生产者和其他消费者组不受影响。请使用三个副本。
 preset-coordinator-down-comments = 消息有三个副本，而每个消费者组的已提交偏移量只有一个。 | 相当于 offsets.topic.replication.factor=1 | 它的协调器是 broker 3 | 它的协调器是 broker 1 | 它等待提交完成，不再读取
@@ -2821,14 +2821,14 @@ preset-coordinator-fails-over-title = 组协调器崩溃了：消息会被处理
 preset-coordinator-fails-over-summary = 不会。提交失败约 9 s，然后由一个 follower 接管。成员保留自己的分区和消费位置，也不会发生再均衡。
 preset-coordinator-fails-over-comments = 协调器是 __consumer_offsets 某个分区的 leader。一个 follower 会带着偏移量和成员信息接管。 | 它也是 orders 的 follower，所以读取要等到它被隔离 | 提交都没有丢失 | 只有开始时的那一次
 preset-committed-offset-goes-back-title = 为什么已提交偏移量倒退了？
-preset-committed-offset-goes-back-summary = __consumer_offsets 的 unclean 选举会让已经成功的提交失效。下一个成员重复处理 600 条消息。请为这个主题关闭 unclean 选举。
-preset-committed-offset-goes-back-comments = 整个集群都允许 unclean 选举，__consumer_offsets 也不例外。 | 它保存的最后一次提交是 400 | 它成为协调器 | orders 没有丢失任何消息
+preset-committed-offset-goes-back-summary = __consumer_offsets 的 unclean 选举会让已经成功的提交失效。下一个成员重复处理 6 条消息。请为这个主题关闭 unclean 选举。
+preset-committed-offset-goes-back-comments = 整个集群都允许 unclean 选举，__consumer_offsets 也不例外。 | 它保存的最后一次提交是 4 | 它成为协调器 | orders 没有丢失任何消息
 preset-offset-beyond-the-log-title = unclean 选举之后，消费者组为什么跳过了消息？
-preset-offset-beyond-the-log-summary = 消费者组已提交过的偏移量上换成了新的消息。连同 leader epoch 一起提交的消费者组会发现这一点，并退回去。没有 epoch，它会跳过 200 条消息，也收不到任何错误。
-preset-offset-beyond-the-log-comments = 两个消费者组都已提交偏移量 1000。新的 leader 只有其中 800 条消息，随后又写入了别的消息。 | sarama 和 KafkaJS 就是这样提交的 | Java 客户端连同 leader epoch 一起提交 | 800..1099 | 它从 1000 继续，没有任何错误 | 它退回到 800
+preset-offset-beyond-the-log-summary = 消费者组已提交过的偏移量上换成了新的消息。连同 leader epoch 一起提交的消费者组会发现这一点，并退回去。没有 epoch，它会跳过 2 条消息，也收不到任何错误。
+preset-offset-beyond-the-log-comments = 两个消费者组都已提交偏移量 10。新的 leader 只有其中 8 条消息，随后又写入了别的消息。 | sarama 和 KafkaJS 就是这样提交的 | Java 客户端连同 leader epoch 一起提交 | 8..10 | 它从 10 继续，没有任何错误 | 它退回到 8
 preset-consumer-falls-behind-title = 消息积压了，为什么再加一个消费者也没用？
 preset-consumer-falls-behind-summary = 一个分区只由消费者组的一个成员读取。只有一个分区时，第二个成员无事可做，积压继续增长。有两个分区，消费者组就能追上。
-preset-consumer-falls-behind-comments = 一个成员处理一条消息要 25 ms，每秒能处理 40 条。生产者每秒写入 60 条。 | 改为 partitions=2，消费者组就能追上 | 没有分区可以分给它
+preset-consumer-falls-behind-comments = 一个成员处理一条消息要 500 ms，每秒能处理 2 条。生产者每秒写入 3 条。 | 改为 partitions=2，消费者组就能追上 | 没有分区可以分给它
 preset-retention-deletes-unread-title = 保留期一到，消费者还没读的消息也会被删除吗？
 preset-retention-deletes-unread-summary = 会，保留策略不等消费者。已提交偏移量随之越界，由 auto.offset.reset 决定从哪里继续。设为 earliest，消费者组跳过已删除的消息；设为 latest，连剩下的也跳过。
 preset-retention-deletes-unread-comments = 这里消息保留 20 s，默认是 7 天。两个消费者组离线的时间都比这更长。 | 默认是 latest | 超过保留期而被删除的消息 | 再加上当时还在的消息
@@ -2887,7 +2887,7 @@ preset-keys-title = 一个 broker 宕机时，为什么只有一部分消息失�
 preset-keys-summary = 消息的 key 决定它的分区，即使该分区没有 leader。所以失败的总是同一批 key，其余的不受影响。如果没有 key，生产者会避开这个分区。
 preset-keys-comments = 每个分区只有一个副本。 | 试试 keys=0。 | 只有 orders/0 的 key 失败
 preset-record-too-large-title = 调大了 max.request.size，为什么消息还是过大？
-preset-record-too-large-summary = 上限有两个，都约为 1 MB。生产者检查 `max.request.size`，leader 检查主题的 `max.message.bytes`。两个都要调大。生产者不会重试这样的消息。
+preset-record-too-large-summary = 上限有两个，都约为 1 MB。生产者检查 max.request.size，leader 检查主题的 max.message.bytes。两个都要调大。生产者不会重试这样的消息。
 preset-record-too-large-comments = 生产者允许发送 2 MB 的消息。 | 现在主题也允许了。
 preset-controller-crashed-title = 活动控制器崩溃了，什么会停下来？
 preset-controller-crashed-summary = 选举和 ISR 变更会停下来，直到另一个控制器接管，约 3 s。写入继续进行。但在此期间崩溃的 broker，要比平时更晚才被替换。
@@ -2905,10 +2905,10 @@ preset-one-slow-disk-title = 只有一块磁盘慢，为什么写入全都变慢
 preset-one-slow-disk-summary = broker 2 不是任何分区的 leader，但 acks=all 的生产者都要等它的磁盘写完。直到它慢得离开 ISR，写入才恢复。
 preset-one-slow-disk-comments = 只有 broker 2 的磁盘慢。它不是任何分区的 leader，生产者却都要等它。 | 不等待 follower | 现在一次写入超过 replica.lag.time.max.ms。broker 2 离开 ISR，此后不再有写入等待它。
 preset-producer-knows-old-leader-title = 生产者为什么一直写入旧 leader？
-preset-producer-knows-old-leader-summary = 旧 leader 连不上控制器。生产者没有连接其他 broker，只能向它询问谁是 leader。acks=1 时，写入那里的消息都得到确认，却全部丢失。
+preset-producer-knows-old-leader-summary = 它只向旧 leader 询问元数据，而旧 leader 连不上控制器。acks=1 时，写入那里的消息都得到确认，却全部丢失。
 preset-producer-knows-old-leader-comments = 生产者只连接着 leader，所以向它询问谁是 leader。 | broker 2 在 13.5 s 当选。链路恢复之前，broker 1 和生产者都不知道：这期间写入的消息被截断。
 preset-idle-producer-knows-old-leader-title = 空闲的生产者为什么不知道新 leader？
-preset-idle-producer-knows-old-leader-summary = 其他 broker 先后出了故障，空闲的生产者只剩与 leader 的连接。随后这个 leader 连不上控制器，被另一个取代。生产者仍向它询问元数据；acks=1 时，写入那里的消息都得到确认，却全部丢失。
+preset-idle-producer-knows-old-leader-summary = 它只剩与旧 leader 的连接，而旧 leader 不知道自己已被取代。acks=1 时，写入那里的消息全部丢失。
 preset-idle-producer-knows-old-leader-comments = 空闲的生产者连接着 leader，以及之前询问过元数据的一个 broker，这里是 2 或 3。两者都出过故障之后，就只剩与 leader 的连接。 | 比 request.timeout.ms 长，所以生产者断开连接 | broker 1 确认了它们，而它已不是 leader
 preset-isr-flapping-title = ISR 为什么反复缩小又扩大？
 preset-isr-flapping-summary = broker 3 一再暂停，每次都超过 replica.lag.time.max.ms。每次它都离开 ISR，追上之后重新加入。
@@ -2956,11 +2956,11 @@ preset-five-brokers-title = 五个 broker 上的十个分区
 preset-five-brokers-summary = leader 均匀分布。一个 broker 崩溃，约三秒后，由它担任 leader 的分区换到其他 broker；它恢复并追上之后再换回来。
 preset-five-brokers-comments = 十个分区，各有三个副本，分布在五个 broker 上：每个 broker 领导两个。 | 它的分区由已同步的 follower 接任 leader | 以 follower 身份恢复，十秒之内重新成为 leader
 preset-compare-title = ISR 与多数派、主从复制的对比
-preset-compare-summary = 先是一个 follower 变慢，然后 leader 崩溃时有些消息还没有复制，最后只剩一个副本。这里用 Kafka 运行；打开“对比”可以看到其他方案。
+preset-compare-summary = 先是一个 follower 变慢，然后 leader 崩溃时有些消息还没有复制，最后只剩一个副本。每种方案都经历同样的故障。
 preset-compare-comments = 哪种复制方案更合适？`highwater compare` 还会用其他方案运行这个脚本。 | 一个副本很慢：等待所有副本的方案也会同样慢。 | leader 崩溃时，有些消息只有它有：不等待其他副本的方案会丢失这些消息。 | 只剩一个副本。Raft 需要多数派，只能停下；min.insync.replicas 允许时，Kafka 可以继续。
 preset-defaults-title = Kafka 默认的副本数和 acks
-preset-defaults-summary = 默认情况下，主题只有一个副本，生产者等待所有同步副本（3.0 起）。
-preset-defaults-comments = 主题 plain 和生产者 web 什么都没有设置，会得到什么？ | 一个副本，这是 Kafka 的默认值；通常用三个 | acks=1：leader 确认就够了 | acks=all 等待 follower
+preset-defaults-summary = 默认情况下，主题只有一个副本，一次崩溃就会让写入停止。生产者等待所有同步副本（3.0 起）。
+preset-defaults-comments = 主题 plain 和生产者 web 什么都没有设置，会得到什么？ | 一个副本，这是 Kafka 的默认值；通常用三个 | plain 唯一的副本：它的写入停止 | acks=1：leader 确认就够了 | acks=all 等待 follower
 preset-read-from-follower-title = 消费者可以从 follower 读取
 preset-read-from-follower-summary = 两个消费者都连不到 leader。从同机架副本读取的那个可以继续，另一个停住。
 preset-read-from-follower-comments = 消费者从 leader 读取；集群允许时，也可以从同机架的副本读取。 | 从 broker 2 读取（Kafka 2.4 起） | 从 leader 读取，和文章说的一样
@@ -2983,7 +2983,7 @@ preset-follower-admitted-too-early-title = 缺少已提交消息的 follower 加
 preset-follower-admitted-too-early-summary = 新 leader 还不知道旧 leader 提交到哪里。缺少已提交消息的 follower 加入 ISR，后来当选 leader。2.0.1 起，它必须先追到 leader epoch 的起点。
 preset-follower-admitted-too-early-comments = 新 leader 让缺少已提交消息的 follower 加入 ISR。broker 1 是控制器。 | ISR 为 [2,3,5]；broker 4 恢复时有 0..5 | 6..9 已提交；broker 3 和 5 只知道高水位为 6 | 新 leader 不知道 broker 5 有什么 | broker 4 从它那里得不到消息 | broker 4 已到达高水位，但没有到 10
 preset-unfenced-fetch-title = follower 向错过两次选举的 broker 查询 epoch
-preset-unfenced-fetch-summary = broker 还不知道自己是新 leader，follower 就向它查询 epoch 的结束偏移量。它的日志很快会被截断，因此 follower 保留了其他副本都没有的两条消息。2.1 起，请求带有 leader epoch，会被拒绝。
+preset-unfenced-fetch-summary = follower 用一份即将被截断的日志来核对自己的日志，因此保留了其他副本都没有的两条消息。2.1 起，这样的请求带有 leader epoch，会被拒绝。
 preset-unfenced-fetch-comments = broker 2 很晚才知道两次选举，broker 4 却在此期间向它拉取。broker 1 是控制器。 | broker 2 当选 leader，epoch 1 | broker 3 的 LEO 停在 5 | broker 4 的 LEO 停在 7 | broker 3 当选 leader，epoch 2；broker 2 和 4 还不知道 | 5..6 上的另外两条消息 | broker 2 当选，epoch 3；broker 3 不知道，继续运行 | broker 4 已询问 broker 2 epoch 1 到哪里结束，并在 20.1 s 拉取 | broker 2 先成为 broker 3 的 follower，然后才成为 leader
 preset-consumer-crosses-truncation-title = unclean 选举后，消费者漏读消息
 preset-consumer-crosses-truncation-summary = unclean 选举之后，消费者已读过的偏移量上换成了别的消息。2.3 起，消费者会询问自己的 epoch 到哪里结束，并退回去。更早的消费者继续往后读，漏掉这些消息。
@@ -3005,7 +3005,7 @@ preset-last-known-leader-summary = 副本逐个崩溃。没有 ELR 时，最后�
 preset-last-known-leader-comments = 所有副本都崩溃，leader 最后。恢复的两个都不是正常关闭。 | 只在 broker 1 的日志中；高水位停在 3 | 崩溃之后它离开 ELR，不能当选 leader | 没有副本有资格，但它是最后的 leader | 没有 ELR 时，最后一个成员留在 ISR 中 | 尽管该主题禁止 unclean 选举
 preset-unclean-election-title = unclean 选举不看谁的日志最长
 preset-unclean-election-summary = 唯一的同步副本崩溃。另外两个副本中，分配顺序靠前的当选 leader，尽管后一个的消息更多。其他副本都按它的日志截断。
-preset-unclean-election-comments = unclean 选举选出分配顺序中第一个在线的副本，不管它的日志有多短。 | broker 2 的 LEO 停在 50 | broker 3 的 LEO 停在 60 | 把日志截断到 50，成为 follower | 不是 broker 3，尽管它的日志更长
+preset-unclean-election-comments = unclean 选举选出分配顺序中第一个在线的副本，不管它的日志有多短。 | broker 2 的 LEO 停在 5 | broker 3 的 LEO 停在 6 | 把日志截断到 5，成为 follower | 不是 broker 3，尽管它的日志更长
 preset-acks-1-no-failure-title = 没有故障，acks=1 也会丢失消息
 preset-acks-1-no-failure-summary = leader 换回首选副本时，它还没有复制最后一条消息。旧 leader 截断了自己确认过的消息。每个版本都是这样。
 preset-acks-1-no-failure-comments = 没有任何故障。leader 切换回首选副本时，一条已确认的消息丢失。 | 重新加入 ISR，但现在 leader 是 broker 2 | broker 2 写入并确认；broker 1 还没有拉取 | broker 1 已同步，因此不是 unclean 选举
@@ -3037,7 +3037,7 @@ preset-zookeeper-session-lost-title = broker 失去 ZooKeeper 会话
 preset-zookeeper-session-lost-summary = leader 在运行，但 ZooKeeper 收不到它的心跳。会话过期后，另一个 broker 当选 leader。有了新会话，它以 follower 身份恢复。
 preset-zookeeper-session-lost-comments = broker 2 一直在运行和复制，但 ZooKeeper 收不到它的请求。 | 新的会话
 preset-log-dir-failure-title = broker 的两块磁盘坏了一块
-preset-log-dir-failure-summary = 坏盘上的分区失去一个副本，leader 换到其他 broker；另一块盘不受影响。新盘在下次启动后使用，数据从 leader 复制。1.0 之前，以及 3.7 之前的 KRaft，坏一块盘整个 broker 就停止。
+preset-log-dir-failure-summary = 坏盘上的分区失去一个副本，leader 换到其他 broker；另一块盘不受影响。1.0 之前，以及 3.7 之前的 KRaft，坏一块盘整个 broker 就停止。
 preset-log-dir-failure-comments = 每个 broker 三块磁盘：d1 和 d2 放日志，meta 放元数据。orders/0 在 d1，orders/1 在 d2。 | 下次写入时发现：orders/0 失去一个副本，并更换 leader | 空磁盘，下次启动后使用 | 在此之前，它一直用另一块磁盘领导 orders/1 | 复制 orders/0 的全部消息，以及 orders/1 中缺少的消息
 preset-full-disk-title = 为什么 broker 的磁盘一个接一个写满？
 preset-full-disk-summary = 唯一的磁盘写满后，broker 会停止。下一个 leader 存的是同样的消息，所以很快也会停止。数据还在，腾出空间再启动就能继续使用。
@@ -3049,7 +3049,7 @@ preset-throttled-move-title = 为什么重分配一直完成不了？
 preset-throttled-move-summary = 限流值高于写入速率，但 ISR 中的 follower 用掉了大部分。新副本只能用剩下的，于是越落越远。
 preset-throttled-move-comments = 每秒 1 MB | broker 2 占用了 leader 限流中的 1 MB/s，留给 broker 3 的不够。
 preset-late-metadata-forgets-proposal-title = Kafka 4.3 用 acks=all 也会丢消息
-preset-late-metadata-forgets-proposal-summary = 迟到的元数据让 leader 丢掉一个未完成的 ISR 变更。控制器已把一个 follower 加入 ISR，leader 却没有等它就确认了消息。随后 leader 崩溃，那个 follower 当选。在真实的 Kafka 4.3.0 集群上重现过。
+preset-late-metadata-forgets-proposal-summary = 迟到的元数据让 leader 忘了一个正在加入 ISR 的 follower，没有等它就确认了消息。随后那个 follower 当选。在真实的 Kafka 4.3.0 集群上重现过。
 preset-late-metadata-forgets-proposal-comments = broker 1 的请求晚 1.4 s 到达控制器，因此缩小 ISR 的元数据比响应更晚到。 | 一秒后 leader 请求把 ISR 改为 [1,3]， | 再过 1.4 s 控制器才写入 | 缩小写入之后，leader 请求重新加入它 | leader 会等待 broker 2 吗？ | 对控制器来说，broker 2 已回到 ISR | 它在 ISR 中，因此不是 unclean 选举
 
 ## Settings of the script language, as the editor explains them

@@ -96,7 +96,7 @@ page-broker-count = { $count } 個 broker
 page-list-separator = 、
 page-colon = ：
 page-segment = { $first } – { $last }：{ $epoch }（{ $state }）
-page-find-script = 尋找腳本或錯誤
+page-find-script = 關鍵字、錯誤或問題
 page-no-example = 沒有符合的範例。
 page-look-up = 當作錯誤來查詢
 page-look-up-help = 它的含義、訊息是否已寫入，以及該檢查什麼
@@ -194,7 +194,7 @@ page-severity-warning = 警告
 page-line-count = { $count } 行
 page-link-length = 連結 { $count } 個字元
 page-line-added = 已加入腳本：{ $line }
-page-reset-to-preset = 還原範例
+page-reset-to-preset = 還原
 
 ## Page: links
 
@@ -2804,13 +2804,13 @@ outcome-diverged = 日誌不一致
 outcome-unfinished = 一直沒有完成
 outcome-good = 沒有訊息遺失
 preset-crash-the-leader-title = 讓 leader 崩潰
-preset-crash-the-leader-summary = 三個 broker，相距 3 ms，生產者只等待 leader 確認（acks=1）。讓 leader 崩潰，看看哪些訊息會遺失。
+preset-crash-the-leader-summary = 生產者只等待 leader 確認（acks=1）。為了看得清楚，複製被放慢了。讓 leader 崩潰，看看哪些訊息會遺失。
 preset-consumer-crashes-title = 消費者崩潰了：自動提交會漏掉訊息，還是重複處理？
 preset-consumer-crashes-summary = 取決於用戶端。Java 和 librdkafka 會重複處理上次提交之後的所有訊息。kafka-go 的 ReadMessage 先提交，所以正在處理的那筆訊息被跳過。
 preset-consumer-crashes-comments = 三個用戶端，各自使用預設的提交方式。它們都在處理一筆訊息的中途崩潰。 | session 逾時預設為 45 s，kafka-go 為 30 s。 | 上次提交之後的全部 | ReadMessage 在回傳之前就提交
 preset-consumer-paused-title = 為什麼出現 CommitFailedException，訊息還被處理了兩次？
 preset-consumer-paused-summary = 成員沉默超過 session.timeout.ms 就會被取代。它恢復後先處理完手上的訊息，然後才知道自己不能提交。offset 沒有問題，但這些訊息處理了兩次。
-preset-consumer-paused-comments = 成員 a 手上有 500 筆訊息，暫停的時間超過了它的 session 逾時。成員 b 接手。 | session 逾時預設為 45 s。 | 就像遇到長時間的垃圾回收 | 應用程式收到 CommitFailedException
+preset-consumer-paused-comments = 成員 a 手上有 5 筆訊息，暫停的時間超過了它的 session 逾時。成員 b 接手。 | session 逾時預設為 45 s。 | 就像遇到長時間的垃圾回收 | 應用程式收到 CommitFailedException
 preset-coordinator-down-title = 一個 broker 離線，為什麼有個消費者群組停了？
 preset-coordinator-down-summary = offsets.topic.replication.factor=1 時，一個 broker 離線，消費者群組就沒有協調器，既不能提交，也不能再平衡。生產者和其他消費者群組不受影響。請使用三個副本。
 preset-coordinator-down-comments = 訊息有三個副本，而每個消費者群組的已提交 offset 只有一個。 | 相當於 offsets.topic.replication.factor=1 | 它的協調器是 broker 3 | 它的協調器是 broker 1 | 它等待提交完成，不再讀取
@@ -2821,14 +2821,14 @@ preset-coordinator-fails-over-title = 群組協調器崩潰了：訊息會被處
 preset-coordinator-fails-over-summary = 不會。提交失敗約 9 s，然後由一個 follower 接手。成員保留自己的 partition 和消費位置，也不會發生再平衡。
 preset-coordinator-fails-over-comments = 協調器是 __consumer_offsets 某個 partition 的 leader。一個 follower 會帶著 offset 和成員資訊接手。 | 它也是 orders 的 follower，所以讀取要等到它被隔離 | 提交都沒有遺失 | 只有開始時的那一次
 preset-committed-offset-goes-back-title = 為什麼已提交 offset 倒退了？
-preset-committed-offset-goes-back-summary = __consumer_offsets 的 unclean 選舉會讓已經成功的提交失效。下一個成員重複處理 600 筆訊息。請為這個 topic 關閉 unclean 選舉。
-preset-committed-offset-goes-back-comments = 整個叢集都允許 unclean 選舉，__consumer_offsets 也不例外。 | 它儲存的最後一次提交是 400 | 它成為協調器 | orders 沒有遺失任何訊息
+preset-committed-offset-goes-back-summary = __consumer_offsets 的 unclean 選舉會讓已經成功的提交失效。下一個成員重複處理 6 筆訊息。請為這個 topic 關閉 unclean 選舉。
+preset-committed-offset-goes-back-comments = 整個叢集都允許 unclean 選舉，__consumer_offsets 也不例外。 | 它儲存的最後一次提交是 4 | 它成為協調器 | orders 沒有遺失任何訊息
 preset-offset-beyond-the-log-title = unclean 選舉之後，消費者群組為什麼跳過了訊息？
-preset-offset-beyond-the-log-summary = 消費者群組已提交過的 offset 上換成了新的訊息。連同 leader epoch 一起提交的消費者群組會發現這一點，並退回去。沒有 epoch，它會跳過 200 筆訊息，也收不到任何錯誤。
-preset-offset-beyond-the-log-comments = 兩個消費者群組都已提交 offset 1000。新的 leader 只有其中 800 筆訊息，隨後又寫入了別的訊息。 | sarama 和 KafkaJS 就是這樣提交的 | Java 用戶端連同 leader epoch 一起提交 | 800..1099 | 它從 1000 繼續，沒有任何錯誤 | 它退回到 800
+preset-offset-beyond-the-log-summary = 消費者群組已提交過的 offset 上換成了新的訊息。連同 leader epoch 一起提交的消費者群組會發現這一點，並退回去。沒有 epoch，它會跳過 2 筆訊息，也收不到任何錯誤。
+preset-offset-beyond-the-log-comments = 兩個消費者群組都已提交 offset 10。新的 leader 只有其中 8 筆訊息，隨後又寫入了別的訊息。 | sarama 和 KafkaJS 就是這樣提交的 | Java 用戶端連同 leader epoch 一起提交 | 8..10 | 它從 10 繼續，沒有任何錯誤 | 它退回到 8
 preset-consumer-falls-behind-title = 消費者越來越落後，為什麼再加一個也沒用？
 preset-consumer-falls-behind-summary = 一個 partition 只由消費者群組的一個成員讀取。只有一個 partition 時，第二個成員無事可做，lag 持續增加。有兩個 partition，消費者群組就能追上。
-preset-consumer-falls-behind-comments = 一個成員處理一筆訊息要 25 ms，每秒能處理 40 筆。生產者每秒寫入 60 筆。 | 改為 partitions=2，消費者群組就能追上 | 沒有 partition 可以分給它
+preset-consumer-falls-behind-comments = 一個成員處理一筆訊息要 500 ms，每秒能處理 2 筆。生產者每秒寫入 3 筆。 | 改為 partitions=2，消費者群組就能追上 | 沒有 partition 可以分給它
 preset-retention-deletes-unread-title = 保留期限一到，消費者還沒讀的訊息也會被刪除嗎？
 preset-retention-deletes-unread-summary = 會，保留政策不等消費者。已提交 offset 因此超出範圍，由 auto.offset.reset 決定從哪裡繼續。設為 earliest，消費者群組跳過已刪除的訊息；設為 latest，連剩下的也跳過。
 preset-retention-deletes-unread-comments = 這裡訊息保留 20 s，預設是 7 天。兩個消費者群組離線的時間都比這更長。 | 預設是 latest | 超過保留期限而被刪除的訊息 | 再加上當時還在的訊息
@@ -2887,7 +2887,7 @@ preset-keys-title = 一個 broker 宕機時，為什麼只有一部分訊息失�
 preset-keys-summary = 訊息的 key 決定它的 partition，即使該 partition 沒有 leader。所以失敗的總是同一批 key，其餘的不受影響。如果沒有 key，生產者會避開這個 partition。
 preset-keys-comments = 每個 partition 只有一個副本。 | 試試 keys=0。 | 只有 orders/0 的 key 失敗
 preset-record-too-large-title = 調大了 max.request.size，為什麼訊息還是過大？
-preset-record-too-large-summary = 上限有兩個，都約為 1 MB。生產者檢查 `max.request.size`，leader 檢查 topic 的 `max.message.bytes`。兩個都要調大。生產者不會重試這樣的訊息。
+preset-record-too-large-summary = 上限有兩個，都約為 1 MB。生產者檢查 max.request.size，leader 檢查 topic 的 max.message.bytes。兩個都要調大。生產者不會重試這樣的訊息。
 preset-record-too-large-comments = 生產者允許傳送 2 MB 的訊息。 | 現在 topic 也允許了。
 preset-controller-crashed-title = 活躍控制器崩潰了，什麼會停下來？
 preset-controller-crashed-summary = 選舉和 ISR 變更會停下來，直到另一個控制器接管，約 3 s。寫入繼續進行。但在此期間崩潰的 broker，要比平時更晚才被替換。
@@ -2905,10 +2905,10 @@ preset-one-slow-disk-title = 只有一顆磁碟慢，為什麼寫入全都變慢
 preset-one-slow-disk-summary = broker 2 不是任何 partition 的 leader，但 acks=all 的生產者都要等它的磁碟寫完。直到它慢得離開 ISR，寫入才恢復。
 preset-one-slow-disk-comments = 只有 broker 2 的磁碟慢。它不是任何 partition 的 leader，生產者卻都要等它。 | 不等待 follower | 現在一次寫入超過 replica.lag.time.max.ms。broker 2 離開 ISR，此後不再有寫入等待它。
 preset-producer-knows-old-leader-title = 生產者為什麼一直寫入舊 leader？
-preset-producer-knows-old-leader-summary = 舊 leader 連不上控制器。生產者沒有連接其他 broker，只能向它詢問誰是 leader。acks=1 時，寫入那裡的訊息都得到確認，卻全部遺失。
+preset-producer-knows-old-leader-summary = 它只向舊 leader 詢問中繼資料，而舊 leader 連不上控制器。acks=1 時，寫入那裡的訊息都得到確認，卻全部遺失。
 preset-producer-knows-old-leader-comments = 生產者只連接著 leader，所以向它詢問誰是 leader。 | broker 2 在 13.5 s 當選。鏈路恢復之前，broker 1 和生產者都不知道：這期間寫入的訊息被截斷。
 preset-idle-producer-knows-old-leader-title = 閒置的生產者為什麼不知道新 leader？
-preset-idle-producer-knows-old-leader-summary = 其他 broker 先後出了故障，閒置的生產者只剩與 leader 的連線。隨後這個 leader 連不上控制器，被另一個取代。生產者仍向它詢問中繼資料；acks=1 時，寫入那裡的訊息都得到確認，卻全部遺失。
+preset-idle-producer-knows-old-leader-summary = 它只剩與舊 leader 的連線，而舊 leader 不知道自己已被取代。acks=1 時，寫入那裡的訊息全部遺失。
 preset-idle-producer-knows-old-leader-comments = 閒置的生產者連接著 leader，以及之前詢問過中繼資料的一個 broker，這裡是 2 或 3。兩者都出過故障之後，就只剩與 leader 的連線。 | 比 request.timeout.ms 長，所以生產者中斷連線 | broker 1 確認了它們，而它已不是 leader
 preset-isr-flapping-title = ISR 為什麼反覆縮小又擴大？
 preset-isr-flapping-summary = broker 3 一再暫停，每次都超過 replica.lag.time.max.ms。每次它都離開 ISR，追上之後重新加入。
@@ -2956,11 +2956,11 @@ preset-five-brokers-title = 五個 broker 上的十個 partition
 preset-five-brokers-summary = leader 平均分布。一個 broker 崩潰，約三秒後，由它擔任 leader 的 partition 換到其他 broker；它恢復並追上之後再換回來。
 preset-five-brokers-comments = 十個 partition，各有三個副本，分布在五個 broker 上：每個 broker 領導兩個。 | 它的 partition 由已同步的 follower 接任 leader | 以 follower 身分恢復，十秒之內重新成為 leader
 preset-compare-title = ISR、quorum 與主從複製的比較
-preset-compare-summary = 先是一個 follower 變慢，然後 leader 崩潰時有些訊息還沒複製，最後只剩一個副本。這裡用 Kafka 執行；開啟「比較」可以看到其他方案。
+preset-compare-summary = 先是一個 follower 變慢，然後 leader 崩潰時有些訊息還沒複製，最後只剩一個副本。每種方案都經歷同樣的故障。
 preset-compare-comments = 哪種複製方案更合適？`highwater compare` 還會用其他方案執行這份腳本。 | 一個副本很慢：等待所有副本的方案也會一樣慢。 | leader 崩潰時，有些訊息只有它有：不等待其他副本的方案會遺失這些訊息。 | 只剩一個副本。Raft 需要過半數，只能停下；min.insync.replicas 允許時，Kafka 可以繼續。
 preset-defaults-title = Kafka 預設的副本數和 acks
-preset-defaults-summary = 預設情況下，topic 只有一個副本，生產者等待所有同步副本（3.0 起）。
-preset-defaults-comments = topic plain 和生產者 web 什麼都沒有設定，會得到什麼？ | 一個副本，這是 Kafka 的預設值；通常用三個 | acks=1：leader 確認就夠了 | acks=all 等待 follower
+preset-defaults-summary = 預設情況下，topic 只有一個副本，一次崩潰就會讓寫入停止。生產者等待所有同步副本（3.0 起）。
+preset-defaults-comments = topic plain 和生產者 web 什麼都沒有設定，會得到什麼？ | 一個副本，這是 Kafka 的預設值；通常用三個 | plain 唯一的副本：它的寫入停止 | acks=1：leader 確認就夠了 | acks=all 等待 follower
 preset-read-from-follower-title = 消費者可以從 follower 讀取
 preset-read-from-follower-summary = 兩個消費者都連不到 leader。從同機架副本讀取的那個可以繼續，另一個停住。
 preset-read-from-follower-comments = 消費者從 leader 讀取；叢集允許時，也可以從同機架的副本讀取。 | 從 broker 2 讀取（Kafka 2.4 起） | 從 leader 讀取，和文章說的一樣
@@ -2983,7 +2983,7 @@ preset-follower-admitted-too-early-title = 缺少已提交訊息的 follower 加
 preset-follower-admitted-too-early-summary = 新 leader 還不知道舊 leader 提交到哪裡。缺少已提交訊息的 follower 加入 ISR，後來當選 leader。2.0.1 起，它必須先追到 leader epoch 的起點。
 preset-follower-admitted-too-early-comments = 新 leader 讓缺少已提交訊息的 follower 加入 ISR。broker 1 是控制器。 | ISR 是 [2,3,5]；broker 4 恢復時有 0..5 | 6..9 已提交；broker 3 和 5 只知道高水位是 6 | 新 leader 不知道 broker 5 有什麼 | broker 4 從它那裡得不到訊息 | broker 4 已到達高水位，但沒有到 10
 preset-unfenced-fetch-title = follower 向錯過兩次選舉的 broker 查詢 epoch
-preset-unfenced-fetch-summary = broker 還不知道自己是新 leader，follower 就向它查詢 epoch 的結束 offset。它的日誌很快會被截斷，因此 follower 保留了其他副本都沒有的兩筆訊息。2.1 起，請求帶有 leader epoch，會被拒絕。
+preset-unfenced-fetch-summary = follower 用一份即將被截斷的日誌來核對自己的日誌，因此保留了其他副本都沒有的兩筆訊息。2.1 起，這樣的請求帶有 leader epoch，會被拒絕。
 preset-unfenced-fetch-comments = broker 2 很晚才知道兩次選舉，broker 4 卻在這段期間向它拉取。broker 1 是控制器。 | broker 2 當選 leader，epoch 1 | broker 3 的 LEO 停在 5 | broker 4 的 LEO 停在 7 | broker 3 當選 leader，epoch 2；broker 2 和 4 還不知道 | 5..6 上的另外兩筆訊息 | broker 2 當選，epoch 3；broker 3 不知道，繼續執行 | broker 4 已詢問 broker 2 epoch 1 到哪裡結束，並在 20.1 s 拉取 | broker 2 先成為 broker 3 的 follower，然後才成為 leader
 preset-consumer-crosses-truncation-title = unclean 選舉後，消費者漏讀訊息
 preset-consumer-crosses-truncation-summary = unclean 選舉之後，消費者已讀過的 offset 上換成了別的訊息。2.3 起，消費者會詢問自己的 epoch 到哪裡結束，並退回去。更早的消費者繼續往後讀，漏掉這些訊息。
@@ -3005,7 +3005,7 @@ preset-last-known-leader-summary = 副本逐一崩潰。沒有 ELR 時，最後�
 preset-last-known-leader-comments = 所有副本都崩潰，leader 最後。恢復的兩個都不是正常關閉。 | 只在 broker 1 的日誌中；高水位停在 3 | 崩潰之後它離開 ELR，不能當選 leader | 沒有副本有資格，但它是最後的 leader | 沒有 ELR 時，最後一個成員留在 ISR 中 | 儘管該 topic 禁止 unclean 選舉
 preset-unclean-election-title = unclean 選舉不看誰的日誌最長
 preset-unclean-election-summary = 唯一的同步副本崩潰。另外兩個副本中，分配順序靠前的當選 leader，儘管後一個的訊息更多。其他副本都依它的日誌截斷。
-preset-unclean-election-comments = unclean 選舉選出分配順序中第一個在線上的副本，不管它的日誌有多短。 | broker 2 的 LEO 停在 50 | broker 3 的 LEO 停在 60 | 把日誌截斷到 50，成為 follower | 不是 broker 3，儘管它的日誌更長
+preset-unclean-election-comments = unclean 選舉選出分配順序中第一個在線上的副本，不管它的日誌有多短。 | broker 2 的 LEO 停在 5 | broker 3 的 LEO 停在 6 | 把日誌截斷到 5，成為 follower | 不是 broker 3，儘管它的日誌更長
 preset-acks-1-no-failure-title = 沒有故障，acks=1 也會遺失訊息
 preset-acks-1-no-failure-summary = leader 換回首選副本時，它還沒有複製最後一筆訊息。舊 leader 截斷了自己確認過的訊息。每個版本都是這樣。
 preset-acks-1-no-failure-comments = 沒有任何故障。leader 切換回首選副本時，一筆已確認的訊息遺失。 | 重新加入 ISR，但現在 leader 是 broker 2 | broker 2 寫入並確認；broker 1 還沒有拉取 | broker 1 已同步，所以不是 unclean 選舉
@@ -3037,7 +3037,7 @@ preset-zookeeper-session-lost-title = broker 失去 ZooKeeper session
 preset-zookeeper-session-lost-summary = leader 在執行，但 ZooKeeper 收不到它的心跳。session 過期後，另一個 broker 當選 leader。有了新的 session，它以 follower 身分恢復。
 preset-zookeeper-session-lost-comments = broker 2 一直在執行和複製，但 ZooKeeper 收不到它的請求。 | 新的 session
 preset-log-dir-failure-title = broker 的兩顆磁碟壞了一顆
-preset-log-dir-failure-summary = 壞掉那顆磁碟上的 partition 少了一個副本，leader 換到其他 broker；另一顆磁碟不受影響。新磁碟在下次啟動後使用，資料從 leader 複製。1.0 之前，以及 3.7 之前的 KRaft，壞一顆磁碟整個 broker 就停止。
+preset-log-dir-failure-summary = 壞掉那顆磁碟上的 partition 少了一個副本，leader 換到其他 broker；另一顆磁碟不受影響。1.0 之前，以及 3.7 之前的 KRaft，壞一顆磁碟整個 broker 就停止。
 preset-log-dir-failure-comments = 每個 broker 三顆磁碟：d1 和 d2 放日誌，meta 放 metadata。orders/0 在 d1，orders/1 在 d2。 | 下次寫入時發現：orders/0 失去一個副本，並更換 leader | 空磁碟，下次啟動後使用 | 在這之前，它一直用另一顆磁碟領導 orders/1 | 複製 orders/0 的全部訊息，以及 orders/1 中缺少的訊息
 preset-full-disk-title = 為什麼 broker 的磁碟一個接一個寫滿？
 preset-full-disk-summary = 唯一的磁碟寫滿後，broker 會停止。下一個 leader 存的是同樣的訊息，所以很快也會停止。資料還在，騰出空間再啟動就能繼續使用。
@@ -3049,7 +3049,7 @@ preset-throttled-move-title = 為什麼重新分配一直完成不了？
 preset-throttled-move-summary = 限流值高於寫入速率，但 ISR 中的 follower 用掉了大部分。新副本只能用剩下的，於是越落越遠。
 preset-throttled-move-comments = 每秒 1 MB | broker 2 佔用了 leader 限流中的 1 MB/s，留給 broker 3 的不夠。
 preset-late-metadata-forgets-proposal-title = Kafka 4.3 用 acks=all 也會遺失訊息
-preset-late-metadata-forgets-proposal-summary = 遲到的 metadata 讓 leader 丟掉一個未完成的 ISR 變更。控制器已把一個 follower 加入 ISR，leader 卻沒有等它就確認了訊息。接著 leader 崩潰，那個 follower 當選。在真正的 Kafka 4.3.0 叢集上重現過。
+preset-late-metadata-forgets-proposal-summary = 遲到的 metadata 讓 leader 忘了一個正在加入 ISR 的 follower，沒有等它就確認了訊息。接著那個 follower 當選。在真正的 Kafka 4.3.0 叢集上重現過。
 preset-late-metadata-forgets-proposal-comments = broker 1 的請求晚 1.4 s 到達控制器，所以縮小 ISR 的 metadata 比回應更晚到。 | 一秒後 leader 請求把 ISR 改為 [1,3]， | 再過 1.4 s 控制器才寫入 | 縮小寫入之後，leader 請求重新加入它 | leader 會等待 broker 2 嗎？ | 對控制器來說，broker 2 已回到 ISR | 它在 ISR 中，所以不是 unclean 選舉
 
 ## Settings of the script language, as the editor explains them

@@ -22,8 +22,7 @@ const FILLERS: &str = "a an and are be can did do does for happen happens how i 
 const CHINESE_FILLERS: &str =
     "为什么 為什麼 是什么 是什麼 什么 什麼 如何 怎么 怎麼 怎样 怎樣 的 吗 嗎 呢";
 
-/// The examples that fit a search in any language, the best first. For no words, all of them in the
-/// order of the menu.
+/// The examples that fit a search in any language, the best first. For no words, all of them.
 pub fn search(query: &str) -> Vec<&'static Preset> {
     let query: String = query.trim().chars().take(LENGTH_MAX).collect();
     if query.is_empty() {
