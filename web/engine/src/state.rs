@@ -195,6 +195,8 @@ struct Arrival {
     partition: Option<String>,
     /// Whether a link says what to show. If it names no partition, it means the first one written.
     is_linked: bool,
+    /// Whether `time` is where an example shows its answer. Playing then ends there.
+    is_answer: bool,
     /// The event to explain, by its place among all that can be explained.
     why: Option<usize>,
     window: Option<Window>,

@@ -2,12 +2,11 @@
 
 mod own;
 
-use super::icon::icon;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Desk, Learn, Msg, Overlay, Own};
 use crate::store::{Ui, use_popup, use_ui, use_view};
-use crate::view::{self, Example, Icon, Query, Scripts, View};
+use crate::view::{self, Example, Query, Scripts, View};
 use crate::workspace;
 use own::{Deleted, OwnRow};
 use web_sys::HtmlElement;
@@ -32,20 +31,24 @@ pub fn PresetMenu(props: &PresetMenuProps) -> Html {
     let edited = props.name.strip_suffix(&mark);
     html! {
         <div class="presets">
-            <button onclick={ui.say(Msg::Open(other))}
+            <button class="opens" onclick={ui.say(Msg::Open(other))}
                 aria-expanded={props.open.to_string()} aria-haspopup="true" title={x.preset_menu}
-                data-testid="presets">
+                data-short={x.presets} data-testid="presets">
                 <span>{ edited.unwrap_or(&props.name).to_owned() }</span>
                 if edited.is_some() { <small>{ mark }</small> }
-                { icon(Icon::Down) }
             </button>
-            if props.open { <List /> }
+            if props.open { <List name={&props.name} /> }
         </div>
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct ListProps {
+    name: AttrValue,
+}
+
 #[component]
-fn List() -> Html {
+fn List(props: &ListProps) -> Html {
     const BUTTON: &str = "[data-testid=presets]";
     let (ui, x) = use_ui();
     let (list, field) = (use_popup(BUTTON), use_node_ref());
@@ -93,13 +96,13 @@ fn List() -> Html {
             <div class="find">
                 <input type="search" ref={field} oninput={typed} placeholder={x.find_script}
                     aria-label={x.find_script} data-testid="find-script" />
-                <button onclick={new} data-testid="new">{ icon(Icon::New) }{ x.new_script }</button>
-                <button onclick={import} title={x.open_file_help} data-testid="open-file">
-                    { icon(Icon::Open) }{ x.open_file }
-                </button>
+                <button class="link" onclick={new} data-testid="new">{ x.new_script }</button>
+                <button class="link" onclick={import} title={x.open_file_help}
+                    data-testid="open-file">{ x.open_file }</button>
             </div>
+            if let Some(id) = &scripts.original { { restore(&ui, &props.name, id, x) } }
             if !found {
-                <ul><li>
+                <ul class="guides"><li>
                     <a class="article" href={x.article_address} data-item="">
                         <b>{ x.article }</b><small>{ x.article_help }</small>
                     </a>
@@ -136,6 +139,16 @@ fn use_first_result(list: &NodeRef, is_current: bool) -> Callback<()> {
         }
     });
     Callback::from(move |()| is_wanted.set(true))
+}
+
+fn restore(ui: &Ui, name: &AttrValue, example: &str, x: &'static Texts) -> Html {
+    html! {
+        <div class="edited">
+            { name }
+            <button class="link" onclick={ui.say(Msg::Preset(example.to_owned()))} data-item=""
+                data-testid="reset">{ x.reset_to_preset }</button>
+        </div>
+    }
 }
 
 /// A phone's header has no room for this button.

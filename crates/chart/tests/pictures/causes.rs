@@ -81,7 +81,7 @@ fn a_follower_leaves_the_isr_once_it_has_lagged_too_long() {
 
 #[test]
 fn the_repeated_records_never_get_fewer() {
-    let run = run(presets::find("consumer-paused").unwrap().script());
+    let run = run(highwater_testing::examples::earlier("consumer-paused").unwrap());
     let repeated = (52..=90).map(|half| left(&drawn(&run, half * 500), "skipped, ").unwrap_or(0.0));
     let repeated: Vec<f64> = repeated.collect();
     assert!(repeated.is_sorted() && repeated.last() == Some(&500.0), "{repeated:?}");

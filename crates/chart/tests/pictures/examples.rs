@@ -154,7 +154,8 @@ fn missing_harm(run: &Run, verdict: &str, labels: &[(String, Rect, f64)]) -> Opt
 #[test]
 fn no_label_is_small_cut_or_covered_and_nothing_jumps() {
     let examples = presets::all().iter().map(|own| (own.id, own.script(), own.moment(), PAGE));
-    let all = examples.chain(
+    let fast = highwater_testing::examples::all_earlier();
+    let all = examples.chain(fast.map(|(id, script)| (id, script, None, PAGE))).chain(
         hard_cases()
             .flat_map(|(name, script)| [PAGE, EXTREMES].map(|sizes| (name, script, None, sizes))),
     );

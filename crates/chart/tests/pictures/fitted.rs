@@ -7,6 +7,7 @@ use highwater_chart::{Account, Cache, Class, Extras, Ghost, Options, Overlay, Pi
 use highwater_protocol::Time;
 use highwater_scenario::presets;
 use highwater_sim::Run;
+use highwater_testing::examples;
 
 /// A run as the page draws it.
 pub struct Fitted {
@@ -25,8 +26,9 @@ impl Fitted {
         Fitted { run, account, cache: Cache::default(), options }
     }
 
+    /// With its fast script, if it has one.
     pub fn preset(id: &str) -> Fitted {
-        Fitted::new(presets::all().iter().find(|it| it.id == id).unwrap().script())
+        Fitted::new(fast(id))
     }
 
     pub fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Picture, Overlay) {
@@ -45,10 +47,16 @@ pub fn hard_cases() -> impl Iterator<Item = (&'static str, &'static str)> {
     include_str!("hard-cases.txt").split("== ").filter_map(|case| case.split_once('\n'))
 }
 
+/// An example's script, at a high rate if it ever had one.
+pub fn fast(id: &str) -> &'static str {
+    examples::earlier(id).unwrap_or_else(|| presets::find(id).expect(id).script())
+}
+
 #[test]
 fn every_example_has_both_charts_the_verdicts_figure_and_legible_labels() {
     let own = ["large", "zone", "groups", "retention"].map(|name| (name, script(name)));
     let all = presets::all().iter().map(|it| (it.id, it.script())).chain(hard_cases());
+    let all = all.chain(examples::all_earlier());
     let mut found = String::new();
     for (name, script) in all.map(|(name, script)| (name, script.to_owned())).chain(own) {
         let mut fitted = Fitted::new(&script);

@@ -1,12 +1,11 @@
 //! The picture draws its ideas: the band, the line, states as colours, folds, fetches and pointers.
 
 use crate::examples::{boxes, labels};
-use crate::fitted::hard_case;
+use crate::fitted::{fast, hard_case};
 use crate::flow::values;
 use crate::run;
 use highwater_chart::{Flow, Lang, Motion, Pace, Rect, Scene, first_partition};
 use highwater_protocol::Time;
-use highwater_scenario::presets;
 use highwater_sim::Run;
 
 const SIZE: (u32, u32) = (902, 265);
@@ -21,10 +20,6 @@ fn on_arrival(run: &Run) -> Flow {
 fn scene(script: &str, millis: u64) -> Scene {
     let run = run(script);
     on_arrival(&run).scene(&run, Time(millis * 1_000), SIZE, &Motion::Paused, false)
-}
-
-fn example(id: &str) -> &'static str {
-    presets::find(id).expect(id).script()
 }
 
 /// What the cells of a colour read, row by row.
@@ -125,15 +120,12 @@ fn consumers_are_pointers_with_brackets() {
         &group,
         &["orders/0", "orders/1", "3 processed twice: by a and by b", "b's position 15", "lag 10"],
     );
+    assert_says(&scene(fast("consumer-crosses-truncation"), 20_000), &["5 lost", "5 never read"]);
     assert_says(
-        &scene(example("consumer-crosses-truncation"), 20_000),
-        &["5 lost", "5 never read"],
-    );
-    assert_says(
-        &scene(example("read-from-follower"), 12_000),
+        &scene(fast("read-from-follower"), 12_000),
         &["near reads this replica", "plain: cut off from broker 1"],
     );
-    let behind = scene(example("consumer-falls-behind"), 60_000);
+    let behind = scene(fast("consumer-falls-behind"), 60_000);
     assert_eq!(behind.svg.matches(">lag ").count(), 1, "the lag has one figure");
 }
 
@@ -145,12 +137,12 @@ fn duplicates_and_transactions_have_their_marks() {
     let open = scene(hard_case("transactions"), 15_000);
     assert_eq!((&*cells(&open, "alert"), boxes(&open.svg, "f-frame f-dashed").len()), ("6 7 8", 1));
     assert_says(&open, &["aborted", "last stable offset 6", "audit waits here", "7 held back"]);
-    assert_says(&scene(example("after-append"), 30_000), &["5 failed, yet in the log"]);
+    assert_says(&scene(fast("after-append"), 30_000), &["5 failed, yet in the log"]);
 }
 
 #[test]
 fn two_partitions_or_runs_share_their_brokers() {
-    let both = scene(example("all-replicas-die"), 23_000);
+    let both = scene(fast("all-replicas-die"), 23_000);
     assert_eq!(
         (&*cells(&both, "bad"), both.svg.matches(">Broker 1<").count()),
         ("30–89 90–149 30–89", 1)
@@ -183,7 +175,7 @@ fn two_partitions_or_runs_share_their_brokers() {
 
 #[test]
 fn a_producer_points_at_the_old_leader_while_it_writes_there() {
-    let run = run(example("producer-knows-old-leader"));
+    let run = run(fast("producer-knows-old-leader"));
     let svg = on_arrival(&run).picture(&run, Time(30_000_000), (920, 300), &Motion::Paused, true);
     assert!(svg.contains("link-producer-web-broker-1") && svg.contains(">old leader<"), "{svg}");
 }
@@ -193,7 +185,7 @@ fn a_phone_keeps_the_most_urgent_note_and_a_sign_for_a_broker_that_is_down() {
     for (id, millis, text) in
         [("min-insync-replicas", 17_200, "minimum 2"), ("keys", 19_200, "1 ×")]
     {
-        let run = run(example(id));
+        let run = run(fast(id));
         let own =
             on_arrival(&run).scene(&run, Time(millis * 1_000), (368, 240), &Motion::Paused, true);
         assert!(labels(&own.svg).iter().any(|label| label.0.ends_with(text)), "{id}: {}", own.svg);
@@ -216,7 +208,7 @@ fn a_high_watermark_that_dips_for_a_moment_is_no_news() {
 
 #[test]
 fn a_paused_member_repeats_records_only_when_it_goes_on() {
-    let script = example("consumer-paused");
+    let script = fast("consumer-paused");
     assert_says(&scene(script, 29_000), &["99 processed twice: by a and by b"]);
     assert_says(
         &scene(script, 40_000),
@@ -230,7 +222,7 @@ fn a_log_that_became_shorter_says_why() {
         ("truncation-to-high-watermark", 6_000, "to its own high watermark"),
         ("last-replica-standing", 8_000, "4 unflushed"),
     ] {
-        let svg = scene(example(id), millis).svg;
+        let svg = scene(fast(id), millis).svg;
         assert!(svg.contains(text), "{svg}");
     }
 }

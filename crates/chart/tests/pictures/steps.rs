@@ -16,7 +16,7 @@ fn walk(run: &Run, from: Time, forwards: bool, most: usize) -> Vec<Step> {
 }
 
 fn example(id: &str) -> Run {
-    run(presets::all().iter().find(|own| own.id == id).unwrap().script())
+    run(crate::fitted::fast(id))
 }
 
 fn picture(run: &Run, time: Time) -> String {

@@ -61,7 +61,7 @@ fn example_of(error: &Error) -> Option<&'static Preset> {
 fn script_of(preset: &Preset, lang: Lang) -> String {
     let script = preset.script_in(lang);
     match preset.id {
-        "crash-the-leader" => insert_action(&script, Time(4_000_000), "crash broker 1").0,
+        "crash-the-leader" => insert_action(&script, Time(5_200_000), "crash broker 1").0,
         _ => script,
     }
 }
@@ -180,10 +180,10 @@ mod tests {
     #[test]
     fn the_first_example_shows_its_crash() {
         let page = page("crash-the-leader");
-        assert!(page.contains("at 4s crash broker 1") && !page.contains("<details>"));
-        assert!(page.contains("6 acknowledged records were lost."));
+        assert!(page.contains("at 5200ms crash broker 1") && !page.contains("<details>"));
+        assert!(page.contains("2 acknowledged records were lost."));
         let (_, figure) = page.split_once("<high-water show=\"stage ").unwrap();
-        assert!(figure.split("</high-water>").next().unwrap().contains("at 4s crash broker 1"));
+        assert!(figure.split("</high-water>").next().unwrap().contains("at 5200ms crash broker 1"));
     }
 
     #[test]

@@ -41,7 +41,7 @@ fn the_chart_in_the_documents_is_as_drawn() {
 #[test]
 fn the_animation_in_the_readme_is_as_drawn() {
     let first = highwater("presets crash-the-leader", "").stdout;
-    let script = first.replace("run ", "at 4s crash broker 1\nrun ");
+    let script = first.replace("run ", "at 5.2s crash broker 1\nrun ");
     for lang in ["en", "zh-Hans", "zh-Hant"] {
         let drawn = highwater(&format!("render - -o - --view animation --lang {lang}"), &script);
         expect_file![root().join(format!("docs/images/crash-{lang}.svg"))].assert_eq(&drawn.stdout);

@@ -3,7 +3,7 @@
 use super::presets::{Preset, preset_of};
 use crate::i18n::{self, Lang};
 use highwater_lesson::is_lesson;
-use highwater_scenario::title::{cluster, has_heading_of, heading, shortened};
+use highwater_scenario::title::{cluster, earlier_example, has_heading_of, heading, shortened};
 
 pub use highwater_scenario::title::example_changed;
 
@@ -20,7 +20,9 @@ pub fn name(text: &str, example: Option<&'static Preset>, lang: Lang) -> String 
     let x = i18n::texts(lang);
     match example {
         _ if text.trim().is_empty() => x.new_script.to_owned(),
-        Some(preset) if preset_of(text) == example => preset.title.get(lang).to_owned(),
+        Some(preset) if preset_of(text).or_else(|| earlier_example(text)) == example => {
+            preset.title.get(lang).to_owned()
+        }
         Some(preset) if has_heading_of(text, preset) => x.edited(preset.title.get(lang)),
         _ => title(text, lang),
     }

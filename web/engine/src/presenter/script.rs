@@ -6,7 +6,8 @@ use crate::i18n::{self, Lang};
 use crate::library::OwnScript;
 use crate::state::State;
 use crate::state::title_of;
-use crate::view::{About, Own, Problems, Release, Scripts, Start, View};
+use crate::view::{About, Example, Own, Problems, Release, Scripts, Start, View};
+use highwater_scenario::presets::menu;
 use highwater_scenario::{eras, generation};
 
 /// How many lessons a search lists before the examples.
@@ -58,15 +59,7 @@ impl State {
             let title = title_of(script, self.lang);
             engine::matches(words, &format!("{title}\n{}", script.text))
         };
-        let example =
-            |preset: &&'static Preset| card(preset, self.preset == Some(*preset), self.lang);
-        let found = engine::find_presets(words);
         let together = !words.trim().is_empty();
-        let group = |preset: &&Preset| match together {
-            true => i18n::texts(self.lang).presets,
-            false => highwater_words::group(self.lang).get(preset.group),
-        };
-        let groups = found.chunk_by(|a, b| group(a) == group(b));
         let all =
             if together && self.lessons.place.is_none() { &self.lessons.all[..] } else { &[] };
         let lessons = engine::find_lessons(words, all, self.lang).into_iter().take(LESSONS_MOST);
@@ -76,10 +69,20 @@ impl State {
             own: self.library.scripts().iter().filter(matches).map(own).collect(),
             deleted: deleted.map(|(place, script)| (*place, own(script))),
             lessons: lessons.map(|number| (number, all[number].title.clone().into())).collect(),
-            examples: groups
-                .map(|all| (group(&all[0]).into(), all.iter().map(example).collect()))
-                .collect(),
+            examples: self.examples(words),
+            original: self.preset.filter(|_| self.edited && !together).map(|it| it.id.into()),
         })
+    }
+
+    fn examples(&self, words: &str) -> Vec<(AttrValue, Vec<Example>)> {
+        let (headings, found) = (highwater_words::group(self.lang), i18n::texts(self.lang).presets);
+        let all: Vec<(&'static str, &'static Preset)> = match words.trim() {
+            "" => menu::listed().map(|(group, preset)| (headings.get(group), preset)).collect(),
+            _ => engine::find_presets(words).into_iter().map(|preset| (found, preset)).collect(),
+        };
+        let card = |&(_, preset): &_| card(preset, self.preset == Some(preset), self.lang);
+        let groups = all.chunk_by(|a, b| a.0 == b.0);
+        groups.map(|group| (group[0].0.into(), group.iter().map(card).collect())).collect()
     }
 
     /// What the example shows that the script is, or began as. The first one needs no words.
@@ -89,7 +92,9 @@ impl State {
         preset.map_or(View::Nothing, |preset| {
             let sources =
                 engine::pages(preset).map(|(name, url)| (name.into(), url.into())).collect();
-            View::About(About { summary: preset.summary.get(self.lang).into(), sources })
+            let named = |other: &Preset| (other.id.into(), other.title.get(self.lang).into());
+            let related = menu::related(preset).map(named).collect();
+            View::About(About { summary: preset.summary.get(self.lang).into(), sources, related })
         })
     }
 }

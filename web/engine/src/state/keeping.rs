@@ -11,6 +11,7 @@ use crate::msg::{Desk, Effect, Own};
 use crate::shared::Shared;
 use highwater_scenario::secrets::mask;
 use highwater_scenario::text::Text;
+use highwater_scenario::title::earlier_example;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Origin {
@@ -152,7 +153,8 @@ impl State {
     /// Makes a script of a stored text that isn't among them yet.
     pub(super) fn take_over(&mut self, text: &str) {
         let known = |script: &OwnScript| engine::says_the_same(&script.text, text);
-        let own = !is_blank(text) && engine::preset_of(text).is_none();
+        let example = engine::preset_of(text).or_else(|| earlier_example(text));
+        let own = !is_blank(text) && example.is_none();
         if own && !self.library.scripts().iter().any(known) {
             let (id, text) = (self.begin(), AttrValue::from(text.to_owned()));
             let (name, example) = (String::new(), String::new());

@@ -10,6 +10,7 @@ use crate::shared::Shared;
 use crate::view::Problem;
 use highwater_protocol::Time;
 use highwater_scenario::link::{self, Link, Window};
+use highwater_scenario::presets::menu;
 use highwater_scenario::{edit, eras};
 
 impl State {
@@ -141,7 +142,10 @@ impl State {
         }
 
         if is_open && matches!(self.tab, Tab::Charts | Tab::Flow) {
-            self.watch_from_start();
+            match arrival.time.filter(|_| arrival.is_answer) {
+                Some(answer) => self.watch_up_to(answer),
+                None => self.watch_from_start(),
+            }
         }
         self.play_if_wanted();
         self.resume_stepping();
@@ -232,7 +236,9 @@ impl State {
 
     pub(super) fn load_preset(&mut self, id: &str) {
         let Some(preset) = engine::preset(id) else { return };
-        self.arrival = Some(Arrival::at(preset.moment()));
+        self.arrival = Some(Arrival { is_answer: true, ..Arrival::at(preset.moment()) });
+        self.comparison.is_wanted = menu::is_comparison(preset) && !self.embed;
+        self.tab = if self.comparison.is_wanted { Tab::Compare } else { self.first_tab() };
         self.bad_link = None;
         self.editing = false;
         self.bring(preset.script_in(self.lang), Origin::Example);
@@ -252,7 +258,8 @@ impl State {
                 let window = Window::of_link(fragment);
                 let (time, why) = (view.time, view.why);
                 let is_linked = time.is_some() || partition.is_some();
-                self.arrival = Some(Arrival { time, partition, is_linked, why, window });
+                self.arrival =
+                    Some(Arrival { partition, is_linked, why, window, ..Arrival::at(time) });
                 self.open_views(&view);
                 let is_alone = self.is_partition_alone;
                 if let Some(lang) = view.lang {

@@ -71,7 +71,8 @@ impl State {
         let partition = (!is_usual).then(|| done.roster.partition(self.partition).to_owned());
         let asked = self.asked().filter(|_| matches!(self.tab, Tab::Why | Tab::Events));
         let why = asked.and_then(|asked| done.place_asked(self.time, self.partition, asked));
-        Arrival { time: Some(self.time), partition, is_linked: true, why, window: self.window }
+        let window = self.window;
+        Arrival { partition, is_linked: true, why, window, ..Arrival::at(Some(self.time)) }
     }
 
     /// The open tab and the reader's choices in it, as a link names them.

@@ -8,6 +8,8 @@ use highwater_sim::ActionKind;
 
 /// How long before a fault playing begins.
 const LEAD: Micros = Micros::from_millis(700);
+/// How much of an example plays before its answer.
+const APPROACH_MAX: Micros = Micros::from_millis(5_000);
 const MORE: Micros = Micros::from_secs(10);
 
 #[derive(Default)]
@@ -43,6 +45,13 @@ impl State {
         let early = Time(self.first_fault().map_or(0, |fault| fault.0.saturating_sub(LEAD.0)));
         self.watching.wanted = Some((from.unwrap_or(early), until));
         self.play_if_wanted();
+    }
+
+    /// Plays what leads up to an example's answer, and stays there.
+    pub(super) fn watch_up_to(&mut self, answer: Time) {
+        let early = self.first_fault().filter(|fault| *fault <= answer);
+        let early = early.map_or(0, |fault| fault.0.saturating_sub(LEAD.0));
+        self.watch(Some(Time(early.max(answer.0.saturating_sub(APPROACH_MAX.0)))), answer);
     }
 
     /// A script has arrived without an instant to show.

@@ -180,6 +180,8 @@ pub struct Scripts {
     pub lessons: Vec<(usize, AttrValue)>,
     /// The examples under their headings. During a search there are no headings.
     pub examples: Vec<(AttrValue, Vec<Example>)>,
+    /// The id of the example that the script shown is a changed form of.
+    pub original: Option<AttrValue>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -219,4 +221,6 @@ pub struct About {
     pub summary: AttrValue,
     /// Where to read on: names and addresses.
     pub sources: Vec<(AttrValue, AttrValue)>,
+    /// Examples to see next: ids and titles.
+    pub related: Vec<(AttrValue, AttrValue)>,
 }

@@ -3,7 +3,7 @@
 use super::{ask, on_three, verdict};
 
 fn example(id: &str) -> &'static str {
-    highwater_scenario::presets::find(id).unwrap().script()
+    highwater_testing::examples::earlier(id).unwrap()
 }
 
 #[test]

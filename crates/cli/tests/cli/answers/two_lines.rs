@@ -2,6 +2,7 @@
 
 use super::{Answer, ask, on_three};
 use crate::tool::highwater;
+use highwater_testing::examples::earlier;
 
 fn example(command: &str, name: &str) -> Answer {
     Answer(highwater(&format!("{command} preset:{name}"), "").stdout)
@@ -63,7 +64,11 @@ fn a_fixed_bug_has_its_number_and_the_earliest_release() {
         ("stale-broker-joins-isr", "KIP-903", "3.5"),
         ("answer-mixes-epochs", "KAFKA-18723", "4.0.1"),
     ] {
-        let answer = example("advise", name);
+        let answer = match name {
+            // The example opens on a release that has the fix.
+            "slow-steady-follower" => ask("advise", earlier(name).unwrap()),
+            _ => example("advise", name),
+        };
         answer.line(2).says(&[issue]);
         answer.piece(1).begins(&format!("Upgrade to Kafka {release} or later")).says(&[issue]);
     }
@@ -122,10 +127,11 @@ fn a_normal_failover_needs_no_change_and_its_timer_comes_second() {
 
 #[test]
 fn examples_say_nothing_misleading() {
-    example("why", "retention-deletes-unread").line(1).says(&["381"]).lacks("the same goes");
+    example("why", "retention-deletes-unread").line(1).says(&["77"]).lacks("the same goes");
     example("why", "high-watermark-after-election").begins("Consumer early got nothing");
-    example("why", "sync-vs-async").line(1).says(&["20 with acks=0"]).lacks("acknowledged");
-    example("why --all", "defaults").says(&["Broker 3 was paused.", "Then broker 3 resumed."]);
+    example("why", "sync-vs-async").line(1).says(&["2 with acks=0"]).lacks("acknowledged");
+    ask("why --all", earlier("defaults").unwrap())
+        .says(&["Broker 3 was paused.", "Then broker 3 resumed."]);
     example("why", "unclean-by-default").lacks("(3 s)");
     example("advise", "zombie-producer").begins("Producer old got PRODUCER_FENCED");
 }
