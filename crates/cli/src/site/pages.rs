@@ -180,10 +180,10 @@ mod tests {
     #[test]
     fn the_first_example_shows_its_crash() {
         let page = page("crash-the-leader");
-        assert!(page.contains("at 5200ms crash broker 1") && !page.contains("<details>"));
+        assert!(page.contains("at 5.2s crash broker 1") && !page.contains("<details>"));
         assert!(page.contains("2 acknowledged records were lost."));
         let (_, figure) = page.split_once("<high-water show=\"stage ").unwrap();
-        assert!(figure.split("</high-water>").next().unwrap().contains("at 5200ms crash broker 1"));
+        assert!(figure.split("</high-water>").next().unwrap().contains("at 5.2s crash broker 1"));
     }
 
     #[test]
