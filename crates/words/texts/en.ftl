@@ -4287,7 +4287,7 @@ preset-one-slow-disk-title = One slow disk: why is everything slow?
 preset-one-slow-disk-summary = Broker 2 isn't the leader of any partition, but with acks=all every producer waits until its disk has written. Writes are fast again only when broker 2 is so slow that it leaves the ISR.
 preset-one-slow-disk-comments = Only the disk of broker 2 is slow. It is only a follower, but producers have to wait for it. | doesn't wait for followers | Now one write takes longer than replica.lag.time.max.ms. Broker 2 leaves the ISR, and then nobody waits for it any more.
 preset-producer-knows-old-leader-title = Why does a producer keep writing to the old leader?
-preset-producer-knows-old-leader-summary = It asks only the old leader for metadata, and that broker is cut off from the controller. With acks=1, its writes are acknowledged there, and lost.
+preset-producer-knows-old-leader-summary = It asks only the old leader for metadata, and that leader is cut off from the controller. With acks=1, its writes are acknowledged there, and lost.
 preset-producer-knows-old-leader-comments = The producer is connected only to the leader, and asks it for metadata. | Broker 2 is elected at 13.5 s. Neither broker 1 nor the producer learns of it until the link is healed: what was written in between is truncated.
 preset-idle-producer-knows-old-leader-title = Why doesn't an idle producer hear of its new leader?
 preset-idle-producer-knows-old-leader-summary = Its only remaining connection is to the old leader, which doesn't know that it was replaced. With acks=1, everything that it writes there is lost.
