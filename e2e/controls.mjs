@@ -267,6 +267,7 @@ export const find = {
   cutPowerOf: (page, rack) => button(`Cut the power of ${rack}`)(page),
   correction: (page, word) => page.locator(by("no-run")).getByText(word),
   searchReference: (page) => page.locator(by("reference")).getByRole("searchbox"),
+  closeReference: (page) => button("Close")(page.locator(by("reference"))),
   closeNote: (page) => button("Close")(page.locator(by("note"))),
   reload: button("Reload"),
   restart: (page) => button("Restart")(page.getByRole("alert")),

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { by, tab, ui, use } from "../controls.mjs";
+import { by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { bring, editor, fitsAcross, open, openWorked, preset, ready, write } from "../page.mjs";
 
@@ -54,9 +54,11 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await page.keyboard.press("Escape");
   await use(page, ui.openReference).click();
   await lookInBoth(page, "a group, and the reference", found);
-  await use(page, ui.openReference).click();
-  await use(page, ui.reset).click();
-  await page.waitForSelector(by("group-table"), { state: "detached" });
+  await find.closeReference(page).click();
+  await use(page, ui.details).click();
+  await lookInBoth(page, "the table of groups", found);
+  await preset(page, "crash-the-leader");
+  await tab(page, "charts");
   await use(page, ui.crashLeader).click();
   await page.waitForSelector(ui.cure);
   await lookInBoth(page, "a loss", found);
@@ -104,9 +106,9 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   assert.deepEqual(found, []);
 });
 
-/** Dialogs and panels by the button that opens them; `null` closes with Escape. */
-const OPENS = [[ui.legend, null], [ui.zoomIn, ui.zoomWhole]];
-const IN_A_PAGE = [[ui.more, null], [ui.addFault, null], [ui.shareMenu, null], [ui.examples, null]];
+/** Dialogs and panels by the button that opens them. */
+const IN_A_FRAME = [ui.speedMenu, ui.inFrameMenu("legend"), ui.whyWorst];
+const IN_A_PAGE = [ui.speedMenu, ui.legend, ui.zoomIn, ui.more, ui.addFault, ui.examples];
 const SHAPES = [["a desk", 1280, 680, ""], ["a phone", 390, 844, ""], ["a frame", 640, 360, "?embed"]];
 for (const [shape, width, height, query] of SHAPES) {
   test.long(`no violation in what opens on ${shape}, light and dark`, async ({ page, url }) => {
@@ -118,12 +120,11 @@ for (const [shape, width, height, query] of SHAPES) {
     await page.waitForSelector(ui.cure);
     await look(page, "the cluster", found);
     await tab(page, "charts");
-    for (const [opener, closer] of [...OPENS, ...(query ? [[ui.whyWorst, null]] : IN_A_PAGE)]) {
+    for (const opener of query ? IN_A_FRAME : [...IN_A_PAGE, width < 960 ? ui.shareInMore : ui.shareMenu]) {
       await use(page, opener).focus();
       await page.keyboard.press("Enter");
       await lookInBoth(page, opener, found);
-      if (closer) await use(page, closer).click();
-      else await page.keyboard.press("Escape");
+      await page.keyboard.press("Escape");
     }
     assert.deepEqual(found, []);
   });
@@ -141,7 +142,7 @@ test("no violation in larger clusters, on a phone, in Chinese, in a frame", asyn
   await look(page, "many partitions", found);
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, `${url}?lang=zh-Hans`);
-  for (const name of ["charts", "logs", "records", "compare", "events", "script"]) {
+  for (const name of ["charts", "logs", "records", "compare", "events", "details", "story", "script"]) {
     await tab(page, name);
     await look(page, `the phone's tab ${name}`, found);
   }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { by, tab, tabByKeys, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, link, open, script } from "../page.mjs";
+import { link, open, script } from "../page.mjs";
 
 const LOSS_DRAWN = ':root:not([data-busy]) [data-mark="lost"]';
 
@@ -15,11 +15,17 @@ function assertNear(found, wanted, within) {
   assert.ok(found.every((value, i) => Math.abs(value - wanted[i]) <= within), `${found} instead of ${wanted}`);
 }
 
-/** Opens the first example, which lasts 20 s, and crashes its leader. Returns where an instant of it is. */
+const FAST = `brokers 1..3
+network latency=3ms
+topic orders replicas=[1,2,3]
+producer web acks=1 rate=1000/s
+at 4s crash broker 1
+run 20s
+`;
+
+/** Opens that script at its crash. Returns where an instant of it is. */
 async function crash(page, address) {
-  await open(page, address);
-  await tab(page, "charts");
-  await use(page, ui.crashLeader).click();
+  await open(page, `${address}${link(FAST)}&t=4s`);
   await page.waitForSelector(LOSS_DRAWN);
   const { x, y, width, height } = await page.locator('[data-chart="offsets"]').boundingBox();
   return (seconds) => [x + (width * seconds) / 20, y + height / 2];
@@ -49,38 +55,21 @@ for (const [name, width, height, query, percent] of SCREENS) {
   });
 }
 
-test("the first screen has at most 160 words and 30 controls, nodes aside", async ({ page, url }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await open(page, url);
-  await editor(page);
-  const { words, controls } = await page.evaluate((editor) => {
-    const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".visually-hidden, .skip, title, desc, style");
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const texts = [...document.querySelectorAll("select")].filter(isSeen).map((list) => list.selectedOptions[0].text);
-    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-      if (isSeen(node.parentElement) && !node.parentElement.closest(`select, ${editor}`)) texts.push(node.data);
-    }
-    // Highlighting cuts the script's words into pieces.
-    texts.push(document.querySelector(editor).innerText);
-    const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [contenteditable=true], [tabindex='0']");
-    return {
-      words: texts.join(" ").split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)),
-      controls: [...all].filter((it) => isSeen(it) && !it.dataset.node).map((it) => it.dataset.testid ?? it.className),
-    };
-  }, ui.editor);
-  assert.ok(words.length <= 160, `${words.length}: ${words.join(" ")}`);
-  assert.ok(controls.length <= 30, `${controls.length}: ${controls}`);
-});
-
-test("a mouse zooms by a drag and by the wheel, and the track and the offsets follow", async ({ page, url }) => {
+test("a drag moves the clock; the menu and the wheel zoom, and the track and the offsets follow", async ({ page, url }) => {
   const at = await crash(page, url);
   const ticks = () => page.locator(".canvas svg .tick").allTextContents();
   assert.ok((await ticks()).includes("15,000"));
   await page.mouse.move(...at(5));
   await page.mouse.down();
   await page.mouse.move(...at(3), { steps: 3 });
+  assertNear([await now(page)], [3], 0.05);
+  await page.mouse.move(at(4)[0], 100);
   await page.mouse.up();
-  assertNear(await shown(page), [3, 5], 0.05);
+  assertNear([await now(page)], [4], 0.05);
+  assert.deepEqual(await shown(page), [0, 20]);
+  for (let i = 0; i < 3; i += 1) await use(page, ui.zoomIn).click();
+  await page.keyboard.press("Escape");
+  assertNear(await shown(page), [2.75, 5.25], 0.05);
   assert.ok(!(await ticks()).includes("15,000"), "the offsets have a new scale");
   const fault = await page.locator(ui.faultHandle).boundingBox();
   assertNear([fault.x], [at(10)[0]], 30);
@@ -94,18 +83,25 @@ test("a mouse zooms by a drag and by the wheel, and the track and the offsets fo
   await page.keyboard.up("Control");
   await page.waitForSelector(ui.zoomWhole);
   assertNear(await shown(page), [5, 15], 0.1);
+  await page.keyboard.down("Shift");
+  await page.mouse.down();
+  await page.mouse.move(...at(14), { steps: 2 });
+  await page.mouse.up();
+  await page.keyboard.up("Shift");
+  assertNear(await shown(page), [3, 13], 0.1);
+  await use(page, ui.zoomWholeInMenu).click();
+  assert.deepEqual(await shown(page), [0, 20]);
 });
 
-test("a range can be dragged on the track too, and adds no fault", async ({ page, url }) => {
+test("the clock can be dragged on the track too, and adds no fault", async ({ page, url }) => {
   const at = await crash(page, url);
   const { y } = await page.locator(ui.faultTrack).boundingBox();
   await page.mouse.move(at(10)[0], y + 10);
   await page.mouse.down();
   await page.mouse.move(at(14)[0], y + 10, { steps: 3 });
   await page.mouse.up();
-  assertNear(await shown(page), [10, 14], 0.05);
-  assert.equal(await page.locator(by("fault-panel")).count(), 0);
-  assert.equal(await page.locator(ui.faultHandle).count(), 0, "the crash is outside");
+  assertNear([await now(page)], [14], 0.05);
+  assert.equal(await page.locator(".popup").count(), 0);
 });
 
 test("keys zoom down to a millisecond, and the window and the values follow the clock", async ({ page, url }) => {
@@ -127,7 +123,7 @@ test("keys zoom down to a millisecond, and the window and the values follow the 
   assert.deepEqual(await shown(page), [0, 20]);
 });
 
-test("the page stays busy until the charts fit the room that a longer verdict leaves", async ({ page, url }) => {
+test("the page stays busy until the charts fit the room that a view leaves", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   // The answers of the engine may be drawn before the browser reports the new size. Here they always are.
   await page.addInitScript(() => {
@@ -142,8 +138,7 @@ test("the page stays busy until the charts fit the room that a longer verdict le
   const heights = () => page.locator(".charts .canvas").evaluate((it) => [it.clientHeight, it.querySelector("svg").viewBox.baseVal.height]);
   const [before] = await heights();
   await page.evaluate(() => (window.holdsSizes = true));
-  await use(page, ui.crashLeader).click();
-  await page.waitForSelector(LOSS_DRAWN);
+  await tab(page, "logs");
   const [room, drawn] = await heights();
   assert.ok(room < before, `${room} after ${before}`);
   assert.equal(drawn, room);
@@ -190,15 +185,17 @@ test("Why? zooms to what it explains, and a link keeps all that is in view", asy
   assert.deepEqual(await shown(page), [from, to], "the fix is seen in the same window");
 });
 
-test("every tab opens and closes by keyboard, and the time axis stays", async ({ page, url }) => {
+test("every view takes the place of the picture by keyboard, and the time axis stays", async ({ page, url }) => {
   await crash(page, url);
-  for (const [name, part] of [["why", "why"], ["logs", "stage"], ["requests", "messages"], ["controller", "controller"], ["events", "events"], ["records", "records"], ["compare", "compare"]]) {
+  for (const [name, part] of [["why", "why"], ["logs", "stage"], ["requests", "messages"], ["controller", "controller"], ["events", "events"], ["records", "records"], ["details", "details"], ["compare", "compare"]]) {
     await tabByKeys(page, name);
-    await page.waitForSelector(`${by("pane")} ${by(part)}`);
-    assert.ok(await page.isVisible(ui.scrub), name);
+    await page.waitForSelector(`${by("pane")}:focus ${by(part)}`);
+    assert.deepEqual([await page.isVisible(ui.scrub), await page.isVisible(by("flow"))], [true, false], name);
   }
+  await use(page, ui.otherView("logs")).press("Enter");
+  await page.waitForSelector(by("stage"));
   await use(page, ui.closeTab).press("Enter");
-  await page.waitForSelector(".tabs:focus-within");
+  await page.waitForSelector(`.run:focus-within ${by("flow")} svg`);
   assert.equal(await page.locator(by("pane")).count(), 0);
 });
 

@@ -43,6 +43,7 @@ test("what would have helped is found by trying, and tried with a click", async 
   await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
   await editor(page);
   const before = await script(page);
+  await tab(page, "details");
   assert.deepEqual(await page.locator(by("lost-by")).allTextContents(), ["lost (acks-1)20", "lost (acks-0)20"]);
   assert.equal(await page.textContent(ui.listLost), "List the lost records");
   assert.equal(await page.inputValue(ui.setting("acks-3")), "0");
@@ -83,6 +84,7 @@ test("one click runs the script by the rules of another release", async ({ page,
   ].join("\n");
   await open(page, url + link(text));
   await page.waitForSelector(`${by("verdict")}[data-held="0"][data-expected="1"]`, { state: "attached" });
+  await use(page, ui.settingsToggle).click();
   const release = page.locator(by("release"));
   assert.equal(await release.locator("[aria-pressed=true]").textContent(), "4.0");
   await use(page, ui.release("4.1")).click();

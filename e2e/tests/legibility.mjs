@@ -14,7 +14,7 @@ const SCREENS = [["a laptop", 1366, 768, ""], ["a phone", 390, 844, ""], ["a fra
 /** Runs in the page. */
 function outOfSight() {
   const tabs = document.querySelector(".tabs");
-  const end = getComputedStyle(tabs).position === "fixed" ? tabs.getBoundingClientRect().top : innerHeight;
+  const end = tabs && getComputedStyle(tabs).position === "fixed" ? tabs.getBoundingClientRect().top : innerHeight;
   return [".flow", '[data-chart="isr"]', '[data-chart="offsets"]', ".pill"].filter((part) => {
     const box = document.querySelector(part)?.getBoundingClientRect();
     return !(box?.height > 0 && box.top >= 0 && box.bottom <= end + 1);

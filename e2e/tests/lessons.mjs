@@ -39,14 +39,16 @@ test("a new reader finds the lessons and finishes the first one", async ({ page,
 test("a step shows the cluster from its first screen, and only the controls that it needs", async ({ page, url }) => {
   await open(page, `${url}#lesson=1`);
   await page.locator(`${by("flow")} svg`).getByText("broker 1").waitFor();
-  const seen = () => Promise.all([".script", ui.addFault, by("verdict"), ui.tab("records")].map((it) => page.isVisible(it)));
-  assert.deepEqual(await seen(), [false, false, false, false]);
+  const seen = () => Promise.all([".script", ui.addFault, by("verdict")].map((it) => page.isVisible(it)));
+  assert.deepEqual(await seen(), [false, false, false]);
   await find.firstAnswer(page).click();
   await page.waitForSelector(by("verdict"));
-  assert.deepEqual(await seen(), [false, false, true, false]);
+  assert.deepEqual(await seen(), [false, false, true]);
   await use(page, ui.nextStep).click();
   await page.waitForSelector(ui.hint);
-  assert.deepEqual(await seen(), [true, true, true, false]);
+  assert.deepEqual(await seen(), [true, true, true]);
+  await reach(page, ui.details);
+  assert.ok(!(await page.isVisible(ui.tabInMenu("records"))));
 });
 
 test("a reload after an answer shows the same step, with its result", async ({ page, url }) => {
@@ -110,6 +112,8 @@ for (const width of [688, 390]) {
 
 test("the line that counts the script's problems is in sight beside a lesson", async ({ page, url }) => {
   await open(page, `${url}#lesson=1&step=2`);
+  await page.waitForSelector(ui.hint);
+  await write(page, `topik orders\n${await script(page)}`);
   await page.waitForSelector(ui.problemCount);
   for (const height of [900, 680]) {
     await page.setViewportSize({ width: 1440, height });

@@ -1,13 +1,13 @@
 // The page in other shapes: narrow, in a frame, dark, in Chinese.
 import assert from "node:assert/strict";
-import { actOnLog, by, tab, ui, use } from "../controls.mjs";
+import { actOnLog, by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { editor, fitsAcross, leads, open, openExample, preset, ready, seek, uncovered } from "../page.mjs";
 
-test("on a narrow screen everything is reached by tabs and fits", async ({ page, url }) => {
+test("on a narrow screen everything is in reach and fits", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url);
-  for (const name of ["charts", "logs", "requests", "controller", "records", "compare", "events", "script"]) {
+  for (const name of ["charts", "logs", "requests", "controller", "records", "compare", "events", "details", "story", "script"]) {
     await tab(page, name);
     await fitsAcross(page);
     const small = await page.evaluate((problemCount) => {
@@ -29,6 +29,36 @@ test("on a narrow screen everything is reached by tabs and fits", async ({ page,
   assert.ok(await page.isVisible(ui.editor));
 });
 
+test("a phone shows the run, the story or the script, and More has what the header lacks", async ({ context, page, url }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, url);
+  await use(page, ui.crashLeader).click();
+  const seen = () => Promise.all([by("flow"), by("stories"), ".editor"].map((it) => page.isVisible(it)));
+  assert.deepEqual(await seen(), [true, false, false]);
+  await tab(page, "script");
+  assert.deepEqual(await seen(), [false, false, true]);
+  await tab(page, "story");
+  assert.deepEqual(await seen(), [false, true, false]);
+  await find.buttonOf(page.locator(by("story"))).first().click();
+  assert.deepEqual(await seen(), [true, false, false], "a step is shown in the picture");
+  await use(page, ui.shareInMore).click();
+  await use(page, ui.share).click();
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /#d1:/);
+  await use(page, ui.undoInMore).click();
+  await page.waitForSelector(ui.crashLeader);
+});
+
+test("a frame has a language, and takes a crash back", async ({ page, url }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await open(page, `${url}?embed`);
+  await use(page, ui.crashLeader).click();
+  await use(page, ui.language).selectOption("zh-Hans");
+  await page.waitForSelector(`html[lang="zh-Hans"] ${ui.cure}`);
+  await use(page, ui.inFrameMenu("Undo")).click();
+  await page.waitForSelector(ui.crashLeader);
+});
+
 test("between a phone and a desk the page fits", async ({ page, url }) => {
   await openExample(page, url, "late-metadata-forgets-proposal");
   for (const width of [820, 960, 1024, 1100, 1280]) {
@@ -47,9 +77,9 @@ test("the verdict has room for long remedies", async ({ page, url }) => {
       if (width < 800) await fitsAcross(page);
       const overlap = await page.locator(by("verdict")).evaluate((verdict) => {
         const box = (part) => verdict.querySelector(part).getBoundingClientRect();
-        const [sentence, next, figures] = [".sentence span:last-child", ".next", ".figures"].map(box);
+        const [sentence, next, second] = [".sentence", ".next", ".second"].map(box);
         const meet = (a, b) => a.right > b.left && b.right > a.left && a.bottom > b.top && b.bottom > a.top;
-        return [meet(sentence, next), meet(sentence, figures), meet(next, figures)];
+        return [meet(sentence, next), meet(sentence, second), meet(next, second)];
       });
       assert.deepEqual(overlap, [false, false, false], `${id} at ${width}`);
     }
@@ -122,7 +152,7 @@ test("dark, by the system or by choice", async ({ page, url }) => {
 });
 
 test("in Chinese, simplified and traditional", async ({ page, url }) => {
-  await open(page, url);
+  await openExample(page, url, "article-example");
   for (const [tag, words] of [["zh-Hans", "没有丢失任何已确认的消息。"], ["zh-Hant", "沒有遺失任何已確認的訊息。"]]) {
     await use(page, ui.language).selectOption(tag);
     await page.waitForSelector(`html[lang="${tag}"]`);

@@ -40,7 +40,7 @@ test("a band too short for a word says its state, to a mouse and the keyboard", 
 test("a finger that scrolls over the charts leaves time alone", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 500 });
   await openWorked(page, url);
-  await use(page, ui.tab("charts")).click();
+  await tab(page, "charts");
   const time = async () => Number(await page.getAttribute(by("time"), "data-time-us"));
   const before = await time();
   const box = await page.locator(`${by("charts")} .canvas`).boundingBox();

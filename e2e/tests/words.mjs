@@ -74,9 +74,10 @@ async function tourOfQuietRuns(page, look) {
   await write(page, LATE);
   await look("late records", ui.whyWorst, /^Why were records late\?$/);
   await write(page, ZOOKEEPER);
+  await tab(page, "details");
   await look("a group", by("group-table"));
   await seek(page, 2_000);
-  await look("totals", `${by("verdict")} dl`, /^In the whole run$/, "title");
+  await look("totals", `${by("details")} dl`, /^In the whole run$/, "title");
   await tab(page, "logs");
   await look("a slow disk", by("slow-2"), /200 ms/, "title");
   await tab(page, "controller");
@@ -86,6 +87,7 @@ async function tourOfQuietRuns(page, look) {
 
 async function tourOfExamples(page, look) {
   await preset(page, "five-brokers");
+  await tab(page, "controller");
   await look("many partitions", by("overview"));
   await preset(page, "min-insync-replicas");
   await use(page, ui.advise).click();
@@ -93,6 +95,7 @@ async function tourOfExamples(page, look) {
   await page.keyboard.press("Escape");
 
   await preset(page, "sync-vs-async");
+  await tab(page, "controller");
   await use(page, ui.metricsToggle).click();
   await look("metrics", `${by("metrics")} table`);
   await tab(page, "events");
@@ -102,7 +105,7 @@ async function tourOfExamples(page, look) {
   await tab(page, "logs");
   await look("lost records", `${by("broker-1")} .seg.lost`, /acknowledged, but lost/, "title");
   await reach(page, ui.details);
-  await look("the verdict's menu", ui.details);
+  await look("More", ui.details);
   await page.keyboard.press("Escape");
   await use(page, ui.help).click();
   await look("the help", "dialog.help[open]");

@@ -384,10 +384,10 @@ highwater_words::words! {
     /// What is shown besides the charts, in the order of the menu. Links contain these words.
     #[derive(Default, Serialize, Deserialize)]
     pub enum Tab {
-        /// The cluster above the charts. In a low frame, only the charts.
+        /// The cluster above the charts. In a frame, only the charts.
         #[default]
         Charts = "charts",
-        /// The cluster above the charts, in any frame too.
+        /// The cluster above the charts, in a frame too.
         Flow = "animation",
         Why = "why",
         Logs = "logs",

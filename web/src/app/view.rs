@@ -55,8 +55,12 @@ fn Whole(props: &AppProps) -> Html {
     let reading = use_state_eq(|| false);
     let stop = reading.setter();
     // The story gives way to whatever the reader opens next.
-    let opened = (page.tab, page.editing, page.name.clone(), page.overlay.is_some());
-    use_effect_with(opened, move |_| stop.set(false));
+    let opens_other = page.tab.has_pane() || page.editing || page.overlay.is_some();
+    use_effect_with(opens_other, move |opens_other| {
+        if *opens_other {
+            stop.set(false);
+        }
+    });
     let layout = Layout { port: &props.port, reading, page: &page, ui: &ui, x: i18n::texts(lang) };
     html! { <ContextProvider<Ui> context={ui.clone()}>{ layout.draw() }</ContextProvider<Ui>> }
 }
@@ -196,16 +200,7 @@ impl Layout<'_> {
     fn pane(&self, run: &ShownRun) -> Html {
         match self.page.tab {
             Tab::Charts | Tab::Flow => Html::default(),
-            Tab::Why => html! {
-                <>
-                    <WhyCard story={run.story} />
-                    if run.has_harms && !self.ui.embed {
-                        <button class="link" onclick={self.ui.say(Msg::Advise)}>
-                            { self.x.advice_more }
-                        </button>
-                    }
-                </>
-            },
+            Tab::Why => html! { <WhyCard story={run.story} /> },
             Tab::Logs => html! { <Stage /> },
             Tab::Requests => html! { <><MessagesPanel /><NetworkCard /></> },
             Tab::Controller => html! {

@@ -107,7 +107,7 @@ fn help(ui: &Ui, shortcuts: bool, x: &'static Texts) -> Html {
 }
 
 fn keys(x: &'static Texts) -> Html {
-    let rows: [(&[&str], &str); 14] = [
+    let rows: [(&[&str], &str); 15] = [
         (&["Space"], x.key_play),
         (&[",", "."], x.key_message),
         (&["←", "→"], x.key_step),
@@ -118,6 +118,7 @@ fn keys(x: &'static Texts) -> Html {
         (&["+", "-", "0"], x.key_window),
         (&["Z"], x.key_zoom),
         (&["E"], x.key_edit),
+        (&["Alt", "Enter"], x.value_keys),
         (&["Ctrl", "Z"], x.key_undo),
         (&["R"], x.key_records),
         (&["C"], x.key_compare),
@@ -173,7 +174,9 @@ pub fn note_bar(ui: &Ui, note: Option<&Note>, x: &'static Texts) -> Html {
         html! {
             <div class="note" data-testid="note">
                 <span>{ prose(&note.text) }</span>
-                if note.undo { <button onclick={undo} data-testid="note-undo">{ x.undo }</button> }
+                if note.undo {
+                    <button onclick={undo} data-testid="note-undo">{ x.undo }</button>
+                }
                 if note.next {
                     <button onclick={next} data-testid="note-next">{ x.lesson_continue }</button>
                 }

@@ -53,12 +53,16 @@ pub fn head(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
         opens: Overlay::Tabs,
         rows: (page.overlay == Some(Overlay::Tabs)).then(rows),
     };
+    let has_fixes = !ui.embed && page.run.as_ref().is_some_and(|run| run.has_harms);
     let back = ui.say(Msg::Tab(if ui.embed { Tab::Flow } else { Tab::Charts }));
     html! {
         <div class="view-head">
             <button class="link" onclick={back} data-testid="close-tab">
                 { "‹ " }{ x.tab_flow }
             </button>
+            if page.tab == Tab::Why && has_fixes {
+                <button class="link" onclick={ui.say(Msg::Advise)}>{ x.advice_more }</button>
+            }
             { others.draw(ui) }
         </div>
     }
@@ -70,13 +74,17 @@ pub fn pages(ui: &Ui, page: &Page, reading: &UseStateHandle<bool>, x: &'static T
     let now = if **reading { STORY } else { 2 * usize::from(page.editing) };
     let all = [
         ("tab-animation", x.tab_flow, Msg::Tab(Tab::Flow)),
-        ("tab-story", highwater_words::story(ui.lang).heading, Msg::ShowSettings(false)),
+        ("tab-story", highwater_words::story(ui.lang).heading, Msg::Tab(Tab::Flow)),
         ("tab-script", x.tab_script, Msg::ShowScript),
     ];
     let button = |(place, (id, words, msg)): (usize, (&'static str, &'static str, Msg))| {
-        let reading = reading.setter();
+        let (reading, on) = (reading.setter(), ui.on.clone());
         let onclick = ui.on.reform(move |_: MouseEvent| {
             reading.set(place == STORY);
+            // The settings would stand in the story's place.
+            if place == STORY {
+                on.emit(Msg::ShowSettings(false));
+            }
             msg.clone()
         });
         html! {

@@ -16,9 +16,10 @@ impl State {
         self.records = Records { fate, more: 0 };
     }
 
-    /// Goes to the worst that came of the run, and asks why.
+    /// Goes to the worst that came of the run, and asks why. A frame has no room for the steps.
     pub(super) fn ask_why_worst(&mut self) {
         if let Some(place) = self.done.as_ref().and_then(|done| done.worst()) {
+            self.story = !self.embed;
             self.go_to_records(place);
         }
     }

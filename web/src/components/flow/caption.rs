@@ -13,7 +13,7 @@ pub struct CaptionProps {
 
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
-    let ((ui, _), view) = (use_ui(), use_view(Query::Caption));
+    let ((ui, x), view) = (use_ui(), use_view(Query::Caption));
     let words = highwater_words::flow(ui.lang);
     let View::Caption(caption) = &*view else { return html! { <p class="caption" /> } };
     html! {
@@ -21,7 +21,11 @@ pub fn Caption(props: &CaptionProps) -> Html {
             if let Some(is_whole) = props.is_whole {
                 <button class="link whole" onclick={ui.say(Msg::ShowWhole(!is_whole))}
                     data-testid="whole-cluster">
-                    if is_whole { { &caption.partition }{ " ›" } } else { { "‹ " }{ words.whole } }
+                    if is_whole {
+                        { format!("{} {} ›", x.open_short, caption.partition) }
+                    } else {
+                        { "‹ " }{ words.whole }
+                    }
                 </button>
             }
             <p class="caption" data-testid="caption"
