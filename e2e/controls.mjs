@@ -34,6 +34,7 @@ export const ui = {
     openFile: by("open-file"),
     learn: by("learn"),
     example: (id) => `[data-preset="${id}"]`,
+    restoreExample: `.presets ${by("reset")}`,
     anyExample: "[data-preset]",
     foundLesson: "[data-lesson]",
     ownScript: "[data-own]",

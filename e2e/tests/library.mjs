@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, fitsAcross, link, open, script, seek, stage, write } from "../page.mjs";
+import { editor, fitsAcross, link, open, preset, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic mine replicas=[3,1,2]
@@ -35,11 +35,38 @@ test("scripts are found by typing and chosen with the keyboard", async ({ page, 
   const about = page.locator(by("about"));
   assert.match(await about.innerText(), /both replicas must be in sync/);
   assert.match(await about.locator("a").first().getAttribute("href"), /^https:\/\/github\.com\//);
-  await page.waitForSelector(`${by("time")}[data-time-us="6000000"]`);
+  await page.waitForSelector(`${by("time")}[data-time-us="8000000"]`);
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
   await page.waitForSelector(ui.findScript, { state: "detached" });
   await page.waitForSelector(`${ui.examples}:focus`);
+});
+
+test("the menu begins with a dozen examples, and restores one that was changed", async ({ page, url }) => {
+  await open(page, url);
+  const original = await script(page);
+  await write(page, original.replace("acks=1", "acks=0"));
+  await page.locator(ui.examples).getByText("(edited)").waitFor();
+  await use(page, ui.restoreExample).click();
+  await page.locator(ui.examples).getByText("(edited)").waitFor({ state: "detached" });
+  assert.equal(await script(page), original);
+  await use(page, ui.examples).click();
+  await page.waitForSelector(ui.anyExample);
+  assert.equal(await page.locator(".examples").first().locator(ui.anyExample).count(), 12);
+  assert.equal(await page.locator(`${ui.restoreExample}, ${ui.example("min-isr-freeze")}`).count(), 0);
+  await preset(page, "min-isr-freeze");
+  await page.locator(ui.examples).getByText("the high watermark is stuck").waitFor();
+});
+
+test("an example plays up to its answer, and stays there", async ({ page, url }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, url);
+  await preset(page, "two-replicas-minimum-two");
+  await page.waitForSelector(by("about"));
+  await page.waitForFunction((time) => Number(document.querySelector(time).dataset.timeUs) < 8e6, by("time"));
+  // The address gets an instant only when the clock has stopped.
+  await page.waitForURL(/&t=8s/);
+  await page.waitForSelector(`${by("time")}[data-time-us="8000000"]`);
 });
 
 test("a menu that is closed before it has opened gives the focus back", async ({ page, url }) => {

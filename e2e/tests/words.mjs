@@ -59,7 +59,10 @@ async function tourOfMenu(page, look) {
   await look("the examples", ui.anyExample);
   const ids = await page.locator(ui.anyExample).evaluateAll((items) => items.map((item) => item.dataset.preset));
   const listed = JSON.parse((await highwater(["presets", "--json"])).stdout);
-  assert.deepEqual(listed.filter(({ id }) => !ids.includes(id)), []);
+  for (const { id } of listed.filter(({ id }) => !ids.includes(id))) {
+    await use(page, ui.findScript).fill(id);
+    await page.waitForSelector(ui.example(id));
+  }
   await page.keyboard.press("Escape");
 }
 

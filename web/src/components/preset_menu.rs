@@ -4,7 +4,7 @@ mod own;
 
 use crate::browser::dom;
 use crate::i18n::Texts;
-use crate::msg::{Desk, Learn, Msg, Overlay, Own};
+use crate::msg::{Learn, Msg, Overlay, Own};
 use crate::store::{Ui, use_popup, use_ui, use_view};
 use crate::view::{self, Example, Query, Scripts, View};
 use crate::workspace;
@@ -111,7 +111,7 @@ fn List(props: &ListProps) -> Html {
                         data-testid="learn">
                         <b>{ x.lessons }</b><small>{ x.lessons_help }</small>
                     </button>
-                </li>{ setup_item(&ui, x) }</ul>
+                </li></ul>
             }
             if !scripts.lessons.is_empty() {
                 <h2>{ x.lessons }</h2>
@@ -148,16 +148,6 @@ fn restore(ui: &Ui, name: &AttrValue, example: &str, x: &'static Texts) -> Html 
             <button class="link" onclick={ui.say(Msg::Preset(example.to_owned()))} data-item=""
                 data-testid="reset">{ x.reset_to_preset }</button>
         </div>
-    }
-}
-
-/// A phone's header has no room for this button.
-fn setup_item(ui: &Ui, x: &'static Texts) -> Html {
-    let open = ui.say(Msg::Desk(Desk::Brought));
-    html! {
-        <li class="narrow">
-            <button onclick={open}><b>{ x.check_setup }</b></button>
-        </li>
     }
 }
 

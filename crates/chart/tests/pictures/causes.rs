@@ -1,11 +1,11 @@
 //! The picture of the cluster shows why something happens, and only what the script has.
 
+use crate::fitted::fast;
 use crate::flow::{LOSS, flow, values};
 use crate::run;
 use expect_test::expect_file;
 use highwater_chart::{Lang, Motion};
 use highwater_protocol::Time;
-use highwater_scenario::presets;
 use highwater_sim::Run;
 
 const SIZE: (u32, u32) = (924, 300);
@@ -53,7 +53,7 @@ fn causes_are_told_as_they_were() {
         ("offset-beyond-the-log", 44_000),
     ];
     let told = instants.map(|(id, millis)| {
-        let svg = drawn(&run(presets::find(id).expect(id).script()), millis);
+        let svg = drawn(&run(fast(id)), millis);
         format!("# {id}\n{}\n", values(&svg, "aria-label")[0].replace(". ", ".\n"))
     });
     expect_file!["../../testdata/causes.txt"].assert_eq(&told.join("\n"));
@@ -81,7 +81,7 @@ fn a_follower_leaves_the_isr_once_it_has_lagged_too_long() {
 
 #[test]
 fn the_repeated_records_never_get_fewer() {
-    let run = run(highwater_testing::examples::earlier("consumer-paused").unwrap());
+    let run = run(fast("consumer-paused"));
     let repeated = (52..=90).map(|half| left(&drawn(&run, half * 500), "skipped, ").unwrap_or(0.0));
     let repeated: Vec<f64> = repeated.collect();
     assert!(repeated.is_sorted() && repeated.last() == Some(&500.0), "{repeated:?}");

@@ -8,6 +8,7 @@ use crate::state::State;
 use crate::state::title_of;
 use crate::view::{About, Example, Own, Problems, Release, Scripts, Start, View};
 use highwater_scenario::presets::menu;
+use highwater_scenario::title::earlier_example;
 use highwater_scenario::{eras, generation};
 
 /// How many lessons a search lists before the examples.
@@ -87,7 +88,8 @@ impl State {
 
     /// What the example shows that the script is, or began as. The first one needs no words.
     pub(super) fn about(&self) -> View {
-        let is_shown = !self.edited && self.lessons.place.is_none();
+        let is_unchanged = !self.edited || earlier_example(&self.text).is_some();
+        let is_shown = is_unchanged && self.lessons.place.is_none();
         let preset = self.preset.filter(|preset| is_shown && *preset != engine::first_preset());
         preset.map_or(View::Nothing, |preset| {
             let sources =

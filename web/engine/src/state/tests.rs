@@ -116,6 +116,11 @@ fn cluster() {
 }
 
 #[test]
+fn examples() {
+    check("examples", include_str!("../../tests/pages/examples.txt"));
+}
+
+#[test]
 fn faults() {
     check("faults", include_str!("../../tests/pages/faults.txt"));
 }

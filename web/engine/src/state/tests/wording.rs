@@ -80,14 +80,12 @@ fn what_must_not_be_shown_is_recognised() {
     }
 }
 
-/// The ids in the menu, which has every example.
+/// The ids of all examples, each of which a search in the menu finds.
 fn menu(state: &State) -> Vec<String> {
-    let scripts = answer(state, &Query::Scripts(String::new()));
-    let cards = items(&scripts["examples"]).flat_map(|heading| items(&heading[1]));
-    let ids: Vec<String> = cards.filter_map(|it| it["id"].as_str()).map(str::to_owned).collect();
-    assert!(ids.len() > 30, "{} examples", ids.len());
-    for preset in presets() {
-        assert!(ids.iter().any(|id| id == preset.id), "{} isn't in the menu", preset.id);
+    let ids: Vec<String> = presets().iter().map(|preset| preset.id.to_owned()).collect();
+    for id in &ids {
+        let scripts = answer(state, &Query::Scripts(id.clone()));
+        assert_eq!(scripts["examples"][0][1][0]["id"], **id);
     }
     ids
 }
