@@ -1,6 +1,7 @@
 //! Information on the script itself, even if it can't run, and scripts that can be opened.
 
 use super::examples::card;
+use crate::AttrValue;
 use crate::engine::{self, Preset, Script};
 use crate::i18n::{self, Lang};
 use crate::library::OwnScript;
