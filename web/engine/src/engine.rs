@@ -3,6 +3,7 @@
 //! the language change texts.
 
 mod advice;
+mod aftermath;
 mod causes;
 mod compare;
 mod contrast;
@@ -18,6 +19,7 @@ mod lessons;
 mod losses;
 mod messages;
 mod metrics;
+mod no_effect;
 mod ordinary;
 mod presets;
 mod records;
@@ -31,11 +33,12 @@ mod values;
 mod why;
 
 pub use advice::{Advised, tried};
+pub use aftermath::{TRIAL_EVENTS_MAX, later_end, leaves_isr};
 pub use causes::Inquiring;
 pub use compare::{Compared, scheme_name};
 pub use contrast::Contrasted;
 pub use drawing::{Overlaid, Subject, picture};
-pub use faults::{Fault, faults, moved, read_action, words};
+pub use faults::{Fault, faults, moved, read_action, roll, words};
 pub use fields::fields;
 pub use flow::Flowing;
 pub use folds::{folds_of_example, folds_of_lesson};

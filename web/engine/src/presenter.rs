@@ -1,10 +1,8 @@
 //! Makes the views of the page from its state, with one function per part.
 
 mod before;
-mod building;
 mod cards;
 mod charts;
-mod choices;
 mod compare;
 mod editor;
 mod events;
@@ -12,12 +10,11 @@ mod examples;
 mod faults;
 mod flow;
 mod headline;
+mod label;
 mod lessons;
-mod life;
-mod look;
 mod marks;
+mod menus;
 mod messages;
-mod nodes;
 mod page;
 mod records;
 mod script;
@@ -90,7 +87,7 @@ impl State {
                 let found = engine::complete(text, *at, *asked, lang);
                 found.map_or(View::Nothing, View::Completions)
             }),
-            Query::Faults => memo.view(read, || faults::faults(script, self.embed, lang)),
+            Query::Faults => memo.view(read, || faults::faults(script, lang)),
             Query::Hover(text, at) => memo
                 .view(lang, || engine::hover(text, *at, lang).map_or(View::Nothing, View::Hover)),
             Query::Legend => {
@@ -209,9 +206,6 @@ impl State {
                 let first = events::first_row(past);
                 memo.view((self.listing.clone(), first), || now.events(&self.listing, first))
             }
-            Query::FaultChoices { time, broker, rack, client, ends } => {
-                memo.view(run, || now.fault_choices(*time, [*broker, *rack, *client], *ends))
-            }
             Query::Flow(size) => {
                 let (motion, is_still) =
                     (self.motion(), self.flow != FlowShown::Moving && self.step_shown().is_none());
@@ -221,6 +215,9 @@ impl State {
             }
             Query::FlowHeights(width) => memo.view((run, shape), || now.flow_heights(*width)),
             Query::Groups => memo.view(run, || now.groups()),
+            Query::Menu(of, picks) => {
+                memo.view((cluster, time, self.script.clone()), || now.menu(self, of, picks))
+            }
             Query::MessageNote(options, at) => {
                 memo.view((run, time), || now.message_note(options, *at))
             }
@@ -228,9 +225,6 @@ impl State {
             Query::Messages(options) => memo.view((run, time), || now.messages(options)),
             Query::Metrics => memo.view((run, time), || View::Metrics(done.readings(time, lang))),
             Query::Network => memo.view(cluster, || now.network()),
-            Query::NodeMenu(node) => {
-                memo.view((cluster, self.script.clone()), || now.node_menu(*node, &self.script))
-            }
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
             Query::Story => {

@@ -2,6 +2,7 @@
 //! of it can be tested without one.
 
 mod advising;
+mod aftermath;
 mod before;
 mod causes;
 #[cfg(test)]
@@ -9,6 +10,7 @@ mod clock_tests;
 mod comparing;
 mod deciding;
 mod faults;
+mod guard;
 mod keeping;
 mod lessons;
 #[cfg(test)]
@@ -23,6 +25,7 @@ mod settings;
 mod sharing;
 mod single;
 mod stepping;
+mod suggestions;
 mod sweeping;
 #[cfg(test)]
 mod tests;
@@ -40,9 +43,7 @@ use crate::engine::{Done, Inquiring, Job, Preset, Script};
 use crate::filter::Listing;
 use crate::i18n::{self, Lang, Texts};
 use crate::library;
-use crate::msg::{
-    Build, Desk, Effect, FlowShown, Msg, Overlay, SPEED_ONE, SPEEDS, Share, Tab, Theme,
-};
+use crate::msg::{Desk, Effect, FlowShown, Msg, Overlay, SPEED_ONE, SPEEDS, Share, Tab, Theme};
 use crate::shared::Shared;
 use crate::view::{Appearance, Asked, Filter, Note, Refused, Zoom};
 use crate::wire::Opening;
@@ -154,6 +155,7 @@ pub struct State {
     undo: Vec<AttrValue>,
     /// The steps that were taken back there: the text before each, and after it.
     redo: Vec<(AttrValue, AttrValue)>,
+    aftermath: aftermath::Aftermath,
     hold: Option<faults::Hold>,
     /// Whether a [`Msg::Remember`] is on its way.
     remembering: bool,
@@ -174,6 +176,8 @@ enum Work {
     /// A run is shown: look for causes and advice.
     Examine,
     FindCauses,
+    /// Find out how long the consequences of a change last.
+    LookAhead,
     /// Continue the replay towards the instant to be shown.
     Approach,
     /// Write the fault that is being moved into the script.
@@ -249,6 +253,7 @@ impl State {
             Some(Work::Run) => self.run_more(spare),
             Some(Work::Examine) => self.examine(),
             Some(Work::FindCauses) => self.find_causes_more(spare),
+            Some(Work::LookAhead) => self.look_ahead_more(spare),
             Some(Work::Approach) => self.approach(spare),
             Some(Work::WriteMoved) => self.write_moved(),
             Some(Work::RunEarlier) => self.run_earlier(spare),
@@ -299,6 +304,10 @@ impl State {
             Msg::Pin(pinned) => self.pin(pinned),
             Msg::Revert => self.revert(),
             Msg::Sweep(asked) => self.begin_sweep(&asked),
+            Msg::SweepLengths(line) => {
+                self.begin_sweep(&[format!("for@{line}")]);
+                self.overlay = Some(Overlay::Sweep);
+            }
             Msg::StopSweep => self.sweep.stop(),
             Msg::OpenSwept(number) => self.open_swept(number),
             Msg::Desk(desk) => self.show_desk(desk),
@@ -319,7 +328,10 @@ impl State {
                 // The reader goes through the history, and adds nothing to it.
                 self.effects.retain(|effect| *effect != Effect::NextEntry);
             }
-            Msg::Act(action) => self.act(&action),
+            Msg::Act(action) => self.act(&action, None),
+            Msg::ActUntilOut(action, broker) => self.act(&action, Some(broker)),
+            Msg::StopUntilRefused => self.stop_until_refused().unwrap_or_default(),
+            Msg::CrashNewConsumer => self.crash_new_consumer().unwrap_or_default(),
             Msg::Crash(action) => self.crash(&action),
             Msg::Move(grip, time) => self.move_fault(grip, time),
             Msg::LetGo(keep) => self.let_go(keep),
@@ -329,9 +341,6 @@ impl State {
             Msg::Put(owner, key, value) => self.put(&owner, &key, &value),
             Msg::AddMember(like) => self.add_member(like.as_deref()),
             Msg::Build(build) => self.build(&build),
-            Msg::AddProducer => {
-                self.build(&self.topic_shown().map_or(Build::Topic, Build::Producer))
-            }
             Msg::SendOne(producer) => self.send_one(producer),
             Msg::KeepGoing => self.keep_going(),
             Msg::ShowWhole(is_whole) => self.is_partition_alone = !is_whole,
@@ -351,7 +360,10 @@ impl State {
             Msg::Why(time, asked) => self.ask_why(time, asked),
             Msg::WhyWorst => self.ask_why_worst(),
             Msg::ShowStory(open) => self.story = open,
-            Msg::Window(change) => self.change_window(change),
+            Msg::Window(change) => {
+                self.close_lost_menu();
+                self.change_window(change);
+            }
             Msg::Step(step) => self.step(step),
             Msg::TogglePlay => self.toggle_play(),
             Msg::Frame(now) => self.frame(now),
@@ -377,6 +389,7 @@ impl State {
             Msg::ShowScript => self.editing = true,
             Msg::ListRecords(fate) => self.list_records(fate),
             Msg::FindRecords(fate) => {
+                self.close_lost_menu();
                 self.list_records(fate);
                 self.go_to_tab(Tab::Records);
             }
@@ -385,8 +398,11 @@ impl State {
                 if overlay == Some(Overlay::Presets) {
                     self.load_lessons();
                 }
-                if matches!(overlay, Some(Overlay::Node(_) | Overlay::AddFault(_))) {
-                    self.pause();
+                if matches!(
+                    overlay,
+                    Some(Overlay::Node(_) | Overlay::AddFault(_) | Overlay::Fault(_))
+                ) {
+                    self.pause_for_menu();
                 }
                 (self.overlay, self.deleted) = (overlay, None);
             }

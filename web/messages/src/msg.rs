@@ -38,6 +38,8 @@ pub enum Msg {
     Revert,
     /// Run the script with all values of these, written as for `highwater sweep`.
     Sweep(Vec<String>),
+    /// Open the sweep over the lengths of the fault on this line.
+    SweepLengths(u32),
     StopSweep,
     /// Show the sweep's run of this number.
     OpenSwept(usize),
@@ -69,8 +71,15 @@ pub enum Msg {
     GoToRecords(Place),
     Fragment(String),
     /// Add this action to the script at the instant shown, or at the one that was pointed at.
+    /// Several actions have a line each.
     Act(String),
-    /// The same for the verdict's crash. It comes at the next tenth of a second.
+    /// The same for a fault that lasts until this broker has left the ISR of the partition shown.
+    ActUntilOut(String, NodeId),
+    /// Stop the followers, with the settings that make the leader refuse writes then.
+    StopUntilRefused,
+    /// Add a consumer in a group, and crash it.
+    CrashNewConsumer,
+    /// Add the verdict's crash. It comes at the next tenth of a second.
     Crash(String),
     /// Move one end of a fault in the script to this instant; further moves are the same step.
     Move(DragHandle, Time),
@@ -86,8 +95,6 @@ pub enum Msg {
     /// Add a consumer like this member of a group, or one in a new group.
     AddMember(Option<String>),
     Build(Build),
-    /// Add a producer of the topic shown.
-    AddProducer,
     /// Have the producer at this index send one record, and show its first step.
     SendOne(u16),
     /// Make the run longer, and play on.
@@ -352,6 +359,7 @@ pub struct DragHandle {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum FaultChange {
     Remove,
+    Time(Time),
     /// Something else happens to the same node.
     Verb(ProcessVerb),
     /// It ends by itself after this long, or not at all.
@@ -445,7 +453,9 @@ pub enum Overlay {
     Help,
     Legend,
     Actions(NodeId),
-    /// The faults and the settings of a part of the cluster's picture.
+    /// The menu of the loss that the charts show between two instants.
+    Lost(Time, Time),
+    /// The menu of a part of the cluster's picture.
     Node(Node),
     Share,
     /// The rarer forms of sharing.

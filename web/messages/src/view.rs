@@ -13,6 +13,7 @@ mod panels;
 mod records;
 mod script;
 mod stage;
+mod tree;
 mod verdict;
 
 pub use before::*;
@@ -27,10 +28,11 @@ pub use panels::*;
 pub use records::*;
 pub use script::*;
 pub use stage::*;
+pub use tree::*;
 pub use verdict::*;
 
-use crate::msg::{Node, Share, Theme};
-use highwater_protocol::{PartitionId, Time};
+use crate::msg::{Share, Theme};
+use highwater_protocol::PartitionId;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -58,17 +60,6 @@ pub enum Query {
     Decided,
     Events,
     Faults,
-    FaultChoices {
-        time: Time,
-        /// The index of the chosen broker; by default the partition's leader.
-        broker: Option<usize>,
-        /// The index of the chosen rack; by default the leader's.
-        rack: Option<usize>,
-        /// The index of the chosen client among the producers and the consumers.
-        client: Option<usize>,
-        /// The indices of the link's ends.
-        ends: Option<[usize; 2]>,
-    },
     /// The cluster, in this width and height.
     Flow((u32, u32)),
     /// The heights that suit the cluster at this width.
@@ -79,6 +70,7 @@ pub enum Query {
     Legend,
     Lesson,
     Losses,
+    Menu(MenuOf, Picks),
     /// The message at a point of the picture.
     MessageNote(MessageOptions, (f64, f64)),
     /// The marks of a slider of this width.
@@ -89,7 +81,6 @@ pub enum Query {
     Messages(MessageOptions),
     Metrics,
     Network,
-    NodeMenu(Node),
     /// The partitions with these words in their names. The reader can have chosen a page of the
     /// list; it counts only while the same partition is shown.
     Overview(String, Option<(PartitionId, usize)>),
@@ -149,7 +140,6 @@ pub enum View {
     Decided(Decided),
     Events(Events),
     Faults(Vec<Fault>),
-    FaultChoices(FaultChoices),
     Flow(Cluster),
     /// The least without scrolling, and the one at which nothing gives way.
     FlowHeights(u32, u32),
@@ -158,13 +148,13 @@ pub enum View {
     Legend(Legend),
     Lesson(Box<Lesson>),
     Losses(Losses),
+    Menu(Vec<MenuRow>),
     MessageNote(MessageNote),
     Marks(Vec<Mark>),
     Story(Narration),
     Messages(Messages),
     Metrics(Vec<Metric>),
     Network(Network),
-    NodeMenu(NodeMenu),
     Overview(Overview),
     Outline(Outline),
     Page(Box<Page>),

@@ -12,12 +12,13 @@ pub use table::TablePanel;
 use super::decided::DecidedRow;
 use super::faults::FaultTrack;
 use super::scrub::Scrub;
+use super::tree::TreeMenu;
 use crate::browser::dom;
 use crate::msg::{Msg, Overlay, WindowChange};
 use crate::shared::Shared;
-use crate::store::{use_ui, use_view};
+use crate::store::{Ui, use_ui, use_view};
 use crate::text::Num;
-use crate::view::{ChartPoint, Drawing, Query, View, ZoomButton};
+use crate::view::{ChartPoint, Drawing, MenuOf, Query, View, ZoomButton};
 use clock::Pill;
 use highwater_protocol::Time;
 use highwater_web_messages::gesture::{Gesture, Pointer, Step, Wish};
@@ -97,18 +98,39 @@ pub fn Charts(props: &ChartsProps) -> Html {
                     if let Some(drawing) = drawing {
                         <Drawn svg={drawing.svg.clone()} />
                         { overview::rows(&ui, drawing, x) }
-                        <div>{ for drawing.zooms.iter().map(|zoom| field.zoom_button(zoom)) }</div>
+                        <div>{ for drawing.zooms.iter().map(|zoom| loss(&ui, props, zoom)) }</div>
                         <Values {size} />
                         { clock }
                         if let Some(read) = read { { readout(drawing, read, y, x) } }
                     }
                 </div>
             </div>
+            if let Some(Overlay::Lost(from, to)) = props.overlay {
+                <div>
+                    <TreeMenu of={MenuOf::Lost(from, to)}
+                        opener={format!("[data-loss='{}']", from.0)} />
+                </div>
+            }
             <p class="visually-hidden" role="status">{ said }</p>
             if props.asks_when {
                 <DecidedRow axis={drawing.map(|drawn| (drawn.axis, drawn.width))} />
             }
         </section>
+    }
+}
+
+/// The button on the label of a loss. Charts that are only to look at have no list of records.
+fn loss(ui: &Ui, props: &ChartsProps, zoom: &ZoomButton) -> Html {
+    let ((from, to), [left, top, width, height]) = (zoom.window, zoom.place);
+    let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
+    let has_menu = !props.is_fixed && !ui.embed;
+    let onclick = ui.say(match has_menu {
+        true => Msg::Open(Some(Overlay::Lost(from, to))),
+        false => Msg::Window(WindowChange::Range(from, to)),
+    });
+    html! {
+        <button {style} {onclick} aria-label={zoom.name.clone()} data-loss={from.0.to_string()}
+            aria-haspopup={has_menu.then_some("dialog")} data-testid="zoom-loss" />
     }
 }
 
@@ -213,16 +235,6 @@ impl Field {
                 let (from, to) = (drawing.share(from), drawing.share(to));
                 self.zoom(WindowChange::Move { factor, from, to });
             }
-        }
-    }
-
-    fn zoom_button(&self, zoom: &ZoomButton) -> Html {
-        let (field, (from, to), [left, top, width, height]) =
-            (self.clone(), zoom.window, zoom.place);
-        let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
-        let onclick = move |_| field.zoom(WindowChange::Range(from, to));
-        html! {
-            <button {style} {onclick} aria-label={zoom.name.clone()} data-testid="zoom-loss" />
         }
     }
 

@@ -1,8 +1,8 @@
 //! Faults: what can be made to happen, and what the script makes happen when.
 
+mod add;
 mod handles;
-mod panel;
 mod track;
 
-pub use panel::FaultPanel;
+pub use add::AddMenu;
 pub use track::FaultTrack;

@@ -2,7 +2,6 @@
 //! replaced with each frame, so the buttons of its nodes lie over it and stay.
 
 mod caption;
-mod menu;
 mod nodes;
 
 pub use caption::Caption;

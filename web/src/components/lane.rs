@@ -1,14 +1,13 @@
 //! One broker's row: who it is, what it is, what can be done to it, and its log.
 
 use super::icon::icon;
-use super::menu::Menu;
 use super::stage::left;
-use crate::browser::dom;
+use super::tree::TreeMenu;
 use crate::i18n::Texts;
-use crate::msg::{Msg, Overlay};
+use crate::msg::{Msg, Node, Overlay};
 use crate::store::{Ui, use_ui};
 use crate::text::count;
-use crate::view::{Icon, Lane, Log, Segment};
+use crate::view::{Icon, Lane, Log, MenuOf, Segment};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -38,11 +37,11 @@ pub fn LaneRow(props: &LaneProps) -> Html {
 
 fn who(ui: &Ui, lane: &Lane, bare: bool, x: &'static Texts) -> Html {
     let (broker, quick) = (lane.broker, &lane.quick);
-    let other = lane.menu.is_none().then_some(Overlay::Actions(broker));
+    let other = (!lane.is_menu_open).then_some(Overlay::Actions(broker));
     html! {
         <div class="who">
-            <button class="broker" onclick={ui.say(Msg::Open(other))} aria-haspopup="menu"
-                aria-expanded={lane.menu.is_some().to_string()}
+            <button class="broker" onclick={ui.say(Msg::Open(other))} aria-haspopup="dialog"
+                aria-expanded={lane.is_menu_open.to_string()}
                 data-testid={format!("menu-{broker}")}>
                 <span class="sign" aria-hidden="true">{ &lane.sign }</span>
                 { x.broker(&broker.to_string()) }
@@ -61,10 +60,9 @@ fn who(ui: &Ui, lane: &Lane, bare: bool, x: &'static Texts) -> Html {
                 { icon(quick.icon) }
             </button>
             if !bare { <small class="remark">{ &lane.remark }</small> }
-            if let Some((title, entries)) = lane.menu.clone() {
-                // Narrow screens show it as a sheet.
-                <Menu {title} {entries} opener={format!("[data-testid=menu-{broker}]")}
-                    floats={dom::matches_media("(min-width: 820px)")} />
+            if lane.is_menu_open {
+                <TreeMenu of={MenuOf::Node(Node::Broker(broker))}
+                    opener={format!("[data-testid=menu-{broker}]")} />
             }
         </div>
     }

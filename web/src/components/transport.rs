@@ -1,7 +1,7 @@
 //! The bar between the picture and the charts: play, step, speed and zoom, and adding.
 
 use super::dropdown::{Dropdown, Item, Row, command};
-use super::faults::FaultPanel;
+use super::faults::AddMenu;
 use super::flow::Caption;
 use super::icon::icon;
 use super::release::Release;
@@ -13,7 +13,6 @@ use crate::msg::{FOLLOW, Msg, Overlay, SLOW_AT_FAULTS, SPEEDS, Step, Tab, Window
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::instant;
 use crate::view::{Icon, Query, ShownRun, View};
-use highwater_protocol::Time;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -72,7 +71,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             if !props.is_logged && !props.tab.has_pane() { <Caption is_whole={run.is_whole} /> }
             <span class="grow"></span>
             { props.children.clone() }
-            if !ui.embed && !props.is_plain { { add_fault(&ui, props, x) } }
+            if !ui.embed && !props.is_plain { <AddMenu overlay={props.overlay.clone()} /> }
         </section>
     }
 }
@@ -107,31 +106,6 @@ fn steps(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Html {
             }
         };
     [("backwards", back), ("forwards", on)].into_iter().map(button).collect()
-}
-
-/// The button that offers everything that can happen, at the instant shown or pointed at.
-fn add_fault(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Html {
-    const BUTTON: &str = "[data-testid=add-fault]";
-    let open = match &props.overlay {
-        Some(Overlay::AddFault(time)) => Some(*time),
-        _ => None,
-    };
-    let other = open.is_none().then_some(Overlay::AddFault(None));
-    let panel = |pointed: Option<Time>| {
-        let time = pointed.unwrap_or(props.run.time);
-        html! { <FaultPanel key={time.0} {time} opener={BUTTON} /> }
-    };
-    html! {
-        <span class="add-fault">
-            <button onclick={ui.say(Msg::Open(other))} aria-haspopup="dialog"
-                aria-label={x.add_fault} title={x.add_fault}
-                aria-expanded={open.is_some().to_string()} data-testid="add-fault">
-                { icon(Icon::Crash) }<span>{ x.add_fault }</span>
-            </button>
-            // With `for`, the button would be made anew, and lose the focus.
-            if let Some(pointed) = open { { panel(pointed) } }
-        </span>
-    }
 }
 
 /// The name of each of [`SPEEDS`].

@@ -3,10 +3,10 @@
 use super::script::Script;
 use crate::msg::DragHandle;
 use highwater_protocol::{Micros, Time};
-use highwater_scenario::ast::{Action, Content, Line, Statement};
+use highwater_scenario::ast::{Action, Content, Ids, Line, NodeRef, Statement};
 use highwater_scenario::{Names, Plan, edit, eras};
 
-/// An action of the script on a node, a link or a disk.
+/// An action of the script on a node, a link or a disk, or an admin command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Fault {
     /// Its line in the script, from 1.
@@ -28,19 +28,12 @@ fn fault(line: &Line) -> Option<Fault> {
     let Content::Statement(Statement::At { time, action, length }) = &line.content else {
         return None;
     };
-    let is_fault = matches!(
+    let is_fault = !matches!(
         action,
-        Action::Process { .. }
-            | Action::Roll { .. }
-            | Action::LogDir { .. }
-            | Action::Space { .. }
-            | Action::DeleteShutdownFile { .. }
-            | Action::Truncate { .. }
-            | Action::Link { .. }
-            | Action::SlowDisk { .. }
-            | Action::SlowBroker { .. }
-            | Action::HealNode { .. }
-            | Action::HealAll
+        Action::Produce { .. }
+            | Action::Rate { .. }
+            | Action::Commit { .. }
+            | Action::Transaction { .. }
     );
     is_fault.then(|| Fault {
         line: line.number,
@@ -50,17 +43,14 @@ fn fault(line: &Line) -> Option<Fault> {
     })
 }
 
-/// An action in the words of the script. A fault ends by itself: it lasts long enough to show, and
-/// short enough to see its end.
+/// An action in the words of the script.
 pub fn words(plan: &Plan, action: &highwater_sim::Action) -> String {
-    use highwater_sim::ActionKind::{Cut, Pause, Slowdown};
-    let words = Names::new(&plan.schedule).action(action);
-    match action.kind() {
-        Pause => format!("{words} for 2s"),
-        // Longer than a broker's session, by default.
-        Cut | Slowdown => format!("{words} for 10s"),
-        _ => words,
-    }
+    Names::new(&plan.schedule).action(action)
+}
+
+/// The rolling restart of every broker, in the words of the script.
+pub fn roll(schedule: &highwater_sim::Schedule) -> String {
+    format!("roll {}", NodeRef::Brokers(Ids::of(schedule.brokers.iter().map(|it| it.id.0))))
 }
 
 /// What an action in the words of the script says, and how long it lasts.

@@ -188,7 +188,7 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
 
 /// How many events take a moment. In a large cluster each takes longer, most of all when many
 /// brokers crash at once.
-fn events(plan: &Plan) -> u64 {
+pub(super) fn events(plan: &Plan) -> u64 {
     let brokers = plan.schedule.brokers.len() as u64;
     (EVENTS / (1 + brokers * brokers / 100)).max(10)
 }

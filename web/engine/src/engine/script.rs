@@ -5,7 +5,6 @@ use crate::i18n::Lang;
 use crate::view::Problem;
 use highwater_protocol::{Micros, Time};
 use highwater_scenario::ast::{Action, Content, NodeRef, Statement};
-use highwater_scenario::literal::Duration;
 use highwater_scenario::span::utf16_offset;
 use highwater_scenario::{Compiled, Plan, Severity, compile};
 use std::rc::Rc;
@@ -93,19 +92,19 @@ pub struct Edit {
 
 /// How much longer a run gets by an action at its end, so that one sees what comes of it.
 const AFTERMATH: Micros = Micros::from_secs(10);
+/// The same for a single record, which may cross slow links.
+const DELIVERY: Micros = Micros::from_secs(3);
 
-/// The change that adds `at <time> <action>` where it belongs.
-/// The run is made longer if it would end before one sees what the action leads to.
-pub fn insert_action(script: &Script, time: Time, action: &str) -> Edit {
+/// The text with `at <time> <action>` where it belongs, and the number of that line. A run that
+/// would end right after the action is made longer.
+pub fn insert_action(script: &Script, time: Time, action: &str) -> (String, u32) {
     let is_record = matches!(read_action(action), Some((Action::Produce { .. }, _)));
-    let aftermath =
-        if is_record { Micros::from_secs(1) } else { session_of(script, action) + AFTERMATH };
+    let aftermath = if is_record { DELIVERY } else { session_of(script, action) + AFTERMATH };
     let longer = prolonged(script, time + aftermath);
-    let text = longer.as_ref().map_or(&script.text, |(text, _)| text);
+    let text = longer.as_ref().unwrap_or(&script.text);
     let (new, range) = highwater_scenario::edit::insert_action(text, time, action);
-    let end = longer.as_ref().map_or_else(String::new, |(_, end)| format!(", run {end}"));
-    let line = format!("{}{end}", &new[range]);
-    edit_between(&script.text, &new, line)
+    let line = new[..range.start].lines().count() as u32 + 1;
+    (new, line)
 }
 
 /// How long a group waits for the member that an action is about; zero for any other action.
@@ -132,8 +131,8 @@ pub fn edit_between(old: &str, new: &str, line: String) -> Edit {
     Edit { from: place(from), to: place(to), insert: insert.to_owned(), line }
 }
 
-/// The text with a later end in its `run` line, and that end, if the run would end before `end`.
-fn prolonged(script: &Script, end: Time) -> Option<(String, Duration)> {
+/// The text with a later end in its `run` line, if the run would end before `end`.
+fn prolonged(script: &Script, end: Time) -> Option<String> {
     let length = script.compiled.script.lines.iter().find_map(|line| match &line.content {
         Content::Statement(Statement::Run(length)) => Some(length),
         _ => None,
@@ -141,8 +140,7 @@ fn prolonged(script: &Script, end: Time) -> Option<(String, Duration)> {
 
     (length.value.micros < end.0).then(|| {
         // Whole seconds are easier to read.
-        let end = Duration::from_micros(end.0.next_multiple_of(1_000_000));
-        (highwater_scenario::edit::set_end(&script.text, Time(end.micros)), end)
+        highwater_scenario::edit::set_end(&script.text, Time(end.0.next_multiple_of(1_000_000)))
     })
 }
 

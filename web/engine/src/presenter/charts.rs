@@ -16,7 +16,7 @@ const ROWS_MAX: usize = 300;
 const GROUPS_MAX: usize = 3;
 
 impl Snapshot<'_> {
-    fn drawn(&self, size: Size) -> Rc<Overlaid> {
+    pub(super) fn drawn(&self, size: Size) -> Rc<Overlaid> {
         let shown = (self.partition, self.is_whole);
         self.done.charts((shown, self.window, size, self.lang), self.beside)
     }

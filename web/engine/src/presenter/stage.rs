@@ -1,9 +1,10 @@
 //! The cluster at the instant shown.
 
 use super::Snapshot;
+use crate::msg::Msg;
 use crate::stage::{self, Part, Scale, Status, lanes, leaders_log};
 use crate::text::{count, duration, instant};
-use crate::view::{Label, Lane, Log, Segment, Stage, View, Zoom};
+use crate::view::{Entry, Icon, Label, Lane, Log, Segment, Stage, View, Zoom};
 use highwater_protocol::broker::{Pace, ReplicaView};
 use highwater_protocol::{Micros, NodeId, Offset, PartitionId, Time};
 use highwater_sim::{Process, Role};
@@ -65,8 +66,7 @@ impl Snapshot<'_> {
     }
 
     fn lane(&self, lane: &stage::Lane<'_>, scale: Scale, committed: Offset, open: bool) -> Lane {
-        let (x, process, broker) = (self.x, lane.broker.process, lane.broker.broker);
-        let title = || x.broker_actions(&broker.to_string(), &instant(self.view.time));
+        let (process, broker) = (lane.broker.process, lane.broker.broker);
         // Without a replica, only the process is described.
         let sign = match (lane.is_bare(), process) {
             (true, Process::Down) => Status::Down(Role::OutOfSync).sign(),
@@ -80,12 +80,24 @@ impl Snapshot<'_> {
             sign: sign.to_owned(),
             process: format!("{process:?}"),
             remark: lane.log.map_or_else(String::new, |log| self.remark(lane, log, committed)),
-            quick: self.process_faults(process, broker).swap_remove(0),
-            menu: open.then(|| (title(), self.broker_faults(lane.broker))),
+            quick: self.quick(process, broker),
+            is_menu_open: open,
             slow: self.slowness(lane.broker.pace),
             high_watermark: lane.log.map_or(0, |log| log.high_watermark),
             log: lane.log.map(|log| self.log(lane, log, scale, committed)),
         }
+    }
+
+    /// The button beside a broker's name.
+    fn quick(&self, process: Process, broker: NodeId) -> Entry {
+        let (x, name) = (self.x, self.x.broker(&broker.to_string()));
+        let (verb, icon, words) = match process {
+            Process::Down => ("start", Icon::Play, x.do_start(&name)),
+            Process::Paused => ("resume", Icon::Play, x.do_resume(&name)),
+            _ => ("crash", Icon::Crash, x.do_crash(&name)),
+        };
+        let msg = Msg::Act(format!("{verb} broker {broker}"));
+        Entry { id: verb.to_owned(), icon, words, help: String::new(), msg }
     }
 
     /// What takes long at a broker; can be empty.

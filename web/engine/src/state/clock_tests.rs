@@ -85,11 +85,13 @@ fn a_cell_tells_the_life_of_its_own_record() {
     send(&mut state, Msg::Seek(Time(4_000_000)));
     send(&mut state, Msg::Act("crash broker 1".into()));
     let life = |offset| {
-        let query = Query::NodeMenu(Node::Record(NodeId(1), offset));
-        let Some(View::NodeMenu(menu)) = state.answer(&query, &mut Memo::default()) else {
+        let query =
+            Query::Menu(crate::view::MenuOf::Node(Node::Record(NodeId(1), offset)), Vec::new());
+        let Some(View::Menu(menu)) = state.answer(&query, &mut Memo::default()) else {
             panic!("no menu")
         };
-        menu.entries.iter().fold(menu.title, |all, entry| all + "; " + &entry.words)
+        let told = menu.iter().map(|row| &*row.words).take_while(|it| !it.is_empty());
+        told.collect::<Vec<_>>().join("; ")
     };
     let (safe, lost) = (life(2_000), life(3_993));
     assert!(

@@ -1,10 +1,11 @@
 //! Faults that the reader adds, moves and changes: each is a line of the script.
 
+use super::aftermath::Wanted;
 use super::{State, Work};
 use crate::AttrValue;
-use crate::engine;
-use crate::msg::{DragHandle, Effect, FaultChange, FlowShown, Overlay};
-use highwater_protocol::Time;
+use crate::engine::{self, Script};
+use crate::msg::{DragHandle, Effect, FaultChange, FlowShown, Node, Overlay};
+use highwater_protocol::{NodeId, Time};
 use highwater_scenario::edit;
 
 /// What is being moved, and where to.
@@ -25,32 +26,70 @@ pub(super) struct Hold {
 }
 
 impl State {
-    /// Adds a line for something that happens at the instant pointed at, or at the one shown.
-    pub(super) fn act(&mut self, action: &str) {
-        let time = match self.overlay.take() {
-            Some(Overlay::AddFault(Some(time))) => time,
-            _ => self.time,
-        };
-        self.add_action(time, action);
-    }
-
-    /// Shows the action at once, and plays on unless the reader goes step by step.
-    pub(super) fn add_action(&mut self, time: Time, action: &str) {
-        // A step lies between two milliseconds, and rounding would put the action before it.
-        let is_step = self.step_shown().is_some() && time == self.time;
-        self.write_action(if is_step { time } else { Time(time.0 / 1_000 * 1_000) }, action);
-        if self.flow == FlowShown::Moving && !is_step {
-            self.watch(Some(time), Time::NEVER);
+    /// The instant shown. While it plays, the next tenth of a second, which is easier to read.
+    fn round_time(&self) -> Time {
+        match self.playing.is_some() && self.step_shown().is_none() && self.zoomed().is_none() {
+            true => Time(self.time.0.next_multiple_of(100_000)),
+            false => self.time,
         }
     }
 
-    pub(super) fn write_action(&mut self, time: Time, action: &str) {
+    pub(super) fn pause_for_menu(&mut self) {
+        let time = self.round_time();
         self.pause();
-        self.read_now();
-        let edit = engine::insert_action(&self.script, time, action);
+        if time != self.time {
+            self.go_to(time);
+        }
+    }
+
+    pub(super) fn close_lost_menu(&mut self) {
+        self.overlay.take_if(|it| matches!(it, Overlay::Lost(..) | Overlay::Node(Node::Lost)));
+    }
+
+    /// Adds a line for something that happens at the instant pointed at, or at the one shown. It
+    /// can last until a broker is out of the ISR.
+    pub(super) fn act(&mut self, action: &str, until_out: Option<NodeId>) {
+        let time = match self.overlay.take() {
+            Some(Overlay::AddFault(Some(time))) => time,
+            _ => self.round_time(),
+        };
+        let line = self.add_action_to(self.text.to_string(), time, action);
+        if let Some(broker) = line.and(until_out) {
+            self.follow_up(line, Some(Wanted::UntilOut(self.partition, broker)));
+        }
+    }
+
+    pub(super) fn add_action(&mut self, time: Time, action: &str) {
+        self.add_action_to(self.text.to_string(), time, action);
+    }
+
+    /// Makes `text` with the action the script, and plays on unless the reader goes step by step.
+    /// Returns the action's line.
+    pub(super) fn add_action_to(&mut self, text: String, time: Time, action: &str) -> Option<u32> {
+        // A step lies between two milliseconds, and rounding would put the action before it.
+        let is_step = self.step_shown().is_some() && time == self.time;
+        let at = if is_step { time } else { Time(time.0 / 1_000 * 1_000) };
+        let line = self.write_action(text, at, action)?;
+        self.follow_up(Some(line), Some(Wanted::Consequences));
+        if self.flow == FlowShown::Moving && !is_step {
+            self.watch(Some(time), Time::NEVER);
+        }
+        Some(line)
+    }
+
+    /// Returns the last new line; `None` if the change is refused.
+    pub(super) fn write_action(&mut self, text: String, time: Time, actions: &str) -> Option<u32> {
+        self.pause();
+        let (new, line) = actions.lines().fold((text, 0), |(text, _), action| {
+            engine::insert_action(&Script::read(&text), time, action)
+        });
+        let edit = engine::edit_between(&self.text, &new, line_of(&new, line));
         self.echo(self.texts().line_added(&edit.line));
-        self.change(edit);
-        self.time = self.time.max(time);
+        self.change(edit).then(|| {
+            self.follow_up(None, None);
+            self.time = self.time.max(time);
+            line
+        })
     }
 
     pub(super) fn change_fault(&mut self, line: u32, change: FaultChange) {
@@ -58,6 +97,7 @@ impl State {
         self.playing = None;
         let new = match change {
             FaultChange::Remove => edit::remove_line(&self.text, line),
+            FaultChange::Time(time) => edit::set_time(&self.text, line, time),
             FaultChange::Verb(verb) => edit::set_verb(&self.text, line, verb),
             FaultChange::Length(length) => edit::set_length(&self.text, line, length),
         };
@@ -71,7 +111,9 @@ impl State {
             _ => self.texts().line_changed(&edit.line),
         };
         self.echo(said);
-        self.change(edit);
+        if self.change(edit) && change != FaultChange::Remove {
+            self.follow_up(Some(line), Some(Wanted::Consequences));
+        }
     }
 
     /// The reader moves one end of a fault. The text follows once a frame.
@@ -101,16 +143,17 @@ impl State {
     }
 
     pub(super) fn write_moved(&mut self) {
-        let Some(hold) = self.hold.as_mut().filter(|hold| hold.written == self.text) else {
+        let Some(hold) = self.hold.as_ref().filter(|hold| hold.written == self.text) else {
             return;
         };
         let new = match hold.grip {
             Grip::Fault(handle, time) => engine::moved(&hold.base, handle, time),
             Grip::Value(place, steps) => engine::dragged(&hold.base, place, steps),
         };
-        if *new == *self.text {
+        if *new == *self.text || !self.allows(&new) {
             return;
         }
+        let Some(hold) = &mut self.hold else { return };
         let joins = std::mem::replace(&mut hold.stepped, true);
         hold.written = AttrValue::from(new.clone());
         self.changed = hold.written.clone();
@@ -144,6 +187,8 @@ impl State {
             };
             let line = line_of(&hold.written, number);
             self.echo(self.texts().line_changed(&line));
+            self.follow_up(Some(number), Some(Wanted::Like(hold.base)));
+            self.look_ahead();
         } else {
             self.take_back();
         }
@@ -160,7 +205,7 @@ impl State {
 }
 
 /// A line of a text by its number, without spaces at its ends.
-fn line_of(text: &str, number: u32) -> String {
+pub(super) fn line_of(text: &str, number: u32) -> String {
     let line = text.lines().nth((number as usize).saturating_sub(1));
     line.unwrap_or_default().trim().to_owned()
 }

@@ -1,11 +1,12 @@
 //! The script: typed, loaded, changed by controls, read and run.
 
+use super::aftermath::Wanted;
 use super::keeping::Origin;
 use super::{Arrival, Stage, State, Work};
 use crate::AttrValue;
 use crate::engine::{self, Done, Script};
 use crate::library::Library;
-use crate::msg::{Desk, Effect, Tab};
+use crate::msg::{Desk, Effect, Overlay, Tab};
 use crate::shared::Shared;
 use crate::view::Problem;
 use highwater_protocol::Time;
@@ -32,6 +33,7 @@ impl State {
 
     fn take(&mut self, text: String) {
         self.text = AttrValue::from(text);
+        self.follow_up(None, None);
         if self.keeping.origin == Origin::Lesson {
             self.keep_draft(Some(self.text.clone()));
         }
@@ -154,6 +156,7 @@ impl State {
         if self.is_moving() && self.script.text() != &*self.text {
             return self.soon(Work::Compile);
         }
+        self.look_ahead();
         // The rest can take a moment, and the first picture doesn't need it.
         self.soon(Work::Examine);
     }
@@ -292,6 +295,7 @@ impl State {
         // Otherwise a run that is nearly over would take the instant meant for this script.
         self.job = None;
         self.text = AttrValue::from(text);
+        self.follow_up(None, None);
         self.outdate_note();
         self.effects.push(Effect::SetText(self.text.to_string()));
         self.soon(Work::Compile);
@@ -311,8 +315,9 @@ impl State {
         self.note.take_if(|note| note.undo);
         let edit = engine::edit_between(&self.text, text, String::new());
         let words = (edit.from, edit.from + edit.insert.encode_utf16().count() as u32);
-        self.change(edit);
-        self.effects.push(Effect::Point(vec![words]));
+        if self.change(edit) {
+            self.effects.push(Effect::Point(vec![words]));
+        }
     }
 
     /// Reads what was typed a moment ago: a change must fit the text as it stands.
@@ -323,14 +328,21 @@ impl State {
     }
 
     /// Changes a stretch of the script, as one step that can be taken back.
-    pub(super) fn change(&mut self, edit: engine::Edit) {
-        self.changed = AttrValue::from(engine::replaced(&self.text, &edit));
+    /// Returns false if the script would no longer run, and so stays as it is.
+    pub(super) fn change(&mut self, edit: engine::Edit) -> bool {
+        let (old, new) = (self.text.clone(), engine::replaced(&self.text, &edit));
+        if !self.allows(&new) {
+            return false;
+        }
+        self.changed = AttrValue::from(new);
         self.acted = true;
         if !self.editor {
             self.undo.push(self.text.clone());
         }
         self.effects.push(Effect::Replace(edit.from, edit.to, edit.insert));
         self.typed(self.changed.to_string());
+        self.follow_up(None, Some(Wanted::Like(old)));
+        true
     }
 
     /// Marks the problems of the script in the editor.
@@ -402,6 +414,7 @@ impl State {
 
     /// Puts the editor's cursor at a line and column, counted from 1.
     pub(super) fn jump(&mut self, line: u32, column: u32) {
+        self.overlay.take_if(|open| matches!(open, Overlay::Fault(_) | Overlay::Node(_)));
         self.editing = true;
         let at = engine::utf16_place(&self.text, line, column);
         self.effects.push(Effect::Select(at, at));

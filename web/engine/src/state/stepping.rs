@@ -63,8 +63,9 @@ impl State {
         {
             action += &format!(" partition={}", shown.index);
         }
-        self.write_action(Time(self.time.0.next_multiple_of(1_000)).max(spec.start), &action);
-        self.stepping.sender = Some(producer.into());
+        let time = Time(self.time.0.next_multiple_of(1_000)).max(spec.start);
+        let line = self.write_action(self.text.to_string(), time, &action);
+        self.stepping.sender = line.map(|_| producer.into());
     }
 
     /// Another run is shown. If the reader has sent a record, goes to its first step.

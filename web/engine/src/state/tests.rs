@@ -280,8 +280,9 @@ impl Browser {
                 list("", answer(state, &read(query, "")), &mut shown);
                 for (_, action) in shown.iter().filter(|(name, _)| name.ends_with(".Act")) {
                     let action: String = from_str(action).expect("words of the script");
-                    let edit = insert_action(&state.script, state.time, &action);
-                    let script = Script::read(&replaced(&state.text, &edit));
+                    let script = action.lines().fold(Script::read(&state.text), |script, line| {
+                        Script::read(&insert_action(&script, state.time, line).0)
+                    });
                     assert_eq!(
                         script.problems(Lang::En),
                         [],

@@ -1,6 +1,5 @@
 //! The charts and the time line: values at the pointer, a table, marks on the slider, and faults.
 
-use super::{Entry, Icon};
 use crate::text::Num;
 pub use highwater_chart::TimeAxis;
 use highwater_chart::{OverviewRow, PanelKind, Picture, Rect, Theme, svg};
@@ -229,39 +228,12 @@ pub struct Fault {
     pub line: u32,
     pub time: Time,
     pub length: Option<Micros>,
-    pub look: Look,
-    pub changes: Vec<Entry>,
+    /// Such as `Crash broker 1`.
+    pub words: String,
 }
 
 impl Fault {
     pub fn end(&self) -> Option<Time> {
         self.length.map(|length| self.time + length)
     }
-}
-
-/// How a fault is shown.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Look {
-    pub icon: Icon,
-    /// Such as `Crash broker 1`.
-    pub words: String,
-}
-
-/// Every fault that can be added at an instant.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct FaultChoices {
-    /// The brokers, and the index of the chosen one.
-    pub brokers: (Vec<String>, usize),
-    pub process: Vec<Entry>,
-    pub disks: Vec<Entry>,
-    /// The racks, if there are any, and the index of the chosen one.
-    pub racks: (Vec<String>, usize),
-    pub rack: Vec<Entry>,
-    /// The possible ends of a link, and the indices of the two chosen.
-    pub ends: (Vec<String>, [usize; 2]),
-    pub link: Vec<Entry>,
-    pub controller: Vec<Entry>,
-    /// The producers and the consumers, and the index of the chosen one.
-    pub clients: (Vec<String>, usize),
-    pub client: Vec<Entry>,
 }

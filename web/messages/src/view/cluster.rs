@@ -1,6 +1,6 @@
-//! The picture of the cluster, its caption, and the menus of its parts.
+//! The picture of the cluster and its caption.
 
-use super::{Bounds, Entry, Field};
+use super::Bounds;
 use crate::AttrValue;
 use crate::msg::Node;
 use highwater_protocol::{NodeId, Offset};
@@ -42,13 +42,4 @@ pub struct Caption {
     pub class: AttrValue,
     /// How fast the clock goes; empty at the usual speed.
     pub speed: String,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct NodeMenu {
-    pub title: String,
-    pub entries: Vec<Entry>,
-    pub fields: Vec<Field>,
-    /// The entries after the fields.
-    pub further: Vec<Entry>,
 }

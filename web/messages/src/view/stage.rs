@@ -55,8 +55,7 @@ pub struct Lane {
     pub slow: String,
     pub remark: String,
     pub quick: Entry,
-    /// The title and entries of its menu, if that is open.
-    pub menu: Option<(String, Vec<Entry>)>,
+    pub is_menu_open: bool,
     pub high_watermark: Offset,
     /// `None` if it has no replica.
     pub log: Option<Log>,

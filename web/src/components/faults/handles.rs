@@ -1,12 +1,12 @@
 //! The handles on the track, and the menus that they open.
 
 use super::track::{Event, Track};
-use crate::components::menu::Menu;
+use crate::components::tree::TreeMenu;
 use crate::i18n;
-use crate::msg::{DragHandle, Msg, Overlay};
+use crate::msg::{DragHandle, Overlay};
 use crate::text::Num;
 use crate::text::figures::short_instant;
-use crate::view::{Entry, Fault};
+use crate::view::MenuOf;
 use highwater_protocol::Time;
 use highwater_web_messages::track::{Axis, Spot};
 use yew::prelude::*;
@@ -46,7 +46,7 @@ impl Track {
         tab: Option<DragHandle>,
     ) -> Option<Html> {
         let (x, link, grip) = (i18n::texts(ctx.props().ui.lang), ctx.link(), spot.grips[0]);
-        let (look, time) = (&self.fault(grip.line)?.look, self.time_of(grip)?);
+        let (words, time) = (&self.fault(grip.line)?.words, self.time_of(grip)?);
         let style = format!("{};width:{}px", axis.left(spot.left), Num(spot.right - spot.left));
         let class = classes!("fault", (!spot.is_named).then_some("unnamed"));
         let (tabindex, onkeydown) = (tabindex(tab, grip), keys(ctx, grip));
@@ -62,8 +62,8 @@ impl Track {
         }
         let when = x.fault_when(&short_instant(time));
         let whose = match grip.end {
-            true => x.fault_end(&look.words),
-            false => look.words.clone(),
+            true => x.fault_end(words),
+            false => words.clone(),
         };
         let said = x.fault_at(&whose, &short_instant(time));
         let held =
@@ -87,34 +87,15 @@ impl Track {
     }
 
     /// The menu of a fault, or the list of those that stand together, if one is open.
-    pub fn menu(&self, ctx: &Context<Track>, spots: &[Spot]) -> Html {
-        let props = ctx.props();
-        let x = i18n::texts(props.ui.lang);
-        let choose = ctx.link().callback(Event::Choice);
-        let (grip, title, entries) = match &props.overlay {
-            Some(Overlay::Fault(line)) => {
-                let Some(fault) = self.fault(*line) else { return Html::default() };
-                let title = x.fault_at(&fault.look.words, &short_instant(fault.time));
-                (DragHandle { line: *line, end: false }, title, fault.changes.clone())
+    pub fn menu(&self, ctx: &Context<Track>, spots: &[Spot]) -> Option<Html> {
+        let (grip, of) = match ctx.props().overlay.clone()? {
+            Overlay::Fault(line) => (DragHandle { line, end: false }, MenuOf::Fault(line)),
+            Overlay::Bundle(lines) => {
+                (spots.iter().find(|it| it.lines() == lines)?.grips[0], MenuOf::Bundle(lines))
             }
-            Some(Overlay::Bundle(lines)) => {
-                let within = self.faults().iter().filter(|fault| lines.contains(&fault.line));
-                let entry = |fault: &Fault| Entry {
-                    id: "Pick".to_owned(),
-                    icon: fault.look.icon,
-                    words: fault.look.words.clone(),
-                    help: short_instant(fault.time),
-                    msg: Msg::Open(Some(Overlay::Fault(fault.line))),
-                };
-                let Some(spot) = spots.iter().find(|it| it.lines() == *lines) else {
-                    return Html::default();
-                };
-                (spot.grips[0], x.faults.to_owned(), within.map(entry).collect())
-            }
-            _ => return Html::default(),
+            _ => return None,
         };
-        let opener = selector(grip);
-        let key = title.clone();
-        html! { <Menu {key} {title} {entries} {opener} floats=true {choose} /> }
+        let choose = ctx.link().callback(Event::Choice);
+        Some(html! { <TreeMenu key={name(grip)} {of} opener={selector(grip)} {choose} /> })
     }
 }

@@ -199,7 +199,7 @@ impl Component for Track {
                     <span class="here" style={axis.left(axis.x_of(time))}
                         data-testid="fault-here">{ "+" }</span>
                 }
-                { self.menu(ctx, &spots) }
+                { self.menu(ctx, &spots).unwrap_or_default() }
             </div>
         }
     }

@@ -1,10 +1,10 @@
 //! The transparent buttons that lie over the picture of the cluster.
 
-use super::menu::NodeMenu;
 use crate::browser::dom;
-use crate::msg::{Msg, Node, Overlay, Party};
+use crate::components::tree::TreeMenu;
+use crate::msg::{Msg, Node, Overlay};
 use crate::store::{Ui, use_ui};
-use crate::view::{Fate, Target, View};
+use crate::view::{MenuOf, Target, View};
 use highwater_protocol::{NodeId, Offset};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -31,14 +31,7 @@ pub fn offset_at(view: &View, broker: NodeId, share: Option<f64>) -> Option<Offs
 
 /// Whether the menu of `node` leads to that of `open`.
 fn leads_to(node: Node, open: Node) -> bool {
-    match (open, node) {
-        (Node::Record(id, _), Node::Log(own))
-        | (Node::Record(id, _) | Node::Link(Party::Broker(id), _), Node::Broker(own)) => id == own,
-        (Node::Link(Party::Producer(index), _), Node::Producer(own))
-        | (Node::Link(Party::Consumer(index), _), Node::Consumer(own)) => index == own,
-        (Node::Link(Party::Controller, _), Node::Controller(_)) => true,
-        _ => false,
-    }
+    matches!((open, node), (Node::Record(id, _), Node::Log(own) | Node::Broker(own)) if id == own)
 }
 
 #[component]
@@ -66,7 +59,6 @@ fn action(node: Node) -> Option<Msg> {
         Node::Partition(id) => Msg::OpenPartition(id),
         Node::Crash(id) => Msg::Act(format!("crash broker {id}")),
         Node::Start(id) => Msg::Act(format!("start broker {id}")),
-        Node::Lost => Msg::FindRecords(Fate::Lost),
         _ => return None,
     })
 }
@@ -111,7 +103,7 @@ fn button(ui: &Ui, pick: &Pick, target: &Target, open: Option<Node>) -> Html {
                 data-testid={matches!(node, Node::Send(_)).then_some("send-one")}>
                 { for target.parts.iter().map(replica) }
             </button>
-            if let Some(node) = open { <NodeMenu {node} {opener} /> }
+            if let Some(node) = open { <TreeMenu of={MenuOf::Node(node)} {opener} /> }
         </div>
     }
 }

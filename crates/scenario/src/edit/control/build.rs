@@ -15,6 +15,8 @@ pub enum Build {
     More(Control, String),
     /// A producer of this topic.
     Producer(String),
+    /// A consumer of this topic, in a new group.
+    Group(String),
     Topic,
     /// A consumer like this member of a group, which starts at an instant.
     Join(String, Time),
@@ -47,12 +49,19 @@ impl Source<'_> {
         match build {
             Build::More(control, of) => {
                 let now = self.value(*control, of).and_then(|count| count.parse::<u64>().ok());
-                return self.set(*control, of, &(now.unwrap_or(0) + 1).to_string());
+                let next = match (control, now.unwrap_or(0) + 1) {
+                    // An even number tolerates no more failures, and one rack is the same as none.
+                    (Control::Controllers, next) => next | 1,
+                    (Control::Racks, next) => next.max(2),
+                    (_, next) => next,
+                };
+                return self.set(*control, of, &next.to_string());
             }
+            Build::Group(topic) => return self.add_member(topic, None),
             Build::Producer(topic) => {
                 let name = free_name(&["web", "mobile", "billing"], &|name| self.is_free(name));
                 change.replace(self.add_clients(&format!(
-                    "producer {name}{} rate=10/s",
+                    "producer {name}{} rate=2/s",
                     self.topic_setting(topic)
                 )));
             }

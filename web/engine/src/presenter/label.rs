@@ -1,8 +1,7 @@
-//! What an action of the script is called, and its picture: the same in menus and on the time axis.
+//! What an action of the script is called: the same in menus and on the time axis.
 
 use crate::i18n::{self, Lang};
 use crate::text::duration;
-use crate::view::{Icon, Look};
 use highwater_explain::message;
 use highwater_protocol::Micros;
 use highwater_scenario::ast::{
@@ -10,68 +9,62 @@ use highwater_scenario::ast::{
 };
 use highwater_scenario::span::Spanned;
 
-/// How a fault of a node, a link or a disk is shown.
-pub fn look(action: &Action, length: Option<Micros>, lang: Lang) -> Look {
+pub fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
     let x = i18n::texts(lang);
-    let (icon, words) = match action {
+    let words = match action {
         Action::Process { verb, node } => {
             let who = &name(&node.value, lang);
             match verb {
-                ProcessVerb::Crash => (Icon::Crash, x.do_crash(who)),
-                ProcessVerb::PowerLoss => (Icon::Power, x.do_power_loss(who)),
-                ProcessVerb::Stop => (Icon::Stop, x.do_stop(who)),
-                ProcessVerb::Start => (Icon::Play, x.do_start(who)),
-                ProcessVerb::Pause => (Icon::Pause, x.do_pause(who)),
-                ProcessVerb::Resume => (Icon::Play, x.do_resume(who)),
-                ProcessVerb::Wipe => (Icon::Disk, x.do_wipe(who)),
+                ProcessVerb::Crash => x.do_crash(who),
+                ProcessVerb::PowerLoss => x.do_power_loss(who),
+                ProcessVerb::Stop => x.do_stop(who),
+                ProcessVerb::Start => x.do_start(who),
+                ProcessVerb::Pause => x.do_pause(who),
+                ProcessVerb::Resume => x.do_resume(who),
+                ProcessVerb::Wipe => x.do_wipe(who),
             }
         }
-        Action::Roll { node, .. } => {
-            let words = x.do_roll(&name(&node.value, lang));
-            (Icon::Restart, words)
-        }
+        Action::Roll { node, .. } => x.do_roll(&name(&node.value, lang)),
         Action::LogDir { verb, dir, node } => {
             let who = &name(&node.value, lang);
-            let words = match verb {
+            match verb {
                 LogDirVerb::Fail => x.do_fail_dir(who, &dir.value),
                 LogDirVerb::Replace => x.do_replace_dir(who, &dir.value),
-            };
-            (Icon::Disk, words)
+            }
         }
         Action::Space { fills, dir: None, node } => {
             let who = &name(&node.value, lang);
-            (Icon::Disk, if *fills { x.do_fill(who) } else { x.do_free(who) })
+            if *fills { x.do_fill(who) } else { x.do_free(who) }
         }
         Action::Space { .. } | Action::DeleteShutdownFile { .. } | Action::Truncate { .. } => {
-            (Icon::Disk, action.to_string())
+            action.to_string()
         }
         Action::Link { verb, link, .. } => {
             let link = &link_name(link, lang);
             match verb {
-                LinkVerb::Cut => (Icon::Cut, x.do_cut(link)),
-                LinkVerb::Slow => (Icon::Slow, x.do_slow(link)),
-                LinkVerb::Heal => (Icon::Heal, x.do_heal(link)),
+                LinkVerb::Cut => x.do_cut(link),
+                LinkVerb::Slow => x.do_slow(link),
+                LinkVerb::Heal => x.do_heal(link),
             }
         }
-        Action::SlowDisk { node, .. } => (Icon::Slow, x.do_slow_disk(&name(&node.value, lang))),
-        Action::SlowBroker { node, .. } => (Icon::Slow, x.do_slow_broker(&name(&node.value, lang))),
+        Action::SlowDisk { node, .. } => x.do_slow_disk(&name(&node.value, lang)),
+        Action::SlowBroker { node, .. } => x.do_slow_broker(&name(&node.value, lang)),
         Action::HealNode { disk, node } => {
             let who = &name(&node.value, lang);
-            let words = if *disk { x.do_heal_disk(who) } else { x.do_heal_broker(who) };
-            (Icon::Heal, words)
+            if *disk { x.do_heal_disk(who) } else { x.do_heal_broker(who) }
         }
-        Action::HealAll => (Icon::Heal, x.do_heal_all.to_owned()),
+        Action::HealAll => x.do_heal_all.to_owned(),
         Action::Transaction { verb: TransactionVerb::Commit, producer } => {
-            (Icon::Next, x.do_commit_transaction(&producer.value))
+            x.do_commit_transaction(&producer.value)
         }
         Action::Transaction { verb: TransactionVerb::Abort, producer } => {
-            (Icon::Stop, x.do_abort_transaction(&producer.value))
+            x.do_abort_transaction(&producer.value)
         }
         // What is no fault speaks for itself.
-        other => (Icon::Next, other.to_string()),
+        other => other.to_string(),
     };
     let lasting = length.map(|length| x.fault_for(&words, &duration(length)));
-    Look { icon, words: lasting.unwrap_or(words) }
+    lasting.unwrap_or(words)
 }
 
 fn listed(names: &[Spanned<String>]) -> String {

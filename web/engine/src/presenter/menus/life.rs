@@ -1,49 +1,38 @@
 //! The life of the record in a cell of the picture. Each of its stages leads to its instant.
 
-use super::Snapshot;
-use super::building::entry;
+use super::rows::{button, heading, rule};
+use super::{Menus, Rows};
 use crate::msg::{Msg, Node, Overlay};
 use crate::text::fates::span;
-use crate::view::{Entry, Icon, NodeMenu};
+use crate::view::MenuRow;
 use highwater_protocol::{BatchKind, NodeId, Offset, RecordBatch, Time};
 use highwater_words::count;
 
-impl Snapshot<'_> {
+fn open(id: &str, words: &str, node: Node) -> MenuRow {
+    button(id, words, "", Msg::Open(Some(Overlay::Node(node))))
+}
+
+impl Menus<'_> {
     fn record(&self, broker: NodeId, offset: Offset, time: Time) -> Option<RecordBatch> {
         self.done.run.probe(time, |probe| probe.record(broker, self.partition, offset))
     }
 
-    pub(super) fn life(&self, broker: NodeId, offset: Offset) -> Option<NodeMenu> {
+    pub(super) fn life(&self, broker: NodeId, offset: Offset) -> Option<Rows> {
         let (x, record) = (self.x, self.record(broker, offset, self.view.time));
-        let open = |id, icon, words: &str, node| {
-            entry(id, icon, (words, ""), Msg::Open(Some(Overlay::Node(node))))
-        };
-        let mut ways = Vec::new();
-        for (id, icon, words, other) in [
-            ("Previous", Icon::Previous, x.previous_record, offset - 1),
-            ("Next", Icon::Next, x.next_record, offset + 1),
-        ] {
-            ways.extend(
-                self.record(broker, other, self.view.time)
-                    .map(|_| open(id, icon, words, Node::Record(broker, other))),
-            );
-        }
-        ways.push(open(
-            "Broker",
-            Icon::Crash,
-            &x.broker_menu(&x.broker(&broker.to_string())),
-            Node::Broker(broker),
-        ));
-        let stages = record.and_then(|own| self.stages(own)).into_iter().flatten();
-        let entries =
-            stages.map(|(time, words)| entry("Stage", Icon::Down, (&words, ""), Msg::Seek(time)));
         let name = self.flowing()?.flow.record_name(&self.done.run, record, offset);
-        Some(NodeMenu {
-            title: x.life_title(&name),
-            entries: entries.collect(),
-            further: ways,
-            fields: Vec::new(),
-        })
+        let mut rows = vec![heading(&x.life_title(&name))];
+        let stages = record.and_then(|own| self.stages(own)).into_iter().flatten();
+        rows.extend(stages.map(|(time, words)| button("Stage", &words, "", Msg::Seek(time))));
+        rows.push(rule());
+        for (id, words, other) in
+            [("Previous", x.previous_record, offset - 1), ("Next", x.next_record, offset + 1)]
+        {
+            let there = self.record(broker, other, self.view.time);
+            rows.extend(there.map(|_| open(id, words, Node::Record(broker, other))));
+        }
+        let words = x.broker_menu(&x.broker(&broker.to_string()));
+        rows.push(open("Broker", &words, Node::Broker(broker)));
+        Some(rows)
     }
 
     /// `None` for a record that no application wrote.
@@ -97,18 +86,15 @@ impl Snapshot<'_> {
     }
 
     /// The way to a broker's cells for those who can't point at one.
-    pub(super) fn last_record(&self, broker: NodeId) -> Option<Entry> {
-        let log =
-            &self.done.run.history().partition(self.partition)?.replica(broker)?.log_end_offset;
-        let last = Node::Record(
-            broker,
-            log.at(self.view.time).filter(|end| *end > 0 && !self.is_whole)? - 1,
-        );
-        Some(entry(
-            "LastRecord",
-            Icon::Help,
-            (self.x.last_record, ""),
-            Msg::Open(Some(Overlay::Node(last))),
-        ))
+    pub(super) fn last_record(&self, broker: NodeId) -> Option<MenuRow> {
+        let has_cells = !self.is_whole && self.state.overlay != Some(Overlay::Actions(broker));
+        let last = self.log_end(broker).filter(|_| has_cells)? - 1;
+        Some(open("LastRecord", self.x.last_record, Node::Record(broker, last)))
+    }
+
+    /// `None` if the broker has no record of the partition shown.
+    pub(super) fn log_end(&self, broker: NodeId) -> Option<Offset> {
+        let replica = self.done.run.history().partition(self.partition)?.replica(broker)?;
+        replica.log_end_offset.at(self.view.time).filter(|end| *end > 0)
     }
 }

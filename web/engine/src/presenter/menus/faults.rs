@@ -1,0 +1,107 @@
+//! The menu of a fault that is in the script.
+
+use super::rows::{button, heading, row, rule, submenu};
+use super::{Menus, Rows};
+use crate::engine::{self, Fault};
+use crate::msg::{FaultChange, Msg, Overlay};
+use crate::presenter::label::label;
+use crate::text::duration;
+use crate::text::figures::short_instant;
+use crate::view::{MenuRow, RowKind};
+use highwater_protocol::{Micros, Time, order};
+use highwater_scenario::ast::{Action, LinkVerb, LogDirVerb, NodeRef, ProcessVerb};
+
+const SECOND: u64 = 1_000_000;
+
+impl Menus<'_> {
+    pub(super) fn bundle(&self, lines: &[u32]) -> Rows {
+        let all = engine::faults(&self.state.script).into_iter();
+        let each = all.filter(|it| lines.contains(&it.line)).map(|it| {
+            let open = Msg::Open(Some(Overlay::Fault(it.line)));
+            button("Pick", &label(&it.action, it.length, self.lang), &short_instant(it.time), open)
+        });
+        [heading(self.x.faults)].into_iter().chain(each).collect()
+    }
+
+    pub(super) fn fault(&self, line: u32) -> Option<Rows> {
+        let fault = engine::faults(&self.state.script).into_iter().find(|it| it.line == line)?;
+        let (x, change) = (self.x, |change| Msg::ChangeFault(line, change));
+        let mut rows = vec![heading(&label(&fault.action, None, self.lang)), self.instants(&fault)];
+        if can_end(&fault.action) {
+            rows.push(self.fault_lengths(&fault));
+            let so_far = Micros(self.time.0.saturating_sub(fault.time.0) / 1_000 * 1_000);
+            if so_far > Micros::ZERO && fault.length.is_none_or(|length| so_far < length) {
+                let is_link = matches!(fault.action, Action::Link { .. });
+                let words = if is_link { x.menu_heal } else { x.menu_end };
+                rows.push(button("Length", words, "", change(FaultChange::Length(Some(so_far)))));
+                rows.extend(is_link.then(|| self.heal_all()));
+            }
+            if !self.state.embed {
+                rows.push(button("Lengths", x.menu_all_lengths, "", Msg::SweepLengths(line)));
+            }
+        }
+        if let Action::Process { node, .. } = &fault.action {
+            let other = |verb| {
+                let words = label(&Action::Process { verb, node: node.clone() }, None, self.lang);
+                button("Verb", &words, "", change(FaultChange::Verb(verb)))
+            };
+            let all: Rows = others(&fault.action).into_iter().map(other).collect();
+            rows.extend((!all.is_empty()).then(|| submenu("Verbs", x.menu_instead, all)));
+        }
+        if !self.state.embed {
+            rows.push(button("Jump", x.fault_jump, "", Msg::Jump(line, 1)));
+        }
+        rows.extend([rule(), button("Remove", x.menu_remove, "", change(FaultChange::Remove))]);
+        Some(rows)
+    }
+
+    /// Its own instant, the one shown, and about twenty round ones.
+    fn instants(&self, fault: &Fault) -> MenuRow {
+        let end = self.schedule.end.0;
+        let step = (end / 20).max(1).next_multiple_of(SECOND);
+        let round = (0..end.div_ceil(step)).map(|index| index * step);
+        let all = order::distinct(round.chain([fault.time.0, self.time.0 / 1_000 * 1_000]));
+        let chosen = all.partition_point(|it| *it < fault.time.0);
+        let options = all.into_iter().map(Time).map(|time| {
+            (short_instant(time), Some(Msg::ChangeFault(fault.line, FaultChange::Time(time))))
+        });
+        row("fault-time", self.x.menu_time, "", RowKind::Choice(options.collect(), chosen))
+    }
+
+    fn fault_lengths(&self, fault: &Fault) -> MenuRow {
+        let round = [1, 2, 5, 10, 20, 30, 60, 120].map(|seconds| seconds * SECOND);
+        let all = order::distinct(round.into_iter().chain(fault.length.map(|it| it.0)));
+        let chosen = all.partition_point(|it| fault.length.is_none_or(|own| *it < own.0));
+        let options = all.into_iter().map(|it| Some(Micros(it))).chain([None]).map(|length| {
+            let words = length.map_or_else(|| self.x.menu_rest.to_owned(), duration);
+            (words, Some(Msg::ChangeFault(fault.line, FaultChange::Length(length))))
+        });
+        row("fault-length", self.x.menu_length, "", RowKind::Choice(options.collect(), chosen))
+    }
+}
+
+/// Other faults of the same broker, rack or controller, to replace this one.
+fn others(action: &Action) -> Vec<ProcessVerb> {
+    use ProcessVerb::{Crash, Pause, PowerLoss, Stop};
+    let Action::Process { verb, node } = action else { return Vec::new() };
+    let faults: &[ProcessVerb] = match node.value {
+        NodeRef::Brokers(_) | NodeRef::Racks(_) => &[Crash, PowerLoss, Stop, Pause],
+        NodeRef::Controller | NodeRef::Controllers(_) | NodeRef::ZooKeeper => &[Crash, Pause],
+        NodeRef::Producer(_) | NodeRef::Consumer(_) => &[Crash, Pause],
+        _ => &[],
+    };
+    match faults.contains(verb) {
+        true => faults.iter().copied().filter(|other| other != verb).collect(),
+        false => Vec::new(),
+    }
+}
+
+fn can_end(action: &Action) -> bool {
+    match action {
+        Action::Link { verb, .. } => *verb != LinkVerb::Heal,
+        Action::LogDir { verb, .. } => *verb == LogDirVerb::Fail,
+        Action::Space { fills, .. } => *fills,
+        Action::SlowDisk { .. } | Action::SlowBroker { .. } => true,
+        action => !others(action).is_empty(),
+    }
+}
