@@ -35,10 +35,6 @@ impl Snapshot<'_> {
 }
 
 impl State {
-    pub(super) fn suggestions(&self) -> Vec<crate::view::Entry> {
-        Vec::new()
-    }
-
     /// Nothing until the causes are known.
     pub(super) fn narration(&self, now: &Snapshot) -> View {
         let done = now.done;

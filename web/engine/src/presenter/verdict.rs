@@ -199,7 +199,7 @@ impl State {
     pub(super) fn offered(&self, done: &engine::Done) -> Offered {
         Offered {
             lines: self.lines(done),
-            no_effect: None,
+            no_effect: self.no_effect(),
             next: self.next_step(),
             edited: self.edited && self.preset.is_some(),
             in_lesson: self.lessons.place.is_some(),
