@@ -9,6 +9,8 @@
 
 export const by = (id) => `[data-testid="${id}"]`;
 const entry = (id) => `[data-act="${id}"]`;
+const inAdd = (id) => `${by("fault-panel")} ${entry(id)}`;
+const segment = (id, words) => `${by(id)} button:text-is("${words}")`;
 const part = (name) => `[data-node="${name}"]`;
 
 /** For each hidden control, the control that opens its menu, dialog or fold. */
@@ -150,15 +152,18 @@ export const ui = {
   stepBack: by("step-back"),
   previous: by("previous"),
   next: by("next"),
-  keepGoing: by("keep-going"),
   partition: by("partition"),
   zoomWhole: by("zoom-whole"),
   addFault: by("add-fault"),
   ...behind(by("add-fault"), {
-    faultBroker: by("fault-broker"),
-    faultRack: by("fault-rack"),
-    fault: (id) => `${by("fault-panel")} ${entry(id)}`,
+    keepGoing: by("keep-going"),
+    addProducer: by("add-producer"),
+    add: inAdd,
+    ...Object.fromEntries(["OfBroker", "OfRack", "Consumer"].map((id) => [`add${id}`, inAdd(id)])),
   }),
+  ...behind(inAdd("OfBroker"), { faultBroker: (id) => segment("fault-broker", id), fault: inAdd }),
+  ...behind(inAdd("OfRack"), { faultRack: (name) => segment("fault-rack", name) }),
+  ...behind(inAdd("Consumer"), { addGroup: entry("AddGroup"), addConsumer: entry("AddConsumer") }),
 
   // The picture of the cluster
   cluster: "#cluster",
@@ -167,13 +172,15 @@ export const ui = {
   /** An entry of the open menu of a part, or of a broker's log. */
   entry,
   partField: (key) => `${by(`node-${key}`)} select`,
+  /** A choice in such a menu: one of its buttons, or its list. */
+  segment,
+  menuList: by,
+  menuBack: ".tree .back:visible",
   crashPart: by("crash-node"),
   replicaOf: (partition) => `[data-replica^="${partition}@"]`,
   wholeCluster: by("whole-cluster"),
   sendOne: by("send-one"),
-  addProducer: by("add-producer"),
   build: by("build"),
-  ...behind(by("build"), { addGroup: entry("AddGroup"), undoInMenu: entry("Undo"), redo: entry("Redo") }),
 
   // The charts
   scrub: by("scrub"),
@@ -310,15 +317,15 @@ export function use(page, control) {
   return Object.fromEntries(names.map((name) => [name, action(name)]));
 }
 
-/** Chooses an entry in the menu of a part of the picture, such as `Stop` for `broker-1`. */
-export async function actOn(page, name, id) {
+/** Chooses an entry in the menu of a part of the picture, such as `Stop` for `broker-1`, or `Link` and then `Cut`. */
+export async function actOn(page, name, ...ids) {
   await use(page, ui.menuOf(name)).click();
-  await use(page, entry(id)).click();
+  for (const id of ids) await use(page, entry(id)).click();
 }
 
-/** Crashes a part of the picture. */
+/** Crashes a part of the picture for the rest of the run. */
 export async function crashPart(page, name) {
-  await use(page, ui.menuOf(name)).click();
+  await actOn(page, name, ...(/^(producer|consumer|group)-/.test(name) ? ["Crashes"] : []));
   await use(page, ui.crashPart).click();
 }
 
