@@ -60,6 +60,9 @@ export const ui = {
   cure: by("cure"),
   cureAsk: by("cure-ask"),
   whyWorst: by("why-worst"),
+  revert: by("revert"),
+  everyStep: by("every-step"),
+  related: by("related"),
   more: by("more"),
   ...behind(by("more"), {
     explainWorst: entry("tab-why"),

@@ -38,11 +38,10 @@ const byMouse = (page, selector) => use(page, selector).click();
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 const rows = (page) => page.locator(`${TABLE} tr`).evaluateAll((all) => all.map((row) => [...row.cells].map((it) => it.textContent)));
 
-/** The cells before and after in the column with this heading. */
-async function column(page, heading) {
-  await page.locator(`${TABLE} th`).getByText(heading, { exact: true }).waitFor();
-  const [headings, ...sides] = await rows(page);
-  return sides.map((cells) => cells[headings.indexOf(heading)]);
+/** The cells before and after in the row with this heading. */
+async function measure(page, heading) {
+  await page.locator(`${TABLE} th`).getByText(heading, { exact: true }).waitFor({ state: "attached" });
+  return (await rows(page)).find(([name]) => name === heading).slice(1);
 }
 
 const WAYS = [["laptop", 1366, 768], ["phone", 390, 844]].flatMap((screen) => [[...screen, "mouse", byMouse], [...screen, "keyboard", byKeyboard]]);
@@ -58,15 +57,17 @@ for (const [screen, width, height, means, press] of WAYS) {
   journey("crash, fix, compare, share both", async ({ page, newPage }) => {
     await press(page, ui.crashLeader);
     await press(page, ui.cure);
-    assert.deepEqual(await column(page, "lost"), ["6", "0"]);
-    assert.deepEqual(await column(page, "producer web"), ["acks=1", "acks=all"]);
-    assert.match(await page.textContent(by("fate")), /The same 6 records are safe: they were written later, from 11\.4 s on/);
+    assert.deepEqual(await measure(page, "lost"), ["2", "0"]);
+    assert.deepEqual(await measure(page, "on an ordinary network"), ["6 ms", "7 ms"]);
+    assert.deepEqual(await measure(page, "producer web"), ["acks=1", "acks=all"]);
+    assert.match(await page.textContent(by("fate")), /The same 2 records are safe: they were written later, from 13\.7 s on/);
     await fitsAcross(page);
+    if (screen === "phone") await press(page, ui.shareInMore);
     await press(page, ui.share);
     await page.getByText("Link copied").waitFor();
     const other = await newPage();
     await open(other, await clipboard(page));
-    for (const [part, hasText] of [["charts", "6 lost"], ["charts", "After: acks=all"], ["flow", "Before: acks=1"], ["flow", "After: acks=all"]]) {
+    for (const [part, hasText] of [["charts", "2 lost"], ["charts", "After: acks=all"], ["flow", "Before: acks=1"], ["flow", "After: acks=all"]]) {
       await other.locator(`${by(part)} text`, { hasText }).first().waitFor();
     }
     assert.deepEqual(await rows(other), await rows(page));
@@ -80,7 +81,7 @@ for (const [screen, width, height, means, press] of WAYS) {
     await page.waitForSelector(`${by("answer")}[data-tone="fair"]`);
     await press(page, ui.applyFix);
     await page.waitForSelector(`${by("answer")}[data-tone="good"]`);
-    assert.deepEqual(await column(page, "findings"), ["2", "0"]);
+    assert.deepEqual(await measure(page, "findings"), ["2", "0"]);
     await fitsAcross(page);
     await press(page, ui.copyFixed);
     await page.locator(by("answer")).getByText("copied").waitFor();
@@ -102,7 +103,7 @@ for (const [screen, width, height, means, press] of WAYS) {
     await press(page, ui.playAgain);
     await page.locator(by("clock")).getByText(/\d\d:\d\d:\d\d/).waitFor();
     await press(page, ui.cure);
-    const [before, after] = await column(page, "lost");
+    const [before, after] = await measure(page, "lost");
     assert.ok(Number(before) > 0 && after === "0", `${before} and ${after}`);
     await press(page, ui.backToFiles);
     await page.locator(by("answer")).getByText("Committed records were lost in orders/0.").waitFor();
@@ -118,7 +119,7 @@ test("a pinned run stays through edits", async ({ page, url }) => {
   for (const [length, lost] of [["10s", "201"], ["13s", "261"]]) {
     await write(page, PAUSE.replace("3s", length));
     await page.locator(TABLE).getByText(lost).waitFor();
-    assert.deepEqual(await column(page, "lost"), ["0", lost]);
+    assert.deepEqual(await measure(page, "lost"), ["0", lost]);
   }
 });
 
@@ -144,6 +145,6 @@ test("a grid shows how long a pause may last, and a cell opens its run", async (
   const cells = page.locator(ui.sweepCell);
   assert.deepEqual((await cells.allTextContents()).map((text) => text.includes("201 lost")), [false, false, false, true, false, true]);
   await cells.nth(3).click();
-  assert.deepEqual(await column(page, "lost"), ["0", "201"]);
+  assert.deepEqual(await measure(page, "lost"), ["0", "201"]);
   assert.match(await script(page), /pause broker 1 for 10s/);
 });

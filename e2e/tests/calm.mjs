@@ -4,7 +4,7 @@ import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { editor, open, seek } from "../page.mjs";
 
-/** Runs in the page. The script is one control, and a number is a word. */
+/** Runs in the page. The script is one control, the borders between panes are none, and a number is a word. */
 function census(editor) {
   const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".visually-hidden, .skip, title, desc, style");
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -18,7 +18,7 @@ function census(editor) {
   const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [contenteditable=true], [tabindex='0']");
   return {
     words: texts.join(" ").split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)),
-    controls: [...all].filter(isSeen).map((it) => it.dataset.node ?? it.dataset.testid ?? it.className),
+    controls: [...all].filter((it) => isSeen(it) && it.role !== "separator").map((it) => it.dataset.node ?? it.dataset.testid ?? it.className),
     sizes: [...sizes],
   };
 }
@@ -36,7 +36,7 @@ test("after the first crash a laptop shows at most 32 controls, 270 words and 4 
   await showsAtMost(page, { controls: 32, words: 220, sizes: 4 });
   await use(page, ui.crashLeader).click();
   await page.waitForSelector(`:root:not([data-busy]):has(${ui.cure}) ${by("story")}`);
-  for (const millis of [4_000, 9_000, 13_600, 20_000]) {
+  for (const millis of [5_200, 9_000, 13_600, 20_000]) {
     await seek(page, millis);
     await showsAtMost(page, { controls: 32, words: 270, sizes: 4 });
   }

@@ -1,5 +1,5 @@
-// The first minute: lose records with one click, understand why with the second, prevent it with
-// the third; on a desk and on a phone, without scrolling.
+// The first minute: lose records with one click, read why, and prevent it with the second; on a desk
+// and on a phone, without scrolling.
 import assert from "node:assert/strict";
 import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
@@ -19,46 +19,38 @@ async function inSight(page, selector) {
 }
 
 for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844]]) {
-  test(`lost, understood, prevented in three clicks on ${name}`, async ({ page, url }) => {
+  test(`lost, understood, prevented in two clicks on ${name}`, async ({ page, url }) => {
     await page.setViewportSize({ width, height });
     await open(page, url);
-    assert.equal(await page.textContent(by("time")), "4.000 s");
-    await inSight(page, ".intro p");
+    assert.match(await page.textContent(by("verdict")), /^What happens when a Kafka broker fails\?.*Copies are slowed/);
     assert.equal((await script(page)).trim().split("\n").length, 5);
     const before = await inSight(page, by("charts"));
     await inSight(page, ui.crashLeader);
     await use(page, ui.crashLeader).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
-    assert.match(await page.textContent(by("verdict")), /6 acknowledged records were lost\./);
-    const after = await inSight(page, by("charts"));
-    // On a phone, the sentence about the outage takes another line.
-    if (name === "a desk") assert.ok(Math.abs(after.y - before.y) <= 1, `the charts moved from ${before.y} to ${after.y}`);
-    await inSight(page, by("flow"));
-    await tab(page, "charts");
-    await inSight(page, '[data-mark="lost"] >> nth=0');
-    await uncovered(page, `.note, .verdict .sentence, ${ui.faultHandle}, ${ui.play}`);
-    // The crash causes the outage. Shown only after the fix, it would look like its price.
-    await inSight(page, ".verdict .parts");
-    await uncovered(page, `${ui.examples} :text("(edited)")`);
-    await inSight(page, ui.tab("why"));
-    await use(page, ui.tab("why")).click();
-    await page.waitForSelector(`${by("why-reason")}:has-text("Broker 1")`);
-    await inSight(page, by("why-reason"));
-    const reason = await page.textContent(by("why-reason"));
-    const acks = "Broker 1 was the leader. With acks=1 it acknowledged them without waiting for its followers.";
-    assert.equal(reason, `${acks} Only broker 1 had them, and it crashed at 4 s.`);
-    await uncovered(page, `.note, .why .reason, ${ui.play}, .transport output`);
     await inSight(page, ui.cure);
+    assert.equal(await page.textContent(".verdict .sentence"), "2 acknowledged records were lost.");
+    assert.equal(await page.textContent(by("reason")), "Only broker 1 had them when it crashed: acks=1 doesn't wait for followers.");
+    const after = await inSight(page, by("charts"));
+    assert.ok(Math.abs(after.y - before.y) <= 1, `the charts moved from ${before.y} to ${after.y}`);
+    await inSight(page, by("flow"));
+    await inSight(page, '[data-mark="lost"] >> nth=0');
+    await uncovered(page, `.verdict .sentence, ${ui.faultHandle}, ${ui.play}`);
+    // The crash causes the outage. Shown only after the fix, it would look like its price.
+    await inSight(page, `${by("charts")} text:has-text("8.3 s")`);
     const loss = await inSight(page, by("verdict"));
     await use(page, ui.cure).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
-    assert.match(await script(page), /^producer web acks=all rate=1000\/s$/m);
-    assert.match(await page.textContent(by("before-after")), /Before\s*acks=1\s*6.*After\s*acks=all\s*0/s);
-    await inSight(page, by("fate"));
-    await page.locator(`${by("charts")} text`, { hasText: /^0 lost/ }).waitFor();
+    assert.match(await script(page), /^producer web acks=all rate=2\/s$/m);
+    assert.match(await page.textContent(by("verdict")), /^With acks=all, no acknowledged record was lost\..*ordinary network.* about 1 ms/);
+    for (const hasText of [/^2 lost/, /^0 lost/]) await page.locator(`${by("charts")} text`, { hasText }).waitFor();
     const verdict = await inSight(page, by("verdict"));
     if (name === "a desk") assert.equal(verdict.height, loss.height, "the verdict keeps its height");
-    await uncovered(page, `.note, .verdict .sentence, .why .reason, ${ui.faultHandle}`);
+    await use(page, ui.revert).click();
+    await use(page, ui.cure).click();
+    await use(page, ui.unpin).click();
+    await page.waitForSelector(by("before-after"), { state: "detached" });
+    assert.match(await script(page), /acks=all/);
   });
 }
 
@@ -79,14 +71,14 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await use(page, ui.whyWorst).click();
     await page.waitForSelector(`${by("why-reason")}:has-text("Broker 1")`);
     await inSight(page, by("why-reason"));
-    await uncovered(page, ".note, .brand, .why .reason");
+    await uncovered(page, ".why .reason");
     await inSight(page, ui.cure);
     await fitsAcross(page);
     await use(page, ui.cure).click();
     await page.waitForSelector(`${by("verdict")}[data-tone="fair"]`);
     await page.waitForSelector(`${by("charts")} svg`);
     if (width >= 640) await inSight(page, `${by("charts")} .canvas`);
-    await uncovered(page, ".note, .brand, .verdict .sentence");
+    await uncovered(page, ".verdict .sentence");
   });
 }
 
@@ -100,7 +92,7 @@ at 10s stop broker 2 for 60s
 at 20s stop broker 3 for 30s
 run 90s`;
   await open(page, `${url}#p:${encodeURIComponent(text)}`);
-  const advice = page.locator("#app .verdict .next .primary", { hasText: "Prevent it" });
+  const advice = page.locator(ui.cure);
   const [button, sentence] = [await advice.boundingBox(), await page.locator("#app .verdict .sentence").boundingBox()];
   assert.ok(sentence.width >= 240 && sentence.x + sentence.width <= button.x, JSON.stringify([sentence, button]));
 });
@@ -117,7 +109,7 @@ for (const [query, width] of [["", 1280], ["?embed", 640], ["?embed", 400]]) {
   });
 }
 
-test("a small phone shows the reason and the lost records, and a note leaves the buttons free", async ({ page, url }) => {
+test("a small phone shows the reason and the lost records", async ({ page, url }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await open(page, url);
   const [play, add] = [await inSight(page, ui.play), await inSight(page, ui.addFault)];
@@ -126,12 +118,12 @@ test("a small phone shows the reason and the lost records, and a note leaves the
   await use(page, ui.explainWorst).click();
   // The reason grows when its causes are found.
   await page.waitForSelector(`:root:not([data-busy]) ${by("pane")}:focus .reason:has-text("Broker 1")`);
-  await uncovered(page, ".note, .why .reason");
-  await use(page, ui.tab("charts")).click();
+  await uncovered(page, ".why .reason");
+  await tab(page, "charts");
   await use(page, ui.listLost).click();
   await page.waitForSelector(`${by("pane")}:focus`);
   await uncovered(page, ui.fate("lost"));
-  await use(page, ui.tab("charts")).click();
+  await tab(page, "charts");
   await inSight(page, ".verdict .sentence");
   await uncovered(page, ui.play);
 });
@@ -147,25 +139,22 @@ test("the longest verdict fits on a phone", async ({ page, url }) => {
   await open(page, `${url}#p:${encodeURIComponent(lines.join("\n"))}`);
   const sentence = page.locator(`${by("verdict")} .sentence span`).last();
   assert.match(await sentence.textContent(), /No write has succeeded since/);
-  const [{ y, height }, next] = [await sentence.boundingBox(), await inSight(page, ui.more)];
+  const [{ y, height }, next] = [await sentence.boundingBox(), await inSight(page, ".verdict .next")];
   assert.ok(y + height <= next.y, `${y + height} reaches into the buttons at ${next.y}`);
 });
 
-test("on a phone a note leaves the tabs free, and the tab Script begins with the script", async (tools) => {
-  const { page, url } = tools;
-  await page.setViewportSize({ width: 390, height: 844 });
+test("the second half of a double click doesn't try the fix", async ({ page, url }) => {
   await open(page, url);
   await use(page, ui.crashLeader).click();
-  // The second half of a double click on "Crash the leader".
   await use(page, ui.cure).dispatchEvent("click", { detail: 2 });
   await seek(page, 1_000);
   assert.match(await script(page), /acks=1/);
-  await use(page, ui.cure).click();
-  await page.waitForSelector(by("note"));
-  await page.evaluate(() => scrollTo(0, 400));
-  // The browser refuses to click what something else covers.
+});
+
+test("on a phone the tab Script begins with the script", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, url);
   await use(page, ui.tab("script")).click();
-  const field = await editor(page);
-  const [{ y }, settings] = [await field.boundingBox(), await page.locator(".settings").boundingBox()];
-  assert.ok(y < 300 && settings.y > y, `the script at ${y}, the settings at ${settings.y}`);
+  const { y } = await (await editor(page)).boundingBox();
+  assert.ok(y < 300, `the script at ${y}`);
 });

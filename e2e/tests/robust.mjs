@@ -67,7 +67,7 @@ for (const [width, height] of [[1440, 900], [390, 844]]) {
     await open(page, url);
     await tab("script");
     await replaceAll(await editor(page), text);
-    await tab("charts");
+    await tab("animation");
     await use(page, ui.stopRun).click();
     await page.waitForSelector(by("cut-short"));
     await tab("script");

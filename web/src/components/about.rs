@@ -1,6 +1,8 @@
 //! What the chosen example shows, and where to read on.
 
-use crate::store::use_view;
+use super::verdict::{button, once};
+use crate::msg::Msg;
+use crate::store::{use_ui, use_view};
 use crate::view::{Query, View};
 use yew::prelude::*;
 
@@ -15,5 +17,21 @@ pub fn About() -> Html {
         <p class="about" data-testid="about">
             { &about.summary }{ for about.sources.iter().map(source) }
         </p>
+    }
+}
+
+#[component]
+pub fn Related() -> Html {
+    let (ui, x) = use_ui();
+    let view = use_view(Query::About);
+    let View::About(about) = &*view else { return Html::default() };
+    let link = |(id, title): &(AttrValue, AttrValue)| {
+        button("link", "related", title, once(&ui, Msg::Preset(id.to_string())))
+    };
+    html! {
+        if !about.related.is_empty() {
+            <h2>{ x.related_examples }</h2>
+            { for about.related.iter().map(link) }
+        }
     }
 }

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::about::About;
+use super::about::{About, Related};
 use super::before_after::Compared;
 use super::held::use_held;
 use super::verdict::{button, once, remarks};
@@ -32,6 +32,7 @@ pub fn Story() -> Html {
                     { narration(&ui, own, rest) }
                 </div>
             }
+            <Related />
         </div>
     }
 }

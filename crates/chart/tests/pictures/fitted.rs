@@ -167,3 +167,14 @@ fn a_run_in_progress_is_drawn_as_far_as_it_has_come() {
     );
     assert_eq!((picture.axis.to, flaws_of_texts(&picture)), (Time(20_000_000), vec![]));
 }
+
+#[test]
+fn a_declared_latency_is_no_stall_but_a_paused_follower_is() {
+    let slow = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=500ms\n\
+        topic orders replicas=[1,2,3]\nproducer web acks=1 rate=2/s\nrun 20s\n";
+    let stalls = |fault: &str| {
+        let (picture, _) = Fitted::new(&[slow, fault].concat()).draw((918, 340), None);
+        format!("{:?}", picture.items).contains("nothing commits")
+    };
+    assert_eq!(["", "at 5s pause broker 2 for 6s"].map(stalls), [false, true]);
+}

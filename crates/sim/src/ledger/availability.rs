@@ -19,8 +19,8 @@ pub struct Availability {
     pub no_working_leader: Vec<Interval>,
     /// Without progress for acks=all: no leader that works; or the ISR is smaller than
     /// `min.insync.replicas`; or records wait in its log and the high watermark has not moved for
-    /// longer than [`DELAY`], from when the first of them came; or a producer with acks=all had an
-    /// outage there.
+    /// longer than [`DELAY`] and than two round trips on the slowest declared link, from when the
+    /// first of them came; or a producer with acks=all had an outage there.
     pub stalled: Vec<Interval>,
     /// The part of `stalled` that the partition itself causes, whatever its producers experienced.
     pub stuck: Vec<Interval>,
@@ -32,9 +32,10 @@ impl Availability {
     /// One per partition, by id.
     pub(super) async fn of(sources: &Sources<'_>) -> Vec<Availability> {
         let (history, early) = (sources.history, early_leaders(sources));
+        let patience = DELAY.max(sources.layout.schedule.environment.usual_delay());
         let mut all = Vec::new();
         for partition in &history.partitions {
-            all.extend(of_partition(history, partition, &early).await);
+            all.extend(of_partition(history, partition, &early, patience).await);
         }
         all
     }
@@ -126,6 +127,7 @@ async fn of_partition(
     history: &History,
     partition: &PartitionHistory,
     early: &[EarlyLeader],
+    patience: Micros,
 ) -> Option<Availability> {
     let lifetime = (partition.changes.first()?.0, history.now);
     let leaderships = partition.leaderships(history.now);
@@ -141,7 +143,7 @@ async fn of_partition(
     let no_working_leader = merged(no_working_leader);
     let mut stalled = no_working_leader.clone();
     stalled.extend(partition.below_min_isr(history.now));
-    stalled.extend(standing_still(partition, &leaderships, history.now).await);
+    stalled.extend(standing_still(partition, &leaderships, history.now, patience).await);
     let stalled = merged(stalled);
     Some(Availability {
         partition: partition.partition,
@@ -181,11 +183,12 @@ async fn standing_still(
     partition: &PartitionHistory,
     leaderships: &[(Interval, Option<NodeId>)],
     now: Time,
+    patience: Micros,
 ) -> Vec<Interval> {
     let mut found = Vec::new();
     let log_end = |leader: NodeId| Some(&partition.replica(leader)?.log_end_offset);
     let mut note = |(from, high_watermark): (Time, i64), to: Time| {
-        if to.since(from) <= DELAY {
+        if to.since(from) <= patience {
             return;
         }
         let overlaps = |(start, end): &Interval| *start < to && *end > from;
@@ -194,7 +197,7 @@ async fn standing_still(
             let since = log_end((*leader)?)?.first_above(high_watermark, from.max(*start))?;
             (since < to.min(*end)).then_some(since)
         });
-        if let Some(since) = waits.min().filter(|since| to.since(*since) > DELAY) {
+        if let Some(since) = waits.min().filter(|since| to.since(*since) > patience) {
             found.push((since, to));
         }
     };

@@ -52,7 +52,7 @@ impl Instant<'_> {
         })
     }
 
-    pub(super) fn is_about(&self, kind: Kind) -> bool {
+    pub fn is_about(&self, kind: Kind) -> bool {
         self.flow.point.as_ref().is_some_and(|point| point.harm.kind == kind)
     }
 

@@ -9,6 +9,7 @@ use crate::picture::content::{Bracket, Note, Rank, Reading};
 use crate::picture::sketch::{Layer, Pen, class, path};
 use crate::svg::Num;
 use highwater_protocol::Offset;
+use highwater_sim::ledger::harms::Kind;
 use highwater_words::count;
 
 /// Half the width of a pointer, with its outline.
@@ -53,7 +54,9 @@ impl Canvas<'_> {
         let (first, rest): (Vec<_>, Vec<_>) =
             above.into_iter().partition(|own| own.note.rank == Rank::Point);
         first.into_iter().for_each(|own| _ = self.bracket(placed, own));
-        if let Some(harm) = log.harm.as_ref().filter(|_| self.point.is_none()) {
+        // Beside a loss, an outage would look like the price of the fix. The charts have both.
+        let is_price = self.had_losses && placed.instant.is_about(Kind::Writes);
+        if let Some(harm) = log.harm.as_ref().filter(|_| self.point.is_none() && !is_price) {
             self.harm(
                 harm,
                 &[pane.heading.unwrap_or(pane.above), pane.above, pane.marks].map(line),
