@@ -22,7 +22,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
   test(`lost, understood, prevented in two clicks on ${name}`, async ({ page, url }) => {
     await page.setViewportSize({ width, height });
     await open(page, url);
-    assert.match(await page.textContent(by("verdict")), /^What happens when a Kafka broker fails\?.*Copies are slowed/);
+    assert.match(await page.textContent(by("verdict")), /^What if a Kafka broker fails\?.*Copies are slowed/);
     assert.equal((await script(page)).trim().split("\n").length, 5);
     const before = await inSight(page, by("charts"));
     await inSight(page, ui.crashLeader);

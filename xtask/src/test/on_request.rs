@@ -38,7 +38,7 @@ pub fn with_trunk(context: &Context) -> Result<bool> {
     let mut trunk = workshop.command("trunk");
     if tally.command("trunk build", trunk.args(["build", "--dist", "target/trunk"]))? {
         let mut node = workshop.command("node");
-        node.args(["e2e/run.mjs", "--site", "target/trunk", "three clicks"]);
+        node.args(["e2e/run.mjs", "--site", "target/trunk", "prevented in two clicks"]);
         tally.tests("the page that it made", &mut node)?;
     }
     tally.close()
