@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { launch } from "./browser.mjs";
-import { clicks, playWhole } from "./bench-picture.mjs";
+import { clicks, dragValue, playWhole } from "./bench-picture.mjs";
 import { by, tab, ui, use } from "./controls.mjs";
 import { open } from "./page.mjs";
 import { serve } from "./server.mjs";
@@ -270,11 +270,12 @@ async function uplot(browser) {
 }
 
 const click = async (browser) => clicks(await deskPage(browser, "no-preference"), site.url);
+const dragged = async (browser) => dragValue(await deskPage(browser), site.url);
 const whole = (partitions) => async (browser) =>
   figures(`playing ${partitions} partitions`, await playWhole(await deskPage(browser, "no-preference"), site.url, partitions, follow));
 
 const browser = await launch();
-for (const measure of [article, crashEarly, start, inChinese, linkEarly, byLink, scrub, zoom, click, play, whole(10), whole(2000), uplot]) {
+for (const measure of [article, crashEarly, start, inChinese, linkEarly, byLink, scrub, zoom, click, dragged, play, whole(10), whole(2000), uplot]) {
   const all = [];
   for (let i = 0; i < Number(runs); i += 1) all.push(await measure(browser));
   for (const name of Object.keys(all[0])) {

@@ -97,12 +97,12 @@ const tests = {
   async "three clicks lose records, explain that and keep them"() {
     await browser.go(`${site.url}?lang=en`);
     await click(ui.crashLeader);
-    assert.match(await text(".verdict.bad"), /6 acknowledged records were lost/);
+    assert.match(await text(".verdict.bad"), /2 acknowledged records were lost/);
     await text(ui.cure);
     await click(ui.explainWorst);
     assert.match(await text(by("why-reason")), /With acks=1 it acknowledged them/);
     await click(ui.cure);
-    assert.match(await text(".verdict.fair"), /No acknowledged record was lost/);
+    assert.match(await text(".verdict.fair"), /With acks=all, no acknowledged record was lost/);
     assert.match(await text(ui.editor), /acks=all/);
   },
 

@@ -13,8 +13,8 @@ test("the document holds the first example, for readers without scripts too", as
   const context = await tools.context.browser().newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(tools.url);
-  assert.match(await page.textContent(".verdict"), /acknowledged .*lost/);
-  assert.match(await page.inputValue(ui.earlyEditor), /^producer web acks=1 rate=1000\/s$/m);
+  assert.match(await page.textContent(".verdict"), /What if a Kafka broker fails/);
+  assert.match(await page.inputValue(ui.earlyEditor), /^producer web acks=1 rate=2\/s$/m);
   assert.match(await page.textContent(".charts svg title"), /orders\/0/);
   await context.close();
 });
@@ -26,7 +26,7 @@ const boxes = (page, selectors) =>
     return found.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round));
   }, selectors);
 
-const PARTS = [".intro", ".verdict", ".flow", "section.charts", ".transport", ".script .settings"];
+const PARTS = [".verdict", ".flow", "section.charts", ".transport", ".stories"];
 for (const [width, height] of [[1440, 900], [1280, 680], [390, 844]]) {
   test(`at ${width} by ${height} the page takes the first picture over where it stands`, async (tools) => {
     const { page, url } = tools;
@@ -36,7 +36,7 @@ for (const [width, height] of [[1440, 900], [1280, 680], [390, 844]]) {
     await page.goto(url, { waitUntil: "commit" });
     await page.waitForSelector(".first-picture .transport");
     const before = await places("#placeholder");
-    await page.waitForSelector(".first-picture .tabs");
+    await page.waitForSelector(".first-picture .tabs", { state: "attached" });
     assert.deepEqual(await page.locator(".first-picture :is(.drawn, .canvas)").evaluateAll(illegible), []);
     start();
     await ready(page);
@@ -63,7 +63,7 @@ test("the first picture answers the first click, and the page goes on from there
   await page.goto(url, { waitUntil: "commit" });
   await use(page, ui.earlyCrash).click();
   await page.waitForSelector(".first-picture .verdict.bad");
-  const answer = /6 acknowledged records were lost\./;
+  const answer = /2 acknowledged records were lost\./;
   assert.match(await page.textContent("#placeholder .verdict"), answer);
   const places = ["#placeholder", "#app"].map((root) => PARTS.map((part) => `${root} ${part}`));
   const before = await boxes(page, places[0]);
@@ -78,7 +78,7 @@ test("the first picture answers the first click, and the page goes on from there
   assert.deepEqual(await boxes(page, places[1]), before);
 });
 
-for (const [locale, loss] of [["zh-CN", "丢失了 6 条已确认的消息"], ["zh-TW", "遺失了 6 筆已確認的訊息"]]) {
+for (const [locale, loss] of [["zh-CN", "丢失了 2 条已确认的消息"], ["zh-TW", "遺失了 2 筆已確認的訊息"]]) {
   test(`the first picture speaks the reader's language: ${locale}`, async ({ context, url }) => {
     const own = await context.browser().newContext({ locale, viewport: { width: 1440, height: 900 } });
     const page = await own.newPage();
