@@ -27,8 +27,6 @@ test("a band too short for a word says its state, to a mouse and the keyboard", 
 
   await seek(page, 5_500);
   await use(page, ui.scrub).focus();
-  await page.keyboard.press("Tab");
-  await readout.waitFor();
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   assert.match(await readout.locator("p").textContent(), /^broker 2: paused/);

@@ -88,12 +88,6 @@ pub fn place_in(element: &Element, width: f64, event: &MouseEvent) -> (f64, f64)
     ((x - rect.left()) * scale, (y - rect.top()) * scale)
 }
 
-/// Whether the focus is visible, because it came by keyboard.
-pub fn is_focus_visible(event: &web_sys::FocusEvent) -> bool {
-    let element = target::<Element>(event);
-    element.is_some_and(|element| element.matches(":focus-visible").unwrap_or(false))
-}
-
 /// Removes the first element that matches.
 pub fn remove(selector: &str) {
     if let Some(element) = query(selector) {

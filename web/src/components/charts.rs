@@ -27,6 +27,7 @@ use size::use_size;
 use std::cell::RefCell;
 use std::rc::Rc;
 use values::Values;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -90,11 +91,10 @@ pub fn Charts(props: &ChartsProps) -> Html {
             <div class="plot" onpointerdown={field.pointer(Step::Down)}
                 onpointermove={field.pointer(Step::Move)} onpointerup={field.pointer(Step::Up)}
                 onpointercancel={field.pointer(Step::Cancel)} onpointerleave={field.leave()}
-                onwheel={field.wheel()} ondblclick={whole}>
+                onwheel={field.wheel()} ondblclick={whole} onkeydown={field.keys()}
+                onfocusout={field.blur()}>
                 <div class="timeline">{ drawing.map(|it| timeline(props, it)) }</div>
-                <div class="canvas" ref={&field.canvas} tabindex="0" role="group"
-                    aria-label={x.charts_keys} onkeydown={field.keys()} onfocusin={field.focus()}
-                    onfocusout={field.blur()}>
+                <div class="canvas" ref={&field.canvas} tabindex="-1">
                     if let Some(drawing) = drawing {
                         <Drawn svg={drawing.svg.clone()} />
                         { overview::rows(&ui, drawing, x) }
@@ -287,6 +287,7 @@ impl Field {
                 _ => None,
             };
             let next = match (event.key().as_str(), drawing(&view)) {
+                _ if dom::is_within(&event, ".faults, .popup") => return,
                 ("Escape", _) if reading.is_some() => None,
                 ("ArrowUp", Some(drawing)) => Some(ChartPoint::Shown(drawing.band_near(from, -1))),
                 ("ArrowDown", Some(drawing)) => Some(ChartPoint::Shown(drawing.band_near(from, 1))),
@@ -297,19 +298,15 @@ impl Field {
         })
     }
 
-    /// Who comes by keyboard reads the instant shown.
-    fn focus(&self) -> Callback<FocusEvent> {
-        let reading = self.reading.clone();
-        Callback::from(move |event: FocusEvent| {
-            if dom::is_focus_visible(&event) {
-                reading.set(Some(ChartPoint::Shown(None)));
-            }
-        })
-    }
-
     fn blur(&self) -> Callback<FocusEvent> {
         let reading = self.reading.clone();
-        Callback::from(move |_: FocusEvent| reading.set(None))
+        Callback::from(move |event: FocusEvent| {
+            // A tap moves the focus from the slider to the charts, and its values stay.
+            let to = event.related_target().map(JsCast::unchecked_into::<Element>);
+            if to.is_none_or(|to| to.matches(".canvas") != Ok(true)) {
+                reading.set(None);
+            }
+        })
     }
 }
 

@@ -51,7 +51,7 @@ pub fn Scrub(props: &ScrubProps) -> Html {
             </div>
             <input type="range" min={millis(from.0 / step)} max={millis(to.0.div_ceil(step))}
                 step={millis(1)} value={millis(props.time.0 / step)} oninput={seek}
-                onkeydown={keys}
+                onkeydown={keys} aria-description={x.charts_keys}
                 aria-label={x.time_slider} aria-valuetext={value} data-testid="scrub" />
         </div>
     }
