@@ -135,6 +135,7 @@ export const ui = {
 
   // Notes and banners
   undo: by("undo"),
+  redo: by("redo"),
   noteUndo: by("note-undo"),
   noteNext: by("note-next"),
   stopRun: by("stop-run"),

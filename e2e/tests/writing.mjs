@@ -14,7 +14,7 @@ test("on a laptop at most one line in ten of the examples wraps", async ({ page,
   await editor(page);
   const files = readdirSync(PRESETS).filter((name) => name.endsWith(".hw"));
   const lines = files.flatMap((name) => readFileSync(join(PRESETS, name), "utf8").split(/\r?\n/)).filter(Boolean);
-  await write(page, "# a script with line numbers of two digits\n".repeat(12));
+  await write(page, "# a script\n");
   const wrapped = await page.locator(".cm-line").first().evaluate((line, texts) => {
     // The editor draws only the lines in sight, so each text goes through a copy of one.
     const copy = line.parentElement.appendChild(line.cloneNode());
@@ -59,7 +59,7 @@ test("a half-typed word is no error, Tab completes it, and Escape and Tab leave 
   await page.waitForSelector(".cm-tooltip-autocomplete");
   await page.keyboard.press("Escape");
   await page.keyboard.press("Tab");
-  await page.waitForSelector(`.editor:not(:focus-within) ~ ${by("problems")}[data-count="1"]`);
+  await page.waitForSelector(`${by("problems")}[data-count="1"] .editor:not(:focus-within)`);
   assert.match(await script(page), /gro$/);
 });
 

@@ -22,6 +22,7 @@ import {
 import { closeFolds, fold, folding, reveal } from "./editor/folding.js";
 import { byPage, marks } from "./editor/parts.js";
 import { problems, setProblems } from "./editor/problems.js";
+import { keepSettingsSteady } from "./editor/steady.js";
 import { highlighter } from "./editor/tokens.js";
 import { halfTyped, tabCompletes, withHelp } from "./editor/typing.js";
 import { values } from "./editor/values.js";
@@ -122,6 +123,7 @@ export function makeEditor(parent, text, label, ask) {
       ],
     }),
   });
+  keepSettingsSteady(parent);
   return new Editor(view);
 }
 

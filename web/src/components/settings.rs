@@ -24,6 +24,12 @@ pub fn Settings(props: &SettingsProps) -> Html {
     let (words, typed) = (use_state_eq(String::new), use_state_eq(String::new));
     let view = use_view(Query::Settings((*words).clone()));
     use_effect_with((*typed).clone(), |_| dom::focus(".setting .other"));
+    let asked = if let View::Settings(shown) = &*view { shown.asked.clone() } else { None };
+    let (cleared, value) = (words.clone(), (*words).clone());
+    use_effect_with(asked, move |_| {
+        cleared.set(String::new());
+        dom::query(".settings").iter().for_each(|it| it.set_scroll_top(0));
+    });
     let View::Settings(shown) = &*view else { return Html::default() };
     let search = Callback::from(move |event: InputEvent| words.set(dom::value(&event)));
     let close = || {
@@ -73,7 +79,7 @@ pub fn Settings(props: &SettingsProps) -> Html {
                 <button onclick={ui.on.reform(move |_| close())} data-testid="settings-done">
                     { x.settings_done }
                 </button>
-                <input type="search" oninput={search} aria-label={x.settings_find}
+                <input type="search" {value} oninput={search} aria-label={x.settings_find}
                     placeholder={x.settings_find} data-testid="find-setting" />
             </header>
             <p class="muted" role="status">{ status }</p>

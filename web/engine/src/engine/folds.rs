@@ -8,7 +8,7 @@ use highwater_scenario::ast::Statement;
 use highwater_scenario::{eras, parse};
 
 /// The room for a script on a laptop, beside the two rows that open the folds.
-const ROWS: usize = 13;
+const ROWS: usize = 11;
 const COLUMNS: usize = 50;
 /// Of the further rows of a line, as in the style sheet.
 const INDENT: usize = 2;
@@ -56,13 +56,14 @@ fn notes(script: &Script, is_note: &dyn Fn(&str) -> bool, lang: Lang) -> Fold {
 /// As many of the lines before the faults as have to give way, the least telling ones first.
 fn setup(script: &Script, example: &str, lang: Lang) -> Fold {
     let (x, read) = (i18n::texts(lang), parse(example).0);
+    let compares = !eras::releases(&read).is_empty();
     let (mut height, mut lines) = (0, Vec::new());
     for (line, statement) in read.statements() {
         let text = &example[line.span.range()];
         let rank = match statement {
             Statement::Expect(_) | Statement::Highwater(_) => continue,
             Statement::At { .. } | Statement::Run(_) | Statement::Ask(_) => None,
-            Statement::Kafka(_) if !eras::releases(&read).is_empty() => None,
+            Statement::Kafka(_) if compares => None,
             _ if DECIDING.iter().any(|word| text.contains(word)) => Some(2_usize),
             Statement::Topic(_) | Statement::Producer(_) | Statement::Consumer(_) => Some(1),
             Statement::Feature(_) => Some(2),
@@ -85,7 +86,7 @@ fn setup(script: &Script, example: &str, lang: Lang) -> Fold {
     let schedule = script.plan().map(|plan| &plan.schedule);
     let clients = schedule.map(|it| it.producers.len() + it.consumers.len());
     let words = [
-        Some(format!("Kafka {}", eras::release(script.lines_read()))),
+        (!compares).then(|| format!("Kafka {}", eras::release(script.lines_read()))),
         schedule.map(|it| x.fold_brokers(&it.brokers.len().to_string())),
         clients.filter(|count| *count > 0).map(|count| x.fold_clients(&count.to_string())),
     ];

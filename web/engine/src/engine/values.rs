@@ -2,6 +2,8 @@
 
 mod ladder;
 mod menu;
+#[cfg(test)]
+mod tests;
 
 pub(super) use ladder::{is_same, near};
 pub use menu::value_menu;
@@ -12,7 +14,7 @@ use highwater_scenario::ast::{self, Action, Ids, Setting, Statement};
 use highwater_scenario::edit::{self, Change, Control, Owner, Refusal, Replacement};
 use highwater_scenario::keys::{self, Kind};
 use highwater_scenario::span::{Span, byte_offset};
-use highwater_scenario::{Severity, compile};
+use highwater_scenario::{Severity, compile, vary};
 use ladder::Ladder;
 use std::ops::Range;
 
@@ -27,6 +29,11 @@ pub struct Value {
 }
 
 const COUNT: Kind = Kind::Count { min: 1, max: u64::MAX };
+
+/// The values that are offered for a setting. Among the rates is one that the eye can follow.
+pub(super) fn usual(key: &str) -> Option<Vec<&'static str>> {
+    Some((key == "rate").then_some("2/s").into_iter().chain(vary::usual(key)?).collect())
+}
 
 /// In the order of the text. Names and lists are only typed.
 pub(super) fn values(script: &ast::Script) -> Vec<Value> {

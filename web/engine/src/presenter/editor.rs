@@ -28,7 +28,7 @@ impl State {
             let last = self.done.as_ref().filter(|_| is_broken).map(|it| Script::read(&it.text));
             let script = last.as_ref().unwrap_or(&self.script);
             let groups = engine::settings(script, &listed, words.trim(), self.lang);
-            View::Settings(Settings { is_broken, groups })
+            View::Settings(Settings { is_broken, asked: listed.first, groups })
         })
     }
 }

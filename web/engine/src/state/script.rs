@@ -290,6 +290,7 @@ impl State {
             self.undo.push(self.text.clone());
         }
         (self.overlay, self.is_partition_alone) = (None, false);
+        self.settings = None;
         self.stop_watching();
         self.playing = None;
         // Otherwise a run that is nearly over would take the instant meant for this script.

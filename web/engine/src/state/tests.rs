@@ -181,6 +181,11 @@ fn time() {
 }
 
 #[test]
+fn values() {
+    check("values", include_str!("../../tests/pages/values.txt"));
+}
+
+#[test]
 fn verdict() {
     check("verdict", include_str!("../../tests/pages/verdict.txt"));
 }

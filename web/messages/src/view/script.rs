@@ -82,6 +82,8 @@ pub struct ValueEntry {
 pub struct Settings {
     /// Whether the script has errors, so that the controls can't be used.
     pub is_broken: bool,
+    /// The part whose menu opened them.
+    pub asked: Option<Owner>,
     pub groups: Vec<SettingGroup>,
 }
 

@@ -1,12 +1,11 @@
 //! One setting as a control: what holds, and what can be chosen.
 
-use crate::engine::values::{is_same, near};
+use crate::engine::values::{is_same, near, usual};
 use crate::engine::{Script, explain};
 use crate::i18n::{self, Lang};
 use crate::view::{Input, Setting};
 use highwater_scenario::edit::{Control, Owner, Source};
 use highwater_scenario::keys::{Key, Kind};
-use highwater_scenario::vary;
 
 /// With more replicas than this, the minimum is chosen from a list.
 const SEGMENTS_MAX: usize = 5;
@@ -119,7 +118,7 @@ impl Rows<'_> {
     fn values(&self, key: &Key, written: Option<&str>, inherited: Option<&str>) -> Vec<String> {
         let schedule = &self.source.plan.schedule;
         let made: Vec<String>;
-        let usual: Vec<&str> = match (key.name, vary::usual(key.name)) {
+        let usual: Vec<&str> = match (key.name, usual(key.name)) {
             ("acks", _) => vec!["0", "1", "all"],
             ("group.id", _) => schedule.groups().map(|(_, name)| name).chain(["app"]).collect(),
             ("transactional.id", _) => {

@@ -1,13 +1,13 @@
 //! What a click on a value offers.
 
 use super::ladder::{is_same, near, number};
-use super::{Script, Value, source};
+use super::{Script, Value, source, usual};
 use crate::i18n::{self, Lang};
 use crate::msg::{Msg, Owner};
 use crate::view::{ValueEntry, ValueMenu};
 use highwater_protocol::order;
 use highwater_scenario::keys::{self, Kind};
-use highwater_scenario::vary::{self, Variations};
+use highwater_scenario::vary::Variations;
 use highwater_scenario::{editor, eras, generation};
 
 /// For the value that begins at a place, in UTF-16 code units.
@@ -95,7 +95,7 @@ impl Value {
 
     fn choices(&self, script: &Script) -> Vec<String> {
         let (now, kind) = (self.now(script), self.kind);
-        let mut all = match vary::usual(self.key) {
+        let mut all = match usual(self.key) {
             Some(usual) => usual.into_iter().map(String::from).collect(),
             None if self.key == "kafka" => {
                 [eras::releases(script.lines_read()), generation::offered()].concat()
