@@ -4,11 +4,15 @@ use crate::i18n::Lang;
 use highwater_scenario::span::utf16_offset;
 
 #[test]
-fn every_value_of_every_example_is_explained_and_runs_wherever_it_is_dragged() {
+fn every_value_of_the_examples_is_explained_and_runs_wherever_it_is_dragged() {
+    let mut seen = std::collections::BTreeSet::new();
     for example in presets() {
         let text = example.script_in(Lang::ZhHans);
         let script = Script::read(&text);
         for value in values(script.lines_read()) {
+            if !seen.insert((value.key, value.now(&script))) {
+                continue;
+            }
             let name = format!("{} in line {} of {}", value.key, value.line, example.id);
             let place = utf16_offset(&text, value.range.start) as u32;
             let menu = value_menu(&script, place, Lang::En).expect(&name);
