@@ -1,6 +1,6 @@
 // Settings as controls: what they write, what undo takes back, and how they answer.
 import assert from "node:assert/strict";
-import { actOn, by, reach, tab, ui, use } from "../controls.mjs";
+import { by, reach, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { editor, fitsAcross, hasFocus, open, script, seek } from "../page.mjs";
 
@@ -148,6 +148,7 @@ test("controls alone turn three brokers into three zones, and one of them fails"
     await has(words);
   }
   await page.waitForSelector(`${by("verdict")}[data-tone="good"]`);
-  await actOn(page, "rack-2", "PowerLoss");
+  await use(page, ui.faultRack("c")).click();
+  await use(page, ui.entry("RackPowerLoss")).click();
   await has("power-loss rack c");
 });

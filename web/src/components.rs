@@ -16,7 +16,6 @@ pub mod editor;
 pub mod empty;
 pub mod events;
 pub mod faults;
-pub mod fields;
 pub mod flow;
 pub mod groups;
 pub mod header;

@@ -102,20 +102,6 @@ pub struct SettingGroup {
     pub is_open: bool,
 }
 
-/// A setting with a few values to choose from.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Field {
-    pub owner: Owner,
-    /// The owner in words.
-    pub of: String,
-    pub key: AttrValue,
-    /// What the script says; empty if nothing.
-    pub value: String,
-    /// Values with their words. The first is the empty one.
-    pub choices: Vec<(String, String)>,
-    pub help: String,
-}
-
 /// A part of the language's reference.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Section {
