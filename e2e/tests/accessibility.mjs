@@ -107,7 +107,7 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
 });
 
 /** Dialogs and panels by the button that opens them. */
-const IN_A_FRAME = [ui.speedMenu, ui.inFrameMenu("legend"), ui.whyWorst];
+const IN_A_FRAME = [ui.speedMenu, ui.inFrameMenu("legend"), ui.inFrameMenu("tab-why")];
 const IN_A_PAGE = [ui.speedMenu, ui.legend, ui.zoomIn, ui.more, ui.addFault, ui.examples];
 const SHAPES = [["a desk", 1280, 680, ""], ["a phone", 390, 844, ""], ["a frame", 640, 360, "?embed"]];
 for (const [shape, width, height, query] of SHAPES) {

@@ -67,11 +67,8 @@ for (const [width, height] of [[640, 360], [460, 420], [320, 400], [280, 420]]) 
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
     await inSight(page, ui.faultHandle);
     await fitsAcross(page);
-    await inSight(page, ui.whyWorst);
-    await use(page, ui.whyWorst).click();
-    await page.waitForSelector(`${by("why-reason")}:has-text("Broker 1")`);
-    await inSight(page, by("why-reason"));
-    await uncovered(page, ".why .reason");
+    await inSight(page, `${by("reason")}:has-text("Only broker 1")`);
+    await uncovered(page, by("reason"));
     await inSight(page, ui.cure);
     await fitsAcross(page);
     await use(page, ui.cure).click();

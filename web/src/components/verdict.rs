@@ -8,8 +8,9 @@ use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Next, Query, VerdictView, View};
 use yew::prelude::*;
 
-/// So many Latin letters of the large type fit beside the button on a laptop.
+/// So many Latin letters of the large type fit beside the button on a laptop, and in a frame.
 const LARGE_MAX: usize = 66;
+const SHORT_MAX: usize = 34;
 
 #[component]
 pub fn VerdictPanel() -> Html {
@@ -19,16 +20,21 @@ pub fn VerdictPanel() -> Html {
     let (second, outdated) = use_held(verdict.and_then(|it| it.second.clone()));
     let Some(verdict) = verdict else { return Html::default() };
     let tone = &verdict.tone;
+    // Without a harm, line two would only say the same.
+    let is_replaced = verdict.no_effect.is_some() && tone == "good";
     let held = verdict.expectations.iter().filter(|it| it.observed.is_none()).count();
     html! {
         <section class={classes!("verdict", tone.to_string(), ui.stale.then_some("stale"))}
             aria-label={x.verdict} data-testid="verdict" data-tone={tone.clone()}
             data-held={held.to_string()} data-expected={verdict.expectations.len().to_string()}>
             { first_line(&verdict.sentence) }
-            <p class={classes!("second", outdated)} data-testid="reason">{ second }</p>
+            if !is_replaced {
+                <p class={classes!("second", outdated)} data-testid="reason">{ second }</p>
+            }
             <div class="next">{ next(&ui, &verdict.next, x) }</div>
             if let Some(why) = &verdict.no_effect {
-                <p class="remarks" role="status" data-testid="no-effect">{ why }</p>
+                <p class={if is_replaced { "second" } else { "remarks" }} role="status"
+                    data-testid="no-effect">{ why }</p>
             }
             if verdict.needs_remarks { { remarks(&ui, verdict) } }
             if !ui.embed { { failures(&ui, verdict, x) } }
@@ -38,11 +44,14 @@ pub fn VerdictPanel() -> Html {
 
 /// Of a long line, only the first sentence is large.
 fn first_line(text: &str) -> Html {
-    let is_long = |text: &str| (text.len() + text.chars().count()) / 2 > LARGE_MAX;
+    // A Chinese character has three bytes, and the width of two letters.
+    let width = |text: &str| text.len().midpoint(text.chars().count());
     let mut sentences = text.split_inclusive(". ").flat_map(|own| own.split_inclusive('。'));
-    let lead = sentences.next().filter(|_| is_long(text)).unwrap_or(text);
+    let lead = sentences.next().filter(|_| width(text) > LARGE_MAX).unwrap_or(text);
+    let long = (width(lead) > LARGE_MAX).then_some("long");
+    let short = (width(text) <= SHORT_MAX).then_some("short");
     html! {
-        <p class={classes!("sentence", is_long(lead).then_some("long"))} role="status">
+        <p class={classes!("sentence", long, short)} role="status">
             <span>{ lead }<small>{ &text[lead.len()..] }</small></span>
         </p>
     }
@@ -99,27 +108,24 @@ pub fn once(ui: &Ui, msg: Msg) -> Callback<MouseEvent> {
     })
 }
 
-/// A frame has no story, so "Why?" stands beside a fix there.
 fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
-    let primary = |id, words: &str, msg| Some(button("primary", id, words, once(ui, msg)));
-    let why = |class, words| Some(button(class, "why-worst", words, ui.say(Msg::WhyWorst)));
-    let aside = why("link", x.why_ask).filter(|_| ui.embed);
-    let both = match next {
-        Next::Nothing => [None, None],
-        Next::Crash(msg) => [None, primary("crash-leader", x.crash_leader, msg.clone())],
+    let primary = |id, words: &str, msg| button("primary", id, words, once(ui, msg));
+    let why = |words| button("", "why-worst", words, ui.say(Msg::WhyWorst));
+    match next {
+        Next::Nothing => Html::default(),
+        Next::Crash(msg) => primary("crash-leader", x.crash_leader, msg.clone()),
         // A bare "Why?" would seem to ask why nothing was lost.
-        Next::Late => [None, why("", x.why_late)],
-        Next::Learn | Next::Normal => [None, why("", x.why_ask)],
-        Next::Wait => [None, Some(html! { <span class="muted finding">{ x.finding_fix }</span> })],
-        Next::Ask => [aside, primary("cure-ask", x.advice_ask, Msg::Advise)],
+        Next::Late => why(x.why_late),
+        Next::Learn | Next::Normal => why(x.why_ask),
+        Next::Wait => html! { <span class="muted finding">{ x.finding_fix }</span> },
+        Next::Ask => primary("cure-ask", x.advice_ask, Msg::Advise),
         Next::Prevent(fix) => {
             let words = fix.short().map_or(x.try_fix.to_owned(), |it| x.try_with(it));
-            [aside, primary("cure", &words, Msg::Try(fix.harm, fix.script.clone()))]
+            primary("cure", &words, Msg::Try(fix.harm, fix.script.clone()))
         }
-        Next::Decide { back, keep } => [
-            Some(button("link", "revert", back, once(ui, Msg::Revert))),
+        Next::Decide { back, keep } => Html::from_iter([
+            button("link", "revert", back, once(ui, Msg::Revert)),
             primary("unpin", keep, Msg::Pin(false)),
-        ],
-    };
-    both.into_iter().flatten().collect()
+        ]),
+    }
 }

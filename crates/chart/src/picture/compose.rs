@@ -75,6 +75,7 @@ impl Flow {
                 canvas.pane(&instant, &layout.panes[index], Some(headings[index]), &trips);
                 canvas.conclude(&instant);
                 canvas.had_losses = instant.lost(None) > 0;
+                canvas.is_beside_loss = flow.losses.end().is_some();
             });
         }
         scene(canvas.drawing, &layout, time)

@@ -39,6 +39,8 @@ pub(super) struct Canvas<'a> {
     pub is_clickable: bool,
     /// Whether the run before the one that is being drawn has lost records by now.
     pub had_losses: bool,
+    /// Whether it loses any at all.
+    pub is_beside_loss: bool,
     layout: &'a Layout,
     is_still: bool,
     /// What labels have taken of their lines: the baseline, and from where to where.
@@ -58,6 +60,7 @@ impl<'a> Canvas<'a> {
             drawing,
             is_clickable: true,
             had_losses: false,
+            is_beside_loss: false,
             layout,
             is_still,
             taken,

@@ -239,7 +239,9 @@ impl State {
 
     pub(super) fn load_preset(&mut self, id: &str) {
         let Some(preset) = engine::preset(id) else { return };
-        self.arrival = Some(Arrival { is_answer: true, ..Arrival::at(preset.moment()) });
+        // The first example is a question, and plays on until the reader acts.
+        let is_answer = preset != engine::first_preset();
+        self.arrival = Some(Arrival { is_answer, ..Arrival::at(preset.moment()) });
         self.comparison.is_wanted = menu::is_comparison(preset) && !self.embed;
         self.tab = if self.comparison.is_wanted { Tab::Compare } else { self.first_tab() };
         self.bad_link = None;

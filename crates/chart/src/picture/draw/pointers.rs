@@ -55,7 +55,7 @@ impl Canvas<'_> {
             above.into_iter().partition(|own| own.note.rank == Rank::Point);
         first.into_iter().for_each(|own| _ = self.bracket(placed, own));
         // Beside a loss, an outage would look like the price of the fix. The charts have both.
-        let is_price = self.had_losses && placed.instant.is_about(Kind::Writes);
+        let is_price = self.is_beside_loss && placed.instant.is_about(Kind::Writes);
         if let Some(harm) = log.harm.as_ref().filter(|_| self.point.is_none() && !is_price) {
             self.harm(
                 harm,
