@@ -119,7 +119,8 @@ pub fn Charts(props: &ChartsProps) -> Html {
     }
 }
 
-/// The button on the label of a loss. Charts that are only to look at have no list of records.
+/// The label of a loss is a pointer's shortcut to the menu that the picture has. Where the picture
+/// has none, it is a button that zooms.
 fn loss(ui: &Ui, props: &ChartsProps, zoom: &ZoomButton) -> Html {
     let ((from, to), [left, top, width, height]) = (zoom.window, zoom.place);
     let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
@@ -129,8 +130,9 @@ fn loss(ui: &Ui, props: &ChartsProps, zoom: &ZoomButton) -> Html {
         false => Msg::Window(WindowChange::Range(from, to)),
     });
     html! {
-        <button {style} {onclick} aria-label={zoom.name.clone()} data-loss={from.0.to_string()}
-            aria-haspopup={has_menu.then_some("dialog")} data-testid="zoom-loss" />
+        <@{if has_menu { "span" } else { "button" }} class="loss" {style} {onclick}
+            title={zoom.name.clone()} tabindex={has_menu.then_some("-1")}
+            data-loss={from.0.to_string()} data-testid="zoom-loss" />
     }
 }
 
@@ -209,7 +211,7 @@ impl Field {
             let _ = self.canvas.cast::<Element>().map(|it| it.set_pointer_capture(id));
         }
         let (time, is_over) =
-            (drawing.axis.time_at(x), !dom::is_within(event, "button, .timeline"));
+            (drawing.axis.time_at(x), !dom::is_within(event, "button, .loss, .timeline"));
         match wish {
             Wish::Nothing => {}
             Wish::Read => {

@@ -252,6 +252,13 @@ impl State {
     pub fn picture(&self, form: Share, theme: Option<Theme>) -> Option<String> {
         let (done, partition, lang) = (self.done.as_ref()?, self.partition, self.lang);
         let mut cover = done.cover(&self.text, self.given_name(), partition, lang);
+        // The first example's title is an invitation, and not yet what its picture shows.
+        let mut actions = done.plan.schedule.actions.iter();
+        if cover.title == engine::first_preset().title.get(lang)
+            && !actions.any(|it| matches!(it.action, highwater_sim::Action::Crash(_)))
+        {
+            cover.title = engine::gist(&self.text, lang);
+        }
         let beside = self.before.contrasted.as_deref();
         let compared = beside.map(|it| it.contrast.in_one_line(lang));
         let window = self.zoomed().map(|_| self.window());

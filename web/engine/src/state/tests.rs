@@ -6,17 +6,20 @@
 //! ([`Msg`]), such as `Speed 2`: the names of variants, then a value as JSON. The others are in
 //! [`Browser::run`].
 
+mod consequences;
+mod controls;
 #[cfg(not(target_arch = "wasm32"))]
 mod parsing;
+mod reader;
 #[cfg(not(target_arch = "wasm32"))]
 mod wording;
 
 use super::*;
-use crate::engine::{Edit, insert_action, replaced};
+use crate::engine::{Edit, replaced};
 use crate::library::{Change, Library, OwnScript, ScriptId};
 use crate::msg::{Learn, Markdown, Own};
 use crate::presenter::Memo;
-use crate::view::{Query, View};
+use crate::view::{MenuRow, Query, View};
 use crate::wire::{decode, encode};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, from_str, from_value, json, to_value};
@@ -283,20 +286,15 @@ impl Browser {
                 let (query, names) = rest.split_once(" / ").unwrap_or((rest, ""));
                 let (state, mut shown) = (&self.page().state, Shown::new());
                 list("", answer(state, &read(query, "")), &mut shown);
-                for (_, action) in shown.iter().filter(|(name, _)| name.ends_with(".Act")) {
-                    let action: String = from_str(action).expect("words of the script");
-                    let script = action.lines().fold(Script::read(&state.text), |script, line| {
-                        Script::read(&insert_action(&script, state.time, line).0)
-                    });
-                    assert_eq!(
-                        script.problems(Lang::En),
-                        [],
-                        "{action}: it is offered, so it runs"
-                    );
-                }
                 shown.retain(|name, _| names.split(' ').any(|wanted| name.contains(wanted)));
                 let told = shown.into_iter().map(|(name, value)| format!("{name} {value}"));
                 told.map(|line| line.trim_start().to_owned()).collect()
+            }
+            // The rows of a menu, or of its submenu after `/`.
+            "menu" => {
+                let (rows, id) = self.menu(rest, &text);
+                reader::valid_actions(&self.page().state, &rows);
+                reader::outline(&rows, id)
             }
             // From now on, parts with these queries show what they got last.
             "watch" => {
@@ -358,6 +356,11 @@ impl Browser {
                 let entry = entry(&view, id).unwrap_or_else(|| panic!("{id}: not in {view}"));
                 from_value(entry["msg"].clone()).expect("a message")
             }
+            // A click on a row of a menu, by its id after `/`.
+            "click" => {
+                let (rows, id) = self.menu(rest, text);
+                reader::button(&rows, id)
+            }
             // A click on the first event with these words.
             "event" => {
                 let events = answer(state, &Query::Events);
@@ -373,6 +376,14 @@ impl Browser {
             }
             _ => read(command, text),
         }
+    }
+
+    /// The menu before `/`, with picks such as `fault-broker=2`, and the id after it.
+    fn menu<'a>(&mut self, words: &'a str, picks: &str) -> (Vec<(usize, MenuRow)>, &'a str) {
+        let (of, id) = words.split_once(" / ").unwrap_or((words, ""));
+        let picks = picks.lines().filter_map(|line| line.split_once('='));
+        let picks = picks.map(|(id, words)| (id.to_owned(), words.to_owned())).collect();
+        (reader::rows(&self.page().state, read(of, ""), picks), id)
     }
 
     fn page(&mut self) -> &mut Page {

@@ -31,7 +31,11 @@ pub fn offset_at(view: &View, broker: NodeId, share: Option<f64>) -> Option<Offs
 
 /// Whether the menu of `node` leads to that of `open`.
 fn leads_to(node: Node, open: Node) -> bool {
-    matches!((open, node), (Node::Record(id, _), Node::Log(own) | Node::Broker(own)) if id == own)
+    use Node::{Broker, Log, More, Record};
+    match (open, node) {
+        (Record(id, _) | Broker(id), Log(own) | Broker(own) | More(own)) => id == own,
+        _ => false,
+    }
 }
 
 #[component]
@@ -43,11 +47,22 @@ pub fn Nodes(props: &NodesProps) -> Html {
         _ => props.is_editable,
     });
     let nodes = || props.targets.iter().map(|target| target.node);
+    // A menu that leads to another stays at its button, so that the focus returns there.
+    let last = use_mut_ref(|| None);
     let opener = props.open.and_then(|open| {
-        nodes().find(|node| *node == open).or_else(|| nodes().rfind(|node| leads_to(*node, open)))
+        let kept = last.borrow().filter(|node| leads_to(*node, open));
+        let own = nodes().find(|node| *node == kept.unwrap_or(open));
+        own.or_else(|| nodes().rfind(|node| leads_to(*node, open) && !matches!(node, Node::More(_))))
     });
+    last.replace(opener);
     let buttons = targets.map(|target| {
-        button(&ui, &props.pick, target, props.open.filter(|_| opener == Some(target.node)))
+        // These are shortcuts for a pointer, where another button leads to the same menu.
+        let is_shortcut = match target.node {
+            Node::Broker(id) => nodes().any(|node| node == Node::More(id)),
+            node => matches!(node, Node::Log(_)),
+        };
+        let open = props.open.filter(|_| opener == Some(target.node));
+        button(&ui, &props.pick, target, open, is_shortcut)
     });
     html! { <div class="nodes">{ for buttons }</div> }
 }
@@ -63,7 +78,7 @@ fn action(node: Node) -> Option<Msg> {
     })
 }
 
-fn button(ui: &Ui, pick: &Pick, target: &Target, open: Option<Node>) -> Html {
+fn button(ui: &Ui, pick: &Pick, target: &Target, open: Option<Node>, is_shortcut: bool) -> Html {
     let (Target { node, mark, name, .. }, [left, top, width, height]) = (target, target.place);
     let replica = |Target { place: [x, y, width, height], mark, state, .. }: &Target| {
         let (x, y) = (x - left, y - top);
@@ -71,7 +86,7 @@ fn button(ui: &Ui, pick: &Pick, target: &Target, open: Option<Node>) -> Html {
         html! { <span {style} data-replica={mark} data-role={state.clone()} /> }
     };
     let action = action(*node);
-    let has_menu = action.is_none();
+    let has_menu = action.is_none() && !is_shortcut;
     let (class, onclick) = if let Node::Log(broker) = *node {
         let share = |event: MouseEvent| {
             (event.detail() > 0)
@@ -90,19 +105,20 @@ fn button(ui: &Ui, pick: &Pick, target: &Target, open: Option<Node>) -> Html {
     let style = format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px");
     let opener =
         format!("#app [data-node=\"{}\"]", mark.replace('\\', "\\\\").replace('"', "\\\""));
-    // These can be small. The keyboard reaches the same through the caption's bar and a broker's
-    // menu.
-    let tabindex = matches!(node, Node::Log(_) | Node::Partition(_)).then_some("-1");
+    // A partition can be small. The keyboard reaches it through the list in the bar.
+    let tabindex = (is_shortcut || matches!(node, Node::Partition(_))).then_some("-1");
+    let tag = if is_shortcut { "span" } else { "button" };
     let title = target.hint.as_ref().unwrap_or(name);
     html! {
         <div {key}>
-            <button {class} {style} {onclick} {tabindex} {title} aria-label={name}
+            <@{tag} {class} {style} {onclick} {tabindex} {title}
+                aria-label={(!is_shortcut).then(|| name.clone())}
                 aria-haspopup={has_menu.then_some("dialog")}
                 aria-expanded={has_menu.then(|| open.is_some().to_string())}
                 data-node={mark} data-state={target.state.clone()}
                 data-testid={matches!(node, Node::Send(_)).then_some("send-one")}>
                 { for target.parts.iter().map(replica) }
-            </button>
+            </@>
             if let Some(node) = open { <TreeMenu of={MenuOf::Node(node)} {opener} /> }
         </div>
     }
