@@ -35,7 +35,7 @@ test("the clock rests while the browser's tab is hidden", async ({ page, url }) 
   });
   await hide(true);
   // A frame may still be under way.
-  await use(page, ui.tab("animation")).click();
+  await page.keyboard.press("Escape");
   await frames();
   const rested = await now(page);
   await frames();
@@ -69,16 +69,19 @@ for (const [name, width, height, query] of [["a phone", 390, 844, ""], ["a frame
 test("a group is built, given a client and crashed without typing", async ({ page, url }) => {
   await open(page, url);
   await use(page, ui.addGroup).click();
+  await tab(page, "details");
   const cells = page.locator(`${by("group-table")} tbody :is(th, td)`);
   await cells.first().waitFor();
   assert.deepEqual(await cells.allTextContents(), ["app", "0", "0", "0 s"]);
-  await use(page, ui.menuOf("consumer-a")).click();
+  await tab(page, "charts");
+  await actOn(page, "consumer-a", "Settings");
   await use(page, ui.partField("client")).selectOption("librdkafka");
   await use(page, ui.partField("commit")).selectOption("after");
   await page.keyboard.press("Escape");
   await seek(page, 9_000);
   await crashPart(page, "consumer-a");
   assert.match(await script(page), /^consumer a group.id=app client=librdkafka commit=after\nat 9s crash consumer a$/m);
+  await tab(page, "details");
   await page.waitForSelector(`${by("group-table")} .hot`);
 });
 
@@ -96,20 +99,22 @@ test("the keyboard reaches a controller's crash, and returns to the controller",
 
 test("a broker's button crashes and starts it, and the label of a loss lists its records", async ({ page, url }) => {
   await open(page, url);
+  await seek(page, 4_000);
   await use(page, ui.part("crash-1")).press("Enter");
   await page.waitForSelector(`${ui.part("start-1")}:focus`);
   await seek(page, 15_000);
   await use(page, ui.part("start-1")).click();
   assert.match(await script(page), /^at 4s crash broker 1\nat 15s start broker 1$/m);
-  await use(page, ui.part("lost")).click();
+  await actOn(page, "lost", "ListLost");
   await page.waitForSelector(ui.recordRow);
 });
 
 test("the menu of either end leads to a link's faults", async ({ page, url }) => {
   await open(page, url);
+  await seek(page, 4_000);
   for (const [end, id, line] of [["more-2", "Cut", "cut broker 2 <-> broker 1"], ["broker-1", "Heal", "heal broker 1 <-> broker 2"], ["producer-web", "Slow", "slow producer web <-> broker 1"]]) {
     await actOn(page, end, "Link");
-    await page.waitForSelector(`${ui.entry("Cut")}:focus`);
+    if (id === "Slow") await use(page, ui.segment("fault-kind", "slow")).click();
     await use(page, ui.entry(id)).click();
     assert.ok((await script(page)).includes(`at 4s ${line}`), await script(page));
   }

@@ -97,7 +97,7 @@ test("menus and dialogs open, close and keep the focus", async ({ page, url }) =
   await openWorked(page, url);
   await use(page, ui.logMenu(1)).click();
   await page.keyboard.press("ArrowDown");
-  assert.ok(await hasFocus(page, ui.entry("Wipe")), "broker 1 is down: start, then wipe");
+  assert.ok(await hasFocus(page, ui.entry("Link")), "broker 1 is down: start, then its links");
   await page.keyboard.press("Escape");
   assert.ok(await hasFocus(page, ui.logMenu(1)));
   await page.keyboard.press("?");
@@ -150,12 +150,12 @@ test("the focus stays with its entry while the others of a menu change", async (
   await open(page, `${url}#p:${encodeURIComponent("topic orders replicas=[1,2,3]\nat 5s crash broker 1\nrun 10s")}&t=1s`);
   await tab(page, "logs");
   await use(page, ui.logMenu(1)).click();
-  await use(page, ui.entry("SlowDisk")).focus();
+  await use(page, ui.entry("Disk")).focus();
   // The clock passes the crash, as it does while playing.
   await page.locator(ui.scrub).evaluate((slider) => {
     slider.value = 6_000;
     slider.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  await page.waitForSelector(`[role="menu"] ${ui.entry("Start")}`);
-  assert.ok(await hasFocus(page, ui.entry("SlowDisk")));
+  await page.waitForSelector(ui.entry("Start"));
+  assert.ok(await hasFocus(page, ui.entry("Disk")));
 });

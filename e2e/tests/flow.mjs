@@ -16,11 +16,10 @@ run 20s
 const LINK = `#p:${encodeURIComponent(SCRIPT)}`;
 const FLOW = `${by("flow")} .drawn svg`;
 
-/** Opens the cluster's own tab by keyboard, at an instant in milliseconds. */
+/** Opens the moving picture at an instant in milliseconds. */
 async function openFlow(page, url, millis) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, `${url}${LINK}&t=0s`);
-  await use(page, ui.tab("animation")).press("Enter");
   await page.waitForSelector(FLOW);
   await seek(page, millis);
 }

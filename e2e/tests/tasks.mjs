@@ -1,8 +1,8 @@
-// Ordinary tasks by mouse, on a laptop. More are elsewhere: sharing before and after, and fixing a Compose file
+// Ordinary tasks by mouse, on a laptop. More are in clicks.mjs, and elsewhere: sharing before and after, and fixing a Compose file
 // (before-after.mjs), crashing a member (cluster.mjs), a pasted exception (lookup.mjs), a folder of logs (incident.mjs),
 // and what the menus of the cluster's parts write (web/engine/tests/pages/cluster.txt).
 import assert from "node:assert/strict";
-import { actOn, by, ui, use } from "../controls.mjs";
+import { actOn, by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { bring, fitsAcross, link, open, openExample, script, seek, uncovered } from "../page.mjs";
 
@@ -37,8 +37,7 @@ test("all leaders move, and a partition opens and is shared", async ({ page, url
 
 test("a second producer comes and goes, with undo", onLaptop("", async (page) => {
   const before = await script(page);
-  await uncovered(page, [ui.sendOne, ui.step, ui.addProducer, ui.keepGoing].join());
-  assert.ok((await page.locator(`${ui.anyTab}:visible`).count()) <= 4);
+  await uncovered(page, [ui.sendOne, ui.step, ui.addFault].join());
   await use(page, ui.addProducer).click();
   await actOn(page, "producer-mobile", "Remove");
   assert.equal(await script(page), before);
@@ -68,7 +67,7 @@ test("a sweep of two settings is in the address", onLaptop("", async (page, { ne
     return own.locator(`${by("sweep")} td`).allTextContents();
   };
   await use(page, ui.crashLeader).click();
-  await page.waitForSelector(by("odds"));
+  await page.waitForSelector(ui.cure);
   await use(page, ui.sweep).click();
   await use(page, ui.sweepName(1)).selectOption("min.insync.replicas");
   await use(page, ui.sweepStart).click();
@@ -86,11 +85,17 @@ test("a finding cites a pasted text by its line", onLaptop("", async (page) => {
 
 test("the focus stays near a button that goes, and a click on the loss zooms", onLaptop("", async (page) => {
   await use(page, ui.crashLeader).press("Enter");
-  await says(page, "odds", /at \d+ of 40 instants/);
+  await page.waitForSelector(ui.cure);
   await page.waitForSelector(".verdict:focus-within");
   assert.ok((await page.locator('[data-chart="isr"]').boundingBox()).height >= 70);
-  await use(page, ui.zoomLoss).press("Enter");
-  await page.waitForSelector(`${by("charts")}[data-from-us^="39"]:focus-within`);
+  await seek(page, 15_000);
+  for (const label of [ui.part("lost"), ui.zoomLoss]) {
+    await use(page, label).click();
+    await use(page, ui.entry("ZoomLost")).press("Enter");
+    await page.waitForSelector(`${by("charts")}:not([data-to-us="20000000"])`);
+    await page.keyboard.press("0");
+    await page.waitForSelector(`${by("charts")}[data-to-us="20000000"]`);
+  }
 }));
 
 for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone", 390, 844, ""], ["frame", 640, 360, "?embed"]]) {
@@ -117,13 +122,11 @@ for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone
     await page.setViewportSize({ width, height });
     await open(page, url + query + link("brokers 1..5\ntopic t partitions=10 replication.factor=3\nproducer p rate=9/s\nat 2s crash broker 1"));
     const box = (chart) => page.locator(`[data-chart="${chart}"]`).boundingBox();
-    const [isr, offsets, tabs] = [await box("isr"), await box("offsets"), await page.locator(".tabs").boundingBox()];
-    const bottom = screen === "laptop" ? height : tabs.y + 1;
-    assert.ok(isr.height > 15 && offsets.height > 25 && offsets.y + offsets.height <= bottom && tabs.y + tabs.height <= height);
-    if (screen === "laptop") return;
-    // A click enlarges only charts that are too low to read values from.
-    if (screen === "frame") await page.mouse.click(width - 60, offsets.y + offsets.height / 2);
-    else await use(page, ui.tab("charts")).click();
+    const [isr, offsets] = [await box("isr"), await box("offsets")];
+    const bottom = screen === "phone" ? (await page.locator(".tabs").boundingBox()).y + 1 : height;
+    assert.ok(isr.height > 15 && offsets.height > 25 && offsets.y + offsets.height <= Math.min(bottom, height));
+    if (screen !== "frame") return;
+    await tab(page, "charts");
     assert.ok((await box("offsets")).height > 1.5 * offsets.height);
   });
 }
@@ -132,9 +135,11 @@ test("on a phone a broker changes its zone, with undo and redo", async ({ page, 
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url + link("brokers 1..2 broker.rack=a\nbroker 3 broker.rack=b\ntopic t replicas=[1,2,3]\n"));
   const before = await script(page);
-  await actOn(page, "broker-1", "MoveBroker");
-  await use(page, ui.undoInMenu).click();
+  await actOn(page, "broker-1");
+  await use(page, ui.segment("broker-zone", "b")).click();
+  await use(page, ui.undoInMore).click();
   assert.equal(await script(page), before);
+  await use(page, ui.tab("script")).click();
   await use(page, ui.redo).click();
   assert.match(await script(page), /^broker 2 broker.rack=a\nbrokers 1,3 broker.rack=b$/m);
 });

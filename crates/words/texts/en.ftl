@@ -407,7 +407,7 @@ page-set-millis = Enter a number of milliseconds, such as 200, or 0 for the usua
 page-set-differs = The brokers have different values. Change them in the script.
 page-set-missing = Kafka { $version } doesn't have this setting.
 # $line, $error
-page-set-error = Not changed. Line { $line } would no longer work: { $error }.
+page-set-error = Not changed. Line { $line } would no longer work: { $error }. Change that line first, or choose something else.
 page-set-jump = Show line { $line }
 page-line-changed = Changed in the script: { $line }
 page-line-removed = Removed from the script: { $line }
@@ -650,6 +650,7 @@ page-no-effect-mild = the leader never found { $broker } more than { $lag } behi
 page-no-effect-led = an unclean election is only for partitions without a leader
 page-no-effect-preferred = every partition already has its preferred leader
 page-no-effect-preferred-out = the preferred leader isn't in the ISR
+page-menu-followers-only = followers only
 page-fault-broker = Broker
 page-fault-disk = Disk
 page-fault-rack = Rack
@@ -1104,28 +1105,15 @@ page-step-help = Next message (.)
 page-step-back = Previous message (,)
 page-key-message = previous or next message
 page-keep-going = Keep going
-page-keep-going-help = Make the run longer, and play on
 page-speed-faults = Slow at faults
 page-speed-follow = Follow a record
 page-finding-fix = Looking for a fix…
-page-producer-button = Producer
-page-build = Add or remove, from the start of the run
-page-add-producer = Add a producer of { $topic }
-page-add-member-of = Add a member to group { $group }
-page-add-topic = Add a topic
-page-add-partition = Add a partition to { $topic }
-page-add-broker = Add a broker
-page-add-rack = Add a zone (rack)
-page-racks-help = spreads the brokers over the zones, from the start
 page-remove = Remove { $name }
 page-remove-topic = Remove topic { $topic }
-page-remove-help = from the whole run, with the lines that need it
 page-add-replica = Add a replica of { $partition } here
 page-from-start = from the start of the run
 # $partition, $from, $to
 page-move-replica = Move { $partition } from broker { $from } to broker { $to }
-# $move, $rate
-page-throttled-move = { $move }, throttled to { $rate }/s
 page-throttle-move = Throttle the move to { $rate }/s
 page-unthrottle = Remove the throttle
 page-remove-replica = Remove this replica of { $partition }
@@ -1144,11 +1132,7 @@ page-zoom-loss = Zoom to the lost records
 page-help-picture = Click a broker, a link or a client in the picture to break or change it, and a cell to read its record's life. "Send 1" and "Step" follow a record message by message.
 page-list-lost = List the lost records
 page-last-record = Life of its last record
-page-link-menu = Cut or slow the { $link }
-page-placed-anew = as if from the start, so other replicas may be elsewhere
-page-join-now = A new member joins group { $group } now
 page-redo = Redo
-page-move-to-rack = Put it into rack { $name }
 
 ## Explanations: names
 

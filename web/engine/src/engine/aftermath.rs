@@ -6,7 +6,7 @@ use highwater_explain::headline::failover;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 use highwater_scenario::Plan;
 use highwater_sim::pause::pause;
-use highwater_sim::{Run, Series};
+use highwater_sim::{Run, Schedule, Series};
 
 /// A trial ends after so many events, which take a few seconds.
 pub const TRIAL_EVENTS_MAX: u64 = 3_000_000;
@@ -67,8 +67,9 @@ pub async fn leaves_isr(
 
 /// A later end for the run, if it ends before the consequences of its actions do.
 pub async fn later_end(plan: &Plan) -> Option<Time> {
-    let (mut trial, end) = (Trial::new(plan), plan.schedule.end);
-    let mut next = end.max(plan.schedule.actions.last()?.at);
+    let (schedule, end) = (&plan.schedule, plan.schedule.end);
+    let mut next = end.max(schedule.actions.last().map(|it| it.at).max(last_join(schedule))?);
+    let mut trial = Trial::new(plan);
     while trial.advance_to(next).await && next < last_consequence(&trial.run) + patience(&trial.run)
     {
         next = next + STALL;
@@ -76,6 +77,11 @@ pub async fn later_end(plan: &Plan) -> Option<Time> {
     let last = last_consequence(&trial.run);
     let later = Time((last + Micros::from_secs(3)).0.next_multiple_of(STALL.0));
     (last + Micros::from_secs(1) > end).then_some(later)
+}
+
+/// When the last consumer starts, if that is during the run.
+fn last_join(schedule: &Schedule) -> Option<Time> {
+    schedule.consumers.iter().map(|it| it.start).filter(|time| *time > Time::ZERO).max()
 }
 
 /// How long the cluster can take to notice a failure.
@@ -110,7 +116,8 @@ fn patience(run: &Run) -> Micros {
 /// such as further errors, or a slow follower that keeps leaving and joining the ISR.
 fn last_consequence(run: &Run) -> Time {
     let history = run.history();
-    let from = history.actions.last().map_or(Time::ZERO, |it| it.0);
+    let from = history.actions.last().map(|it| it.0).max(last_join(run.schedule()));
+    let from = from.unwrap_or(Time::ZERO);
     let mut last = last_new(from, history.controllers.iter().map(|it| (it.0, it.1)));
     for own in &history.brokers {
         last = last.max(last_new(from, own.states.iter().map(|it| (it.0, (it.1, it.2)))));

@@ -4,9 +4,7 @@ use crate::i18n::{self, Lang};
 use crate::text::duration;
 use highwater_explain::message;
 use highwater_protocol::Micros;
-use highwater_scenario::ast::{
-    Action, LinkRef, LinkVerb, LogDirVerb, NodeRef, ProcessVerb, TransactionVerb,
-};
+use highwater_scenario::ast::{Action, LinkRef, LinkVerb, LogDirVerb, NodeRef, ProcessVerb};
 use highwater_scenario::span::Spanned;
 
 pub fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
@@ -54,12 +52,6 @@ pub fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
             if *disk { x.do_heal_disk(who) } else { x.do_heal_broker(who) }
         }
         Action::HealAll => x.do_heal_all.to_owned(),
-        Action::Transaction { verb: TransactionVerb::Commit, producer } => {
-            x.do_commit_transaction(&producer.value)
-        }
-        Action::Transaction { verb: TransactionVerb::Abort, producer } => {
-            x.do_abort_transaction(&producer.value)
-        }
         // What is no fault speaks for itself.
         other => other.to_string(),
     };

@@ -19,7 +19,7 @@ use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Schedule;
 use highwater_sim::schedule::Client;
-use rows::{act, button, heading, row};
+use rows::{act, button, disabled, heading, row};
 
 /// The length of a fault that ends by itself. By default it outlasts a broker's session.
 const LENGTH: Micros = Micros::from_secs(10);
@@ -125,17 +125,21 @@ impl Menus<'_> {
         act(id, &self.x.menu_for(&duration(length)), hint, format!("{action} for {length}"))
     }
 
-    /// A fault until a broker leaves the ISR, if that broker is a follower in it.
+    /// A fault until a broker leaves the ISR, if that broker is in it.
     fn until_out(&self, id: &str, action: String, hint: &str, broker: NodeId) -> Option<MenuRow> {
-        self.shown().filter(|it| it.isr.contains(&broker) && it.leader != Some(broker))?;
-        let msg = Msg::ActUntilOut(action, broker);
-        Some(button(&format!("{id}UntilOut"), self.x.menu_until_out, hint, msg))
+        let (id, words) = (format!("{id}UntilOut"), self.x.menu_until_out);
+        self.shown()?.isr.contains(&broker).then(|| match self.leader() == Some(broker) {
+            true => disabled(&id, words, self.x.menu_followers_only),
+            false => button(&id, words, hint, Msg::ActUntilOut(action, broker)),
+        })
     }
 
-    /// How long the leader lets a follower lag. One that needs so long for each fetch can't stay.
-    fn lag(&self) -> Micros {
+    /// A follower that needs so long for one fetch leaves the ISR. The leader looks twice in
+    /// `replica.lag.time.max.ms`, so it takes more than one and a half times that.
+    fn too_slow(&self) -> Micros {
         let leader = self.leader().and_then(|id| self.schedule.broker(id));
-        leader.map_or(LENGTH, |it| it.config.replica_lag_time_max_ms)
+        let lag = leader.map_or(LENGTH, |it| it.config.replica_lag_time_max_ms);
+        Micros((lag.0 / 3 * 5).next_multiple_of(2_000_000))
     }
 
     fn settings(&self, owner: Owner) -> MenuRow {

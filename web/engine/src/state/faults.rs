@@ -86,7 +86,6 @@ impl State {
         let edit = engine::edit_between(&self.text, &new, line_of(&new, line));
         self.echo(self.texts().line_added(&edit.line));
         self.change(edit).then(|| {
-            self.follow_up(None, None);
             self.time = self.time.max(time);
             line
         })

@@ -1,6 +1,5 @@
 //! The script: typed, loaded, changed by controls, read and run.
 
-use super::aftermath::Wanted;
 use super::keeping::Origin;
 use super::{Arrival, Stage, State, Work};
 use crate::AttrValue;
@@ -333,7 +332,7 @@ impl State {
     /// Changes a stretch of the script, as one step that can be taken back.
     /// Returns false if the script would no longer run, and so stays as it is.
     pub(super) fn change(&mut self, edit: engine::Edit) -> bool {
-        let (old, new) = (self.text.clone(), engine::replaced(&self.text, &edit));
+        let new = engine::replaced(&self.text, &edit);
         if !self.allows(&new) {
             return false;
         }
@@ -344,7 +343,6 @@ impl State {
         }
         self.effects.push(Effect::Replace(edit.from, edit.to, edit.insert));
         self.typed(self.changed.to_string());
-        self.follow_up(None, Some(Wanted::Like(old)));
         true
     }
 

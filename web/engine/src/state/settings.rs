@@ -1,5 +1,6 @@
 //! Settings that the reader chooses: each choice changes a few words of the script.
 
+use super::aftermath::Wanted;
 use super::{Arrival, State};
 use crate::engine::{self, Written};
 use crate::msg::{Build, Control, Effect, FlowShown, Owner};
@@ -92,8 +93,11 @@ impl State {
             [] => self.echo(self.texts().line_changed(&written.edit.line)),
             removed => self.say(self.texts().line_removed(&removed.join("; ")), true),
         }
-        self.change(written.edit);
-        self.effects.push(Effect::Point(written.words));
+        let before = self.text.clone();
+        if self.change(written.edit) {
+            self.effects.push(Effect::Point(written.words));
+            self.follow_up(None, Some(Wanted::Like(before)));
+        }
     }
 
     pub fn topic_shown(&self) -> Option<String> {

@@ -52,7 +52,9 @@ pub fn Nodes(props: &NodesProps) -> Html {
     let opener = props.open.and_then(|open| {
         let kept = last.borrow().filter(|node| leads_to(*node, open));
         let own = nodes().find(|node| *node == kept.unwrap_or(open));
-        own.or_else(|| nodes().rfind(|node| leads_to(*node, open) && !matches!(node, Node::More(_))))
+        own.or_else(|| {
+            nodes().rfind(|node| leads_to(*node, open) && !matches!(node, Node::More(_)))
+        })
     });
     last.replace(opener);
     let buttons = targets.map(|target| {

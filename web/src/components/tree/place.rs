@@ -5,6 +5,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 const GAP: f64 = 6.0;
+/// From the edge of a panel to its rows.
+const INSET: f64 = 9.0;
 
 /// Places the panels that the style sheet shows, all within the window. Returns the last one.
 pub fn panels(tree: &Element, opener: &str) -> Option<HtmlElement> {
@@ -25,8 +27,8 @@ pub fn panels(tree: &Element, opener: &str) -> Option<HtmlElement> {
         let (left, top) = match last.filter(|parent| parent.offset_width() > 0) {
             Some(parent) => {
                 let row = parent.query_selector("[aria-expanded=true]").ok()??;
-                let parent = parent.get_bounding_client_rect();
-                (beside(parent.left(), parent.right()), row.get_bounding_client_rect().top() - 9.0)
+                let row = row.get_bounding_client_rect();
+                (beside(row.left() - INSET, row.right() + INSET), row.top() - INSET)
             }
             None if button.bottom() + GAP + height <= bottom => (aligned, button.bottom() + GAP),
             None if button.top() - GAP - height >= GAP => (aligned, button.top() - GAP - height),

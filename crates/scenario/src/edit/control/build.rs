@@ -18,6 +18,8 @@ pub enum Build {
     /// A consumer of this topic, in a new group.
     Group(String),
     Topic,
+    /// A topic that is created at an instant.
+    LaterTopic(Time),
     /// A consumer like this member of a group, which starts at an instant.
     Join(String, Time),
     /// A replica of a topic's only partition on a broker, in the script's list of replicas.
@@ -70,7 +72,8 @@ impl Source<'_> {
                 change.replacements[0].text += &format!(" from {}", Duration::from_micros(time.0));
             }
             Build::Rack(broker, name) => self.move_to_rack(*broker, name, &mut change),
-            Build::Topic => self.add_topic(&mut change),
+            Build::Topic => self.add_topic(None, &mut change),
+            Build::LaterTopic(time) => self.add_topic(Some(*time), &mut change),
             Build::Replica(topic, broker) => {
                 let listed = self.topic(topic).and_then(|place| place.get("replicas"));
                 if let Some(list) = listed.and_then(|all| all.value.value.lists().next()) {
@@ -127,19 +130,28 @@ impl Source<'_> {
         Ok(())
     }
 
-    /// Clients can leave their topic out only while there is no other.
-    fn add_topic(&self, change: &mut Change) {
+    fn add_topic(&self, time: Option<Time>, change: &mut Change) {
         let schedule = &self.plan.schedule;
         let name =
             free_name(&["orders", "payments", "events"], &|name| self.topic_spec(name).is_none());
         let line = format!("topic {name} replication.factor={}", schedule.brokers.len().min(3));
         let topic = |own: &Statement| matches!(own, Statement::Topic(_));
         let brokers = |own: &Statement| matches!(own, Statement::Brokers { .. });
-        change.replace(add_line(self.statements(), &[topic, brokers, is_rule], &line));
-        let Some(only) = schedule.topic_specs().find(|own| TopicRole::of_name(&own.name).is_none())
-        else {
-            return;
-        };
+        self.name_only_topic(change);
+        change.replace(match time.map(|it| Duration::from_micros(it.0)) {
+            None => add_line(self.statements(), &[topic, brokers, is_rule], &line),
+            Some(time) => {
+                use Statement::{Ask, Expect, Run};
+                let comes_before = |own: &Statement| !matches!(own, Run(_) | Expect(_) | Ask(_));
+                add_line(self.statements(), &[comes_before], &format!("at {time} create {line}"))
+            }
+        });
+    }
+
+    /// Clients can leave their topic out only while there is no other.
+    fn name_only_topic(&self, change: &mut Change) {
+        let mut topics = self.plan.schedule.topic_specs();
+        let Some(only) = topics.find(|own| TopicRole::of_name(&own.name).is_none()) else { return };
         for (_, statement) in self.statements() {
             let client = Place::of_producer(statement).or_else(|| Place::of_consumer(statement));
             change.put(

@@ -6,6 +6,7 @@ use crate::engine;
 use crate::msg::{Build, Control, Msg, Owner};
 use crate::text::figures::short_instant;
 use crate::view::{MenuRow, RowKind};
+use highwater_protocol::Time;
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::metadata::{ConfigKey, ConfigResource};
 
@@ -103,15 +104,13 @@ impl Menus<'_> {
             }
             submenu(&format!("{key:?}"), &x.menu_set(name), rows)
         };
-        let is_free = |name: &String| self.schedule.topic_specs().all(|it| it.name != *name);
-        let new = (2..u16::MAX).map(|number| format!("topic-{number}")).find(is_free)?;
-        let create = format!("create topic {new} replication.factor={}", shown.replicas.len());
+        let create = Build::LaterTopic(Time(self.time.0 / 1_000 * 1_000));
         let counts = (1..=shown.replicas.len()).map(|count| count.to_string());
         let mut rows = self.elections();
         rows.extend([
             setting(ConfigKey::MinInsyncReplicas, counts.collect()),
             setting(ConfigKey::UncleanLeaderElectionEnable, vec!["true".into(), "false".into()]),
-            act("CreateTopic", x.menu_create_topic, "", create),
+            build("CreateTopic", x.menu_create_topic, "", create),
         ]);
         Some(rows)
     }

@@ -74,7 +74,7 @@ impl Menus<'_> {
         if broker.process != Process::Down {
             let slow = |factor: u64| format!("slow broker {id} by {factor}");
             let hint = |factor| x.menu_per_request(&duration(USUAL_HANDLING * factor));
-            let most = (self.lag().0 / USUAL_HANDLING.0).clamp(2, u16::MAX.into());
+            let most = (self.too_slow().0 / USUAL_HANDLING.0).clamp(2, u16::MAX.into());
             let mut all =
                 Rows::from_iter(self.until_out("SlowBroker", slow(most), &hint(most), id));
             all.extend(self.lengths("SlowBroker", &slow(1_000), &hint(1_000)));
@@ -96,9 +96,9 @@ impl Menus<'_> {
         } else {
             let slow = |latency: Micros| format!("{} latency={latency}", of("slow disk"));
             let hint = |latency| x.menu_per_write(&duration(latency));
-            let (mild, lag) = (Micros::from_millis(200), self.lag());
+            let (mild, most) = (Micros::from_millis(200), self.too_slow());
             rows.push(heading(x.menu_slow_down));
-            rows.extend(self.until_out("SlowDisk", slow(lag), &hint(lag), id));
+            rows.extend(self.until_out("SlowDisk", slow(most), &hint(most), id));
             rows.extend(self.lengths("SlowDisk", &slow(mild), &hint(mild)));
             let wipe = format!("crash broker {id} for {LENGTH}\nwipe broker {id}");
             rows.extend([rule(), act("Wipe", x.menu_wipe, x.menu_wipe_hint, wipe)]);

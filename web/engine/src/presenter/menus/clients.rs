@@ -75,7 +75,8 @@ impl Menus<'_> {
         let (x, spec) = (self.x, self.schedule.consumers.get(usize::from(index))?);
         let (name, client) = (&spec.name, Client::Consumer(index));
         let mut rows = self.client_faults(client);
-        if spec.group().is_some() {
+        let runs = self.process_at(self.done.run.consumer_node(index.into())) == Process::Running;
+        if spec.group().is_some() && runs {
             rows.push(act("Commit", x.menu_commit_offsets, "", format!("commit {name}")));
         }
         rows.extend([self.settings(Owner::Consumer(name.clone())), rule()]);

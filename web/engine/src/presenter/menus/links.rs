@@ -108,7 +108,7 @@ impl Menus<'_> {
         };
         for (end, other) in [(from, to), (to, from)] {
             let Some(broker) = self.dependent(end, other) else { continue };
-            let (id, action, hint) = fault(self.lag());
+            let (id, action, hint) = fault(Micros(self.too_slow().0 / 2));
             rows.extend(self.until_out(id, action, &hint, broker).map(|row| match end == from {
                 true => row,
                 false => MenuRow { words: x.menu_until_other_out(&self.name(end)), ..row },

@@ -29,7 +29,7 @@ run 8s
 ";
 
 const OLD: &str = "kafka 2.0\ntopic t partitions=2 replication.factor=2\nproducer p rate=2/s
-consumer c\nat 2s pause zookeeper for 1s\nrun 8s\nexpect lost == 0\n";
+consumer c\nat 2s pause zookeeper for 1s\nrun 8s\nexpect lost = 0\n";
 
 /// Lists the forms of an action. The compiler checks that none is missing.
 macro_rules! forms {
@@ -100,7 +100,9 @@ fn every_action_of_the_language_is_in_a_menu() {
     let mut all = offered(&reader);
     all.extend(offered(&Reader::at(OLD, 4)));
     all.extend(offered(&Reader::at(first_preset().script(), 4)));
-    reader.click(reader.menus().remove(0), &[], "SendOne");
+    for id in ["CreateTopic", "SendOne"] {
+        reader.click(reader.menus().remove(0), &[], id);
+    }
     all.extend(reader.0.text.lines().filter_map(|it| Some(it.strip_prefix("at 6s ")?.to_owned())));
     let read = all.iter().filter_map(|it| engine::read_action(it));
     let reached: BTreeSet<&str> = read.map(|(action, _)| form(&action)).collect();
