@@ -4304,7 +4304,7 @@ preset-too-few-to-commit-summary = The partition that stores the offsets has too
 preset-too-few-to-commit-comments = A commit of offsets is a write to __consumer_offsets, and needs min.insync.replicas too. | as with offsets.topic.replication.factor=2 | although the coordinator runs | with automatic commits, it reads on | a successor would repeat everything from here
 preset-coordinator-fails-over-title = The group coordinator crashed: are records processed twice?
 preset-coordinator-fails-over-summary = No. Commits fail for about 9 s, then a follower takes over. The member keeps its partition and its position, and there is no rebalance.
-preset-coordinator-fails-over-comments = The coordinator is the leader of a partition of __consumer_offsets. A follower takes over, with the offsets and the members. | also a follower of orders, so reading waits until it is fenced | no commit is lost | only the one at the start
+preset-coordinator-fails-over-comments = The coordinator is the leader of a partition of __consumer_offsets. A follower takes over, with the offsets and the members. | no commit is lost | only the one at the start
 preset-committed-offset-goes-back-title = Why did my committed offset go backwards?
 preset-committed-offset-goes-back-summary = An unclean election in __consumer_offsets takes back commits that had succeeded. The next member repeats those records. Turn unclean elections off for that topic.
 preset-committed-offset-goes-back-comments = Unclean elections are on for the whole cluster, and so for __consumer_offsets too. | its last commit is 4 | it becomes the coordinator | orders has lost nothing

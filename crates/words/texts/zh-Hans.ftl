@@ -2919,7 +2919,7 @@ preset-too-few-to-commit-summary = 保存偏移量的分区，同步副本不足
 preset-too-few-to-commit-comments = 提交偏移量就是写入 __consumer_offsets，同样需要 min.insync.replicas。 | 相当于 offsets.topic.replication.factor=2 | 虽然协调器在运行 | 使用自动提交时，它继续读取 | 接替它的成员会从这里开始全部重复处理
 preset-coordinator-fails-over-title = 组协调器崩溃了：消息会被处理两次吗？
 preset-coordinator-fails-over-summary = 不会。提交失败约 9 s，然后由一个 follower 接管。成员保留自己的分区和消费位置，也不会发生再均衡。
-preset-coordinator-fails-over-comments = 协调器是 __consumer_offsets 某个分区的 leader。一个 follower 会带着偏移量和成员信息接管。 | 它也是 orders 的 follower，所以读取要等到它被隔离 | 提交都没有丢失 | 只有开始时的那一次
+preset-coordinator-fails-over-comments = 协调器是 __consumer_offsets 某个分区的 leader。一个 follower 会带着偏移量和成员信息接管。 | 提交都没有丢失 | 只有开始时的那一次
 preset-committed-offset-goes-back-title = 为什么已提交偏移量倒退了？
 preset-committed-offset-goes-back-summary = __consumer_offsets 的 unclean 选举会让已经成功的提交失效。下一个成员重复处理那些消息。请为这个主题关闭 unclean 选举。
 preset-committed-offset-goes-back-comments = 整个集群都允许 unclean 选举，__consumer_offsets 也不例外。 | 它保存的最后一次提交是 4 | 它成为协调器 | orders 没有丢失任何消息

@@ -2919,7 +2919,7 @@ preset-too-few-to-commit-summary = 儲存 offset 的 partition，同步副本不
 preset-too-few-to-commit-comments = 提交 offset 就是寫入 __consumer_offsets，同樣需要 min.insync.replicas。 | 相當於 offsets.topic.replication.factor=2 | 雖然協調器在執行 | 使用自動提交時，它繼續讀取 | 接替它的成員會從這裡開始全部重複處理
 preset-coordinator-fails-over-title = 群組協調器崩潰了：訊息會被處理兩次嗎？
 preset-coordinator-fails-over-summary = 不會。提交失敗約 9 s，然後由一個 follower 接手。成員保留自己的 partition 和消費位置，也不會發生再平衡。
-preset-coordinator-fails-over-comments = 協調器是 __consumer_offsets 某個 partition 的 leader。一個 follower 會帶著 offset 和成員資訊接手。 | 它也是 orders 的 follower，所以讀取要等到它被隔離 | 提交都沒有遺失 | 只有開始時的那一次
+preset-coordinator-fails-over-comments = 協調器是 __consumer_offsets 某個 partition 的 leader。一個 follower 會帶著 offset 和成員資訊接手。 | 提交都沒有遺失 | 只有開始時的那一次
 preset-committed-offset-goes-back-title = 為什麼已提交 offset 倒退了？
 preset-committed-offset-goes-back-summary = __consumer_offsets 的 unclean 選舉會讓已經成功的提交失效。下一個成員重複處理那些訊息。請為這個 topic 關閉 unclean 選舉。
 preset-committed-offset-goes-back-comments = 整個叢集都允許 unclean 選舉，__consumer_offsets 也不例外。 | 它儲存的最後一次提交是 4 | 它成為協調器 | orders 沒有遺失任何訊息

@@ -88,7 +88,9 @@ impl<'a> Writer<'a> {
         match *subject {
             Subject::Example(preset) => {
                 let script = &|lang| script_of(preset, lang);
-                let all = outcomes(&Shown { script, title: None, moment: preset.moment() })?;
+                // The first example's own instant is the one before its crash.
+                let moment = preset.moment().filter(|_| *preset != presets::all()[0]);
+                let all = outcomes(&Shown { script, title: None, moment })?;
                 for (outcome, (lang, _)) in all.iter().zip(Lang::ALL) {
                     let place = self.place(EXAMPLES, preset.id, lang);
                     let figure = self.draw(&mut files, place, outcome)?;

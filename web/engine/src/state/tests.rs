@@ -336,6 +336,13 @@ impl Browser {
                 assert!(state.text.contains(&old), "{old}: not in the script");
                 Msg::Text(state.text.replace(&old, &new))
             }
+            // A link to an example's earlier script, which writes faster.
+            "fast" => {
+                let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+                let path = format!("{root}/crates/scenario/presets/earlier/{rest}.hw");
+                let script = std::fs::read_to_string(path).expect("an earlier script");
+                Msg::Fragment(highwater_scenario::link::encode_exact(&script).expect("a link"))
+            }
             // Another page has changed the scripts that the browser keeps.
             "stored" => Msg::Own(Own::Stored(stored)),
             "lessons" => Msg::Learn(Learn::Loaded(LESSONS.map(Markdown::parse).into())),
