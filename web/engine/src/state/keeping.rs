@@ -70,6 +70,10 @@ struct Turn {
 impl State {
     /// Handles what is about the reader's own scripts.
     pub(super) fn own(&mut self, msg: Own) {
+        // An example can have opened another view.
+        if matches!(msg, Own::New | Own::Open(_)) {
+            self.tab = self.first_tab();
+        }
         match msg {
             Own::New => {
                 self.bring(String::new(), Origin::New);
