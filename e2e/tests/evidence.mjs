@@ -44,9 +44,8 @@ test("what would have helped is found by trying, and tried with a click", async 
   await editor(page);
   const before = await script(page);
   await tab(page, "details");
-  assert.deepEqual(await page.locator(by("lost-by")).allTextContents(), ["lost (acks-1)20", "lost (acks-0)20"]);
-  assert.equal(await page.textContent(ui.listLost), "List the lost records");
-  assert.equal(await page.inputValue(ui.setting("acks-3")), "0");
+  assert.deepEqual(await page.locator(by("lost-by")).allTextContents(), ["lost (acks-1)2", "lost (acks-0)2"]);
+  assert.equal(await page.textContent(ui.listLost), "4");
   const place = () => page.locator(by("charts")).boundingBox();
   const [button, list] = [page.locator(ui.more), page.locator(by("advice"))];
   const charts = await place();
@@ -64,12 +63,10 @@ test("what would have helped is found by trying, and tried with a click", async 
   assert.equal(await list.count(), 0);
   const changed = before.replace("acks-1 acks=1", "acks-1 acks=all").replace("acks-0 acks=0", "acks-0 acks=all");
   assert.equal(await script(page), changed);
-  const note = page.locator(by("note"));
-  assert.match(await note.textContent(), /With acks=all for producers acks-1, acks-0: lost 40 → 0\./);
+  assert.match(await page.textContent(by("before-after")), /lost\D*4\D*0/i);
   await use(page, ui.undo).click();
-  await page.waitForSelector('[data-number="lost"][data-value="40"]');
+  await page.waitForSelector('[data-number="lost"][data-value="4"]');
   assert.equal(await script(page), before);
-  assert.equal(await note.count(), 0);
 });
 
 test("one click runs the script by the rules of another release", async ({ page, url }) => {

@@ -130,6 +130,7 @@ test("beside a lesson, the settings are all in sight", async ({ page, url }) => 
   await find.firstAnswer(page).click();
   await use(page, ui.nextStep).click();
   await page.locator(ui.hint).waitFor();
+  await use(page, ui.settingsToggle).click();
   const { clientHeight, scrollHeight } = await page.locator(by("settings")).evaluate((settings) => ({
     clientHeight: settings.clientHeight,
     scrollHeight: settings.scrollHeight,

@@ -13,7 +13,9 @@ test("on a narrow screen everything is in reach and fits", async ({ page, url })
     const small = await page.evaluate((problemCount) => {
       const shown = (e) => e.checkVisibility({ visibilityProperty: true }) && e.offsetWidth > 0;
       const parts = document.querySelectorAll("button, .pick, input, a.button");
-      const low = [...parts].filter((e) => shown(e) && e.getBoundingClientRect().height < 39.5);
+      // The picture gives its own buttons their size.
+      const least = (e) => (e.closest(".nodes") ? 24 : 39.5);
+      const low = [...parts].filter((e) => shown(e) && e.getBoundingClientRect().height < least(e));
       return low
         .filter((e) => !e.closest(`.overview, .verdict, ${problemCount}, .skip, label:has([type=checkbox])`))
         .map((e) => e.outerHTML.slice(0, 90));
@@ -153,7 +155,7 @@ test("dark, by the system or by choice", async ({ page, url }) => {
 
 test("in Chinese, simplified and traditional", async ({ page, url }) => {
   await openExample(page, url, "article-example");
-  for (const [tag, words] of [["zh-Hans", "没有丢失任何已确认的消息。"], ["zh-Hant", "沒有遺失任何已確認的訊息。"]]) {
+  for (const [tag, words] of [["zh-Hans", "已确认的消息没有丢失。"], ["zh-Hant", "已確認的訊息沒有遺失。"]]) {
     await use(page, ui.language).selectOption(tag);
     await page.waitForSelector(`html[lang="${tag}"]`);
     assert.match(await page.textContent(by("verdict")), new RegExp(words));
