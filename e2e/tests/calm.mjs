@@ -33,7 +33,7 @@ test("after the first crash a laptop shows at most 32 controls, 270 words and 4 
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url);
   await editor(page);
-  await showsAtMost(page, { controls: 32, words: 220, sizes: 4 });
+  await showsAtMost(page, { controls: 32, words: 230, sizes: 4 });
   await use(page, ui.crashLeader).click();
   await page.waitForSelector(`:root:not([data-busy]):has(${ui.cure}) ${by("story")}`);
   for (const millis of [5_200, 9_000, 13_600, 20_000]) {

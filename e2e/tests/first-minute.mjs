@@ -30,7 +30,7 @@ for (const [name, width, height] of [["a desk", 1280, 680], ["a phone", 390, 844
     await page.waitForSelector(`${by("verdict")}[data-tone="bad"]`);
     await inSight(page, ui.cure);
     assert.equal(await page.textContent(".verdict .sentence"), "2 acknowledged records were lost.");
-    assert.equal(await page.textContent(by("reason")), "Only broker 1 had them when it crashed: acks=1 doesn't wait for followers.");
+    assert.equal(await page.textContent(`${by("reason")}:not(.outdated)`), "Only broker 1 had them when it crashed: acks=1 doesn't wait for followers.");
     const after = await inSight(page, by("charts"));
     assert.ok(Math.abs(after.y - before.y) <= 1, `the charts moved from ${before.y} to ${after.y}`);
     await inSight(page, by("flow"));

@@ -35,5 +35,5 @@ export function isBehindPicture() {
   if (!crashed) return false;
   if (!repeated) document.querySelector(`#app ${CRASH}`)?.click();
   repeated ??= performance.now();
-  return !document.querySelector(`#app .bad${CRASH}`) && performance.now() < repeated + 10_000;
+  return !document.querySelector(`#app .bad:not(:has(.outdated))${CRASH}`) && performance.now() < repeated + 10_000;
 }
