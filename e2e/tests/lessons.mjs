@@ -125,17 +125,13 @@ test("the line that counts the script's problems is in sight beside a lesson", a
   }
 });
 
-test("beside a lesson, the settings are all in sight", async ({ page, url }) => {
+test("beside a lesson, the settings open in sight and leave the goal there", async ({ page, url }) => {
   await open(page, `${url}#lesson=1`);
   await find.firstAnswer(page).click();
   await use(page, ui.nextStep).click();
   await page.locator(ui.hint).waitFor();
   await use(page, ui.settingsToggle).click();
-  const { clientHeight, scrollHeight } = await page.locator(by("settings")).evaluate((settings) => ({
-    clientHeight: settings.clientHeight,
-    scrollHeight: settings.scrollHeight,
-  }));
-  assert.ok(scrollHeight <= clientHeight, `${scrollHeight} in ${clientHeight}`);
+  for (const part of [by("settings"), ui.settingsDone, ".lesson .goals"]) await uncovered(page, part);
 });
 
 test("in a low window, answers and the next step stay visible, and Enter twice skips no step", async ({ page, url }) => {

@@ -1,7 +1,7 @@
 // A script runs in the page: what is on screen, at any instant, is what the tool says.
 import assert from "node:assert/strict";
 import { highwater } from "../cli.mjs";
-import { by, ui, use } from "../controls.mjs";
+import { by, find, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
 import { editor, leads, open, openExample, openWorked, preset, replaceAll, script, seek, stage, write } from "../page.mjs";
 
@@ -95,9 +95,9 @@ run 10s
   assert.equal(shown.length, 5);
   for (const place of shown) assert.ok(told.includes(place), `${place} in ${told}`);
   assert.ok((await page.locator(".cm-lintRange-error").count()) >= 5, "squiggles");
-  await use(page, ui.problemCount).click();
-  // A click jumps to the first one.
-  await cursorAt(page, "topik orders");
+  await find.buttonOf(items.nth(3)).first().click();
+  // A click jumps to the place.
+  await cursorAt(page, "at 5x crash broker 1");
 });
 
 test("what was meant is written by a click or by Enter, each as one step", async ({ page, url }) => {
