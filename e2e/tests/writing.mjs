@@ -30,10 +30,10 @@ test("panes are resized by pointer and by keyboard, and stay so", async ({ page,
   await open(page, url);
   const box = (selector) => page.locator(selector).boundingBox();
   const sizes = async () => [(await box(".script")).width, (await box(by("flow"))).height];
-  const [[width], edge] = [await sizes(), await box(ui.splitScript)];
-  await page.mouse.move(edge.x, 400);
+  const [width] = await sizes();
+  await page.mouse.move(width, 400);
   await page.mouse.down();
-  await page.mouse.move(edge.x + 100, 400);
+  await page.mouse.move(width + 100, 400);
   await page.mouse.up();
   // The picture's own height depends on its width.
   const [, height] = await sizes();

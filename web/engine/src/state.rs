@@ -427,7 +427,7 @@ impl State {
             Msg::Drag(place, steps) => self.drag_value(place, steps),
             Msg::TryAll(asked) => self.try_all(asked),
             Msg::LookUp(word) => (self.reference, self.looked_up) = (true, word.into()),
-            Msg::ShowSettings(open) => self.settings = open.then(Default::default),
+            Msg::ShowSettings(open) => self.show_settings(open),
             Msg::Theme(theme) => self.set_theme(theme),
         }
     }

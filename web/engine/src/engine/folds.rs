@@ -32,7 +32,7 @@ pub fn folds_of_example(script: &Script, example: &Preset, lang: Lang) -> [Fold;
         let is_minor = part.starts_with('#') || part.starts_with("highwater ");
         part.is_empty() || (is_minor || is_expectation(part)) && both.contains(&format!("{part}\n"))
     };
-    [setup(script, example.script(), lang), notes(script, &is_note, lang)]
+    [setup(script, example, lang), notes(script, &is_note, lang)]
 }
 
 fn notes(script: &Script, is_note: &dyn Fn(&str) -> bool, lang: Lang) -> Fold {
@@ -54,7 +54,13 @@ fn notes(script: &Script, is_note: &dyn Fn(&str) -> bool, lang: Lang) -> Fold {
 }
 
 /// As many of the lines before the faults as have to give way, the least telling ones first.
-fn setup(script: &Script, example: &str, lang: Lang) -> Fold {
+fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
+    let (example, summary) = (example.script(), example.summary.get(lang));
+    let is_spoken_of = |word: &str| {
+        let mut prose = example.lines().filter(|line| line.starts_with('#')).chain([summary]);
+        let key = word.split_once('=').filter(|(key, _)| key.contains('.'));
+        key.is_some_and(|(key, _)| prose.any(|line| line.contains(key)))
+    };
     let (x, read) = (i18n::texts(lang), parse(example).0);
     let compares = !eras::releases(&read).is_empty();
     let (mut height, mut lines) = (0, Vec::new());
@@ -64,6 +70,7 @@ fn setup(script: &Script, example: &str, lang: Lang) -> Fold {
             Statement::Expect(_) | Statement::Highwater(_) => continue,
             Statement::At { .. } | Statement::Run(_) | Statement::Ask(_) => None,
             Statement::Kafka(_) if compares => None,
+            _ if text.split(' ').any(is_spoken_of) => Some(3),
             _ if DECIDING.iter().any(|word| text.contains(word)) => Some(2_usize),
             Statement::Topic(_) | Statement::Producer(_) | Statement::Consumer(_) => Some(1),
             Statement::Feature(_) => Some(2),

@@ -7,6 +7,14 @@ use crate::msg::{Build, Control, Effect, FlowShown, Owner};
 use highwater_protocol::Time;
 
 impl State {
+    pub(super) fn show_settings(&mut self, open: bool) {
+        self.settings = open.then(engine::Listed::default);
+        // On a phone, the script above them can fill the screen.
+        if open && self.is_small {
+            self.effects.push(Effect::Reveal("settings".to_owned()));
+        }
+    }
+
     pub(super) fn show_settings_of(&mut self, owner: Owner) {
         self.settings = Some(engine::Listed { first: Some(owner.clone()), opened: vec![owner] });
         self.overlay = None;
