@@ -43,7 +43,8 @@ fn versions(ui: &Ui, release: &view::Release, x: &'static Texts) -> Html {
     let other = (!offered.contains(now)).then_some(now);
     let all = other.into_iter().chain(offered).map(|version| (version, version));
     html! {
-        <select onchange={ui.value(Msg::Release)} aria-label={x.release} title={release.help.clone()}>
+        <select onchange={ui.value(Msg::Release)} aria-label={x.release}
+            title={release.help.clone()}>
             { options(&now, all) }
         </select>
     }
