@@ -28,7 +28,6 @@ test("the editor marks each fault, and the steps to a loss lead to their instant
   await page.waitForSelector(`${by("time")}[data-time-us="10000000"]`);
   const told = await page.locator(`${by("story")} li span`).allTextContents();
   await use(page, ui.everyStep).click();
-  await use(page, ui.storyToggle).click();
   await page.waitForSelector(by("why-steps"));
   const listed = await page.locator(`${ui.whyStep} > span`).allTextContents();
   assert.deepEqual(listed, told);

@@ -45,7 +45,7 @@ fn narration(ui: &Ui, own: &Narration, remarks: Html) -> Html {
             if !own.suggestions.is_empty() { <h2>{ x.or_try }</h2> }
             { for own.suggestions.iter().map(suggestion) }
             if let Some(story) = &own.story {
-                <h2>{ highwater_words::story(ui.lang).heading }</h2>
+                if !story.steps.is_empty() { <h2>{ highwater_words::story(ui.lang).heading }</h2> }
                 { steps(ui, story, "story") }
             }
             { remarks }
