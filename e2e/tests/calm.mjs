@@ -6,7 +6,8 @@ import { editor, open, seek } from "../page.mjs";
 
 /** Runs in the page. The script is one control, the borders between panes are none, and a number is a word. */
 function census(editor) {
-  const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".visually-hidden, .skip, title, desc, style");
+  const isClipped = (element) => element && (getComputedStyle(element).clipPath === "inset(50%)" || isClipped(element.parentElement));
+  const isSeen = (element) => !isClipped(element) && element.checkVisibility({ visibilityProperty: true }) && !element.closest(".skip, title, desc, style");
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   // Highlighting cuts the script's words into pieces.
   const [texts, sizes] = [[document.querySelector(editor).innerText], new Set()];

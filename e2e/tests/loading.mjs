@@ -310,7 +310,7 @@ test("without any texts the page waits, and starts once they come", async ({ pag
   await page.goto(url);
   await page.waitForSelector(".failed");
   await ready(page);
-  assert.match(await page.textContent(by("verdict")), /acknowledged/);
+  assert.match(await page.textContent(by("verdict")), /broker fails/);
 });
 
 const addFirstPicture = (env) => {
@@ -425,7 +425,7 @@ test("only the reader's language is loaded, another one when it is chosen", asyn
   missing = false;
   await use(page, ui.language).selectOption("zh-Hans");
   await speaks(page, "zh-Hans");
-  await page.locator(by("verdict")).getByText("没有丢失任何已确认的消息。").waitFor();
+  await page.locator(by("verdict")).getByText("故障时会发生什么？").waitFor();
   // The next visit starts in this language, or in English if its texts can't be loaded.
   await page.goto(url);
   await speaks(page, "zh-Hans");
@@ -440,5 +440,5 @@ test("a frame without an origin speaks the language that is asked for", async ({
   const frame = `<iframe sandbox="allow-scripts" width="900" height="700" src="${url}?embed&lang=zh-TW"></iframe>`;
   await page.goto(site.put("frame.html", `<!doctype html><link rel="icon" href="data:,">${frame}`));
   await page.frameLocator("iframe").locator(':root[lang="zh-Hant"]').waitFor();
-  await page.frameLocator("iframe").getByText("沒有遺失任何已確認的訊息。").first().waitFor();
+  await page.frameLocator("iframe").getByText("故障時會發生什麼？").first().waitFor();
 });

@@ -58,7 +58,7 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   await ready(page);
   assert.ok(await page.evaluate(() => window.isSite));
   assert.match(await script(page), /crash broker 1/);
-  assert.match(await page.textContent(by("verdict")), /丢失了 6 条已确认的消息/);
+  assert.match(await page.textContent(by("verdict")), /丢失了 2 条已确认的消息/);
   await useRareParts(page);
   await use(page, ui.language).selectOption("zh-Hant");
   await page.waitForSelector(':root[lang="zh-Hant"]');

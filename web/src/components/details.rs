@@ -83,7 +83,7 @@ fn number(ui: &Ui, fate: Option<Fate>, value: u64, x: &'static Texts) -> Html {
     }
 }
 
-fn part(VerdictPart { name, tone, whole, .. }: &VerdictPart) -> Html {
+fn part(VerdictPart { name, tone, whole }: &VerdictPart) -> Html {
     html! {
         <li data-part={name.clone()} data-tone={tone.clone()}>
             <span class="sign" aria-hidden="true">{ sign(tone) }</span>{ " " }{ whole }

@@ -240,3 +240,11 @@ fn the_grid_shows_an_old_leader_and_a_loss_that_grows() {
         producer web acks=1 rate=60/s\nat 5s cut broker 1 -> controller\nat 20s heal all\nrun 30s";
     assert_says(&scene(script, 18_000), &["old leader", "44 lost so far"]);
 }
+
+#[test]
+fn a_declared_latency_is_not_blamed_while_the_leader_is_down() {
+    let script = "link broker 1 <-> brokers 2..3 latency=500ms\ntopic t replicas=[1,2,3]\n\
+        producer p acks=1 rate=2/s\nat 5.2s crash broker 1\nrun 20s";
+    let svg = scene(script, 9_000).svg;
+    assert!(svg.contains("still the leader<") && !svg.contains("500 ms</text>"), "{svg}");
+}

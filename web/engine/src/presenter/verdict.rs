@@ -16,7 +16,7 @@ use highwater_explain::contrast::PRODUCERS_MAX;
 use highwater_explain::headline::Tone;
 use highwater_explain::message::{groups, headline};
 use highwater_explain::verdict::RemarkKind;
-use highwater_explain::{Headline, Part, Unfinished};
+use highwater_explain::{Part, Unfinished};
 use highwater_protocol::Time;
 use highwater_report::ExpectReport;
 use highwater_search::Moment as Repeated;
@@ -97,11 +97,6 @@ impl Snapshot<'_> {
                 (Fate::InDoubt, totals.timed_out),
                 (Fate::Duplicated, totals.duplicated),
             ],
-            stated: match done.assessment.headline() {
-                Headline::Lost(_) => Some(Fate::Lost),
-                Headline::AtRisk(_) => Some(Fate::AtRisk),
-                _ => None,
-            },
             shares: self.shares(),
             parts: Part::ALL.into_iter().filter(applies).map(|part| self.part(part)).collect(),
             remarks: remarks.into_iter().map(|own| own.text).chain(warning).collect(),
@@ -144,29 +139,17 @@ impl Snapshot<'_> {
     }
 
     fn part(&self, part: Part) -> VerdictPart {
-        let (x, lang, assessment) = (self.x, self.lang, &self.done.assessment);
-        let (name, label) = match part {
-            Part::Data => ("data", x.part_data),
-            Part::Writes => ("writes", x.part_writes),
-            Part::Reads => ("reads", x.part_reads),
+        let (lang, assessment) = (self.lang, &self.done.assessment);
+        let name = match part {
+            Part::Data => "data",
+            Part::Writes => "writes",
+            Part::Reads => "reads",
         };
-        let whole = headline::part(assessment, part, lang);
-        let tone = assessment.tone_of(part);
-        let rest = assessment.about(part).filter(|statement| *statement != assessment.headline());
-        let rest = rest.map(|statement| headline::sentence(statement, lang));
-        let late = self.done.late.filter(|_| part == Part::Writes && tone == Tone::Good);
-        let note = match late {
-            Some(late) => Some(late.clause(lang)),
-            None if assessment.about(part).next().is_some() => None,
-            None => (tone == Tone::Neutral).then(|| x.part_untested.to_owned()),
-        };
-        let label = note.map_or_else(String::new, |note| [label, x.colon, &note].concat());
-        VerdictPart {
-            name: name.into(),
-            tone: tone.word().into(),
-            short: rest.reduce(|all, next| join(&all, &next)).unwrap_or(label),
-            whole,
+        let (mut whole, tone) = (headline::part(assessment, part, lang), assessment.tone_of(part));
+        if let Some(late) = self.done.late.filter(|_| part == Part::Writes && tone == Tone::Good) {
+            whole = join(&whole, &format!("({})", late.clause(lang)));
         }
+        VerdictPart { name: name.into(), tone: tone.word().into(), whole }
     }
 
     /// What is known so far; nothing if the run did no harm.

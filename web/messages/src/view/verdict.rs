@@ -20,8 +20,6 @@ pub struct VerdictView {
     pub acknowledged: u64,
     /// The number of records with each bad fate.
     pub figures: Vec<(Fate, u64)>,
-    /// The fate whose number the sentence has.
-    pub stated: Option<Fate>,
     /// Of several producers, the few that lost records: `lost (web)`, and how many.
     pub shares: Vec<(String, u64)>,
     /// Data and writes, and reads if there is a consumer.
@@ -56,8 +54,6 @@ pub struct VerdictPart {
     /// `data`, `writes` or `reads`.
     pub name: AttrValue,
     pub tone: AttrValue,
-    /// What the first sentence leaves out, if anything.
-    pub short: String,
     pub whole: String,
 }
 

@@ -157,7 +157,9 @@ impl Instant<'_> {
             return row.notes.extend(self.heal_note(id, leader));
         }
         let is_behind = row.behind.is_some() || !self.now.isr.contains(&id);
-        let least = if is_behind { Rank::Cost } else { Rank::Detail };
+        // Without a working leader, a declared latency explains nothing.
+        let is_served = self.serves(leader);
+        let least = if is_behind && is_served { Rank::Cost } else { Rank::Detail };
         row.notes.extend(
             self.link_note(link, words.the_leader)
                 .map(|note| Note { rank: note.rank.min(least), ..note }),
@@ -172,7 +174,7 @@ impl Instant<'_> {
             let is_slow = !matches!(self.motion, Motion::Playing(pace) if pace.rate >= SECOND / 4);
             let is_calm =
                 leader_end(self.now.time) - leader_end(self.ago(Micros(SECOND))) <= READABLE_RATE;
-            if is_slow && is_calm || !self.shows(Part::Details) {
+            if is_slow && is_calm && is_served || !self.shows(Part::Details) {
                 row.notes.push(Note::plain(Tone::Accent, words.asks_for(&count(row.end))));
                 row.notes.push(Note::plain(Tone::Muted, words.so_confirms(&count(row.end - 1))));
             }
