@@ -28,6 +28,22 @@ test("sharing copies a link to this very moment", async ({ page, context, url, n
   assert.deepEqual(await stage(other), await stage(page));
 });
 
+test("a link opens its view, and embed code opens the picture", async ({ page, context, url, newPage }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const [other, fragment] = [await newPage(), `#p:${encodeURIComponent(SCRIPT)}&t=7s`];
+  await open(other, `${url}?embed${fragment}`);
+  await other.waitForSelector(`${by("charts")} svg`);
+  assert.ok(!(await other.isVisible(by("flow"))), "a frame that names no view has only the charts, as in earlier releases");
+  await open(page, `${url}${fragment}&charts=details`);
+  await page.waitForSelector(by("promises"));
+  await use(page, ui.shareAs("html")).click();
+  await page.waitForSelector(by("note"));
+  const code = await page.evaluate(() => navigator.clipboard.readText());
+  await open(other, /src="(.*?)"/.exec(code)[1].replaceAll("&amp;", "&"));
+  await other.waitForSelector(`${by("flow")} svg`);
+  assert.ok(await page.isVisible(by("details")));
+});
+
 test("a reload finds script and instant again", async ({ page, url }) => {
   await open(page, url);
   await write(page, SCRIPT.replace("brokers 1..3", "brokers   1..3   # mine"));

@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 /// How long the page waits before it asks for its texts again.
 const RETRY_MS: i32 = 3_000;
-/// Where the style sheet shows the cluster or the charts, and not both.
+/// Where the style sheet shows the run or the script, and not both.
 const SMALL: &str = "(max-width: 819px)";
 
 /// Starts the page: in the reader's language, or in English if its texts can't be loaded.

@@ -58,7 +58,7 @@ pub struct State {
     pub embed: bool,
     /// Whether it runs beside the reader's script, only to be looked at.
     pub is_guest: bool,
-    /// Whether the cluster and the charts take turns on the screen.
+    /// Whether the script is not beside the run: on a narrow screen, or in a frame.
     is_small: bool,
     pub lang: Lang,
     pub theme: Option<Theme>,

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Opening {
     pub embed: bool,
-    /// Whether the screen has room for the cluster or for the charts, but not for both.
+    /// Whether the screen has room for the run or for the script, but not for both.
     pub is_small: bool,
     /// The address, without query and fragment.
     pub address: String,

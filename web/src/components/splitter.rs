@@ -26,7 +26,7 @@ impl Pane {
     /// Where it begins, and how long it is.
     fn extent(self) -> (i32, i32) {
         let pane = dom::query(if self == Pane::Script {
-            "#app main:not(.brought) > .script, #app .source"
+            "#app :is(.lesson, main:not(.brought) > .script, .source)"
         } else {
             "#app .flow"
         });

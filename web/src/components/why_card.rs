@@ -55,9 +55,9 @@ pub fn WhyCard(props: &WhyProps) -> Html {
             <p class="reason" data-testid="why-reason">{ &why.gist }</p>
             <details open={story} data-testid="why-story">
                 <summary onclick={toggle}>{ x.why_story }</summary>
-                { for why.steps.iter().map(|harm| steps(&ui, harm, "why-steps")) }
                 { for why.error.iter().map(|error| html! { <p class="error">{ error }</p> }) }
                 <ol>{ for why.story.iter().map(line) }</ol>
+                { for why.steps.iter().map(|harm| steps(&ui, harm, "why-steps")) }
                 <p class="sources muted">{ for why.sources.iter().map(page) }</p>
             </details>
         </section>

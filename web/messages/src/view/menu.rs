@@ -23,21 +23,12 @@ pub enum Icon {
     Next,
     Crash,
     Slow,
-    Share,
-    Help,
     Language,
-    Theme,
     Down,
     Close,
     Open,
-    New,
     Edit,
     Delete,
-    Copy,
-    Save,
-    ZoomIn,
-    ZoomOut,
-    Key,
 }
 
 /// The id of the element that must hold the samples of the charts.
