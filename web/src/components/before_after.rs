@@ -7,6 +7,9 @@ use crate::store::{use_ui, use_view};
 use crate::view::{BeforeAfter, Pair, Query, View};
 use yew::prelude::*;
 
+/// Two cells with more letters get smaller type.
+const CELLS_MAX: usize = 30;
+
 #[derive(Properties, PartialEq)]
 pub struct ComparedProps {
     /// Its name for tests.
@@ -52,7 +55,7 @@ pub fn table(compared: &BeforeAfter, id: &'static str, lang: Lang) -> Html {
         let class = pair.is_better.map(|is_better| if is_better { "better" } else { "worse" });
         let [before, after] = pair.cells.each_ref().map(|it| if it.is_empty() { "–" } else { it });
         html! {
-            <tr>
+            <tr class={(before.len() + after.len() > CELLS_MAX).then_some("long")}>
                 <th scope="row">{ &pair.name }</th><td>{ before }</td><td {class}>{ after }</td>
             </tr>
         }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::about::{About, Related};
 use super::before_after::Compared;
 use super::held::use_held;
+use super::prose;
 use super::verdict::{button, once, remarks};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -74,7 +75,7 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
         html! {
             <li aria-current={step.is_now.then_some("step")}>
                 <button class="quiet" onclick={ui.say(Msg::Seek(step.time))}>
-                    <time>{ &step.label }</time>{ " " }<span>{ &step.text }</span>
+                    <time>{ &step.label }</time>{ " " }<span>{ prose(&step.text) }</span>
                 </button>
             </li>
         }
@@ -82,7 +83,7 @@ pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
     html! {
         <div class="harm" data-testid={id}>
             <ol class="steps">{ for story.steps.iter().map(step) }</ol>
-            { for story.notes.iter().map(|note| html! { <p>{ note }</p> }) }
+            { for story.notes.iter().map(|note| html! { <p>{ prose(note) }</p> }) }
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! The verdict: two lines and one button. Only what limits its truth makes it taller.
 
 use super::held::use_held;
+use super::prose;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Msg, Tab};
@@ -11,6 +12,8 @@ use yew::prelude::*;
 /// So many Latin letters of the large type fit beside the button on a laptop, and in a frame.
 const LARGE_MAX: usize = 66;
 const SHORT_MAX: usize = 34;
+/// So many more fit without the button.
+const BUTTON: usize = 18;
 
 #[component]
 pub fn VerdictPanel() -> Html {
@@ -21,15 +24,17 @@ pub fn VerdictPanel() -> Html {
     let Some(verdict) = verdict else { return Html::default() };
     let tone = &verdict.tone;
     // Without a harm, line two would only say the same.
-    let is_replaced = verdict.no_effect.is_some() && tone == "good";
+    let is_replaced = verdict.no_effect.is_some() && matches!(&**tone, "good" | "neutral");
     let held = verdict.expectations.iter().filter(|it| it.observed.is_none()).count();
     html! {
         <section class={classes!("verdict", tone.to_string(), ui.stale.then_some("stale"))}
             aria-label={x.verdict} data-testid="verdict" data-tone={tone.clone()}
             data-held={held.to_string()} data-expected={verdict.expectations.len().to_string()}>
-            { first_line(&verdict.sentence) }
+            { first_line(&verdict.sentence, verdict.next != Next::Nothing) }
             if !is_replaced {
-                <p class={classes!("second", outdated)} data-testid="reason">{ second }</p>
+                <p class={classes!("second", outdated)} data-testid="reason">
+                    { second.as_deref().map(prose) }
+                </p>
             }
             <div class="next">{ next(&ui, &verdict.next, x) }</div>
             if let Some(why) = &verdict.no_effect {
@@ -43,12 +48,13 @@ pub fn VerdictPanel() -> Html {
 }
 
 /// Of a long line, only the first sentence is large.
-fn first_line(text: &str) -> Html {
+fn first_line(text: &str, has_button: bool) -> Html {
+    let room = if has_button { LARGE_MAX } else { LARGE_MAX + BUTTON };
     // A Chinese character has three bytes, and the width of two letters.
     let width = |text: &str| text.len().midpoint(text.chars().count());
     let mut sentences = text.split_inclusive(". ").flat_map(|own| own.split_inclusive('。'));
-    let lead = sentences.next().filter(|_| width(text) > LARGE_MAX).unwrap_or(text);
-    let long = (width(lead) > LARGE_MAX).then_some("long");
+    let lead = sentences.next().filter(|_| width(text) > room).unwrap_or(text);
+    let long = (width(lead) > room).then_some("long");
     let short = (width(text) <= SHORT_MAX).then_some("short");
     html! {
         <p class={classes!("sentence", long, short)} role="status">

@@ -15,7 +15,7 @@ fn pair(Row { name, cells, trend }: Row) -> Pair {
 
 /// The slowest producer's unchanged latency is left out beside another one's that has grown: the
 /// two would seem to disagree.
-fn results(compared: &Contrasted, lang: Lang) -> Vec<Pair> {
+pub(super) fn results(compared: &Contrasted, lang: Lang) -> Vec<Pair> {
     let (rows, latency) = (compared.contrast.results(lang), highwater_words::diff(lang).latency);
     let is_only = rows.iter().filter(|row| row.name.starts_with(latency)).count() == 1;
     let is_shown = |row: &Row| is_only || row.name != latency || row.trend.is_ne();

@@ -1,5 +1,6 @@
 //! The verdict's two lines: the opening question, what a fix has changed, or a harm and its reason.
 
+use super::before::results;
 use crate::engine::{self, Contrasted, Done, join};
 use crate::state::State;
 use crate::text::figures::rough_duration;
@@ -40,7 +41,9 @@ impl State {
             _ if self.is_learning() => Some(String::new()),
             // A frame has no table.
             Some(it) if self.embed => joined([Some(it.contrast.in_one_line(lang)), self.price(it)]),
-            _ => done.answer(lang).map(|story| story.reason.clone()),
+            _ => compared
+                .and_then(|it| self.changes(it))
+                .or_else(|| done.answer(lang).map(|story| story.reason.clone())),
         };
         Lines { first: done.assessment.first_line(lang), second }
     }
@@ -60,6 +63,15 @@ impl State {
             _ => Some(x.still_stopped(&after.written(outage))),
         };
         Some(Lines { first, second: joined([rest, self.price(compared)]) })
+    }
+
+    /// What has become better or worse, if anything.
+    fn changes(&self, compared: &Contrasted) -> Option<String> {
+        let (x, list) = (self.texts(), highwater_words::texts(self.lang).verdict.list);
+        let changed = results(compared, self.lang).into_iter().filter(|it| it.is_better.is_some());
+        let each =
+            Vec::from_iter(changed.map(|it| format!("{} {}", it.name, it.cells.join(" → "))));
+        (!each.is_empty()).then(|| [x.what_changed, x.colon, &each.join(list)].concat())
     }
 
     fn price(&self, compared: &Contrasted) -> Option<String> {

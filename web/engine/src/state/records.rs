@@ -18,9 +18,10 @@ impl State {
 
     /// Goes to the worst that came of the run, and asks why. A frame has no room for the steps.
     pub(super) fn ask_why_worst(&mut self) {
-        if let Some(place) = self.done.as_ref().and_then(|done| done.worst()) {
-            self.story = !self.embed;
-            self.go_to_records(place);
+        self.story = !self.embed;
+        match self.done.as_ref().and_then(|done| done.worst()) {
+            Some(place) => self.go_to_records(place),
+            None => self.go_to_tab(Tab::Why),
         }
     }
 
