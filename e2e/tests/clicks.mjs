@@ -7,7 +7,16 @@ import { editor, open, preset, script, seek } from "../page.mjs";
 
 const says = (page, id, words) => page.locator(by(id)).getByText(words).first().waitFor({ state: "attached" });
 const draws = (page, words) => page.waitForSelector(`${by("flow")} svg[aria-label*="${words}"]`);
-const toEnd = async (page) => seek(page, Number(await page.getAttribute(ui.scrub, "max")));
+
+/** Keeps the clock at the end of the run, which may still grow, until the picture says this. */
+const endsWith = (page, words) =>
+  page.waitForFunction(([scrub, flow, words]) => {
+    const [slider, picture] = [scrub, `${flow} svg`].map((it) => document.querySelector(it));
+    if (slider.value === slider.max) return (picture.ariaLabel + picture.textContent).includes(words);
+    slider.value = slider.max;
+    return !slider.dispatchEvent(new Event("input", { bubbles: true }));
+  }, [ui.scrub, by("flow"), words]);
+const lasts = (page, seconds) => page.waitForSelector(`${ui.scrub}[max="${seconds * 1000}"]`, { state: "attached" });
 
 async function click(page, ...controls) {
   for (const control of controls) await use(page, control).click();
@@ -29,9 +38,12 @@ function task(name, clicks, body) {
   });
 }
 
-task("5 brokers, 3 zones and 6 partitions", 13, async (page) => {
+task("5 brokers, 3 zones and 6 partitions", 10, async (page) => {
   await click(page, ui.value("1..3"), ui.valueChoice("5"), ui.add("AddRack"), ui.add("AddRack"), ui.add("AddPartition"));
-  await click(page, ui.value("2"), ui.valueChoice("6"));
+  await click(page, ui.value("2"));
+  const slider = page.locator(ui.valueSlider);
+  const [{ width, height }, most] = [await slider.boundingBox(), await slider.getAttribute("max")];
+  await use(page, ui.valueSlider).click({ position: { x: 8 + ((width - 16) * 5) / most, y: height / 2 } });
   for (const name of ["broker-5", "rack-c", "partition-orders/5"]) await page.waitForSelector(ui.part(name));
 });
 
@@ -48,12 +60,11 @@ task("add a producer", 2, async (page) => {
 task("crash 2, crash 1, start 2", 3, async (page) => {
   for (const [name, isr] of [["crash-2", "[1,3]"], ["crash-1", "[3]"], ["start-2", "[2,3]"]]) {
     await click(page, ui.part(name));
-    await toEnd(page);
-    await draws(page, `ISR ${isr}`);
+    await endsWith(page, `ISR ${isr}`);
   }
 });
 
-task("send one record, and step to its commit", 8, async (page) => {
+task("send one record, and step to its commit", 6, async (page) => {
   await seek(page, 5_200);
   await click(page, ui.sendOne);
   await says(page, "caption", "sends record 11 to broker 1");
@@ -70,22 +81,21 @@ task("build a group, and crash a member", 6, async (page) => {
 task("abort a transaction", 6, async (page) => {
   await actOn(page, "producer-web", "Settings");
   await use(page, ui.partField("transactional.id")).selectOption("web");
-  await seek(page, 12_000);
+  await says(page, "charts", "Transactions");
   await actOn(page, "producer-web", "AbortTransaction");
-  await toEnd(page);
   await says(page, "charts", /abort/);
 });
 
 task("slow a follower until it leaves the ISR", 3, async (page) => {
   await actOn(page, "more-3", "Slowdowns", "SlowBrokerUntilOut");
+  await lasts(page, 60);
   await seek(page, 46_000);
   await draws(page, "ISR [1,2]");
-  await toEnd(page);
-  await draws(page, "ISR [1,2,3]");
+  await endsWith(page, "ISR [1,2,3]");
 });
 
 task("minimum 2, stop two brokers, see the error", 8, async (page) => {
-  await click(page, ui.settingValue("min.insync.replicas", "2"), ui.settingValue("acks", "all"), ui.settingsDone);
+  await click(page, ui.settingValue("min-insync", "2"), ui.settingValue("acks", "all"), ui.settingsDone);
   for (const name of ["more-2", "more-3"]) await actOn(page, name, "Stop");
   await page.locator(".stories", { hasText: /writes failed/ }).waitFor();
 });
@@ -98,8 +108,7 @@ task("cut a link for 10 s, and learn why the ISR stays", 3, async (page) => {
 task("a rolling restart to its end", 2, async (page) => {
   await click(page, ui.add("Roll"));
   await says(page, "charts", "restart 3");
-  await toEnd(page);
-  await draws(page, "ISR [1,2,3]");
+  await endsWith(page, "ISR [1,2,3]");
 });
 
 task("crash, drag the crash, delete it, undo", 5, async (page) => {
@@ -109,6 +118,7 @@ task("crash, drag the crash, delete it, undo", 5, async (page) => {
   await page.mouse.down();
   await page.mouse.move(x + 450, y + 8, { steps: 3 });
   await page.mouse.up();
+  await lasts(page, 30);
   const moved = await script(page);
   assert.match(moved, /^at 1[5-8]\S*s crash broker 1\nrun 30s$/m);
   await click(page, ui.grip, ui.entry("Remove"));
@@ -120,33 +130,32 @@ task("crash, drag the crash, delete it, undo", 5, async (page) => {
 task("read the ISR and the committed offset at 10 s", 1, async (page) => {
   const [track, plot] = [await page.locator(ui.faultTrack).boundingBox(), await page.locator('[data-chart="offsets"]').boundingBox()];
   await page.mouse.click(track.x + track.width / 2, plot.y + plot.height / 2);
-  await draws(page, "ISR [1,2,3]");
-  await says(page, "flow", "(high watermark) 17");
+  await page.locator(".readout", { hasText: /ISR\s*\[1, 2, 3\]\s*high watermark\s*17/ }).waitFor();
 });
 
 task("add a broker, and move a replica there", 5, async (page) => {
   await click(page, ui.add("AddBroker"));
+  await page.waitForSelector(ui.part("broker-4"));
   await actOn(page, "more-3", "Replica", "MoveReplica");
-  await toEnd(page);
-  await draws(page, "ISR [1,2,4]");
+  await endsWith(page, "ISR [1,2,4]");
   assert.equal(await page.locator(ui.grip).count(), 1);
 });
 
 task("cause an unclean election", 7, async (page) => {
-  for (const name of ["crash-2", "crash-3", "crash-1", "start-2"]) {
-    await click(page, ui.part(name));
-    await toEnd(page);
+  await click(page, ui.part("crash-2"), ui.part("crash-3"));
+  for (const [seconds, name] of [[20, "crash-1"], [30, "start-2"], [40]]) {
+    await page.waitForFunction(([scrub, least]) => document.querySelector(scrub).max >= least, [ui.scrub, seconds * 1000]);
+    await seek(page, seconds * 1000);
+    if (name) await click(page, ui.part(name));
   }
   await actOn(page, "controller-100", "Elections", "ElectUnclean");
   await says(page, "verdict", /unclean/);
 });
 
-task("watch a slow consumer's lag", 7, async (page) => {
+task("watch a slow consumer's lag", 5, async (page) => {
   await click(page, ui.addGroup);
-  await actOn(page, "group-app", "Settings");
-  await use(page, ui.partField("process.time")).selectOption("1s");
-  await toEnd(page);
-  await says(page, "flow", /lag \d\d/);
+  await actOn(page, "group-app", "SlowMember");
+  await endsWith(page, "lag 1");
 });
 
 task("save the charts as an image, under a title that is true", 3, async (page) => {

@@ -150,6 +150,7 @@ for (const [name, width, height, query] of [["phone", 390, 844, ""], ["frame", 6
     await use(page, ui.segment("fault-kind", "slow")).click();
     await uncovered(page, ".tree .popup:visible");
     await use(page, ui.entry("SlowUntilOut")).click();
+    await page.waitForSelector(`${ui.scrub}:not([max="20000"])`, { state: "attached" });
     await seek(page, 46_000);
     await page.waitForSelector(`${by("flow")} svg[aria-label*="ISR [1,2]"]`);
   });

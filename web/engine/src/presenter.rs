@@ -119,7 +119,8 @@ impl State {
             }
             Query::Release => memo.view(read, || script::release(script, lang)),
             Query::Scripts(words) => {
-                let sources = (self.library.clone(), self.deleted.clone(), self.preset, lang);
+                let sources =
+                    (self.library.clone(), self.deleted.clone(), self.preset, self.edited, lang);
                 memo.view(sources, || self.scripts(words))
             }
             Query::Settings(words) => self.listed_settings(words, memo),

@@ -3,7 +3,7 @@
 use super::aftermath::Wanted;
 use super::{Arrival, State};
 use crate::engine::{self, Written};
-use crate::msg::{Build, Control, Effect, FlowShown, Owner};
+use crate::msg::{Build, Control, Effect, FlowShown, Overlay, Owner};
 use highwater_protocol::Time;
 
 impl State {
@@ -59,6 +59,7 @@ impl State {
 
     /// The same for any setting of a part of the cluster.
     pub(super) fn put(&mut self, owner: &Owner, key: &str, value: &str) {
+        self.overlay.take_if(|it| matches!(it, Overlay::Node(_) | Overlay::AddFault(_)));
         self.read_now();
         self.write_or_say(engine::edited(&self.script, self.lang, |it| it.put(owner, key, value)));
     }

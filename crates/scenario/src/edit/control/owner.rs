@@ -114,9 +114,27 @@ impl<'a> Source<'a> {
                 }
             }
         }
+        if key == "transactional.id" {
+            self.fit_interval(owner, !value.is_empty(), &mut change);
+        }
         keep_columns(self.text, &mut change.replacements);
         self.check(&mut change)?;
         Ok(change)
+    }
+
+    /// Over slow links a commit takes seconds, so at the usual interval a transaction would hardly
+    /// ever be open. Without transactions, the interval goes.
+    fn fit_interval(&self, owner: &Owner, has_transactions: bool, change: &mut Change) {
+        const INTERVAL: &str = "transaction.interval";
+        let Some(place) = self.places_of(owner).pop() else { return };
+        let is_slow = self.slowest().is_some_and(|link| link.latency.micros >= 100_000);
+        let is_new =
+            [INTERVAL, "transactional.id", "input"].iter().all(|it| place.get(it).is_none());
+        if !has_transactions {
+            self.unset(place, INTERVAL, change);
+        } else if is_slow && is_new {
+            change.replace(place.put(INTERVAL, "10s"));
+        }
     }
 
     /// Takes a setting out, and with it a line that says nothing else.

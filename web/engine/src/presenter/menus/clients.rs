@@ -1,13 +1,14 @@
 //! The menus of producers, consumers and groups.
 
-use super::rows::{act, build, button, rule, submenu};
+use super::rows::{act, build, button, disabled, rule, submenu};
 use super::{Menus, Rows};
 use crate::msg::{Build, Msg, Owner};
+use crate::text::duration;
 use crate::view::MenuRow;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Process;
-use highwater_sim::schedule::Client;
+use highwater_sim::schedule::{Client, ConsumerSpec};
 
 impl Menus<'_> {
     /// The output of a member is no client of its own.
@@ -61,8 +62,15 @@ impl Menus<'_> {
                 ("CommitTransaction", "commit", x.menu_commit),
                 ("AbortTransaction", "abort", x.menu_abort),
             ];
+            // The application is one thread, and can't make another call meanwhile.
+            let mut waits =
+                self.done.run.history().producers[usize::from(index)].commit_waits.iter();
+            let is_busy = input.is_none() && waits.any(|it| (it.0..it.1).contains(&self.time));
             for (id, verb, words) in &calls[if input.is_some() { 2 } else { 0 }..] {
-                rows.push(act(id, words, "", format!("{verb} transaction {name}")));
+                rows.push(match is_busy {
+                    true => disabled(id, words, x.menu_committing),
+                    false => act(id, words, "", format!("{verb} transaction {name}")),
+                });
             }
         }
         let client = input.map_or(Client::Producer(index), Client::Consumer);
@@ -77,6 +85,7 @@ impl Menus<'_> {
         let mut rows = self.client_faults(client);
         let runs = self.process_at(self.done.run.consumer_node(index.into())) == Process::Running;
         if spec.group().is_some() && runs {
+            rows.extend(self.slow_member(spec));
             rows.push(act("Commit", x.menu_commit_offsets, "", format!("commit {name}")));
         }
         rows.extend([self.settings(Owner::Consumer(name.clone())), rule()]);
@@ -86,6 +95,18 @@ impl Menus<'_> {
         }
         rows.push(self.removal(client));
         Some(rows)
+    }
+
+    /// Makes a member half as fast as its share of the fastest producer's records.
+    fn slow_member(&self, spec: &ConsumerSpec) -> Option<MenuRow> {
+        let producers = self.schedule.producers.iter().filter(|it| it.topic == spec.topic);
+        let members = self.schedule.members(spec.group()?).count() as u64;
+        let share = producers.filter_map(|it| it.interval).min()? * members;
+        let time = Micros((share.max(spec.config.process_time) * 2).0.next_multiple_of(1_000));
+        let owner = Owner::Consumer(spec.name.clone());
+        let msg = Msg::Put(owner, "process.time".to_owned(), time.to_string());
+        let hint = self.x.menu_per_record(&duration(time));
+        Some(button("SlowMember", self.x.menu_slow_down, &hint, msg))
     }
 
     fn removal(&self, client: Client) -> MenuRow {

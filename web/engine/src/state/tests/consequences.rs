@@ -1,6 +1,6 @@
 //! What follows a click: the fault's length, the run's length, and the reason if nothing happens.
 
-use super::reader::{Reader, broker};
+use super::reader::{Reader, broker, messages, rows};
 use crate::engine::{Done, first_preset};
 use crate::msg::{Control, Msg, Owner};
 use crate::view::MenuOf;
@@ -161,4 +161,25 @@ fn healing_keeps_a_declared_latency() {
         reader.done().run.probe(time, |probe| probe.link(NodeId(1), NodeId(3)).latency.0)
     };
     assert_eq!([4, 6, 10].map(latency), [500_000, 2_000_000, 500_000]);
+}
+
+#[test]
+fn an_abort_that_is_offered_aborts_in_spite_of_slow_copies() {
+    let id =
+        |it: &str| Msg::Put(Owner::Producer("web".into()), "transactional.id".into(), it.into());
+    let (mut reader, mut aborts) = (first(0), 0);
+    reader.send(id("web"));
+    for seconds in 3..20 {
+        reader.send(Msg::Seek(Time(seconds * 1_000_000)));
+        let all = rows(&reader.0, MenuOf::Add(None), Vec::new());
+        let (_, row) = all.iter().find(|(_, it)| it.id == "AbortTransaction").expect("a row");
+        for msg in messages(row) {
+            reader.send(msg);
+            assert!(reader.done().outcome.producers[0].aborted > 0, "{}", reader.0.text);
+            reader.send(Msg::Undo);
+            aborts += 1;
+        }
+    }
+    reader.send(id(""));
+    assert!(aborts > 8 && !reader.0.text.contains("transaction"), "{aborts}: {}", reader.0.text);
 }

@@ -216,11 +216,6 @@ fn no_sequence_of_controls_writes_an_invalid_script() {
             assert!(after.runs(), "seed {seed}: {msg:?}\n{before}\n{:?}", after.problems(Lang::En));
             changes += u64::from(reader.0.text != before);
             refusals += u64::from(reader.0.text == before && reader.0.note.is_some());
-            if reader.0.text == before
-                && let Some(n) = &reader.0.note
-            {
-                eprintln!("REFUSED {msg:?} {}", n.text);
-            } // DEBUG
         }
     }
     assert!(changes > 6 * count && refusals > 0, "{changes} changes, {refusals} refusals");
