@@ -46,7 +46,7 @@ test("time moves by keys, buttons, events, charts and playing", async ({ page, u
   assert.equal(await time(), 34_000_000);
   await use(page, ui.eventAt(8_000_000)).click();
   assert.equal(await time(), 8_000_000);
-  assert.equal(await page.textContent(by("time")), "8.000 s");
+  assert.equal(await page.textContent(by("time")), "8.0 s");
   assert.match(await page.textContent(`${by("events")} li.now`), /Broker 1 crashes \(kill -9\)/);
   assert.match(await page.textContent(by("events")), /because: broker 1 was fenced/);
 

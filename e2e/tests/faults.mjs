@@ -119,7 +119,7 @@ test("the keyboard goes into a submenu and back, and one undo takes back a fault
 
 test("the sign of a cut and its name have the same menu", async ({ page, url }) => {
   await open(page, `${url}${link("topic t replicas=[1,2,3]\nproducer p rate=2/s\nat 3s cut broker 1 <-> broker 3\nrun 20s\n")}&t=9s`);
-  await actOn(page, "link-broker-3-broker-1", "Length");
+  await actOn(page, "link-broker-1-broker-3", "Length");
   await holds(page, "at 3s cut broker 1 <-> broker 3 for 6s\n");
   for (const [list, label] of [["fault-time", "5 s"], ["fault-length", "2 s"]]) {
     await use(page, ui.grip).click();

@@ -520,7 +520,7 @@ page-do-wipe-help = it starts again without data
 page-do-fail-dir = Fail log directory { $dir } of { $node }
 page-do-fail-dir-help = its data is lost
 page-do-fill = Fill the disk of { $node }
-page-do-fill-help = writes fail, but its data stays
+page-do-fill-help = no room to write, but its data stays
 page-do-free = Make room on the disk of { $node }
 page-do-free-help = it is used from the next start on
 # $node, $dir
@@ -631,7 +631,7 @@ page-try-consumer = Add a consumer, and crash it
 # $error, $number, $line
 page-guard-line = Not changed: { $error }. First change or remove line { $number }: { $line }
 page-guard-value = Not changed: { $error }. Choose something else.
-page-no-effect = No leader or ISR changed: { $reason }.
+page-no-effect = That changed no leader or ISR: { $reason }.
 page-no-effect-down = { $broker } was already down
 page-no-effect-no-replica = { $broker } has no replica
 page-no-effect-out = { $broker } had already left the ISR

@@ -58,6 +58,13 @@ impl Case<'_> {
     /// Whether no partition changed while it lasted, nor before the next action after that.
     fn is_quiet(&self) -> bool {
         let over = self.until + Micros::from_secs(1);
+        // An election only changes leaders, and does so at once.
+        if self.action.kind() == ActionKind::Admin {
+            return self.partitions.iter().all(|(own, before)| {
+                let mut soon = own.changes.iter().filter(|it| (self.from..over).contains(&it.0));
+                soon.all(|it| it.2.registration.leader == before.leader)
+            });
+        }
         let mut actions = self.run.history().actions.iter().map(|it| it.0);
         let next = actions.find(|time| *time > over).unwrap_or(Time::NEVER);
         let mut changes = self.partitions.iter().flat_map(|(own, _)| &own.changes[1..]);

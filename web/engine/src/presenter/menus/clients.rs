@@ -8,6 +8,7 @@ use crate::view::MenuRow;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Process;
+use highwater_sim::ledger::DELAY;
 use highwater_sim::schedule::{Client, ConsumerSpec};
 
 impl Menus<'_> {
@@ -62,10 +63,7 @@ impl Menus<'_> {
                 ("CommitTransaction", "commit", x.menu_commit),
                 ("AbortTransaction", "abort", x.menu_abort),
             ];
-            // The application is one thread, and can't make another call meanwhile.
-            let mut waits =
-                self.done.run.history().producers[usize::from(index)].commit_waits.iter();
-            let is_busy = input.is_none() && waits.any(|it| (it.0..it.1).contains(&self.time));
+            let is_busy = input.is_none() && self.is_committing(index.into());
             for (id, verb, words) in &calls[if input.is_some() { 2 } else { 0 }..] {
                 rows.push(match is_busy {
                     true => disabled(id, words, x.menu_committing),
@@ -77,6 +75,18 @@ impl Menus<'_> {
         rows.extend(self.client_faults(client));
         rows.extend([self.settings(Owner::Producer(name.clone())), rule(), self.removal(client)]);
         Some(rows)
+    }
+
+    /// Whether the application waits for a slow commit, from the flush of its records on. It is one
+    /// thread, and makes no other call meanwhile.
+    fn is_committing(&self, producer: usize) -> bool {
+        let own = &self.done.run.history().producers[producer];
+        let interval = self.schedule.producers[producer].config.transaction_interval;
+        let due = own.transactions.iter().filter_map(|it| {
+            Some((it.began + interval?, it.ended.map_or(self.done.end(), |(time, _)| time)))
+        });
+        let mut waits = due.chain(own.commit_waits.iter().copied());
+        waits.any(|(from, to)| (from..to).contains(&self.time) && to.since(from) > DELAY)
     }
 
     fn consumer(&self, index: u16) -> Option<Rows> {

@@ -132,6 +132,7 @@ fn a_fault_without_effect_says_why() {
         ("", "elect preferred", Some("already has")),
         ("", "elect unclean", Some("without a leader")),
         ("at 1s stop broker 1", "elect preferred", Some("isn't in the ISR")),
+        ("at 1s stop broker 1 for 14s", "elect preferred", Some("isn't in the ISR")),
         ("at 1s stop broker 2", "crash broker 2", Some("already down")),
         ("at 1s pause broker 2", "crash broker 2", Some("already left")),
         ("at 1s crash controller", "crash broker 2", Some("no controller")),
