@@ -140,9 +140,10 @@ test("the full editor offers words and explains settings", async ({ page, url })
   // The first one closes the list, if that has come again.
   for (let i = 0; i < 3; i += 1) await page.keyboard.press("Escape");
   assert.ok(await field.evaluate((field) => !field.contains(document.activeElement)));
-  await page.locator(".tok-key").first().hover();
+  const { x, y } = await page.locator(ui.value("all")).boundingBox();
+  await page.mouse.move(x - 20, y + 8);
   await page.waitForSelector(".hover-text");
-  assert.match(await page.textContent(".hover-text"), /broker\.heartbeat\.interval\.ms/);
+  assert.match(await page.textContent(".hover-text"), /acks/);
   await leads(page, 3);
 });
 

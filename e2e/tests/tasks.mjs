@@ -126,8 +126,10 @@ for (const [screen, width, height, query] of [["laptop", 1366, 768, ""], ["phone
     const bottom = screen === "phone" ? (await page.locator(".tabs").boundingBox()).y + 1 : height;
     assert.ok(isr.height > 15 && offsets.height > 25 && offsets.y + offsets.height <= Math.min(bottom, height));
     if (screen !== "frame") return;
+    const room = async () => (await page.locator(".charts .canvas").boundingBox()).height;
+    const before = await room();
     await tab(page, "charts");
-    assert.ok((await box("offsets")).height > 1.5 * offsets.height);
+    assert.ok((await room()) > 1.5 * before);
   });
 }
 

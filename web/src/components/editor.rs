@@ -194,11 +194,12 @@ pub fn Editor(props: &EditorProps) -> Html {
             Msg::Open(None)
         })
     });
-    let steps = use_full_editor(&ui, props, &store, &host, &field);
+    let mut steps = use_full_editor(&ui, props, &store, &host, &field);
     let (outline, problems) = (use_view(Query::Outline), use_view(Query::Problems));
     let mut plain = None;
     if let View::Outline(outline) = &*outline {
         plain = outline.plain.as_ref();
+        steps[1] |= outline.can_redo;
         if props.port.folds.replace(outline.folds.clone()) != outline.folds {
             props.port.fold();
         }

@@ -1,6 +1,7 @@
 //! Whose rules hold: a choice of releases, and one click between those that the script compares.
 
 use super::options;
+use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -42,8 +43,14 @@ fn versions(ui: &Ui, release: &view::Release, x: &'static Texts) -> Html {
     let view::Release { now, offered, .. } = release;
     let other = (!offered.contains(now)).then_some(now);
     let all = other.into_iter().chain(offered).map(|version| (version, version));
+    // The list follows the script, which can refuse a release.
+    let before = now.clone();
+    let onchange = ui.value(move |version| {
+        dom::choose(".release select", &before);
+        Msg::Release(version)
+    });
     html! {
-        <select onchange={ui.value(Msg::Release)} aria-label={x.release}
+        <select {onchange} aria-label={x.release}
             title={release.help.clone()}>
             { options(&now, all) }
         </select>

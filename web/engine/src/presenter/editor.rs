@@ -8,15 +8,16 @@ use crate::view::{Outline, Settings, View};
 impl State {
     pub(super) fn outline(&self, memo: &mut Memo) -> Option<View> {
         let (script, lang, steps) = (&self.script, self.lang, self.plain_steps());
+        let can_redo = self.can_redo();
         let in_lesson = self.lessons.place.is_some();
-        memo.view((script.clone(), lang, steps, self.preset, in_lesson), || {
+        memo.view((script.clone(), lang, steps, can_redo, self.preset, in_lesson), || {
             let folds = match self.preset {
                 _ if in_lesson => engine::folds_of_lesson(script, lang),
                 Some(example) => engine::folds_of_example(script, example, lang),
                 None => Default::default(),
             };
             let plain = steps.map(|steps| (engine::plain_html(script.text(), &folds), steps));
-            View::Outline(Outline { folds, plain })
+            View::Outline(Outline { folds, plain, can_redo })
         })
     }
 

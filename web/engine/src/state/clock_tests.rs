@@ -7,7 +7,7 @@ use crate::view::{Query, View};
 use highwater_protocol::{NodeId, Time};
 
 const FAST: &str = "brokers 1..3\nnetwork latency=3ms\ntopic orders replicas=[1,2,3]\n\
-    producer web acks=1 rate=1000/s\nrun 20s\n";
+    producer web acks=1 rate=1000/s\nrun 21s\n";
 
 fn send(state: &mut State, msg: Msg) {
     state.update(msg);

@@ -17,6 +17,7 @@ impl State {
     /// The editor's text is now `text`.
     pub(super) fn typed(&mut self, text: String) {
         if *self.text != *text {
+            self.redo.clear();
             self.follow(&text);
             self.take(text);
         }
@@ -398,12 +399,17 @@ impl State {
         }
     }
 
+    /// Whether there is a step that was taken back without the full editor, which doesn't know it.
+    pub fn can_redo(&self) -> bool {
+        self.redo.last().is_some_and(|(before, _)| *before == self.text)
+    }
+
     pub(super) fn redo(&mut self) {
-        if self.editor {
-            self.effects.push(Effect::Redo);
-        } else if let Some((before, after)) = self.redo.pop_if(|(before, _)| *before == self.text) {
-            self.undo.push(before);
+        if let Some((before, after)) = self.redo.pop_if(|(before, _)| *before == self.text) {
+            self.undo.extend((!self.editor).then_some(before));
             self.step_to(&after);
+        } else if self.editor {
+            self.effects.push(Effect::Redo);
         }
     }
 

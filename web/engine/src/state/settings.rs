@@ -32,8 +32,7 @@ impl State {
 
     /// Whether undo and redo are possible; `None` once the full editor keeps the history.
     pub fn plain_steps(&self) -> Option<[bool; 2]> {
-        let can_redo = self.redo.last().is_some_and(|(before, _)| *before == self.text);
-        (!self.editor).then_some([!self.undo.is_empty(), can_redo])
+        (!self.editor).then_some([!self.undo.is_empty(), self.can_redo()])
     }
 
     /// Writes another value in place of one in the script, or says why not.

@@ -44,6 +44,8 @@ pub struct Outline {
     pub folds: [Fold; 2],
     /// Until the full editor has come: the script as HTML, and whether undo and redo are possible.
     pub plain: Option<(String, [bool; 2])>,
+    /// Whether a step can be made again that was taken back before the full editor came.
+    pub can_redo: bool,
 }
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
