@@ -95,6 +95,7 @@ impl Why<'_> {
     pub(super) fn stalls(&self, history: &PartitionHistory) -> Vec<Subject> {
         let now = self.run.now();
         let marks = &history.high_watermark;
+        let least = STALL_MIN.max(self.run.schedule().environment.usual_delay());
         let mut stalls = Vec::new();
         for ((start, end), leader) in history.leaderships(now) {
             let Some(replica) = leader.and_then(|leader| history.replica(leader)) else { continue };
@@ -106,7 +107,7 @@ impl Why<'_> {
                 let (next, next_mark) = moved.unwrap_or((end, mark));
                 // A leader that was replaced without knowing it moves only its own.
                 let own = || replica.high_watermark.at(Time(next.0.saturating_sub(1)));
-                if next.since(at) >= STALL_MIN
+                if next.since(at) >= least
                     && own().is_none_or(|own| own <= mark)
                     && let Some(from) = ends.reached(mark + 1, at)
                     && let Some(from) = self.stuck_from(history.partition, (from, next))
