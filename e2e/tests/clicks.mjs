@@ -86,6 +86,23 @@ task("abort a transaction", 6, async (page) => {
   await says(page, "charts", /abort/);
 });
 
+task("play past the end", 2, async (page) => {
+  await click(page, ui.keepGoing);
+  await lasts(page, 30);
+});
+
+task("share before and after", 4, async (page) => {
+  await click(page, ui.crashLeader, ui.cure, ui.share);
+  await page.waitForURL(/&b=/);
+});
+
+task("sweep two settings", 5, async (page) => {
+  await click(page, ui.sweep);
+  await use(page, ui.sweepName(1)).selectOption("min.insync.replicas");
+  await click(page, ui.sweepStart);
+  await page.waitForSelector(ui.sweepCell);
+});
+
 task("slow a follower until it leaves the ISR", 3, async (page) => {
   await actOn(page, "more-3", "Slowdowns", "SlowBrokerUntilOut");
   await lasts(page, 60);

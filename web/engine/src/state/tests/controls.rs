@@ -16,7 +16,7 @@ const TROUBLED: &str = "brokers 1..2 broker.rack=a
 brokers 3..5 broker.rack=b
 controllers 101..103
 topic orders replicas=[1,2,3] min.insync.replicas=1
-producer web rate=2/s transactional.id=web
+producer web rate=2/s transactional.id=web transaction.interval=20s
 consumer a group.id=app
 at 4s crash broker 3
 at 4s pause broker 4
