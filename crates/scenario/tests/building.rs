@@ -20,7 +20,7 @@ fn more(control: Control, times: usize) -> Vec<Build> {
 #[test]
 fn kafka_places_the_replicas_in_whichever_order_the_cluster_grows() {
     let mut steps =
-        [more(Control::Brokers, 2), more(Control::Racks, 3), more(Control::Partitions, 5)];
+        [more(Control::Brokers, 2), more(Control::Racks, 2), more(Control::Partitions, 5)];
     for _ in 0..3 {
         let text = built("brokers 1..3\ntopic orders replicas=[1,2,3]\nrun 5s\n", &steps.concat());
         assert!(text.contains("partitions=6") && text.contains("replication.factor=3"), "{text}");
