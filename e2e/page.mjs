@@ -17,7 +17,7 @@ export async function open(page, address) {
 /** The fragment that holds a script as it is. */
 export const link = (text) => `#p:${encodeURIComponent(text)}`;
 
-/** Opens an example by a link, at its first change of leaders. `preset` takes the menu, after another run. */
+/** Opens an example by a link, at its own instant. `preset` takes the menu, after another run. */
 export function openExample(page, url, id) {
   return open(page, url + link(readFileSync(new URL(`../crates/scenario/presets/${id}.hw`, import.meta.url), "utf8")));
 }

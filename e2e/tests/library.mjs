@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, fitsAcross, link, open, preset, script, seek, stage, write } from "../page.mjs";
+import { editor, fitsAcross, link, open, openExample, preset, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic mine replicas=[3,1,2]
@@ -48,7 +48,7 @@ test("the menu begins with a dozen examples, and restores one that was changed",
   await write(page, original.replace("acks=1", "acks=0"));
   await page.locator(ui.examples).getByText("(edited)").waitFor();
   await use(page, ui.restoreExample).click();
-  await page.locator(ui.examples).getByText("(edited)").waitFor({ state: "detached" });
+  await page.locator(ui.examples).getByText("Examples").waitFor();
   assert.equal(await script(page), original);
   await use(page, ui.examples).click();
   await page.waitForSelector(ui.anyExample);
@@ -56,6 +56,11 @@ test("the menu begins with a dozen examples, and restores one that was changed",
   assert.equal(await page.locator(`${ui.restoreExample}, ${ui.example("min-isr-freeze")}`).count(), 0);
   await preset(page, "min-isr-freeze");
   await page.locator(ui.examples).getByText("the high watermark is stuck").waitFor();
+});
+
+test("a link to an example opens at its answer", async ({ page, url }) => {
+  await openExample(page, url, "zombie-leader");
+  await page.waitForSelector(`${by("time")}[data-time-us="12000000"]`);
 });
 
 test("an example plays up to its answer, and stays there", async ({ page, url }) => {
@@ -118,7 +123,7 @@ test("on a phone both menus fit, and no keyboard covers them", async ({ context,
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
   const page = await (await context.browser().newContext(phone)).newPage();
   await open(page, url);
-  for (const menu of [ui.examples, ui.shareMenu]) {
+  for (const menu of [ui.examples, ui.more]) {
     await use(page, menu).tap();
     const popup = page.locator(".bar .popup");
     await popup.waitFor();

@@ -6,8 +6,8 @@
 #[cfg(test)]
 mod tests;
 
-use crate::engine::Preset;
-use crate::i18n::Lang;
+use crate::engine::{Preset, first_preset};
+use crate::i18n::{self, Lang};
 use crate::view::Example;
 use highwater_explain::message::figures::{count, rough_duration};
 use highwater_protocol::Micros;
@@ -21,13 +21,19 @@ pub fn card(preset: &'static Preset, current: bool, lang: Lang) -> Example {
     let mut columns = line.unwrap_or_default().split(' ');
     let [tone, kind, amount] = [(); 3].map(|()| columns.next().unwrap_or_default());
     let layers = columns.filter_map(|layer| layer.split_once('='));
+    let (tone, outcome) = match preset == first_preset() {
+        true => ("", i18n::texts(lang).opening_question.to_owned()),
+        false => {
+            (tone, outcome(kind, amount.parse().unwrap_or_default(), lang).unwrap_or_default())
+        }
+    };
     Example {
         id: preset.id.into(),
         title: preset.title.get(lang).into(),
         summary: preset.summary.get(lang).into(),
         releases: preset.releases.join(" → "),
         current,
-        outcome: outcome(kind, amount.parse().unwrap_or_default(), lang).unwrap_or_default(),
+        outcome,
         tone: tone.into(),
         sketch: layers.map(|(class, path)| (class.into(), path.into())).collect(),
     }

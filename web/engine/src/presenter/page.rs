@@ -12,7 +12,7 @@ impl State {
         let done = self.done.as_ref();
         View::Page(Box::new(Page {
             appearance: self.appearance(),
-            name: self.name.clone().into(),
+            name: self.menu_name(),
             link: if self.embed { self.fragment().into() } else { AttrValue::default() },
             desk: self.desk,
             tab: self.tab,

@@ -76,6 +76,15 @@ impl State {
         })
     }
 
+    /// On the menu's button, the first example's title would read as a command.
+    pub(super) fn menu_name(&self) -> AttrValue {
+        let is_first = self.name == engine::first_preset().title.get(self.lang);
+        match is_first && !self.edited && !self.embed {
+            true => i18n::texts(self.lang).presets.into(),
+            false => self.name.clone().into(),
+        }
+    }
+
     fn examples(&self, words: &str) -> Vec<(AttrValue, Vec<Example>)> {
         let (headings, found) = (highwater_words::group(self.lang), i18n::texts(self.lang).presets);
         let all: Vec<(&'static str, &'static Preset)> = match words.trim() {

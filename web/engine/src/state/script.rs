@@ -13,6 +13,11 @@ use highwater_scenario::link::{self, Link, Window};
 use highwater_scenario::presets::menu;
 use highwater_scenario::{edit, eras};
 
+fn arrival_of(preset: &engine::Preset) -> Arrival {
+    // The first example is a question, and plays on until the reader acts.
+    Arrival { is_answer: preset != engine::first_preset(), ..Arrival::at(preset.moment()) }
+}
+
 impl State {
     /// The editor's text is now `text`.
     pub(super) fn typed(&mut self, text: String) {
@@ -239,9 +244,7 @@ impl State {
 
     pub(super) fn load_preset(&mut self, id: &str) {
         let Some(preset) = engine::preset(id) else { return };
-        // The first example is a question, and plays on until the reader acts.
-        let is_answer = preset != engine::first_preset();
-        self.arrival = Some(Arrival { is_answer, ..Arrival::at(preset.moment()) });
+        self.arrival = Some(arrival_of(preset));
         self.comparison.is_wanted = menu::is_comparison(preset) && !self.embed;
         self.tab = if self.comparison.is_wanted { Tab::Compare } else { self.first_tab() };
         self.bad_link = None;
@@ -263,8 +266,11 @@ impl State {
                 let window = Window::of_link(fragment);
                 let (time, why) = (view.time, view.why);
                 let is_linked = time.is_some() || partition.is_some();
-                self.arrival =
-                    Some(Arrival { partition, is_linked, why, window, ..Arrival::at(time) });
+                let is_plain = !is_linked && why.is_none() && window.is_none();
+                self.arrival = Some(match engine::preset_of(&text).filter(|_| is_plain) {
+                    Some(preset) => arrival_of(preset),
+                    None => Arrival { partition, is_linked, why, window, ..Arrival::at(time) },
+                });
                 self.open_views(&view);
                 let is_alone = self.is_partition_alone;
                 if let Some(lang) = view.lang {
