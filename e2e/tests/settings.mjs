@@ -105,8 +105,8 @@ test("settings take the story's place, find any key, and close by Escape", async
   await page.waitForSelector(by("story"), { state: "hidden" });
   await use(page, ui.findSetting).fill("linger");
   await page.waitForSelector(ui.setting("acks"), { state: "detached" });
-  await use(page, ui.setting("linger.ms")).selectOption("9ms");
-  await line(page, 4, `${STORY[3]} linger.ms=9ms`);
+  await use(page, ui.setting("linger.ms")).selectOption("10ms");
+  await line(page, 4, `${STORY[3]} linger.ms=10ms`);
   await use(page, ui.findSetting).press("Escape");
   await page.waitForSelector(by("story"));
   assert.ok(await hasFocus(page, ui.settingsToggle));

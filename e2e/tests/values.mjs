@@ -41,6 +41,20 @@ test("a click on a value offers its meaning, its choices, all values and the ref
   assert.equal(await find.searchReference(page).inputValue(), "acks");
 });
 
+test("a number is typed in its menu, and Undo stays in its place", async ({ page, url }) => {
+  await open(page, url + link(SCRIPT));
+  for (const [value, typed, words] of [["500ms", "120", "latency=120ms\ntopic"], ["120ms", "1.2 s", "latency=1.2s\ntopic"]]) {
+    await use(page, ui.value(value)).click();
+    await use(page, ui.valueField).fill(typed);
+    await page.keyboard.press("Enter");
+    await has(page, words);
+  }
+  const place = await page.locator(ui.undo).boundingBox();
+  await use(page, ui.undo).click();
+  await page.waitForSelector(ui.redo);
+  assert.deepEqual(await page.locator(ui.undo).boundingBox(), place);
+});
+
 test("a dragged value redraws the charts on its way, as one step that Escape cancels", async ({ page, url }) => {
   await open(page, url + link(SCRIPT));
   const [[x, y], charts] = [await middle(page, "5.2s"), `${by("charts")} .canvas > svg`];
@@ -76,7 +90,7 @@ test("keys choose a value and slide it, and typing goes on after a click", async
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Alt+Enter");
   await page.waitForSelector(`${ui.valueChoice("500ms")}:focus`);
-  for (const key of ["ArrowDown", "ArrowRight", "ArrowRight", "Escape"]) await page.keyboard.press(key);
+  for (const key of ["ArrowDown", "ArrowDown", "ArrowRight", "ArrowRight", "Escape"]) await page.keyboard.press(key);
   await has(page, "latency=700ms");
   assert.ok(await hasFocus(page, ui.editor));
   await page.keyboard.press("Control+z");

@@ -247,7 +247,10 @@ fn use_full_editor(
         let answers = answers(&store, &port, on.clone(), set_steps);
         wasm_bindgen_futures::spawn_local(async move {
             let module = js::load().await;
-            answers::add_tokens(&answers, &store, &port).await;
+            // Whoever types in the plain field sees no marks, and needn't wait for them.
+            if document().active_element() != field.cast() {
+                answers::add_tokens(&answers, &store, &port).await;
+            }
             let there = module.and_then(|m| install(&m, &port, &host, &field, lang, &answers));
             on.emit(Msg::Editor(there.is_ok()));
         });

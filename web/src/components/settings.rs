@@ -79,9 +79,9 @@ pub fn Settings(props: &SettingsProps) -> Html {
                 <button onclick={ui.on.reform(move |_| close())} data-testid="settings-done">
                     { x.settings_done }
                 </button>
-                <input type="search" {value} oninput={search} aria-label={x.settings_find}
-                    placeholder={x.settings_find} data-testid="find-setting" />
             </header>
+            <input type="search" {value} oninput={search} aria-label={x.settings_find}
+                placeholder={x.settings_find} data-testid="find-setting" />
             <p class="muted" role="status">{ status }</p>
             if shown.is_broken && shown.groups.is_empty() { <Release /> }
             <div>{ for shown.groups.iter().map(group) }</div>

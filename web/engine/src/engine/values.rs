@@ -30,8 +30,11 @@ pub struct Value {
 
 const COUNT: Kind = Kind::Count { min: 1, max: u64::MAX };
 
-/// The values that are offered for a setting. Among the rates is one that the eye can follow.
+/// The values that are offered for a setting. Some rates and delays are slow enough to watch.
 pub(super) fn usual(key: &str) -> Option<Vec<&'static str>> {
+    if key == "latency" {
+        return Some(vec!["2ms", "20ms", "100ms", "200ms", "500ms", "1s"]);
+    }
     Some((key == "rate").then_some("2/s").into_iter().chain(vary::usual(key)?).collect())
 }
 

@@ -10,27 +10,47 @@ import { button, element, prose } from "./parts.js";
 const GAP = 6;
 
 /**
+ * A slider, and a field that shows its value and takes any other.
  * @param {Menu} menu
- * @param {(msg: Uint8Array) => void} choose
+ * @param {HTMLElement} popup
+ * @param {(value: string) => void} choose
  * @param {(steps: number) => void} slide
  */
-export function drawMenu({ key, meaning, choices, further, steps, step, dragHelp }, choose, slide) {
+function anyNumber({ key, steps, step }, popup, choose, slide) {
+  const slider = element("input", { type: "range", max: steps.length - 1, value: step, "aria-label": key, "aria-valuetext": steps[step] });
+  const field = element("input", { type: "text", value: steps[step], "aria-label": key, autocapitalize: "off", enterkeyhint: "done" });
+  slider.oninput = () => {
+    const earlier = popup.querySelector('[aria-pressed="true"]');
+    earlier?.setAttribute("aria-pressed", "false");
+    earlier?.lastElementChild?.remove();
+    field.value = steps[slider.valueAsNumber];
+    slider.setAttribute("aria-valuetext", field.value);
+    slide(slider.valueAsNumber - step);
+  };
+  field.onfocus = () => field.select();
+  field.onkeydown = (event) => {
+    const typed = field.value.replace(/[\s#]/g, "");
+    if (event.key !== "Enter" || event.isComposing || !typed) return;
+    event.preventDefault();
+    // A bare number keeps the unit.
+    choose(/^[\d.]+$/.test(typed) ? steps[slider.valueAsNumber].replace(/^[\d.]+/, typed) : typed);
+  };
+  return element("div", { class: "choice" }, slider, field);
+}
+
+/**
+ * @param {Menu} menu
+ * @param {(chosen: Uint8Array | string) => void} choose Takes a message, or a value that was typed.
+ * @param {(steps: number) => void} slide
+ */
+export function drawMenu(menu, choose, slide) {
+  const { key, meaning, choices, further, steps, dragHelp } = menu;
   /** @param {Entry} entry */
   const choice = ({ id, words, hint, isNow, msg }) =>
     button(() => choose(msg), { "data-act": id, "aria-pressed": isNow }, element("span", {}, element("b", {}, id), words), element("small", {}, hint));
   const popup = element("div", { class: "popup actions floats value-menu", role: "dialog", "aria-labelledby": "value-meaning", tabindex: -1, "data-testid": "value-menu" });
   popup.append(element("p", { id: "value-meaning" }, element("b", {}, key), ...prose(meaning)), element("div", { class: "choices" }, ...choices.map(choice)));
-  if (steps.length > 1) {
-    const slider = element("input", { type: "range", max: steps.length - 1, value: step, "aria-label": key, "aria-valuetext": steps[step] });
-    slider.oninput = () => {
-      const earlier = popup.querySelector('[aria-pressed="true"]');
-      earlier?.setAttribute("aria-pressed", "false");
-      earlier?.lastElementChild?.remove();
-      slider.setAttribute("aria-valuetext", steps[slider.valueAsNumber]);
-      slide(slider.valueAsNumber - step);
-    };
-    popup.append(slider, element("small", {}, dragHelp));
-  }
+  if (steps.length > 1) popup.append(anyNumber(menu, popup, choose, slide), element("small", {}, dragHelp));
   popup.append(element("hr", {}), ...further.map(({ id, words, msg }) => button(() => choose(msg), { "data-act": id }, words)));
   return popup;
 }

@@ -10,7 +10,7 @@ import { drawMenu, placeMenu, walk } from "./value-menu.js";
  * @typedef {import("./tokens.js").Value} Value
  * @typedef {import("@codemirror/view").EditorView} EditorView
  * @typedef {{value: (place: number) => Promise<import("./value-menu.js").Menu | null>, send: (msg: Uint8Array) => void,
- *   drag: (place: number, steps: number) => void, letGo: (keep: boolean) => void}} Ask
+ *   choose: (value: string, place: number) => void, drag: (place: number, steps: number) => void, letGo: (keep: boolean) => void}} Ask
  */
 
 /** A pointer that moves less has clicked. */
@@ -80,10 +80,11 @@ class Values {
       if (means !== "touch") view.focus();
       this.end();
     };
-    /** @param {Uint8Array} msg */
-    const choose = (msg) => {
+    /** @param {Uint8Array | string} chosen */
+    const choose = (chosen) => {
       close();
-      ask.send(msg);
+      if (typeof chosen === "string") ask.choose(chosen, value.from);
+      else ask.send(chosen);
     };
     const popup = (this.popup = drawMenu(menu, choose, (steps) => this.move(value, steps)));
     popup.onkeydown = (event) => {

@@ -42,6 +42,9 @@ pub fn answers(
         Closure::new(move |at| ask(&values, &Query::Value(at)));
     let send: Closure<dyn FnMut(Vec<u8>)> =
         Closure::new(move |bytes: Vec<u8>| chosen.emit(decode(&bytes)));
+    let written = on.clone();
+    let choose: Closure<dyn FnMut(String, u32)> =
+        Closure::new(move |value, at| written.emit(Msg::Choose(at, value)));
     let drag: Closure<dyn FnMut(u32, i32)> =
         Closure::new(move |at, by| dragged.emit(Msg::Drag(at, by)));
     let let_go: Closure<dyn FnMut(bool)> = Closure::new(move |keep| dropped.emit(Msg::LetGo(keep)));
@@ -62,6 +65,7 @@ pub fn answers(
         ("hover", hover.into_js_value()),
         ("value", value.into_js_value()),
         ("send", send.into_js_value()),
+        ("choose", choose.into_js_value()),
         ("drag", drag.into_js_value()),
         ("letGo", let_go.into_js_value()),
         ("steps", steps.into_js_value()),

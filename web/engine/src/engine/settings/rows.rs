@@ -97,7 +97,10 @@ impl Rows<'_> {
             (holds.and_then(listed), Input::Segments(values))
         } else {
             let default = inherited.map(|it| listed(it).unwrap_or_else(|| it.to_owned()));
-            let (value, default) = (written.and_then(listed), self.default(key.name, default));
+            let value = written.and_then(listed).filter(|it| Some(it) != default.as_ref());
+            let values =
+                values.iter().filter(|it| Some(*it) != default.as_ref()).cloned().collect();
+            let default = self.default(key.name, default);
             let is_open = !matches!(key.kind, Kind::Choice(_));
             (value, Input::List { default, values, is_open })
         };

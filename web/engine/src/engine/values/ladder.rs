@@ -57,12 +57,16 @@ fn written(kind: Kind, number: u64, like: &str) -> Option<String> {
 
 /// A few values around this one, to choose from.
 pub fn near(kind: Kind, word: &str) -> Vec<String> {
-    let stride = if matches!(kind, Kind::Count { .. }) && word.len() == 1 { 1 } else { 4 };
-    let mut all = Ladder::around(kind, word).map_or_else(Vec::new, |it| it.near(stride));
+    let Some(Ladder { values, now }) = Ladder::around(kind, word) else { return Vec::new() };
+    let is_small = matches!(kind, Kind::Count { .. }) && word.len() == 1;
+    let is_round = |it: &&String| {
+        is_small || matches!(it.trim_matches(|c| !('1'..='9').contains(&c)), "1" | "2" | "5")
+    };
+    let mut all: Vec<_> = values[..now].iter().rev().filter(is_round).take(2).cloned().collect();
+    all.reverse();
     let plain = number(kind, word).and_then(|number| written(kind, number, word));
-    if let Some((own, plain)) = all.iter_mut().find(|it| *it == word).zip(plain) {
-        *own = plain;
-    }
+    all.push(plain.unwrap_or_else(|| word.to_owned()));
+    all.extend(values[now + 1..].iter().filter(is_round).take(2).cloned());
     all
 }
 
