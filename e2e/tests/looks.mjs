@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { actOnLog, by, find, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, fitsAcross, leads, open, openExample, preset, ready, seek, uncovered } from "../page.mjs";
+import { editor, fitsAcross, leads, link, open, openExample, preset, ready, seek, uncovered } from "../page.mjs";
 
 test("on a narrow screen everything is in reach and fits", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -42,13 +42,23 @@ test("a phone shows the run, the story or the script, and More has what the head
   assert.deepEqual(await seen(), [false, false, true]);
   await tab(page, "story");
   assert.deepEqual(await seen(), [false, true, false]);
-  await find.buttonOf(page.locator(by("story"))).first().click();
+  const story = page.locator(by("story"));
+  await find.storyStep(story, "became leader").click();
   assert.deepEqual(await seen(), [true, false, false], "a step is shown in the picture");
   await use(page, ui.shareInMore).click();
   await use(page, ui.share).click();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /#d1:/);
   await use(page, ui.undoInMore).click();
   await page.waitForSelector(ui.crashLeader);
+});
+
+test("on a phone, all of More is in sight, and a fault at the charts' edge doesn't widen the page", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 667 });
+  await open(page, `${url}${link("brokers 1..3\ntopic orders\nproducer web rate=2/s\nat 5200ms pause broker 3 for 800ms\nrun 9s\n")}&t=5s&w=4s-6s`);
+  await page.locator(ui.faultHandle).nth(1).waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  await use(page, ui.more).click();
+  await uncovered(page, ui.theme("dark"));
 });
 
 test("a frame has a language, and takes a crash back", async ({ page, url }) => {

@@ -36,6 +36,8 @@ pub fn WhyCard(props: &WhyProps) -> Html {
             let go = ask(&ui, *way);
             html! { <li><button class="link" onclick={go}>{ words }</button></li> }
         }
+        // The reason above has said it already.
+        None if why.gist.contains(words.as_str()) => Html::default(),
         None => html! { <li>{ words }</li> },
     };
     let page = |(url, title): &(String, String)| {
