@@ -38,6 +38,7 @@ export const ui = {
     example: (id) => `[data-preset="${id}"]`,
     restoreExample: `.presets ${by("reset")}`,
     anyExample: "[data-preset]",
+    foundExample: (id) => `[data-preset="${id}"][data-found]`,
     foundLesson: "[data-lesson]",
     ownScript: "[data-own]",
     renameScript: by("rename"),

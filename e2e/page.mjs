@@ -129,7 +129,7 @@ export async function leads(page, broker) {
 /** Loads an example by its id. */
 export async function preset(page, id) {
   await use(page, ui.findScript).fill(id);
-  await page.click(`${ui.example(id)}[data-found]`);
+  await use(page, ui.foundExample(id)).click();
   await page.waitForSelector(`${ui.examples}:not([aria-expanded="true"])`);
 }
 
