@@ -41,7 +41,7 @@ function task(name, clicks, body) {
 task("5 brokers, 3 zones and 6 partitions", 10, async (page) => {
   await click(page, ui.value("1..3"), ui.valueChoice("5"), ui.add("AddRack"), ui.add("AddRack"), ui.add("AddPartition"));
   await click(page, ui.value("2"));
-  const slider = page.locator(ui.valueSlider);
+  const slider = page.locator(ui.valueSlider).first();
   const [{ width, height }, most] = [await slider.boundingBox(), await slider.getAttribute("max")];
   await use(page, ui.valueSlider).click({ position: { x: 8 + ((width - 16) * 5) / most, y: height / 2 } });
   for (const name of ["broker-5", "rack-c", "partition-orders/5"]) await page.waitForSelector(ui.part(name));

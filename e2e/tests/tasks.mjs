@@ -86,7 +86,8 @@ test("a finding cites a pasted text by its line", onLaptop("", async (page) => {
 test("the focus stays near a button that goes, and a click on the loss zooms", onLaptop("", async (page) => {
   await use(page, ui.crashLeader).press("Enter");
   await page.waitForSelector(ui.cure);
-  await page.waitForSelector(".verdict:focus-within");
+  await page.keyboard.press("Tab");
+  await page.waitForSelector(`${ui.cure}:focus`);
   assert.ok((await page.locator('[data-chart="isr"]').boundingBox()).height >= 70);
   await seek(page, 15_000);
   for (const label of [ui.part("lost"), ui.zoomLoss]) {

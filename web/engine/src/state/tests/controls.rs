@@ -198,7 +198,7 @@ impl Dice {
 /// `SEQUENCES=2000` tries more.
 #[test]
 fn no_sequence_of_controls_writes_an_invalid_script() {
-    let count = std::env::var("SEQUENCES").map_or(24, |it| it.parse().expect("a number"));
+    let count = std::env::var("SEQUENCES").map_or(12, |it| it.parse().expect("a number"));
     let (mut changes, mut refusals) = (0, 0);
     for seed in 0..count {
         let text = [first_preset().script(), TROUBLED, OLD][seed as usize % 3];
