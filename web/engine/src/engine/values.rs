@@ -32,10 +32,12 @@ const COUNT: Kind = Kind::Count { min: 1, max: u64::MAX };
 
 /// The values that are offered for a setting. Some rates and delays are slow enough to watch.
 pub(super) fn usual(key: &str) -> Option<Vec<&'static str>> {
-    if key == "latency" {
-        return Some(vec!["2ms", "20ms", "100ms", "200ms", "500ms", "1s"]);
+    match key {
+        "rate" => Some(vec!["2/s", "10/s", "100/s", "1000/s"]),
+        "latency" => Some(vec!["2ms", "20ms", "100ms", "200ms", "500ms", "1s"]),
+        "process.time" => Some(vec!["1ms", "10ms", "50ms", "500ms", "1s"]),
+        _ => vary::usual(key),
     }
-    Some((key == "rate").then_some("2/s").into_iter().chain(vary::usual(key)?).collect())
 }
 
 /// In the order of the text. Names and lists are only typed.
