@@ -26,7 +26,7 @@ struct Trial {
 impl Trial {
     fn new(plan: &Plan) -> Trial {
         let mut schedule = plan.schedule.clone();
-        schedule.end = schedule.end + REACH;
+        schedule.end += REACH;
         Trial { run: Run::new(schedule).without_snapshots(), slice: events(plan) }
     }
 
@@ -72,7 +72,7 @@ pub async fn later_end(plan: &Plan) -> Option<Time> {
     let mut trial = Trial::new(plan);
     while trial.advance_to(next).await && next < last_consequence(&trial.run) + patience(&trial.run)
     {
-        next = next + STALL;
+        next += STALL;
     }
     let last = last_consequence(&trial.run);
     let later = Time((last + Micros::from_secs(3)).0.next_multiple_of(STALL.0));

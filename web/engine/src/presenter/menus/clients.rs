@@ -32,7 +32,7 @@ impl Menus<'_> {
         let members = Vec::from_iter(self.schedule.members(GroupId(group)));
         let names: Vec<String> = members.iter().map(|(_, it)| it.name.clone()).collect();
         let chosen = self.pick(&mut rows, ["fault-member", x.menu_member], names.clone(), 0);
-        rows.extend(self.client(Client::Consumer(members.get(chosen)?.0 as u16))?);
+        rows.extend(self.client(Client::Consumer(members.get(chosen)?.0))?);
         if names.len() > 1 {
             let all = Build::Remove(names.into_iter().map(Owner::Consumer).collect());
             rows.push(build("RemoveGroup", x.menu_remove_group, "", all));
