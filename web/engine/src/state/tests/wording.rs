@@ -2,7 +2,7 @@
 //! Rust prints them, no placeholders, and nothing in another language. The interface's own texts
 //! are checked by `e2e/tests/words.mjs`, with the same rules: `web/engine/tests/wording.json`.
 
-use super::{answer, svg_texts};
+use super::{answer, listing::svg_texts};
 use crate::engine::presets;
 use crate::i18n::{LANGS, Lang};
 use crate::msg::Msg;
