@@ -54,7 +54,7 @@ test("a phone shows the run, the story or the script, and More has what the head
 
 test("on a phone, all of More is in sight, and a fault at the charts' edge doesn't widen the page", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 667 });
-  await open(page, `${url}${link("brokers 1..3\ntopic orders\nproducer web rate=2/s\nat 5200ms pause broker 3 for 800ms\nrun 9s\n")}&t=5s&w=4s-6s`);
+  await open(page, `${url}${link("brokers 1..3\ntopic orders\nproducer web rate=2/s\nat 5200ms pause broker 3 for 10s\nrun 20s\n")}&t=5s&w=4s-6.01s`);
   await page.locator(ui.faultHandle).nth(1).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await use(page, ui.more).click();
