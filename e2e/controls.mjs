@@ -108,6 +108,7 @@ export const ui = {
   /** A value in the script, and what its menu has. */
   value: (text) => `.cm-content .tok-value:is(:text-is("${text}"), :has(:text-is("${text}")))`,
   valueChoice: (id) => `${by("value-menu")} ${entry(id)}`,
+  valueSlider: `${by("value-menu")} [type="range"]`,
   valueField: `${by("value-menu")} [type="text"]`,
   correct: by("correct"),
   problemCount: by("problem-count"),
