@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, open, ready, script } from "../page.mjs";
+import { editor, open, ready, script, seek } from "../page.mjs";
 import { serve } from "../server.mjs";
 
 const loaded = (page) => page.waitForSelector(":root:not([data-loading])");
@@ -50,6 +50,7 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   host.put("site.js", "window.isSite = true", "text/javascript");
   host.put("index.html", `${readFileSync(join(host.root, "index.html"), "utf8")}<script src="site.js"></script>`);
   await open(page, `${host.url}?lang=zh-CN`);
+  await seek(page, 5_200);
   await use(page, ui.crashLeader).click();
   await page.waitForSelector(ui.cure);
   await loaded(page);

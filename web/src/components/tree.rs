@@ -129,6 +129,7 @@ impl Tree {
         let mark = match &*row.id {
             "Crash" | "RackCrash" => Some("crash-node"),
             "AddProducer" => Some("add-producer"),
+            "AddGroup" => Some("add-group"),
             "KeepGoing" => Some("keep-going"),
             _ => None,
         };

@@ -60,13 +60,11 @@ pub(super) fn add_cure(before: &Plot, after: &mut Plot) {
     let time = lost.records[0].until.min(after.subject.window.1);
     let (records, texts) =
         (vec![Records::at(time, 0, None)], vec![after.subject.names.words.mark_lost("0")]);
-    after.marks.push(Marks {
-        classes: (Class::Track, Class::Track),
-        records,
-        texts,
-        tone: Tone::Ink,
-        is_point: false,
-    });
+    // It is the point of the comparison, so it gets its place before an outage's label.
+    after.gaps.iter_mut().for_each(|gap| gap.is_point = false);
+    let place = after.marks.iter().filter(|it| it.is_point).count();
+    let classes = (Class::Track, Class::Track);
+    after.marks.insert(place, Marks { classes, records, texts, tone: Tone::Ink, is_point: true });
 }
 
 /// The classes of the records with a harm, and of their label's box.
