@@ -178,7 +178,7 @@ pub enum View {
     Value(ValueMenu),
     /// The place of each value, and its words.
     Values(Vec<(Bounds, String)>),
-    Verdict(VerdictView),
+    Verdict(Box<VerdictView>),
     Why(Why),
     ZooKeeper(ZooKeeper),
 }

@@ -83,7 +83,7 @@ impl Snapshot<'_> {
         let is_limited = remarks.iter().any(|own| own.kind == RemarkKind::NotSimulated);
         let applies =
             |part: &Part| *part != Part::Reads || !done.plan.schedule.consumers.is_empty();
-        View::Verdict(VerdictView {
+        View::Verdict(Box::new(VerdictView {
             tone: done.assessment.tone().word().into(),
             sentence: lines.first,
             second: lines.second,
@@ -111,7 +111,7 @@ impl Snapshot<'_> {
                 false => done.verdicts.iter().map(expectation).collect(),
             },
             edited,
-        })
+        }))
     }
 
     fn shares(&self) -> Vec<(String, u64)> {
