@@ -251,12 +251,6 @@ pub struct TimedStart {
 }
 
 impl Environment {
-    /// Internal: two round trips on the slowest declared link. So long a wait is no news.
-    #[doc(hidden)]
-    pub fn usual_delay(&self) -> Micros {
-        self.links.iter().filter_map(|own| own.latency).fold(self.latency, Micros::max) * 4
-    }
-
     /// When a broker or controller that starts at `at` makes its first request.
     pub fn ready_at(&self, node: NodeId, at: Time) -> Time {
         let node = CombinedNode::node_id(&self.combined, node);

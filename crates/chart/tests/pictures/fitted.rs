@@ -178,3 +178,15 @@ fn a_declared_latency_is_no_stall_but_a_paused_follower_is() {
     };
     assert_eq!(["", "at 5s pause broker 2 for 6s"].map(stalls), [false, true]);
 }
+
+#[test]
+fn a_slow_link_elsewhere_hides_no_stall() {
+    for ends in ["broker 3 <-> broker 4", "broker 1 <-> broker 4"] {
+        let script = format!(
+            "brokers 1..4\nlink {ends} latency=2s\ntopic t replicas=[1,2]\n\
+            producer p acks=1 rate=3/s\nat 5s pause broker 2 for 6s\nrun 20s"
+        );
+        let (picture, _) = Fitted::new(&script).draw((918, 340), None);
+        assert!(format!("{:?}", picture.items).contains("nothing commits"), "{ends}");
+    }
+}

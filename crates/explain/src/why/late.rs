@@ -7,7 +7,7 @@ use super::{Subject, What, Why};
 use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_sim::PartitionHistory;
 use highwater_sim::Run;
-use highwater_sim::ledger::{Answer, DELAY, LateRecord, Ledger, RecordRun, Span};
+use highwater_sim::ledger::{Answer, Availability, DELAY, LateRecord, Ledger, RecordRun, Span};
 use highwater_sim::ledger::{Interval, clipped, total};
 
 /// Replication takes a fetch or two, of `replica.fetch.wait.max.ms` at most. What takes longer
@@ -95,7 +95,7 @@ impl Why<'_> {
     pub(super) fn stalls(&self, history: &PartitionHistory) -> Vec<Subject> {
         let now = self.run.now();
         let marks = &history.high_watermark;
-        let least = STALL_MIN.max(self.run.schedule().environment.usual_delay());
+        let least = Availability::patience(&self.run.schedule().environment, history);
         let mut stalls = Vec::new();
         for ((start, end), leader) in history.leaderships(now) {
             let Some(replica) = leader.and_then(|leader| history.replica(leader)) else { continue };

@@ -5,6 +5,7 @@ use super::{DELAY, Outages, Sources};
 use crate::pause::{self, pause};
 use crate::recording::history::{History, Interval, PartitionHistory, Process, merged};
 use crate::recording::trace::{Fact, TraceEvent};
+use crate::schedule::{Endpoint, Environment};
 use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,7 +20,7 @@ pub struct Availability {
     pub no_working_leader: Vec<Interval>,
     /// Without progress for acks=all: no leader that works; or the ISR is smaller than
     /// `min.insync.replicas`; or records wait in its log and the high watermark has not moved for
-    /// longer than [`DELAY`] and than two round trips on the slowest declared link, from when the
+    /// longer than [`DELAY`] and than two round trips between its replicas, from when the
     /// first of them came; or a producer with acks=all had an outage there.
     pub stalled: Vec<Interval>,
     /// The part of `stalled` that the partition itself causes, whatever its producers experienced.
@@ -32,12 +33,25 @@ impl Availability {
     /// One per partition, by id.
     pub(super) async fn of(sources: &Sources<'_>) -> Vec<Availability> {
         let (history, early) = (sources.history, early_leaders(sources));
-        let patience = DELAY.max(sources.layout.schedule.environment.usual_delay());
         let mut all = Vec::new();
         for partition in &history.partitions {
+            let patience = Availability::patience(&sources.layout.schedule.environment, partition);
             all.extend(of_partition(history, partition, &early, patience).await);
         }
         all
+    }
+
+    /// Internal: how long a high watermark may stand still before it is stuck. That is [`DELAY`],
+    /// or two round trips on the slowest link that is declared between the partition's brokers.
+    #[doc(hidden)]
+    pub fn patience(environment: &Environment, partition: &PartitionHistory) -> Micros {
+        let is_replica = |end| match end {
+            Endpoint::Node(id) => partition.replica(id).is_some(),
+            other => other == Endpoint::Everyone,
+        };
+        let links = environment.links.iter();
+        let own = links.filter(|it| is_replica(it.link.from) && is_replica(it.link.to));
+        DELAY.max(own.filter_map(|it| it.latency).fold(environment.latency, Micros::max) * 4)
     }
 
     /// Adds the outages of a producer, which waits for `all` replicas or not.

@@ -35,8 +35,10 @@ impl Instant<'_> {
         })
     }
 
+    /// Two round trips on the slowest link that the script declares. So long a wait is no news.
     pub(super) fn usual_delay(&self) -> Micros {
-        self.run.schedule().environment.usual_delay()
+        let network = &self.run.schedule().environment;
+        network.links.iter().filter_map(|own| own.latency).fold(network.latency, Micros::max) * 4
     }
 
     pub(super) fn actions(&self) -> impl DoubleEndedIterator<Item = (Time, &Action)> {
