@@ -268,11 +268,12 @@ fn prose(text: &str) -> String {
     text.split("\n```").step_by(2).collect()
 }
 
-/// The anchors that GitHub gives to the headings of a document.
-fn anchors(text: &str) -> Vec<String> {
+/// The anchors that GitHub gives to the headings of a document, and those of its `<a id="...">`.
+pub fn anchors(text: &str) -> Vec<String> {
     let mut seen: Vec<String> = Vec::new();
-    let headings = prose(text);
-    let headings = headings.lines().filter(|line| line.starts_with('#'));
+    let prose = prose(text);
+    let ids = prose.split("<a id=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    let headings = prose.lines().filter(|line| line.starts_with('#'));
     let anchor = |heading: &str| {
         let title = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
         let title: String =
@@ -281,7 +282,7 @@ fn anchors(text: &str) -> Vec<String> {
         seen.push(title.clone());
         if before == 0 { title } else { format!("{title}-{before}") }
     };
-    headings.map(anchor).collect()
+    headings.map(anchor).chain(ids.map(str::to_owned)).collect()
 }
 
 /// Links between the project's files lead to a file and a heading. No link leads to the reader's

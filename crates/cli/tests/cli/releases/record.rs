@@ -56,14 +56,14 @@ fn record_a_release() {
     write("crates.rs", documentation(&checkout));
     let commit = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&checkout).output();
     write("commit.txt", String::from_utf8(commit.expect("git starts").stdout).expect("a hash"));
-    add_documents(&checkout);
+    add_to("documents.txt", documents::of(&checkout));
+    add_to("anchors.txt", documents::anchors_of(&checkout));
 }
 
-fn add_documents(checkout: &Path) {
-    let list = root().join("releases/documents.txt");
+fn add_to(list: &str, found: impl IntoIterator<Item = String>) {
+    let list = root().join("releases").join(list);
     let listed = read(&list);
-    let new =
-        documents::of(checkout).into_iter().filter(|it| entries(&listed).all(|old| old != it));
+    let new = found.into_iter().filter(|it| entries(&listed).all(|old| old != it));
     fs::write(&list, format!("{listed}{}", lines(new))).expect("it can be written");
 }
 
