@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { formatWithOptions } from "node:util";
 
-const DOCUMENTS = ["docs/javascript.md", "crates/wasm/tests/calls.md", "crates/wasm/tests/lesson.md", "crates/wasm/tests/setup.md"];
+const DOCUMENTS = ["docs/javascript.md", ...["calls", "lesson", "setup", "typed"].map((name) => `crates/wasm/tests/${name}.md`)];
 const BETWEEN = "\f\n";
 const [folder] = process.argv.slice(2);
 const log = console.log;

@@ -6,9 +6,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 const [folder] = process.argv.slice(2);
-const blocks = [...readFileSync("docs/javascript.md", "utf8").matchAll(/^```js\n(.*?)^```/gms)];
-writeFileSync(join(folder, "examples.mts"), blocks.map(([, code]) => code.replaceAll("./highwater_wasm.js", "highwater")).join(""));
+const DOCUMENTS = { "examples.mts": "docs/javascript.md", "typed.mts": "crates/wasm/tests/typed.md" };
+for (const [file, document] of Object.entries(DOCUMENTS)) {
+  const blocks = [...readFileSync(document, "utf8").matchAll(/^```js\n(.*?)^```/gms)];
+  if (blocks.length === 0) throw new Error(`${document} has no examples`);
+  writeFileSync(join(folder, file), blocks.map(([, code]) => code.replaceAll("./highwater_wasm.js", "highwater")).join(""));
+}
 const compilerOptions = { strict: true, noEmit: true, target: "es2022", module: "nodenext", lib: ["es2022", "dom"], types: [] };
-writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions, files: ["examples.mts"] }));
+writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions, files: Object.keys(DOCUMENTS) }));
 const { status } = spawnSync("node", [resolve("node_modules/typescript/bin/tsc"), "--project", folder], { stdio: "inherit" });
-process.exitCode = blocks.length > 0 && status === 0 ? 0 : 1;
+process.exitCode = status === 0 ? 0 : 1;
