@@ -1,7 +1,7 @@
 //! The edits that a patch may make, by the tool that deploys them. Every other change is a step.
 //!
-//! `docs/drill.md` has the same list. Add a row only after reading what the tool does with the
-//! edit, and name the place.
+//! `docs/reference/setup-files.md` has the same list. Add a row only after reading what the tool
+//! does with the edit, and name the place.
 
 use crate::setup::{MIN_ISR, UNCLEAN};
 use highwater_words::DrillTexts;
