@@ -113,19 +113,25 @@ function inFolder(name) {
   return [index, ...inside.filter((place) => place.startsWith(`${name}/`) && place !== index)];
 }
 
-/** The documents under each heading of the sidebar. Those that are missing here come under `start`. */
+/** The documents under each heading of the sidebar, as in docs/README.md. Those that are missing here come under `reference`. */
 const GROUPS = {
-  start: ["index", "learn", "manual", "playground", "verdict", "before-after", "durability", "consumers", "exactly-once", "cluster", "drill", "import", "errors", "incident", "articles"],
+  start: ["index", "manual"],
+  learn: ["learn", "playground", "verdict", "articles", "comparison"],
   lessons: inFolder("lessons"),
   stories: inFolder("stories"),
-  scripts: ["language", "settings", "errors/index", "comparison", "ci", "several-machines", "glossary"],
-  embed: ["embedding", "pictures", "documentation-tools", "javascript", "json", "why-json", "before-after-json", "drill-json", "incident-json", "cluster-json"],
-  kafka: ["fidelity", "kafka-bugs", "kafka-bugs-reports", "evidence", "protocol/index", "recorded-clusters"],
-  develop: ["contributing", "architecture", "dependencies", "speed", "voice", "security", "changelog"],
+  setup: ["drill", "import", "before-after", "durability", "consumers", "exactly-once", "kafka-bugs", "errors", "incident"],
+  service: ["cluster", "language", "ci"],
+  authors: ["pictures", "embedding", "documentation-tools", "writing-lessons"],
+  reference: [
+    "settings", "errors/index", "glossary", "protocol/index", "thresholds", "setup-files", "log-rules", "javascript", "several-machines",
+    "json", "why-json", "before-after-json", "drill-json", "incident-json", "cluster-json",
+  ],
+  judge: ["fidelity", "evidence", "recorded-clusters", "kafka-bugs-reports", "changelog"],
+  develop: ["contributing", "architecture", "dependencies", "speed", "voice", "security"],
 };
 const named = new Set(Object.values(GROUPS).flat());
 const others = documents.map((document) => placeOf(document).replace(/\.md$/, ""));
-GROUPS.start.push(...others.filter((name) => !/\//.test(name) && !named.has(name)));
+GROUPS.reference.push(...others.filter((name) => !/\//.test(name) && !named.has(name)));
 
 /** The sidebar of a language. */
 export function sidebar({ folder, groups }) {
@@ -137,7 +143,7 @@ export function sidebar({ folder, groups }) {
     text: groups[group],
     items: GROUPS[group].map(item),
     // Long lists open on request, and in their own pages.
-    ...(GROUPS[group].length > 8 && { collapsed: true }),
+    ...(GROUPS[group].length > 9 && { collapsed: true }),
   }));
 }
 
