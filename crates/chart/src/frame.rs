@@ -33,6 +33,8 @@ pub(crate) struct Frame<'a> {
     pub compact: bool,
     /// Whether other partitions than the chosen one have lanes.
     pub has_overview: bool,
+    /// Whether a change of a producer's rate is named among the faults.
+    pub names_rates: bool,
     pub extras: Extras<'a>,
     /// Where lines end: the window's end, or how far the run has come.
     pub end: Time,
@@ -81,6 +83,7 @@ impl<'a> Frame<'a> {
             account: None,
             observed: None,
             has_overview: true,
+            names_rates: true,
             extras: Extras::default(),
             picture,
             overlay: Overlay::default(),

@@ -27,6 +27,7 @@ mod charts;
 mod columns;
 mod comparison;
 mod cover;
+mod figure;
 mod frame;
 mod harm;
 mod hit;
@@ -61,6 +62,8 @@ pub use charts::{
 };
 pub use comparison::SchemeRow;
 pub use cover::{Cover, Severity, Sheet};
+#[doc(hidden)]
+pub use figure::{Figure, FigureOptions};
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend, legend_of};
 pub use look::text::text_width;
 pub use messages::{Mark, Selection, SpaceTime};

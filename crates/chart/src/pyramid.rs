@@ -233,6 +233,8 @@ pub(crate) enum SeriesKey {
     GroupPosition(usize, PartitionId),
     LogStart(PartitionId),
     LastStable(PartitionId),
+    /// The count of an only producer.
+    Acknowledged,
 }
 
 /// The pyramids of one run, each built when it is first needed.

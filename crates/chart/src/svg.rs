@@ -3,6 +3,7 @@
 mod attributes;
 pub(crate) mod cluster;
 mod heading;
+mod still;
 mod style;
 
 use crate::look::SMALL;
@@ -12,8 +13,10 @@ use highwater_words::Lang;
 use std::fmt::Write;
 
 #[doc(hidden)]
-pub use cluster::{cluster, figure};
+pub use cluster::{cluster, styled};
 pub use heading::Heading;
+#[doc(hidden)]
+pub use still::{Still, figure};
 
 /// Which colours an SVG takes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

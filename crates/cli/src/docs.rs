@@ -3,6 +3,7 @@
 mod blocks;
 mod document;
 mod draft;
+mod element;
 mod figure;
 mod gallery;
 mod markdown;
@@ -17,14 +18,14 @@ use crate::style::Style;
 use crate::{Answer, files, for_each, pictures, render};
 use blocks::{Block, Skipped};
 use document::Document;
-use figure::Element;
+use element::{Element, Mistake};
 use gallery::{Found, Gallery};
 use highwater_chart::{Account, Cache, Extras, Options, Picture, first_partition, svg};
 use highwater_explain::Verdict;
 use highwater_explain::message::figures::count;
 use highwater_report::Report;
-use highwater_scenario::Lang;
-use highwater_sim::Recording;
+use highwater_scenario::{Lang, Plan};
+use highwater_sim::{Recording, Run};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -169,23 +170,40 @@ impl<W: Write> Work<'_, W> {
             let (first, reasons) = run::reasons(&verdict, &plan, expect);
             self.problem(&place, &what, &format!("{first}\n{}", reasons.join("\n")))?;
         }
-        let language = language(Path::new(document)).unwrap_or(lang);
-        let (width, partition) = (self.options.width, first_partition(run.history()));
-        if let Some(element) = block.element().and_then(Element::new) {
-            return match element.draw((&source.text, run.now()), width, [language, lang]) {
-                Ok((svg, sentence)) => Ok(Some(Drawing { svg, sentence, place })),
-                Err(error) => {
-                    let line = block.after();
-                    self.problem(&format!("{document}:{line}"), &error, "").map(|()| None)
-                }
-            };
+        let drawn = self.draw(block, document, (&source.text, &plan, &run))?;
+        Ok(drawn.map(|(svg, sentence)| Drawing { svg, sentence, place }))
+    }
+
+    /// Gives a script's picture and what describes it, unless its element has errors.
+    fn draw(
+        &mut self,
+        block: &Block,
+        document: &str,
+        (text, plan, run): (&str, &Plan, &Run),
+    ) -> Result<Option<(String, String)>, Failure> {
+        let (line, tag) = block.element().unwrap_or_default();
+        let (element, place) = (Element::new(&tag), format!("{document}:{}", line + 1));
+        let (lang, width, path) = (self.style.lang, self.options.width, Path::new(document));
+        let mistakes = element.mistakes(lang);
+        for Mistake { what, help, is_certain } in &mistakes {
+            match is_certain {
+                true => self.problem(&place, what, help)?,
+                false => writeln!(self.out, "{place}: {what}\n  {help}\n")?,
+            }
         }
-        let options = Options { width, partition, language, ..Options::default() };
-        let (account, mut cache) = (Account::of(&run), Cache::default());
-        let extras = Extras { is_whole: true, ..Extras::default() };
-        let picture = Picture::with_extras((&run, &account), &options, &mut cache, extras);
-        let sentence = verdict.assessment.first_line(language);
-        Ok(Some(Drawing { svg: svg::render(&picture, svg::Theme::Auto), sentence, place }))
+        if mistakes.iter().any(|it| it.is_certain) {
+            return Ok(None);
+        }
+        let language = language(path).unwrap_or(lang);
+        // A picture of the charts alone stays one: `highwater render` may be drawing it too.
+        let is_charts = run.history().partitions.is_empty()
+            || block.picture().is_some_and(|it| gallery::has_charts(&gallery::beside(path, &it)));
+        let drawn =
+            element.check(run.now(), lang).and_then(|()| match is_charts && element.is_plain() {
+                true => Ok(charts(plan, run, width, language)),
+                false => element.draw((text, plan, run), width, [language, lang]),
+            });
+        drawn.map(Some).or_else(|error| self.problem(&place, &error, "").map(|()| None))
     }
 
     /// Draws a picture again if it shows something else, and returns whether it did.
@@ -226,6 +244,17 @@ impl<W: Write> Work<'_, W> {
         }
         Ok(writeln!(self.out)?)
     }
+}
+
+/// The charts of a whole run, and the first sentence of its verdict.
+fn charts(plan: &Plan, run: &Run, width: u32, language: Lang) -> (String, String) {
+    let partition = first_partition(run.history());
+    let options = Options { width, partition, language, ..Options::default() };
+    let (account, mut cache) = (Account::of(run), Cache::default());
+    let extras = Extras { is_whole: true, ..Extras::default() };
+    let picture = Picture::with_extras((run, &account), &options, &mut cache, extras);
+    let sentence = Verdict::of(plan, run, language).assessment.first_line(language);
+    (svg::render(&picture, svg::Theme::Auto), sentence)
 }
 
 /// The language that a document's path names, as in `guide.zh-CN.md` or `zh/guide.md`.

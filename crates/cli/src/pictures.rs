@@ -3,6 +3,7 @@
 use highwater_words::{Lang, texts};
 
 const OURS: &str = " class=\"hwc\"";
+const FIGURE: &str = " id=\"hw-figure\"";
 const CUSTOM: &str = " data-view=\"custom\"";
 
 /// The attributes of the root element.
@@ -16,9 +17,9 @@ pub fn is_ours(svg: &str) -> bool {
     root(svg).contains(OURS)
 }
 
-/// The same, or a picture of the cluster, which only `render` makes.
+/// The same, or a picture of the cluster or of a figure.
 pub fn is_rendered(svg: &str) -> bool {
-    is_ours(svg) || root(svg).contains(" id=\"hw-cluster\"")
+    is_ours(svg) || root(svg).contains(" id=\"hw-cluster\"") || root(svg).contains(FIGURE)
 }
 
 /// Marks a picture for which someone chose a time, a partition, a seed or a theme.
@@ -34,7 +35,7 @@ pub fn is_usual(svg: &str) -> bool {
         let x = texts(*lang).chart;
         title.ends_with(&x.title("")) || title.ends_with(x.nothing)
     };
-    root(svg).contains(" id=\"hw-figure\"")
+    root(svg).contains(FIGURE)
         || is_ours(svg) && !root(svg).contains(CUSTOM) && Lang::ALL.iter().any(is_charts)
 }
 

@@ -146,7 +146,14 @@ impl<'a> Verdict<'a> {
         vec![self.story().headline.clone(), self.story().reason.clone()]
     }
 
-    /// The same for skipped records, whatever else happened; `None` if no group skipped any.
+    /// Internal: the same with the remarks, for a place that has no story.
+    #[doc(hidden)]
+    pub fn answer(&self) -> Vec<String> {
+        let remarks = remarks(&self.why, &self.assessment, &self.sentences);
+        self.in_short().into_iter().chain(remarks.into_iter().map(|own| own.text)).collect()
+    }
+
+    /// Those two lines for skipped records, whatever else happened; `None` if no group skipped any.
     pub fn skips_in_short(&self) -> Option<Vec<String>> {
         self.harm_in_short(&[Kind::Skipped])
     }

@@ -1,10 +1,11 @@
 // The instant shown in a figure's charts: a line that passes behind their labels, and a pill on their axis.
 
 export const CLOCK_STYLE = `
-#chart>i,#chart>b{position:absolute;top:0;pointer-events:none}
-#chart>i{width:100%;height:100%;background:var(--c-ink)}
-#chart>b{padding:0 6px;border-radius:8px;background:var(--c-ink);-webkit-text-fill-color:var(--c-panel);font-size:12px;white-space:nowrap}
-#controls:has(input:focus-visible)+* b{outline:auto}`;
+#chart{cursor:ew-resize;touch-action:pan-y pinch-zoom;user-select:none}
+#chart>i,#chart>b{position:absolute;top:0;left:0}
+#chart>i{width:100%;height:100%;pointer-events:none;background:var(--c-ink)}
+#chart>b{padding:0 8px;border-radius:11px;line-height:22px;background:var(--c-ink);-webkit-text-fill-color:var(--c-panel);font-size:12px;white-space:nowrap}
+#controls:has(input:focus-visible)+* b{outline:auto;outline-offset:2px}`;
 
 /**
  * The left, right, upper and lower edge of the plots.
@@ -20,7 +21,7 @@ export const edges = (chart) => chart.querySelector("svg")?.getAttribute("data-a
 export function showClock(chart, share, words) {
   const [, line, pill] = /** @type {HTMLElement[]} */ ([...chart.children]);
   const [from, to, top, bottom] = edges(chart);
-  pill.textContent = words;
+  pill.textContent = `‹ ${words} ›`;
   const now = from + (to - from) * share;
   const length = pill.clientWidth;
   const left = Math.min(now - length / 2, chart.clientWidth - length);
@@ -32,4 +33,18 @@ export function showClock(chart, share, words) {
   }
   line.style.clipPath = `path("${outline}")`;
   pill.style.translate = `${left}px ${bottom + 3}px`;
+}
+
+/**
+ * Makes the charts a slider. A finger that moves up or down scrolls the page instead.
+ * @param {HTMLElement} chart
+ * @param {(share: number) => void} seek
+ */
+export function dragClock(chart, seek) {
+  chart.onpointermove = chart.onpointerup = chart.onpointerdown = ({ type, button, clientX, pointerId, pointerType, movementX, movementY }) => {
+    if (type === "pointerdown" && button === 0) chart.setPointerCapture(pointerId);
+    const mayScroll = pointerType === "touch" && type !== "pointerup" && Math.abs(movementX) <= Math.abs(movementY);
+    const [left, right] = edges(chart);
+    if (chart.hasPointerCapture(pointerId) && !mayScroll) seek((clientX - chart.getBoundingClientRect().left - left) / (right - left));
+  };
 }

@@ -1,108 +1,96 @@
-// The control of a figure: a button that adds actions to its script, or a slider for one setting.
+// The control of a figure: a button that adds actions to its script, or a choice of values.
+// It is there before the engine, so that nothing moves when that arrives, and no click is lost.
 import { make } from "./markup.js";
+import { labels, prefersStill } from "./surroundings.js";
 
 /**
- * @typedef {{ key: string, values: string[], scripts: string[], written: number }} Choice
+ * @typedef {{ headings: string[], scripts: string[], written: number }} Choice
  * @typedef {object} Engine The calls of crates/wasm/src/figure.rs.
  * @property {(script: string, choice: string, lang?: string) => Choice} figureChoice
  * @property {(script: string, actions: string, time: number, end: number, lang?: string) => string} figurePress
  * @typedef {HTMLElement & { load(script: string, time: number): Promise<void>, play(): void, pause(): void, seek(time: number): void }} Figure
  * @typedef {object} Start The figure as its author wrote it. Times are in microseconds.
+ * @property {Engine} engine
  * @property {string} script
- * @property {number} time
+ * @property {number} time Infinite for the instant that shows most.
  * @property {number} end
  * @property {string | undefined} lang
  */
 
 export const CONTROL_STYLE = `
-#bar{display:flex;align-items:center;gap:4px;margin-bottom:.4em}
-#bar button{min-width:44px;min-height:44px;padding:0;border:0;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
-#bar #act{padding:.3em 1.1em;margin-right:auto;background:var(--c-accent);color:var(--c-panel);font-weight:600}
-#bar svg{width:18px;margin:auto}
+#bar{display:flex;flex:1;align-items:center;gap:8px;min-height:40px;line-height:1.2}
+#bar:has(#act~#choice){flex-wrap:wrap}
+#act{min-height:40px;padding:0 16px;background:var(--c-accent);color:var(--c-panel);font-weight:600}
+#again{min-height:40px;color:var(--c-accent)}
 #bar :disabled{visibility:hidden}
-#slider{flex:1;max-width:24em;margin-right:auto;font:.85em ui-monospace,monospace}
-#slider input{display:block;width:100%;height:28px;outline-offset:-3px;cursor:pointer}
-#slider div{display:flex;justify-content:space-between}
-#slider .chosen{color:var(--c-accent);font-weight:700}
+#bar code{font:12px ui-monospace,monospace;overflow-wrap:anywhere}
+#choice{display:flex;flex:none;flex-wrap:wrap;max-width:70%;border:1px solid #8886;border-radius:8px}
+#choice label{position:relative;min-width:16px;padding:0 10px;border-radius:7px;line-height:36px;text-align:center}
+#choice input{position:absolute;inset:0;width:100%;height:100%;opacity:0;cursor:pointer}
+#choice :has(:checked){background:currentColor;-webkit-text-fill-color:var(--c-panel);print-color-adjust:exact}
+#choice :has(:focus-visible){outline:auto;outline-offset:2px}
 #said{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}`;
 
 /** The share of a figure that must be in view before it plays by itself. */
 const MOSTLY = 0.8;
 
-export const SIGNS = {
-  play: "M3 1l11 7-11 7z",
-  pause: "M3 2h4v12H3zM9 2h4v12H9z",
-  again: "M8 3V0L3 4l5 4V5a4 4 0 1 1-4 4H2a6 6 0 1 0 6-6z",
-};
-
-/**
- * @param {HTMLButtonElement} button
- * @param {keyof SIGNS} sign
- * @param {string} label
- */
-function show(button, sign, label) {
-  const svg = (/** @type {string} */ tag) => document.createElementNS("http://www.w3.org/2000/svg", tag);
-  // A click is lost if the element below the pointer is replaced meanwhile.
-  if (!button.firstChild) button.appendChild(svg("svg")).appendChild(svg("path"));
-  button.querySelector("svg")?.setAttribute("viewBox", "0 0 16 16");
-  button.querySelector("path")?.setAttribute("d", SIGNS[sign]);
-  button.ariaLabel = button.title = label;
-}
-
 export class Control {
   bar = Object.assign(make("div", ""), { id: "bar" });
-  /** The script that the figure is to show. */
-  script;
+  /** The script that the figure is to show; empty until the engine is there. */
+  script = "";
 
   #figure;
-  #engine;
+  #begin;
+  /** @type {Start | undefined} */
   #start;
-  /** The script with the slider's value, before the button has added anything. */
-  #chosen;
-  #time = 0;
-  #end = 0;
-  #isPlaying = false;
+  /** @type {string[]} The script with each value, before the button has added anything. */
+  #scripts = [];
+  /** @type {HTMLInputElement[]} */
+  #values = [];
+  #clock = { time: 0, end: 0, isPlaying: false };
   /** @type {IntersectionObserver | undefined} */
   #watcher;
-  #toggle = make("button", "");
-  #again = make("button", "");
+  #again = Object.assign(make("button", ""), { id: "again", disabled: true, onclick: () => this.#startAgain() });
   #said = Object.assign(make("p", ""), { id: "said", role: "status" });
 
   /**
-   * Throws if the figure's attributes don't fit its script.
    * @param {Figure} figure
-   * @param {Engine} engine
+   * @param {() => Promise<void>} begin Loads the figure, unless that is under way.
+   */
+  constructor(figure, begin) {
+    this.#figure = figure;
+    this.#begin = begin;
+    const [choice, actions, label] = [figure.getAttribute("slider"), figure.getAttribute("button"), figure.getAttribute("label")];
+    if (actions !== null) this.#addButton(actions, label ?? actions);
+    if (choice !== null) this.#addChoice(choice, actions === null ? label : null);
+    this.bar.append(this.#said);
+  }
+
+  /**
+   * Throws if the figure's attributes don't fit its script.
    * @param {Start} start
    */
-  constructor(figure, engine, start) {
-    this.#figure = figure;
-    this.#engine = engine;
-    this.#start = start;
-    this.script = this.#chosen = start.script;
-    const [choice, actions] = [figure.getAttribute("slider"), figure.getAttribute("button")];
-    if (actions !== null) this.#addButton(actions);
-    if (choice !== null) this.#addSlider(engine.figureChoice(start.script, choice, start.lang));
-    this.#toggle.onclick = () => this.#playOrPause();
-    this.#again.onclick = () => this.#startAgain();
-    this.#again.hidden = actions === null;
-    this.bar.append(this.#toggle, this.#again, this.#said);
+  connect(start) {
+    const { engine, script, time, end, lang } = start;
+    const [choice, actions] = ["slider", "button"].map((name) => this.#figure.getAttribute(name));
+    if (actions !== null) engine.figurePress(script, actions, time, end, lang);
+    const { scripts, written } = choice === null ? { scripts: [script], written: 0 } : engine.figureChoice(script, choice, lang);
+    if (choice !== null && !this.#values.some(({ checked }) => checked)) this.#values[written].checked = true;
+    [this.#start, this.#scripts] = [start, scripts];
+    this.script = this.#chosen;
   }
 
   /**
    * Follows the figure's clock.
    * @param {{ time: number, end: number, isPlaying: boolean }} clock
-   * @param {{ play: string, pause: string, again: string }} words
+   * @param {{ again: string }} words
    * @param {() => string} describe Says what the picture shows.
    */
-  follow({ time, end, isPlaying }, words, describe) {
-    [this.#time, this.#end, this.#isPlaying] = [time, end, isPlaying];
-    const isPressed = this.script !== this.#chosen;
-    show(this.#toggle, isPlaying ? "pause" : "play", isPlaying ? words.pause : words.play);
-    show(this.#again, "again", words.again);
-    // Until the button is pressed, it is the only thing to do.
-    this.#toggle.disabled = !this.#again.hidden && !isPressed && time === this.#start.time && !isPlaying;
-    this.#again.disabled = !isPressed;
-    if (!isPlaying && this.bar.matches(":focus-within")) this.#said.textContent = time > this.#start.time ? describe() : "";
+  follow(clock, words, describe) {
+    this.#clock = clock;
+    this.#again.textContent ||= words.again;
+    this.#again.disabled = this.script === this.#chosen;
+    if (!clock.isPlaying && this.bar.matches(":focus-within")) this.#said.textContent = describe();
   }
 
   /** Plays once, when most of the figure is in view, unless the reader has begun by then. */
@@ -112,73 +100,98 @@ export class Control {
       (seen) => {
         if (seen.every(({ intersectionRatio }) => intersectionRatio < MOSTLY)) return;
         this.#watcher?.disconnect();
-        if (this.#time === this.#start.time) this.#figure.play();
+        if (this.#clock.time === this.#start?.time) this.#figure.play();
       },
       { threshold: MOSTLY },
     );
     this.#watcher.observe(this.#figure);
   }
 
-  /** @param {string} actions */
-  #addButton(actions) {
-    const { script, time: first, end, lang } = this.#start;
-    this.#engine.figurePress(script, actions, first, end, lang);
-    const label = this.#figure.getAttribute("label") ?? actions;
-    const onclick = () => {
-      // Records can be sent one after the other. A fault happens anew in a fresh run.
-      const goesOn = /^\s*produce [^;]*$/.test(actions) || (this.script === this.#chosen && this.#time < end);
-      const time = goesOn ? Math.round(this.#time / 1e3) * 1e3 : first;
-      const pressed = this.#engine.figurePress(goesOn ? this.script : this.#chosen, actions, time, time + end - first, lang);
-      return this.#run(pressed, time);
-    };
-    this.bar.append(Object.assign(make("button", label), { id: "act", onclick }));
-  }
-
-  /** @param {Choice} choice */
-  #addSlider({ key, values, scripts, written }) {
-    const input = Object.assign(make("input", ""), { type: "range", max: `${values.length - 1}`, value: `${written}`, ariaLabel: key });
-    const marks = Object.assign(make("div", ""), { ariaHidden: "true" });
-    marks.append(...values.map((value) => make("span", value)));
-    const choose = () => {
-      input.ariaValueText = values[+input.value];
-      [...marks.children].forEach((mark, index) => mark.classList.toggle("chosen", index === +input.value));
-      return (this.#chosen = scripts[+input.value]);
-    };
-    this.script = choose();
-    input.oninput = () => this.#run(choose(), this.#start.time);
-    [...marks.children].forEach((mark, index) =>
-      mark.addEventListener("click", () => {
-        input.value = `${index}`;
-        input.dispatchEvent(new Event("input"));
-      }),
-    );
-    const slider = Object.assign(make("label", key), { id: "slider" });
-    slider.append(input, marks);
-    this.bar.append(slider);
+  get #chosen() {
+    return this.#scripts[this.#values.findIndex(({ checked }) => checked)] ?? this.#scripts[0];
   }
 
   /**
-   * Plays a script from an instant on. A reader who prefers less motion sees its end.
+   * Waits for the engine, and says so meanwhile.
+   * @param {HTMLElement} place
+   * @param {string} label Its usual text.
+   */
+  async #ready(place, label) {
+    if (!this.#start) {
+      const [, loading, failed] = labels(this.#figure.closest("[lang]")?.getAttribute("lang") ?? "");
+      place.textContent = loading;
+      await this.#begin();
+      place.textContent = this.#start ? label : failed;
+    }
+    return this.#start;
+  }
+
+  /**
+   * @param {string} actions
+   * @param {string} label
+   */
+  #addButton(actions, label) {
+    const button = Object.assign(make("button", label), { id: "act" });
+    button.onclick = async () => {
+      const start = await this.#ready(button, label);
+      if (!start) return;
+      // Records can be sent one after the other. A fault happens anew where the figure rests.
+      const isUnderWay = this.#figure.hasAttribute("autoplay") && this.script === this.#chosen && this.#clock.time < start.end;
+      const goesOn = /^\s*produce [^;]*$/.test(actions) || isUnderWay;
+      const time = goesOn ? Math.round(this.#clock.time / 1e3) * 1e3 : start.time;
+      const end = Math.max(time + start.end - start.time, goesOn ? this.#clock.end : 0);
+      const script = start.engine.figurePress(goesOn ? this.script : this.#chosen, actions, time, end, start.lang);
+      await this.#show(script, time);
+      if (script !== this.script) return;
+      if (prefersStill()) this.#figure.seek(Infinity);
+      else this.#figure.play();
+    };
+    this.bar.append(button, this.#again);
+  }
+
+  /**
+   * @param {string} choice As for `choose` in crates/scenario/src/edit/figure.rs, which checks it.
+   * @param {string | null} label
+   */
+  #addChoice(choice, label) {
+    const [, words = "", values = ""] = /(\S+)\s*=(.*)/.exec(choice) ?? /(.*?) (\S+\s*,.*)/.exec(choice) ?? [];
+    // A long setting breaks at its dots.
+    const text = label ?? words.replaceAll(".", ".\u200b");
+    const name = make(label ? "span" : "code", text);
+    const group = Object.assign(make("div", ""), { id: "choice", role: "radiogroup", ariaLabel: label ?? words });
+    this.#values = values.split(",").map((value) => {
+      const option = group.appendChild(make("label", value.trim().replace(/(?<=\d)(?=m?s$)/, " ")));
+      return option.appendChild(Object.assign(make("input", ""), { type: "radio", name: "value" }));
+    });
+    group.onchange = async () => {
+      const start = await this.#ready(name, text);
+      if (start) await this.#show(this.#chosen, this.#instantAfterChange(start));
+    };
+    this.bar.append(name, group);
+  }
+
+  /**
+   * Another value is shown at the instant that the reader looks at, or else where the figure rests.
+   * @param {Start} start
+   */
+  #instantAfterChange(start) {
+    const { time, end, isPlaying } = this.#clock;
+    if (this.#again.isConnected) return start.time;
+    if (this.#figure.hasAttribute("autoplay")) return end;
+    return isPlaying || time >= end ? start.time : time;
+  }
+
+  /**
    * @param {string} script
    * @param {number} time
    */
-  async #run(script, time) {
+  #show(script, time) {
     this.script = script;
-    await this.#figure.load(script, time);
-    if (script !== this.script) return;
-    if (matchMedia("(prefers-reduced-motion)").matches) this.#figure.seek(Infinity);
-    else this.#figure.play();
-  }
-
-  #playOrPause() {
-    if (this.#isPlaying) return this.#figure.pause();
-    if (this.#time >= this.#end) this.#figure.seek(this.#start.time);
-    this.#figure.play();
+    return this.#figure.load(script, time);
   }
 
   #startAgain() {
     this.bar.querySelector("button")?.focus();
-    this.script = this.#chosen;
-    return this.#figure.load(this.script, this.#start.time);
+    return this.#show(this.#chosen, this.#start?.time ?? 0);
   }
 }

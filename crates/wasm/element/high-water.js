@@ -3,11 +3,12 @@
 // All figures of a page share one engine, which is loaded when the first comes into view or is clicked.
 // There is no inline style or script, so it works with a strict content security policy.
 
-import { CLOCK_STYLE, edges, showClock } from "./clock.js";
-import { Control, CONTROL_STYLE, SIGNS } from "./control.js";
+import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
+import { Control, CONTROL_STYLE } from "./control.js";
 import { adoptPicture, awaitsHydration, beside, blockAround, blockOf, FENCES, figureIn, make, scriptIn } from "./markup.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
-import { fill, labels, playground } from "./surroundings.js";
+import { fill, labels, playground, prefersStill } from "./surroundings.js";
+import { share, TIMELINE_STYLE } from "./timeline.js";
 
 let loading;
 // Some sites have only the package's own module beside this script.
@@ -31,40 +32,52 @@ const SLICE = 20_000;
 const MICROS = { ms: 1e3, s: 1e6, m: 6e7, h: 3.6e9 };
 const PARTS = ["verdict", "stage", "controls"];
 const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "producers"];
-const SHOWN = "verdict stage controls actions overview replicas isr offsets groups";
+const SHOWN = "stage controls timeline";
 /** With one of these attributes, a figure has a bar above it and plays in real time. */
 const CONTROLS = ["button", "slider", "side-by-side"];
+const SIGNS = { play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" };
 
 const looks = new CSSStyleSheet();
 looks.replaceSync(`
 :host{display:block;contain:layout style;margin:1em 0;transition:color 1ms}
 :host([hidden]),[hidden]{display:none!important}
 .live::slotted(:not(pre)){display:none!important}
-:host #hw{font:inherit;line-height:1.5;--hw-ink:currentColor}
+#all{container-type:inline-size;contain-intrinsic-width:260px;display:grid;grid-template-columns:100%;--c-accent:light-dark(#0b63b6,#6db3f2);--c-panel:Canvas}
+slot{display:block}
+slot:not(.live)~#hw:has(#bar){order:-1}
+:host #hw{font:inherit;font-size:14px;line-height:20px;--hw-ink:currentColor}
 :host([theme]) #hw{--hw-ink:initial;color:var(--c-ink);background:var(--c-panel);padding:.8em}
-p{margin:0 0 .8em;white-space:pre-line}
-svg{display:block;max-width:100%}
+#top{display:flex;align-items:center;justify-content:end;gap:0 8px;margin-bottom:8px}
+p{flex:1;margin:0;white-space:pre-line}
+#top:has(#bar~#verdict:not([hidden])){flex-wrap:wrap}
+#bar~#verdict{order:1;flex:100%}
+p b{font-size:20px;line-height:26px}
+.bad b{color:var(--c-bad)}.fair b{color:var(--c-warn)}.good b{color:var(--c-ok)}
+button{padding:0;border:0;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
+svg{display:block}
 svg .bg{fill:none!important}
 table{margin:0 0 .8em;font-size:13px}
 caption,th,td{padding:0 1em 0 0;text-align:left}
-#stage{margin-bottom:.5em}
+#stage:has(svg){margin-bottom:.5em}
 #stage .f-ground{fill:none}
 #timed,#chart{position:relative}
 #controls{display:flex;align-items:center;gap:4px}
 #controls span{min-width:4em}
 .waits::slotted(:not(pre)){cursor:pointer}
 ::slotted(img){max-width:100%}
-#start{display:block;min-height:44px;margin-top:.5em;padding:0 1em;border:1px solid;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
-#controls button{width:32px;height:32px;padding:8px;border:0;background:none;cursor:pointer}
-button path{fill:var(--c-accent)!important}
+#start{justify-self:start;min-height:44px;margin-top:.5em;padding:0 1em;border:1px solid}
+#controls button{width:44px;height:32px;background:currentColor}
+button svg{width:16px;margin:auto;fill:var(--c-panel)}
 input{flex:1;margin:0;accent-color:var(--c-accent)}
-#controls:has(+:not([hidden])) input{position:absolute;z-index:1;bottom:0;left:var(--left);width:var(--width);height:28px;opacity:0;cursor:pointer}
-a{font-size:13px;color:var(--c-accent)}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}
-@media print{#bar,#hw:has(#bar) a,slot:has(+.has-still)+#hw{display:none}.live:has(+.has-still)::slotted(:not(pre)){display:block!important}}`);
+#controls:has(+:not([hidden])) input{position:absolute;bottom:0;width:100%;height:28px;opacity:0;pointer-events:none}
+a{align-self:start;min-width:24px;line-height:26px;color:var(--c-accent);text-align:right;text-decoration:none}
+#bar~a{line-height:40px}
+@container (width<480px){a span{display:none}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
+@media print{a,button{visibility:hidden}#chart{print-color-adjust:exact}}`);
 
-const SHAPE = `<slot></slot><div id="hw" hidden><p id="verdict" role="status"></p><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
+const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
 <div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
-<div id="chart" hidden><div></div><i></i><b></b></div></div><a target="_blank" rel="noopener"></a></div>`;
+<div id="chart" hidden><div></div><i></i><b></b></div></div></div></div>`;
 
 const split = (parts) => parts?.split(/[\s,]+/).filter(Boolean) ?? [];
 
@@ -95,6 +108,10 @@ class HighWater extends HTMLElement {
   #begun;
   #control;
   #panes;
+  /** Of the cluster and the small chart, if the figure has that. */
+  #heights;
+  /** Whether it shows its point, from which playing begins at the start. */
+  #rests = false;
 
   constructor() {
     super();
@@ -107,19 +124,19 @@ class HighWater extends HTMLElement {
     };
     this.#part("#controls button").onclick = () => (this.#playing ? this.pause() : this.play());
     this.#part("#controls input").oninput = ({ target }) => this.seek(+target.value);
-    this.#part("#chart").onclick = ({ clientX }) => {
-      const [left, right] = edges(this.#part("#chart"));
-      this.seek(((clientX - this.#part("#chart").getBoundingClientRect().left - left) / (right - left)) * this.#end);
-    };
+    dragClock(this.#part("#chart"), (passed) => {
+      this.#playing = false;
+      this.seek(passed * this.#end);
+    });
     // When a site switches between light and dark, the colour of its text changes.
     this.ontransitionend = () => this.#dress();
-    new ResizeObserver(() => this.#draw()).observe(this);
+    new ResizeObserver(() => this.#width !== this.#part("#timed").clientWidth && this.#draw()).observe(this);
     new IntersectionObserver((seen) => this.#see(seen.at(-1).isIntersecting)).observe(this);
   }
 
   attributeChangedCallback(name, _, value) {
-    const unknown = name === "show" && split(value).filter((part) => ![...PARTS, "cluster", ...PANELS].includes(part));
-    if (unknown.length) console.warn(`<high-water show>: no ${unknown}; there are ${[...PARTS, "cluster", ...PANELS]}`);
+    const unknown = name === "show" && split(value).filter((part) => ![...PARTS, "cluster", "timeline", ...PANELS].includes(part));
+    if (unknown.length) console.warn(`<high-water show>: no ${unknown}; there are ${[...PARTS, "cluster", "timeline", ...PANELS]}`);
     if (name === "loading") this.#see(this.#seen);
     this.#draw();
   }
@@ -132,7 +149,7 @@ class HighWater extends HTMLElement {
     this.pause();
     this.#run?.free();
     this.#earlier?.free();
-    this.#run = this.#earlier = this.#script = undefined;
+    this.#run = this.#earlier = this.#script = this.#begun = undefined;
     this.#panes?.box.remove();
     this.#panes = undefined;
   }
@@ -159,13 +176,13 @@ class HighWater extends HTMLElement {
       return this.#fail(error);
     }
     this.#end = this.#run.progress.now_us;
-    this.#time = Math.min(time, this.#end);
+    this.#time = Math.min(time === Infinity && this.#hasTimeline ? (this.#choose() ?? time) : time, this.#end);
+    this.#rests = time === Infinity || (this.#hasControl && !this.#playsFromStart);
     this.#link = this.#engine.encodeLink(script, { before: this.#before });
     this.#draw();
-    this.#dismiss();
     this.#tell("ready");
     this.#tell("verdict", this.#report);
-    if (!this.hasAttribute("autoplay") || matchMedia("(prefers-reduced-motion)").matches) return;
+    if (!this.hasAttribute("autoplay") || prefersStill()) return;
     if (this.#control) this.#control.playWhenSeen();
     else this.play();
   }
@@ -178,7 +195,7 @@ class HighWater extends HTMLElement {
 
   play() {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
-    if (this.#time >= this.#end) this.#time = 0;
+    if (this.#rests || this.#time >= this.#end) this.#time = 0;
     this.#playing = true;
     this.#next(performance.now());
   }
@@ -191,6 +208,7 @@ class HighWater extends HTMLElement {
   /** Shows an instant, in microseconds of simulated time. */
   seek(time) {
     if (this.#button) return void this.#begin().then(() => this.#run && this.seek(time));
+    this.#rests = false;
     this.#time = Math.min(Math.max(time, 0), this.#end);
     this.#move();
     this.#tell("time", { time_us: this.#time });
@@ -212,26 +230,48 @@ class HighWater extends HTMLElement {
     return CONTROLS.some((name) => this.hasAttribute(name));
   }
 
+  get #playsFromStart() {
+    return this.hasAttribute("button") || (this.#hasControl && this.hasAttribute("autoplay"));
+  }
+
   get #shown() {
     const isPlain = this.#hasControl || this.hasAttribute("parts");
-    const shown = split(this.getAttribute("show") ?? (this.#hasControl ? "stage" : isPlain ? "stage controls" : SHOWN));
-    return shown.filter((part) => part !== "controls" || !this.#hasControl);
+    const shown = split(this.getAttribute("show") ?? (isPlain ? SHOWN : `verdict ${SHOWN}`));
+    if (this.#hasControl) shown.push("controls");
+    // Two runs need the whole charts.
+    return this.#earlier && shown.includes("timeline") ? [...shown, "actions", "isr", "offsets", "groups"] : shown;
+  }
+
+  get #hasTimeline() {
+    return this.#shown.includes("timeline") && !PANELS.some((panel) => this.#shown.includes(panel));
+  }
+
+  /** Tells the run what the figure shows. Returns the instant that shows most; nothing if the script has no topic. */
+  #choose() {
+    const all_partitions = this.hasAttribute("show") ? this.#shown.includes("cluster") : undefined;
+    return this.#run.figureChoose({ ...this.#options, all_partitions, parts: this.getAttribute("parts") ?? undefined });
+  }
+
+  #addControl() {
+    this.#control?.bar.remove();
+    this.#control = new Control(this, () => this.#begin());
+    this.#part("#top").prepend(this.#control.bar);
+    this.#part("#hw").hidden = false;
   }
 
   /** Gives a new script its control and its panes. Returns the script to show: a slider may begin with another. */
   async #equip(script, time) {
     const [lang, end, choice] = [this.#language, this.#run.progress.now_us, this.getAttribute("side-by-side")];
     try {
-      this.#engine.figureParts(this.getAttribute("parts") ?? "", lang);
+      this.#choose();
       if (this.#hasControl && this.#control?.script !== script) {
-        this.#control?.bar.remove();
-        this.#control = new Control(this, this.#engine, { script, time: Math.min(this.#start(), end), end, lang });
-        this.#part("#hw").prepend(this.#control.bar);
+        if (this.#control?.script !== "") this.#addControl();
+        this.#control.connect({ engine: this.#engine, script, time: this.#start(), end, lang });
       }
       if (choice !== null) {
         this.#panes ??= new Panes(this);
         if (!this.#panes.box.isConnected) this.#part("#stage").after(this.#panes.box);
-        await this.#panes.load(this.#engine.figureChoice(script, choice, lang), { time, show: this.#shown.join(" "), lang });
+        await this.#panes.load(this.#engine.figureChoice(script, choice, lang), { time, show: this.#shown.filter((part) => part !== "controls").join(" "), lang });
       }
     } catch (error) {
       throw Object.assign(error, { diagnostics: [] });
@@ -245,6 +285,9 @@ class HighWater extends HTMLElement {
 
   /** Shows the button of a figure that waits for a click, with one of its labels. */
   #offer(label = 0) {
+    const isExpected = !this.#waits && !this.#run && label < 2;
+    if (isExpected && this.#hasControl && !this.#control) this.#addControl();
+    this.#part("slot").classList.toggle("empty", isExpected && !this.#hasControl && !this.matches("[show],[parts],:has(img)"));
     if (!this.#waits || this.#run) return this.#dismiss();
     this.#button ??= Object.assign(make("button", ""), { id: "start", onclick: () => this.#watch() });
     this.#button.textContent = `${label === 1 ? "" : "▶\ufe0e "}${labels(this.#language)[label]}`;
@@ -260,7 +303,7 @@ class HighWater extends HTMLElement {
   /** Plays from the start, unless the author has chosen an instant. */
   async #watch() {
     await this.#begin();
-    if (this.#run && !this.hasAttribute("at") && !matchMedia("(prefers-reduced-motion)").matches) this.play();
+    if (this.#run && !this.hasAttribute("at") && !prefersStill()) this.play();
   }
 
   #dismiss() {
@@ -291,10 +334,10 @@ class HighWater extends HTMLElement {
     table.replaceChildren(make("caption", fate ?? ""), ...rows);
   }
 
-  /** The instant in the attribute `at`, such as `6.5s`; by default the end, or the start if there is a control. */
+  /** The instant in the attribute `at`, such as `6.5s`; by default the one that shows most, or the start. */
   #start() {
     const [, count, unit] = /^([\d.]+)(\w+)$/.exec(this.getAttribute("at")) ?? [];
-    return count * MICROS[unit] || (this.#hasControl ? 0 : Infinity);
+    return unit in MICROS ? count * MICROS[unit] : this.#playsFromStart ? 0 : Infinity;
   }
 
   get #language() {
@@ -317,7 +360,7 @@ class HighWater extends HTMLElement {
   #see(seen) {
     this.#seen = seen;
     if (this.isConnected && this.#script === undefined) this.#offer();
-    if (seen && this.#script === undefined && !this.#waits) this.load();
+    if (seen && this.#script === undefined && !this.#waits) this.#begin();
     if (seen && this.#playing) this.#next(performance.now());
   }
 
@@ -353,6 +396,8 @@ class HighWater extends HTMLElement {
       ]);
       this.#part("#verdict").textContent = (error.diagnostics.length ? told.filter(Boolean).join("\n") : error.message).replaceAll("`", "");
       this.#part("#hw").hidden = false;
+      this.#part("a").hidden = true;
+      this.#part("slot").classList.remove("empty");
       this.#dismiss();
     } else this.#offer(2);
     this.#tell("error", error);
@@ -362,34 +407,37 @@ class HighWater extends HTMLElement {
   #draw() {
     const run = this.#run;
     if (!run) return;
-    const box = this.#part("#hw");
+    const [box, stage, chart, height] = [...["#hw", "#stage", "#chart"].map((part) => this.#part(part)), this.getBoundingClientRect().height];
+    const isSmall = !this.#panes && this.#hasTimeline && this.#choose() !== undefined;
     box.hidden = false;
+    box.classList.toggle("small", isSmall);
     this.#part("slot").className = "live";
-    box.classList.toggle("has-still", this.#hasControl && this.querySelector("img") !== null);
-    const shown = (this.#panes ? [] : this.#shown).map((part) => (part === "cluster" ? "stage" : part));
+    const shown = (this.#panes ? ["controls"] : this.#shown).map((part) => (part === "cluster" ? "stage" : part));
     for (const part of PARTS) this.#part(`#${part}`).hidden = !shown.includes(part);
-    const [first, ...others] = this.#report.verdict;
+    this.#dismiss();
+    const [first, ...others] = (this.#reports[`answer ${this.#language}`] ??= run.figureAnswer(this.#language));
     this.#part("#verdict").replaceChildren(make("b", first), `\n${others.join("\n")}`);
+    this.#part("#verdict").className = this.#report.tone;
+    const { open, time } = this.#engine.words(this.#language);
+    this.#part("a span").textContent = this.#part("a").ariaLabel = this.#part("a").title = open;
+    this.#part("a").hidden = (this.getAttribute("playground") ?? playground) === undefined || this.#panes !== undefined;
     this.#compare();
     const panels = PANELS.filter((panel) => shown.includes(panel));
-    const chart = this.#part("#chart");
-    chart.hidden = !panels.length;
-    // The text below a control stays where it is, also if a value makes the picture lower.
-    const stage = this.#part("#stage");
+    chart.hidden = !isSmall && !panels.length;
     const width = this.#part("#timed").clientWidth;
-    stage.style.minHeight = this.#control && this.#width === width ? `${stage.offsetHeight}px` : "";
+    const keepsHeight = (this.#width ?? width) === width && !stage.hidden;
+    // The text below a control stays where it is, also if a value makes the picture lower.
+    stage.style.minHeight = this.#control && keepsHeight && !isSmall ? `${stage.offsetHeight}px` : "";
+    const drawn = (stage.firstChild?.clientHeight ?? 0) + chart.offsetHeight;
+    const room = keepsHeight ? Math.round(height - this.getBoundingClientRect().height + drawn) : 0;
+    this.#heights = isSmall ? share(run.figureHeights(width), room, this.#control && this.#heights?.[1]) : undefined;
     this.#width = width;
     // Beside the cluster, the values of the run's end would contradict those of its instant.
-    const svg = run.svg({ ...this.#drawing, panels, no_values: shown.includes("stage") });
+    const svg = isSmall ? run.figureTimeline(width, this.#heights[1]) : run.svg({ ...this.#drawing, panels, no_values: shown.includes("stage") });
     const [ofChart, ofCluster] = [svg, this.#cluster].map((it) => STYLE.exec(it)?.[1] ?? "");
     // The charts' rules for text must not reach the cluster.
     this.#css = ofChart.replaceAll("#hw ", "#chart ") + ofCluster;
     fill(chart.firstChild, bare(svg));
-    const [left, right] = edges(chart);
-    box.style.setProperty("--left", `${left - 8}px`);
-    box.style.setProperty("--width", `${Math.min(right + 8, width) - left + 8}px`);
-    const { open, time } = this.#engine.words(this.#language);
-    this.#part("a").textContent = open;
     this.#part("#controls input").ariaLabel = time;
     this.#dress();
     this.#move();
@@ -415,14 +463,13 @@ class HighWater extends HTMLElement {
     const time = this.#time;
     const words = this.#engine.words(this.#language);
     const said = `${(time / 1e6).toFixed(1)} s`;
-    Object.assign(this.#part("#controls input"), { max: this.#end, value: time, ariaValueText: said });
+    Object.assign(this.#part("#controls input"), { max: this.#end, step: 10 ** Math.floor(Math.log10(this.#end / 50 + 1)), value: time, ariaValueText: said });
     this.#part("#controls span").textContent = said;
     this.#part("#controls button").ariaLabel = this.#playing ? words.pause : words.play;
     const shape = this.#playing ? SIGNS.pause : SIGNS.play;
     this.#part("#controls path").setAttribute("d", shape);
     showClock(this.#part("#chart"), time / this.#end, said);
     const open = this.getAttribute("playground") ?? playground;
-    this.#part("a").hidden = open === undefined || this.#panes !== undefined;
     this.#part("a").href = `${new URL(open ?? "", document.baseURI)}${this.#link}&t=${Math.round(time / 1e3)}ms`;
     fill(this.#part("#stage"), bare(this.#cluster));
     this.#panes?.seek(time);
@@ -434,6 +481,7 @@ class HighWater extends HTMLElement {
   get #cluster() {
     const at_us = Math.round(this.#time);
     const isShown = !this.#part("#stage").hidden && this.#run.readings(at_us, this.#options).length > 0;
+    if (isShown && this.#heights) return this.#run.figureCluster(at_us, this.#width, this.#heights[0]);
     const parts = this.getAttribute("parts") ?? undefined;
     return isShown ? this.#run.svg({ ...this.#drawing, view: "cluster", at_us, parts }) : "";
   }

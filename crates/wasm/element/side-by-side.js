@@ -26,9 +26,9 @@ export class Panes {
    * @param {import("./control.js").Choice} choice
    * @param {{ time: number, show: string, lang: string | undefined }} view
    */
-  async load({ key, values, scripts }, { time, show, lang }) {
+  async load({ headings, scripts }, { time, show, lang }) {
     const loads = scripts.map((script, index) => {
-      const pane = (this.#panes[index] ??= this.#add(`${key}=${values[index]}`));
+      const pane = (this.#panes[index] ??= this.#add(headings[index]));
       for (const name of SHARED.filter((name) => this.#figure.hasAttribute(name))) {
         pane.setAttribute(name, this.#figure.getAttribute(name) ?? "");
       }

@@ -10,6 +10,8 @@ const LABELS = {
 /** @param {string} [tag] */
 export const labels = (tag = "") => LABELS[!/^zh/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "hant" : "hans"];
 
+export const prefersStill = () => matchMedia("(prefers-reduced-motion)").matches;
+
 const script = import.meta.url;
 /** The playground beside the script. A bundler moves the script away from it, and renames it. */
 export const playground = /\/high-water(\.\w+)+([?#]|$)/.test(script) ? new URL(".", script) : undefined;

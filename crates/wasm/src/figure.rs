@@ -2,7 +2,6 @@
 
 use crate::refusal::Refusal;
 use crate::{argument, to_js};
-use highwater_chart::Parts;
 use highwater_scenario::edit::figure::{self, Choice};
 use js_sys::{JsString, Number};
 use serde::Serialize;
@@ -10,8 +9,7 @@ use wasm_bindgen::prelude::*;
 
 #[derive(Serialize)]
 struct Chosen {
-    key: String,
-    values: Vec<String>,
+    headings: Vec<String>,
     scripts: Vec<String>,
     written: usize,
 }
@@ -24,9 +22,9 @@ pub fn choice(
     lang: Option<JsString>,
 ) -> Result<JsValue, JsValue> {
     let (text, choice) = (argument::text(text)?, argument::text(choice)?);
-    let Choice { key, values, scripts, written } =
+    let Choice { headings, scripts, written, .. } =
         figure::choose(&text, &choice, argument::lang(lang)?).map_err(Refusal::option)?;
-    Ok(to_js(&Chosen { key, values, scripts, written }))
+    Ok(to_js(&Chosen { headings, scripts, written }))
 }
 
 /// See [`figure::press`].
@@ -41,11 +39,4 @@ pub fn press(
     let (text, actions) = (argument::text(text)?, argument::text(actions)?);
     let times = (argument::time(time)?, argument::time(end)?);
     Ok(figure::press(&text, &actions, times, argument::lang(lang)?).map_err(Refusal::option)?)
-}
-
-/// Throws if a name is that of no part.
-#[wasm_bindgen(js_name = figureParts, skip_typescript)]
-pub fn check_parts(names: JsString, lang: Option<JsString>) -> Result<(), JsValue> {
-    Parts::parse(&argument::text(names)?, argument::lang(lang)?).map_err(Refusal::option)?;
-    Ok(())
 }

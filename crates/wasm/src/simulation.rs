@@ -1,5 +1,6 @@
 //! A run in slices, with its report and its pictures.
 
+mod figure;
 #[cfg(feature = "tools")]
 mod questions;
 
@@ -9,8 +10,8 @@ use crate::options::{
 use crate::refusal::Refusal;
 use crate::{argument, to_js};
 use highwater_chart::{
-    Account, Cache, Extras, Flow, Ghost, Options, Parts, Picture, Selection, SpaceTime, Theme,
-    first_partition, readout, svg,
+    Account, Cache, Extras, Figure, Flow, Ghost, Options, Parts, Picture, Selection, SpaceTime,
+    Theme, first_partition, readout, svg,
 };
 use highwater_explain::Verdict;
 use highwater_explain::causes::Causes;
@@ -45,6 +46,7 @@ pub struct Simulation {
     causes: Cell<Option<(Reached, Arc<Causes>)>>,
     /// An earlier run for the charts, and the headings of both.
     earlier: Option<(Run, Account, [String; 2])>,
+    figure: Option<Figure>,
 }
 
 #[wasm_bindgen]
@@ -208,6 +210,7 @@ impl Simulation {
             flow: None,
             causes: Cell::default(),
             earlier: None,
+            figure: None,
         })
     }
 

@@ -48,6 +48,7 @@ page-figure-empty = This figure has no script. Put one into the element as a <pr
 page-figure-again = Start again
 page-figure-no-choice = `{ $text }` is no choice of settings: write a name, a setting and its values, such as `orders min.insync.replicas=1,2,3`
 page-figure-no-owner = the script has nothing called `{ $name }`: name a producer, consumer or topic, or write `cluster`
+page-figure-no-action = the script has no action with `{ $words }`: add one, or write a setting such as `web acks=1,all`
 # $name, $all
 page-figure-no-part = a figure has no part `{ $name }`: choose from { $all }
 # $change, $error
@@ -5827,6 +5828,12 @@ docs-empty = the script is empty
 docs-empty-help = Write the script into the block, or remove the block.
 docs-no-script = this figure has no script
 docs-no-script-help = Put the element right below a block of the language `hw`.
+docs-no-attribute = a figure has no attribute `{ $name }`
+# $name, $value
+docs-no-value = `{ $name }` can't be `{ $value }`
+docs-meant = Did you mean `{ $name }`?
+docs-known = Choose from { $all }.
+docs-no-partition = the script has no partition `{ $name }`: write a topic and a number, such as `orders/0`
 docs-no-mkdocs-fence = MkDocs doesn't take a line with words after the language for a fence
 docs-no-mkdocs-fence-help = Write only ```hw. In place of `fails`, put the comment `# fails` into the script.
 site-drawing = Drawing pages

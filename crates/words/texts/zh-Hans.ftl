@@ -45,6 +45,7 @@ page-figure-empty = 这张插图没有脚本。请把脚本放进元素里的 <p
 page-figure-again = 重新开始
 page-figure-no-choice = `{ $text }` 不是参数的取值列表：请写名称、参数和各个取值，例如 `orders min.insync.replicas=1,2,3`
 page-figure-no-owner = 脚本里没有 `{ $name }`：请写生产者、消费者或主题的名称，或者写 `cluster`
+page-figure-no-action = 脚本里没有带 `{ $words }` 的动作：请添加一个，或者写参数，例如 `web acks=1,all`
 page-figure-no-part = 插图没有 `{ $name }` 这个部分：可以选 { $all }
 page-figure-breaks = 加上 `{ $change }` 后，脚本有错误：{ $error }
 page-figure-bad-time = `{ $name }` 必须是运行结束之前的时刻，例如 `1.5s`
@@ -4244,6 +4245,11 @@ docs-empty = 脚本是空的
 docs-empty-help = 请把脚本写进代码块，或者删掉这个代码块。
 docs-no-script = 这张插图没有脚本
 docs-no-script-help = 请把这个元素紧挨着放在 `hw` 代码块下方。
+docs-no-attribute = 插图没有 `{ $name }` 这个属性
+docs-no-value = `{ $name }` 不能是 `{ $value }`
+docs-meant = 你想写的是 `{ $name }` 吗？
+docs-known = 可以选 { $all }。
+docs-no-partition = 脚本里没有分区 `{ $name }`：请写主题和编号，例如 `orders/0`
 docs-no-mkdocs-fence = 语言名后面还有别的词时，MkDocs 不把这一行当作代码块的开头
 docs-no-mkdocs-fence-help = 只写 ```hw。要标记 `fails`，请在脚本里加一行注释 `# fails`。
 site-drawing = 正在绘制页面

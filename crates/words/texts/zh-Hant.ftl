@@ -45,6 +45,7 @@ page-figure-empty = 這張插圖沒有腳本。請把腳本放進元素裡的 <p
 page-figure-again = 重新開始
 page-figure-no-choice = `{ $text }` 不是設定的取值清單：請寫名稱、設定和各個取值，例如 `orders min.insync.replicas=1,2,3`
 page-figure-no-owner = 腳本裡沒有 `{ $name }`：請寫生產者、消費者或 topic 的名稱，或者寫 `cluster`
+page-figure-no-action = 腳本裡沒有帶 `{ $words }` 的動作：請新增一個，或者寫設定，例如 `web acks=1,all`
 page-figure-no-part = 插圖沒有 `{ $name }` 這個部分：可以選 { $all }
 page-figure-breaks = 加上 `{ $change }` 後，腳本有錯誤：{ $error }
 page-figure-bad-time = `{ $name }` 必須是執行結束之前的時刻，例如 `1.5s`
@@ -4244,6 +4245,11 @@ docs-empty = 腳本是空的
 docs-empty-help = 請把腳本寫在程式碼區塊裡，或者刪掉這個區塊。
 docs-no-script = 這張插圖沒有腳本
 docs-no-script-help = 請把這個元素緊接著放在 `hw` 程式碼區塊下方。
+docs-no-attribute = 插圖沒有 `{ $name }` 這個屬性
+docs-no-value = `{ $name }` 不能是 `{ $value }`
+docs-meant = 你想寫的是 `{ $name }` 嗎？
+docs-known = 可以選 { $all }。
+docs-no-partition = 腳本裡沒有 partition `{ $name }`：請寫 topic 和編號，例如 `orders/0`
 docs-no-mkdocs-fence = 語言名稱後面還有別的詞時，MkDocs 不把這一行當作程式碼區塊的開頭
 docs-no-mkdocs-fence-help = 只寫 ```hw。要標記 `fails`，請在腳本裡加一行註解 `# fails`。
 site-drawing = 正在繪製頁面

@@ -3,11 +3,11 @@
 mod controllers;
 pub(super) mod faults;
 mod leaders;
-mod lines;
+pub(super) mod lines;
 mod marks;
 pub(crate) mod partitions;
 pub(super) mod readers;
-mod replicas;
+pub(super) mod replicas;
 pub(crate) mod segments;
 
 use super::draw::producers;

@@ -2,7 +2,7 @@
 
 use super::content::{Content, Squeeze};
 use super::draw::{self, faults, producers, titles};
-use super::model::{Isr, Lane, Row};
+use super::model::{Isr, Lane, Plot, Row};
 use super::overlay::Overlay;
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
 use crate::look::text::text_width;
@@ -38,6 +38,12 @@ impl Frame<'_> {
                 false => self.gutter(&content.rows(&self, Squeeze::None), false),
             };
         self.picture.axis.x1 = self.picture.width - self.right_margin(is_low);
+        self.place(&rows, squeeze, plot, &content.plots);
+        (self.picture, self.overlay)
+    }
+
+    /// Draws rows below each other, between the ends of the axis. `plot` is each plot's height.
+    pub(super) fn place(&mut self, rows: &[Row], squeeze: Squeeze, plot: f64, plots: &[Plot]) {
         let (axis, mut y) = (self.picture.axis, self.edge() / 2.0);
         let mut placed = Vec::new();
         for (index, row) in rows.iter().enumerate() {
@@ -52,10 +58,9 @@ impl Frame<'_> {
         self.time_labels(y + 17.0);
         for (row, rect) in placed {
             self.enter(row, rect);
-            draw::row(&mut self, row, rect, &content.plots, is_low);
+            draw::row(self, row, rect, plots, squeeze >= Squeeze::Low);
         }
         self.picture.description = self.description();
-        (self.picture, self.overlay)
     }
 
     /// The space around the charts. A page has its own.
@@ -103,7 +108,7 @@ impl Frame<'_> {
     }
 
     /// The height of the charts without their plots.
-    fn fixed_height(&self, rows: &[Row], squeeze: Squeeze) -> f64 {
+    pub(super) fn fixed_height(&self, rows: &[Row], squeeze: Squeeze) -> f64 {
         let each = rows.iter().enumerate().map(|(i, row)| self.height_of(row, i, squeeze));
         self.edge() / 2.0 + each.sum::<f64>() + AXIS_HEIGHT
     }

@@ -205,9 +205,23 @@ impl<'a> Block<'a> {
         self.next_line(self.end).filter(|line| is_empty_element(self.lines[*line]))
     }
 
-    /// The text of that line.
-    pub fn element(&self) -> Option<&'a str> {
-        Some(self.lines[self.element_line()?])
+    /// The line on which its `<high-water` begins, around it or below it, and the text from there.
+    pub fn element(&self) -> Option<(usize, String)> {
+        let begins = |line: &usize| {
+            bare(self.lines[*line]).trim_start_matches("<div>").starts_with("<high-water")
+        };
+        let text = |line: usize| {
+            let lines = self.lines[line..].iter().map(|it| bare(it));
+            (line, Vec::from_iter(lines.take_while(|it| !it.trim().is_empty())).join("\n"))
+        };
+        if self.is_in_element() {
+            return Some(text(self.opens));
+        }
+        let is_closed = |text: &str| text.contains("</high-water>") || text.contains("/>");
+        let above = (0..self.opens).rfind(|line| !bare(self.lines[*line]).trim().is_empty());
+        let around = above.filter(|it| begins(it) && !is_closed(self.lines[*it])).map(text);
+        let below = self.next_line(self.end).filter(begins).map(text);
+        around.or(below.filter(|(_, text)| is_closed(text) && !text.contains("<pre")))
     }
 
     /// The line after the block and its element.

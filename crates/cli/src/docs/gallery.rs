@@ -30,6 +30,11 @@ pub fn compare(file: &Path, drawing: &str) -> Found {
     }
 }
 
+/// Whether a file has the charts alone, as `highwater render` draws them.
+pub fn has_charts(file: &Path) -> bool {
+    file.is_file() && TextFile::read(file).is_ok_and(|it| pictures::is_ours(&it.text.normalized()))
+}
+
 /// The file of an image's address, in which a space is `%20`.
 pub fn beside(document: &Path, address: &str) -> PathBuf {
     let literal = document.with_file_name(address);

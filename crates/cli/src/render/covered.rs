@@ -38,13 +38,16 @@ pub fn draw(
 }
 
 pub fn cover(synopsis: Synopsis, title: Option<&str>) -> Cover {
-    let severity = |tone| match tone {
+    let Synopsis { title: own, release, verdict, settings } = synopsis;
+    let verdict = verdict.into_iter().map(|(sentence, tone)| (sentence, severity(tone))).collect();
+    Cover { title: title.map_or(own, str::to_owned), release, verdict, settings }
+}
+
+pub fn severity(tone: Tone) -> Severity {
+    match tone {
         Tone::Neutral => Severity::Neutral,
         Tone::Good => Severity::Good,
         Tone::Fair => Severity::Warning,
         Tone::Bad => Severity::Bad,
-    };
-    let Synopsis { title: own, release, verdict, settings } = synopsis;
-    let verdict = verdict.into_iter().map(|(sentence, tone)| (sentence, severity(tone))).collect();
-    Cover { title: title.map_or(own, str::to_owned), release, verdict, settings }
+    }
 }

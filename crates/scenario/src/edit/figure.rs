@@ -11,11 +11,13 @@ use crate::{Lang, Severity, compile};
 use highwater_protocol::Time;
 use highwater_words::texts;
 
-/// One setting with several values, as in `orders min.insync.replicas=1,2,3`.
+/// Several values of a setting, as in `orders min.insync.replicas=1,2,3`, or for the last word of
+/// an action, as in `pause broker 3 for 2s,4s`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
-    pub key: String,
     pub values: Vec<String>,
+    /// The setting or the action with each value.
+    pub headings: Vec<String>,
     /// One for each value.
     pub scripts: Vec<String>,
     /// The index of the value that the script has; 0 if it has none of them.
@@ -28,24 +30,52 @@ pub struct Choice {
 /// A sentence about the choice, or about the first error that one of its values causes.
 pub fn choose(text: &str, choice: &str, lang: Lang) -> Result<Choice, String> {
     let x = texts(lang).page;
-    let read = || {
-        let (name, setting) = choice.trim().split_once(' ')?;
-        let (key, values) = setting.split_once('=')?;
-        let values: Vec<String> = values.split(',').map(|it| it.trim().to_owned()).collect();
-        let is_word = |it: &str| !it.is_empty() && !it.contains(char::is_whitespace);
-        let is_valid = is_word(key.trim()) && values.iter().all(|it| is_word(it));
-        (is_valid && values.len() > 1).then(|| (name, key.trim(), values))
-    };
-    let (name, key, values) = read().ok_or_else(|| x.figure_no_choice(choice))?;
-    let (mut scripts, mut written) = (Vec::new(), 0);
+    let list = Vec::from_iter(choice.split(',').map(str::trim)).join(",");
+    let is_word = |it: &str| !it.is_empty() && !it.contains(char::is_whitespace);
+    let (subject, values) = list.split_once('=').or(list.rsplit_once(' ')).unwrap_or_default();
+    let values = Vec::from_iter(values.trim().split(',').map(str::to_owned));
+    let setting = subject.split_once(' ').map(|(name, key)| (name, key.trim()));
+    let is_setting = list.contains('=');
+    let is_named = setting.is_some_and(|(_, key)| !is_setting || is_word(key));
+    if !is_named || values.len() < 2 || !values.iter().all(|it| is_word(it)) {
+        return Err(x.figure_no_choice(choice));
+    }
+    let (mut headings, mut scripts, mut written) = (Vec::new(), Vec::new(), 0);
     for (index, value) in values.iter().enumerate() {
-        let changed = set(text, name, key, value).ok_or_else(|| x.figure_no_owner(name))?;
+        let (heading, changed) = match setting.filter(|_| is_setting) {
+            Some((name, key)) => (
+                format!("{key}={value}"),
+                set(text, name, key, value).ok_or_else(|| x.figure_no_owner(name))?,
+            ),
+            None => (
+                format!("{subject} {value}"),
+                reword(text, subject, value).ok_or_else(|| x.figure_no_action(subject))?,
+            ),
+        };
         if changed == text {
             written = index;
         }
-        scripts.push(checked(&changed, &format!("{key}={value}"), lang)?);
+        scripts.push(checked(&changed, &heading, lang)?);
+        headings.push(heading);
     }
-    Ok(Choice { key: key.to_owned(), values, scripts, written })
+    Ok(Choice { values, headings, scripts, written })
+}
+
+/// Puts a value after these words, in the first action that has them. One `for 0s` is left out.
+fn reword(text: &str, words: &str, value: &str) -> Option<String> {
+    let mut lines = Vec::from_iter(text.split_inclusive('\n').map(str::to_owned));
+    let words = format!(" {words} ");
+    let line = lines.iter_mut().find(|line| {
+        let code = line.split('#').next().unwrap_or_default();
+        code.trim_start().starts_with("at ") && code.contains(&words)
+    })?;
+    let start = line.find(&words)? + words.len();
+    let length = line[start..].find(char::is_whitespace).unwrap_or(line.len() - start);
+    match words.ends_with(" for ") && value == "0s" {
+        true => line.clear(),
+        false => line.replace_range(start..start + length, value),
+    }
+    Some(lines.concat())
 }
 
 fn set(text: &str, name: &str, key: &str, value: &str) -> Option<String> {
@@ -111,11 +141,20 @@ mod tests {
     }
 
     #[test]
+    fn a_choice_can_change_the_last_word_of_an_action() {
+        let script = |line| format!("brokers 1..3\n# Now pause broker 3 for ever.\n{line}run 9s\n");
+        let lines = ["", "at 1s pause broker 3 for 2s\n", "at 1s pause broker 3 for 4s\n"];
+        let chosen = choose(&script(lines[2]), "pause broker 3 for 0s, 2s,4s", Lang::En).unwrap();
+        assert_eq!((chosen.scripts, chosen.written), (lines.map(script).to_vec(), 2));
+    }
+
+    #[test]
     fn a_wrong_choice_says_what_to_write() {
         for (choice, said) in [
             ("acks=1,all", "write a name, a setting and its values"),
             ("web acks=1", "write a name, a setting and its values"),
             ("web acks=1,,all", "write a name, a setting and its values"),
+            ("crash broker 1,2", "no action with `crash broker`"),
             ("shop acks=1,all", "nothing called `shop`"),
             ("web acks=1,most", "with `acks=most`, the script has an error"),
             ("cluster no.such.setting=1,2", "with `no.such.setting=1`"),

@@ -25,7 +25,7 @@ pub(in crate::charts) struct Fault {
 }
 
 /// Whether the run has an action with a name.
-pub(super) fn exist(frame: &Frame) -> bool {
+pub(in crate::charts) fn exist(frame: &Frame) -> bool {
     frame.names.schedule.actions.iter().any(|it| named(frame, &it.action, "").is_some())
 }
 
@@ -94,6 +94,7 @@ fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
     use Action::*;
     let text = match action {
         _ if is_silence(frame, action) => ChartTexts::falls_silent,
+        SetRate { .. } if !frame.names_rates => return None,
         Crash(_) | Client(_, ClientVerb::Crash) => ChartTexts::name_crash,
         PowerLoss(_) => ChartTexts::name_power,
         Stop(_) | Client(_, ClientVerb::Stop) => ChartTexts::name_stop,

@@ -73,11 +73,15 @@ pub(super) fn plot<'a>(frame: &mut Frame, subject: Subject<'a>) -> Plot<'a> {
     plot
 }
 
-fn samples((from, to): Interval) -> impl Iterator<Item = Time> {
+pub(in crate::charts) fn samples((from, to): Interval) -> impl Iterator<Item = Time> {
     (0..=SAMPLES).map(move |i| Time(from.0 + (to.0 - from.0) * i / SAMPLES))
 }
 
-fn log<'a>(subject: &Subject, of: &'a ReplicaHistory, span: Interval) -> Piece<'a> {
+pub(in crate::charts) fn log<'a>(
+    subject: &Subject,
+    of: &'a ReplicaHistory,
+    span: Interval,
+) -> Piece<'a> {
     (SeriesKey::LogEndOffset(subject.id(), of.broker), &of.log_end_offset, span)
 }
 
@@ -98,7 +102,7 @@ fn committed<'a>(frame: &Frame, subject: &Subject<'a>) -> Line<'a> {
 }
 
 /// The log end of whoever leads.
-fn written<'a>(subject: &Subject<'a>) -> Line<'a> {
+pub(in crate::charts) fn written<'a>(subject: &Subject<'a>) -> Line<'a> {
     let (words, (start, end)) = (subject.names.words, subject.window);
     let all = subject.partition.leaderships(Time(end.0 + 1)).into_iter();
     let pieces =

@@ -168,7 +168,7 @@ pub(super) fn dips_briefly(frame: &Frame) -> bool {
 }
 
 /// A row for each plot's ISR, or one for both if they look the same.
-pub(super) fn isrs(frame: &Frame, plots: &[&Plot], is_plotted: bool) -> Vec<Isr> {
+pub(in crate::charts) fn isrs(frame: &Frame, plots: &[&Plot], is_plotted: bool) -> Vec<Isr> {
     let sizes = plots
         .iter()
         .map(|it| it.subject.partition)

@@ -25,7 +25,7 @@ pub(super) fn draw(frame: &mut Frame, title: &Title, rect: Rect) {
         (Class::Caption, if value.is_some() { &[] } else { &title.remarks }),
     ];
     for (class, texts) in parts {
-        if let Some(text) = fitting(texts, class, right - x) {
+        if let Some(text) = fitting(texts, class, right - x).filter(|it| !it.is_empty()) {
             frame.text(class, x, y, Anchor::Start, text);
             x += class.width_of(text) + BETWEEN;
         }
@@ -54,7 +54,7 @@ pub(super) fn draw_beside(frame: &mut Frame, title: &str, headings: &[String], r
 }
 
 /// The class of a line's name.
-pub(super) fn name_class(line: &Line) -> Class {
+pub(in crate::charts) fn name_class(line: &Line) -> Class {
     match line.class {
         Class::HighWatermark => Class::EndNameStrong,
         Class::LeaderLogEnd => Class::EndName,

@@ -1,0 +1,81 @@
+//! Internal, and no part of the released interface: a figure in a document. It is the cluster at
+//! one instant, above a small chart of the whole run.
+
+use crate::account::Account;
+use crate::charts::Extras;
+use crate::frame::Frame;
+use crate::options::Options;
+use crate::picture::parts::Parts;
+use crate::picture::{Flow, Motion};
+use crate::pyramid::Cache;
+use crate::scene::Picture;
+use crate::topics::first_partition;
+use highwater_protocol::{PartitionId, Time};
+use highwater_sim::Run;
+use highwater_words::Lang;
+
+/// What a figure's author has chosen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct FigureOptions {
+    /// Otherwise the one that fared worst in the whole cluster, or else the first.
+    pub partition: Option<PartitionId>,
+    /// Whether the picture has all partitions. Otherwise it has, unless something else is chosen.
+    pub is_whole: Option<bool>,
+    pub parts: Parts,
+    pub language: Lang,
+}
+
+/// Its methods take the run that it was made of.
+pub struct Figure {
+    pub options: FigureOptions,
+    partition: PartitionId,
+    flow: Flow,
+    account: Account,
+}
+
+impl Figure {
+    /// `None` if the run has no partition.
+    pub fn new(run: &Run, options: FigureOptions) -> Option<Figure> {
+        let FigureOptions { partition, is_whole, parts, language } = options;
+        let is_plain = partition.is_none() && parts == Parts::ALL;
+        let is_whole = is_whole.unwrap_or_else(|| is_plain && Flow::has_overview(run));
+        let ledger = run.ledger();
+        let account = Account::new(run, &ledger);
+        let partition = partition.or(account.worst().filter(|_| is_whole));
+        let partition = partition.unwrap_or_else(|| first_partition(run.history()));
+        let flow = Flow::showing(run, &ledger, (partition, is_whole), language)?.with_parts(parts);
+        Some(Figure { options, partition, flow, account })
+    }
+
+    /// The instant that shows most.
+    pub fn telling(&self, run: &Run) -> Time {
+        self.flow.telling((Time::ZERO, run.now()))
+    }
+
+    /// The height of the cluster at which nothing gives way.
+    pub fn natural_height(&self, run: &Run, width: u32) -> u32 {
+        self.flow.natural_height(run, width.max(Options::WIDTH_MIN))
+    }
+
+    /// An `<svg>` element without styles.
+    pub fn cluster(&self, run: &Run, time: Time, size: (u32, u32)) -> String {
+        self.flow.scene(run, time.min(run.now()), size, &Motion::Paused, false).svg
+    }
+
+    /// The small chart, with `id` as in [`Options`].
+    pub fn timeline(&self, run: &Run, (width, height): (u32, Option<u32>), id: &str) -> Picture {
+        let options = Options {
+            width,
+            height_wanted: height,
+            partition: self.partition,
+            language: self.options.language,
+            id: id.to_owned(),
+            ..Options::default()
+        };
+        let mut cache = Cache::default();
+        let mut frame = Frame::new(run.history(), run.schedule(), &options, &mut cache);
+        frame.account = Some(&self.account);
+        frame.extras = Extras { has_clock: true, ..Extras::default() };
+        frame.timeline(self.options.parts)
+    }
+}

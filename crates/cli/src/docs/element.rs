@@ -1,0 +1,131 @@
+//! The attributes of a `<high-water>`, and the mistakes in them that a browser would ignore.
+
+use highwater_protocol::Time;
+use highwater_scenario::literal::Duration;
+use highwater_scenario::{Lang, nearest};
+use highwater_words::texts;
+
+const OWN: &str = "at autoplay before button label lang loading partition parts playground show \
+                   side-by-side slider speed still theme";
+/// Those that any element can have, in HTML or in JSX.
+const COMMON: &str = "class classname dir hidden id inert key markdown ref role slot style \
+                      tabindex title translate";
+/// How further ones begin, also those of Vue.
+const PREFIXES: [&str; 7] = ["aria-", "data-", "on", "v-", ":", "@", "{"];
+const SHOWN: &str = "verdict stage cluster controls timeline actions overview controllers leaders \
+                     leader_count replicas isr offsets groups producers";
+/// The attributes whose values are words from a list.
+const LISTS: [(&str, &str); 3] =
+    [("show", SHOWN), ("theme", "light dark"), ("loading", "click lazy eager")];
+
+/// Names and values. A block without an element has none.
+#[derive(Default)]
+pub struct Element(Vec<(String, String)>);
+
+pub struct Mistake {
+    pub what: String,
+    pub help: String,
+    /// An attribute that resembles none of ours can be meant for another tool.
+    pub is_certain: bool,
+}
+
+impl Element {
+    /// Reads the first `<high-water` in a text, up to its `>`.
+    pub fn new(text: &str) -> Element {
+        let mut rest = text.split_once("<high-water").unwrap_or_default().1;
+        let mut all = Vec::new();
+        loop {
+            rest = rest.trim_start();
+            let ends = |c: char| c.is_whitespace() || "=/>".contains(c);
+            let (name, after) = rest.split_at(rest.find(ends).unwrap_or(rest.len()));
+            if name.is_empty() {
+                return Element(all);
+            }
+            let given = after.trim_start().strip_prefix('=').map(str::trim_start);
+            let (value, after) = given.map_or((Some(""), after), value);
+            let value = value.map(|it| it.replace("&gt;", ">").replace("&lt;", "<"));
+            all.extend(value.map(|value| (name.to_ascii_lowercase(), value)));
+            rest = after;
+        }
+    }
+
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.0.iter().find(|own| own.0 == name).map(|own| &*own.1)
+    }
+
+    pub fn has_any(&self, names: &[&str]) -> bool {
+        names.iter().any(|name| self.get(name).is_some())
+    }
+
+    pub fn time(&self, name: &str) -> Option<Time> {
+        Some(Time(Duration::parse(self.get(name)?)?.micros))
+    }
+
+    /// Names and words that the element doesn't know.
+    pub fn mistakes(&self, lang: Lang) -> Vec<Mistake> {
+        let x = texts(lang).docs;
+        let is_in = |list: &str, word: &str| list.split(' ').any(|known| known == word);
+        let mistake = |what, word: &str, list: &str| match nearest(word, list.split(' ')) {
+            Some(meant) => Mistake { what, help: x.meant(&meant), is_certain: true },
+            None => Mistake { what, help: x.known(&list.replace(' ', ", ")), is_certain: false },
+        };
+        let mut found = Vec::new();
+        for (name, value) in &self.0 {
+            let is_common = is_in(COMMON, name) || PREFIXES.iter().any(|it| name.starts_with(it));
+            if !is_in(OWN, name) && !is_common {
+                found.push(mistake(x.no_attribute(name), name, OWN));
+            }
+            for (_, list) in LISTS.iter().filter(|own| own.0 == name) {
+                let words = value.split([' ', ',', '\n']);
+                let wrong = words.filter(|word| !word.is_empty() && !is_in(list, word));
+                found.extend(wrong.map(|word| mistake(x.no_value(name, word), word, list)));
+            }
+        }
+        found
+    }
+}
+
+/// The value at the start of a text, and what follows. That of an expression in JSX is unknown.
+fn value(text: &str) -> (Option<&str>, &str) {
+    match text.chars().next() {
+        Some(quote @ ('"' | '\'')) => {
+            let (value, rest) = text[1..].split_once(quote).unwrap_or((&text[1..], ""));
+            (Some(value), rest)
+        }
+        Some('{') => (None, text.split_once('}').unwrap_or_default().1.trim_start_matches('}')),
+        _ => {
+            let end = text.find(|c: char| c.is_whitespace() || c == '>').unwrap_or(text.len());
+            (Some(text[..end].trim_end_matches('/')), &text[end..])
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_attribute_is_not_found_in_the_value_of_another() {
+        let line = r#"<high-water label='Set at="9s"' speed=2 button="cut a -&gt; b" at="1s"/>"#;
+        let element = Element::new(line);
+        assert_eq!(element.get("at"), Some("1s"));
+        assert_eq!(element.get("button"), Some("cut a -> b"));
+    }
+
+    #[test]
+    fn attributes_of_html_and_of_frameworks_are_no_mistakes() {
+        let line = r#"<high-water id="a" className='b' data-x=1 autoplay AT = "1s" :theme="own"
+            style={{ margin: 0 }} v-if="shown" @ready="go" show="stage, isr"><img src="a.svg">"#;
+        let element = Element::new(line);
+        assert_eq!((element.get("at"), element.get("show")), (Some("1s"), Some("stage, isr")));
+        assert!(element.mistakes(Lang::En).is_empty());
+    }
+
+    #[test]
+    fn the_manual_names_every_attribute_and_all_that_can_be_shown() {
+        let manual = include_str!("../../../../docs/embedding.md");
+        for word in OWN.split(' ').chain(SHOWN.split(' ')) {
+            assert!(manual.contains(&format!("`{word}`")), "{word}");
+        }
+    }
+}

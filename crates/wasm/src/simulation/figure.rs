@@ -1,0 +1,78 @@
+//! Internal, and no part of the package's interface: what `<high-water>` draws.
+
+use super::Simulation;
+use crate::options::{language, partition};
+use crate::refusal::Refusal;
+use crate::{argument, to_js};
+use highwater_chart::{Figure, FigureOptions, Parts, Theme, svg};
+use js_sys::{JsString, Number};
+use serde::Deserialize;
+use wasm_bindgen::prelude::*;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Asked {
+    partition: Option<String>,
+    all_partitions: Option<bool>,
+    parts: Option<String>,
+    lang: Option<String>,
+}
+
+#[wasm_bindgen]
+impl Simulation {
+    /// Chooses what the other calls draw of a finished run. Returns the instant that shows most, or
+    /// nothing if the run has no partition.
+    #[wasm_bindgen(js_name = figureChoose, skip_typescript)]
+    #[doc(hidden)]
+    pub fn figure_choose(&mut self, options: JsValue) -> Result<Option<f64>, JsValue> {
+        let asked: Asked = argument::options(options)?;
+        let language = language(asked.lang.as_deref());
+        let parts = asked.parts.map_or(Ok(Parts::ALL), |names| Parts::parse(&names, language));
+        let options = FigureOptions {
+            partition: partition(&self.run, asked.partition.as_deref())?,
+            is_whole: asked.all_partitions,
+            parts: parts.map_err(Refusal::option)?,
+            language,
+        };
+        let known = self.figure.take().filter(|figure| figure.options == options);
+        self.figure = known.or_else(|| Figure::new(&self.run, options));
+        Ok(self.figure.as_ref().map(|figure| figure.telling(&self.run).0 as f64))
+    }
+
+    /// The natural heights of the cluster and of the timeline.
+    #[wasm_bindgen(js_name = figureHeights, skip_typescript)]
+    #[doc(hidden)]
+    pub fn figure_heights(&self, width: u32) -> Vec<u32> {
+        self.figure.as_ref().map_or(vec![0, 0], |figure| {
+            let chart = figure.timeline(&self.run, (width, None), "hw");
+            vec![figure.natural_height(&self.run, width), chart.height as u32]
+        })
+    }
+
+    /// See [`Figure::timeline`].
+    #[wasm_bindgen(js_name = figureTimeline, skip_typescript)]
+    #[doc(hidden)]
+    pub fn figure_timeline(&self, width: u32, height: u32) -> Option<String> {
+        let chart = self.figure.as_ref()?.timeline(&self.run, (width, Some(height)), "hw");
+        Some(svg::render(&chart, Theme::Auto))
+    }
+
+    /// See [`Figure::cluster`]. This one has its styles.
+    #[wasm_bindgen(js_name = figureCluster, skip_typescript)]
+    #[doc(hidden)]
+    pub fn figure_cluster(&self, time: Number, width: u32, height: u32) -> Result<String, JsValue> {
+        let time = argument::time(time)?;
+        let draw = |figure: &Figure| {
+            let picture = figure.cluster(&self.run, time, (width, height));
+            svg::styled(&picture, "hw", figure.options.language, Theme::Auto)
+        };
+        Ok(self.figure.as_ref().map(draw).unwrap_or_default())
+    }
+
+    /// The verdict's two lines, and what a reader must know besides.
+    #[wasm_bindgen(js_name = figureAnswer, skip_typescript)]
+    #[doc(hidden)]
+    pub fn figure_answer(&self, lang: Option<JsString>) -> Result<JsValue, JsValue> {
+        Ok(to_js(&self.verdict(argument::lang(lang)?).answer()))
+    }
+}
