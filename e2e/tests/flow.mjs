@@ -93,10 +93,12 @@ test("the animation plays in an image, and loops", async ({ page, site }) => {
     return shown.map((text) => text.textContent);
   }, seconds);
   const length = Number(/id="loop".*dur="([\d.]+)s"/.exec(stdout)[1]);
-  const early = await shownAt(1.25);
-  assert.ok(early.includes("the producer sends a record"), early.join());
+  const early = await shownAt(1.95);
+  assert.ok(early.some((text) => text.includes("broker 1 crashed")), early.join());
   assert.ok((await shownAt(length - 1)).includes("10 lost"));
-  assert.deepEqual(await shownAt(length + 1.25), early);
+  assert.deepEqual(await shownAt(length + 1.95), early);
+  const still = () => page.locator(".f-still").evaluate((it) => getComputedStyle(it).opacity);
+  assert.equal(await still(), "0");
   await page.emulateMedia({ reducedMotion: "reduce" });
-  assert.deepEqual(await shownAt(1.25), [], "only the still is left");
+  assert.deepEqual([await shownAt(1.95), await still()], [[], "1"], "only the still is left");
 });

@@ -1,102 +1,69 @@
-//! The cluster as an SVG that plays by itself, without scripts: SMIL, in a loop.
+//! The verdict, the cluster and its charts as an SVG that plays by itself, without scripts: SMIL,
+//! in a loop.
 //!
 //! The frames are those of the page. Each element is written once, with the times at which it is
-//! shown. Below them lies a still, for readers who ask for less motion and for programs that don't
-//! animate.
+//! shown. Readers who ask for less motion, and programs that don't animate, get a still.
 
+mod stage;
 mod timeline;
 
-use crate::cover::{Cover, HEIGHT, MARGIN, Sheet, WIDTH};
+use crate::cover::{Cover, Sheet};
 use crate::picture::draw::Token;
-use crate::picture::layout::Layout;
-use crate::picture::moments::Gravity;
 use crate::picture::pace::SECOND;
-use crate::picture::sketch::{Layer, Pen, path, rounded};
+use crate::picture::sketch::Layer;
 use crate::picture::trips::Trip;
-
 use crate::picture::{Flow, Motion};
-use crate::scale::TimeAxis;
-use crate::scene::{Anchor, Rect};
-use crate::svg::Num;
+use crate::svg::{self, Num};
 use highwater_protocol::{Micros, Time};
 use highwater_sim::Run;
+use stage::{MARGIN, SIZE, Stage};
 use std::collections::BTreeMap;
 use timeline::{Timeline, Wall};
 
 /// From one frame to the next. What travels moves smoothly in between.
-const FRAME: Wall = 160_000;
+const FRAME: Wall = 200_000;
 /// How long the end is shown before the loop begins again.
-const HOLD: Wall = 3 * SECOND;
+const HOLD: Wall = 2 * SECOND;
 /// Further messages are left out.
 const TRIPS_MAX: usize = 200;
-/// A README shows the file smaller than it is, so the picture is enlarged where it has the room.
-const ZOOM: f64 = 1.2;
-/// The middle of the progress track.
-const TRACK: f64 = HEIGHT - 24.0;
 
-/// An SVG document that plays a window of the run, or all of it, in less than a minute.
+/// An SVG document that plays a window of the run, or all of it, in less than a minute. It begins
+/// shortly before the first thing happens.
 pub fn animation(
     (flow, run): (&Flow, &Run),
     window: Option<(Time, Time)>,
     cover: &Cover,
     sheet: Sheet,
 ) -> String {
-    let (from, to) = window.unwrap_or((Time::ZERO, run.now()));
-    let (heading, top) = cover.heading();
-    let stage = Rect::from_edges(MARGIN / 2.0, top + 6.0, WIDTH - MARGIN / 2.0, TRACK - 18.0);
-    let is_small =
-        f64::from(flow.captioned_height(run, (stage.width / ZOOM) as u32)) * ZOOM <= stage.height;
-    let zoom = if is_small { ZOOM } else { 1.0 };
-    let layout =
-        flow.sheet_layout(run, ((stage.width / zoom).floor(), (stage.height / zoom).floor()));
-    let place = format!("translate({} {}) scale({})", Num(stage.x), Num(stage.y), Num(zoom));
-    let axis = TimeAxis { from, to: to.max(from + Micros(1)), x0: 90.0, x1: WIDTH - 110.0 };
-    let timeline = Timeline::new(flow, run, (from, to));
-
-    let telling = flow.telling((from, to));
-    let still = flow.draw(run, &layout, (telling, &Motion::Paused), true);
-    let mut out = format!("{heading}<g transform=\"{place}\">\n{}</g>\n", still.sketch.markup());
-    out += &track(flow, &axis, axis.x_of(telling), "");
-
-    out += "<style>@media (prefers-reduced-motion:reduce){.f-film{display:none}}</style>\n";
-    out += "<g class=\"f-film\"><g opacity=\"0\"><set attributeName=\"opacity\" to=\"1\"/>\n";
-    out += &format!(
-        "<set id=\"loop\" attributeName=\"visibility\" to=\"visible\" begin=\"0s;loop.end\" \
-         dur=\"{}\"/>\n",
-        seconds(timeline.length() + HOLD)
+    let (heading, top) = stage::heading(cover);
+    let stage = Stage::new((flow, run), window, top, sheet.language);
+    let window = window.unwrap_or((Time::ZERO, run.now()));
+    let (timeline, telling) = (Timeline::new(flow, run, window), flow.telling(window));
+    let (still, film) =
+        (stage.draw(telling, &Motion::Paused, true), Film::shoot(&stage, &timeline));
+    let axis = &stage.charts.axis;
+    let moves = slide(timeline.keys().map(|(wall, time)| (wall, axis.x_of(time))).collect());
+    let body = format!(
+        "<style>@media (prefers-reduced-motion:reduce){{.f-film{{display:none}}\
+         .f-still{{opacity:1!important}}}}</style>\n\
+         <g transform=\"translate({} {})\">\n<g transform=\"translate(0 {})\">\n{}</g>\n\
+         <g class=\"hwf\" font-size=\"12\">\n{}\
+         <g class=\"f-still\"><set attributeName=\"opacity\" to=\"0\"/>\n{}{}</g>\n\
+         <g class=\"f-film\" opacity=\"0\"><set attributeName=\"opacity\" to=\"1\"/>\n\
+         <set id=\"loop\" attributeName=\"visibility\" to=\"visible\" begin=\"0s;loop.end\" \
+         dur=\"{}\"/>\n{}{}</g></g></g>\n",
+        Num(MARGIN),
+        Num(top),
+        Num(stage.charts_top),
+        svg::render(&stage.charts, sheet.theme()),
+        stage.clock_mask(),
+        still.sketch.markup(),
+        stage.clock(telling, &stage.reading(telling), ""),
+        seconds(timeline.length() + HOLD),
+        film.markup(&timeline),
+        stage.clock(timeline.start(), &film.readings(), &moves),
     );
-    out += &rounded("f-ground", Rect::from_edges(0.0, stage.y, WIDTH, HEIGHT), 0.0);
-    let film = Film::shoot(flow, run, &layout, &timeline);
-    out += &format!("<g transform=\"{place}\">\n{}</g>\n", film.markup(&timeline));
-    let played = timeline.keys().map(|(wall, time)| (wall, axis.x_of(time)));
-    out += &track(flow, &axis, axis.x0, &animate("x2", played.collect()));
-    out += "</g></g>\n";
-    cover.document(sheet, &still.said.join(" "), &out, "")
-}
-
-/// The run from left to right, with its turning points, played up to `x`.
-fn track(flow: &Flow, axis: &TimeAxis, x: f64, animation: &str) -> String {
-    let (left, y) = (Num(axis.x0), Num(TRACK));
-    let mut out = path("f-rail", (axis.x0, TRACK), &format!("H{}", Num(axis.x1)));
-    let ends = format!("x1=\"{left}\" x2=\"{}\" y1=\"{y}\" y2=\"{y}\"", Num(x));
-    out += &format!("<line class=\"f-played\" {ends}>{animation}</line>\n");
-    let mut marks: BTreeMap<i64, Gravity> = BTreeMap::new();
-    for moment in flow.moments.iter().filter(|it| (axis.from..=axis.to).contains(&it.time)) {
-        let gravest = marks.entry((axis.x_of(moment.time) / 4.0).round() as i64);
-        gravest.and_modify(|it| *it = moment.gravity.max(*it)).or_insert(moment.gravity);
-    }
-    for (place, gravity) in marks {
-        let class = if gravity >= Gravity::Failure { "f-sign f-bad" } else { "f-sign f-muted" };
-        out += &path(class, (place as f64 * 4.0, TRACK - 9.0), "v18");
-    }
-    let pen = Pen { size: 15.0, ..Pen::new("f-muted") };
-    let label = |time: Time| {
-        let seconds = format!("{:.3}", Num(time.0 as f64 / SECOND as f64));
-        format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
-    };
-    let first = pen.anchored(Anchor::End);
-    out += &first.write((axis.x0 - 12.0, TRACK + 5.0), &label(axis.from));
-    out + &pen.write((axis.x1 + 12.0, TRACK + 5.0), &label(axis.to)) + "\n"
+    cover.document((sheet, SIZE), &still.said.join(" "), &heading, &body)
 }
 
 /// From when to when something is shown.
@@ -105,28 +72,31 @@ type Showings = Vec<(Wall, Wall)>;
 #[derive(Default)]
 struct Film {
     elements: BTreeMap<(Layer, String), Showings>,
+    /// What the clock reads.
+    readings: Vec<(String, (Wall, Wall))>,
     /// Each with the times between which it has that way and look.
     tokens: Vec<(Token, (Time, Time))>,
 }
 
 impl Film {
-    fn shoot(flow: &Flow, run: &Run, layout: &Layout, timeline: &Timeline) -> Film {
+    fn shoot(stage: &Stage, timeline: &Timeline) -> Film {
         let mut film = Film::default();
         let mut time = timeline.start();
         while let Some(leg) = timeline.leg_at(time) {
             let motion = Motion::Playing(leg.pace.clone());
             let mut next = leg.to.min(time + Micros((leg.pace.rate * FRAME / SECOND).max(1)));
-            let turn = flow.moments.iter().map(|it| it.time).find(|turn| *turn > time);
+            let turn = stage.flow.moments.iter().map(|it| it.time).find(|turn| *turn > time);
             next = turn.filter(|_| leg.pace.rate <= SECOND).map_or(next, |turn| next.min(turn));
-            let drawing = flow.draw(run, layout, (time, &motion), film.tokens.len() >= TRIPS_MAX);
+            let drawing = stage.draw(time, &motion, film.tokens.len() >= TRIPS_MAX);
             // A log grows just when the records arrive.
             next = drawing.tokens.iter().fold(next, |next, own| next.min(own.trip.stops[1].0));
             drawing.tokens.into_iter().for_each(|token| film.keep(token, (time, next)));
-            film.show(drawing.sketch.elements, (timeline.wall(time), timeline.wall(next)));
+            let shown = (timeline.wall(time), timeline.wall(next));
+            film.show(drawing.sketch.elements, stage.reading(time), shown);
             time = next;
         }
-        let last = flow.draw(run, layout, (time, &Motion::Paused), true).sketch.elements;
-        film.show(last, (timeline.length(), timeline.length() + HOLD));
+        let last = stage.draw(time, &Motion::Paused, true).sketch.elements;
+        film.show(last, stage.reading(time), (timeline.length(), timeline.length() + HOLD));
         film
     }
 
@@ -142,14 +112,25 @@ impl Film {
         }
     }
 
-    fn show(&mut self, elements: Vec<(Layer, String)>, (from, to): (Wall, Wall)) {
-        for element in elements.into_iter().filter(|own| from < to && own.0 != Layer::Marks) {
+    fn show(&mut self, elements: Vec<(Layer, String)>, reading: String, (from, to): (Wall, Wall)) {
+        if from == to {
+            return;
+        }
+        match self.readings.last_mut() {
+            Some((last, shown)) if *last == reading => shown.1 = to,
+            _ => self.readings.push((reading, (from, to))),
+        }
+        for element in elements.into_iter().filter(|own| own.0 != Layer::Marks) {
             let showings = self.elements.entry(element).or_default();
             match showings.last_mut() {
                 Some((_, end)) if *end >= from => *end = to,
                 _ => showings.push((from, to)),
             }
         }
+    }
+
+    fn readings(&self) -> String {
+        self.readings.iter().map(|(text, showing)| shown(&[*showing], text)).collect()
     }
 
     fn markup(&self, timeline: &Timeline) -> String {
@@ -200,14 +181,14 @@ fn shown(showings: &[(Wall, Wall)], elements: &str) -> String {
     out + elements + "</g>\n"
 }
 
-/// Moves an attribute evenly from each value to the next.
-fn animate(attribute: &str, keys: Vec<(Wall, f64)>) -> String {
+/// Moves its parent sideways, evenly from each place to the next.
+fn slide(keys: Vec<(Wall, f64)>) -> String {
     let length = keys.last().map_or(0, |(wall, _)| *wall).max(1);
     let times = keys.iter().map(|(wall, _)| format!("{:.4}", Num(*wall as f64 / length as f64)));
     let values = keys.iter().map(|(_, value)| Num(*value).to_string());
     format!(
-        "<animate attributeName=\"{attribute}\" values=\"{}\" keyTimes=\"{}\" \
-         begin=\"loop.begin\" dur=\"{}\" fill=\"freeze\"/>",
+        "<animateTransform attributeName=\"transform\" type=\"translate\" values=\"{}\" \
+         keyTimes=\"{}\" begin=\"loop.begin\" dur=\"{}\" fill=\"freeze\"/>",
         values.collect::<Vec<_>>().join(";"),
         times.collect::<Vec<_>>().join(";"),
         seconds(length),

@@ -8,7 +8,7 @@ use crate::scene::{Anchor, Rect};
 use crate::svg::{Escaped, Num, Theme, cluster};
 use highwater_words::Lang;
 
-/// The page's size in its own units: a presentation's size in points.
+/// A slide's size in its own units: a presentation's size in points.
 pub(crate) const WIDTH: f64 = 960.0;
 pub(crate) const HEIGHT: f64 = 540.0;
 pub(crate) const MARGIN: f64 = 28.0;
@@ -33,6 +33,17 @@ pub enum Severity {
     Good,
     Warning,
     Bad,
+}
+
+impl Severity {
+    pub(crate) fn class(self) -> &'static str {
+        match self {
+            Severity::Neutral => "f-ink",
+            Severity::Good => "f-good",
+            Severity::Warning => "f-warn",
+            Severity::Bad => "f-bad",
+        }
+    }
 }
 
 /// How large such a picture is, and in which colours and language.
@@ -75,12 +86,7 @@ impl Cover {
         out += &fitted(Pen::new("f-ink").bold(28.0), (MARGIN, 44.0), room, &self.title);
         let mut y = 46.0;
         for (i, (sentence, severity)) in self.verdict.iter().take(2).enumerate() {
-            let pen = Pen::new(match severity {
-                Severity::Neutral => "f-ink",
-                Severity::Good => "f-good",
-                Severity::Warning => "f-warn",
-                Severity::Bad => "f-bad",
-            });
+            let pen = Pen::new(severity.class());
             let pen = if i == 0 { pen.bold(20.0) } else { Pen { size: 17.0, ..pen } };
             for line in pen.wrap(sentence, ROOM, 2).unwrap_or(vec![sentence]) {
                 y += pen.size + 6.0;
@@ -118,12 +124,18 @@ impl Cover {
     }
 
     /// The whole document. The rules of `picture/style.css` hold in `own`, and not in `other`.
-    pub(crate) fn document(&self, sheet: Sheet, about: &str, own: &str, other: &str) -> String {
-        let (width, height) = (sheet.width, Num(f64::from(sheet.width) * HEIGHT / WIDTH));
+    pub(crate) fn document(
+        &self,
+        (sheet, size): (Sheet, (f64, f64)),
+        about: &str,
+        own: &str,
+        other: &str,
+    ) -> String {
+        let (width, height) = (sheet.width, Num(f64::from(sheet.width) * size.1 / size.0));
         let verdict = self.verdict.iter().map(|(sentence, _)| sentence.as_str());
         let setup = format!("{}: {}.", self.release, self.settings.join(", "));
         let description = verdict.chain([setup.as_str(), about]).collect::<Vec<_>>().join(" ");
-        let (page_width, page_height) = (Num(WIDTH), Num(HEIGHT));
+        let (page_width, page_height) = (Num(size.0), Num(size.1));
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"hwc\" width=\"{width}\" \
              height=\"{height}\" viewBox=\"0 0 {page_width} {page_height}\" role=\"img\" \
@@ -133,7 +145,7 @@ impl Cover {
             Escaped(&self.title),
             Escaped(&description),
             cluster::rules(sheet.theme()),
-            rounded("f-ground", Rect { width: WIDTH, height: HEIGHT, ..Rect::default() }, 0.0),
+            rounded("f-ground", Rect { width: size.0, height: size.1, ..Rect::default() }, 0.0),
         )
     }
 }

@@ -35,11 +35,11 @@ use highwater_protocol::{PartitionId, Time};
 use highwater_sim::{Ledger, PartitionHistory, Run};
 use highwater_words::{FlowTexts, Lang};
 use moments::Moment;
-use parts::Parts;
+use parts::{Part, Parts};
 
 /// What is needed to draw a partition at any instant. Its methods take the run that it was made of.
 pub struct Flow {
-    partition: PartitionId,
+    pub(crate) partition: PartitionId,
     lang: Lang,
     parts: Parts,
     has_controls: bool,
@@ -93,7 +93,16 @@ impl Flow {
     #[must_use]
     pub fn with_parts(mut self, parts: Parts) -> Flow {
         self.moments.retain(|moment| parts.has(moment.part));
-        Flow { parts, ..self }
+        self.parts = parts;
+        self.logs[0].traffic.has_heartbeats = self.has_heartbeats();
+        self
+    }
+
+    /// Heartbeats need a row for each broker, and the room beside an only log.
+    fn has_heartbeats(&self) -> bool {
+        self.parts.has(Part::Heartbeats)
+            && matches!(self.form, Form::Replicas)
+            && self.logs.len() == 1
     }
 
     /// Internal: the same with or without buttons, such as "Crash".
@@ -131,6 +140,10 @@ impl Flow {
         let middle = longest.map(|(start, end)| Time(start.0.midpoint(end.0)));
         let loss = self.losses.end().filter(|time| (from..to).contains(time));
         loss.or(middle.filter(|middle| *middle >= since)).unwrap_or(to)
+    }
+
+    pub(crate) fn is_whole(&self) -> bool {
+        self.cast.is_whole
     }
 
     fn chosen(&self) -> &Facts {

@@ -41,6 +41,7 @@ pub fn slide_with(
         let layout = flow.sheet_layout(
             run,
             (WIDTH - 2.0 * MARGIN, (room - CHARTS.0.max(room * CHARTS.1)).floor()),
+            true,
         );
         let time = flow.telling(window.unwrap_or((Time::ZERO, run.now())));
         let cluster = flow.draw(run, &layout, (time, &Motion::Paused), true).sketch.markup();
@@ -68,5 +69,5 @@ pub fn slide_with(
     let charts = svg::render(&picture, sheet.theme());
     let place = format!("translate({} {})", Num(left), Num(top));
     let charts = format!("<g transform=\"{place}\">\n{charts}</g>\n");
-    cover.document(sheet, &picture.description, &heading, &charts)
+    cover.document((sheet, (WIDTH, HEIGHT)), &picture.description, &heading, &charts)
 }

@@ -469,7 +469,7 @@ pub enum View {
     Messages,
     /// The charts as a 16:9 slide, with title, verdict and settings
     Slide,
-    /// Moving records, as an SVG that plays by itself
+    /// The verdict, the cluster and its charts, as an SVG that plays by itself
     Animation,
     /// The cluster at one instant: all partitions, unless --partition names one
     Cluster,

@@ -4233,8 +4233,17 @@ flow-idle = { $name } has no partition
 flow-so-far = { $harm } so far
 flow-works-on = { $name } is out, but works on|{ $name } works on
 flow-last-known = the last known leader
-flow-cut-back = truncated { $count }
-flow-cut-to-mark = truncated { $count }, to its own high watermark
+flow-back-in-isr = back in the ISR
+flow-holds-back = holds the high watermark back|holds the line back
+flow-heartbeats = heartbeats
+flow-no-session = no session
+flow-sends-heartbeat = { $broker } sends a heartbeat.
+flow-cut-one = truncated offset { $offset }
+# $first, $last
+flow-cut-two = truncated { $first } and { $last }
+# $first, $last
+flow-cut-many = truncated { $first } to { $last }
+flow-cut-to-mark = { $count } truncated, to its own high watermark
 flow-not-on-disk = { $count } gone from its disk
 flow-unflushed = { $count } unflushed, now gone|{ $count } unflushed
 flow-follower = follower

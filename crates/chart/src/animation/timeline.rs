@@ -1,11 +1,11 @@
-//! Which instant of the run an animation shows when: one record in slow motion, the first lost
-//! one likewise, the failures slowly, a record after them, and the rest as fast as it must be.
+//! Which instant of the run an animation shows when: the first fault at once, the turning points
+//! slowly, one record after them in slow motion, and the rest as fast as it must be.
 
 use crate::picture::Flow;
 use crate::picture::moments::Gravity;
-use crate::picture::pace::{Pace, SECOND, Slow, next_change};
+use crate::picture::pace::{Pace, Reason, SECOND, Slow, next_change};
 use highwater_protocol::{Micros, Time};
-use highwater_sim::Run;
+use highwater_sim::{ActionKind, Run};
 
 /// Microseconds on the reader's clock since the loop began.
 pub(super) type Wall = u64;
@@ -16,6 +16,9 @@ const TICK: Wall = 10_000;
 const SLOW_MAX: usize = 5;
 /// The longest that anything else takes, up to the next slow part.
 const REST_MAX: Wall = 2_200_000;
+/// The longest that a reader waits for the first fault, and from there for the first loss.
+const TO_FAULT: Wall = 1_600_000;
+const TO_LOSS: Wall = 4_200_000;
 
 /// An interval that plays at one rate.
 pub(super) struct Leg {
@@ -25,27 +28,38 @@ pub(super) struct Leg {
     begins: Wall,
 }
 
+impl Leg {
+    fn wall_until(&self, time: Time) -> Wall {
+        time.since(self.from).0.saturating_mul(SECOND) / self.pace.rate
+    }
+}
+
 pub(super) struct Timeline {
     window: (Time, Time),
     legs: Vec<Leg>,
 }
 
 impl Timeline {
-    pub fn new(flow: &Flow, run: &Run, window: (Time, Time)) -> Timeline {
-        let slows = slows(flow, run, window);
-        let (mut legs, mut from, mut begins) = (Vec::new(), window.0, 0);
-        while from < window.1 {
-            let to = next_change(&slows, from).map_or(window.1, |change| change.min(window.1));
-            let length = to.since(from).0;
-            let mut pace = Pace::at(&slows, from, SECOND);
-            if pace.reasons.is_empty() {
-                pace.rate = (length.saturating_mul(SECOND) / REST_MAX).max(SECOND);
-            }
-            let takes = length.saturating_mul(SECOND) / pace.rate;
-            legs.push(Leg { from, to, pace, begins });
-            (from, begins) = (to, begins + takes);
+    pub fn new(flow: &Flow, run: &Run, (start, end): (Time, Time)) -> Timeline {
+        let first = |least: Gravity| {
+            let mut all = flow.moments.iter().filter(|it| it.gravity >= least).map(|it| it.time);
+            all.find(|time| (start..=end).contains(time))
+        };
+        let fault = first(Gravity::Failure).into_iter().chain(first_fault(run, (start, end))).min();
+        let news = first(Gravity::Note).into_iter().chain(fault).min().unwrap_or(start);
+        let start = start.max(Time(news.0.saturating_sub(TO_FAULT)));
+        let fault = fault.unwrap_or(start);
+        let loss = first(Gravity::Loss).unwrap_or(fault);
+        let slows = slows(flow, run, (start, end));
+        let mut all = legs(&slows, (start, fault), TO_FAULT);
+        all.extend(legs(&slows, (fault, loss), TO_LOSS));
+        all.extend(legs(&slows, (loss, end), Wall::MAX));
+        let mut wall = 0;
+        for leg in &mut all {
+            leg.begins = wall;
+            wall += leg.wall_until(leg.to);
         }
-        Timeline { window, legs }
+        Timeline { window: (start, end), legs: all }
     }
 
     pub fn start(&self) -> Time {
@@ -67,7 +81,7 @@ impl Timeline {
 
     pub fn wall(&self, time: Time) -> Wall {
         let Some(leg) = self.leg_at(time).or(self.legs.last()) else { return 0 };
-        let wall = leg.begins + time.since(leg.from).0.saturating_mul(SECOND) / leg.pace.rate;
+        let wall = leg.begins + leg.wall_until(time);
         wall / TICK * TICK
     }
 
@@ -76,6 +90,34 @@ impl Timeline {
         let times = [self.start()].into_iter().chain(self.legs.iter().map(|leg| leg.to));
         times.map(|time| (self.wall(time), time))
     }
+}
+
+/// The charts name a fault even if it is no turning point of this partition.
+fn first_fault(run: &Run, (from, to): (Time, Time)) -> Option<Time> {
+    let faults = run.history().actions.iter().filter(|own| {
+        let kind = run.schedule().actions[own.1 as usize].action.kind();
+        !matches!(kind, ActionKind::Workload | ActionKind::Recovery | ActionKind::Admin)
+    });
+    faults.map(|own| own.0).find(|time| (from..=to).contains(time))
+}
+
+/// The legs of an interval. If they would take longer than `most`, all are faster.
+fn legs(slows: &[Slow], (mut from, end): (Time, Time), most: Wall) -> Vec<Leg> {
+    let mut all = Vec::new();
+    while from < end {
+        let to = next_change(slows, from).map_or(end, |change| change.min(end));
+        let mut pace = Pace::at(slows, from, SECOND);
+        if pace.reasons.is_empty() {
+            pace.rate = (to.since(from).0.saturating_mul(SECOND) / REST_MAX).max(SECOND);
+        }
+        all.push(Leg { from, to, pace, begins: 0 });
+        from = to;
+    }
+    let takes: Wall = all.iter().map(|leg| leg.wall_until(leg.to)).sum();
+    for leg in all.iter_mut().filter(|_| takes > most) {
+        leg.pace.rate = leg.pace.rate.saturating_mul(takes).div_ceil(most);
+    }
+    all
 }
 
 fn slows(flow: &Flow, run: &Run, (from, to): (Time, Time)) -> Vec<Slow> {
@@ -92,16 +134,12 @@ fn slows(flow: &Flow, run: &Run, (from, to): (Time, Time)) -> Vec<Slow> {
     // The first ones, or those that lead to the first loss.
     let loss = turns.iter().position(|(_, gravity)| *gravity == Gravity::Loss).unwrap_or(0);
     let chosen = turns.iter().skip((loss + 1).saturating_sub(SLOW_MAX)).take(SLOW_MAX);
-    let mut slows: Vec<Slow> = chosen.map(|(time, _)| Slow::around(*time, SECOND)).collect();
-    let calm = turns.first().map_or(to, |(time, _)| *time).since(from);
-    let first = flow.journey(run, from + Micros((calm.0 / 4).min(SECOND)));
-    if let Some(lost) = flow.losses.next_produced(from).filter(|sent| *sent < to) {
-        slows.extend(flow.journey(run, lost));
-    }
-    let told = first.iter().chain(&slows).map(|slow| slow.to).max();
-    if let Some(told) = told.filter(|told| !slows.is_empty() && *told < to) {
-        slows.extend(flow.journey(run, told + Micros(SECOND / 2)));
-    }
-    slows.extend(first);
+    let after = |&(from, gravity): &(Time, Gravity)| {
+        let rate = SECOND / if gravity == Gravity::Loss { 10 } else { 5 };
+        Slow { from, to: from + Micros::from_millis(300), rate, reason: Reason::Failure }
+    };
+    let mut slows: Vec<Slow> = chosen.map(after).collect();
+    let told = slows.last().map_or(from, |slow| slow.to);
+    slows.extend(flow.journey(run, told + Micros((to.since(told.min(to)).0 / 4).min(SECOND))));
     slows
 }

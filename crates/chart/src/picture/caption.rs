@@ -33,7 +33,7 @@ impl Flow {
     }
 
     /// With as many turning points as fit, and at least one.
-    pub(super) fn caption_within(
+    pub(crate) fn caption_within(
         &self,
         time: Time,
         motion: &Motion,
@@ -110,7 +110,7 @@ impl Flow {
             Reason::Trip(Kind::Acknowledge) => words.step_acknowledge,
             Reason::Trip(Kind::Refuse) => words.step_refuse,
             Reason::Trip(Kind::Read) => words.step_read,
-            Reason::Failure => return None,
+            Reason::Failure | Reason::Trip(Kind::Heartbeat) => return None,
         })
     }
 

@@ -106,8 +106,8 @@ impl Flow {
     }
 
     /// The layout on a slide, which can't scroll.
-    pub(crate) fn sheet_layout(&self, run: &Run, size: (f64, f64)) -> Layout {
-        Layout::new(&self.needs(run, true).without_scrolling(), size)
+    pub(crate) fn sheet_layout(&self, run: &Run, size: (f64, f64), has_caption: bool) -> Layout {
+        Layout::new(&self.needs(run, has_caption).without_scrolling(), size)
     }
 
     fn needs(&self, run: &Run, has_caption: bool) -> Needs<'_> {

@@ -13,6 +13,7 @@ mod producers;
 mod program;
 mod readers;
 mod records;
+mod returns;
 mod transactions;
 mod waits;
 
@@ -53,6 +54,8 @@ pub enum State {
     Down,
     /// Removed by retention.
     Deleted,
+    /// Removed from the end of a log a moment ago.
+    Truncated,
     /// Not what the leader has there, visible although it was aborted, or missing from an output.
     Wrong,
     Duplicate,
@@ -96,6 +99,8 @@ pub struct Row {
     pub end: Offset,
     /// A later span lies over an earlier one.
     pub spans: Vec<Span>,
+    /// Where the truncated records end whose places are still empty; `end` without any.
+    pub former_end: Offset,
     pub fetch: Option<Fetch>,
     /// The records that it lacks, if those are more than usual.
     pub behind: Option<Bracket>,

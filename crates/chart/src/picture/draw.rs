@@ -9,6 +9,7 @@ mod labels;
 mod messages;
 mod pane;
 mod pointers;
+mod sessions;
 
 pub use messages::Token;
 

@@ -59,8 +59,12 @@ fn steps(needs: &Needs, width: f64) -> Vec<Step> {
     let first = cards::roomiest(needs, width);
     // A narrow log has its notes below its cells.
     let tight = if width < NARROW { panes::ROW_WITH_NOTE } else { ROW_TIGHT };
+    let roomy = if needs.is_figure() && width < NARROW { tight } else { ROW };
+    if needs.has_heartbeats {
+        return vec![step(roomy, first, false), step(panes::ROW_WITH_NOTE, first, false)];
+    }
     vec![
-        step(ROW, first, false),
+        step(roomy, first, false),
         step(panes::ROW_WITH_NOTE, first, false),
         step(tight, first, false),
         step(tight, first, true),

@@ -21,12 +21,16 @@ pub(crate) enum Part {
     Isr,
     /// With the brokers' sessions.
     Controller,
+    /// The controller beside the brokers, with every heartbeat and session. The whole picture
+    /// doesn't have that.
+    Heartbeats,
+    /// Lost and truncated records.
     Lost,
     /// All that has no name. Only the whole picture has it.
     Details,
 }
 
-const NAMES: [(&str, Part); 11] = [
+const NAMES: [(&str, Part); 12] = [
     ("brokers", Part::Brokers),
     ("producers", Part::Producers),
     ("consumers", Part::Consumers),
@@ -37,6 +41,7 @@ const NAMES: [(&str, Part); 11] = [
     ("high-watermark", Part::HighWatermark),
     ("isr", Part::Isr),
     ("controller", Part::Controller),
+    ("heartbeats", Part::Heartbeats),
     ("lost", Part::Lost),
 ];
 
@@ -44,7 +49,7 @@ const NAMES: [(&str, Part); 11] = [
 pub struct Parts(u16);
 
 impl Parts {
-    pub const ALL: Parts = Parts(!(1 << Part::Latency as u16));
+    pub const ALL: Parts = Parts(!(1 << Part::Latency as u16 | 1 << Part::Heartbeats as u16));
 
     /// Reads names with spaces or commas between them.
     ///
@@ -58,6 +63,9 @@ impl Parts {
                 return Err(texts(lang).page.figure_no_part(name, &all));
             };
             chosen |= 1 << *part as u16;
+            if *part == Part::Heartbeats {
+                chosen |= 1 << Part::Controller as u16;
+            }
         }
         Ok(Parts(chosen))
     }

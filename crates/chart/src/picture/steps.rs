@@ -265,6 +265,7 @@ impl Flow {
                     Kind::Acknowledge => words.acknowledges(from, records),
                     Kind::Read => words.reads(to, records, from),
                     Kind::Refuse => words.answers_error(from, to),
+                    Kind::Heartbeat => words.sends_heartbeat(from),
                 };
                 if trip.stops[1].1 < 1.0 { words.held(&text) } else { text }
             }

@@ -4,7 +4,7 @@ use super::facts::Facts;
 use super::parts::Part;
 use super::scene::Party;
 use super::{Flow, Motion};
-use highwater_protocol::message::{Message, RequestId};
+use highwater_protocol::message::{Message, RequestId, ZooKeeperRequest};
 use highwater_protocol::{ErrorCode, Micros, NodeId, Offset, PartitionId, RecordBatch, Time};
 use highwater_sim::view::MessageView;
 use highwater_sim::{Mail, MailFate, Run};
@@ -29,6 +29,7 @@ pub(crate) enum Kind {
     Confirm,
     /// Records for a consumer.
     Read,
+    Heartbeat,
 }
 
 impl Kind {
@@ -37,6 +38,7 @@ impl Kind {
             Kind::Send | Kind::Copy | Kind::Read => Part::Brokers,
             Kind::Confirm => Part::Fetches,
             Kind::Acknowledge | Kind::Refuse => Part::Acks,
+            Kind::Heartbeat => Part::Heartbeats,
         }
     }
 }
@@ -86,6 +88,7 @@ pub(crate) struct Traffic {
     partition: PartitionId,
     /// How much is replayed at once.
     pub stretch: Micros,
+    pub has_heartbeats: bool,
     kept: RefCell<Option<(Time, Rc<[Trip]>)>>,
 }
 
@@ -94,7 +97,7 @@ impl Traffic {
         const EVENTS: u64 = 10_000;
         let stretch = run.now().0.saturating_mul(EVENTS) / run.events().max(1);
         let stretch = Micros(stretch.clamp(20_000, 1_000_000));
-        Traffic { partition, stretch, kept: RefCell::default() }
+        Traffic { partition, stretch, has_heartbeats: false, kept: RefCell::default() }
     }
 
     /// At least those that are under way at a time.
@@ -124,6 +127,7 @@ impl Traffic {
                 continue;
             };
             match kind {
+                Kind::Heartbeat if !self.has_heartbeats => continue,
                 Kind::Copy => supplied.push(receiver),
                 Kind::Confirm if !supplied.contains(&sender) => continue,
                 Kind::Confirm => supplied.retain(|follower| *follower != sender),
@@ -215,6 +219,10 @@ fn load(message: &Message, id: PartitionId, receiver: Party) -> Option<(Kind, Ra
             let (first, last) = (records.iter().next()?, records.iter().last()?);
             let kind = if matches!(receiver, Party::Broker(_)) { Kind::Copy } else { Kind::Read };
             Some((kind, first.base_offset..last.next_offset()))
+        }
+        Message::BrokerHeartbeatRequest(_) => Some((Kind::Heartbeat, 0..0)),
+        Message::ZooKeeperRequest(request) if matches!(**request, ZooKeeperRequest::Ping) => {
+            Some((Kind::Heartbeat, 0..0))
         }
         _ => None,
     }

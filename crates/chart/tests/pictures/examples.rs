@@ -55,7 +55,7 @@ pub fn boxes(svg: &str, class: &str) -> Vec<Rect> {
     svg.lines().filter(|line| line.starts_with(&start)).map(rect).collect()
 }
 
-fn flaws(svg: &str) -> Vec<String> {
+pub fn flaws(svg: &str) -> Vec<String> {
     let root = svg.lines().next().unwrap();
     let ground =
         Rect { width: number(root, " width"), height: number(root, " height"), ..Rect::default() };

@@ -17,6 +17,7 @@ mod losses;
 mod marks;
 mod messages;
 mod overview;
+mod parts;
 mod program;
 mod readout;
 mod scenes;

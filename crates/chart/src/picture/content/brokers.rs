@@ -6,11 +6,11 @@ use crate::picture::parts::Part;
 use crate::readout::ReplicaReadout;
 use crate::scale::length_label;
 use crate::scene::Class;
-use highwater_protocol::{Micros, NodeId, Time};
+use highwater_protocol::{Micros, NodeId};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::probe::Countdown;
 use highwater_sim::schedule::USUAL_HANDLING;
-use highwater_sim::{Action, Process, Role};
+use highwater_sim::{Process, Role};
 use highwater_words::{bytes, count};
 
 /// From so many per cent on, a disk is nearly full.
@@ -32,9 +32,25 @@ impl Instant<'_> {
         Some(session).filter(|_| is_overdue || is_cut_off || is_silent)
     }
 
+    /// A broker's session as the controller has it, whether or not a heartbeat is overdue.
+    pub fn session_note(&self, id: NodeId) -> Option<Note> {
+        self.session_keeper()?;
+        let words = self.words();
+        let Some(session) = self.probe.session(id) else {
+            // One that starts has a session before it is unfenced.
+            let is_starting = self.probe.process(id) == Process::Starting;
+            return (!is_starting).then(|| Note::plain(Tone::Bad, words.no_session));
+        };
+        let tone = if self.silent_broker(id).is_some() { Tone::Warn } else { Tone::Accent };
+        Some(match self.countdown(session, &|left| words.session(left)) {
+            Some(note) => Note { tone, ..note },
+            None => Note::plain(Tone::Bad, words.session_over),
+        })
+    }
+
     /// A word below the broker's name, without the differences that the picture's parts don't
     /// explain.
-    pub(super) fn role(&self, replica: &ReplicaReadout) -> Note {
+    pub(super) fn role(&self, replica: &ReplicaReadout, gets_records: bool) -> Note {
         let (words, chart, id) = (self.words(), self.names().words, replica.broker);
         // A broker is elected as it is unfenced, a moment before it knows of either.
         let process = self.probe.process(id);
@@ -50,7 +66,9 @@ impl Instant<'_> {
             _ if self.is_zombie(id) => (Tone::Bad, words.old_leader),
             Role::InSync => (Tone::Muted, words.follower),
             _ if !self.shows(Part::Isr) => (Tone::Muted, words.follower),
-            _ if replica.band == Some(Class::CatchingUp) => (Tone::Muted, chart.catching_up),
+            _ if gets_records || replica.band == Some(Class::CatchingUp) => {
+                (Tone::Muted, chart.catching_up)
+            }
             Role::OutOfSync => (Tone::Muted, words.cell_out),
         };
         Note::plain(tone, text)
@@ -78,7 +96,8 @@ impl Instant<'_> {
         }
         notes.extend(self.assignment_note(id).filter(|_| self.candidate_note(id).is_none()));
         notes.extend(self.machine_notes(id));
-        notes.extend(self.removal_note(id).filter(|_| replica.band.is_some()));
+        notes.extend(self.removal(id).filter(|_| replica.band.is_some()).map(|own| own.note));
+        notes.extend(self.rejoin_note(id));
         notes.extend(
             self.wait_note(id, if self.now.leader == Some(id) { Rank::Cause } else { Rank::Cost }),
         );
@@ -94,32 +113,6 @@ impl Instant<'_> {
         }
         notes.extend(self.return_note(id));
         notes
-    }
-
-    /// Why a log has become shorter: for a while, and for as long as it hasn't grown again.
-    fn removal_note(&self, id: NodeId) -> Option<Note> {
-        let (words, own) = (self.words(), self.history().replica(id)?);
-        let &(time, to, removed) =
-            own.truncations.iter().rfind(|it| it.0 <= self.now.time && it.2 > 0)?;
-        if time < self.ago(DELAY * 2) && own.log_end_offset.at(self.now.time) > Some(to) {
-            return None;
-        }
-        let (state, figure) = (own.states.iter().rfind(|it| it.0 <= time)?.1, count(removed));
-        let is_unflushed = self.actions().any(|(at, action)| match action {
-            Action::PowerLoss(node) | Action::LoseTail { node, .. } => (at, *node) == (time, id),
-            _ => false,
-        });
-        let is_to_mark = !self.run.schedule().features.leader_epoch_cache
-            && own.high_watermark.at(Time(time.0.saturating_sub(1))) == Some(to);
-        let text = match () {
-            _ if is_unflushed => words.unflushed(&figure),
-            _ if state.process == Process::Down || state.offline => words.not_on_disk(&figure),
-            _ if is_to_mark => {
-                format!("{}|{}", words.cut_to_mark(&figure), words.cut_back(&figure))
-            }
-            _ => words.cut_back(&figure),
-        };
-        Some(Note::new(Rank::Cause, Tone::Warn, text))
     }
 
     /// Without a leader: why a replica that runs isn't elected, or that one which doesn't is
@@ -205,7 +198,8 @@ impl Instant<'_> {
         let leader = self.now.leader.filter(|leader| self.serves(*leader));
         let lag = leader.and_then(|leader| self.probe.lag(self.facts.partition, leader, id));
         let lag = lag.filter(|_| self.shows(Part::Isr));
-        let session = self.silent_broker(id).filter(|_| self.shows(Part::Controller));
+        let has_session = self.shows(Part::Controller) && !self.flow.has_heartbeats();
+        let session = self.silent_broker(id).filter(|_| has_session);
         // A follower that fetches now and then is always a little behind.
         let is_late = |lag: &Countdown| {
             self.now.time.since(lag.since) > (DELAY + self.usual_delay()).min(lag.length * 3 / 4)

@@ -42,6 +42,7 @@ impl Instant<'_> {
         }
         if self.shows(Part::Lost) {
             self.mark_losses(&mut log);
+            self.mark_truncations(&mut log);
         }
         for row in &mut log.rows {
             row.notes = self.ranked(std::mem::take(&mut row.notes));
@@ -101,13 +102,16 @@ impl Instant<'_> {
         }
         let start = self.probe.log(id, self.facts.partition).map_or(0, |log| log.start());
         spans.push((0..start.min(end), State::Deleted));
+        let gets_records =
+            trips.iter().any(|own| (own.kind, own.to) == (Kind::Copy, Party::Broker(id)));
         let mut row = Row {
             broker: id,
-            role: self.role(replica),
+            role: self.role(replica, gets_records),
             is_in_isr: is_in_isr && self.shows(Part::Isr),
             leads: self.now.leader == Some(id),
             end,
             spans,
+            former_end: end,
             fetch: None,
             behind: None,
             alone: None,
@@ -117,6 +121,10 @@ impl Instant<'_> {
             self.now.leader.filter(|_| !row.leads && !is_away && replica.band.is_some())
         {
             self.follow(&mut row, leader, trips);
+        }
+        // Their copies would cover the measure.
+        if gets_records && !self.shows(Part::Details) {
+            row.behind = None;
         }
         row
     }
@@ -150,6 +158,13 @@ impl Instant<'_> {
         if is_late && row.end < ahead && (fetches || !self.serves(id)) {
             let note = Note::new(Rank::Cost, Tone::Warn, words.behind(&count(ahead - row.end)));
             row.behind = Some(Bracket { offsets: row.end..ahead, note: note.of(Part::Brokers) });
+            let holds_back = self.now.isr.contains(&id)
+                && self.now.high_watermark == Some(row.end)
+                && self.serves(leader);
+            // The whole picture says that in the leader's row.
+            if holds_back && !self.shows(Part::Details) {
+                row.notes.push(Note::plain(Tone::Warn, words.holds_back).of(Part::HighWatermark));
+            }
         }
         if link.is_cut && fetches {
             row.fetch = Some(Fetch { leader, is_cut: true });

@@ -27,6 +27,7 @@ pub(super) fn look(state: State) -> (&'static str, &'static str) {
         State::Lost => ("f-solid f-bad", "f-on"),
         State::Down => ("f-solid f-grey", "f-muted"),
         State::Deleted => ("f-hollow f-dashed f-muted", "f-muted"),
+        State::Truncated => ("f-hollow f-dashed f-warn", "f-warn"),
         State::Wrong => ("f-hollow f-bad", "f-bad"),
         State::Repeated => ("f-solid f-group", "f-on"),
         State::Skipped => ("f-hollow f-dashed f-group", "f-group"),
@@ -73,6 +74,13 @@ impl Canvas<'_> {
             self.cell(instant, &offsets, state, rect);
             all.push((state, rect, offsets.end - 1));
         }
+        for (offsets, ..) in folds.columns() {
+            let gone = offsets.start.max(row.end)..offsets.end.min(row.former_end);
+            let (left, right) = (folds.x(gone.start), folds.x(gone.end) - GAP);
+            if left < right {
+                self.cell(instant, &gone, State::Truncated, around(left, y, right - left, CELL));
+            }
+        }
         for alike in all.chunk_by(|one, next| one.0 == next.0) {
             let (left, right) =
                 (alike[0].1.x - GAP / 2.0, alike[alike.len() - 1].1.right() + GAP / 2.0);
@@ -93,7 +101,7 @@ impl Canvas<'_> {
             let sign = if state == State::CommitMarker { "l4 4 7-8" } else { "m1-4.5 9 9m0-9-9 9" };
             return self.stroke(Tone::Ink, (x + 9.0, y), sign);
         }
-        if offsets.end - offsets.start > 1 && state != State::Deleted {
+        if offsets.end - offsets.start > 1 && !matches!(state, State::Deleted | State::Truncated) {
             let colour = fill.rsplit(' ').next().unwrap_or_default();
             self.add(
                 Layer::Records,
@@ -102,9 +110,10 @@ impl Canvas<'_> {
             (rect.x, rect.width) = (x + EDGES, rect.width - EDGES);
         }
         self.add(Layer::Records, rounded(fill, rect, 5.0));
-        if state == State::Aborted {
+        if matches!(state, State::Aborted | State::Truncated) {
+            let tone = if state == State::Aborted { Tone::Muted } else { Tone::Warn };
             let strokes = format!("l6-6M{} {}l-6 6", Num(rect.right() - 2.0), Num(rect.y + 2.0));
-            self.stroke(Tone::Muted, (rect.x + 2.0, rect.bottom() - 2.0), &strokes);
+            self.stroke(tone, (rect.x + 2.0, rect.bottom() - 2.0), &strokes);
         }
         let is_named = state == State::Deleted
             && self.centred(Pen::new(ink), instant.words().deleted, rect).is_some();

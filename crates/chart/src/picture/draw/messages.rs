@@ -2,6 +2,7 @@
 
 use super::cells::{GAP, label};
 use super::pane::Placed;
+use super::sessions::heart;
 use super::{Canvas, around, middle};
 use crate::look::{CELL, CHIP, LARGE, ROW_TIGHT, SMALL, Tone};
 use crate::picture::Motion;
@@ -187,7 +188,8 @@ impl Canvas<'_> {
         let way_in = |client, id| {
             let (row, y) = placed.row(id)?;
             let x = placed.folds.x(row.end) + CELL / 2.0;
-            Some(self.way_in(placed, client, y).unwrap_or([(x, placed.pane.area.y + 10.0), (x, y)]))
+            let top = (placed.pane.area.y + 10.0).min(placed.pane.band.y - 13.0).max(10.0);
+            Some(self.way_in(placed, client, y).unwrap_or([(x, top), (x, y)]))
         };
         Some(match (trip.kind, trip.from, trip.to) {
             (Kind::Send, client, Party::Broker(id)) => (way_in(client, id)?, counted(trip, 0.0)),
@@ -230,6 +232,9 @@ impl Canvas<'_> {
                     [(x, from), (x, lines.pointers - 12.0)],
                     rounded("f-solid f-group", around(-6.0, 0.0, 12.0, 12.0), 3.0),
                 )
+            }
+            (Kind::Heartbeat, Party::Broker(id), _) => {
+                (placed.heartbeat_way(id)?, heart((0.0, 0.0)))
             }
             _ => return None,
         })

@@ -32,6 +32,31 @@ impl Placed<'_> {
         self.pane.names.is_none_or(|names| names[2] <= self.pane.band.x)
     }
 
+    /// Where the lines and arrows begin and end that cross a row after its `own` cells.
+    fn obstacles(&self, (row, index): (&Row, usize), own: f64) -> (f64, f64) {
+        let Placed { pane, log, folds, .. } = self;
+        let lines = [&log.high_watermark, &log.last_stable]
+            .into_iter()
+            .flatten()
+            .filter(|_| index >= self.first_marked());
+        let fetches = log.rows.iter().filter(|other| {
+            let ends = other
+                .fetch
+                .and_then(|fetch| pane.row_of(fetch.leader).zip(pane.row_of(other.broker)));
+            other.broker != row.broker
+                && ends
+                    .is_some_and(|(one, other)| (one.min(other)..=one.max(other)).contains(&index))
+        });
+        let obstacles = lines
+            .map(|line| (folds.x(line.0), 0.0))
+            .chain(fetches.map(|other| (folds.x(other.end), COLUMN)));
+        let (mut next, mut last) = (pane.end, own);
+        for (x, width) in obstacles.filter(|(x, width)| x + width > own) {
+            (next, last) = (next.min(x), last.max(x + width));
+        }
+        (next, last)
+    }
+
     /// The first row that the high watermark's line crosses.
     pub fn first_marked(&self) -> usize {
         let members = self.log.rows.iter().filter(|row| row.is_in_isr);
@@ -55,6 +80,7 @@ impl Canvas<'_> {
                 Rect { x, y: pane.band.y, width: end - x, height: pane.row },
             );
         }
+        self.sessions(placed);
         log.rows.iter().for_each(|row| self.row(placed, row));
         for (_, id) in
             pane.brokers.iter().filter(|own| log.rows.iter().all(|row| row.broker != own.1))
@@ -178,27 +204,10 @@ impl Canvas<'_> {
         mut notes: Vec<&'n Note>,
     ) {
         let Placed { pane, log, folds, instant } = placed;
-        let after = |row: &Row| folds.x(row.end) + if row.fetch.is_some() { COLUMN } else { 0.0 };
+        let after =
+            |row: &Row| folds.x(row.former_end) + if row.fetch.is_some() { COLUMN } else { 0.0 };
         let (own, y) = (after(row), pane.middle(index));
-        let lines = [&log.high_watermark, &log.last_stable]
-            .into_iter()
-            .flatten()
-            .filter(|_| index >= placed.first_marked());
-        let fetches = log.rows.iter().filter(|other| {
-            let ends = other
-                .fetch
-                .and_then(|fetch| pane.row_of(fetch.leader).zip(pane.row_of(other.broker)));
-            other.broker != row.broker
-                && ends
-                    .is_some_and(|(one, other)| (one.min(other)..=one.max(other)).contains(&index))
-        });
-        let obstacles = lines
-            .map(|line| (folds.x(line.0), 0.0))
-            .chain(fetches.map(|other| (folds.x(other.end), COLUMN)));
-        let (mut next, mut last) = (pane.end, own);
-        for (x, width) in obstacles.filter(|(x, width)| x + width > own) {
-            (next, last) = (next.min(x), last.max(x + width));
-        }
+        let (next, mut last) = placed.obstacles((row, index), own);
         // Copies arrive after the last cell of a follower that runs.
         let is_copying = !row.leads
             && instant.now.leader.is_some()
@@ -222,6 +231,9 @@ impl Canvas<'_> {
                 true => is_gap_free = false,
                 false => notes.push(&behind.note),
             }
+        }
+        if pane.sessions.is_some() {
+            return self.notes_below(pane, (row, y), &notes);
         }
         let is_whole =
             |note: &Note, room| fit(note, room).is_some_and(|own| own.0 == note.longest());

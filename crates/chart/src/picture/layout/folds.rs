@@ -49,7 +49,7 @@ fn total(breaks: &[Offset], size: f64) -> f64 {
 fn landmarks(log: &Log) -> Vec<Offset> {
     let mut all = Vec::from_iter(log.high_watermark.iter().map(|own| own.0));
     all.extend(log.focus.iter().flat_map(|own| [own.start, own.end]));
-    all.extend(log.rows.iter().map(|row| row.end));
+    all.extend(log.rows.iter().flat_map(|row| [row.end, row.former_end]));
     let pointers = log.readers.iter().flat_map(|own| [&own.position, &own.committed]);
     all.extend(pointers.chain([&log.last_stable]).flatten().map(|own| own.0));
     let spans = log.rows.iter().flat_map(|row| &row.spans);

@@ -3,6 +3,7 @@
 use super::{EDGE, NARROW, Needs, Step};
 use crate::look::{CHIP, CONTROL, LABELS, ROW, ROW_LEAST};
 use crate::picture::facts::grid::Grid;
+use crate::picture::parts::Part;
 use crate::scene::Rect;
 
 /// The least width of a column, which a word needs, and the greatest.
@@ -66,7 +67,8 @@ impl Table {
             y += LABELS;
             y
         };
-        let (readers, in_sync) = (needs.has_groups.then(&mut next), needs.has_isr.then(&mut next));
+        let (readers, in_sync) =
+            (needs.has_groups.then(&mut next), needs.parts.has(Part::Isr).then(&mut next));
         let troubles = next();
         let harm = if step.row == ROW_LEAST { troubles } else { next() + 2.0 };
         Table {

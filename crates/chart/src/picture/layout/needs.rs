@@ -8,7 +8,7 @@ use crate::picture::Flow;
 use crate::picture::facts::cast::Role;
 use crate::picture::facts::grid::Grid;
 use crate::picture::facts::{Facts, Form, is_touched, rack_of};
-use crate::picture::parts::Part;
+use crate::picture::parts::{Part, Parts};
 use crate::picture::scene::Node;
 use crate::program::commits;
 use highwater_protocol::{NodeId, order};
@@ -20,7 +20,8 @@ pub struct Needs<'a> {
     pub(super) has_controls: bool,
     /// Whether the logs are of two runs.
     pub(super) compares: bool,
-    pub(super) has_isr: bool,
+    pub(super) parts: Parts,
+    pub(super) has_heartbeats: bool,
     pub(super) has_groups: bool,
     pub(super) cards: Vec<CardNeeds>,
     pub(super) logs: Vec<LogNeeds>,
@@ -86,7 +87,8 @@ impl<'a> Needs<'a> {
             can_scroll: true,
             has_controls: flow.has_controls,
             compares: before.is_some(),
-            has_isr: flow.parts.has(Part::Isr),
+            parts: flow.parts,
+            has_heartbeats: flow.has_heartbeats() && before.is_none(),
             has_groups: flow.parts.has(Part::Consumers)
                 && flow.cast.readers.iter().any(|own| own.group.is_some()),
             cards,
@@ -104,6 +106,11 @@ impl<'a> Needs<'a> {
         let most = if self.is_collapsed && self.logs.len() > 1 { 1 } else { 2 };
         self.logs.iter_mut().for_each(|log| log.readers.truncate(most));
         Needs { can_scroll: false, ..self }
+    }
+
+    /// Whether parts were chosen. Such a picture has no room for what it leaves out.
+    pub(super) fn is_figure(&self) -> bool {
+        !self.parts.has(Part::Details)
     }
 
     /// Whether two logs stand side by side.
@@ -142,6 +149,10 @@ fn cards(flow: &Flow, run: &Run) -> Vec<CardNeeds> {
     // Where only clients fail, the controller has nothing to do.
     let has_controller = has(Part::Controller) && !matches!(flow.form, Form::Partitions);
     let voters = Vec::from_iter(run.schedule().controller_ids().iter().map(NodeId::to_string));
+    // Beside the brokers, it needs a card only for troubles of its own.
+    let is_beside =
+        flow.has_heartbeats() && voters.len() <= 1 && !is_touched(run, run.schedule().controller);
+    let has_controller = has_controller && !is_beside;
     add(has_controller, Role::Controller, if voters.len() > 1 { chip_rows(&voters) } else { 0 }, 2);
     add(!cast.others.is_empty() && has(Part::Details), Role::Others, 1, 0);
     all

@@ -1,8 +1,10 @@
 //! The places of a partition's rows, and of the lines of labels above and below them.
 
+use super::cards::Style;
 use super::needs::{LogNeeds, Needs};
 use super::{EDGE, NARROW, Step};
 use crate::look::{COLUMN, CONTROL, LABELS};
+use crate::picture::parts::Part;
 use crate::scene::Rect;
 use highwater_protocol::{NodeId, order};
 
@@ -65,6 +67,8 @@ pub struct Pane {
     pub right: f64,
     pub end: f64,
     pub has_notes_below: bool,
+    /// The controller, if it stands beside the rows.
+    pub sessions: Option<Rect>,
     /// The baselines of its labels.
     pub heading: Option<f64>,
     pub above: f64,
@@ -105,8 +109,18 @@ impl Pane {
         (self.left, self.right, self.end) = (left, (end - beside).floor(), end);
     }
 
+    /// Takes the room for the controller from the right. Heartbeats have the place of the notes.
+    fn add_sessions(&mut self, top: f64, is_narrow: bool) {
+        let (width, way) = if is_narrow { (92.0, 40.0) } else { (136.0, 110.0) };
+        let x = self.band.right() - width;
+        self.sessions = Some(Rect::from_edges(x, top, x + width, self.band.bottom()));
+        self.band.width -= width + 4.0;
+        (self.right, self.end) = ((x - way).max(self.left + COLUMN), x - 6.0);
+        self.has_notes_below = true;
+    }
+
     /// Gives out the baselines below the rows.
-    fn below(&mut self, log: &LogNeeds, step: Step) {
+    fn below(&mut self, needs: &Needs, log: &LogNeeds, step: Step) {
         let mut y = self.band.bottom() - 4.0;
         let mut next = || {
             y += LABELS;
@@ -114,11 +128,13 @@ impl Pane {
         };
         self.numbers = log.has_numbers.then(&mut next);
         let has_margin = self.end - self.right >= 4.0 * COLUMN;
-        self.stable = next();
+        let has_marks = needs.parts.has(Part::HighWatermark) || needs.is_collapsed;
+        self.stable = if has_marks { next() } else { self.above.min(self.band.bottom() - 4.0) };
         self.marks = if log.has_transactions && !has_margin { next() } else { self.stable };
         let has_above = self.above < self.band.y;
         // With its name at its right, the high watermark leaves its line to the first reader.
-        let shares = has_margin && !log.has_transactions && has_above;
+        let shares =
+            has_marks && has_margin && !log.has_transactions && (has_above || needs.is_figure());
         for (index, reader) in log.readers.iter().enumerate() {
             let pointers = if index == 0 && shares { self.marks } else { next() };
             let lag = if reader.is_group { next() } else { pointers };
@@ -134,6 +150,17 @@ impl Pane {
     }
 }
 
+/// Whether a log has a line for brackets, the harm, and the remarks of cards that have given way.
+fn has_line_above(needs: &Needs, step: Step, has_heading: bool, width: f64) -> bool {
+    let has_brackets = needs.logs.iter().any(|own| own.has_numbers || own.has_transactions);
+    match () {
+        _ if has_heading => has_brackets && !step.is_tight,
+        _ if has_brackets || needs.is_collapsed || needs.has_heartbeats => true,
+        _ if needs.is_figure() => needs.parts.has(Part::Lost) || step.cards == Style::Buttons,
+        _ => !step.is_tight || width < NARROW,
+    }
+}
+
 pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f64) -> Vec<Pane> {
     let controls = match width {
         _ if !needs.has_controls => Controls::None,
@@ -145,16 +172,12 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
     let brokers = order::distinct(needs.brokers[..kept].iter().copied());
     let row = if needs.is_collapsed { step.row.min(ROW_WITH_NOTE) } else { step.row };
     let (is_pair, band, right) =
-        (needs.is_pair(width), if needs.has_isr { BAND } else { 6.0 }, width - EDGE);
+        (needs.is_pair(width), if needs.parts.has(Part::Isr) { BAND } else { 6.0 }, width - EDGE);
     let racks = if is_pair { x } else { x + band };
     let name = racks + needs.racks(width);
     let names = [racks, name, name + if width < NARROW { NAME - 4.0 } else { NAME }];
-    let has_brackets = needs.logs.iter().any(|own| own.has_numbers || own.has_transactions);
     let has_heading = needs.logs.len() > 1 && !needs.is_collapsed || needs.compares;
-    let has_above = match has_heading {
-        true => has_brackets && !step.is_tight,
-        false => !step.is_tight || width < NARROW || has_brackets || needs.is_collapsed,
-    };
+    let has_above = has_line_above(needs, step, has_heading, width);
     let mut panes = vec![Pane::default(); needs.logs.len()];
     // Below each other, the log with the harm comes first: the other may be out of sight.
     let first = if needs.is_collapsed { 0 } else { needs.worst };
@@ -178,8 +201,13 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
         } else {
             pane.across(names[2], right - controls.width(), false);
         }
+        if needs.has_heartbeats {
+            pane.add_sessions(top, width < NARROW);
+        } else if needs.is_figure() && pane.has_notes_below {
+            pane.right = pane.end - COLUMN;
+        }
         pane.area = Rect { y: top, ..pane.band };
-        pane.below(log, step);
+        pane.below(needs, log, step);
         top = if is_pair { top } else { pane.area.bottom() };
         panes[index] = pane;
     }
