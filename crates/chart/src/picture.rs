@@ -146,6 +146,10 @@ impl Flow {
         self.cast.is_whole
     }
 
+    pub(crate) fn is_grid(&self) -> bool {
+        matches!(self.form, Form::Grid(_))
+    }
+
     fn chosen(&self) -> &Facts {
         self.logs.iter().find(|own| own.partition == self.partition).expect("it is among them")
     }

@@ -74,7 +74,13 @@ impl<'a> Stage<'a> {
         language: Lang,
     ) -> Stage<'a> {
         let (width, room) = (ROOM as u32, SIZE.1 - top - 2.0);
-        let height = (room - CHARTS).max(flow.least_height(run, width).into());
+        // A lower grid would merge its brokers.
+        let least = if flow.is_grid() {
+            flow.natural_height(run, width)
+        } else {
+            flow.least_height(run, width)
+        };
+        let height = (room - CHARTS).max(least.into());
         let layout = flow.sheet_layout(run, (ROOM, height.min(room - CHARTS_LEAST)), false);
         let (charts_top, partition) = (layout.height, flow.partition);
         let height_wanted = Some((room - charts_top) as u32);

@@ -114,7 +114,7 @@ impl<'a> Canvas<'a> {
 
     /// A page puts a target's marks on its own button. A picture that stands alone has them itself.
     fn offer(&mut self, target: Target) {
-        if self.layout.caption_lines > 0 {
+        if self.layout.stands_alone {
             self.marked(&target, ["data-node", "data-state"]);
             target.parts.iter().for_each(|part| self.marked(part, ["data-replica", "data-role"]));
         } else if self.is_clickable

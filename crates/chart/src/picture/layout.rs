@@ -25,6 +25,8 @@ pub struct Layout {
     pub width: f64,
     pub height: f64,
     pub caption_lines: usize,
+    /// Whether no page lays its buttons over the picture.
+    pub stands_alone: bool,
     pub cards: Cards,
     pub panes: Vec<Pane>,
     pub table: Option<Table>,
@@ -113,7 +115,8 @@ impl Layout {
         let top =
             above + EDGE + caption_lines as f64 * LINE + if needs.has_caption { 6.0 } else { 0.0 };
         let (cards, corner) = Cards::new(needs, step.cards, width, (top, bottom - EDGE));
-        let mut layout = Layout { width, caption_lines, cards, ..Layout::default() };
+        let stands_alone = needs.has_caption || !needs.can_scroll;
+        let mut layout = Layout { width, caption_lines, stands_alone, cards, ..Layout::default() };
         let end = match needs.grid {
             Some(grid) => {
                 layout.table.insert(Table::new(needs, grid, step, (corner.1, width))).bottom

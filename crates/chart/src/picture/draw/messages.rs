@@ -169,7 +169,7 @@ impl Canvas<'_> {
                 [from, to].map(|party| instant.flow.name_of_party(instant.run, party));
             self.drawing.said.push(instant.words().cut(&one, &other));
         }
-        if is_cut || self.layout.caption_lines > 0 {
+        if is_cut || self.layout.stands_alone {
             self.target(
                 instant,
                 Node::Link(from, to),

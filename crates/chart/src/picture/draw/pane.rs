@@ -142,7 +142,7 @@ impl Canvas<'_> {
         if own.is_none() && pane.heading.is_some() {
             let rect = Rect { width, height: CHIP, ..pane.area };
             self.offer(Target { parts, ..new_target(instant, node, rect, "") });
-        } else if self.layout.caption_lines > 0 {
+        } else if self.layout.stands_alone {
             parts.iter().for_each(|part| self.marked(part, ["data-replica", "data-role"]));
         }
     }
