@@ -5742,6 +5742,7 @@ drill-resets-to-earliest = With `auto.offset.reset=earliest`, a group whose comm
 drill-resets-to-latest = With `auto.offset.reset=latest`, a group whose committed offset is missing or out of range skips all records that it hasn't read yet.
 drill-without-controllers = The controllers or ZooKeeper: they are taken to keep their majority.
 drill-without-racks = The failure of a rack or zone: no broker has a `broker.rack`.
+drill-without-real-racks = Your real zones: the files don't name them, so those above are assumed. With fewer, one zone's failure can stop writes. Add a listing of the brokers.
 drill-without-controllers-racks = Which controllers fail with a rack: the files don't say where they are.
 drill-without-placement = Where the replicas really are: the worst place that Kafka can choose counts. Add the output of `kafka-topics --describe`.
 drill-without-actions = The script's own actions and `feature` lines.

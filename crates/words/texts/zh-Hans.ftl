@@ -4160,6 +4160,7 @@ drill-resets-to-earliest = 使用 `auto.offset.reset=earliest` 时，如果已�
 drill-resets-to-latest = 使用 `auto.offset.reset=latest` 时，如果已提交的偏移量不存在或超出范围，组会跳过所有尚未读取的消息。
 drill-without-controllers = 控制器或 ZooKeeper：假设它们始终保有多数派。
 drill-without-racks = 机架或可用区的故障：没有 broker 设置了 `broker.rack`。
+drill-without-real-racks = 真实的可用区：文件里没有写出它们，上面的可用区是假设的。如果实际更少，一个可用区故障就可能让写入中断。请加上 broker 的列表。
 drill-without-controllers-racks = 哪些控制器会随机架一起故障：文件没有说明它们的位置。
 drill-without-placement = 副本的实际位置：按 Kafka 可能选择的最坏位置计算。请加上 `kafka-topics --describe` 的输出。
 drill-without-actions = 脚本自己的操作和 `feature` 行。

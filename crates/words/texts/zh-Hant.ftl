@@ -4160,6 +4160,7 @@ drill-resets-to-earliest = 使用 `auto.offset.reset=earliest` 時，如果已�
 drill-resets-to-latest = 使用 `auto.offset.reset=latest` 時，如果已提交的 offset 不存在或超出範圍，群組會略過所有尚未讀取的訊息。
 drill-without-controllers = 控制器或 ZooKeeper：假設它們始終保有多數。
 drill-without-racks = 機架或可用區的故障：沒有 broker 設定了 `broker.rack`。
+drill-without-real-racks = 真正的可用區：檔案裡沒有寫出它們，上面的可用區是假設的。如果實際上更少，一個可用區故障就可能讓寫入中斷。請加上 broker 的清單。
 drill-without-controllers-racks = 哪些控制器會隨機架一起故障：檔案沒有說明它們的位置。
 drill-without-placement = 副本的實際位置：以 Kafka 可能選擇的最差位置計算。請加上 `kafka-topics --describe` 的輸出。
 drill-without-actions = 腳本自己的操作和 `feature` 行。

@@ -107,19 +107,18 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
         let mut resets = members.filter_map(|client| client.setting("auto.offset.reset"));
         resets.any(|reset| reset.value == value)
     };
-    let without_offsets = match brokers_for_groups(setup) {
-        Some(brokers) => t.without_enough_brokers(&brokers.to_string()),
-        None => t.without_offsets.to_owned(),
-    };
+    let too_few = brokers_for_groups(setup).map(|it| t.without_enough_brokers(&it.to_string()));
+    let mut racks = setup.nodes.iter().filter_map(|node| node.settings.get("broker.rack"));
     let all = [
         (!has(ClientKind::Producer), t.without_producer),
-        (lacks(Role::Offsets) && !is_script, &without_offsets),
+        (lacks(Role::Offsets) && !is_script, too_few.as_deref().unwrap_or(t.without_offsets)),
         (lacks(Role::Transactions) && is_listed, t.without_transactions),
         (has(ClientKind::Consumer), t.without_positions),
         (resets_to("earliest"), t.resets_to_earliest),
         (resets_to("latest"), t.resets_to_latest),
         (cluster.voters.is_empty() && !counts_zookeeper, t.without_controllers),
         (!has_racks, t.without_racks),
+        (racks.any(|it| matches!(it.origin, Origin::Inferred(_))), t.without_real_racks),
         (has_racks && cluster.voters.iter().any(is_in_no_rack), t.without_controllers_racks),
         (!cluster.unplaced.is_empty(), t.without_placement),
         (is_listed, t.without_other_topics),
