@@ -136,7 +136,7 @@ async function article(browser) {
   await page.waitForFunction(() => document.querySelector("high-water img")?.naturalWidth && performance.getEntriesByName("first-contentful-paint").length);
   const shown = await page.evaluate(() => performance.now());
   await page.locator("high-water").first().scrollIntoViewIfNeeded();
-  await page.waitForSelector("high-water #bar");
+  await page.waitForSelector("high-water #stage svg");
   const live = await page.evaluate(() => performance.now());
   await context.close();
   return { "phone: the article's text and first picture, ms (goal 1500)": shown, "phone: its first figure runs, ms": live };

@@ -1,4 +1,4 @@
-// The first minute, a link, an embed and the single file in another browser than Chromium. Takes the page from dist/.
+// The first minute, a link, an embed, the article and the single file in another browser than Chromium. Takes the page from dist/.
 //   node e2e/browsers.mjs firefox PROGRAM     by WebDriver BiDi
 //   node e2e/browsers.mjs webkit PROGRAM      PROGRAM is WebKitGTK's driver; it needs a display
 import assert from "node:assert/strict";
@@ -130,6 +130,17 @@ const tests = {
     const frame = `<iframe width="640" height="360" src="${site.url}?embed&lang=en${FRAGMENT}"></iframe>`;
     await browser.go(site.put("host.html", `<!doctype html>${frame}`));
     assert.match(await text(".verdict.bad", "frames[0].document"), /19 acknowledged records were lost/);
+  },
+
+  async "the article's puzzle loses records, and its figure keeps its height"() {
+    await browser.go(`${site.url}learn.html`);
+    const figure = 'document.querySelector("high-water")';
+    const stage = () => browser.evaluate(`${figure}.shadowRoot.querySelector("#stage").textContent`);
+    const height = await browser.evaluate(`${figure}.offsetHeight`);
+    await until("the figure", stage);
+    await browser.evaluate(`${figure}.shadowRoot.querySelector("#act").click()`);
+    await until("the loss", async () => (await stage()).includes("2 lost"));
+    assert.equal(await browser.evaluate(`${figure}.offsetHeight`), height);
   },
 
   async "the single file opens from disk, a broker crashes, and it is saved again"() {

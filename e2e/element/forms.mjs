@@ -48,7 +48,7 @@ test("the charts' rules for text don't reach the cluster's cells", async ({ page
   await page.goto(publish(site, FENCE));
   const fill = (selector) => page.locator(selector).first().evaluate((text) => getComputedStyle(text).fill);
   assert.equal(await fill("#stage text.f-on"), "rgb(255, 255, 255)");
-  assert.equal(await fill("#chart text.hd"), "rgb(0, 0, 0)");
+  assert.equal(await fill("#chart text:text-is('committed')"), "rgb(0, 0, 0)");
 });
 
 test("a figure that waits is started by its page too", async ({ page, site }) => {
@@ -56,7 +56,7 @@ test("a figure that waits is started by its page too", async ({ page, site }) =>
   const figure = page.locator("high-water");
   await figure.getByRole("button", { name: "執行" }).waitFor();
   await figure.evaluate((element) => element.seek(2e6));
-  await figure.locator("#controls span", { hasText: "2.0 s" }).waitFor();
+  await figure.locator("#chart > b", { hasText: "2.0 s" }).waitFor();
 });
 
 test("after a download that failed, the picture stays and the button tries again", async ({ context, site }) => {
@@ -111,7 +111,7 @@ test("it works where Trusted Types are required", async ({ page, site }) => {
   await page.locator("high-water #stage svg").waitFor();
 });
 
-test("the slider covers neither the time nor the button", async ({ page, site }) => {
+test("the button stands beside the chart that is the slider", async ({ page, site }) => {
   await page.goto(publish(site, FENCE));
   await told(page.locator("high-water"));
   for (const width of [1366, 640, 360]) {
@@ -120,8 +120,29 @@ test("the slider covers neither the time nor the button", async ({ page, site })
       const { shadowRoot, clientWidth } = document.querySelector("high-water");
       return shadowRoot.querySelector("#chart svg").viewBox.baseVal.width === clientWidth;
     });
-    const [button, slider, time] = await Promise.all(["button", "input", "span"].map((part) => page.locator(`#controls ${part}`).boundingBox()));
-    assert.ok(button.y + button.height <= slider.y && time.y + time.height <= slider.y + 1, `at ${width}`);
+    const [button, slider] = await Promise.all(["#controls button", "[data-chart=offsets]"].map((part) => page.locator(part).boundingBox()));
+    assert.ok(button.x + button.width <= slider.x, `at ${width}`);
     assert.ok(slider.width > width / 3, `at ${width}`);
   }
+});
+
+test("a plain block rests at its loss, with a short answer and both charts, in the room that it kept", async ({ page, site }) => {
+  let allow;
+  const allowed = new Promise((resolve) => (allow = resolve));
+  await page.route("**/*.wasm", (route) => allowed.then(() => route.continue()));
+  await page.goto(publish(site, FENCE));
+  const figure = page.locator("high-water");
+  const { height } = await figure.boundingBox();
+  allow();
+  await told(figure);
+  assert.equal((await figure.boundingBox()).height, height);
+  assert.equal((await figure.locator("#verdict").innerText()).split("\n").length, 2);
+  for (const part of ["#stage", "#chart"]) await figure.locator(`${part} text`, { hasText: "99 lost" }).waitFor();
+  assert.equal(await figure.locator("[data-chart=isr], [data-chart=offsets]").count(), 2);
+  assert.match(await figure.locator("#chart > b").innerText(), /13\.6 s/);
+});
+
+test("a short answer keeps its caveats", async ({ page, site }) => {
+  await page.goto(publish(site, '<pre class="language-hw">topic orders replicas=[1] cleanup.policy=compact\nproducer web rate=1/s keys=2</pre>'));
+  await page.locator("#verdict", { hasText: /compact|cleanup/ }).waitFor();
 });

@@ -12,7 +12,7 @@ const PAGES = ["learn.html", "learn.zh-Hans.html", "learn.zh-Hant.html"];
 async function figure(page, id) {
   const found = page.locator(`h2[id="${id}"] ~ high-water`).first();
   await found.scrollIntoViewIfNeeded();
-  await found.locator("#bar").waitFor();
+  await found.locator("#stage svg").waitFor();
   return found;
 }
 
@@ -25,24 +25,25 @@ test("the first screen leads to the article, whose controls do what its text say
   await use(page, ui.article).click();
   await page.getByRole("heading", { name: "How Kafka replication works" }).waitFor();
 
+  const puzzle = page.locator("high-water").first();
+  await find.crashFirstBroker(puzzle).click();
+  await shows(puzzle, "2 lost");
+  await puzzle.locator("#chart text", { hasText: "2 lost" }).waitFor();
+  assert.equal(await page.locator("#stage svg").count(), 1, "figures out of sight don't run");
+
   const log = await figure(page, "a-log");
-  assert.equal(await page.locator("main > high-water #bar").count(), 1, "figures out of sight don't run");
   await find.sendRecord(log).click();
   await shows(log, "position 4");
   await find.sendRecord(log).click();
   await shows(log, "position 5");
   await find.startAgain(log).click();
-  await shows(log, "position 1");
+  await shows(log, "position 3");
 
   const minimum = await figure(page, "the-minimum");
-  await find.slider(minimum, "min.insync.replicas").press("ArrowRight");
+  await find.choice(minimum, "2").press("ArrowRight");
   await shows(minimum, "failed writes: 2");
 
-  const lost = await figure(page, "lost-records");
-  await find.crashBothLeaders(lost).click();
-  const [one, all] = [0, 1].map((index) => lost.locator("high-water").nth(index));
-  await shows(one, "2 lost");
-  await shows(all, "5 acknowledged");
+  const one = await figure(page, "the-puzzle-solved");
   assert.equal(loaded.filter((address) => address.endsWith("highwater_figure_bg.wasm")).length, 1);
 
   await page.goto(await find.linkOf(one).getAttribute("href"));
@@ -53,11 +54,88 @@ test("the first screen leads to the article, whose controls do what its text say
   await page.locator(".lesson", { hasText: "acks 在等什麼？" }).waitFor();
 });
 
+test("a changed setting shows at the same instant, and the chart moves the clock", async ({ page, url }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(`${url}learn.html`);
+  const solved = await figure(page, "the-puzzle-solved");
+  const time = async () => Number(await find.clockOf(solved).inputValue()) / 1e6;
+  await shows(solved, "2 lost");
+  await find.choice(solved, "all").click();
+  await shows(solved, "acks=all");
+  assert.equal(await solved.locator("text", { hasText: "lost" }).count(), 0);
+  assert.deepEqual([await time(), await find.play(solved).count()], [15, 1]);
+
+  const { x, y, width } = await solved.locator("[data-chart=offsets]").boundingBox();
+  await page.mouse.move(x + 5, y + 20);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y - 300);
+  await page.mouse.up();
+  await shows(solved, "session ends in");
+  await find.clockOf(solved).press("ArrowRight");
+  await find.choice(solved, "1").click();
+  await shows(solved, "acks=1");
+  assert.equal(await time(), 8.6);
+});
+
+for (const [name, width] of [[PAGES[0], 1366], [PAGES[1], 360]]) {
+  test(`no figure changes its height in ${width} px, and an early click counts`, async ({ page, url }) => {
+    await page.setViewportSize({ width, height: 800 });
+    const held = [];
+    for (const pattern of ["**/high-water.js", "**/*.wasm"]) {
+      const allowed = new Promise((resolve) => held.push(resolve));
+      await page.route(pattern, (route) => allowed.then(() => route.continue()));
+    }
+    await page.goto(url + name, { waitUntil: "commit" });
+    await page.locator("table").waitFor();
+    const figures = page.locator("high-water");
+    const heights = () => figures.evaluateAll((all) => all.map(({ offsetHeight }) => offsetHeight));
+    const before = await heights();
+    held[0]();
+    await find.otherChoice(figures.first()).click();
+    assert.deepEqual(await heights(), before, "with the controls");
+    held[1]();
+    await figures.first().locator('[data-node="broker-1"][data-state="down"]').waitFor();
+    for (const each of await figures.all()) {
+      await each.scrollIntoViewIfNeeded();
+      await each.locator("#stage svg").waitFor();
+    }
+    assert.deepEqual(await heights(), before, "with the engine");
+    for (const each of await figures.all()) {
+      await each.evaluate((element) => element.addEventListener("ready", () => (element.dataset.changed = "")));
+      await find.otherChoice(each).click();
+      await each.and(page.locator("[data-changed]")).waitFor();
+    }
+    assert.deepEqual(await heights(), before, "after a change");
+  });
+}
+
+test("a term has the colour of its object", async ({ page, url }) => {
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme });
+    await page.goto(`${url}learn.html`);
+    const solved = await figure(page, "the-puzzle-solved");
+    for (const hasText of [/^leader$/, /lost$/]) {
+      const both = [page.locator("p b", { hasText }), solved.locator("#stage text", { hasText })];
+      assert.equal(...(await Promise.all(both.map((all) => all.first().evaluate((text) => getComputedStyle(text).color)))));
+    }
+  }
+});
+
+test("one button acts on runs that stand side by side", async ({ page, site }) => {
+  const script = "topic orders replicas=[1,2]\nproducer web\nat 1s cut broker 2 -> broker 1\nat 2s produce web 2\nrun 20s";
+  const element = `<high-water at="3s" button="crash broker 1" label="Crash broker 1" side-by-side="web acks=1,all"><pre hidden>${script}</pre></high-water>`;
+  await page.goto(site.put("both.html", `<!doctype html><link rel="icon" href="data:,"><script type="module" src="high-water.js"></script>${element}`));
+  await find.crashFirstBroker(page).click();
+  const [one, all] = [0, 1].map((index) => page.locator("high-water high-water").nth(index));
+  await shows(one, "2 lost");
+  await shows(all, "2 acknowledged");
+});
+
 test("a figure of the article pauses while it is out of sight", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${url}learn.html`);
   const election = await figure(page, "an-election");
-  await find.crashLeader(election).click();
+  await find.play(election).click();
   await shows(election, "session ends in");
   const ticks = await election.evaluate(async (element) => {
     const frames = async (count) => {
@@ -79,14 +157,15 @@ test("the article has its pictures without the engine, and in print", async ({ p
   for (const name of PAGES) {
     await plain.goto(url + name);
     const drawn = await plain.$$eval("high-water img", (all) => all.filter((image) => image.naturalWidth > 0 && image.checkVisibility()).length);
-    assert.equal(drawn, 13, name);
+    assert.equal(drawn, 17, name);
     assert.doesNotMatch(await plain.innerText("main"), /\*\*|latency=/, name);
   }
   await plain.context().close();
   await page.goto(`${url}learn.html`);
   const log = await figure(page, "a-log");
   await page.emulateMedia({ media: "print" });
-  assert.deepEqual([await log.locator("img").isVisible(), await log.locator("#stage").isVisible()], [true, false]);
+  assert.deepEqual([await log.locator("img").isVisible(), await log.locator("#stage").isVisible()], [false, true]);
+  assert.ok(await page.locator("high-water img").last().isVisible(), "a figure that hasn't run prints its picture");
 });
 
 test("the article fits a phone, and axe-core finds nothing", async ({ page, url }) => {
@@ -96,10 +175,10 @@ test("the article fits a phone, and axe-core finds nothing", async ({ page, url 
     await page.goto(url + name);
     for (const each of await page.locator("main > high-water").all()) {
       await each.scrollIntoViewIfNeeded();
-      await each.locator("#bar").waitFor();
+      await each.locator("#stage svg").waitFor();
     }
     await fitsAcross(page);
-    assert.deepEqual(await page.locator("#stage:visible").evaluateAll(illegible), [], name);
+    assert.deepEqual(await page.locator("#stage:visible, #chart:visible").evaluateAll(illegible), [], name);
     await page.addScriptTag({ path: createRequire(import.meta.url).resolve("axe-core") });
     const { violations } = await page.evaluate(() => globalThis.axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa", "best-practice"] }));
     assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes[0].target]), [], name);
@@ -113,9 +192,9 @@ test("a slider begins at its first value if the script has none, and the figure 
   await page.goto(site.put("slider.html", `${head}<div style="height:calc(100vh - 60px)"></div>${element}`));
   await shows(page, "acks=0");
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-  assert.equal(await find.play(page.locator("#bar")).count(), 1);
+  assert.equal(await find.play(page.locator("#controls")).count(), 1);
   await page.evaluate(() => scrollTo(0, 9999));
-  await find.pause(page.locator("#bar")).waitFor();
+  await find.pause(page.locator("#controls")).waitFor();
 });
 
 test("a figure says what is wrong with its control", async ({ page, site }) => {
@@ -123,6 +202,8 @@ test("a figure says what is wrong with its control", async ({ page, site }) => {
   const cases = [
     ['parts="isr zookeeper"', "no part zookeeper"],
     ['slider="shop acks=1,all"', "nothing called shop"],
+    ['slider="crash broker 1,2"', "no action with crash broker"],
+    ['partition="shop/0"', "no partition shop/0"],
     ['side-by-side="web acks"', "write a name, a setting and its values"],
     ['button="crash broker 7"', "with crash broker 7, the script has an error"],
   ];

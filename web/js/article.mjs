@@ -69,13 +69,20 @@ function body(markdown, lang) {
   return whole.replace(' loading="lazy"', "");
 }
 
+/** The colours of the pictures, as properties. */
+function palette() {
+  const colours = [...read("crates/chart/src/look/palette.txt").matchAll(/^([\w-]+) +(#\w+) (#\w+)$/gm)];
+  const [light, dark] = [2, 3].map((column) => colours.map((row) => `--c-${row[1]}:${row[column]}`).join(";"));
+  return `main b{${light}}@media (prefers-color-scheme:dark){main b{${dark}}}`;
+}
+
 /**
  * Writes the article in each language.
  * @param {string} folder
  */
 export function addArticle(folder) {
   const [icon] = /data:image[^"]+/.exec(read("index.html")) ?? [];
-  const style = ["crates/cli/src/site/pages.css", "web/article.css"].map(read).join("");
+  const style = ["crates/cli/src/site/pages.css", "web/article.css"].map(read).join("") + palette();
   for (const lang of LANGUAGES) {
     const main = body(read(join(FOLDER, VERSIONS[lang].source)), lang);
     const [title, summary] = [/<h1.*?>(.*?)<\/h1>/s, /<p>(.*?)<\/p>/s].map((part) => part.exec(main)?.[1].replaceAll(/<.*?>/g, ""));

@@ -5,12 +5,12 @@ use crate::account::Account;
 use crate::charts::Extras;
 use crate::frame::Frame;
 use crate::options::Options;
+use crate::picture::Flow;
 use crate::picture::parts::Parts;
-use crate::picture::{Flow, Motion};
 use crate::pyramid::Cache;
 use crate::scene::Picture;
 use crate::topics::first_partition;
-use highwater_protocol::{PartitionId, Time};
+use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_sim::Run;
 use highwater_words::Lang;
 
@@ -49,7 +49,12 @@ impl Figure {
 
     /// The instant that shows most.
     pub fn telling(&self, run: &Run) -> Time {
-        self.flow.telling((Time::ZERO, run.now()))
+        let time = self.flow.telling((Time::ZERO, run.now()));
+        // At the instant of a loss, the brokers haven't heard of the election yet.
+        match self.flow.losses.end() == Some(time) {
+            true => (time + Micros::from_millis(50)).min(run.now()),
+            false => time,
+        }
     }
 
     /// The height of the cluster at which nothing gives way.
@@ -59,7 +64,7 @@ impl Figure {
 
     /// An `<svg>` element without styles.
     pub fn cluster(&self, run: &Run, time: Time, size: (u32, u32)) -> String {
-        self.flow.scene(run, time.min(run.now()), size, &Motion::Paused, false).svg
+        self.flow.uncaptioned(run, time.min(run.now()), size)
     }
 
     /// The small chart, with `id` as in [`Options`].

@@ -1,6 +1,7 @@
 // The instant shown in a figure's charts: a line that passes behind their labels, and a pill on their axis.
 
 export const CLOCK_STYLE = `
+#timed:has(#chart:not([hidden])){padding-bottom:8px}
 #chart{cursor:ew-resize;touch-action:pan-y pinch-zoom;user-select:none}
 #chart>i,#chart>b{position:absolute;top:0;left:0}
 #chart>i{width:100%;height:100%;pointer-events:none;background:var(--c-ink)}
@@ -29,7 +30,7 @@ export function showClock(chart, share, words) {
   for (const text of chart.querySelectorAll("text")) {
     const { x, y, width, height } = text.getBBox();
     if (y > bottom) text.style.visibility = left < x + width && x < left + length ? "hidden" : "";
-    else if (y > top && x < now && now < x + width) outline += `M${now} ${y}v${height}h1V${y}`;
+    else if (y + height > top && x < now && now < x + width) outline += `M${now} ${Math.max(y, top)}V${y + height}h1V${Math.max(y, top)}`;
   }
   line.style.clipPath = `path("${outline}")`;
   pill.style.translate = `${left}px ${bottom + 3}px`;

@@ -18,14 +18,14 @@ import { labels, prefersStill } from "./surroundings.js";
  */
 
 export const CONTROL_STYLE = `
-#bar{display:flex;flex:1;align-items:center;gap:8px;min-height:40px;line-height:1.2}
+#bar{display:flex;flex:1;align-items:center;gap:8px;line-height:1.2}
 #bar:has(#act~#choice){flex-wrap:wrap}
 #act{min-height:40px;padding:0 16px;background:var(--c-accent);color:var(--c-panel);font-weight:600}
 #again{min-height:40px;color:var(--c-accent)}
 #bar :disabled{visibility:hidden}
 #bar code{font:12px ui-monospace,monospace;overflow-wrap:anywhere}
 #choice{display:flex;flex:none;flex-wrap:wrap;max-width:70%;border:1px solid #8886;border-radius:8px}
-#choice label{position:relative;min-width:16px;padding:0 10px;border-radius:7px;line-height:36px;text-align:center}
+#choice label{position:relative;min-width:16px;padding:0 10px;border-radius:7px;line-height:38px;text-align:center}
 #choice input{position:absolute;inset:0;width:100%;height:100%;opacity:0;cursor:pointer}
 #choice :has(:checked){background:currentColor;-webkit-text-fill-color:var(--c-panel);print-color-adjust:exact}
 #choice :has(:focus-visible){outline:auto;outline-offset:2px}

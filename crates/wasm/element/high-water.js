@@ -72,7 +72,7 @@ input{flex:1;margin:0;accent-color:var(--c-accent)}
 #controls:has(+:not([hidden])) input{position:absolute;bottom:0;width:100%;height:28px;opacity:0;pointer-events:none}
 a{align-self:start;min-width:24px;line-height:26px;color:var(--c-accent);text-align:right;text-decoration:none}
 #bar~a{line-height:40px}
-@container (width<480px){a span{display:none}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
+@container (width<480px){a span{display:none}p b{font-size:17px;line-height:22px}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
 @media print{a,button{visibility:hidden}#chart{print-color-adjust:exact}}`);
 
 const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>

@@ -2,7 +2,7 @@
 
 export const TIMELINE_STYLE = `
 .small #stage{margin:0;padding-bottom:3px;border-bottom:1px solid #8884}
-.small #timed{padding:4px 0 8px}
+.small #timed{padding-top:4px}
 .small #controls span{display:none}
 .small #controls button{position:absolute;z-index:1;bottom:44px}
 slot.empty::after{content:"";display:block;height:420px}

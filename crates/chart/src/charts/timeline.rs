@@ -72,8 +72,11 @@ fn rows<'p>(frame: &Frame, plot: &'p Plot, parts: Parts) -> Vec<Row<'p>> {
             rows.push(Row::Isr(isr));
         }
     }
-    rows.extend(frame.is_narrow().then_some(Row::LineNames(plot)));
-    rows.push(Row::Plot(plot));
+    // Sessions change the ISR. Offsets would only distract.
+    if !parts.has(Part::Heartbeats) || !parts.has(Part::Isr) || parts.has(Part::HighWatermark) {
+        rows.extend(frame.is_narrow().then_some(Row::LineNames(plot)));
+        rows.push(Row::Plot(plot));
+    }
     rows
 }
 

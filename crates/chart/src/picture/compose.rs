@@ -100,6 +100,13 @@ impl Flow {
         (least as u32, natural as u32)
     }
 
+    /// [`Flow::picture`] at rest and without a caption.
+    pub(crate) fn uncaptioned(&self, run: &Run, time: Time, size: (u32, u32)) -> String {
+        let layout = Layout::new(&self.needs(run, false), pixels(size));
+        let layout = Layout { stands_alone: true, ..layout };
+        scene(self.draw(run, &layout, (time, &Motion::Paused), false), &layout, time).svg
+    }
+
     /// The natural height of [`Flow::picture`].
     pub(crate) fn captioned_height(&self, run: &Run, width: u32) -> u32 {
         Layout::heights(&self.needs(run, true), width.into()).1 as u32

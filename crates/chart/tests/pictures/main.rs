@@ -4,6 +4,7 @@
 mod causes;
 mod comparison;
 mod examples;
+mod figures;
 mod fitted;
 mod flow;
 mod golden;

@@ -1,12 +1,13 @@
 //! The article in `docs/learn`: its text agrees with its figures, and explains each word first.
 
 use crate::tool::{highwater, root};
-use highwater_chart::{Flow, Motion, Parts, first_partition};
+use highwater_chart::{Figure, FigureOptions, Parts, Theme, svg};
 use highwater_protocol::Time;
 use highwater_scenario::edit::figure::{choose, press};
 use highwater_scenario::literal::Duration;
-use highwater_scenario::{Lang, compile};
+use highwater_scenario::{Lang, compile, presets};
 use highwater_sim::{Recording, Run};
+use std::collections::BTreeSet;
 use std::fs;
 
 /// A figure, with the text from its heading to the next.
@@ -34,12 +35,41 @@ impl Section {
             press(&self.script, actions, (self.start(), end), Lang::En)
         });
         let pressed = pressed.expect("the button fits");
-        let Some(choice) = self.attribute("slider").or(self.attribute("side-by-side")) else {
+        let Some(choice) = self.attribute("slider") else {
             return vec![(String::new(), pressed)];
         };
         let chosen = choose(&pressed, choice, Lang::En).expect("the values fit");
         chosen.values.into_iter().zip(chosen.scripts).collect()
     }
+
+    fn figure(&self, script: &str) -> (Figure, Run) {
+        let schedule = compile(script).plan.expect("it has no errors").schedule;
+        let mut run = Run::recording(schedule, Recording::History);
+        run.finish();
+        let parts = Parts::parse(self.attribute("parts").expect("it has parts"), Lang::En);
+        let options = FigureOptions {
+            partition: None,
+            is_whole: self.attribute("show").map(|shown| shown.contains("cluster")),
+            parts: parts.expect("they are known"),
+            language: Lang::En,
+        };
+        (Figure::new(&run, options).expect("it has a partition"), run)
+    }
+
+    /// The cluster where the figure comes to rest.
+    fn at_rest(&self, script: &str) -> String {
+        let (figure, run) = self.figure(script);
+        let time = if self.attribute("button").is_some() { run.now() } else { self.start() };
+        figure.cluster(&run, time, (718, figure.natural_height(&run, 718)))
+    }
+}
+
+/// A text on one line, without its tags and its bold type.
+fn plain(text: &str) -> String {
+    let mut parts = text.split('<');
+    let first = parts.next().into_iter();
+    let others = parts.map(|part| part.split_once('>').map_or(part, |(_, after)| after));
+    first.chain(others).collect::<String>().replace("**", "").replace('\n', " ")
 }
 
 fn sections(file: &str) -> Vec<Section> {
@@ -49,9 +79,10 @@ fn sections(file: &str) -> Vec<Section> {
         let (name, rest) = rest.split_once(".hw\n")?;
         let (script, rest) = rest.split_once("```\n\n")?;
         let (element, after) = rest.split_once('\n')?;
-        let prose = format!("{before}{after}").replace('\n', " ");
+        let prose = plain(&format!("{before}{after}"));
         Some(Section { name: name.into(), script: script.into(), element: element.into(), prose })
     };
+    let (_title, text) = text.split_once('\n').expect("it has lines");
     text.split("\n## ").filter_map(section).collect()
 }
 
@@ -73,13 +104,30 @@ fn each_claim_of_the_article_holds_in_its_run() {
         }
         let scripts = all[0][index].scripts();
         let (_, script) = scripts.iter().find(|it| it.0 == value).expect("it has this value");
-        let expecting = format!("{script}expect {}\n", expectations.replace("; ", "\nexpect "));
+        let mut expecting = script.clone();
+        for line in expectations.split("; ") {
+            match line.strip_prefix("shows ") {
+                Some(words) => {
+                    assert!(plain(&all[0][index].at_rest(script)).contains(words), "{line}")
+                }
+                None => expecting += &format!("expect {line}\n"),
+            }
+        }
         let done = highwater("run -", &expecting);
         assert_eq!(done.status, 0, "{figure}\n{}{}", done.stderr, done.stdout);
         checked.push(name);
     }
     for section in &all[0] {
         assert!(checked.contains(&section.name.as_str()), "no claim about {}", section.name);
+    }
+}
+
+#[test]
+fn each_value_of_a_choice_gives_another_picture_at_once() {
+    for section in sections("README.md") {
+        let scripts = section.scripts();
+        let pictures = BTreeSet::from_iter(scripts.iter().map(|it| section.at_rest(&it.1)));
+        assert_eq!(pictures.len(), scripts.len(), "{}", section.name);
     }
 }
 
@@ -91,7 +139,7 @@ fn the_article_has_the_same_figures_in_each_language() {
         sections.iter().map(|it| format!("{}{}", it.script, unlabelled(it))).collect()
     };
     let all = languages();
-    assert_eq!(all[0].len(), 13);
+    assert_eq!(all[0].len(), 17);
     assert!(all.iter().all(|sections| figures(sections) == figures(&all[0])));
     for section in &all[0] {
         let controls = ["button", "slider"].iter().filter_map(|name| section.attribute(name));
@@ -100,7 +148,7 @@ fn the_article_has_the_same_figures_in_each_language() {
 }
 
 /// Each word, and the figure whose text explains it. The article never explains the last ones.
-const WORDS: [(&str, &str); 21] = [
+const WORDS: [(&str, &str); 22] = [
     ("replica", "replica"),
     ("leader", "leader"),
     ("follower", "leader"),
@@ -111,11 +159,12 @@ const WORDS: [(&str, &str); 21] = [
     ("high watermark", "high-watermark"),
     ("ISR", "isr"),
     ("in sync", "isr"),
-    ("controller", "election"),
-    ("heartbeat", "election"),
-    ("session", "election"),
+    ("controller", "heartbeat"),
+    ("heartbeat", "heartbeat"),
+    ("session", "heartbeat"),
     ("elect", "election"),
-    ("lost", "lost"),
+    ("truncat", "truncation"),
+    ("lost", "puzzle"),
     ("unclean", "unclean"),
     ("partition", "partition"),
     ("group", "offset"),
@@ -124,18 +173,16 @@ const WORDS: [(&str, &str); 21] = [
     ("coordinator", ""),
 ];
 
-/// The texts of a figure at each quarter of a second, also those for screen readers.
+/// The puzzle shows these before their turn.
+const CLUES: [&str; 2] = ["acks", "acknowledge"];
+
+/// The texts of a figure's chart, and of its cluster at each quarter of a second. Those for screen
+/// readers count too.
 fn shown(section: &Section, script: &str) -> String {
-    let schedule = compile(script).plan.expect("it has no errors").schedule;
-    let mut run = Run::recording(schedule, Recording::History);
-    run.finish();
-    let parts = Parts::parse(section.attribute("parts").expect("it has parts"), Lang::En);
-    let view = (first_partition(run.history()), section.attribute("show").is_some());
-    let flow = Flow::showing(&run, &run.ledger(), view, Lang::En).expect("it has a partition");
-    let flow = flow.with_parts(parts.expect("they are known"));
-    let mut texts = String::new();
-    for time in (section.start().0..=run.now().0).step_by(250_000) {
-        let svg = flow.picture(&run, Time(time), (720, 400), &Motion::Paused, false);
+    let (figure, run) = section.figure(script);
+    let mut texts = plain(&svg::render(&figure.timeline(&run, (718, None), "hw"), Theme::Light));
+    for time in (0..=run.now().0).step_by(250_000) {
+        let svg = figure.cluster(&run, Time(time), (718, 400));
         texts.extend(svg.split("aria-label=\"").nth(1).and_then(|it| it.split('"').next()));
         texts.extend(
             svg.split('>').filter_map(|it| it.strip_suffix("</text")).flat_map(|it| [it, " "]),
@@ -153,7 +200,8 @@ fn the_article_shows_no_word_before_it_explains_it() {
         let words = section.prose.split([' ', '(']).filter(|it| !it.contains('/'));
         let prose = words.collect::<Vec<_>>().join(" ");
         for (word, figure) in WORDS {
-            if all[..=index].iter().all(|earlier| earlier.name != figure) {
+            let is_clue = index == 0 && CLUES.contains(&word);
+            if !is_clue && all[..=index].iter().all(|earlier| earlier.name != figure) {
                 assert!(!prose.contains(word), "the text of {} has `{word}`", section.name);
                 assert!(!pictures.contains(word), "the figure {} has `{word}`", section.name);
             }
@@ -165,38 +213,57 @@ fn the_article_shows_no_word_before_it_explains_it() {
 #[test]
 fn the_pictures_of_the_article_are_as_drawn() {
     let check = if std::env::var_os("UPDATE_EXPECT").is_some() { "" } else { "--check" };
-    let done = highwater(&format!("docs docs/learn --width 360 {check}"), "");
+    let done = highwater(&format!("docs docs/learn --width 324 {check}"), "");
     assert_eq!(done.status, 0, "{}", done.stdout);
-    assert!(done.stdout.contains("Scripts checked: 39. Problems: 0."), "{}", done.stdout);
+    assert!(done.stdout.contains("Scripts checked: 51. Problems: 0."), "{}", done.stdout);
 }
 
-/// These statements have no figure.
 #[test]
-fn the_defaults_and_the_last_table_hold_in_runs() {
-    let article = fs::read_to_string(root().join("docs/learn/README.md")).expect("it is text");
-    let check = |words: &str, lines: &str, expected: &str| {
+fn each_claim_without_a_figure_holds_in_a_run_or_in_the_defaults() {
+    let read = |path| fs::read_to_string(root().join(path)).expect("it is text");
+    let (article, settings) =
+        (plain(&read("docs/learn/README.md")), read("crates/scenario/settings.txt"));
+    for claim in include_str!("article-facts.txt").split("\n\n").skip(1) {
+        let (words, proofs) = claim.split_once('\n').expect("a claim has a proof");
         assert!(article.contains(words), "the article doesn't say: {words}");
-        let script =
-            format!("brokers 1..3\ntopic a replicas=[1,2,3] min.insync.replicas=2\n{lines}");
-        let done = highwater("run -", &script);
-        assert!(done.status == 0 && done.stdout.contains(expected), "{}", done.stdout);
-    };
-    for (words, client, acks) in [
-        ("is the default\nin Java's producer", "java", "acks=all"),
-        ("Sarama has 1", "sarama", "acks=1"),
-        ("kafka-go has 0", "kafka-go", "acks=0"),
-    ] {
-        check(words, &format!("producer web client={client} rate=1/s\nrun 3s"), acks);
+        for proof in proofs.lines() {
+            match proof.split_once(' ').expect("a proof has a kind") {
+                ("default", setting) => {
+                    let (key, value) = setting.split_once('=').expect("it has a value");
+                    let row = settings.lines().find(|row| row.split(' ').next() == Some(key));
+                    assert_eq!(
+                        row.and_then(|it| it.split_whitespace().nth(3)),
+                        Some(value),
+                        "{key}"
+                    );
+                }
+                ("example", rest) => {
+                    let (id, line) = rest.split_once(": ").expect("it has a line");
+                    let script = presets::find(id).expect("there is such an example").script();
+                    assert!(script.contains(&format!("expect {line}\n")), "{proof}");
+                    assert_passes(script, "");
+                }
+                ("run", rest) => {
+                    let (lines, output) = rest.split_once(" => ").unwrap_or((rest, ""));
+                    let topic = "topic a replicas=[1,2,3] min.insync.replicas=2; ";
+                    let topic = if lines.contains("topic ") { "" } else { topic };
+                    assert_passes(
+                        &format!("brokers 1..3; {topic}{lines}").replace("; ", "\n"),
+                        output,
+                    );
+                }
+                (kind, _) => panic!("there is no proof by {kind}"),
+            }
+        }
     }
-    let fails = |how| format!("producer web acks=all rate=10/s\nat 5s {how} broker 1\nrun 60s");
-    check("about 9 s after a broker's crash", &fails("crash"), "Writes stopped for 9.");
-    check("30 s if the leader's machine loses power", &fails("power-loss"), "stopped for 30 s");
-    for (reset, skipped) in [("earliest", "= 0"), ("latest", "> 0")] {
-        let lines = format!(
-            "producer web rate=10/s\nconsumer c group.id=app commit=after process.time=2s \
-             auto.offset.reset={reset}\nat 4s crash consumer c for 1s\nrun 70s\n\
-             expect records skipped {skipped}"
-        );
-        check("`auto.offset.reset=earliest` for the consumer", &lines, "");
-    }
+}
+
+fn assert_passes(script: &str, output: &str) {
+    let done = highwater("run -", script);
+    assert!(
+        done.status == 0 && done.stdout.contains(output),
+        "{script}\n{}{}",
+        done.stderr,
+        done.stdout
+    );
 }

@@ -78,6 +78,7 @@ pub(super) fn draw(frame: &mut Frame, plot: &Plot, rect: Rect, all: &[Plot], is_
             .into_iter()
             .for_each(|it| canvas.frame.noted(line.class, Shape::Line(it), line.note.clone()));
     }
+    canvas.frame.picture.items.append(&mut marks);
     canvas.name_lines(named);
 }
 
