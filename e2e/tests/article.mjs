@@ -71,10 +71,14 @@ test("a changed setting shows at the same instant, and the chart moves the clock
   await page.mouse.move(x + width / 2, y - 300);
   await page.mouse.up();
   await shows(solved, "session ends in");
-  await find.clockOf(solved).press("ArrowRight");
+  await page.keyboard.press("ArrowRight");
   await find.choice(solved, "1").click();
   await shows(solved, "acks=1");
   assert.equal(await time(), 8.6);
+
+  await find.clockOf(solved).fill("16900000");
+  await find.play(solved).click();
+  await solved.locator("#chart > b", { hasText: "15.0 s" }).waitFor();
 });
 
 for (const [name, width] of [[PAGES[0], 1366], [PAGES[1], 360]]) {

@@ -62,6 +62,15 @@ impl Figure {
         self.flow.natural_height(run, width.max(Options::WIDTH_MIN))
     }
 
+    /// The whole picture can lose its cards. Chosen parts can only move closer together.
+    pub fn least_height(&self, run: &Run, width: u32) -> u32 {
+        let least = self.flow.least_height(run, width.max(Options::WIDTH_MIN));
+        match self.options.parts == Parts::ALL {
+            true => least,
+            false => least.max(self.natural_height(run, width) * 78 / 100),
+        }
+    }
+
     /// An `<svg>` element without styles.
     pub fn cluster(&self, run: &Run, time: Time, size: (u32, u32)) -> String {
         self.flow.uncaptioned(run, time.min(run.now()), size)

@@ -8,6 +8,7 @@ use crate::look::text::text_width;
 use crate::names::Names;
 use crate::observed::{Observed, time_of_day};
 use crate::options::Options;
+use crate::picture::parts::Parts;
 use crate::pyramid::Cache;
 use crate::scale::{TimeAxis, ValueScale, time_label};
 use crate::scene::{Anchor, Class, Item, Picture, Shape};
@@ -33,8 +34,8 @@ pub(crate) struct Frame<'a> {
     pub compact: bool,
     /// Whether other partitions than the chosen one have lanes.
     pub has_overview: bool,
-    /// Whether a change of a producer's rate is named among the faults.
-    pub names_rates: bool,
+    /// Only in a figure's small chart.
+    pub parts: Option<Parts>,
     pub extras: Extras<'a>,
     /// Where lines end: the window's end, or how far the run has come.
     pub end: Time,
@@ -83,7 +84,7 @@ impl<'a> Frame<'a> {
             account: None,
             observed: None,
             has_overview: true,
-            names_rates: true,
+            parts: None,
             extras: Extras::default(),
             picture,
             overlay: Overlay::default(),

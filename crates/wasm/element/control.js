@@ -87,7 +87,10 @@ export class Control {
    * @param {() => string} describe Says what the picture shows.
    */
   follow(clock, words, describe) {
+    const hasPlayed = this.#clock.isPlaying && this.#clock.time >= clock.end && !clock.isPlaying;
     this.#clock = clock;
+    // By the end of a run, its point has often passed.
+    if (hasPlayed && this.#start && !this.#figure.matches("[button],[autoplay]")) this.#show(this.script, this.#start.time);
     this.#again.textContent ||= words.again;
     this.#again.disabled = this.script === this.#chosen;
     if (!clock.isPlaying && this.bar.matches(":focus-within")) this.#said.textContent = describe();

@@ -127,6 +127,7 @@ class HighWater extends HTMLElement {
     dragClock(this.#part("#chart"), (passed) => {
       this.#playing = false;
       this.seek(passed * this.#end);
+      this.#part("#controls input").focus({ preventScroll: true, focusVisible: false });
     });
     // When a site switches between light and dark, the colour of its text changes.
     this.ontransitionend = () => this.#dress();
@@ -287,7 +288,7 @@ class HighWater extends HTMLElement {
   #offer(label = 0) {
     const isExpected = !this.#waits && !this.#run && label < 2;
     if (isExpected && this.#hasControl && !this.#control) this.#addControl();
-    this.#part("slot").classList.toggle("empty", isExpected && !this.#hasControl && !this.matches("[show],[parts],:has(img)"));
+    this.#part("slot").classList.toggle("expects", isExpected && !this.matches("[show],[parts],[side-by-side]"));
     if (!this.#waits || this.#run) return this.#dismiss();
     this.#button ??= Object.assign(make("button", ""), { id: "start", onclick: () => this.#watch() });
     this.#button.textContent = `${label === 1 ? "" : "▶\ufe0e "}${labels(this.#language)[label]}`;
@@ -397,7 +398,7 @@ class HighWater extends HTMLElement {
       this.#part("#verdict").textContent = (error.diagnostics.length ? told.filter(Boolean).join("\n") : error.message).replaceAll("`", "");
       this.#part("#hw").hidden = false;
       this.#part("a").hidden = true;
-      this.#part("slot").classList.remove("empty");
+      this.#part("slot").classList.remove("expects");
       this.#dismiss();
     } else this.#offer(2);
     this.#tell("error", error);

@@ -17,11 +17,11 @@ const BUTTON: (f64, f64) = (52.0, 34.0);
 
 impl Frame<'_> {
     pub(crate) fn timeline(mut self, parts: Parts) -> Picture {
+        self.parts = Some(parts);
         let mut plots = Content::new(&mut self).plots;
         let Some(plot) = plots.first_mut() else { return self.lay_out().0 };
         if parts != Parts::ALL {
             reduce(plot, parts);
-            self.names_rates = false;
         }
         let (plot, edge) = (&plots[0], self.edge());
         let rows = rows(&self, plot, parts);

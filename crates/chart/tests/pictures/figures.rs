@@ -40,3 +40,13 @@ fn a_small_chart_has_only_what_belongs_to_its_parts() {
         assert!(has_word(part) && !has_word("producers roles"), "{part}");
     }
 }
+
+#[test]
+fn a_crash_during_a_short_pause_keeps_its_name() {
+    let run = run("topic a replicas=[1,2,3]\nat 5s pause brokers 2..3 for 2s\n\
+                   at 6s crash broker 1\nrun 30s");
+    for width in [340, 690] {
+        let chart = figure(&run, Parts::ALL, Lang::En).timeline(&run, (width, None), "hw");
+        assert!(texts(&chart).any(|(.., text)| text == "crash 1"), "{width}");
+    }
+}

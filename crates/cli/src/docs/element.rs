@@ -7,8 +7,8 @@ use highwater_words::texts;
 
 const OWN: &str = "at autoplay before button label lang loading partition parts playground show \
                    side-by-side slider speed still theme";
-/// Those that any element can have, in HTML or in JSX.
-const COMMON: &str = "class classname dir hidden id inert key markdown ref role slot style \
+/// Usual ones of HTML and JSX.
+const COMMON: &str = "alt class classname dir hidden id inert key markdown ref role slot style \
                       tabindex title translate";
 /// How further ones begin, also those of Vue.
 const PREFIXES: [&str; 7] = ["aria-", "data-", "on", "v-", ":", "@", "{"];
@@ -74,6 +74,10 @@ impl Element {
             let is_common = is_in(COMMON, name) || PREFIXES.iter().any(|it| name.starts_with(it));
             if !is_in(OWN, name) && !is_common {
                 found.push(mistake(x.no_attribute(name), name, OWN));
+            }
+            if name == "lang" && Lang::from_tag(value).is_none() {
+                let (what, help) = (x.no_value(name, value), x.known("en, zh-Hans, zh-Hant"));
+                found.push(Mistake { what, help, is_certain: false });
             }
             for (_, list) in LISTS.iter().filter(|own| own.0 == name) {
                 let words = value.split([' ', ',', '\n']);

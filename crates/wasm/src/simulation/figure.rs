@@ -39,13 +39,17 @@ impl Simulation {
         Ok(self.figure.as_ref().map(|figure| figure.telling(&self.run).0 as f64))
     }
 
-    /// The natural heights of the cluster and of the timeline.
+    /// The natural heights of the cluster and of the timeline, and the least of the cluster.
     #[wasm_bindgen(js_name = figureHeights, skip_typescript)]
     #[doc(hidden)]
     pub fn figure_heights(&self, width: u32) -> Vec<u32> {
-        self.figure.as_ref().map_or(vec![0, 0], |figure| {
+        self.figure.as_ref().map_or(vec![0; 3], |figure| {
             let chart = figure.timeline(&self.run, (width, None), "hw");
-            vec![figure.natural_height(&self.run, width), chart.height as u32]
+            vec![
+                figure.natural_height(&self.run, width),
+                chart.height as u32,
+                figure.least_height(&self.run, width),
+            ]
         })
     }
 

@@ -3,6 +3,7 @@
 use crate::charts::model::Texts;
 use crate::frame::Frame;
 use crate::names::Names;
+use crate::picture::parts::Parts;
 use crate::signs::is_fault;
 use crate::words::listed;
 use highwater_protocol::{NodeId, Time, order};
@@ -94,7 +95,7 @@ fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
     use Action::*;
     let text = match action {
         _ if is_silence(frame, action) => ChartTexts::falls_silent,
-        SetRate { .. } if !frame.names_rates => return None,
+        SetRate { .. } if frame.parts.is_some_and(|it| it != Parts::ALL) => return None,
         Crash(_) | Client(_, ClientVerb::Crash) => ChartTexts::name_crash,
         PowerLoss(_) => ChartTexts::name_power,
         Stop(_) | Client(_, ClientVerb::Stop) => ChartTexts::name_stop,

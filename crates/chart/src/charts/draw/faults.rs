@@ -20,7 +20,20 @@ pub(super) fn draw(frame: &mut Frame, row: Rect) {
 /// No name goes beyond `limit`.
 pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
     let axis = frame.picture.axis;
-    let all = faults::within(frame, axis.micros_per(2.0 * HALF));
+    let mut all = faults::within(frame, axis.micros_per(2.0 * HALF));
+    // A figure has no story beside it, so a fault's name matters more than a repair's tick.
+    if frame.parts.is_some() {
+        let (mut last, mut taken) = (f64::MIN, f64::MIN);
+        all.retain(|own| {
+            let x = axis.x_of(own.actions[0].0);
+            let width = Class::FaultLabel.width_of(&own.texts[0]) + 2.5 * INDENT;
+            if own.is_harmful && x - last < width {
+                taken = x + width;
+            }
+            last = x;
+            own.is_harmful || x >= taken
+        });
+    }
     let ticks = Vec::from_iter(all.iter().map(|it| axis.x_of(it.actions[0].0)));
     let room_after =
         |i: usize| ticks.get(i + 1).map_or(limit, |next| next - HALF) - ticks[i] - INDENT;
