@@ -96,6 +96,9 @@ const FRAGMENT = `#p:${encodeURIComponent(SCRIPT)}`;
 const tests = {
   async "three clicks lose records, explain that and keep them"() {
     await browser.go(`${site.url}?lang=en`);
+    // The example is playing, and the loss depends on the instant.
+    await click(ui.play);
+    await browser.evaluate(`Object.assign(document.querySelector('${ui.scrub}'), { value: 5200 }).dispatchEvent(new Event("input", { bubbles: true }))`);
     await click(ui.crashLeader);
     assert.match(await text(".verdict.bad"), /2 acknowledged records were lost/);
     await text(ui.cure);
