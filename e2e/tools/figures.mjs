@@ -38,7 +38,7 @@ for (const { name } of tools) {
           await figure.evaluate((element) => element.scrollIntoView());
           await figure.locator("#verdict b", { hasText: LOST }).waitFor();
         }
-        const link = figures.first().locator("#hw > a");
+        const link = figures.first().locator("#top > a");
         if (name === "vite") assert.equal(await link.isVisible(), false, "there is no playground beside a bundle");
         else assert.match(await (await fetch(await link.getAttribute("href"))).text(), /highwater-pages/);
         assert.deepEqual(complaints, []);

@@ -233,7 +233,7 @@ impl Canvas<'_> {
             }
         }
         if pane.sessions.is_some() {
-            return self.notes_below(pane, (row, y), &notes);
+            return self.notes_below(placed, (row, y), &notes);
         }
         let is_whole =
             |note: &Note, room| fit(note, room).is_some_and(|own| own.0 == note.longest());
@@ -248,7 +248,7 @@ impl Canvas<'_> {
         if pane.has_notes_below && !notes.iter().take(2).all(|note| is_whole(note, room)) {
             let is_beside =
                 notes[0].rank == Rank::Point && self.note(notes[0], (x, y + 5.0), room).is_some();
-            return self.notes_below(pane, (row, y), &notes[usize::from(is_beside)..]);
+            return self.notes_below(placed, (row, y), &notes[usize::from(is_beside)..]);
         }
         self.notes_beside(notes, (x, y), room);
     }
@@ -270,7 +270,8 @@ impl Canvas<'_> {
     }
 
     /// Lines and arrows pass behind these.
-    fn notes_below(&mut self, pane: &Pane, (row, y): (&Row, f64), notes: &[&Note]) {
+    fn notes_below(&mut self, placed: &Placed, (row, y): (&Row, f64), notes: &[&Note]) {
+        let Placed { pane, folds, instant, .. } = placed;
         let (mut x, y) = (pane.left, y + CELL / 2.0 + 12.5);
         let second = notes
             .get(1)
@@ -280,6 +281,10 @@ impl Canvas<'_> {
             else {
                 continue;
             };
+            // In a figure, an only note stands below the last records, which it is about.
+            if notes.len() == 1 && !instant.shows(Part::Details) {
+                x = x.max(folds.x(row.former_end).min(pane.end) - wording.1 - 4.0);
+            }
             let ground = if row.is_in_isr { "f-wash" } else { "f-ground" };
             self.add(
                 Layer::Grounds,
