@@ -54,7 +54,7 @@ p{flex:1;margin:0;white-space:pre-line}
 p b{font-size:20px;line-height:26px}
 .bad b{color:var(--c-bad)}.fair b{color:var(--c-warn)}.good b{color:var(--c-ok)}
 button{padding:0;border:0;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
-svg{display:block}
+svg{display:block;max-width:calc(100% + 1px)}
 svg .bg{fill:none!important}
 table{margin:0 0 .8em;font-size:13px}
 caption,th,td{padding:0 1em 0 0;text-align:left}
@@ -73,7 +73,7 @@ input{flex:1;margin:0;accent-color:var(--c-accent)}
 a{align-self:start;min-width:24px;line-height:26px;color:var(--c-accent);text-align:right;text-decoration:none}
 #bar~a{line-height:40px}
 @container (width<480px){a span{display:none}p b{font-size:17px;line-height:22px}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
-@media print{a,button{visibility:hidden}#chart{print-color-adjust:exact}}`);
+@media print{a,button,#chart>:not(div){visibility:hidden}}`);
 
 const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
 <div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
@@ -178,7 +178,7 @@ class HighWater extends HTMLElement {
     }
     this.#end = this.#run.progress.now_us;
     this.#time = Math.min(time === Infinity && this.#hasTimeline ? (this.#choose() ?? time) : time, this.#end);
-    this.#rests = time === Infinity || (this.#hasControl && !this.#playsFromStart);
+    this.#rests = time === Infinity || (this.#hasControl && !this.#playsFromStart && time === this.#start());
     this.#link = this.#engine.encodeLink(script, { before: this.#before });
     this.#draw();
     this.#tell("ready");
