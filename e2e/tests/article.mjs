@@ -98,7 +98,7 @@ for (const [name, width] of [[PAGES[0], 1366], [PAGES[1], 360]]) {
     await find.otherChoice(figures.first()).click();
     assert.deepEqual(await heights(), before, "with the controls");
     held[1]();
-    await figures.first().locator('[data-node="broker-1"][data-state="down"]').waitFor();
+    await shows(figures.first(), /2 lost|丢失 2/);
     for (const each of await figures.all()) {
       await each.scrollIntoViewIfNeeded();
       await each.locator("#stage svg").waitFor();
