@@ -28,7 +28,6 @@ pub struct FigureOptions {
 /// Its methods take the run that it was made of.
 pub struct Figure {
     pub options: FigureOptions,
-    partition: PartitionId,
     flow: Flow,
     account: Account,
 }
@@ -44,7 +43,7 @@ impl Figure {
         let partition = partition.or(account.worst().filter(|_| is_whole));
         let partition = partition.unwrap_or_else(|| first_partition(run.history()));
         let flow = Flow::showing(run, &ledger, (partition, is_whole), language)?.with_parts(parts);
-        Some(Figure { options, partition, flow, account })
+        Some(Figure { options, flow, account })
     }
 
     /// The instant that shows most.
@@ -81,7 +80,7 @@ impl Figure {
         let options = Options {
             width,
             height_wanted: height,
-            partition: self.partition,
+            partition: self.flow.partition,
             language: self.options.language,
             id: id.to_owned(),
             ..Options::default()

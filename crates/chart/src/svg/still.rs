@@ -67,12 +67,7 @@ impl Still {
 
     /// The heading and the answer, and their height.
     fn texts(&self, width: f64) -> (String, f64) {
-        let first = Pen::new(match self.severity {
-            Severity::Bad => "f-bad",
-            Severity::Warning => "f-warn",
-            Severity::Good => "f-good",
-            Severity::Neutral => "f-ink",
-        });
+        let first = Pen::new(self.severity.class());
         let pens = [(Pen::new("f-ink").bold(LARGE), 20.0), (first.bold(20.0), 26.0)];
         let further = (Pen { size: LARGE, ..Pen::new("f-muted") }, 20.0);
         let pens = pens.into_iter().chain(std::iter::repeat(further));
