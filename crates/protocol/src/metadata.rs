@@ -13,6 +13,7 @@ use crate::types::{
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ConfigResource {
     Topic(TopicId),
     /// Every broker (the cluster's dynamic default).

@@ -6,7 +6,7 @@
 use crate::error_code::ErrorCode;
 use crate::group::{CommittedOffset, GroupId, MemberId};
 use crate::io::{Input, Outbox};
-use crate::message::{Envelope, ListOffsetsRequest, ListOffsetsResponse, NewTopic};
+use crate::message::{AdminRequest, Envelope, ListOffsetsRequest, ListOffsetsResponse, NewTopic};
 use crate::metadata::MetadataImage;
 use crate::time::Micros;
 use crate::transaction::{Identity, TransactionKey};
@@ -49,6 +49,9 @@ pub enum Query {
     LastStableOffsets(Vec<PartitionId>),
     Groups,
     /// The broker forwards it to the controller.
+    Admin(AdminRequest),
+    /// The same, but nobody waits for the result (`auto.create.topics.enable`).
+    Unawaited(AdminRequest),
     CreateTopic(Creation),
 }
 
@@ -70,7 +73,8 @@ pub enum QueryAnswer {
     Batches(ListOffsetsResponse, Vec<RecordBatch>),
     LastStableOffsets(Vec<Option<Offset>>),
     Groups(Result<Vec<GroupDescription>, ErrorCode>),
-    CreateTopic(ErrorCode),
+    /// With Kafka's name of the response.
+    Admin(&'static str, ErrorCode),
 }
 
 /// Kafka's names of a request and of its response.
@@ -89,6 +93,7 @@ impl Query {
             Self::ProducerId => PRODUCER_ID.0,
             Self::Batches(_) | Self::LastStableOffsets(_) => OFFSETS.0,
             Self::Groups => GROUPS.0,
+            Self::Admin(request) | Self::Unawaited(request) => request.names().0,
             Self::CreateTopic(_) => CREATE.0,
         }
     }
@@ -101,7 +106,7 @@ impl QueryAnswer {
             Self::ProducerId(_) => PRODUCER_ID.1,
             Self::Batches(..) | Self::LastStableOffsets(_) => OFFSETS.1,
             Self::Groups(_) => GROUPS.1,
-            Self::CreateTopic(_) => CREATE.1,
+            Self::Admin(name, _) => name,
         }
     }
 }

@@ -31,6 +31,7 @@ pub fn written(key: ConfigKey, values: &[i64]) -> String {
 
 /// An administrator's change of throttles.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Throttle {
     /// Sets a rate, or the entries of a list. Without values, it deletes the setting.
     Set { resource: ConfigResource, key: ConfigKey, values: Vec<i64> },

@@ -6,7 +6,7 @@ use crate::names::Names;
 use crate::payloads::Payloads;
 use crate::topics::Topics;
 use bytes::Bytes;
-use highwater_protocol::message::{GroupResponse, Message, TransactionResponse};
+use highwater_protocol::message::{AdminRequest, GroupResponse, Message, TransactionResponse};
 use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::program::{Query, QueryAnswer};
 use highwater_protocol::{ErrorCode, Micros, NodeId, Time};
@@ -66,6 +66,10 @@ impl Call<'_> {
         self.ask(Request::Query(Box::new(query)));
     }
 
+    pub fn admin(&mut self, request: AdminRequest) {
+        self.query(Query::Admin(request));
+    }
+
     pub fn notice(&mut self, notice: Notice) {
         self.state.notices.insert(notice);
     }
@@ -96,6 +100,11 @@ pub(crate) use next;
 impl Answers {
     pub fn query(&mut self) -> QueryAnswer {
         next!(self, Message::QueryAnswer(answer) => *answer)
+    }
+
+    pub fn admin(&mut self) -> ErrorCode {
+        let QueryAnswer::Admin(_, error) = self.query() else { unreachable!("it was asked for") };
+        error
     }
 
     pub fn group(&mut self) -> GroupResponse {

@@ -1,4 +1,4 @@
-//! A program's requests for new topics, on their way to the controller (classes
+//! Requests that a broker passes on to the controller (classes
 //! `ForwardingManagerImpl`, `DefaultAutoTopicCreationManager`; R6.53).
 
 use super::requester::Requester;
@@ -6,7 +6,7 @@ use super::{Broker, RECONNECT_BACKOFF, Timer};
 use crate::error_code::ErrorCode;
 use crate::io::Outbox;
 use crate::message::{Channel, Connection, Envelope, Message, RequestId};
-use crate::program::{Creation, Query, QueryAnswer};
+use crate::program::{Query, QueryAnswer};
 use crate::time::Time;
 use std::collections::VecDeque;
 
@@ -14,22 +14,37 @@ use std::collections::VecDeque;
 pub(super) struct Forwarder {
     requester: Requester,
     /// Each with its request and its deadline. The first one is being sent.
-    queue: VecDeque<(Creation, RequestId, Time)>,
+    queue: VecDeque<(Query, RequestId, Time)>,
+}
+
+fn is_awaited(query: &Query) -> bool {
+    match query {
+        Query::CreateTopic(creation) => !creation.is_automatic,
+        other => !matches!(other, Query::Unawaited(_)),
+    }
+}
+
+fn answer(query: &Query, error: ErrorCode) -> Box<QueryAnswer> {
+    let name = match query {
+        Query::Admin(request) | Query::Unawaited(request) => request.names().1,
+        _ => "CreateTopicsResponse",
+    };
+    Box::new(QueryAnswer::Admin(name, error))
 }
 
 impl Broker {
-    pub(super) fn forward(&mut self, to: RequestId, creation: &Creation, out: &mut Outbox) {
+    pub(super) fn forward(&mut self, to: RequestId, query: &Query, out: &mut Outbox) {
         let controller = self.observer.requester.connection.server;
         let incarnation = self.lifecycle.incarnation;
         let connection = Connection::first(self.known.id, controller, Channel::Admin, incarnation);
         let new = || Forwarder { requester: Requester::new(connection), queue: VecDeque::new() };
         let queue = &mut self.forwarder.get_or_insert_with(|| Box::new(new())).queue;
-        if !creation.is_automatic || queue.iter().all(|(other, ..)| other != creation) {
+        if is_awaited(query) || queue.iter().all(|(other, ..)| other != query) {
             let deadline = out.now() + self.known.config.request_timeout_ms;
-            queue.push_back((creation.clone(), to, deadline));
+            queue.push_back((query.clone(), to, deadline));
         }
-        if creation.is_automatic {
-            self.respond(to, Box::new(QueryAnswer::CreateTopic(ErrorCode::None)), out);
+        if !is_awaited(query) {
+            self.respond(to, answer(query, ErrorCode::None), out);
         }
         self.poll_forwarder(out);
     }
@@ -37,7 +52,7 @@ impl Broker {
     pub(super) fn poll_forwarder(&mut self, out: &mut Outbox) {
         let now = out.now();
         while let Some(own) = &mut self.forwarder {
-            let Some((creation, _, deadline)) = own.queue.front() else {
+            let Some((query, _, deadline)) = own.queue.front() else {
                 return self.set(Timer::Forwarding, Time::NEVER);
             };
             if *deadline <= now {
@@ -49,8 +64,11 @@ impl Broker {
                 quorum.aim(&mut own.requester, out);
             }
             if own.requester.is_ready(now) {
-                let query = Box::new(Query::CreateTopic(creation.clone()));
-                own.requester.send(deadline.since(now), query, out);
+                let message: Message = match query.clone() {
+                    Query::Admin(request) | Query::Unawaited(request) => request.into(),
+                    other => Box::new(other).into(),
+                };
+                own.requester.send(deadline.since(now), message, out);
             }
             let next = own.requester.next_timeout().min(*deadline);
             return self.set(Timer::Forwarding, next);
@@ -77,8 +95,8 @@ impl Broker {
 
     fn finish_forwarding(&mut self, error: ErrorCode, out: &mut Outbox) {
         let first = self.forwarder.as_mut().and_then(|own| own.queue.pop_front());
-        if let Some((_, to, _)) = first.filter(|(creation, ..)| !creation.is_automatic) {
-            self.respond(to, Box::new(QueryAnswer::CreateTopic(error)), out);
+        if let Some((query, to, _)) = first.filter(|(query, ..)| is_awaited(query)) {
+            self.respond(to, answer(&query, error), out);
         }
     }
 }

@@ -34,7 +34,9 @@ impl Broker {
                 QueryAnswer::LastStableOffsets(all.iter().map(of).collect())
             }
             Query::Groups => QueryAnswer::Groups(self.list_groups(out.now())),
-            Query::CreateTopic(creation) => return self.forward(to, creation, out),
+            Query::Admin(_) | Query::Unawaited(_) | Query::CreateTopic(_) => {
+                return self.forward(to, query, out);
+            }
         };
         self.respond(to, Box::new(answer), out);
     }

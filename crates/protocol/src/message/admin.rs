@@ -6,6 +6,7 @@ use crate::types::{NodeId, PartitionId, TopicId};
 
 /// The kind of leader election (KIP-460).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ElectionType {
     /// The first replica of the assignment, if it is in sync.
     Preferred,
@@ -15,6 +16,7 @@ pub enum ElectionType {
 
 /// What an administrator asks of the controller.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum AdminRequest {
     /// Elects a leader (R6.14).
     ElectLeaders {
@@ -40,6 +42,22 @@ pub enum AdminRequest {
     CreateTopics(NewTopic),
     #[doc(hidden)]
     Throttle(crate::throttle::Throttle),
+}
+
+impl AdminRequest {
+    /// Kafka's names of the request and of its response.
+    pub(crate) fn names(&self) -> (&'static str, &'static str) {
+        match self {
+            Self::ElectLeaders { .. } => ("ElectLeadersRequest", "ElectLeadersResponse"),
+            Self::IncrementalAlterConfigs { .. } | Self::Throttle(_) => {
+                ("IncrementalAlterConfigsRequest", "IncrementalAlterConfigsResponse")
+            }
+            Self::AlterPartitionReassignments { .. } => {
+                ("AlterPartitionReassignmentsRequest", "AlterPartitionReassignmentsResponse")
+            }
+            Self::CreateTopics(_) => ("CreateTopicsRequest", "CreateTopicsResponse"),
+        }
+    }
 }
 
 /// A topic to be created. Its number and those of its partitions are given out by the world.

@@ -6,7 +6,7 @@ use crate::Notice;
 use crate::call::{Answers, Call, Later, State, code};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::{Assignment, NewTopic};
-use highwater_protocol::program::{Creation, Query, QueryAnswer};
+use highwater_protocol::program::{Creation, Query};
 use highwater_protocol::{ErrorCode, NodeId, PartitionId, TopicId};
 use highwater_scenario::{PARTITIONS_MAX, is_legal_topic};
 use highwater_sim::journal::Outside;
@@ -35,10 +35,9 @@ pub(super) fn create(
     let asked: Vec<_> = request.topics.into_iter().map(one).collect();
     move |state: &mut State, answers: &mut Answers| {
         let result = |(asked, name): (Result<(TopicId, TopicSpec), Refusal>, TopicName)| {
-            let answered = asked.and_then(|asked| match answers.query() {
-                QueryAnswer::CreateTopic(ErrorCode::None) => Ok(asked),
-                QueryAnswer::CreateTopic(error) => Err(refusal(error, &name)),
-                _ => unreachable!("a topic was asked for"),
+            let answered = asked.and_then(|asked| match answers.admin() {
+                ErrorCode::None => Ok(asked),
+                error => Err(refusal(error, &name)),
             });
             let mut own = CreatableTopicResult::default().with_name(name).with_error_message(None);
             let (id, spec) = match answered {
