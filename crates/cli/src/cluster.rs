@@ -1,34 +1,22 @@
 //! `highwater cluster`: the simulated brokers on ports of this machine, for a real program.
-//!
-//! A run can't leave its thread, so the main thread drives it by the clock. A second thread has
-//! the sockets, the local server and the child process, and sends it events. A third draws the
-//! live page, if one asks.
 
-mod child;
-mod control;
-mod driver;
-mod journal;
-mod page;
+mod printing;
 mod replay;
 mod results;
-mod script;
-mod sockets;
-mod verdict;
-mod viewer;
 
 use crate::failure::Failure;
 use crate::source::{self, Source};
-use crate::{Answer, local, progress, terminal};
-use child::Child;
-use driver::Driver;
+use crate::{Answer, progress, terminal};
+use highwater_live::{Options, Printer, Runner, Script};
+use highwater_scenario::compile_live;
 use highwater_words::{Lang, texts};
-use page::Page;
+use printing::Stderr;
 use results::Results;
-use script::Script;
 use std::ffi::OsString;
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::PathBuf;
-use std::sync::mpsc;
+use std::process::{Command, Stdio};
+use std::sync::Arc;
 use std::thread;
 
 const HELP: &str = "\
@@ -55,6 +43,9 @@ pub struct Arguments {
     /// Show the running cluster in a browser, where a click crashes a broker
     #[arg(long, conflicts_with = "replay")]
     open: bool,
+    /// End the run when standard input closes, as it does when the test that started it ends
+    #[arg(long, conflicts_with = "replay")]
+    until_stdin_closes: bool,
     /// Write the result to this file: JUnit if its name ends with .xml, otherwise JSON
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
@@ -82,51 +73,65 @@ const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.in
 /// Without a `chosen` language, the page has that of the browser.
 pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
     let lang = chosen.unwrap_or_default();
+    let results = Results::prepare(options)?;
     if let Some(file) = &options.replay {
-        return replay::run(file, options, lang);
+        return replay::run(file, &results, lang);
     }
-    let script = Script::new(match &options.file {
+    let script = compile(match &options.file {
         Some(file) => without_assumed_clients(source::read_for_search(file, lang)?),
         None => Source::new("<cluster>", HEALTHY.to_owned(), lang),
     })?;
     progress::end();
-    let brokers = sockets::listen(&script.plan.schedule, options.port)?;
-    let ((address, listener), root) = (local::listen(&[0])?, local::secret_root()?);
-    let (servers, url) = (sockets::bootstrap_servers(&brokers), format!("http://{address}{root}"));
-    let results = Results::prepare(options)?;
+    let brokers = highwater_live::listen(&script.plan.schedule, options.port)?;
+    let caveats = Vec::new();
 
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    let (runtime, (events, inbox)) = (runtime.map_err(cannot_serve)?, mpsc::channel());
-    let entered = runtime.enter();
-    let ports = brokers.into_iter().map(|broker| sockets::serve(broker, events.clone()));
-    let driver = Driver::new(script, ports.collect::<Result<_, _>>().map_err(cannot_serve)?);
-    let page = Page { servers: servers.clone(), lang: chosen };
-    let server = control::serve((listener, root), page, events.clone()).map_err(cannot_serve)?;
-    let child = Child::start(&options.command, (&servers, &url), lang)?;
+    let (name, printer) = (script.source.name.clone(), Arc::new(Stderr));
+    let mut runner = Runner::new(script, brokers, Options { printer, page_lang: chosen, caveats })?;
+    start(&mut runner, options, lang, out)?;
+    let ended = runner.run()?;
+    results.write(&ended.outcome, &name, || ended.journal())
+}
+
+/// Starts the program, or prints the addresses for one that the user starts.
+fn start(
+    runner: &mut Runner,
+    options: &Arguments,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    if let Some((program, arguments)) = options.command.split_first() {
+        let mut command = Command::new(program);
+        command.args(arguments);
+        if options.until_stdin_closes {
+            command.stdin(Stdio::null());
+        }
+        runner.start(command)?;
+    }
+    let url = runner.url();
     if options.open {
-        let (x, opened) = (texts(lang).open, open::that_detached(&url).is_ok());
-        terminal::complain(&(if opened { x.at(&url) } else { x.by_hand(&url) } + "\n"));
+        let (x, opened) = (texts(lang).open, open::that_detached(url).is_ok());
+        terminal::complain(&(if opened { x.at(url) } else { x.by_hand(url) } + "\n"));
     }
     if options.command.is_empty() {
-        writeln!(out, "{servers}\n{url}")?;
+        writeln!(out, "{}\n{url}", runner.servers())?;
         out.flush()?;
-        tell(texts(lang).cluster.ready);
     }
-    drop(entered);
-    let (over, is_over) = tokio::sync::oneshot::channel();
-    let outside = thread::spawn(move || {
-        runtime.block_on(child.supervise(events, is_over));
-        runtime
-    });
-    let ended = driver.drive(&inbox);
-    let was_watched = ended.as_ref().is_ok_and(|ended| ended.see_off(&inbox));
-    drop((inbox, over));
-    let runtime = outside.join().expect("the sockets' thread doesn't panic");
-    if was_watched {
-        runtime.block_on(server.close());
+    if options.until_stdin_closes {
+        let stopper = runner.stopper();
+        thread::spawn(move || {
+            let _ = io::copy(&mut io::stdin(), &mut io::sink());
+            stopper.stop();
+        });
+    } else if options.command.is_empty() {
+        Stderr.tell(texts(lang).cluster.ready);
     }
-    drop(runtime);
-    results.write(&ended?)
+    Ok(())
+}
+
+/// Prints the script's warnings.
+fn compile(source: Source) -> Result<Script, Failure> {
+    let plan = crate::run::plan_of(compile_live(&source.text), &source)?;
+    Ok(Script { source: highwater_live::Source::new(&source.name, source.text, source.lang), plan })
 }
 
 /// An import assumes clients, whose records would mix with those of the program.
@@ -139,13 +144,4 @@ fn without_assumed_clients(source: Source) -> Source {
     };
     let lines = source.text.split_inclusive('\n').filter(|line| !is_of_clients(line));
     Source { text: lines.collect(), ..source }
-}
-
-fn cannot_serve(error: std::io::Error) -> Failure {
-    format!("can't serve the cluster: {error}").into()
-}
-
-/// Says something between the lines of the program.
-fn tell(sentence: &str) {
-    terminal::complain(&format!("highwater: {sentence}\n"));
 }

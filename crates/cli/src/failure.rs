@@ -64,6 +64,12 @@ impl From<io::Error> for Failure {
     }
 }
 
+impl From<highwater_live::Error> for Failure {
+    fn from(highwater_live::Error { message, help }: highwater_live::Error) -> Failure {
+        Failure::Told { message, help }
+    }
+}
+
 /// What is wrong, where nothing helps.
 impl From<String> for Failure {
     fn from(message: String) -> Failure {

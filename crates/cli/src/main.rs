@@ -24,7 +24,6 @@ mod json;
 mod junit;
 mod lesson;
 mod link;
-mod local;
 mod lookup;
 mod manual;
 mod odds;

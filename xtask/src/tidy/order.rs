@@ -26,6 +26,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("incident", "words protocol sim scenario import explain report chart lookup"),
     ("conformance", "protocol sim trials scenario"),
     ("wire", "protocol sim scenario"),
+    ("live", "words protocol sim scenario explain report chart wire"),
     (
         "wasm",
         "words protocol sim scenario import search compare explain report lesson chart \
@@ -35,7 +36,7 @@ const ALLOWED: &[(&str, &str)] = &[
     (
         "cli",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident conformance wire wasm trials",
+         lookup incident conformance live wasm trials",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
     (

@@ -1,61 +1,34 @@
-//! `highwater cluster --replay`: a journal of any version gives its verdict again if the run
-//! reaches the same hash. Otherwise the journal is shown, without a verdict.
+//! `highwater cluster --replay`: prints a journal's verdict, or else the journal.
 
-use super::Arguments;
-use super::journal::{self, Journal, VERSION};
+use super::printing;
 use super::results::Results;
-use super::script::Script;
-use super::verdict::{self, Circumstances};
 use crate::failure::Failure;
-use crate::paint::Paint;
 use crate::source::Source;
 use crate::{Answer, terminal};
-use highwater_explain::message::figures::instant;
-use highwater_protocol::Time;
-use highwater_report::program::ProgramReport;
-use highwater_report::trace_hash;
-use highwater_sim::Run;
-use highwater_sim::journal::Outside;
-use highwater_words::{Lang, texts};
-use serde::Deserialize;
-use serde_json::Value;
-use std::io::{self, Write};
+use highwater_live::journal::{Journal, VERSION};
+use highwater_live::replay::{self, Obstacle};
+use highwater_words::Lang;
 use std::path::Path;
 use std::sync::Arc;
-use std::{panic, process};
+use std::{fs, panic, process};
 
-/// How long version 0.4.0 let a run go on after its program's end, in microseconds.
-const AFTERMATH_US: u64 = 100_000;
-
-/// Why a journal gives no verdict.
-enum Obstacle {
-    Script(Failure),
-    Requests,
-    /// With the hash that the replay reached.
-    Hash(String),
-}
-
-pub fn run(path: &Path, options: &Arguments, lang: Lang) -> Answer {
-    // Without a verdict, no earlier report may stay.
-    let results = Results::prepare(options)?;
-    let journal = Arc::new(Journal::read(path)?);
+pub fn run(path: &Path, results: &Results, lang: Lang) -> Answer {
+    let (name, journal) = (path.display().to_string(), Arc::new(read(path)?));
     let usual = panic::take_hook();
     if journal.writer != VERSION {
-        // The simulator trusts its entries, and another version's can name a partition or a group
-        // that this one lacks. The published tool aborts at a panic, so only a hook can answer.
+        // The published tool aborts at a panic, so only a hook can answer.
         let journal = Arc::clone(&journal);
         panic::set_hook(Box::new(move |_| {
             show(&journal, &Obstacle::Requests, lang);
             process::exit(2)
         }));
     }
-    let replayed = replay(&journal, lang);
+    let script = super::compile(Source::new(&name, journal.saved.script.clone(), lang));
+    let script = script.inspect_err(Failure::report).map_err(|_| Obstacle::Script);
+    let replayed = script.and_then(|script| replay::replay(&journal, &script));
     panic::set_hook(usual);
     match replayed {
-        Ok((report, around)) => {
-            results.write_report(&report, &journal.name, &around)?;
-            around.answer(&report)
-        }
+        Ok(outcome) => results.write(&outcome, &name, String::new),
         Err(obstacle) => {
             show(&journal, &obstacle, lang);
             Err(Failure::Reported)
@@ -63,107 +36,17 @@ pub fn run(path: &Path, options: &Arguments, lang: Lang) -> Answer {
     }
 }
 
-fn replay(journal: &Journal, lang: Lang) -> Result<(ProgramReport, Circumstances), Obstacle> {
-    let (saved, x) = (&journal.saved, texts(lang).cluster);
-    let source = Source::new(&journal.name, saved.script.clone(), lang);
-    let script = Script::new(source).map_err(Obstacle::Script)?;
-    let entries = journal.entries().ok_or(Obstacle::Requests)?;
-    let mut run = script.run().without_snapshots();
-    if let Some(events) = saved.result.as_ref().and_then(|result| result.cut_short) {
-        run.limit(events, u64::MAX);
-    }
-    if !journal::follow(&mut run, entries, Time(saved.end), &saved.trace_hash) {
-        return Err(Obstacle::Hash(trace_hash(&run)));
-    }
-    let mut around = journal.circumstances();
-    around.has_unnamed_limit |= saved.result.is_none() && has_stopped_at_limit(&run);
-    run.stop();
-    let mut report = verdict::report(&script, &run, &around);
-    if let Some(result) = saved.result.as_ref().filter(|it| it.status > around.status(&report)) {
-        (around.least_status, report.passed) = (result.status, false);
-        report.verdict.push(x.failed_originally(&journal.writer));
-    }
-    report.verdict.push(x.replayed(&report.trace_hash));
-    Ok((report, around))
-}
-
-/// Version 0.4.0 didn't save that a limit stopped the run. Only such a run ended soon after its
-/// last request, unless an action of the script was due next.
-fn has_stopped_at_limit(run: &Run) -> bool {
-    let end = run.now().0;
-    let last = run.journal().iter().rfind(|entry| matches!(entry.input, Outside::Request(..)));
-    let is_sudden = last.is_some_and(|last| last.at.0 + AFTERMATH_US > end + 1);
-    let is_before_action = run.future().first().is_some_and(|next| next.at.0 <= end + 1);
-    run.is_cut_short() || run.now() >= run.schedule().end || is_sudden && !is_before_action
+fn read(path: &Path) -> Result<Journal, Failure> {
+    let name = path.display();
+    let text = fs::read(path).map_err(|error| format!("can't read {name}: {error}"))?;
+    let help = "a journal replays only unchanged, as --journal wrote it";
+    let journal = str::from_utf8(&text).ok().and_then(Journal::parse);
+    journal.ok_or_else(|| Failure::new(format!("can't replay {name}"), help))
 }
 
 /// Prints the script and the requests to standard output, and the rest to standard error.
 fn show(journal: &Journal, obstacle: &Obstacle, lang: Lang) {
     // The exit status stays 2 even if the reader closes the pipe.
-    let _ = list(journal, lang, &mut terminal::stdout());
-    let (x, writer) = (texts(lang).cluster, &journal.writer);
-    let mut lines = vec![match obstacle {
-        Obstacle::Script(failure) => {
-            failure.report();
-            x.replay_script_errors.to_owned()
-        }
-        Obstacle::Requests => x.replay_unknown_requests.to_owned(),
-        Obstacle::Hash(found) => x.replay_differs(found, &journal.saved.trace_hash),
-    }];
-    match &journal.saved.result {
-        Some(result) => {
-            lines.push(x.saved_result(writer, &result.status.to_string()));
-            lines.extend(result.verdict.iter().map(|line| format!("  {line}")));
-        }
-        None => {
-            lines.push(x.no_saved_result.to_owned());
-            lines.extend(journal.saved.failure.as_ref().map(|status| x.failed(status)));
-        }
-    }
-    lines.push(x.run_again(writer));
-    let answer = x.no_verdict(VERSION, writer);
-    let others: String = lines.iter().map(|line| format!("  {line}\n")).collect();
-    terminal::complain(&format!("\n{}\n{others}", Paint::of_stderr().bold(&answer)));
-}
-
-/// The headings and the requests are comments, which sets them apart from the script.
-fn list(journal: &Journal, lang: Lang, out: &mut impl Write) -> io::Result<()> {
-    let (x, script) = (texts(lang).cluster, journal.saved.script.trim_end());
-    writeln!(out, "# {}\n{script}\n\n# {}", x.journal_script, x.journal_requests)?;
-    for Listed(line) in journal.entries().unwrap_or_default() {
-        writeln!(out, "# {line}")?;
-    }
-    out.flush()
-}
-
-/// An entry of any version as one line: its time, its connection, its kind, and its fields.
-#[derive(Deserialize)]
-#[serde(from = "Value")]
-struct Listed(String);
-
-impl From<Value> for Listed {
-    fn from(entry: Value) -> Listed {
-        let Some(at) = entry["at"].as_u64() else { return Listed(entry.to_string()) };
-        let input = &entry["input"];
-        let on = |socket: &Value, what: &str| {
-            format!("broker {} #{}  {what}", socket["broker"], socket["serial"])
-        };
-        let what = match (input["Request"].as_array().map(Vec::as_slice), input.get("Closed")) {
-            (Some([socket, _, request]), _) => on(socket, &named(request)),
-            (_, Some(socket)) => on(socket, "Closed"),
-            _ => named(input),
-        };
-        Listed(format!("{:>10}  {what}", instant(Time(at))))
-    }
-}
-
-/// A variant's name, and its fields as JSON.
-fn named(variant: &Value) -> String {
-    let only = variant.as_object().filter(|all| all.len() == 1).and_then(|all| all.iter().next());
-    let text = match (variant, only) {
-        (Value::String(name), _) => name.clone(),
-        (_, Some((name, fields))) => format!("{name} {fields}"),
-        _ => variant.to_string(),
-    };
-    text.replace('\n', "\\n")
+    let _ = replay::list(journal, lang, &mut terminal::stdout());
+    printing::verdict(&replay::without_verdict(journal, obstacle, lang));
 }

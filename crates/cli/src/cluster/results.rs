@@ -1,12 +1,10 @@
 //! Where the result goes: to standard error, and to the files that were asked for.
 
-use super::driver::Driver;
-use super::verdict::Circumstances;
-use super::{Arguments, journal};
+use super::{Arguments, printing};
 use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
-use crate::paint::Paint;
-use crate::{Answer, files, json, terminal};
+use crate::{Answer, files, json};
+use highwater_live::{Outcome, journal};
 use highwater_report::program::ProgramReport;
 use std::path::Path;
 
@@ -29,34 +27,21 @@ impl Results<'_> {
     }
 
     /// Writes everything about a run that has ended.
-    pub fn write(&self, ended: &Driver) -> Answer {
-        let (name, around) = (&ended.script().source.name, ended.circumstances());
-        let report = ended.report();
-        self.write_report(&report, name, around)?;
+    pub fn write(&self, outcome: &Outcome, name: &str, journal: impl Fn() -> String) -> Answer {
+        let report = &outcome.report;
+        printing::verdict(&report.verdict);
         if let Some(path) = self.journal {
-            output(path, &journal::text(ended, &report), journal::is_ours)?;
+            output(path, &journal(), journal::is_ours)?;
         }
-        around.answer(&report)
-    }
-
-    pub fn write_report(
-        &self,
-        report: &ProgramReport,
-        name: &str,
-        around: &Circumstances,
-    ) -> Result<(), Failure> {
-        let (answer, others) = report.verdict.split_first().expect("a verdict has an answer");
-        let others: String = others.iter().map(|line| format!("  {line}\n")).collect();
-        terminal::complain(&format!("\n{}\n{others}", Paint::of_stderr().bold(answer)));
         if let Some(path) = self.report {
             let mut text = Vec::new();
             match path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xml")) {
-                true => junit::write(&[suite(report, name, around.is_broken())], &mut text)?,
+                true => junit::write(&[suite(report, name, outcome.is_broken)], &mut text)?,
                 false => json::write(report, &mut text)?,
             }
             output(path, &String::from_utf8_lossy(&text), is_report)?;
         }
-        Ok(())
+        if outcome.status > 1 { Err(Failure::Reported) } else { Ok(outcome.status == 0) }
     }
 }
 

@@ -3,12 +3,12 @@
 use super::saving::{Files, Save, address};
 use super::script_file::ScriptFile;
 use crate::failure::Failure;
-use crate::local::{self, TEXT, is_same_origin, reply};
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, State};
 use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
+use highwater_live::local::{self, TEXT, is_same_origin, reply};
 use highwater_scenario::link;
 use highwater_scenario::text::FILE_MAX;
 use highwater_words::{Lang, texts};

@@ -1,10 +1,7 @@
 //! The result in sentences. They say only what the brokers saw.
 
-use super::script::Script;
-use crate::Answer;
-use crate::failure::Failure;
-use crate::paint::Paint;
-use crate::style::Style;
+use crate::notices::limit;
+use crate::script::Script;
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::{Micros, Time};
@@ -12,7 +9,7 @@ use highwater_report::ActionReport;
 use highwater_report::program::{ProgramRecordsReport, ProgramReport};
 use highwater_sim::Run;
 use highwater_sim::ledger::Fate;
-use highwater_wire::{Closing, Limit, Notice};
+use highwater_wire::Limit;
 use highwater_words::{ClusterTexts, Texts, texts};
 use std::collections::BTreeSet;
 
@@ -36,7 +33,7 @@ pub struct Circumstances {
     /// How far the simulation was behind the clock at most.
     pub behind: Micros,
     pub notices: Vec<String>,
-    told: BTreeSet<String>,
+    pub told: BTreeSet<String>,
 }
 
 impl Circumstances {
@@ -58,17 +55,24 @@ impl Circumstances {
         self.least_status.max(if self.is_at_limit() { 2 } else { u8::from(!report.passed) })
     }
 
-    pub fn answer(&self, report: &ProgramReport) -> Answer {
-        if self.status(report) > 1 { Err(Failure::Reported) } else { Ok(report.passed) }
+    pub fn outcome(&self, report: ProgramReport) -> Outcome {
+        Outcome { status: self.status(&report), is_broken: self.is_broken(), report }
     }
 
-    /// Prints a sentence, unless one about the same `subject` came before. The verdict repeats it.
-    pub fn tell(&mut self, subject: &str, sentence: &str) {
-        if self.told.len() < NOTICES_MAX && self.told.insert(subject.to_owned()) {
-            super::tell(sentence);
-            self.notices.push(sentence.to_owned());
-        }
+    /// Keeps a sentence for the verdict. `false` if one about the same `subject` came before.
+    pub fn note(&mut self, subject: &str, sentence: &str) -> bool {
+        let is_new = self.told.len() < NOTICES_MAX && self.told.insert(subject.to_owned());
+        self.notices.extend(is_new.then(|| sentence.to_owned()));
+        is_new
     }
+}
+
+pub struct Outcome {
+    pub report: ProgramReport,
+    /// The tool's exit status.
+    pub status: u8,
+    /// Whether the run failed, whatever its expectations say.
+    pub is_broken: bool,
 }
 
 /// The report so far, with its verdict.
@@ -84,7 +88,9 @@ pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramRepo
     lines.extend(around.has_unnamed_limit.then(|| x.limit_unnamed(&now)));
     lines.extend(around.failure.as_ref().map(|status| x.failed(status)));
     let unmet = report.expects.iter().filter(|expect| !expect.held);
-    lines.extend(unmet.map(|expect| Style { lang, paint: Paint::none() }.expectation(expect)));
+    lines.extend(
+        unmet.map(|it| texts(lang).summary.unmet(&it.line.to_string(), &it.text, &it.found)),
+    );
     if run.now() == run.schedule().end && report.connected {
         // During the run, some always wait for their acknowledgement.
         let unanswered = report.unacknowledged;
@@ -227,36 +233,4 @@ fn scripted(run: &Run, x: &ClusterTexts) -> Vec<String> {
     let both = specs.iter().zip(outcomes);
     both.map(|(spec, own)| x.of_producer(&spec.name, &count(own.acknowledged), &count(own.lost)))
         .collect()
-}
-
-fn limit(limit: Limit, x: &ClusterTexts) -> String {
-    match limit {
-        Limit::Events(events) => x.limit_events(&count(events)),
-        Limit::Bytes(bytes) => format!("{} MB", count(bytes / 1_000_000)),
-        Limit::Ids(ids) => x.limit_ids(&count(ids)),
-        Limit::Records(records) => x.limit_records(&count(records)),
-        Limit::Time(time) => format!("{} h", time.0 / 3_600_000_000),
-    }
-}
-
-/// Why a connection was closed, as a part of a sentence.
-pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
-    match reason {
-        Closing::Tls => x.tls.to_owned(),
-        Closing::Sasl => x.sasl.to_owned(),
-        Closing::TooLarge { size, limit } => {
-            x.too_large(&count(*size as u64), &count(*limit as u64))
-        }
-        Closing::Unreadable => x.unreadable.to_owned(),
-        Closing::NotServed { request, version } => x.not_served(&version.to_string(), request),
-    }
-}
-
-pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
-    match notice {
-        Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
-        Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),
-        Notice::ScriptedGroup(group) => x.scripted_group(group),
-        Notice::StaticMember => x.static_member.to_owned(),
-    }
 }

@@ -1,7 +1,7 @@
 //! A port for each broker, and the program's connections to them.
 
-use super::driver::{Event, Events};
-use crate::failure::Failure;
+use crate::Error;
+use crate::driver::{Event, Events};
 use crate::local;
 use bytes::Bytes;
 use highwater_protocol::NodeId;
@@ -28,11 +28,11 @@ pub struct Broker {
 }
 
 /// Takes a port for each broker, from `first` on.
-pub fn listen(schedule: &Schedule, first: Option<u16>) -> Result<Vec<Broker>, Failure> {
+pub fn listen(schedule: &Schedule, first: Option<u16>) -> Result<Vec<Broker>, Error> {
     let one = |(index, id): (u16, NodeId)| {
         let port = first.map_or(Some(0), |first| first.checked_add(index));
         let help = "each broker needs a port, so choose a lower one";
-        let port = port.ok_or_else(|| Failure::new("there is no port after 65535", help))?;
+        let port = port.ok_or_else(|| Error::new("there is no port after 65535", help))?;
         let (address, listener) = local::listen(&[port])?;
         Ok(Broker { id, address, listener })
     };

@@ -1,9 +1,8 @@
 //! Draws the live page on a thread of its own, from a second run that replays the driver's journal.
 
-use super::driver::{Event, Events, Stretch};
-use super::script::Script;
-use super::{journal, verdict};
-use crate::source::Source;
+use crate::driver::{Event, Events, Stretch};
+use crate::script::{Script, Source};
+use crate::{journal, verdict};
 use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
 use highwater_explain::message::figures::short_instant;
 use highwater_protocol::{NodeId, PartitionId, Time};

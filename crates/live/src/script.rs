@@ -1,39 +1,65 @@
 //! The script of a running cluster. Lines that are sent to the cluster are added to its text, so
 //! the text and the journal always give the whole run.
 
-use crate::excerpt;
-use crate::failure::Failure;
-use crate::paint::{self, Paint};
-use crate::source::Source;
+use crate::Printer;
 use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
 use highwater_scenario::ast::{Action, Statement};
-use highwater_scenario::{Plan, Severity, compile_live};
+use highwater_scenario::{Diagnostic, Plan, Severity, compile_live};
 use highwater_sim::{Recording, Run};
 use highwater_words::{Lang, texts};
 
+pub struct Source {
+    /// For messages.
+    pub name: String,
+    pub text: String,
+    /// The language of whatever is said about it.
+    pub lang: Lang,
+}
+
+impl Source {
+    pub fn new(name: &str, mut text: String, lang: Lang) -> Source {
+        if !text.ends_with('\n') {
+            text.push('\n');
+        }
+        Source { name: name.to_owned(), text, lang }
+    }
+}
+
+/// Why lines can't be added.
+pub(crate) enum Mistake {
+    /// With the script that has the lines.
+    Errors(Vec<Diagnostic>, Source),
+    Other(String),
+}
+
+impl Mistake {
+    pub fn words(self, printer: &dyn Printer) -> String {
+        match self {
+            Mistake::Errors(errors, source) => printer.errors(&errors, &source),
+            Mistake::Other(sentence) => sentence,
+        }
+    }
+}
+
 pub struct Script {
     pub source: Source,
+    /// What `compile_live` makes of the source.
     pub plan: Plan,
 }
 
 impl Script {
-    /// Prints the script's warnings.
-    pub fn new(mut source: Source) -> Result<Script, Failure> {
-        if !source.text.ends_with('\n') {
-            source.text.push('\n');
-        }
-        let plan = crate::run::plan_of(compile_live(&source.text), &source)?;
-        Ok(Script { source, plan })
-    }
-
     /// The script of a running cluster once more, without its warnings.
-    pub fn again(source: Source) -> Option<Script> {
+    pub(crate) fn again(source: Source) -> Option<Script> {
         Some(Script { plan: compile_live(&source.text).plan?, source })
     }
 
     /// Does something whose sentences are for a reader of this language, if one is given.
-    pub fn speaking<T>(&mut self, lang: Option<Lang>, work: impl FnOnce(&mut Script) -> T) -> T {
+    pub(crate) fn speaking<T>(
+        &mut self,
+        lang: Option<Lang>,
+        work: impl FnOnce(&mut Script) -> T,
+    ) -> T {
         let own = self.source.lang;
         self.source.lang = lang.unwrap_or(own);
         let result = work(self);
@@ -42,22 +68,22 @@ impl Script {
     }
 
     /// Its run at time 0.
-    pub fn run(&self) -> Run {
+    pub(crate) fn run(&self) -> Run {
         Run::recording(self.plan.schedule.clone(), Recording::History)
     }
 
     /// A line's text, by its number.
-    pub fn line(&self, number: u32) -> &str {
+    pub(crate) fn line(&self, number: u32) -> &str {
         self.source.text.lines().nth(number as usize - 1).unwrap_or_default().trim()
     }
 
-    pub fn lines(&self) -> u32 {
+    pub(crate) fn lines(&self) -> u32 {
         self.source.text.lines().count() as u32
     }
 
     /// Adds actions to the script and to its run. Those without a time happen at `time`, which is
     /// a whole millisecond. The error says what is wrong with them.
-    pub fn add(&mut self, lines: &str, time: Time, run: &mut Run) -> Result<(), String> {
+    pub(crate) fn add(&mut self, lines: &str, time: Time, run: &mut Run) -> Result<(), Mistake> {
         let at = format!("at {} ", instant(time).replace(' ', ""));
         let lines =
             lines.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with('#'));
@@ -69,7 +95,7 @@ impl Script {
     }
 
     /// The same for lines that have their times.
-    pub fn extend(&mut self, lines: &str, run: &mut Run) -> Result<(), String> {
+    pub(crate) fn extend(&mut self, lines: &str, run: &mut Run) -> Result<(), Mistake> {
         let (old, x) = (&self.source, texts(self.source.lang).cluster);
         let source = Source::new(&old.name, format!("{}{lines}", old.text), old.lang);
         let mut compiled = compile_live(&source.text);
@@ -79,10 +105,9 @@ impl Script {
             let named = compiled.diagnostics.iter().map(|it| &source.text[it.span.range()]);
             let named = Vec::from_iter(named.filter_map(|words| words.split('/').next()));
             if let Some(topic) = own.map(|it| it.name.as_str()).find(|it| named.contains(it)) {
-                return Err(x.undeclared(topic));
+                return Err(Mistake::Other(x.undeclared(topic)));
             }
-            let errors = excerpt::render_all(&compiled.diagnostics, &source, Paint::none());
-            return Err(errors.replace(paint::is_mark, ""));
+            return Err(Mistake::Errors(compiled.diagnostics, source));
         };
         let known = self.lines();
         let added = compiled.script.statements().filter(|(line, _)| line.number > known);
@@ -91,10 +116,10 @@ impl Script {
             _ => false,
         };
         if lines.is_empty() || !added.map(|(_, statement)| statement).all(is_action) {
-            return Err(x.only_actions.to_owned());
+            return Err(Mistake::Other(x.only_actions.to_owned()));
         }
         if !run.add_actions(&plan.schedule) {
-            return Err(x.past(&instant(run.now())));
+            return Err(Mistake::Other(x.past(&instant(run.now()))));
         }
         *self = Script { source, plan };
         Ok(())

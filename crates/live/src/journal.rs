@@ -4,13 +4,11 @@
 //! may only gain optional fields. The entries are the simulator's own types and may change, so
 //! they are read separately.
 
-use super::driver::Driver;
-use super::script::Script;
-use super::verdict::{self, Circumstances};
-use crate::failure::Failure;
-use crate::source::Source;
+use crate::Outcome;
+use crate::driver::Driver;
+use crate::script::{Script, Source};
+use crate::verdict::{self, Circumstances};
 use highwater_protocol::{Micros, Time};
-use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
@@ -18,8 +16,6 @@ use highwater_sim::journal::Entry;
 use highwater_wire::Limit;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use std::fs;
-use std::path::Path;
 
 const START: &str = "highwater journal ";
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -65,7 +61,6 @@ struct Entries<T> {
 
 /// A file whose checksum is right.
 pub struct Journal {
-    pub name: String,
     /// The version of Highwater that wrote the file.
     pub writer: String,
     pub saved: Saved,
@@ -81,19 +76,19 @@ fn heading(version: &str, json: &str) -> String {
     format!("{START}{version} {:08x}", crc32fast::hash(json.as_bytes()))
 }
 
-/// The file of a run that has ended with this report.
-pub fn text(ended: &Driver, report: &ProgramReport) -> String {
+/// The file of a run that has ended with this outcome.
+pub(crate) fn text(ended: &Driver, outcome: &Outcome) -> String {
     let (run, around, source) = (ended.run(), ended.circumstances(), &ended.script().source);
     let script = secrets::mask(&source.text).into_owned();
     // A verdict quotes lines of the script.
     let verdict = match script == source.text {
-        true => report.verdict.clone(),
+        true => outcome.report.verdict.clone(),
         false => Script::again(Source::new(&source.name, script.clone(), source.lang))
             .map(|masked| verdict::report(&masked, run, around).verdict)
             .unwrap_or_default(),
     };
     let result = SavedResult {
-        status: around.status(report),
+        status: outcome.status,
         verdict,
         limit: around.limit.map(|limit| (kind(limit).0.to_owned(), kind(limit).1)),
         cut_short: ended.cut_short(),
@@ -118,30 +113,23 @@ fn kind(limit: Limit) -> (&'static str, u64) {
 }
 
 impl Journal {
-    pub fn read(path: &Path) -> Result<Journal, Failure> {
-        let name = path.display().to_string();
-        let text = fs::read(path).map_err(|error| format!("can't read {name}: {error}"))?;
-        let help = "a journal replays only unchanged, as --journal wrote it";
-        let journal = str::from_utf8(&text).ok().and_then(|text| Journal::parse(&name, text));
-        journal.ok_or_else(|| Failure::new(format!("can't replay {name}"), help))
-    }
-
-    fn parse(name: &str, text: &str) -> Option<Journal> {
+    /// `None` if the text is no journal, or has changed.
+    pub fn parse(text: &str) -> Option<Journal> {
         let mut lines = text.lines();
         let (first, json) = lines.next().zip(lines.next())?;
         let (writer, _) = first.strip_prefix(START)?.split_once(' ')?;
         let saved = (first == heading(writer, json)).then(|| serde_json::from_str(json))?.ok()?;
-        let [name, writer, json] = [name, writer, json].map(str::to_owned);
-        Some(Journal { name, writer, saved, json })
+        let [writer, json] = [writer, json].map(str::to_owned);
+        Some(Journal { writer, saved, json })
     }
 
     /// `None` if an entry is no `T`.
-    pub fn entries<T: DeserializeOwned>(&self) -> Option<Vec<T>> {
+    pub(crate) fn entries<T: DeserializeOwned>(&self) -> Option<Vec<T>> {
         serde_json::from_str::<Entries<T>>(&self.json).ok().map(|all| all.entries)
     }
 
     /// What happened outside the simulation, as far as it was saved.
-    pub fn circumstances(&self) -> Circumstances {
+    pub(crate) fn circumstances(&self) -> Circumstances {
         let mut around = Circumstances::after(self.saved.failure.clone());
         let Some(result) = &self.saved.result else { return around };
         if let Some((name, size)) = &result.limit {
@@ -158,7 +146,7 @@ impl Journal {
 }
 
 /// Replays further entries of a journal, up to a time. Returns whether the run then has this hash.
-pub fn follow(run: &mut Run, entries: Vec<Entry>, until: Time, hash: &str) -> bool {
+pub(crate) fn follow(run: &mut Run, entries: Vec<Entry>, until: Time, hash: &str) -> bool {
     entries.into_iter().for_each(|entry| run.append(entry));
     if until > Time::ZERO {
         run.advance_to(until, u32::MAX);

@@ -1,6 +1,6 @@
 //! What the tool's servers share: only this machine reaches them, and only who knows a secret.
 
-use crate::failure::Failure;
+use crate::Error;
 use axum::http::HeaderMap;
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE, HOST, ORIGIN};
 use axum::response::{IntoResponse, Response};
@@ -9,17 +9,17 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 pub const TEXT: &str = "text/plain; charset=utf-8";
 
 /// Listens on the first of these ports that is free. Port 0 is any.
-pub fn listen(ports: &[u16]) -> Result<(SocketAddr, TcpListener), Failure> {
+pub fn listen(ports: &[u16]) -> Result<(SocketAddr, TcpListener), Error> {
     let places = ports.iter().map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, *port)));
     let bound = TcpListener::bind(&*places.collect::<Vec<_>>());
     bound.and_then(|it| Ok((it.local_addr()?, it))).map_err(|error| {
         let message = format!("can't use port {}: {error}", ports[0]);
-        Failure::new(message, "choose another port, or leave out --port")
+        Error::new(message, "choose another port, or leave out --port")
     })
 }
 
 /// A path that nobody can guess.
-pub fn secret_root() -> Result<String, Failure> {
+pub fn secret_root() -> Result<String, Error> {
     let mut secret = [0; 16];
     getrandom::fill(&mut secret).map_err(|error| format!("can't make a secret: {error}"))?;
     Ok(format!("/{:032x}/", u128::from_ne_bytes(secret)))

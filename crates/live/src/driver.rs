@@ -1,9 +1,9 @@
 //! Drives the simulation by the clock: lets time pass, writes the responses, and takes what came.
 
-use super::script::Script;
-use super::sockets::{Peer, PeerId, Port};
-use super::verdict::{self, Circumstances};
-use crate::failure::Failure;
+use crate::script::Script;
+use crate::sockets::{Peer, PeerId, Port};
+use crate::verdict::{self, Circumstances};
+use crate::{Error, Options, Outcome, Printer, notices};
 use bytes::Bytes;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramReport;
@@ -14,7 +14,7 @@ use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX};
 use highwater_words::{ClusterTexts, Lang, texts};
 use std::collections::BTreeMap;
 use std::process::ExitStatus;
-use std::sync::mpsc;
+use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant, SystemTime};
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 
@@ -42,9 +42,11 @@ pub enum Event {
     Report(oneshot::Sender<ProgramReport>),
     /// A page's replay has this many entries of the journal, and asks for the rest.
     Follow(usize, oneshot::Sender<Stretch>),
+    /// A signal was passed on to the program.
+    Interrupted,
     /// With the program's status, if the tool started it.
     Ended(Option<ExitStatus>),
-    Failed(Failure),
+    Failed(Error),
 }
 
 /// Why lines of script didn't happen, in sentences.
@@ -80,10 +82,13 @@ pub struct Driver {
     /// When a page last asked.
     watched: Option<Instant>,
     circumstances: Circumstances,
+    printer: Arc<dyn Printer>,
 }
 
 impl Driver {
-    pub fn new(script: Script, ports: Vec<Port>) -> Driver {
+    pub fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
+        let Options { printer, caveats, .. } = options;
+        caveats.iter().for_each(|caveat| printer.tell(caveat));
         let run = script.run();
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
@@ -96,7 +101,8 @@ impl Driver {
             started: None,
             ends: None,
             watched: None,
-            circumstances: Circumstances::default(),
+            circumstances: Circumstances { notices: caveats, ..Circumstances::default() },
+            printer,
         }
     }
 
@@ -112,8 +118,8 @@ impl Driver {
         &self.circumstances
     }
 
-    pub fn report(&self) -> ProgramReport {
-        verdict::report(&self.script, self.run(), &self.circumstances)
+    pub fn outcome(&self) -> Outcome {
+        self.circumstances.outcome(verdict::report(&self.script, self.run(), &self.circumstances))
     }
 
     /// After how many events a limit stopped the run, if that may be within an instant.
@@ -123,7 +129,7 @@ impl Driver {
     }
 
     /// Runs until the program ends, or a limit is reached.
-    pub fn drive(mut self, inbox: &mpsc::Receiver<Event>) -> Result<Driver, Failure> {
+    pub fn drive(mut self, inbox: &mpsc::Receiver<Event>) -> Result<Driver, Error> {
         while self.circumstances.limit.is_none() && !self.is_over() {
             let due = self.started.map(|start| start + duration(self.run().next_time()));
             let first = match due.into_iter().chain(self.ends).min() {
@@ -205,15 +211,15 @@ impl Driver {
             }
         }
         for notice in self.cluster.take_notices() {
-            let sentence = verdict::notice(&notice, self.texts());
-            self.circumstances.tell(&sentence, &sentence);
+            let sentence = notices::notice(&notice, self.texts());
+            self.tell(&sentence, &sentence);
         }
         for port in &self.ports {
             port.refuse(self.run().refuses_connections(port.broker));
         }
     }
 
-    fn take(&mut self, event: Event) -> Result<(), Failure> {
+    fn take(&mut self, event: Event) -> Result<(), Error> {
         match event {
             Event::Connected(peer) => match self.cluster.accept(peer.id.broker) {
                 Some(socket) => {
@@ -239,11 +245,12 @@ impl Driver {
                 }
             }
             Event::Lines(lines, lang, answer) => drop(answer.send(self.carry_out(&lines, lang))),
-            Event::Report(answer) => drop(answer.send(self.report())),
+            Event::Report(answer) => drop(answer.send(self.outcome().report)),
             Event::Follow(known, answer) => {
                 self.watched = Some(Instant::now());
                 drop(answer.send(self.stretch(known)));
             }
+            Event::Interrupted => self.printer.tell(self.texts().waits_for_program),
             Event::Ended(status) => {
                 let failure = status.filter(|status| !status.success());
                 self.circumstances.failure = failure.map(|status| status.to_string());
@@ -260,7 +267,7 @@ impl Driver {
         let run = self.cluster.run_mut();
         self.script
             .speaking(lang, |script| script.add(lines, time, run))
-            .map_err(Refusal::Wrong)?;
+            .map_err(|mistake| Refusal::Wrong(mistake.words(&*self.printer)))?;
         self.started.get_or_insert_with(Instant::now);
         self.cluster.advance(time);
         self.hand_out();
@@ -279,12 +286,18 @@ impl Driver {
         }
     }
 
+    fn tell(&mut self, subject: &str, sentence: &str) {
+        if self.circumstances.note(subject, sentence) {
+            self.printer.tell(sentence);
+        }
+    }
+
     fn tell_closed(&mut self, id: PeerId, reason: &str) {
-        self.circumstances.tell(reason, &self.texts().closed(&id.broker.to_string(), reason));
+        self.tell(reason, &self.texts().closed(&id.broker.to_string(), reason));
     }
 
     fn words(&self, reason: Option<Closing>) -> Option<String> {
-        reason.map(|reason| verdict::closing(&reason, self.texts()))
+        reason.map(|reason| notices::closing(&reason, self.texts()))
     }
 
     fn texts(&self) -> &'static ClusterTexts {

@@ -1,11 +1,11 @@
 //! The local server, to which a test sends lines of script, which reports the result so far, and
 //! which has the live page.
 
-use super::driver::{Event, Events, Refusal};
-use super::page::Page;
-use super::viewer::{self, Wish};
-use crate::json;
+use crate::Printer;
+use crate::driver::{Event, Events, Refusal};
 use crate::local::{TEXT, is_same_origin, reply};
+use crate::page::Page;
+use crate::viewer::{self, Wish};
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, Path, Request, State};
 use axum::http::header::CONTENT_SECURITY_POLICY;
@@ -37,6 +37,7 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self' 'u
 struct Shared {
     events: Events,
     page: Page,
+    printer: Arc<dyn Printer>,
     /// Started when a page first asks.
     viewer: OnceLock<viewer::Wishes>,
 }
@@ -62,6 +63,7 @@ pub fn serve(
     (listener, root): (TcpListener, String),
     page: Page,
     events: Events,
+    printer: Arc<dyn Printer>,
 ) -> io::Result<Server> {
     listener.set_nonblocking(true)?;
     let listener = tokio::net::TcpListener::from_std(listener)?;
@@ -76,7 +78,7 @@ pub fn serve(
         .fallback((StatusCode::NOT_FOUND, USAGE))
         .layer(DefaultBodyLimit::max(LINES_MAX))
         .layer(middleware::from_fn(same_origin))
-        .with_state(Arc::new(Shared { events, page, viewer: OnceLock::new() }));
+        .with_state(Arc::new(Shared { events, page, printer, viewer: OnceLock::new() }));
     let (closing, closed) = oneshot::channel();
     let serving =
         axum::serve(listener, router).with_graceful_shutdown(async { drop(closed.await) });
@@ -115,9 +117,8 @@ async fn script(
 }
 
 async fn report(State(shared): Context) -> Result<Response, StatusCode> {
-    let mut text = Vec::new();
     let report = ask(&shared.events, Event::Report).await?;
-    json::write(&report, &mut text).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+    let text = shared.printer.json(&report).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
     Ok(reply("application/json", text))
 }
 

@@ -1,11 +1,8 @@
 //! The program's process, and the signals that end a run.
 
-use super::driver::{Event, Events};
-use super::{cannot_serve, tell};
-use crate::failure::Failure;
-use highwater_words::{Lang, texts};
+use crate::driver::{Event, Events};
+use crate::{Error, Stopper};
 use signals::Signals;
-use std::ffi::OsString;
 use std::time::Duration;
 use tokio::process::{self, Command};
 use tokio::sync::oneshot;
@@ -17,33 +14,27 @@ pub struct Child {
     /// `None` if the user starts the programs.
     process: Option<process::Child>,
     signals: Signals,
-    lang: Lang,
+    stopper: Stopper,
 }
 
 impl Child {
-    /// Starts the command, if there is one. From now on a signal ends the run with its verdict.
-    pub fn start(
-        command: &[OsString],
-        (servers, url): (&str, &str),
-        lang: Lang,
-    ) -> Result<Child, Failure> {
-        let signals = Signals::new().map_err(cannot_serve)?;
-        let process = command.split_first().map(|(program, arguments)| {
-            let mut command = Command::new(program);
-            command.args(arguments).env("HIGHWATER_URL", url).kill_on_drop(true);
-            command.env("KAFKA_BOOTSTRAP_SERVERS", servers);
-            command.env("SPRING_KAFKA_BOOTSTRAP_SERVERS", servers).spawn().map_err(|error| {
-                let help = "after `--`, write the program and its arguments as in a shell";
-                Failure::new(format!("can't run {}: {error}", program.display()), help)
-            })
-        });
-        Ok(Child { process: process.transpose()?, signals, lang })
+    pub fn new(stopper: Stopper) -> Result<Child, Error> {
+        Ok(Child { process: None, signals: Signals::new()?, stopper })
+    }
+
+    pub fn start(&mut self, program: std::process::Command) -> Result<(), Error> {
+        let name = program.get_program().display().to_string();
+        let help = "after `--`, write the program and its arguments as in a shell";
+        let process = Command::from(program).kill_on_drop(true).spawn();
+        let cannot_run = |error| Error::new(format!("can't run {name}: {error}"), help);
+        self.process = Some(process.map_err(cannot_run)?);
+        Ok(())
     }
 
     /// Tells the driver when the run is to end. Returns when that is `over` and the process too.
     pub async fn supervise(mut self, events: Events, mut over: oneshot::Receiver<()>) {
         let ending = async {
-            let _ = events.send(self.wait().await);
+            let _ = events.send(self.wait(&events).await);
             std::future::pending::<()>().await;
         };
         tokio::select! {
@@ -59,9 +50,12 @@ impl Child {
     }
 
     /// The first signal is for the program, which needs its brokers to close. The second kills it.
-    async fn wait(&mut self) -> Event {
+    async fn wait(&mut self, events: &Events) -> Event {
         let Some(process) = &mut self.process else {
-            self.signals.pass_on(None).await;
+            tokio::select! {
+                () = self.signals.pass_on(None) => {}
+                () = self.stopper.stopped() => {}
+            }
             return Event::Ended(None);
         };
         let mut was_signalled = false;
@@ -70,14 +64,15 @@ impl Child {
             tokio::select! {
                 status = process.wait() => return match status {
                     Ok(status) => Event::Ended(Some(status)),
-                    Err(error) => Event::Failed(cannot_serve(error)),
+                    Err(error) => Event::Failed(error.into()),
                 },
                 () = self.signals.pass_on(id) => {}
+                () = self.stopper.stopped() => signals::terminate(process),
             }
             if std::mem::replace(&mut was_signalled, true) {
                 let _ = process.start_kill();
             } else {
-                tell(texts(self.lang).cluster.waits_for_program);
+                let _ = events.send(Event::Interrupted);
             }
         }
     }

@@ -1,0 +1,63 @@
+//! Internal, and no part of the released interface: the simulated brokers on local ports, for a
+//! real program.
+//!
+//! A [`Runner`] is one run. It stays on the thread that made it, and a process can have several.
+//! This crate writes no file, and prints only through a [`Printer`].
+#![doc(hidden)]
+
+mod child;
+mod control;
+mod driver;
+pub mod journal;
+pub mod local;
+mod notices;
+mod page;
+pub mod replay;
+mod runner;
+mod script;
+mod sockets;
+mod verdict;
+mod viewer;
+
+pub use runner::{Ended, Options, Runner, Stopper};
+pub use script::{Script, Source};
+pub use sockets::{Broker, listen};
+pub use verdict::Outcome;
+
+use highwater_report::program::ProgramReport;
+use highwater_scenario::Diagnostic;
+use std::io;
+
+/// How the caller shows things to its user.
+pub trait Printer: Send + Sync {
+    /// Says something while the cluster runs.
+    fn tell(&self, sentence: &str);
+    /// The errors of lines that were sent to the cluster, as plain text.
+    fn errors(&self, errors: &[Diagnostic], source: &Source) -> String;
+    fn json(&self, report: &ProgramReport) -> io::Result<Vec<u8>>;
+}
+
+/// Why the cluster can't run, and what to do about it. Neither has a full stop.
+#[derive(Debug)]
+pub struct Error {
+    pub message: String,
+    pub help: Option<String>,
+}
+
+impl Error {
+    fn new(message: impl Into<String>, help: impl Into<String>) -> Error {
+        Error { message: message.into(), help: Some(help.into()) }
+    }
+}
+
+impl From<String> for Error {
+    fn from(message: String) -> Error {
+        Error { message, help: None }
+    }
+}
+
+impl From<io::Error> for Error {
+    fn from(error: io::Error) -> Error {
+        format!("can't serve the cluster: {error}").into()
+    }
+}

@@ -1,0 +1,37 @@
+//! Words for what the cluster refuses, doesn't simulate, or has used up.
+
+use highwater_explain::message::figures::count;
+use highwater_wire::{Closing, Limit, Notice};
+use highwater_words::ClusterTexts;
+
+pub fn limit(limit: Limit, x: &ClusterTexts) -> String {
+    match limit {
+        Limit::Events(events) => x.limit_events(&count(events)),
+        Limit::Bytes(bytes) => format!("{} MB", count(bytes / 1_000_000)),
+        Limit::Ids(ids) => x.limit_ids(&count(ids)),
+        Limit::Records(records) => x.limit_records(&count(records)),
+        Limit::Time(time) => format!("{} h", time.0 / 3_600_000_000),
+    }
+}
+
+/// Why a connection was closed, as a part of a sentence.
+pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
+    match reason {
+        Closing::Tls => x.tls.to_owned(),
+        Closing::Sasl => x.sasl.to_owned(),
+        Closing::TooLarge { size, limit } => {
+            x.too_large(&count(*size as u64), &count(*limit as u64))
+        }
+        Closing::Unreadable => x.unreadable.to_owned(),
+        Closing::NotServed { request, version } => x.not_served(&version.to_string(), request),
+    }
+}
+
+pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
+    match notice {
+        Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
+        Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),
+        Notice::ScriptedGroup(group) => x.scripted_group(group),
+        Notice::StaticMember => x.static_member.to_owned(),
+    }
+}

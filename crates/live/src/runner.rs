@@ -1,0 +1,124 @@
+//! One run, from its ports to its end.
+//!
+//! The caller's thread drives the simulation by the clock. A second thread has the sockets, the
+//! local server and the child process, and sends it events. A third draws the live page, if one
+//! asks.
+
+use crate::child::Child;
+use crate::control::{self, Server};
+use crate::driver::{Driver, Event, Events};
+use crate::page::Page;
+use crate::sockets::{self, Broker};
+use crate::{Error, Outcome, Printer, Script, journal, local};
+use highwater_words::Lang;
+use std::process::Command;
+use std::sync::{Arc, mpsc};
+use std::thread;
+use tokio::runtime::{self, Runtime};
+use tokio::sync::{Notify, oneshot};
+
+pub struct Options {
+    pub printer: Arc<dyn Printer>,
+    /// Without one, the page has the language of the browser.
+    pub page_lang: Option<Lang>,
+    /// Sentences on where the cluster differs from the user's file. The verdict repeats them.
+    pub caveats: Vec<String>,
+}
+
+pub struct Runner {
+    servers: String,
+    url: String,
+    driver: Driver,
+    server: Server,
+    child: Child,
+    stopper: Stopper,
+    events: Events,
+    inbox: mpsc::Receiver<Event>,
+    runtime: Runtime,
+}
+
+/// Ends a run and its program, from any thread.
+#[derive(Clone, Default)]
+pub struct Stopper(Arc<Notify>);
+
+impl Stopper {
+    pub fn stop(&self) {
+        self.0.notify_one();
+    }
+
+    pub(crate) async fn stopped(&self) {
+        self.0.notified().await;
+    }
+}
+
+impl Runner {
+    /// From now on, a signal to this process ends the run with its verdict.
+    pub fn new(script: Script, brokers: Vec<Broker>, options: Options) -> Result<Runner, Error> {
+        let ((address, listener), root) = (local::listen(&[0])?, local::secret_root()?);
+        let servers = sockets::bootstrap_servers(&brokers);
+        let url = format!("http://{address}{root}");
+        let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
+        let _entered = runtime.enter();
+        let ((events, inbox), stopper) = (mpsc::channel(), Stopper::default());
+        let page = Page { servers: servers.clone(), lang: options.page_lang };
+        let printer = options.printer.clone();
+        let server = control::serve((listener, root), page, events.clone(), printer)?;
+        let child = Child::new(stopper.clone())?;
+        let ports = brokers.into_iter().map(|broker| sockets::serve(broker, events.clone()));
+        let driver = Driver::new(script, ports.collect::<Result<_, _>>()?, options);
+        Ok(Runner { servers, url, driver, server, child, stopper, events, inbox, runtime })
+    }
+
+    /// The value for `bootstrap.servers`.
+    pub fn servers(&self) -> &str {
+        &self.servers
+    }
+
+    /// The address of the live page.
+    pub fn url(&self) -> &str {
+        &self.url
+    }
+
+    pub fn stopper(&self) -> Stopper {
+        self.stopper.clone()
+    }
+
+    /// Starts the program, with the addresses in its environment. The run ends when it does.
+    pub fn start(&mut self, mut program: Command) -> Result<(), Error> {
+        let _entered = self.runtime.enter();
+        program.env("HIGHWATER_URL", &self.url);
+        program.env("KAFKA_BOOTSTRAP_SERVERS", &self.servers);
+        program.env("SPRING_KAFKA_BOOTSTRAP_SERVERS", &self.servers);
+        self.child.start(program)
+    }
+
+    /// Serves until the run and its program have ended.
+    pub fn run(self) -> Result<Ended, Error> {
+        let Runner { driver, server, child, events, inbox, runtime, .. } = self;
+        let (over, is_over) = oneshot::channel();
+        let outside = thread::spawn(move || {
+            runtime.block_on(child.supervise(events, is_over));
+            runtime
+        });
+        let ended = driver.drive(&inbox);
+        let was_watched = ended.as_ref().is_ok_and(|ended| ended.see_off(&inbox));
+        drop((inbox, over));
+        let runtime = outside.join().expect("the sockets' thread doesn't panic");
+        if was_watched {
+            runtime.block_on(server.close());
+        }
+        ended.map(|driver| Ended { outcome: driver.outcome(), driver })
+    }
+}
+
+pub struct Ended {
+    pub outcome: Outcome,
+    driver: Driver,
+}
+
+impl Ended {
+    /// The text of the run's journal.
+    pub fn journal(&self) -> String {
+        journal::text(&self.driver, &self.outcome)
+    }
+}
