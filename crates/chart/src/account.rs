@@ -7,13 +7,12 @@ mod point;
 
 use crate::harm::Point;
 use crate::observed::Observed;
-use crate::program;
 use groups::GroupAccount;
 use health::Groups;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{
-    DELAY, Fate, Interval, Outages, ProgramRecords, RecordRun, TransactionFate, clipped, merged,
+    DELAY, Interval, Outages, RecordRun, TransactionFate, clipped, merged,
 };
 use highwater_sim::{History, Ledger, Run};
 
@@ -92,21 +91,19 @@ impl Account {
         let (history, schedule) = (run.history(), run.schedule());
         let mut partitions = vec![PartitionAccount::default(); history.partitions.len()];
         let mut writers = vec![Vec::new(); partitions.len()];
-        for (index, (own, spec)) in ledger.producers.iter().zip(&schedule.producers).enumerate() {
+        for (index, runs) in ledger.writers().enumerate() {
             // Records that were sent to no known partition count for their topic's first.
-            let first = history.partitions.iter().find(|p| p.topic.0 == spec.topic);
-            for records in &own.runs {
+            let topic = schedule.producers.get(index).map(|spec| spec.topic);
+            let first = history.partitions.iter().find(|p| Some(p.topic.0) == topic);
+            for records in runs {
                 let id = records.place.map(|place| place.partition).or(records.partition);
                 let Some(id) = id.or(first.map(|p| p.partition)) else { continue };
                 let id = usize::from(id.0);
-                if writers[id].last() != Some(&index) {
+                if topic.is_some() && writers[id].last() != Some(&index) {
                     writers[id].push(index);
                 }
                 partitions[id].enter(records, history.now);
             }
-        }
-        for records in &program::ledger(run).runs {
-            partitions[usize::from(records.partition.0)].enter_program(records, history);
         }
         let mut readers = vec![Vec::new(); partitions.len()];
         let consumers = history.consumers.iter().zip(&schedule.consumers).enumerate();
@@ -187,21 +184,6 @@ impl PartitionAccount {
             (Kind::Failed, &self.failed),
             (Kind::Aborted, &self.aborted),
         ]
-    }
-
-    fn enter_program(&mut self, records: &ProgramRecords, history: &History) {
-        let ProgramRecords { count, acknowledged: written, .. } = *records;
-        let (all, until) = match records.fate {
-            Fate::Lost => (&mut self.lost, program::lost_at(records).max(written.1)),
-            Fate::AtRisk => (&mut self.at_risk, history.now),
-            Fate::Hanging => (&mut self.hanging, history.now),
-            Fate::Exposed => (&mut self.exposed, written.1),
-            Fate::Aborted => (&mut self.aborted, written.1),
-            Fate::Kept | Fate::Expired | Fate::Open => return,
-        };
-        let offsets = records.offset.map(|first| (first, first + count as Offset));
-        let leader = program::place(history, records).map(|(leader, _)| leader);
-        all.push(Records { count, offsets, leader, written, until });
     }
 
     fn enter(&mut self, records: &RecordRun, now: Time) {

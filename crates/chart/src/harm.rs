@@ -2,13 +2,12 @@
 
 use crate::look::Tone;
 use crate::names::Names;
-use crate::program;
 use highwater_explain::assessment::worst_harm;
 use highwater_explain::headline::{Headline, Outage, Trouble};
 use highwater_explain::message::figures::{rough_duration, short_instant};
 use highwater_protocol::{Micros, Offset, PartitionId, Time};
 use highwater_sim::ledger::harms::{Harm, Kind, Part};
-use highwater_sim::ledger::{DELAY, Fate, total};
+use highwater_sim::ledger::{DELAY, total};
 use highwater_sim::{Ledger, Run};
 use highwater_words::{ChartTexts, Lang, count};
 use std::collections::BTreeMap;
@@ -47,8 +46,7 @@ enum Figure {
 
 impl Point {
     pub fn of(run: &Run, ledger: &Ledger) -> Option<Point> {
-        let (mut harm, statement) =
-            of_program(run).map(|harm| (harm, None)).or_else(|| worst_harm(run, ledger))?;
+        let (mut harm, statement) = worst_harm(run, ledger)?;
         let figure = statement.map_or(Figure::Records, |it| narrow(&mut harm, &it, run));
         let mut shares = BTreeMap::new();
         for part in &harm.parts {
@@ -144,28 +142,10 @@ fn narrow(harm: &mut Harm, statement: &Headline, run: &Run) -> Figure {
     }
 }
 
-/// The worst that became of a real program's records. It has the index after the producers'.
-fn of_program(run: &Run) -> Option<Harm> {
-    let (ledger, of) = (program::ledger(run), run.schedule().producers.len() as u16);
-    let kinds = [
-        (Fate::Lost, Kind::Lost),
-        (Fate::AtRisk, Kind::AtRisk),
-        (Fate::Exposed, Kind::Exposed),
-        (Fate::Hanging, Kind::Hanging),
-    ];
-    kinds.into_iter().find_map(|(fate, kind)| {
-        let parts = ledger.runs.iter().filter(|it| it.fate == fate).map(|it| Part {
-            when: (it.acknowledged.0, program::lost_at(it)),
-            ..Part::state(of, Some(it.partition), it.count)
-        });
-        Harm::new(kind, parts)
-    })
-}
-
 fn onsets(harm: &Harm, run: &Run, ledger: &Ledger) -> Vec<Time> {
     let (kind, mut of_records) = (harm.kind, BTreeMap::new());
-    for (index, own) in ledger.producers.iter().enumerate() {
-        for records in own.runs.iter().filter(|it| kind.selects(run, index, it)) {
+    for (index, runs) in ledger.writers().enumerate() {
+        for records in runs.iter().filter(|it| kind.selects(run, index, it)) {
             let time = match kind {
                 Kind::Lost | Kind::ReadAndGone => records.lost_at(),
                 Kind::Duplicated => records.copies[0].place.appended.map(|it| it.0),
@@ -179,7 +159,6 @@ fn onsets(harm: &Harm, run: &Run, ledger: &Ledger) -> Vec<Time> {
     }
     let onset = |part: &Part| match of_records.get(&part.partition) {
         Some(time) => Time(*time).max(part.when.0),
-        None if kind == Kind::Lost => part.when.1,
         None if part.when.1 == Time::NEVER => onset_of_state(kind, part, run).unwrap_or(run.now()),
         None => part.when.0,
     };

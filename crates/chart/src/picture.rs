@@ -68,7 +68,6 @@ impl Flow {
         lang: Lang,
     ) -> Option<Flow> {
         let own = run.history().partition(partition)?;
-        let both = (ledger, &crate::program::ledger(run));
         let (form, shown) = Form::choose(run, ledger, partition, is_whole);
         let has_several = shown.len() > 1 || matches!(form, Form::Grid(_));
         let mut flow = Flow {
@@ -77,9 +76,9 @@ impl Flow {
             parts: Parts::ALL,
             has_controls: false,
             form,
-            logs: shown.into_iter().map(|own| Facts::new(run, both, own)).collect(),
-            cast: Cast::new(run, both, own, has_several),
-            losses: Losses::new(run, both, (!has_several).then_some(partition)),
+            logs: shown.into_iter().map(|own| Facts::new(run, ledger, own)).collect(),
+            cast: Cast::new(run, ledger, own, has_several),
+            losses: Losses::new(run, ledger, (!has_several).then_some(partition)),
             point: Point::of(run, ledger),
             moments: Vec::new(),
         };

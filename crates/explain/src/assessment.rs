@@ -158,9 +158,12 @@ impl Assessment {
 }
 
 /// Internal: the harm of a verdict's first line, without the work for the rest of the verdict.
-/// Only an unfinished operation has no statement.
+/// Only an unfinished operation and a real program's harm have no statement.
 #[doc(hidden)]
 pub fn worst_harm(run: &Run, ledger: &Ledger) -> Option<(Harm, Option<Headline>)> {
+    if let Some(harm) = highwater_sim::ledger::harms::of_program(run, ledger) {
+        return Some((harm, None));
+    }
     let standings = &Standing::of(run, ledger);
     let stops = &Vec::from_iter(ledger.producers.iter().map(|own| own.outages.stops()));
     let judge = Judge { run, ledger, standings, stops };

@@ -77,7 +77,8 @@ pub struct Outcome {
 
 /// The report so far, with its verdict.
 pub fn report(script: &Script, run: &Run, around: &Circumstances) -> ProgramReport {
-    let (mut report, lang) = (ProgramReport::new(&script.plan, run), script.source.lang);
+    let (mut report, lang) =
+        (ProgramReport::new(&script.plan, run, &run.ledger()), script.source.lang);
     let (x, now) = (texts(lang).cluster, short_instant(run.now()));
     let (mut lines, mut notices) = (harms(&report, texts(lang)), around.notices.iter().cloned());
     if !report.connected {

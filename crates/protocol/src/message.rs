@@ -182,6 +182,9 @@ messages! {
         ApiVersionsRequest(ApiVersionsRequest),
         ProduceRequest(ProduceRequest),
         FetchRequest(FetchRequest),
+        /// A fetch with the session epoch -1: its response has every partition, in its order.
+        #[doc(hidden)]
+        SessionlessFetchRequest(Box<FetchRequest>),
         ListOffsetsRequest(ListOffsetsRequest),
         OffsetsForLeaderEpochRequest(OffsetsForLeaderEpochRequest),
         MetadataRequest(MetadataRequest),
@@ -231,6 +234,7 @@ impl Message {
     /// Kafka's name of the request or response.
     pub fn name(&self) -> &'static str {
         match self {
+            Message::SessionlessFetchRequest(_) => "FetchRequest",
             Message::RaftRequest(request) => request.name(),
             Message::RaftResponse(response) => response.name(),
             Message::ControlRequest(request) => request.kind.name(),

@@ -1,10 +1,10 @@
 //! Internal, and no part of the released interface but as JSON: the result of `highwater cluster`.
 
 use crate::{ActionReport, ElectionReport, ExpectReport, FORMAT, changes, expect, records};
+use highwater_protocol::PartitionId;
 use highwater_scenario::{Names, Plan};
-use highwater_sim::Run;
-use highwater_sim::journal::Outside;
-use highwater_sim::ledger::{Fate, ProgramRecords};
+use highwater_sim::ledger::{Fate, Receipt, RecordRun};
+use highwater_sim::{Ledger, Run};
 use serde::Serialize;
 
 /// What the brokers saw of a real program.
@@ -130,30 +130,24 @@ impl ProgramReport {
     }
 
     /// The report so far, without a verdict. `passed` doesn't know of the program's exit status.
-    pub fn new(plan: &Plan, run: &Run) -> ProgramReport {
-        let (ledger, names) = (run.program_ledger(), Names::new(run.schedule()));
-        let place = |id: highwater_protocol::PartitionId| {
+    pub fn new(plan: &Plan, run: &Run, ledger: &Ledger) -> ProgramReport {
+        let expects = expects(plan, run, ledger);
+        let (ledger, names) = (&ledger.program, Names::new(run.schedule()));
+        let place = |id: PartitionId| {
             let own = &run.history().partitions[usize::from(id.0)];
             (names.topic(own.topic).to_owned(), own.index)
         };
-        let records = |own: &ProgramRecords| ProgramRecordsReport {
-            topic: place(own.partition).0,
-            partition: place(own.partition).1,
-            offset: own.offset,
-            count: own.count,
-            leader_epoch: own.leader_epoch,
-            acks: own.acks.to_string(),
-            acknowledged_us: [own.acknowledged.0.0, own.acknowledged.1.0],
-            fate: own.fate,
-            lost_at: own.election.map(records::election),
-        };
+        let each = ledger.runs.iter().zip(&ledger.receipts).filter_map(|(own, receipt)| {
+            Some(ProgramRecordsReport::new(place(own.partition?), own, receipt))
+        });
+        let mut records = Vec::from_iter(each);
+        records.dedup_by(|next, last| last.join(next));
         let unfetched = ledger.unfetched.iter().map(|&(id, count)| {
             let (topic, partition) = place(id);
             UnfetchedReport { topic, partition, count }
         });
         let refusals = ledger.refusals.iter();
-        let connected = run.journal().iter().any(|it| matches!(it.input, Outside::Request(..)));
-        let expects = expects(plan, run);
+        let connected = run.is_connected();
         let actions = ProgramReport::actions(plan, run);
         let mut unreached_lines = plan.action_lines[actions.len()..].to_vec();
         // The end of a fault that has begun doesn't count.
@@ -172,7 +166,7 @@ impl ProgramReport {
             at_risk: ledger.count(Fate::AtRisk),
             hanging: ledger.count(Fate::Hanging),
             held_back: ledger.held_back(),
-            records: ledger.runs.iter().map(records).collect(),
+            records,
             written_again: ledger.written_again,
             unacknowledged: ledger.unacknowledged,
             refusals: refusals
@@ -188,10 +182,41 @@ impl ProgramReport {
     }
 }
 
-fn expects(plan: &Plan, run: &Run) -> Vec<ExpectReport> {
+impl ProgramRecordsReport {
+    fn new((topic, partition): (String, u16), own: &RecordRun, receipt: &Receipt) -> Self {
+        let (first, last) = own.answered.unwrap_or(own.produced);
+        let loss = own.loss.as_ref().filter(|_| own.is_lost());
+        ProgramRecordsReport {
+            topic,
+            partition,
+            offset: receipt.offset,
+            count: own.count,
+            leader_epoch: own.place.map(|place| place.leader_epoch),
+            acks: receipt.acks.to_string(),
+            acknowledged_us: [first.0, last.0],
+            fate: Fate::of(own),
+            lost_at: loss.and_then(|loss| loss.election).map(records::election),
+        }
+    }
+
+    /// Adds the next records if they follow these, and fared alike. Returns whether it did.
+    fn join(&mut self, next: &Self) -> bool {
+        let kind = |it: &Self| (it.partition, it.leader_epoch, it.fate);
+        let follows = kind(self) == kind(next)
+            && (&self.topic, &self.acks, &self.lost_at) == (&next.topic, &next.acks, &next.lost_at)
+            && self.offset.map(|first| first + self.count as i64) == next.offset;
+        if follows {
+            self.count += next.count;
+            self.acknowledged_us[1] = next.acknowledged_us[1];
+        }
+        follows
+    }
+}
+
+fn expects(plan: &Plan, run: &Run, ledger: &Ledger) -> Vec<ExpectReport> {
     let mut due = plan.expectations.clone();
     if run.now() < run.schedule().end {
         due.retain(|expectation| expectation.at.is_some_and(|time| time <= run.now()));
     }
-    if due.is_empty() { Vec::new() } else { expect::check(&due, run) }
+    if due.is_empty() { Vec::new() } else { expect::check_with(&due, run, &run.outcome(), ledger) }
 }

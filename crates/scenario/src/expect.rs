@@ -12,7 +12,7 @@ use highwater_protocol::{
     ErrorCode, Event, FactId, Micros, NodeId, PartitionId, Time, TopicId, order,
 };
 use highwater_sim::history::ConsumerHistory;
-use highwater_sim::ledger::{Fate, Ledger};
+use highwater_sim::ledger::{Fate, Ledger, ProgramLedger};
 use highwater_sim::{Fact, Outcome, PartitionHistory, ProducerOutcome, Run, TraceEvent};
 use std::fmt;
 use std::ops::Deref;
@@ -62,7 +62,7 @@ pub fn check_with(
     ledger: &Ledger,
 ) -> Vec<Checked> {
     let verdict = |expectation: &Expectation| {
-        let check = Check { expectation, run, outcome };
+        let check = Check { expectation, run, outcome, program: &ledger.program };
         let is_reached = expectation.at.unwrap_or(run.schedule().end) <= run.now();
         let observed = if is_reached { check.observe() } else { Observed::Unknown };
         let holds = compare(&observed, expectation.comparison, &expectation.value);
@@ -80,7 +80,7 @@ pub fn check_with(
 
 /// Whether an expectation held.
 pub fn holds(expectation: &Expectation, run: &Run, outcome: &Outcome) -> bool {
-    let observed = Check { expectation, run, outcome }.observe();
+    let observed = Check { expectation, run, outcome, program: &run.program_ledger() }.observe();
     compare(&observed, expectation.comparison, &expectation.value)
 }
 
@@ -88,6 +88,7 @@ struct Check<'a> {
     expectation: &'a Expectation,
     run: &'a Run,
     outcome: &'a Outcome,
+    program: &'a ProgramLedger,
 }
 
 impl Deref for Check<'_> {
@@ -140,8 +141,7 @@ impl<'a> Check<'a> {
     /// The program's count, and by how much records that are at risk can still raise it.
     fn of_program(&self) -> Option<(i64, i64)> {
         let is_meant = matches!(self.subject, Subject::Everything | Subject::Program);
-        let ledger =
-            (is_meant && self.run.schedule().is_live()).then(|| self.run.program_ledger())?;
+        let ledger = is_meant.then_some(self.program)?;
         let count = |fate| ledger.count(fate) as i64;
         let own = match self.measure {
             Measure::Acknowledged => self.run.history().program.acknowledged.at(self.time())?,

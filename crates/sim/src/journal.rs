@@ -4,7 +4,9 @@
 //! while the run goes on. With another fault the program would have sent other requests, so no
 //! trial may use a journal.
 
-use crate::ledger::ProgramLedger;
+mod held;
+
+use crate::ledger::{ProgramLedger, ProgramNotes};
 use crate::run::Run;
 use crate::schedule::{Schedule, TimedAction, TopicSpec};
 use crate::world::layout::Layout;
@@ -13,7 +15,7 @@ use highwater_protocol::message::{
     ApiVersionsRequest, Channel, Connection, FetchRequest, GroupRequest, ListOffsetsRequest,
     Message, OffsetsForLeaderEpochRequest, ProduceRequest, RequestId, TransactionRequest,
 };
-use highwater_protocol::program::Query;
+use highwater_protocol::program::{Handle, Query};
 use highwater_protocol::{FactId, Input, Node, NodeId, Time, TopicId};
 use std::ops::Range;
 
@@ -30,6 +32,8 @@ pub enum Outside {
     /// With its correlation id. The first one on a socket opens the connection.
     Request(Socket, u32, Request),
     Closed(Socket),
+    /// The client id of a connection, before its first fetch or request to a group.
+    Client(Socket, Handle),
     /// It takes the next topic id, and the next ids of partitions.
     Topic(TopicSpec),
     /// It takes the next group id.
@@ -72,7 +76,7 @@ impl From<Request> for Message {
         match request {
             Request::ApiVersions => ApiVersionsRequest.into(),
             Request::Produce(request) => request.into(),
-            Request::Fetch(request) => request.into(),
+            Request::Fetch(request) => Message::SessionlessFetchRequest(Box::new(request)),
             Request::ListOffsets(request) => request.into(),
             Request::OffsetsForLeaderEpoch(request) => request.into(),
             Request::Group(request) => request.into(),
@@ -94,7 +98,7 @@ impl World {
             generation: serial,
         };
         self.next_input += 1;
-        match &layout.journal[self.next_input - 1].input {
+        match &layout.journal[self.next_input - 1 - layout.forgotten].input {
             Outside::Request(socket, correlation, request) => {
                 let id = RequestId { connection: connection(socket), correlation: *correlation };
                 self.step(process, FactId::NONE, &Input::Message(&id.answer(request.clone())))
@@ -102,7 +106,7 @@ impl World {
             Outside::Closed(socket) => {
                 self.step(process, FactId::NONE, &Input::Disconnected(connection(socket)))
             }
-            Outside::Topic(_) | Outside::Group(_) => Turn::Quiet,
+            Outside::Topic(_) | Outside::Group(_) | Outside::Client(..) => Turn::Quiet,
         }
     }
 
@@ -115,8 +119,24 @@ impl World {
 
 #[doc(hidden)]
 impl Run {
+    /// The entries that aren't forgotten.
     pub fn journal(&self) -> &[Entry] {
         &self.layout.journal
+    }
+
+    /// Whether anything has come from the program.
+    pub fn is_connected(&self) -> bool {
+        self.recorder.notes.program.is_some()
+    }
+
+    /// Gives up going back to instants before `time`, or without snapshots to any instant. Returns
+    /// the entries of the journal that the run no longer needs.
+    pub fn forget_before(&mut self, time: Time) -> Vec<Entry> {
+        let first = self.snapshots.as_mut().map_or(&self.world, |all| all.forget_before(time));
+        let before = std::mem::replace(&mut self.layout.forgotten, first.next_input);
+        self.visited.take();
+        self.waypoint.take();
+        self.layout.journal.drain(..first.next_input - before).collect()
     }
 
     /// Adds an entry to the journal. The run is then the same as one that had it from the start.
@@ -125,10 +145,17 @@ impl Run {
     /// If there is no program, or the entry is not after [`Run::now`] or is before the last one.
     pub fn append(&mut self, entry: Entry) {
         assert!(entry.at > self.now(), "the past is over");
+        let node = self.program_node().expect("there is a program");
+        let notes =
+            self.recorder.notes.program.get_or_insert_with(|| Box::new(ProgramNotes::new(node)));
+        if let Outside::Client(socket, id) = entry.input {
+            notes.note_client(socket, id);
+        }
         self.layout.append(entry);
         self.world.expect_action(&self.layout);
         if let Some(snapshots) = &mut self.snapshots {
-            snapshots.expect_input(&self.layout, self.layout.journal.len() - 1);
+            snapshots
+                .expect_input(&self.layout, self.layout.forgotten + self.layout.journal.len() - 1);
         }
         self.visited.take();
         self.waypoint.take();
@@ -188,10 +215,8 @@ impl Run {
         })
     }
 
-    /// What the brokers saw of the program so far. Worked out anew at each call.
+    /// The program's part of the ledger, for a caller that has no use for the rest.
     pub fn program_ledger(&self) -> ProgramLedger {
-        let own = &self.recorder;
-        let recorded = (self.history(), &own.trace, &own.notes, &own.readings);
-        ProgramLedger::new(&self.layout, &self.world, recorded)
+        if self.is_connected() { self.ledger().program } else { ProgramLedger::default() }
     }
 }

@@ -39,8 +39,9 @@ pub use latency::Latency;
 pub(crate) use notes::{Notes, Removal};
 pub use outages::{Outages, UsualWait, clipped};
 pub use output::OutputLedger;
+pub(crate) use program::ProgramNotes;
 #[doc(hidden)]
-pub use program::{Fate, ProgramLedger, ProgramRecords};
+pub use program::{Fate, ProgramLedger, Receipt};
 pub(crate) use readings::Readings;
 pub use readings::{Move, Start};
 pub use reads::ConsumerLedger;
@@ -72,6 +73,9 @@ pub struct Ledger {
     pub partitions: Vec<Availability>,
     /// By group id. The entries of their members in `consumers` are empty.
     pub groups: Vec<GroupLedger>,
+    /// Internal: empty unless a real program has connected.
+    #[doc(hidden)]
+    pub program: ProgramLedger,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -318,7 +322,7 @@ pub(crate) enum Detail {
     Unusual,
 }
 
-struct Sources<'a> {
+pub(crate) struct Sources<'a> {
     layout: &'a Layout,
     world: &'a World,
     history: &'a History,
@@ -341,6 +345,12 @@ impl Sources<'_> {
 }
 
 impl Ledger {
+    /// Internal: the records of each producer, and after them those of a real program.
+    #[doc(hidden)]
+    pub fn writers(&self) -> impl Iterator<Item = &[RecordRun]> {
+        self.producers.iter().map(|own| &own.runs[..]).chain([&self.program.runs[..]])
+    }
+
     /// The fates as things are. Without a history there are none.
     pub(crate) async fn new(
         layout: &Layout,
@@ -401,6 +411,7 @@ impl Ledger {
         for ((id, _), group) in layout.schedule.groups().zip(&mut groups) {
             group.outages = groups::outages(&sources, id, records).await;
         }
-        Ledger { producers, consumers, partitions, groups }
+        let program = notes.program.as_ref().map(|own| own.ledger(&sources, &locations));
+        Ledger { producers, consumers, partitions, groups, program: program.unwrap_or_default() }
     }
 }

@@ -275,7 +275,8 @@ impl Run {
         {
             snapshots.take(self.turns, &self.world);
         }
-        if self.turns.is_multiple_of(self.counted_every()) {
+        // With a real program, the memory of the whole process is measured instead.
+        if self.turns.is_multiple_of(self.counted_every()) && !self.schedule().is_live() {
             self.bytes = self.bytes();
         }
     }

@@ -5,6 +5,7 @@ use crate::call::{Answers, Call, State};
 use crate::frame::{Closing, Frame};
 use crate::names::{IDS_MAX, Names};
 use crate::payloads::{Payloads, RECORDS_MAX};
+use crate::sweeper::Sweeper;
 use crate::topics::Topics;
 use crate::{Notice, api};
 use bytes::Bytes;
@@ -41,12 +42,15 @@ pub struct Cluster {
     accepted: u32,
     outputs: Vec<Output>,
     told: BTreeSet<Notice>,
+    sweeper: Sweeper,
 }
 
 #[derive(Default)]
 struct Accepted {
     /// Messages so far. A broker answers those of one connection in order.
     sent: u32,
+    /// Whether the journal has its client id.
+    is_named: bool,
     waiting: VecDeque<Waiting>,
     /// To the first of the waiting requests.
     answers: Vec<Message>,
@@ -69,6 +73,7 @@ impl Cluster {
             accepted: 0,
             outputs: Vec::new(),
             told: BTreeSet::new(),
+            sweeper: Sweeper::default(),
         }
     }
 
@@ -113,7 +118,12 @@ impl Cluster {
             Ok(reply) => reply,
             Err(reason) => return self.refuse(socket, Some(reason)),
         };
-        let mut requests = call.requests;
+        let Call { mut requests, client, .. } = call;
+        let reads = requests.iter().any(|it| matches!(it, Request::Fetch(_) | Request::Group(_)));
+        if reads && !std::mem::replace(&mut own.is_named, true) {
+            let id = self.state.names.handle(client.as_bytes());
+            self.state.append(Outside::Client(socket, id));
+        }
         let is_answered =
             |it: &&Request| !matches!(it, Request::Produce(it) if it.acks == Acks::None);
         let answers = requests.iter().filter(is_answered).count();
@@ -144,6 +154,12 @@ impl Cluster {
                 None => {}
             }
         }
+        self.sweeper.sweep(&mut self.state, self.sockets.values().flat_map(|own| &own.answers));
+    }
+
+    /// The size of the batches whose bytes are kept.
+    pub fn payload_bytes(&self) -> u64 {
+        self.state.payloads.bytes()
     }
 
     fn answered(&mut self, socket: Socket, answer: Message) {

@@ -12,6 +12,7 @@ mod cluster;
 mod frame;
 mod names;
 mod payloads;
+mod sweeper;
 mod topics;
 
 pub use cluster::{Cluster, Limit, Output, SOCKETS_MAX};

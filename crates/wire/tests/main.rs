@@ -5,5 +5,7 @@ mod bench;
 mod frames;
 mod fuzz;
 mod groups;
+mod memory;
+mod readers;
 mod records;
 mod samples;

@@ -22,7 +22,8 @@ fn read(bench: &mut Bench, broker: i32, offset: i64) -> PartitionData {
 }
 
 fn fates(ledger: &ProgramLedger) -> Vec<(Option<i64>, u64, Fate)> {
-    ledger.runs.iter().map(|run| (run.offset, run.count, run.fate)).collect()
+    let all = ledger.runs.iter().zip(&ledger.receipts);
+    all.map(|(run, receipt)| (receipt.offset, run.count, Fate::of(run))).collect()
 }
 
 #[test]
@@ -63,7 +64,8 @@ fn a_new_leader_lacks_what_only_the_old_one_acknowledged() {
     let ledger = bench.end();
     let all = [(Some(0), 1, Fate::Kept), (Some(1), 2, Fate::Lost), (Some(1), 1, Fate::Kept)];
     assert_eq!(fates(&ledger), all);
-    assert_eq!(ledger.runs[1].election.map(|election| election.leader), Some(NodeId(2)));
+    let election = ledger.runs[1].loss.as_ref().and_then(|loss| loss.election);
+    assert_eq!(election.map(|election| election.leader), Some(NodeId(2)));
 }
 
 #[test]

@@ -13,14 +13,10 @@ use copies::Copies;
 use decided::Decided;
 use grid::Grid;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};
-use highwater_sim::ledger::ProgramLedger;
 use highwater_sim::schedule::{ActionTarget, Endpoint};
 use highwater_sim::{ActionKind, Ledger, PartitionHistory, Run};
 use losses::Losses;
 use std::ops::Range;
-
-/// That of the script's clients, and that of a real program.
-type Ledgers<'a> = (&'a Ledger, &'a ProgramLedger);
 
 /// More partitions become the columns of the grid.
 const LOGS_MAX: usize = 2;
@@ -106,7 +102,7 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn new(run: &Run, ledgers: Ledgers, own: &PartitionHistory) -> Facts {
+    pub fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory) -> Facts {
         let (partition, mut diverged) = (own.partition, Vec::new());
         for found in
             run.divergences().iter().filter(|it| it.is_lasting && it.partition == partition)
@@ -117,10 +113,10 @@ impl Facts {
         }
         Facts {
             partition,
-            cast: Cast::new(run, ledgers, own, false),
-            losses: Losses::new(run, ledgers, Some(partition)),
-            copies: Copies::new(run, ledgers, partition),
-            decided: Decided::new(ledgers, partition),
+            cast: Cast::new(run, ledger, own, false),
+            losses: Losses::new(run, ledger, Some(partition)),
+            copies: Copies::new(run, ledger, partition),
+            decided: Decided::new(ledger, partition),
             diverged,
             traffic: Traffic::new(run, partition),
         }

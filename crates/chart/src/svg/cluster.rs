@@ -31,16 +31,17 @@ pub fn cluster((flow, run): (&Flow, &Run), time: Time, options: &Options, theme:
     styled(&picture, id, options.language, theme)
 }
 
-/// Internal: a picture with its styles. Its first line is its first tag.
+/// Internal: a picture with its styles. A line break follows its first tag.
 #[doc(hidden)]
 pub fn styled(picture: &str, id: &str, language: Lang, theme: Theme) -> String {
-    let (root, body) = picture.split_once('\n').unwrap_or_default();
+    // The label of the first tag can have line breaks, but no `>`.
+    let (root, body) = picture.split_once(">\n").unwrap_or_default();
     let declared = match theme {
         Theme::Auto => properties(id, colours),
         Theme::Light | Theme::Dark => String::new(),
     };
     format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"{id}\" lang=\"{}\"{}\n\
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"{id}\" lang=\"{}\"{}>\n\
          <style>\n{declared}{}</style>\n\
          <rect class=\"f-ground\" width=\"100%\" height=\"100%\"/>{body}\n",
         language.tag(),

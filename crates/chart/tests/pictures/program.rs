@@ -142,3 +142,16 @@ fn a_cluster_can_be_drawn_before_its_first_request() {
     let (cluster, _) = draw(&started(), &Options { language: Lang::En, ..<_>::default() }, false);
     assert_has(&cluster, &["program app: 0 acknowledged."]);
 }
+
+#[test]
+fn a_line_break_in_a_name_leaves_the_styles_in_place() {
+    let mut run = started();
+    let partition = create(&mut run, "orders", &[1, 2, 3]);
+    pass(&mut run, 1_000);
+    write(&mut run, partition, 0, 20);
+    commit(&mut run, "two>\nlines", partition, 12);
+    pass(&mut run, 1_500);
+    let (cluster, _) = draw(&run, &Options { partition, ..<_>::default() }, false);
+    let (root, rest) = cluster.split_once('>').expect("it has a tag");
+    assert!(root.contains("lines") && rest.starts_with("\n<style>"), "{root}");
+}

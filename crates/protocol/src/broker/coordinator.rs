@@ -11,7 +11,6 @@ use crate::time::{Micros, Time};
 use crate::transaction::Identity;
 use crate::types::{Acks, BatchKind, NodeId, Offset, PartitionId};
 use std::ops::Range;
-use std::rc::Rc;
 
 /// How long a new coordinator reads its partition. A small one takes some milliseconds.
 const LOAD_TIME: Micros = Micros::from_millis(10);
@@ -106,7 +105,7 @@ impl Broker {
         let batch = internal::batch(kind, count, out.next_fact().0.into(), producer);
         let partition = self.partitions.get_mut(id).expect("hosted");
         let end = partition.append_as_leader(batch, acks, &self.known.features)?.required_offset;
-        partition.log.contents_mut().push(end - 1, Rc::new(content));
+        partition.log.contents_mut().write(end - 1, content);
         partition.note_flush(out.now());
         out.emit(Event::Appended { partition: id, end, count });
         self.advance(id, out);

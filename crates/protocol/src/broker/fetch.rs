@@ -10,7 +10,7 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::message::{
-    Channel, Connection, FetchPartition, FetchPartitionResponse, FetchRequest, IsolationLevel,
+    Connection, FetchPartition, FetchPartitionResponse, FetchRequest, IsolationLevel,
     LeaderAndEpoch, ReplicaState, RequestId,
 };
 use crate::one_or_many::OneOrMany;
@@ -21,13 +21,23 @@ use std::borrow::Cow;
 impl Broker {
     pub(super) fn handle_fetch(&mut self, to: RequestId, request: &FetchRequest, out: &mut Outbox) {
         match self.fetch_session(to, request, out.now()) {
-            None => self.serve_fetch(to, Cow::Borrowed(request), None, out),
+            None => self.serve_fetch(to, Cow::Borrowed(request), (None, true), out),
             Some(id) => {
                 let active =
                     FetchRequest { partitions: self.partitions.active(id).collect(), ..*request };
-                self.serve_fetch(to, Cow::Owned(active), Some(id), out);
+                self.serve_fetch(to, Cow::Owned(active), (Some(id), true), out);
             }
         }
+    }
+
+    /// The fetcher chooses the order of its partitions (`SessionlessFetchContext`).
+    pub(super) fn handle_sessionless(
+        &mut self,
+        to: RequestId,
+        request: &FetchRequest,
+        out: &mut Outbox,
+    ) {
+        self.serve_fetch(to, Cow::Borrowed(request), (None, false), out);
     }
 
     /// Continues the fetcher's session, or opens one if that is worth it (R3.4).
@@ -47,9 +57,7 @@ impl Broker {
                 }
                 self.detach_parked_fetch(id);
             }
-            // A program expects every partition in the response.
-            None if self.can_have_session(request) && to.connection.channel != Channel::Program => {
-            }
+            None if self.can_have_session(request) => {}
             None => return None,
         }
         Some(self.partitions.open_session(earlier, to.connection, request))
@@ -74,7 +82,7 @@ impl Broker {
         &mut self,
         to: RequestId,
         asked: Cow<FetchRequest>,
-        session: Option<SessionId>,
+        (session, takes_turns): (Option<SessionId>, bool),
         out: &mut Outbox,
     ) {
         let request = &*asked;
@@ -87,14 +95,14 @@ impl Broker {
             // R3.8
             if !wait || partitions.iter().any(|answer| answer.is_urgent()) || is_enough() {
                 self.count_sent(request, &partitions, out.now());
-                self.turns.note(to.connection, &partitions, is_short);
+                self.turns.note(to.connection, &partitions, is_short && takes_turns);
                 out.resume(quiet.unwrap_or(out.cause()));
                 return self.answer_fetch(to, session, partitions, out);
             }
         }
         out.resume(quiet.unwrap_or(out.cause()));
         let (expires, request) = (out.now() + request.max_wait, asked.into_owned());
-        self.park_fetch(DelayedFetch { to, expires, request, session });
+        self.park_fetch(DelayedFetch { to, expires, request, session, takes_turns });
     }
 
     /// What follows a fetch is caused by the last fact about its last partition. If that one is
@@ -145,7 +153,7 @@ impl Broker {
         }
         let (partitions, is_short) = self.read_partitions(&to.connection, request, false, out);
         self.count_sent(request, &partitions, out.now());
-        self.turns.note(to.connection, &partitions, is_short);
+        self.turns.note(to.connection, &partitions, is_short && fetch.takes_turns);
         self.answer_fetch(*to, fetch.session, partitions, out);
     }
 

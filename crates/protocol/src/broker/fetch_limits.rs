@@ -3,7 +3,7 @@
 
 use super::Broker;
 use super::fetch::size;
-use crate::message::{Channel, Connection, FetchPartition, FetchPartitionResponse, FetchRequest};
+use crate::message::{Connection, FetchPartition, FetchPartitionResponse, FetchRequest};
 use crate::order;
 use crate::time::Time;
 use crate::types::{Offset, PartitionId};
@@ -51,8 +51,7 @@ impl Turns {
     #[inline]
     pub fn note(&mut self, to: Connection, answers: &[FetchPartitionResponse], is_short: bool) {
         let mut given = answers.iter().filter(|it| !it.records.is_empty()).map(|it| it.partition);
-        // A real program chooses the order itself, since it gets no session.
-        if !is_short && self.0.is_empty() || to.channel == Channel::Program {
+        if !is_short && self.0.is_empty() {
             return;
         }
         let Some(first) = given.next() else { return };

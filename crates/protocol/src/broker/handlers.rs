@@ -344,7 +344,7 @@ fn work(message: &Message) -> Work {
     match message {
         Message::ProduceRequest(_) => Work::Produce,
         Message::FetchRequest(request) if request.replica.is_some() => Work::FollowerFetch,
-        Message::FetchRequest(_) => Work::ConsumerFetch,
+        Message::FetchRequest(_) | Message::SessionlessFetchRequest(_) => Work::ConsumerFetch,
         Message::MetadataFetchResponse(_) | Message::AlterPartitionResponse(_) => Work::Metadata,
         request if request.is_request() => Work::Other,
         _ => Work::Replication,

@@ -8,7 +8,7 @@ use crate::message::{FetchPartitionResponse, FetchResponse, RequestId};
 use crate::one_or_many::OneOrMany;
 use crate::partition::Partition;
 use crate::time::{Micros, Time};
-use crate::types::{BatchKind, Offset};
+use crate::types::{BatchKind, Offset, RecordBatch};
 
 #[derive(Clone, Debug)]
 pub(super) struct LateFetch {
@@ -49,6 +49,12 @@ impl Broker {
         }
         let next = self.sending.iter().map(|late| late.due).min().unwrap_or(Time::NEVER);
         self.set(Timer::Sending, next);
+    }
+
+    /// Internal: the records of the answers that wait to be sent.
+    #[doc(hidden)]
+    pub fn unsent_records(&self) -> impl Iterator<Item = &RecordBatch> {
+        self.sending.iter().flat_map(|late| &late.partitions).flat_map(|answer| &answer.records)
     }
 
     fn read_again(&self, answer: &mut FetchPartitionResponse) {

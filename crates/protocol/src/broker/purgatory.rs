@@ -46,6 +46,8 @@ pub(super) struct DelayedFetch {
     /// In a session, only with the active partitions.
     pub request: FetchRequest,
     pub session: Option<SessionId>,
+    /// Whether the broker chooses the order of the partitions when room is short (R3.2).
+    pub takes_turns: bool,
 }
 
 impl DelayedFetch {

@@ -145,6 +145,7 @@ impl Broker {
         match &envelope.message {
             Message::ProduceRequest(request) => self.handle_produce(to, request, &[], out),
             Message::FetchRequest(request) => self.handle_fetch(to, request, out),
+            Message::SessionlessFetchRequest(request) => self.handle_sessionless(to, request, out),
             other => self.serve_seldom(to, other, out),
         }
     }

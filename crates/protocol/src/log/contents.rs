@@ -16,8 +16,19 @@ struct Entry {
     earlier: Contents,
 }
 
+/// How far back a new content looks for an equal one.
+const RECENT: usize = 32;
+
 impl Contents {
-    pub(crate) fn push(&mut self, offset: Offset, content: Rc<Content>) {
+    /// Adds a content, and shares it with an equal recent one. An idle consumer commits the same
+    /// offsets again and again.
+    pub(crate) fn write(&mut self, offset: Offset, content: Content) {
+        let recent = if matches!(content, Content::Group(..)) { RECENT } else { 0 };
+        let equal = self.iter().take(recent).find(|(_, own)| ***own == content);
+        self.push(offset, equal.map_or_else(|| Rc::new(content), |(_, own)| Rc::clone(own)));
+    }
+
+    fn push(&mut self, offset: Offset, content: Rc<Content>) {
         let earlier = std::mem::take(self);
         *self = Contents(Some(Rc::new(Entry { offset, content, earlier })));
     }

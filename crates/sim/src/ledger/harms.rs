@@ -139,7 +139,7 @@ impl Kind {
             Kind::Aborted => {
                 records.answer == Answer::Acknowledged
                     && records.transaction == Some(TransactionFate::Failed)
-                    && schedule.producers[producer].config.input.is_none()
+                    && schedule.producers.get(producer).is_some_and(|it| it.config.input.is_none())
             }
             _ => false,
         }
@@ -177,6 +177,12 @@ impl Part {
     /// Harm that belongs to no particular time.
     pub fn state(of: u16, partition: Option<PartitionId>, amount: u64) -> Part {
         Part { of, partition, when: (Time::ZERO, Time::NEVER), offsets: None, amount }
+    }
+
+    fn of_records(of: u16, kind: Kind, records: &RecordRun) -> Part {
+        let (partition, when) = (records.partition, records.produced);
+        let copies = if kind == Kind::Duplicated { records.copies.len() as u64 } else { 1 };
+        Part { of, partition, when, offsets: None, amount: records.count * copies }
     }
 
     fn of_group(of: u16, records: &Offsets, when: Interval) -> Part {
@@ -252,13 +258,18 @@ pub fn records(
         own.runs
             .iter()
             .filter(move |it| kind.selects(run, usize::from(of), it) && selected(it))
-            .map(move |it| {
-                let (partition, when) = (it.partition, it.produced);
-                let copies = if kind == Kind::Duplicated { it.copies.len() as u64 } else { 1 };
-                Part { of, partition, when, offsets: None, amount: it.count * copies }
-            })
+            .map(move |it| Part::of_records(of, kind, it))
     });
     Harm::new(kind, parts)
+}
+
+/// The worst that became of a real program's records. It has the index after the producers'.
+pub fn of_program(run: &Run, ledger: &Ledger) -> Option<Harm> {
+    let of = ledger.producers.len();
+    [Kind::Lost, Kind::AtRisk, Kind::Exposed, Kind::Hanging].into_iter().find_map(|kind| {
+        let own = ledger.program.runs.iter().filter(|it| kind.selects(run, of, it));
+        Harm::new(kind, own.map(|it| Part::of_records(of as u16, kind, it)))
+    })
 }
 
 /// The harms to transactions, to a group's output and to the order in which it processed.

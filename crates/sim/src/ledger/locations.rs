@@ -44,7 +44,7 @@ pub(super) struct InTransit {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Locations {
+pub(crate) struct Locations {
     /// In the order of the schedule, and then the program's.
     pub(super) producers: Vec<ProducerLocations>,
     /// By partition id.

@@ -1,7 +1,7 @@
 //! Notes taken during a run, from which the fate of each record is worked out later: when records
 //! were acknowledged, and when logs lost them.
 
-use super::program::ProgramNotes;
+use super::program::Witness;
 use highwater_protocol::{Event, FactId, NodeId, PartitionId, RecordBatch, Time};
 
 #[derive(Clone, Debug, Default)]
@@ -10,7 +10,7 @@ pub(crate) struct Notes {
     pub(crate) acknowledgements: Vec<Acknowledgements>,
     /// What logs lost, in order.
     pub(crate) removals: Vec<Removal>,
-    pub(crate) program: ProgramNotes,
+    pub(crate) program: Option<Box<dyn Witness>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,7 +5,7 @@ use super::notes::Acknowledgements;
 use super::pieces::{AnsweredRange, Piece};
 use super::transactions::Mark;
 use super::{
-    Answer, Copy, DELAY, LateRecord, LogPosition, Presence, RecordRun, Sources, Span, losses,
+    Answer, Copy, DELAY, LateRecord, LogPosition, Loss, Presence, RecordRun, Sources, Span, losses,
 };
 use crate::pause::pause;
 use crate::recording::series::Series;
@@ -13,7 +13,7 @@ use crate::recording::trace::TraceEvent;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::order;
 use highwater_protocol::transaction::Decision;
-use highwater_protocol::{Event, FactId, PartitionId, Time};
+use highwater_protocol::{Event, FactId, NodeId, PartitionId, Time};
 
 impl Sources<'_> {
     /// Adds the fate of a piece: one run, or several if only a part was committed or read.
@@ -24,10 +24,8 @@ impl Sources<'_> {
         responses: &[AnsweredRange],
         runs: &mut Vec<RecordRun>,
     ) {
-        let loss = piece.place.filter(|_| piece.presence == Presence::Gone);
-        let loss = loss.map(|range| losses::loss(self, &range, &piece.uncounted));
-        let now = self.history.now;
-        let until = loss.as_ref().and_then(|loss| Some(loss.election?.time)).unwrap_or(now);
+        let (loss, until) = self.loss(piece);
+        let node = self.layout.producer_node(producer);
         let mut first = piece.first;
         let whole = piece.place.map(|range| self.place(range, piece.end - first));
         for end in self.ends(piece, whole, until) {
@@ -35,7 +33,8 @@ impl Sources<'_> {
                 true => whole,
                 false => piece.place.map(|range| self.place(range.from(first), end - first)),
             };
-            let mut run = self.run(producer, piece, (first, end), place, until);
+            let produced = (self.sent(producer, first), self.sent(producer, end - 1));
+            let mut run = self.run((node, produced), piece, (first, end), place, until);
             let acknowledgements = &self.notes.acknowledgements[producer];
             (run.answered, run.refusal) = answered(responses, acknowledgements, (first, end));
             run.loss = loss.clone();
@@ -45,6 +44,14 @@ impl Sources<'_> {
             runs.push(run);
             first = end;
         }
+    }
+
+    /// How a piece was lost, if it is gone, and until when its records counted.
+    pub(super) fn loss(&self, piece: &Piece) -> (Option<Loss>, Time) {
+        let place = piece.place.filter(|_| piece.presence == Presence::Gone);
+        let loss = place.map(|range| losses::loss(self, &range, &piece.uncounted));
+        let until = loss.as_ref().and_then(|loss| Some(loss.election?.time));
+        (loss, until.unwrap_or(self.history.now))
     }
 
     /// The record that waited longest for its acknowledgement, of the values `(first, end)`.
@@ -103,9 +110,9 @@ impl Sources<'_> {
     }
 
     /// The fate of the values `(first, end)` of a piece, whose records counted until then.
-    fn run(
+    pub(super) fn run(
         &self,
-        producer: usize,
+        (producer, produced): (NodeId, Span),
         piece: &Piece,
         (first, end): (u64, u64),
         place: Option<LogPosition>,
@@ -131,7 +138,6 @@ impl Sources<'_> {
                 }
             }
         }
-        let produced = (self.sent(producer, first), self.sent(producer, end - 1));
         let is_pending = piece.response.answer == Answer::Pending;
         let copies = piece.copies.iter().map(|copy| copy.from(first));
         RecordRun {
@@ -171,7 +177,7 @@ impl Sources<'_> {
             && config.filters_transactions
     }
 
-    fn place(&self, range: LogRange, count: u64) -> LogPosition {
+    pub(super) fn place(&self, range: LogRange, count: u64) -> LogPosition {
         let LogRange { partition, offset, leader_epoch, .. } = range;
         let history = &self.history.partitions[usize::from(partition.0)];
         let leadership = history.changes.iter().find(|(_, _, change)| {
@@ -186,15 +192,14 @@ impl Sources<'_> {
         LogPosition { partition, offset, leader_epoch, leader, appended }
     }
 
-    fn copy(&self, producer: usize, range: LogRange, count: u64) -> Copy {
+    fn copy(&self, producer: NodeId, range: LogRange, count: u64) -> Copy {
         let place = self.place(range, count);
         let until = place.appended.map_or(self.history.now, |(first, _)| first);
         Copy { place, retry: self.retry(producer, &range, until) }
     }
 
     /// The latest failed attempt to send this record before an instant.
-    fn retry(&self, producer: usize, range: &LogRange, until: Time) -> Option<FactId> {
-        let node = self.layout.producer_node(producer);
+    fn retry(&self, node: NodeId, range: &LogRange, until: Time) -> Option<FactId> {
         let attempt = |(id, fact): &(FactId, crate::recording::trace::Fact)| match fact.event {
             TraceEvent::Node(Event::Retried { partition, first, .. }) => {
                 let selected = fact.node == node && partition == range.partition;

@@ -194,6 +194,7 @@ impl Recorder {
         }
         if let Event::OffsetCommitted { partition, group, offset } = *event {
             self.readings.note_commit(group, partition, offset);
+            self.notes.program.iter_mut().for_each(|it| it.note_commit(group, partition, offset));
         }
         if let Event::PartitionChanged { change, .. } = event {
             let registered = &world.outbox.changes[*changes];
@@ -216,7 +217,8 @@ impl Recorder {
     #[cold]
     fn read_program(&mut self, world: &World, process: usize) {
         let input = world.program_input(process).expect("the stand-in has stepped");
-        self.notes.program.note(world.now, input, &mut self.historian.history.program);
+        let history = &mut self.historian.history.program;
+        self.notes.program.iter_mut().for_each(|it| it.note(world.now, input, history));
     }
 
     #[cold]
@@ -229,6 +231,7 @@ impl Recorder {
 
     #[cold]
     fn read_removed(&mut self, layout: &Layout, world: &mut World, turn: Turn) {
+        self.notes.program.iter().for_each(|it| it.join(&mut world.outbox.removed));
         if let Turn::Stepped(process) = turn {
             self.read_expired(layout, layout.node(process), world);
         }
@@ -245,6 +248,7 @@ impl Recorder {
             self.notes.removals.extend(world.outbox.removed.iter().filter_map(removal));
         }
         world.outbox.removed.clear();
+        self.notes.program.iter_mut().for_each(|it| it.note_expired(&self.readings.expired));
     }
 
     /// Takes the records that retention has deleted out of those removed. Where the leader has

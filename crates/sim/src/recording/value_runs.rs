@@ -34,6 +34,11 @@ impl ValueRuns {
         self.runs.iter().map(|(first, end)| end - first).sum()
     }
 
+    pub(crate) fn has_any(&self, values: std::ops::Range<u64>) -> bool {
+        let next = self.runs.get(self.runs.partition_point(|run| run.1 <= values.start));
+        next.is_some_and(|run| run.0 < values.end)
+    }
+
     /// The runs as `(first, count)`.
     pub(crate) fn to_runs(&self) -> Vec<(u64, u64)> {
         self.runs.iter().map(|(first, end)| (*first, end - first)).collect()

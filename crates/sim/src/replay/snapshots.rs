@@ -83,6 +83,13 @@ impl Snapshots {
         }
     }
 
+    /// Drops the snapshots that no instant from `time` on needs, and returns the first that stays.
+    pub(crate) fn forget_before(&mut self, time: Time) -> &World {
+        let after = self.taken.partition_point(|snapshot| snapshot.world.now < time);
+        self.taken.drain(..after.saturating_sub(1));
+        &self.taken[0].world
+    }
+
     pub(crate) fn before_fact(&self, fact: FactId) -> &World {
         let after = self.taken.partition_point(|s| s.world.outbox.next_fact() <= fact);
         &self.taken[after.saturating_sub(1)].world

@@ -32,9 +32,6 @@ const NODE: u64 = 2_000;
 /// Bytes of a pair of nodes.
 const PAIR: u64 = 20;
 
-/// Bytes of an entry of the journal, with the lists in its request.
-const ENTRY: u64 = 250;
-
 /// Bytes for each run of records in a partition: in the checks, and at the peak of the ledger.
 const CHECKED_RUN: u64 = 80;
 const LEDGER_RUN: u64 = 750;
@@ -61,7 +58,6 @@ impl Run {
             + self.trace().bytes()
             + self.recorder.notes.bytes()
             + self.recorder.readings.bytes()
-            + self.layout.journal.len() as u64 * ENTRY
             + self.world.bytes()
             + checks
     }
@@ -156,7 +152,7 @@ impl Notes {
     pub(crate) fn bytes(&self) -> u64 {
         let acknowledgements = self.acknowledgements.iter().map(|own| own.len() as u64);
         let removals = (self.removals.len() * size_of::<Removal>()) as u64;
-        acknowledgements.sum::<u64>() + removals + self.program.bytes()
+        acknowledgements.sum::<u64>() + removals
     }
 }
 

@@ -31,6 +31,8 @@ pub(crate) struct Layout {
     pub(crate) program: Option<usize>,
     /// What has come from outside so far, ascending by time.
     pub(crate) journal: Vec<Entry>,
+    /// How many entries came before those; see `Run::forget_before`.
+    pub(crate) forgotten: usize,
     /// Topics in the order of their creation: the initial ones, then those that actions create.
     pub(crate) topics: Vec<Topic>,
     /// Actions that create a topic: index of the action and of the topic, ascending.
@@ -124,6 +126,7 @@ impl Layout {
             admin: with(|roles| roles.admin)[0],
             program: with(|roles| roles.program).pop(),
             journal: Vec::new(),
+            forgotten: 0,
             has_retention: schedule.has_retention(),
             schedule,
             processes,
@@ -161,14 +164,15 @@ impl Layout {
                 program.topics.push(spec.clone());
             }
             Outside::Group(name) => program.groups.push(name.clone()),
-            Outside::Request(..) | Outside::Closed(_) => {}
+            Outside::Request(..) | Outside::Closed(_) | Outside::Client(..) => {}
         }
         self.journal.push(entry);
     }
 
     /// When the journal's entry at this index is due; never if there is none yet.
     pub(crate) fn input_due(&self, index: usize) -> Time {
-        self.journal.get(index).map_or(Time::NEVER, |entry| entry.at)
+        let entry = index.checked_sub(self.forgotten).and_then(|index| self.journal.get(index));
+        entry.map_or(Time::NEVER, |entry| entry.at)
     }
 
     pub(crate) fn processes(&self) -> Range<usize> {

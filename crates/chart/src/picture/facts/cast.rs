@@ -1,7 +1,7 @@
 //! Who is in the picture of a partition, and what the ledger has about each client. Of a large
 //! cluster, only the nodes that matter for the partition have a place.
 
-use super::{Ledgers, is_touched};
+use super::is_touched;
 use crate::topics::ordinary;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{ErrorCode, Event, NodeId, Offset, PartitionId, Time, order};
@@ -89,7 +89,7 @@ pub enum Role {
 }
 
 impl Cast {
-    pub fn new(run: &Run, (ledger, real): Ledgers, own: &PartitionHistory, is_whole: bool) -> Cast {
+    pub fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory, is_whole: bool) -> Cast {
         let only = (!is_whole).then_some(own);
         let (mut writers, mut readers) = (writers(run, ledger, only), readers(run, ledger, only));
         order::sort_by_key(&mut writers, |it| {
@@ -106,7 +106,7 @@ impl Cast {
             [writers.len(), readers.len()].map(|all| all.saturating_sub(CLIENTS_MAX)).iter().sum();
         writers.truncate(CLIENTS_MAX);
         readers.truncate(CLIENTS_MAX);
-        let mut program = run.history().program.is_live.then(|| Program::new(real));
+        let mut program = run.history().program.is_live.then(|| Program::new(&ledger.program));
         note_refusals(run, &mut writers, &mut program);
         Cast {
             writers,

@@ -1,9 +1,8 @@
 //! The ledger's records by their place in a log: acknowledged, written twice, or out of order.
 
-use super::Ledgers;
 use highwater_protocol::{Acks, NodeId, Offset, PartitionId, RecordBatch, Time, order};
-use highwater_sim::Run;
-use highwater_sim::ledger::{Answer, LogPosition, ProgramRecords, RecordRun};
+use highwater_sim::ledger::{Answer, LogPosition, RecordRun};
+use highwater_sim::{Ledger, Run};
 use std::ops::Range;
 
 /// Records of one producer that follow each other in a log.
@@ -23,8 +22,6 @@ pub struct Written {
 pub struct Copies {
     /// Ascending by source and offset.
     acknowledged: Vec<Written>,
-    /// What was acknowledged to a real program by the end of the run so far.
-    program: Vec<ProgramRecords>,
     /// Duplicates and records out of order, ascending by time.
     pub odd: Vec<Written>,
     /// Records that are in the log although their producer gave up, and when it did.
@@ -50,16 +47,18 @@ fn overtaken(runs: &[RecordRun], partition: PartitionId) -> Option<(Time, u64, u
 }
 
 impl Copies {
-    pub fn new(run: &Run, (ledger, real): Ledgers, partition: PartitionId) -> Copies {
+    pub fn new(run: &Run, ledger: &Ledger, partition: PartitionId) -> Copies {
         let (mut acknowledged, mut odd, mut failed) = (Vec::new(), Vec::new(), Vec::new());
-        for (producer, own) in ledger.producers.iter().enumerate() {
-            for records in own.runs.iter().filter(|records| records.partition == Some(partition)) {
+        for (index, runs) in ledger.writers().enumerate() {
+            let spec = run.schedule().producers.get(index);
+            let node = spec.map(|_| run.producer_node(index)).or(run.program_node());
+            for records in runs.iter().filter(|records| records.partition == Some(partition)) {
                 let written = |place: LogPosition, is_duplicate| {
                     Some(Written {
-                        source: (run.producer_node(producer), place.offset - records.first as i64),
+                        source: (node?, place.offset - records.first as i64),
                         offsets: place.offset..place.offset + records.count as Offset,
                         since: place.appended?.0,
-                        waits_for_isr: run.schedule().producers[producer].config.acks == Acks::All,
+                        waits_for_isr: spec.is_some_and(|spec| spec.config.acks == Acks::All),
                         is_duplicate,
                         first_try: records.place?.offset,
                     })
@@ -76,8 +75,7 @@ impl Copies {
         order::sort_by_key(&mut odd, |own| own.since);
         let overtaken =
             ledger.producers.iter().map(|own| overtaken(&own.runs, partition)).collect();
-        let program = real.runs.iter().filter(|it| it.partition == partition).copied().collect();
-        Copies { acknowledged, program, odd, failed, overtaken }
+        Copies { acknowledged, odd, failed, overtaken }
     }
 
     /// The offsets of a batch that are acknowledged by `time`, with this high watermark.
@@ -94,15 +92,9 @@ impl Copies {
         let near = self.acknowledged[first..]
             .iter()
             .take_while(move |own| own.source == source && own.offsets.start < end);
-        let real =
-            self.program.iter().filter(move |own| own.leader_epoch == Some(batch.leader_epoch));
-        let real = real.filter_map(move |own| {
-            Some(own.offset?.max(start)..(own.offset? + own.count as Offset).min(end))
-        });
-        let scripted = near.filter(move |own| own.since <= time).map(move |own| {
+        near.filter(move |own| own.since <= time).map(move |own| {
             let end = if own.waits_for_isr { end.min(high_watermark) } else { end };
             own.offsets.start.max(start)..own.offsets.end.min(end)
-        });
-        scripted.chain(real)
+        })
     }
 }

@@ -1,8 +1,8 @@
 //! The records of a partition that were written in transactions, and what became of them.
 
-use super::Ledgers;
 use highwater_protocol::{Offset, PartitionId, Time, order};
-use highwater_sim::ledger::{Fate, RecordRun, TransactionFate};
+use highwater_sim::Ledger;
+use highwater_sim::ledger::{RecordRun, TransactionFate};
 use std::ops::Range;
 
 pub struct Transactional {
@@ -16,25 +16,15 @@ pub struct Transactional {
 pub struct Decided(pub Vec<Transactional>);
 
 impl Decided {
-    pub fn new((ledger, real): Ledgers, partition: PartitionId) -> Decided {
-        let all = ledger.producers.iter().flat_map(|own| &own.runs);
+    pub fn new(ledger: &Ledger, partition: PartitionId) -> Decided {
+        let all = ledger.writers().flatten();
         let here = all.filter(|it| it.partition == Some(partition) && it.presence.is_kept());
-        let scripted = |it: &RecordRun| {
+        let unusual = |it: &RecordRun| {
             let fate = it.transaction.filter(|fate| *fate != TransactionFate::Committed)?;
             let offsets = it.place?.offset..it.place?.offset + it.count as Offset;
             Some(Transactional { offsets, stable: it.stable.unwrap_or(Time::NEVER), fate })
         };
-        let aborted =
-            real.runs.iter().filter(|it| (it.partition, it.fate) == (partition, Fate::Aborted));
-        let aborted = aborted.filter_map(|it| {
-            let offsets = it.offset?..it.offset? + it.count as Offset;
-            Some(Transactional {
-                offsets,
-                stable: it.acknowledged.1,
-                fate: TransactionFate::Aborted,
-            })
-        });
-        let mut all: Vec<_> = here.filter_map(scripted).chain(aborted).collect();
+        let mut all: Vec<_> = here.filter_map(unusual).collect();
         order::sort_by_key(&mut all, |own| own.offsets.start);
         Decided(all)
     }

@@ -1,18 +1,16 @@
 //! The ledger's lost records over time: since when, and in whose log.
 
-use super::Ledgers;
-use crate::program;
 use highwater_protocol::{Micros, NodeId, Offset, PartitionId, Time, order};
-use highwater_sim::Run;
-use highwater_sim::ledger::{Fate, ProgramRecords, RecordRun};
+use highwater_sim::ledger::RecordRun;
+use highwater_sim::{Ledger, Run};
 use std::ops::Range;
 
 /// Losses that follow each other more closely are told as one.
 const TOGETHER: Micros = Micros::from_secs(1);
 
 struct Lost {
-    /// `None` for a real program.
-    producer: Option<usize>,
+    /// The index among [`Ledger::writers`].
+    producer: usize,
     partition: PartitionId,
     first: u64,
     count: u64,
@@ -30,20 +28,15 @@ struct Lost {
 pub struct Losses(Vec<Lost>);
 
 impl Losses {
-    pub fn new(run: &Run, (ledger, real): Ledgers, only: Option<PartitionId>) -> Losses {
+    pub fn new(run: &Run, ledger: &Ledger, only: Option<PartitionId>) -> Losses {
         let mut all = Vec::new();
-        for (producer, own) in ledger.producers.iter().enumerate() {
-            let lost = own
-                .runs
-                .iter()
-                .filter(|it| it.is_lost() && (only.is_none() || it.partition == only));
+        for (producer, runs) in ledger.writers().enumerate() {
+            let lost =
+                runs.iter().filter(|it| it.is_lost() && (only.is_none() || it.partition == only));
             all.extend(lost.filter_map(|records| {
                 Some(Lost::new(run, (producer, records.partition?), records))
             }));
         }
-        let is_wanted = |it: &&ProgramRecords| only.is_none_or(|id| id == it.partition);
-        let lost = real.runs.iter().filter(|it| it.fate == Fate::Lost).filter(is_wanted);
-        all.extend(lost.map(|records| Lost::of_program(run, records)));
         order::sort_by_key(&mut all, |lost| lost.span.0);
         Losses(all)
     }
@@ -60,8 +53,7 @@ impl Losses {
         time: Time,
         wanted: &dyn Fn(usize, PartitionId) -> bool,
     ) -> u64 {
-        let index = |lost: &Lost| lost.producer.unwrap_or(usize::MAX);
-        let own = self.until(time).filter(|lost| wanted(index(lost), lost.partition));
+        let own = self.until(time).filter(|lost| wanted(lost.producer, lost.partition));
         own.map(|lost| lost.count_at(run, time)).sum()
     }
 
@@ -104,7 +96,7 @@ impl Lost {
         let answered = records.answered.unwrap_or(records.produced);
         let since = records.lost_at().or(last_cut).map_or(answered.0, |at| at.max(answered.0));
         Lost {
-            producer: Some(producer),
+            producer,
             partition,
             first: records.first,
             count: records.count,
@@ -112,31 +104,6 @@ impl Lost {
             span: (since, since.max(answered.1)),
             place: records.place.and_then(|place| Some((place.leader?, place.offset))),
             holders,
-        }
-    }
-
-    /// Their holders are the brokers that have them at the end of the run so far.
-    fn of_program(run: &Run, records: &ProgramRecords) -> Lost {
-        let (history, partition) = (run.history(), records.partition);
-        let has = |broker: &NodeId| {
-            let at = |offset| run.probe(run.now(), |it| it.record(*broker, partition, offset));
-            records
-                .offset
-                .and_then(at)
-                .is_some_and(|it| Some(it.leader_epoch) == records.leader_epoch)
-        };
-        let replicas = history.partition(partition).into_iter().flat_map(|own| &own.replicas);
-        let holders = replicas.map(|own| own.broker).filter(has);
-        let since = program::lost_at(records);
-        Lost {
-            producer: None,
-            partition,
-            first: 0,
-            count: records.count,
-            produced: records.acknowledged.0,
-            span: (since, since.max(records.acknowledged.1)),
-            place: program::place(history, records),
-            holders: holders.map(|broker| (broker, Time::NEVER)).collect(),
         }
     }
 
@@ -153,7 +120,7 @@ impl Lost {
                 (replica.map(|replica| &replica.log_end_offset), offset)
             }
             None => {
-                (self.producer.map(|it| &history.producers[it].acknowledged), self.first as i64)
+                (history.producers.get(self.producer).map(|it| &it.acknowledged), self.first as i64)
             }
         };
         let reached = series.and_then(|series| series.at(time)).unwrap_or(0);

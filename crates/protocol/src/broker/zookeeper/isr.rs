@@ -43,6 +43,7 @@ impl IsrWrites {
         let locked = |id: PartitionId| self.locked.contains(&id);
         match message {
             Message::ProduceRequest(r) => r.partitions.iter().any(|p| locked(p.partition)),
+            Message::SessionlessFetchRequest(r) => r.partitions.iter().any(|p| locked(p.partition)),
             Message::FetchRequest(r) => r.partitions.iter().any(|p| locked(p.partition)),
             Message::ListOffsetsRequest(r) => locked(r.partition),
             Message::OffsetsForLeaderEpochRequest(r) => locked(r.partition),

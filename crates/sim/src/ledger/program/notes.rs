@@ -1,207 +1,225 @@
 //! Notes on a program's requests, and on the responses that reached it.
 
-use crate::ledger::groups::key;
+use super::ProgramLedger;
+use super::reads::Reads;
+use super::writes::Writes;
+use crate::journal::Socket;
+use crate::ledger::Sources;
+use crate::ledger::locations::Locations;
 use crate::recording::history::ProgramHistory;
 use crate::recording::series::Series;
-use crate::recording::value_runs::ValueRuns;
-use highwater_protocol::message::{
-    Connection, FetchPartitionResponse, Message, ProduceRequest, TransactionCall,
-};
-use highwater_protocol::transaction::{Decision, Ending, Identity};
+use highwater_protocol::group::GroupId;
+use highwater_protocol::message::{Connection, Envelope, Message, TransactionCall};
+use highwater_protocol::program::Handle;
+use highwater_protocol::transaction::{Decision, Identity};
 use highwater_protocol::{
-    Acks, BatchKind, ErrorCode, Input, Offset, PartitionId, ProducerId, Time,
+    Acks, BatchKind, ErrorCode, FactId, Input, NodeId, Offset, PartitionId, RecordBatch, Time,
 };
 use std::collections::BTreeMap;
+use std::fmt::Debug;
 
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ProgramNotes {
-    /// Ascending by value, without gaps. A retry adds none.
-    pub(super) batches: Vec<Batch>,
-    pub(super) refusals: BTreeMap<ErrorCode, u64>,
-    pub(super) reads: BTreeMap<PartitionId, Reads>,
-    /// Requests without a response, by connection and correlation id.
-    asked: BTreeMap<(Connection, u32), Asked>,
-    /// The batches of transactions that haven't ended, by the producer's id and epoch.
-    open: BTreeMap<(ProducerId, i16), Vec<usize>>,
+/// The recorder's view of [`ProgramNotes`]. Only a journal's first entry makes one, so a build
+/// without journals, such as the page, links none of its code.
+pub(crate) trait Witness: Debug {
+    fn note_client(&mut self, socket: Socket, id: Handle);
+
+    /// Notes what the program's stand-in sends or gets.
+    fn note(&mut self, time: Time, input: &Input, history: &mut ProgramHistory);
+
+    fn note_commit(&mut self, group: GroupId, partition: PartitionId, offset: Offset);
+
+    /// Joins the program's neighbours among batches that logs have just lost. They differ in their
+    /// sizes and producer ids, which no longer matter.
+    fn join(&self, removed: &mut Vec<(FactId, PartitionId, RecordBatch)>);
+
+    /// Notes the new entries at the end of all runs that were deleted on purpose.
+    fn note_expired(&mut self, all: &[(PartitionId, RecordBatch)]);
+
+    fn ledger(&self, sources: &Sources, locations: &Locations) -> ProgramLedger;
+
+    fn copy(&self) -> Box<dyn Witness>;
 }
 
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Batch {
-    pub first: u64,
-    pub count: u32,
-    pub partition: PartitionId,
-    pub acks: Acks,
-    /// With acks=0, when it was sent, and no offset.
-    pub acknowledged: Option<(Time, Option<Offset>)>,
-    /// What a coordinator has confirmed. A batch outside a transaction counts as committed.
-    pub ending: Ending,
-}
-
-impl Batch {
-    pub fn end(&self) -> u64 {
-        self.first + u64::from(self.count)
+impl Clone for Box<dyn Witness> {
+    fn clone(&self) -> Self {
+        self.copy()
     }
 }
 
-/// The program's fetches of one partition.
 #[derive(Clone, Debug)]
-pub(super) struct Reads {
-    /// By leader epoch and offset; see [`key`].
-    pub fetched: ValueRuns,
-    /// The lowest and the latest offset that it has fetched from.
-    pub lowest: Offset,
-    pub position: Offset,
+pub(crate) struct ProgramNotes {
+    node: NodeId,
+    writes: Writes,
+    reads: Reads,
+    refusals: BTreeMap<ErrorCode, u64>,
+    /// Requests without a response, by connection and correlation id.
+    asked: BTreeMap<(Connection, u32), Asked>,
+    /// How many deleted runs were noted.
+    expired: usize,
 }
 
 /// Lists are in the order of the request, which is that of the response.
 #[derive(Clone, Debug)]
 enum Asked {
-    Produce(Vec<usize>),
-    Fetch(Vec<Offset>),
-    /// With the number of batches until then.
-    End(Identity, Decision, usize),
+    /// The first value of each batch.
+    Produce(Vec<u64>),
+    /// The stretch and the offset of each partition.
+    Fetch(Vec<(usize, Offset)>),
+    /// With the transaction's last batch.
+    End(Identity, u64, Decision),
 }
 
-impl ProgramNotes {
-    pub(crate) fn note(&mut self, time: Time, input: &Input, history: &mut ProgramHistory) {
+impl Witness for ProgramNotes {
+    fn note_client(&mut self, socket: Socket, id: Handle) {
+        self.reads.note_client(socket.serial, id);
+    }
+
+    fn note(&mut self, time: Time, input: &Input, history: &mut ProgramHistory) {
         match input {
             Input::Message(envelope) => {
                 let id = (envelope.connection, envelope.correlation);
                 if let Some(asked) = self.asked.remove(&id) {
-                    self.note_response(time, asked, &envelope.message, history);
-                } else if let Some(asked) = self.note_request(time, &envelope.message, history) {
+                    self.note_response(time, asked, envelope, history);
+                } else if let Some(asked) = self.note_request(time, envelope, history) {
                     self.asked.insert(id, asked);
                 }
             }
-            Input::Disconnected(closed) => self.asked.retain(|(own, _), _| own != closed),
+            Input::Disconnected(closed) => {
+                self.asked.retain(|(own, _), _| own != closed);
+                self.reads.note_closed(closed.generation);
+            }
             Input::Start | Input::Timeout | Input::Command(_) => {}
         }
+    }
+
+    fn note_commit(&mut self, group: GroupId, partition: PartitionId, offset: Offset) {
+        self.reads.note_commit(group, partition, offset);
+    }
+
+    fn join(&self, removed: &mut Vec<(FactId, PartitionId, RecordBatch)>) {
+        removed.dedup_by(|(fact, id, next), (last_fact, last_id, last)| {
+            let kind = |it: &RecordBatch| (it.producer, it.kind, it.leader_epoch);
+            let end = (last.next_offset(), last.first_value + u64::from(last.count));
+            let follows = (*fact, *id, kind(next)) == (*last_fact, *last_id, kind(last))
+                && (last.producer, last.kind) == (self.node, BatchKind::Data)
+                && end == (next.base_offset, next.first_value);
+            if follows {
+                last.count += next.count;
+            }
+            follows
+        });
+    }
+
+    fn note_expired(&mut self, all: &[(PartitionId, RecordBatch)]) {
+        let new = &all[std::mem::replace(&mut self.expired, all.len())..];
+        for own in new.chunk_by(|a, b| a.0 == b.0 && a.1.next_offset() <= b.1.base_offset) {
+            let runs = Vec::from_iter(own.iter().map(|(_, run)| *run));
+            self.reads.note_expired(own[0].0, &runs);
+            for run in runs.iter().filter(|run| run.producer == self.node) {
+                self.writes.note_expired(run);
+            }
+        }
+    }
+
+    fn ledger(&self, sources: &Sources, locations: &Locations) -> ProgramLedger {
+        let (fetched, sent) = (self.reads.fetched(), &sources.history.program.fetched);
+        let (unfetched, skipped) = self.reads.missed(sources);
+        ProgramLedger {
+            refusals: self.refusals.iter().map(|(error, count)| (*error, *count)).collect(),
+            fetched,
+            fetched_again: sent.last().unwrap_or(0).unsigned_abs() - fetched,
+            unfetched,
+            skipped,
+            ..self.writes.ledger(sources, locations)
+        }
+    }
+
+    fn copy(&self) -> Box<dyn Witness> {
+        Box::new(self.clone())
+    }
+}
+
+impl ProgramNotes {
+    pub(crate) fn new(node: NodeId) -> ProgramNotes {
+        let (writes, reads, refusals, asked) = Default::default();
+        ProgramNotes { node, writes, reads, refusals, asked, expired: 0 }
     }
 
     fn note_request(
         &mut self,
         time: Time,
-        request: &Message,
+        request: &Envelope,
         history: &mut ProgramHistory,
     ) -> Option<Asked> {
-        match request {
+        let connection = request.connection.generation;
+        match &request.message {
             Message::ProduceRequest(request) => {
                 history.written.extend(request.partitions.iter().map(|it| it.partition));
-                let batches = self.note_batches(request);
+                request.partitions.iter().for_each(|it| self.writes.note_sent(it, request.acks));
+                let batches = request.partitions.iter().map(|it| it.batch.first_value);
                 if request.acks != Acks::None {
-                    return Some(Asked::Produce(batches));
+                    return Some(Asked::Produce(batches.collect()));
                 }
-                batches.into_iter().for_each(|it| self.acknowledge(it, (time, None), history));
+                let new = batches.map(|first| self.writes.acknowledge(first, time, None));
+                add(&mut history.acknowledged, time, new.sum());
                 None
             }
-            Message::FetchRequest(request) => {
+            Message::SessionlessFetchRequest(request) => {
                 history.read.extend(request.partitions.iter().map(|it| it.partition));
-                Some(Asked::Fetch(request.partitions.iter().map(|it| it.fetch_offset).collect()))
+                let each = request.partitions.iter().map(|it| {
+                    let offset = it.fetch_offset;
+                    (self.reads.note_fetch(connection, it.partition, offset), offset)
+                });
+                Some(Asked::Fetch(each.collect()))
+            }
+            Message::GroupRequest(request) => {
+                self.reads.note_group_request(connection, request);
+                None
             }
             Message::TransactionRequest(request) => {
                 let TransactionCall::End(decision) = request.call else { return None };
-                Some(Asked::End(request.producer?, decision, self.batches.len()))
+                let producer = request.producer?;
+                Some(Asked::End(producer, self.writes.last_open(producer)?, decision))
             }
             _ => None,
         }
-    }
-
-    /// The index of each batch of a request.
-    fn note_batches(&mut self, request: &ProduceRequest) -> Vec<usize> {
-        let mut indices = Vec::new();
-        for part in &request.partitions {
-            let (first, count) = (part.batch.first_value, part.batch.count);
-            let index = self.batches.partition_point(|batch| batch.first < first);
-            if index == self.batches.len() {
-                let (partition, acks) = (part.partition, request.acks);
-                let mut ending = Ending::Committed;
-                if part.batch.kind.is_transactional() {
-                    let producer = (part.batch.producer_id, part.batch.producer_epoch);
-                    self.open.entry(producer).or_default().push(index);
-                    ending = Ending::Unknown;
-                }
-                self.batches.push(Batch {
-                    first,
-                    count,
-                    partition,
-                    acks,
-                    acknowledged: None,
-                    ending,
-                });
-            }
-            indices.push(index);
-        }
-        indices
     }
 
     fn note_response(
         &mut self,
         time: Time,
         asked: Asked,
-        response: &Message,
+        response: &Envelope,
         history: &mut ProgramHistory,
     ) {
-        match (asked, response) {
+        let connection = response.connection.generation;
+        match (asked, &response.message) {
             (Asked::Produce(batches), Message::ProduceResponse(response)) => {
-                for (index, answer) in batches.into_iter().zip(&response.partitions) {
+                for (first, answer) in batches.into_iter().zip(&response.partitions) {
                     match answer.error {
                         ErrorCode::None => {
-                            self.acknowledge(index, (time, Some(answer.base_offset)), history);
+                            let new =
+                                self.writes.acknowledge(first, time, Some(answer.base_offset));
+                            add(&mut history.acknowledged, time, new);
                         }
                         error => *self.refusals.entry(error).or_default() += 1,
                     }
                 }
             }
-            (Asked::Fetch(offsets), Message::FetchResponse(response)) => {
-                let answers = offsets.into_iter().zip(&response.partitions);
-                for (offset, answer) in answers.filter(|(_, answer)| !answer.is_urgent()) {
-                    add(&mut history.fetched, time, self.note_read(offset, answer));
-                }
+            (Asked::Fetch(fetches), Message::FetchResponse(response)) => {
+                let answers = fetches.into_iter().zip(&response.partitions);
+                let counts = answers.filter(|(_, answer)| !answer.is_urgent()).filter_map(
+                    |(fetch, answer)| self.reads.note_answer(connection, fetch, answer),
+                );
+                add(&mut history.fetched, time, counts.sum());
             }
-            (Asked::End(producer, decision, until), Message::TransactionResponse(response))
+            (Asked::End(producer, last, decision), Message::TransactionResponse(response))
                 if response.error.is_none() =>
             {
-                let ending = match decision {
-                    Decision::Commit => Ending::Committed,
-                    Decision::Abort => Ending::Aborted,
-                };
-                let open = self.open.get_mut(&(producer.id, producer.epoch)).into_iter();
-                let ended = open.flat_map(|open| open.extract_if(.., |index| *index < until));
-                ended.for_each(|index| self.batches[index].ending = ending);
+                self.writes.end_transaction(producer, last, decision);
             }
             _ => {}
         }
-    }
-
-    fn acknowledge(
-        &mut self,
-        index: usize,
-        how: (Time, Option<Offset>),
-        history: &mut ProgramHistory,
-    ) {
-        let batch = &mut self.batches[index];
-        if batch.acknowledged.replace(how).is_none() {
-            add(&mut history.acknowledged, how.0, batch.count.into());
-        }
-    }
-
-    /// Returns how many records the answer has from `offset` on.
-    fn note_read(&mut self, offset: Offset, answer: &FetchPartitionResponse) -> u64 {
-        let new = || Reads { fetched: ValueRuns::default(), lowest: offset, position: offset };
-        let reads = self.reads.entry(answer.partition).or_insert_with(new);
-        (reads.lowest, reads.position) = (reads.lowest.min(offset), offset);
-        let mut sum = 0;
-        for batch in answer.records.iter().filter(|it| !matches!(it.kind, BatchKind::Marker(_))) {
-            let first = batch.base_offset.max(offset);
-            let count = (batch.next_offset() - first).unsigned_abs();
-            reads.fetched.insert(key(batch.leader_epoch, first), count);
-            sum += count;
-        }
-        sum
-    }
-
-    pub(crate) fn bytes(&self) -> u64 {
-        (self.batches.len() * size_of::<Batch>()) as u64
     }
 }
 
