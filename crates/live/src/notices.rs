@@ -23,13 +23,17 @@ pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
             x.too_large(&count(*size as u64), &count(*limit as u64))
         }
         Closing::Unreadable => x.unreadable.to_owned(),
-        Closing::NotServed { request, version } => x.not_served(&version.to_string(), request),
+        Closing::NotServed { request } => x.not_served(request),
+        Closing::VersionNotServed { request, version, min, max } => {
+            x.version_not_served(&version.to_string(), request, &min.to_string(), &max.to_string())
+        }
     }
 }
 
 pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
     match notice {
         Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
+        Notice::LogDirMove => x.log_dir_move.to_owned(),
         Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),
         Notice::ScriptedGroup(group) => x.scripted_group(group),
         Notice::StaticMember => x.static_member.to_owned(),

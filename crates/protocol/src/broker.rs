@@ -3,6 +3,7 @@
 mod alter_partition;
 mod by_partition;
 mod coordinator;
+mod descriptions;
 mod fetch;
 mod fetch_limits;
 mod fetcher;

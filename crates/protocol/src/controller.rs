@@ -18,6 +18,7 @@ mod metadata_log;
 mod observers;
 mod partition_change;
 pub(crate) mod placement;
+mod queries;
 mod quorum;
 mod reassignment;
 mod registration;
@@ -35,7 +36,7 @@ use crate::metadata::{
     BrokerRegistration, ConfigKey, ConfigResource, MetadataImage, MetadataRecord,
     PartitionRegistration,
 };
-use crate::program::Query;
+use crate::program::{Query, QueryAnswer};
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
@@ -271,11 +272,17 @@ impl Controller {
                 let error = self.administer(request, out).err().unwrap_or_default();
                 Outcome::Committed(AdminResponse { error }.into())
             }
-            Message::Query(query) => {
-                let Query::CreateTopic(creation) = *query else { return };
-                let error = self.create_named_topic(&creation, out).err().unwrap_or_default();
-                Outcome::Committed(AdminResponse { error }.into())
-            }
+            Message::Query(query) => match *query {
+                Query::Controller(query) => {
+                    let answer = QueryAnswer::Controller(query.names().1, self.answer(query, out));
+                    Outcome::Committed(Box::new(answer).into())
+                }
+                Query::CreateTopic(creation) => {
+                    let error = self.create_named_topic(&creation, out).err().unwrap_or_default();
+                    Outcome::Committed(AdminResponse { error }.into())
+                }
+                _ => return,
+            },
             Message::MetadataFetchRequest(r) => {
                 return self.observers.fetch(&self.config, to, r, &self.log, out);
             }

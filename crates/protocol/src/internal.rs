@@ -2,8 +2,8 @@
 //! hold.
 
 use crate::group::{self, OFFSETS_TOPIC};
-use crate::transaction::{Identity, Transaction};
-use crate::types::{BatchKind, NodeId, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
+use crate::transaction::{Decision, Identity, Transaction};
+use crate::types::{BatchKind, LeaderEpoch, NodeId, RecordBatch, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 
 /// The topic in which Kafka keeps the state of each transactional id.
 pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
@@ -42,6 +42,11 @@ const COORDINATOR: NodeId = NodeId(u16::MAX);
 
 /// Bytes of a coordinator's record, about those of a commit.
 const SIZE: u32 = 60;
+
+/// The marker that ends a producer's transaction in one partition.
+pub fn marker(decision: Decision, of: Identity, coordinator_epoch: LeaderEpoch) -> RecordBatch {
+    batch(BatchKind::Marker(decision), 1, coordinator_epoch.unsigned_abs().into(), Some(of))
+}
 
 /// A coordinator's batch of `count` records, in the name of a transaction's producer or of nobody.
 pub(crate) fn batch(kind: BatchKind, count: u32, value: u64, of: Option<Identity>) -> RecordBatch {

@@ -24,6 +24,8 @@ pub mod message;
 pub mod metadata;
 pub mod node;
 pub mod one_or_many;
+#[doc(hidden)]
+pub mod operations;
 pub mod order;
 pub mod partition;
 pub mod producer;

@@ -8,8 +8,11 @@ use crate::group::{CommittedOffset, GroupId, MemberId};
 use crate::io::{Input, Outbox};
 use crate::message::{AdminRequest, Envelope, ListOffsetsRequest, ListOffsetsResponse, NewTopic};
 use crate::metadata::MetadataImage;
+use crate::operations::{
+    ControllerAnswer, ControllerQuery, LogDirDescription, ProducerDescription,
+};
 use crate::time::Micros;
-use crate::transaction::{Identity, TransactionKey};
+use crate::transaction::{Identity, Transaction, TransactionKey};
 use crate::types::{Offset, PartitionId, ProducerId, RecordBatch, TopicId};
 use std::rc::Rc;
 
@@ -42,6 +45,12 @@ pub struct Handle(pub u32);
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Query {
     Metadata,
+    /// The broker forwards it.
+    Controller(ControllerQuery),
+    LogDirs,
+    Producers(PartitionId),
+    /// One transactional id, or else all that the broker coordinates.
+    Transactions(Option<TransactionKey>),
     /// InitProducerId without a transactional id.
     ProducerId,
     /// The batches up to the offset that the request asks for, to find a timestamp in them.
@@ -69,6 +78,12 @@ pub struct Creation {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum QueryAnswer {
     Metadata(Rc<MetadataImage>),
+    /// With Kafka's name of the response. Without one in time, the broker answers with `Admin`.
+    Controller(&'static str, ControllerAnswer),
+    /// `None` for a directory that is offline.
+    LogDirs(Vec<Option<LogDirDescription>>),
+    Producers(Result<Vec<ProducerDescription>, ErrorCode>),
+    Transactions(Result<Vec<Transaction>, ErrorCode>),
     ProducerId(ProducerId),
     Batches(ListOffsetsResponse, Vec<RecordBatch>),
     LastStableOffsets(Vec<Option<Offset>>),
@@ -81,6 +96,9 @@ pub enum QueryAnswer {
 type Names = (&'static str, &'static str);
 
 const METADATA: Names = ("MetadataRequest", "MetadataResponse");
+const LOG_DIRS: Names = ("DescribeLogDirsRequest", "DescribeLogDirsResponse");
+const PRODUCERS: Names = ("DescribeProducersRequest", "DescribeProducersResponse");
+const TRANSACTIONS: Names = ("DescribeTransactionsRequest", "DescribeTransactionsResponse");
 const PRODUCER_ID: Names = ("InitProducerIdRequest", "InitProducerIdResponse");
 const OFFSETS: Names = ("ListOffsetsRequest", "ListOffsetsResponse");
 const GROUPS: Names = ("ListGroupsRequest", "ListGroupsResponse");
@@ -90,6 +108,10 @@ impl Query {
     pub(crate) fn name(&self) -> &'static str {
         match self {
             Self::Metadata => METADATA.0,
+            Self::Controller(query) => query.names().0,
+            Self::LogDirs => LOG_DIRS.0,
+            Self::Producers(_) => PRODUCERS.0,
+            Self::Transactions(_) => TRANSACTIONS.0,
             Self::ProducerId => PRODUCER_ID.0,
             Self::Batches(_) | Self::LastStableOffsets(_) => OFFSETS.0,
             Self::Groups => GROUPS.0,
@@ -103,10 +125,13 @@ impl QueryAnswer {
     pub(crate) fn name(&self) -> &'static str {
         match self {
             Self::Metadata(_) => METADATA.1,
+            Self::LogDirs(_) => LOG_DIRS.1,
+            Self::Producers(_) => PRODUCERS.1,
+            Self::Transactions(_) => TRANSACTIONS.1,
             Self::ProducerId(_) => PRODUCER_ID.1,
             Self::Batches(..) | Self::LastStableOffsets(_) => OFFSETS.1,
             Self::Groups(_) => GROUPS.1,
-            Self::Admin(name, _) => name,
+            Self::Admin(name, _) | Self::Controller(name, _) => name,
         }
     }
 }

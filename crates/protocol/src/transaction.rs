@@ -163,6 +163,11 @@ impl Transaction {
         self.partitions.contains(&partition) && [self.producer.id, self.marker.id].contains(&id)
     }
 
+    /// When its latest transaction began; `None` if there was none since InitProducerId.
+    pub fn start(&self) -> Option<Time> {
+        (self.state != TransactionState::Empty).then_some(self.started)
+    }
+
     pub(crate) fn is_overdue(&self, now: Time) -> bool {
         self.state == TransactionState::Ongoing && self.started + self.timeout < now
     }

@@ -68,6 +68,7 @@ pub enum Request {
     OffsetsForLeaderEpoch(OffsetsForLeaderEpochRequest),
     Group(Box<GroupRequest>),
     Transaction(Box<TransactionRequest>),
+    Markers(Box<ProduceRequest>),
     Query(Box<Query>),
 }
 
@@ -81,6 +82,7 @@ impl From<Request> for Message {
             Request::OffsetsForLeaderEpoch(request) => request.into(),
             Request::Group(request) => request.into(),
             Request::Transaction(request) => request.into(),
+            Request::Markers(request) => request.into(),
             Request::Query(request) => request.into(),
         }
     }

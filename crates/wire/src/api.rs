@@ -1,10 +1,16 @@
 //! The requests that are served, and which function translates each.
 
+mod acls;
+mod by_topic;
 mod commits;
 mod configs;
+mod controller;
 mod creation;
+mod features;
 mod fetch;
 mod groups;
+mod hanging;
+mod log_dirs;
 mod metadata;
 mod offsets;
 mod produce;
@@ -13,12 +19,8 @@ mod transactions;
 use crate::call::{Answers, Call, Finish, Later, State};
 use crate::frame::{Closing, Frame, encode};
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::api_versions_response::{
-    ApiVersion, FinalizedFeatureKey, SupportedFeatureKey,
-};
-use kafka_protocol::messages::{
-    ApiKey, ApiVersionsRequest, ApiVersionsResponse, SaslHandshakeResponse,
-};
+use kafka_protocol::messages::api_versions_response::ApiVersion;
+use kafka_protocol::messages::{ApiKey, ApiVersionsResponse, SaslHandshakeResponse};
 use kafka_protocol::protocol::{Encodable, HeaderVersion};
 
 /// What the client gets for a request.
@@ -49,10 +51,8 @@ fn refuse_sasl(id: (i32, i16)) -> Reply {
 
 macro_rules! served {
     ($($key:ident $min:literal ..= $max:literal $translate:path,)*) => {
-        /// Kafka advertises Produce from version 0, and serves it from 3. Otherwise librdkafka
-        /// wouldn't compress.
         const SERVED: &[(ApiKey, i16, i16)] = &[
-            (ApiKey::Produce, 0, 13),
+            (ApiKey::Produce, 3, 13),
             (ApiKey::SaslHandshake, 0, 1),
             $((ApiKey::$key, $min, $max)),*
         ];
@@ -76,7 +76,7 @@ macro_rules! served {
                 }
                 (ApiKey::SaslHandshake, 0..=1) => Ok(refuse_sasl(id)),
                 (ApiKey::SaslHandshake | ApiKey::SaslAuthenticate, _) => Err(Closing::Sasl),
-                (key, _) => Err(Closing::NotServed { request: format!("{key:?}"), version }),
+                (key, _) => Err(not_served(key, version)),
             }
         }
     };
@@ -95,37 +95,45 @@ served! {
     SyncGroup 0..=5 groups::sync,
     DescribeGroups 0..=6 groups::describe,
     ListGroups 0..=5 groups::list,
-    ApiVersions 0..=4 versions,
+    ApiVersions 0..=4 features::versions,
     CreateTopics 2..=7 creation::create,
     InitProducerId 0..=5 transactions::init,
     OffsetForLeaderEpoch 2..=4 offsets::for_leader_epoch,
     AddPartitionsToTxn 0..=3 transactions::add_partitions,
     AddOffsetsToTxn 0..=4 transactions::add_offsets,
     EndTxn 0..=5 transactions::end,
+    DescribeProducers 0..=0 hanging::producers,
+    DescribeTransactions 0..=0 hanging::describe,
+    ListTransactions 0..=1 hanging::list,
+    WriteTxnMarkers 1..=1 hanging::write_markers,
     TxnOffsetCommit 0..=5 commits::commit_in_transaction,
     DescribeConfigs 1..=4 configs::describe,
-    ListPartitionReassignments 0..=0 metadata::reassignments,
+    ListPartitionReassignments 0..=0 controller::reassignments,
+    AlterPartitionReassignments 0..=1 controller::reassign,
+    ElectLeaders 0..=2 controller::elect,
+    DescribeQuorum 0..=2 controller::quorum,
+    DescribeLogDirs 1..=5 log_dirs::describe,
+    AlterReplicaLogDirs 1..=2 log_dirs::alter,
+    DescribeAcls 1..=3 acls::describe,
+    CreateAcls 1..=3 acls::create,
+    DeleteAcls 1..=3 acls::delete,
     DescribeCluster 0..=2 metadata::cluster,
     DescribeTopicPartitions 0..=0 metadata::partitions,
 }
 
 fn served() -> ApiVersionsResponse {
     let one = |&(key, min, max): &(ApiKey, i16, i16)| {
+        // Kafka advertises Produce from version 0 too. Otherwise librdkafka wouldn't compress.
+        let min = if key == ApiKey::Produce { 0 } else { min };
         ApiVersion::default().with_api_key(key as i16).with_min_version(min).with_max_version(max)
     };
     ApiVersionsResponse::default().with_api_keys(SERVED.iter().map(one).collect())
 }
 
-fn versions(_: &mut Call, _: ApiVersionsRequest) -> impl Later<ApiVersionsResponse> + use<> {
-    |state: &mut State, _: &mut Answers| {
-        const NAME: &str = "transaction.version";
-        let level = 1 + i16::from(state.run.schedule().features.transactions_bump_epochs);
-        let supported = SupportedFeatureKey::default().with_name(NAME.into()).with_max_version(2);
-        let finalized = FinalizedFeatureKey::default().with_name(NAME.into());
-        let finalized = finalized.with_min_version_level(level).with_max_version_level(level);
-        served()
-            .with_supported_features(vec![supported.with_min_version(1)])
-            .with_finalized_features_epoch(1)
-            .with_finalized_features(vec![finalized])
+fn not_served(key: ApiKey, version: i16) -> Closing {
+    let request = format!("{key:?}");
+    match SERVED.iter().find(|it| it.0 == key) {
+        Some(&(_, min, max)) => Closing::VersionNotServed { request, version, min, max },
+        None => Closing::NotServed { request },
     }
 }

@@ -38,6 +38,11 @@ impl State {
         self.run.append(Entry { at: Time(self.run.now().0 + 1), input });
     }
 
+    /// An instant of the run, in milliseconds since 1970.
+    pub fn timestamp(&self, time: Time) -> i64 {
+        self.made + (time.0 / 1_000) as i64
+    }
+
     pub fn port(&self, broker: NodeId) -> i32 {
         self.ports.iter().find(|it| it.0 == broker).map_or(-1, |it| it.1.into())
     }

@@ -20,7 +20,8 @@ pub enum Closing {
     Sasl,
     TooLarge { size: usize, limit: usize },
     Unreadable,
-    NotServed { request: String, version: i16 },
+    NotServed { request: String },
+    VersionNotServed { request: String, version: i16, min: i16, max: i16 },
 }
 
 /// The length of the frame that begins with these bytes, without them.

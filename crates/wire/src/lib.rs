@@ -25,6 +25,7 @@ pub enum Notice {
         topic: String,
         key: String,
     },
+    LogDirMove,
     /// This internal topic needs more brokers, unless this setting is lowered.
     NoCoordinator {
         topic: &'static str,

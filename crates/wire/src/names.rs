@@ -55,6 +55,10 @@ impl Names {
         self.bytes
     }
 
+    pub fn transactional_id(&self, id: TransactionalId) -> StrBytes {
+        text(&self.transactional_ids[usize::from(id.0)])
+    }
+
     pub fn has_transactions(&self) -> bool {
         !self.transactional_ids.is_empty()
     }

@@ -5,7 +5,7 @@ use highwater_protocol::{Micros, NodeId};
 use highwater_scenario::{compile_live, expect};
 use highwater_sim::journal::Socket;
 use highwater_sim::ledger::ProgramLedger;
-use highwater_sim::{Run, Schedule};
+use highwater_sim::{Recording, Run, Schedule};
 use highwater_wire::{Closing, Cluster, Output};
 use kafka_protocol::messages::{RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request};
@@ -116,6 +116,14 @@ impl Bench {
         replay.stop();
         let checked = expect::check(&plan.expectations, &replay).remove(0);
         (checked.holds, checked.observed.to_string())
+    }
+
+    /// What the checks of Kafka's guarantees find in the run so far.
+    pub fn violations(&self) -> Vec<String> {
+        let mut checked = Run::checking(schedule(&self.script), Recording::History);
+        self.cluster.run().journal().iter().for_each(|entry| checked.append(entry.clone()));
+        checked.advance_to(self.cluster.run().now(), u32::MAX);
+        checked.violations().iter().map(|violation| format!("{violation:?}")).collect()
     }
 
     fn replay(&self) -> Run {

@@ -11,7 +11,7 @@ use uuid::Uuid;
 /// A request, and what reads its response.
 pub type Sample = (Bytes, fn(i16, Bytes));
 
-fn sample<R: Request>(version: i16, request: &R) -> Sample {
+pub fn sample<R: Request>(version: i16, request: &R) -> Sample {
     (frame(version, request), |version, bytes| drop(decode::<R>(version, bytes)))
 }
 
@@ -101,7 +101,7 @@ fn of_transactions(key: ApiKey, version: i16) -> Sample {
                 &request.with_producer_id(id).with_group_id(GROUP).with_topics(vec![topic]),
             )
         }
-        _ => panic!("{key:?} is offered, and has no sample"),
+        _ => crate::operations::requests::of_kind(key, version),
     }
 }
 
@@ -164,12 +164,15 @@ fn a_bad_frame_closes_only_its_connection() {
     endless.truncate(endless.len() - 4);
     endless.extend(1_000_000_u32.to_be_bytes());
     endless.resize(endless.len() + 1_000_000, 0);
-    let deletion = Closing::NotServed { request: "DeleteTopics".to_owned(), version: 5 };
+    let quotas = Closing::NotServed { request: "AlterClientQuotas".to_owned() };
+    let old =
+        Closing::VersionNotServed { request: "Produce".to_owned(), version: 2, min: 3, max: 13 };
     for (bytes, reason) in [
         (Bytes::new(), Closing::Unreadable),
         (endless.into(), Closing::Unreadable),
         (frame(1, &SaslAuthenticateRequest::default()), Closing::Sasl),
-        (frame(5, &DeleteTopicsRequest::default()), deletion),
+        (frame(1, &AlterClientQuotasRequest::default()), quotas),
+        (Bytes::from_static(&[0, 0, 0, 2, 0, 0, 0, 7]), old),
     ] {
         let socket = bench.connect(1);
         bench.cluster.receive(socket, bytes);

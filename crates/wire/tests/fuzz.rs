@@ -2,8 +2,10 @@
 
 use crate::bench::{Bench, frame};
 use crate::frames::offered;
+use crate::operations::requests;
 use crate::samples::{self, Batch, TRANSACTION};
 use bytes::Bytes;
+use kafka_protocol::messages::TopicName;
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
@@ -84,7 +86,34 @@ fn confused(dice: &mut Dice, members: &[StrBytes]) -> Bytes {
     }
 }
 
-const FAULTS: [&str; 6] = [
+/// The same from an operator.
+fn reckless(dice: &mut Dice) -> Bytes {
+    let topic = TopicName(dice.pick(&TOPICS).into());
+    match dice.below(4) {
+        0 => frame(2, &requests::elect(dice.pick(&[0, 1]), dice.pick(&[None, Some(&[0, 0][..])]))),
+        1 | 2 => {
+            let target = dice.pick(&[&[1][..], &[2], &[1, 3], &[3, 2], &[1, 2, 3], &[0]]);
+            let mut request = requests::reassign((dice.below(4) > 0).then_some(target));
+            request.topics[0].name = topic;
+            // A second change of the partition is committed together with the first.
+            let again = requests::reassign(dice.pick(&[None, Some(&[1, 2][..])])).topics;
+            request.topics.extend(again.into_iter().take(dice.below(2)));
+            frame(1, &request)
+        }
+        _ => {
+            let mut request = requests::abort((dice.pick(&[1, 2]), dice.pick(&[0, 1, i16::MAX])));
+            let marker = &mut request.markers[0];
+            (marker.topics[0].name, marker.transaction_result) = (topic, dice.below(2) == 0);
+            marker.coordinator_epoch = dice.pick(&[-1, 0, i32::MAX]);
+            frame(1, &request)
+        }
+    }
+}
+
+const TOPICS: [&str; 5] = ["orders", "orders", "new", "__consumer_offsets", "__transaction_state"];
+
+const FAULTS: &[&str] = &[
+    "crash controller for 1s",
     "crash broker 1 for 1s",
     "power-loss brokers 1..3 for 1s",
     "stop broker 1 for 3s",
@@ -103,13 +132,14 @@ fn requests_in_any_order_and_under_faults_never_end_the_run() {
         for _ in 0..1_000 {
             let socket = &mut sockets[dice.below(5)];
             match dice.below(300) {
-                0 => bench.act(dice.pick(&FAULTS)),
+                0 => bench.act(dice.pick(FAULTS)),
                 1 => bench.pass(12_000),
                 2..=40 => {
                     bench.cluster.close(*socket);
                     *socket = bench.connect(socket.broker.0.into());
                 }
                 41..=100 => bench.cluster.receive(*socket, dice.pick(&all).1.0),
+                101..=115 => bench.cluster.receive(*socket, reckless(&mut dice)),
                 _ => bench.cluster.receive(*socket, confused(&mut dice, &members)),
             }
             bench.pass(dice.pick(&[0, 1, 10]));

@@ -6,6 +6,7 @@ mod frames;
 mod fuzz;
 mod groups;
 mod memory;
+mod operations;
 mod readers;
 mod records;
 mod samples;

@@ -6731,9 +6731,11 @@ cluster-sasl = it asks for SASL, so set `security.protocol=PLAINTEXT`
 # $size, $limit
 cluster-too-large = its request has { $size } bytes, and the limit is { $limit }
 cluster-unreadable = what it sent isn't a valid Kafka request
-# $version, $request
-cluster-not-served = Highwater doesn't serve version { $version } of { $request }
+cluster-not-served = Highwater doesn't serve { $request } requests
+# $version, $request, $min, $max
+cluster-version-not-served = it sent version { $version } of { $request }, and Highwater serves versions { $min } to { $max }
 cluster-unread = the program doesn't read its responses
+cluster-log-dir-move = Choosing a replica's log directory isn't simulated. Write `any` in the plan's `log_dirs`.
 cluster-too-many-connections = { $count } connections are open already
 # $topic, $key
 cluster-not-simulated = Topic { $topic } has `{ $key }`, which isn't simulated.

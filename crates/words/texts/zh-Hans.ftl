@@ -4720,8 +4720,10 @@ cluster-tls = 它使用 TLS，请设置 `security.protocol=PLAINTEXT`
 cluster-sasl = 它请求 SASL，请设置 `security.protocol=PLAINTEXT`
 cluster-too-large = 请求有 { $size } 字节，而上限为 { $limit }
 cluster-unreadable = 它发送的不是有效的 Kafka 请求
-cluster-not-served = Highwater 不支持 { $request } 的第 { $version } 版
+cluster-not-served = Highwater 不支持 { $request } 请求
+cluster-version-not-served = 它发送了 { $request } 的第 { $version } 版，而 Highwater 支持第 { $min } 至 { $max } 版
 cluster-unread = 程序没有读取响应
+cluster-log-dir-move = 不模拟为副本选择日志目录。请在计划的 `log_dirs` 中写 `any`。
 cluster-too-many-connections = 已有 { $count } 个连接处于打开状态
 cluster-not-simulated = 主题 { $topic } 设置了 `{ $key }`，该参数不会被模拟。
 cluster-no-coordinator = 没有协调器，因为 `{ $topic }` 需要更多 broker。请在脚本中加入 `cluster { $key }=1`。

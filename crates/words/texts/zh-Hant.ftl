@@ -4720,8 +4720,10 @@ cluster-tls = 它使用 TLS，請設定 `security.protocol=PLAINTEXT`
 cluster-sasl = 它請求 SASL，請設定 `security.protocol=PLAINTEXT`
 cluster-too-large = 請求有 { $size } 位元組，而上限為 { $limit }
 cluster-unreadable = 它傳送的不是有效的 Kafka 請求
-cluster-not-served = Highwater 不支援 { $request } 的第 { $version } 版
+cluster-not-served = Highwater 不支援 { $request } 請求
+cluster-version-not-served = 它傳送了 { $request } 的第 { $version } 版，而 Highwater 支援第 { $min } 至 { $max } 版
 cluster-unread = 程式沒有讀取回應
+cluster-log-dir-move = 不模擬為副本選擇日誌目錄。請在計畫的 `log_dirs` 中寫 `any`。
 cluster-too-many-connections = 已有 { $count } 個連線處於開啟狀態
 cluster-not-simulated = topic { $topic } 設定了 `{ $key }`，這項設定不會被模擬。
 cluster-no-coordinator = 沒有協調器，因為 `{ $topic }` 需要更多 broker。請在腳本中加入 `cluster { $key }=1`。

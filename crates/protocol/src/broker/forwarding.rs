@@ -27,6 +27,7 @@ fn is_awaited(query: &Query) -> bool {
 fn answer(query: &Query, error: ErrorCode) -> Box<QueryAnswer> {
     let name = match query {
         Query::Admin(request) | Query::Unawaited(request) => request.names().1,
+        Query::Controller(query) => query.names().1,
         _ => "CreateTopicsResponse",
     };
     Box::new(QueryAnswer::Admin(name, error))
@@ -57,7 +58,7 @@ impl Broker {
             };
             if *deadline <= now {
                 own.requester.give_up_if_overdue(RECONNECT_BACKOFF, out);
-                self.finish_forwarding(ErrorCode::RequestTimedOut, out);
+                self.finish_forwarding(None, out);
                 continue;
             }
             if let Some(quorum) = &self.quorum {
@@ -76,10 +77,8 @@ impl Broker {
     }
 
     pub(super) fn forwarding_answered(&mut self, envelope: &Envelope, out: &mut Outbox) {
-        if let Message::AdminResponse(response) = envelope.message
-            && self.forwarder.as_mut().is_some_and(|own| own.requester.answered_by(envelope))
-        {
-            self.finish_forwarding(response.error, out);
+        if self.forwarder.as_mut().is_some_and(|own| own.requester.answered_by(envelope)) {
+            self.finish_forwarding(Some(&envelope.message), out);
             self.poll_forwarder(out);
         }
     }
@@ -93,10 +92,15 @@ impl Broker {
         }
     }
 
-    fn finish_forwarding(&mut self, error: ErrorCode, out: &mut Outbox) {
+    fn finish_forwarding(&mut self, response: Option<&Message>, out: &mut Outbox) {
         let first = self.forwarder.as_mut().and_then(|own| own.queue.pop_front());
         if let Some((query, to, _)) = first.filter(|(query, ..)| is_awaited(query)) {
-            self.respond(to, answer(&query, error), out);
+            let answer = match response {
+                Some(Message::QueryAnswer(answer)) => answer.clone(),
+                Some(Message::AdminResponse(response)) => answer(&query, response.error),
+                _ => answer(&query, ErrorCode::RequestTimedOut),
+            };
+            self.respond(to, answer, out);
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::io::Outbox;
 use crate::message::{Envelope, Message, ProducePartition, ProduceRequest};
 use crate::time::Time;
 use crate::transaction::{TransactionState, TransactionalId};
-use crate::types::{Acks, BatchKind, LeaderEpoch, NodeId, PartitionId};
+use crate::types::{Acks, LeaderEpoch, NodeId, PartitionId};
 
 /// A partition that lacks its marker.
 #[derive(Clone, Copy, Debug)]
@@ -67,9 +67,7 @@ impl Broker {
                         continue;
                     };
                     unmarked.not_before = Time::NEVER;
-                    let (kind, value) =
-                        (BatchKind::Marker(decision), coordinator_epoch.unsigned_abs().into());
-                    let batch = internal::batch(kind, 1, value, Some(entry.stored.marker));
+                    let batch = internal::marker(decision, entry.stored.marker, coordinator_epoch);
                     due.push((
                         leader,
                         Marker { id, partition, coordinator_epoch },

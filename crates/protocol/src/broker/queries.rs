@@ -21,6 +21,11 @@ impl Broker {
     pub(super) fn handle_query(&mut self, to: RequestId, query: &Query, out: &mut Outbox) {
         let answer = match query {
             Query::Metadata => QueryAnswer::Metadata(self.known.image.clone()),
+            Query::LogDirs => QueryAnswer::LogDirs(self.describe_log_dirs(out.now())),
+            Query::Producers(id) => QueryAnswer::Producers(self.describe_producers(*id)),
+            Query::Transactions(key) => {
+                QueryAnswer::Transactions(self.describe_transactions(*key, out.now()))
+            }
             Query::ProducerId => QueryAnswer::ProducerId(out.new_producer_id()),
             Query::Batches(request) => {
                 let end = self.list_offsets(*request);
@@ -34,7 +39,10 @@ impl Broker {
                 QueryAnswer::LastStableOffsets(all.iter().map(of).collect())
             }
             Query::Groups => QueryAnswer::Groups(self.list_groups(out.now())),
-            Query::Admin(_) | Query::Unawaited(_) | Query::CreateTopic(_) => {
+            Query::Controller(_)
+            | Query::Admin(_)
+            | Query::Unawaited(_)
+            | Query::CreateTopic(_) => {
                 return self.forward(to, query, out);
             }
         };

@@ -146,7 +146,7 @@ impl Broker {
         self.respond(to, TransactionResponse { error, ..response }, out);
     }
 
-    fn coordinates(&self, shard: &Shard) -> bool {
+    pub(super) fn coordinates(&self, shard: &Shard) -> bool {
         let partition = self.partition(shard.partition).filter(|it| it.is_leader());
         partition.is_some_and(|it| it.leader_epoch == shard.state.coordinator_epoch)
     }

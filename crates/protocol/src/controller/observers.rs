@@ -4,13 +4,18 @@ use super::metadata_log::MetadataLog;
 use crate::config::ControllerConfig;
 use crate::io::Outbox;
 use crate::message::{Connection, MetadataFetchRequest, MetadataFetchResponse, RequestId};
-use crate::time::Time;
+use crate::operations::Progress;
+use crate::time::{Micros, Time};
 use std::rc::Rc;
+
+/// How long the leader lists an observer that no longer fetches (R6.72).
+const SESSION_TIMEOUT: Micros = Micros::from_millis(300_000);
 
 /// Fetches of the metadata log that wait for something to be committed (R6.2).
 #[derive(Clone, Debug, Default)]
 pub(super) struct Observers {
     held: Vec<HeldFetch>,
+    known: Vec<Progress>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -33,6 +38,12 @@ impl Observers {
         out: &mut Outbox,
     ) {
         let fetch_offset = request.fetch_offset;
+        let id = to.connection.client;
+        let index = self.known.iter().position(|it| it.id == id).unwrap_or_else(|| {
+            self.known.push(Progress::new(id));
+            self.known.len() - 1
+        });
+        self.known[index].note_fetch(out.now(), fetch_offset, log.committed().offset);
         let deadline = out.now() + config.metadata_fetch_max_wait_ms;
         let idle = config.metadata_max_idle_interval_ms;
         let no_op_at = (out.now().0 + 1).checked_next_multiple_of(idle.0).map_or(Time::NEVER, Time);
@@ -42,6 +53,11 @@ impl Observers {
         } else {
             self.held.push(fetch);
         }
+    }
+
+    pub(super) fn recent(&self, now: Time) -> Vec<Progress> {
+        let is_recent = |own: &Progress| own.fetched.is_some_and(|at| now < at + SESSION_TIMEOUT);
+        self.known.iter().copied().filter(is_recent).collect()
     }
 
     /// Records were committed: answers every fetch that waited for them.
@@ -61,6 +77,7 @@ impl Observers {
 
     /// Takes the fetches that are held: this controller does not lead any more.
     pub(super) fn dismiss(&mut self) -> Vec<HeldFetch> {
+        self.known.clear();
         std::mem::take(&mut self.held)
     }
 

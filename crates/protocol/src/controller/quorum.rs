@@ -14,6 +14,7 @@ use crate::message::{
     Message, MetadataFetchRequest, RequestId,
 };
 use crate::metadata::WrittenRecord;
+use crate::operations::Progress;
 use crate::raft::{Errand, RaftClient, RaftEpoch, RaftRole, ReplicatedLog};
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
@@ -97,6 +98,11 @@ impl Controller {
     /// The voter's replica of the log.
     pub fn replicated_log(&self) -> Option<&ReplicatedLog> {
         self.voter.as_ref().map(|voter| &voter.raft.log)
+    }
+
+    /// The other voters, if this one leads.
+    pub(super) fn followers(&self) -> &[Progress] {
+        self.voter.as_ref().map_or(&[], |voter| voter.raft.followers())
     }
 
     fn voter(&mut self) -> &mut Voter {

@@ -4,6 +4,7 @@
 use super::newest::Newest;
 use crate::error_code::ErrorCode;
 use crate::one_or_many::OneOrMany;
+use crate::operations::ProducerDescription;
 use crate::transaction::Identity;
 use crate::types::{BatchKind, NodeId, Offset, ProducerId, RecordBatch, sequence_after};
 
@@ -31,8 +32,8 @@ struct ProducerStateEntry {
     producer_epoch: i16,
     /// The first offset of its open transaction.
     open: Option<Offset>,
-    /// Of its last marker.
-    coordinator_epoch: u64,
+    /// Of its last marker; -1 without one.
+    coordinator_epoch: i32,
     /// All of this producer epoch.
     batches: Newest<BatchMetadata, BATCHES_TO_KEEP>,
 }
@@ -87,7 +88,7 @@ impl ProducerStates {
             return SequenceCheck::Refuse(ErrorCode::InvalidProducerEpoch);
         }
         match batch.kind {
-            BatchKind::Marker(_) if batch.first_value < entry.coordinator_epoch => {
+            BatchKind::Marker(_) if (batch.first_value as i32) < entry.coordinator_epoch => {
                 return SequenceCheck::Refuse(ErrorCode::TransactionCoordinatorFenced); // R11.5
             }
             BatchKind::Marker(_) | BatchKind::TransactionalState => return SequenceCheck::Append,
@@ -101,6 +102,9 @@ impl ProducerStates {
             None => 0, // a marker has begun the epoch
         };
         if first == expected {
+            if entry.open.is_some() && batch.kind == BatchKind::Data {
+                return SequenceCheck::Refuse(ErrorCode::InvalidTxnState);
+            }
             return SequenceCheck::Append;
         }
         let is_it = |known: &&BatchMetadata| {
@@ -128,7 +132,7 @@ impl ProducerStates {
                 producer,
                 producer_epoch,
                 open,
-                coordinator_epoch: 0,
+                coordinator_epoch: -1,
                 batches,
             });
             self.entries.len() - 1
@@ -140,7 +144,7 @@ impl ProducerStates {
         match batch.kind {
             BatchKind::Data => entry.push(batch),
             BatchKind::Marker(_) => {
-                entry.coordinator_epoch = batch.first_value;
+                entry.coordinator_epoch = batch.first_value as i32;
                 self.ended.extend(entry.open.take().map(|first| (first, batch.base_offset)));
             }
             kind => {
@@ -161,6 +165,21 @@ impl ProducerStates {
 
     pub(super) fn forget_stable(&mut self, high_watermark: Offset) {
         self.ended.retain(|(_, marker)| *marker >= high_watermark);
+    }
+
+    /// The producers that have an id.
+    pub(crate) fn describe(
+        &self,
+        last_batch: impl Fn(ProducerId) -> Option<RecordBatch>,
+    ) -> Vec<ProducerDescription> {
+        let describe = |entry: &ProducerStateEntry| ProducerDescription {
+            producer: Identity { id: entry.producer.0, epoch: entry.producer_epoch },
+            last_sequence: entry.batches.last().map_or(-1, BatchMetadata::last_sequence),
+            coordinator_epoch: entry.coordinator_epoch,
+            open: entry.open,
+            last_batch: last_batch(entry.producer.0),
+        };
+        self.entries.iter().filter(|it| it.producer.0 != ProducerId::NONE).map(describe).collect()
     }
 
     pub(crate) fn knows(&self, id: ProducerId) -> bool {

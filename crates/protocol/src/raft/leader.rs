@@ -1,6 +1,7 @@
 //! What a leader knows of its followers, and what it commits (class `LeaderState`, R6.65, R6.66).
 
 use super::{RaftClient, State};
+use crate::operations::Progress;
 use crate::order;
 use crate::time::{Micros, Time};
 use crate::types::{NodeId, Offset};
@@ -9,20 +10,12 @@ use crate::types::{NodeId, Offset};
 pub(super) struct LeaderState {
     /// Where its epoch begins in the log.
     pub epoch_start: Offset,
-    followers: Vec<Follower>,
+    followers: Vec<Progress>,
     /// Followers that have fetched since `majority_until` was last extended.
     heard: Vec<NodeId>,
     majority_until: Time,
     /// When to send `BeginQuorumEpoch` next to followers that do not fetch.
     pub announce_at: Time,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct Follower {
-    id: NodeId,
-    /// Everything below is in its log.
-    end: Option<Offset>,
-    fetched: Option<Time>,
 }
 
 impl LeaderState {
@@ -38,10 +31,16 @@ impl LeaderState {
     }
 
     /// A follower has fetched from `offset`. Others that read the log do not count.
-    fn note_fetch(&mut self, now: Time, id: NodeId, offset: Offset, majority_until: Time) {
+    fn note_fetch(
+        &mut self,
+        now: Time,
+        id: NodeId,
+        (offset, log_end): (Offset, Offset),
+        majority_until: Time,
+    ) {
         let majority = self.followers.len().div_ceil(2);
         let Some(follower) = self.followers.iter_mut().find(|known| known.id == id) else { return };
-        (follower.end, follower.fetched) = (Some(offset), Some(now));
+        follower.note_fetch(now, offset, log_end);
         if !self.heard.contains(&id) {
             self.heard.push(id);
         }
@@ -57,13 +56,13 @@ impl LeaderState {
             return Vec::new();
         }
         self.announce_at = now + period;
-        let silent = |known: &&Follower| known.fetched.is_none_or(|at| now.since(at) >= period);
+        let silent = |known: &&Progress| known.fetched.is_none_or(|at| now.since(at) >= period);
         self.followers.iter().filter(silent).map(|known| known.id).collect()
     }
 
     /// The followers, the one with most of the log first.
     pub fn by_descending_end(&self) -> Vec<NodeId> {
-        let mut followers: Vec<&Follower> = self.followers.iter().collect();
+        let mut followers: Vec<&Progress> = self.followers.iter().collect();
         order::sort_by_key(&mut followers, |known| (std::cmp::Reverse(known.end), known.id));
         followers.iter().map(|known| known.id).collect()
     }
@@ -78,12 +77,16 @@ impl LeaderState {
 }
 
 impl RaftClient {
+    pub fn followers(&self) -> &[Progress] {
+        let State::Leader(leading) = &self.state else { return &[] };
+        &leading.followers
+    }
+
     /// Leads from now on, in an epoch that begins there in the log.
     pub(super) fn lead_from(&mut self, epoch_start: Offset, now: Time) {
-        let follower = |id| Follower { id, end: None, fetched: None };
         self.state = State::Leader(LeaderState {
             epoch_start,
-            followers: self.others().into_iter().map(follower).collect(),
+            followers: self.others().into_iter().map(Progress::new).collect(),
             heard: Vec::new(),
             majority_until: self.majority_until(now),
             announce_at: now,
@@ -102,7 +105,7 @@ impl RaftClient {
     pub(super) fn note_fetch(&mut self, now: Time, follower: NodeId, offset: Offset) {
         let majority_until = self.majority_until(now);
         if let State::Leader(leading) = &mut self.state {
-            leading.note_fetch(now, follower, offset, majority_until);
+            leading.note_fetch(now, follower, (offset, self.log.end_offset()), majority_until);
         }
         if self.advance_high_watermark() {
             self.answer_held_fetches(now);

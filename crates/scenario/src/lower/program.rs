@@ -28,8 +28,10 @@ impl Lowering<'_> {
             self.report(name.span, Problem::ProgramDoesNotRun { name: name.value.clone() });
         }
         let name = named.map(|name| name.value.clone()).or(is_live.then(|| "app".to_owned()));
+        let (major, minor, _) = self.generation.version();
         self.environment.program = name.map(|name| ProgramSpec {
             name,
+            release: (major, minor),
             default_partitions: 1,
             creates_topics: true,
             topics: Vec::new(),

@@ -5,6 +5,8 @@ use super::{Schedule, TopicSpec};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProgramSpec {
     pub name: String,
+    /// The first two numbers of Kafka's version.
+    pub release: (u16, u16),
     /// `num.partitions`.
     pub default_partitions: u16,
     /// `auto.create.topics.enable`.

@@ -1,5 +1,6 @@
 //! What a broker says about the cluster. It answers from its own metadata, however stale.
 
+use super::acls::{ON_CLUSTER, ON_TOPIC, authorized};
 use super::creation;
 use crate::call::{Answers, Call, HOST, Later, State, broker_id, broker_ids, code};
 use crate::topics::{Topic, is_in};
@@ -12,16 +13,12 @@ use kafka_protocol::messages::describe_cluster_response::DescribeClusterBroker;
 use kafka_protocol::messages::describe_topic_partitions_response::{
     DescribeTopicPartitionsResponsePartition, DescribeTopicPartitionsResponseTopic,
 };
-use kafka_protocol::messages::list_partition_reassignments_response::{
-    OngoingPartitionReassignment, OngoingTopicReassignment,
-};
 use kafka_protocol::messages::metadata_response::{
     MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic,
 };
 use kafka_protocol::messages::{
     BrokerId, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
-    DescribeTopicPartitionsResponse, ListPartitionReassignmentsRequest,
-    ListPartitionReassignmentsResponse, MetadataRequest, MetadataResponse, TopicName,
+    DescribeTopicPartitionsResponse, MetadataRequest, MetadataResponse, TopicName,
 };
 use kafka_protocol::protocol::StrBytes;
 use std::collections::BTreeSet;
@@ -102,8 +99,10 @@ pub(super) fn metadata(
                 .with_isr_nodes(broker_ids(&own.isr))
                 .with_offline_replicas(offline(image, own))
         };
+        let operations = authorized(ON_TOPIC, request.include_topic_authorized_operations);
         let topic = |found: Found| match found {
             Ok(topic) => MetadataResponseTopic::default()
+                .with_topic_authorized_operations(operations)
                 .with_name(Some(topic.name.clone()))
                 .with_topic_id(topic.uuid)
                 .with_is_internal(topic.is_internal())
@@ -118,7 +117,9 @@ pub(super) fn metadata(
             own.with_port(state.port(id)).with_rack(state.rack(id))
         };
         let alive = image.brokers.iter().filter(|own| !own.fenced);
+        let operations = authorized(ON_CLUSTER, request.include_cluster_authorized_operations);
         MetadataResponse::default()
+            .with_cluster_authorized_operations(operations)
             .with_brokers(alive.map(|own| broker(own.broker)).collect())
             .with_cluster_id(Some(cluster_id(state)))
             .with_controller_id(controller(image, asked))
@@ -149,6 +150,7 @@ pub(super) fn partitions(
         };
         let topic = |found: Found| match found {
             Ok(topic) => DescribeTopicPartitionsResponseTopic::default()
+                .with_topic_authorized_operations(ON_TOPIC)
                 .with_name(Some(topic.name.clone()))
                 .with_topic_id(topic.uuid)
                 .with_is_internal(topic.is_internal())
@@ -185,41 +187,11 @@ pub(super) fn cluster(
                 .with_rack(state.rack(own.broker))
                 .with_is_fenced(own.fenced)
         });
+        let operations = authorized(ON_CLUSTER, request.include_cluster_authorized_operations);
         DescribeClusterResponse::default()
+            .with_cluster_authorized_operations(operations)
             .with_cluster_id(cluster_id(state))
             .with_controller_id(controller(image, asked))
             .with_brokers(brokers.collect())
-    }
-}
-
-/// Kafka asks the controller. Here the broker answers.
-pub(super) fn reassignments(
-    call: &mut Call,
-    request: ListPartitionReassignmentsRequest,
-) -> impl Later<ListPartitionReassignmentsResponse> + use<> {
-    call.query(Query::Metadata);
-    move |state: &mut State, answers: &mut Answers| {
-        let image = &answers.image(state);
-        let partition = |(index, own): (i32, &PartitionRegistration)| {
-            OngoingPartitionReassignment::default()
-                .with_partition_index(index)
-                .with_replicas(broker_ids(&own.replicas))
-                .with_adding_replicas(broker_ids(&own.adding_replicas))
-                .with_removing_replicas(broker_ids(&own.removing_replicas))
-        };
-        let topic = |topic: &Topic| {
-            let is_wanted = |index: i32| {
-                request.topics.as_ref().is_none_or(|all| {
-                    all.iter()
-                        .any(|it| it.name == topic.name && it.partition_indexes.contains(&index))
-                })
-            };
-            let moving =
-                registrations(topic, image).filter(|it| it.1.is_reassigning() && is_wanted(it.0));
-            let own = OngoingTopicReassignment::default().with_name(topic.name.clone());
-            own.with_partitions(moving.map(partition).collect())
-        };
-        let topics = state.topics.in_image(image).map(topic).filter(|it| !it.partitions.is_empty());
-        ListPartitionReassignmentsResponse::default().with_topics(topics.collect())
     }
 }
