@@ -29,7 +29,7 @@ impl<'a> Names<'a> {
 
     /// A topic's name: those of the start come first, then those created, in order.
     pub fn topic(&self, topic: TopicId) -> &'a str {
-        self.schedule.topic_specs().nth(usize::from(topic.0)).map_or("?", |spec| &spec.name)
+        self.schedule.topic_name(topic)
     }
 
     /// `orders/0`.
@@ -128,6 +128,8 @@ impl<'a> Names<'a> {
                 named(ChartTexts::reassign, format!("{}/{partition}", self.topic(TopicId(*topic))))
             }
             CreateTopic(spec) => named(ChartTexts::create, spec.name.clone()),
+            DeleteTopic(id) => named(ChartTexts::delete_topic, self.topic(TopicId(*id)).into()),
+            GrowTopic { topic, .. } => named(ChartTexts::grow, self.topic(TopicId(*topic)).into()),
             Client(client, verb) => named(of_client(*verb), self.client(*client)),
         }
     }

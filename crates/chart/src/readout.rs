@@ -60,7 +60,7 @@ pub struct ProducerReadout {
 /// What `history` says of `partition` at `time`; `None` if there is no such partition.
 pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<Readout> {
     let found = history.partition(partition)?;
-    let registration = found.changes_until(time).last().map(|(.., change)| &change.registration);
+    let registration = found.change_at(time).map(|(.., change)| &change.registration);
     let mut isr = registration.map_or_else(Vec::new, |r| r.isr.clone());
     order::sort(&mut isr);
     let count = |series: &Series| series.at(time).unwrap_or(0);

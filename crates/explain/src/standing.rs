@@ -275,6 +275,7 @@ impl Look<'_> {
         let (now, position) = (self.run.now(), own.position.last()?);
         let member = &self.run.schedule().consumers[usize::from(owner_at(own, now)?)];
         let history = self.run.history();
+        history.partition(own.partition)?.change_at(now)?;
         let waits = member.config.isolation_level == IsolationLevel::ReadCommitted;
         let stable = history.last_stable(own.partition).filter(|_| waits);
         let committed = stable.unwrap_or(&history.partition(own.partition)?.high_watermark);

@@ -143,7 +143,11 @@ impl Unfinished {
         // No repair and no patience ends the wait for a marker that was lost.
         let mut records = ledger.producers.iter().flat_map(|own| &own.runs);
         let hangs = records.any(|it| it.transaction == Some(TransactionFate::Hanging));
-        let waits = !groups.is_empty() || outages.any(|own| own.lasts_until(at));
+        // Nor the wait for a topic that was deleted.
+        let lasts = |(id, own): &(_, Vec<(Time, Time)>)| {
+            !run.metadata().has_deleted(*id) && own.last().is_some_and(|(_, to)| *to == at)
+        };
+        let waits = !groups.is_empty() || outages.any(|own| own.partitions.iter().any(lasts));
         let is_open = needs_repair || waits && !hangs;
         let latest = last_disturbance(run).filter(|_| is_open && at >= schedule.end)?;
         let producers = schedule.producers.iter().map(|spec| spec.config.request_timeout_ms);

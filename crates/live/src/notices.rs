@@ -1,6 +1,7 @@
 //! Words for what the cluster refuses, doesn't simulate, or has used up.
 
 use highwater_explain::message::figures::count;
+use highwater_protocol::topic::{PARTITION_IDS, PARTITIONS_MAX, TOPIC_IDS};
 use highwater_wire::{Closing, Limit, Notice};
 use highwater_words::ClusterTexts;
 
@@ -35,6 +36,10 @@ pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
         Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
         Notice::LogDirMove => x.log_dir_move.to_owned(),
         Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),
+        Notice::NoRoomForPartitions => x.no_room(&count(PARTITIONS_MAX as u64)),
+        Notice::NoIdsForPartitions => {
+            x.no_ids(&count(u64::from(TOPIC_IDS)), &count(u64::from(PARTITION_IDS)))
+        }
         Notice::ScriptedGroup(group) => x.scripted_group(group),
         Notice::StaticMember => x.static_member.to_owned(),
     }

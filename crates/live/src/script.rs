@@ -4,7 +4,7 @@
 use crate::Printer;
 use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
-use highwater_scenario::ast::{Action, Statement};
+use highwater_scenario::ast::Statement;
 use highwater_scenario::{Diagnostic, Plan, Severity, compile_live};
 use highwater_sim::{Recording, Run};
 use highwater_words::{Lang, texts};
@@ -101,20 +101,11 @@ impl Script {
         let mut compiled = compile_live(&source.text);
         let Some(plan) = compiled.plan else {
             compiled.diagnostics.retain(|diagnostic| diagnostic.severity() == Severity::Error);
-            let own = run.schedule().program().into_iter().flat_map(|program| &program.topics);
-            let named = compiled.diagnostics.iter().map(|it| &source.text[it.span.range()]);
-            let named = Vec::from_iter(named.filter_map(|words| words.split('/').next()));
-            if let Some(topic) = own.map(|it| it.name.as_str()).find(|it| named.contains(it)) {
-                return Err(Mistake::Other(x.undeclared(topic)));
-            }
             return Err(Mistake::Errors(compiled.diagnostics, source));
         };
         let known = self.lines();
         let added = compiled.script.statements().filter(|(line, _)| line.number > known);
-        let is_action = |statement: &Statement| match statement {
-            Statement::At { action, .. } => !matches!(action, Action::CreateTopic(_)),
-            _ => false,
-        };
+        let is_action = |statement: &Statement| matches!(statement, Statement::At { .. });
         if lines.is_empty() || !added.map(|(_, statement)| statement).all(is_action) {
             return Err(Mistake::Other(x.only_actions.to_owned()));
         }

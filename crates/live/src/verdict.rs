@@ -211,7 +211,15 @@ fn own_topics(run: &Run, t: &Texts) -> Option<String> {
     let schedule = run.schedule();
     let is_declared = schedule.topics.iter().any(|it| TopicRole::of_name(&it.name).is_none());
     let names = schedule.program()?.topics.iter().map(|topic| topic.name.as_str());
-    let mut names = Vec::from_iter(BTreeSet::from_iter(names));
+    let mut names = BTreeSet::from_iter(names);
+    let created = schedule.actions.iter().filter_map(|timed| match &timed.action {
+        highwater_sim::Action::CreateTopic(spec) => Some(spec),
+        _ => None,
+    });
+    for scripted in schedule.topics.iter().chain(created) {
+        names.remove(scripted.name.as_str());
+    }
+    let mut names = Vec::from_iter(names);
     if names.len() > PLACES_MAX {
         names.splice(PLACES_MAX.., ["…"]);
     }

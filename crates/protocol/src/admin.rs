@@ -22,6 +22,7 @@ pub struct Admin {
     requester: Requester,
     /// What was commanded, and until when it is retried. The first call is being made.
     calls: VecDeque<(AdminRequest, Time)>,
+    finished: u32,
 }
 
 impl Admin {
@@ -33,6 +34,7 @@ impl Admin {
             config,
             requester: Requester::new(connection),
             calls: VecDeque::new(),
+            finished: 0,
         }
     }
 
@@ -66,6 +68,12 @@ impl Admin {
         }
     }
 
+    /// Internal: how many calls have ended.
+    #[doc(hidden)]
+    pub fn finished(&self) -> u32 {
+        self.finished
+    }
+
     /// When it gives a try or a call up, or tries again.
     pub fn next_timeout(&self) -> Time {
         let call = self.calls.front();
@@ -91,6 +99,7 @@ impl Admin {
 
     fn finish(&mut self, error: ErrorCode, out: &mut Outbox) {
         self.calls.pop_front();
+        self.finished += 1;
         self.requester.in_flight = false;
         self.requester.not_before = out.now();
         self.requester.failures = 0;

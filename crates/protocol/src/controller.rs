@@ -71,6 +71,8 @@ pub struct Controller {
     log_ends: LogEnds,
     timers: TimerTable<{ TIMERS.len() }>,
     random: SplitMix64,
+    /// See [`Controller::reserve_ids`].
+    reserved_ids: u16,
     /// Its place in the quorum; `None` if it stands for the whole of it.
     voter: Option<Box<Voter>>,
 }
@@ -128,6 +130,7 @@ impl Controller {
             log_ends: LogEnds::default(),
             timers: TimerTable::default(),
             random: SplitMix64::new(seed),
+            reserved_ids: 0,
             voter: None,
         };
         controller.format(out);
@@ -277,10 +280,6 @@ impl Controller {
                     let answer = QueryAnswer::Controller(query.names().1, self.answer(query, out));
                     Outcome::Committed(Box::new(answer).into())
                 }
-                Query::CreateTopic(creation) => {
-                    let error = self.create_named_topic(&creation, out).err().unwrap_or_default();
-                    Outcome::Committed(AdminResponse { error }.into())
-                }
                 _ => return,
             },
             Message::MetadataFetchRequest(r) => {
@@ -316,6 +315,9 @@ impl Controller {
             }
             AdminRequest::Throttle(throttle) => self.alter_throttle(&throttle, out),
             AdminRequest::CreateTopics(topic) => self.create_topic(&topic, out),
+            AdminRequest::CreateTopic(creation) => self.create_named_topic(*creation, out),
+            AdminRequest::CreatePartitions(growth) => self.create_partitions(*growth, out),
+            AdminRequest::DeleteTopic(key) => self.delete_topic(&key, out),
         }
     }
 

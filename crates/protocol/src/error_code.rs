@@ -57,6 +57,8 @@ error_codes! {
     CoordinatorLoadInProgress = 14 "COORDINATOR_LOAD_IN_PROGRESS",
     CoordinatorNotAvailable = 15 "COORDINATOR_NOT_AVAILABLE",
     NotCoordinator = 16 "NOT_COORDINATOR",
+    #[doc(hidden)]
+    InvalidTopicException = 17 "INVALID_TOPIC_EXCEPTION",
     NotEnoughReplicas = 19 "NOT_ENOUGH_REPLICAS",
     NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
     InvalidRequiredAcks = 21 "INVALID_REQUIRED_ACKS",
@@ -75,6 +77,8 @@ error_codes! {
     InvalidConfig = 40 "INVALID_CONFIG",
     NotController = 41 "NOT_CONTROLLER",
     InvalidRequest = 42 "INVALID_REQUEST",
+    #[doc(hidden)]
+    PolicyViolation = 44 "POLICY_VIOLATION",
     OutOfOrderSequenceNumber = 45 "OUT_OF_ORDER_SEQUENCE_NUMBER",
     DuplicateSequenceNumber = 46 "DUPLICATE_SEQUENCE_NUMBER",
     InvalidProducerEpoch = 47 "INVALID_PRODUCER_EPOCH",

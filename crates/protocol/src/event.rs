@@ -412,6 +412,9 @@ pub enum ChangeCause {
     Reassignment,
     ConfigChange,
     DirectoryAssignment,
+    /// A partition's last change, which leaves it no replicas (R6.54).
+    #[doc(hidden)]
+    TopicDeleted,
 }
 
 impl ChangeCause {
@@ -429,6 +432,7 @@ impl fmt::Display for ChangeCause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             ChangeCause::TopicCreated => f.write_str("topic_created"),
+            ChangeCause::TopicDeleted => f.write_str("topic_deleted"),
             ChangeCause::BrokerFenced(broker) => write!(f, "broker_fenced:{broker}"),
             ChangeCause::BrokerUnfenced(broker) => write!(f, "broker_unfenced:{broker}"),
             ChangeCause::BrokerRegistered(broker) => write!(f, "broker_registered:{broker}"),

@@ -336,7 +336,10 @@ impl KafkaController {
             // The tools write these themselves.
             AdminRequest::IncrementalAlterConfigs { .. }
             | AdminRequest::Throttle(_)
-            | AdminRequest::CreateTopics(_) => {}
+            | AdminRequest::CreateTopics(_)
+            | AdminRequest::CreateTopic(_)
+            | AdminRequest::CreatePartitions(_)
+            | AdminRequest::DeleteTopic(_) => {}
         }
     }
 

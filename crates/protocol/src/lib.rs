@@ -36,6 +36,8 @@ pub mod random;
 pub mod slab;
 pub mod time;
 pub mod timer;
+#[doc(hidden)]
+pub mod topic;
 pub mod transaction;
 pub mod types;
 #[doc(hidden)]

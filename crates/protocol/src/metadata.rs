@@ -6,6 +6,7 @@ use crate::event::{ChangeCause, FactId};
 use crate::log::ProducerStates;
 use crate::message::{Assignment, LeaderAndEpoch, MetadataResponse, NewTopic};
 use crate::throttle::LISTS;
+use crate::topic::TopicImage;
 use crate::types::{
     BrokerEpoch, LeaderEpoch, LeaderRecoveryState, NO_BROKER_EPOCH, NodeId, PartitionEpoch,
     PartitionId, RecordBatch, TopicId,
@@ -297,6 +298,12 @@ pub enum MetadataRecord {
     NoOp,
     /// A producer's batch, in a quorum that serves clients itself. No Kafka has such records.
     Batch(PartitionId, RecordBatch),
+    /// A topic got its name: TopicRecord.
+    #[doc(hidden)]
+    Topic(TopicId, Rc<str>),
+    /// A topic was deleted, with its settings and these partitions: RemoveTopicRecord.
+    #[doc(hidden)]
+    RemoveTopic(TopicId, Vec<PartitionId>),
 }
 
 impl MetadataRecord {
@@ -305,6 +312,15 @@ impl MetadataRecord {
         match self {
             MetadataRecord::Partition(id, _) | MetadataRecord::PartitionChange(id, _) => Some(*id),
             _ => None,
+        }
+    }
+
+    /// The partitions that this record creates, changes or deletes.
+    pub(crate) fn touched(&self) -> &[PartitionId] {
+        match self {
+            Self::Partition(id, _) | Self::PartitionChange(id, _) => std::slice::from_ref(id),
+            Self::RemoveTopic(_, partitions) => partitions,
+            _ => &[],
         }
     }
 }
@@ -349,6 +365,12 @@ pub struct MetadataImage {
     pub configs: Vec<(ConfigResource, ConfigKey, i64)>,
     /// What idempotent producers have written to each partition of a quorum that serves them.
     pub producers: Vec<ProducerStates>,
+    /// By ascending id.
+    #[doc(hidden)]
+    pub topics: Vec<Rc<TopicImage>>,
+    /// No topic has had this id, or a higher one.
+    #[doc(hidden)]
+    pub next_topic: TopicId,
 }
 
 impl MetadataImage {
@@ -368,8 +390,14 @@ impl MetadataImage {
                 if self.partitions.len() <= i {
                     self.partitions.resize(i + 1, None);
                 }
-                self.partitions[i] = Some(Rc::clone(registration));
+                if self.partitions[i].replace(Rc::clone(registration)).is_none() {
+                    // With ZooKeeper, a broker can hear of partitions in any order.
+                    let own = &mut self.topic_mut(registration.topic).partitions;
+                    own.insert(own.partition_point(|other| other < id), *id);
+                }
             }
+            MetadataRecord::Topic(id, name) => self.topic_mut(*id).name = Rc::clone(name),
+            MetadataRecord::RemoveTopic(id, partitions) => self.remove_topic(*id, partitions),
             MetadataRecord::Config { resource, key, value } if LISTS.contains(key) => {
                 self.change_list(*resource, *key, *value);
             }

@@ -6,14 +6,14 @@
 use crate::error_code::ErrorCode;
 use crate::group::{CommittedOffset, GroupId, MemberId};
 use crate::io::{Input, Outbox};
-use crate::message::{AdminRequest, Envelope, ListOffsetsRequest, ListOffsetsResponse, NewTopic};
+use crate::message::{AdminRequest, Envelope, ListOffsetsRequest, ListOffsetsResponse};
 use crate::metadata::MetadataImage;
 use crate::operations::{
     ControllerAnswer, ControllerQuery, LogDirDescription, ProducerDescription,
 };
 use crate::time::Micros;
 use crate::transaction::{Identity, Transaction, TransactionKey};
-use crate::types::{Offset, PartitionId, ProducerId, RecordBatch, TopicId};
+use crate::types::{Offset, PartitionId, ProducerId, RecordBatch};
 use std::rc::Rc;
 
 /// Sends the program's requests, and holds each response until the next step.
@@ -61,18 +61,6 @@ pub enum Query {
     Admin(AdminRequest),
     /// The same, but nobody waits for the result (`auto.create.topics.enable`).
     Unawaited(AdminRequest),
-    CreateTopic(Creation),
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Creation {
-    pub topic: NewTopic,
-    /// The ids of all attempts to create a topic of this name. At most one of them succeeds.
-    pub namesakes: Vec<TopicId>,
-    pub only_validates: bool,
-    /// Nobody waits for the result (`auto.create.topics.enable`).
-    pub is_automatic: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -102,7 +90,6 @@ const TRANSACTIONS: Names = ("DescribeTransactionsRequest", "DescribeTransaction
 const PRODUCER_ID: Names = ("InitProducerIdRequest", "InitProducerIdResponse");
 const OFFSETS: Names = ("ListOffsetsRequest", "ListOffsetsResponse");
 const GROUPS: Names = ("ListGroupsRequest", "ListGroupsResponse");
-const CREATE: Names = ("CreateTopicsRequest", "CreateTopicsResponse");
 
 impl Query {
     pub(crate) fn name(&self) -> &'static str {
@@ -116,7 +103,6 @@ impl Query {
             Self::Batches(_) | Self::LastStableOffsets(_) => OFFSETS.0,
             Self::Groups => GROUPS.0,
             Self::Admin(request) | Self::Unawaited(request) => request.names().0,
-            Self::CreateTopic(_) => CREATE.0,
         }
     }
 }

@@ -108,6 +108,8 @@ kinds! {
     EligibleReplica = "eligible_replica",
     /// The partition has no leader, and the peers run but may not be elected.
     OutOfSync = "out_of_sync",
+    /// The partition that the node needs was deleted.
+    TopicDeleted = "topic_deleted",
     /// The next periodic unclean election.
     UncleanElection = "unclean_election",
     /// The peer leads the partition, but the node turns to another broker.

@@ -356,6 +356,12 @@ pub enum Action {
     /// `fill disk of broker 2`, `free log dir d1 of broker 2`.
     #[doc(hidden)]
     Space { fills: bool, dir: Option<Spanned<String>>, node: Spanned<NodeRef> },
+    /// `delete topic orders`.
+    #[doc(hidden)]
+    DeleteTopic(Spanned<String>),
+    /// `grow topic orders to 6`.
+    #[doc(hidden)]
+    GrowTopic { topic: Spanned<String>, count: Spanned<u64> },
     /// `reassign orders/0 [4,5] throttle=1MB/s`.
     #[doc(hidden)]
     ThrottledMove {

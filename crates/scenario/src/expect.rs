@@ -25,6 +25,7 @@ pub(crate) use runs::{NumberRuns, normalise};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Observed {
     /// The run stopped before the instant in question, or before a program's losses were decided.
+    /// Or the program hasn't created the topic or partition.
     Unknown,
     /// Nobody, or nothing known at that time.
     None,
@@ -102,6 +103,7 @@ impl Deref for Check<'_> {
 impl<'a> Check<'a> {
     fn observe(&self) -> Observed {
         match self.measure {
+            _ if self.is_about_nothing() => Observed::Unknown,
             Measure::LostValues => self.values(|producer| &producer.lost_values),
             Measure::DuplicatedValues => self.values(|producer| &producer.duplicated_values),
             Measure::Diverged => Observed::Set(logs::diverged(self)),
@@ -178,13 +180,29 @@ impl<'a> Check<'a> {
 
     /// The partitions that it is about.
     fn partitions(&self) -> impl Iterator<Item = &'a PartitionHistory> {
-        self.run.history().partitions.iter().filter(|known| match self.subject {
-            Subject::Topic(topic) => known.topic == TopicId(topic),
+        // With a program, several topics can have had the name.
+        let name = |topic| self.run.schedule().topic_name(topic);
+        self.run.history().partitions.iter().filter(move |known| match self.subject {
+            Subject::Topic(topic) => name(known.topic) == name(TopicId(topic)),
             Subject::Partition(topic, index) => {
-                (known.topic, known.index) == (TopicId(topic), index)
+                known.index == index && name(known.topic) == name(TopicId(topic))
             }
             _ => true,
         })
+    }
+
+    /// Those of them that were created by the time looked at.
+    fn created(&self) -> impl Iterator<Item = &'a PartitionHistory> {
+        self.partitions().filter(|known| !known.changes_until(self.time()).is_empty())
+    }
+
+    /// Whether it names what a program could have created, and hasn't.
+    fn is_about_nothing(&self) -> bool {
+        let is_named = matches!(self.subject, Subject::Topic(_) | Subject::Partition(..));
+        let mut all = self.run.history().partitions.iter();
+        self.run.schedule().is_live()
+            && (is_named && self.created().next().is_none()
+                || self.within.is_some() && !all.any(|it| self.is_within(it.partition)))
     }
 
     fn values(&self, values: fn(&ProducerOutcome) -> &Vec<(u64, u64)>) -> Observed {
@@ -232,7 +250,7 @@ impl<'a> Check<'a> {
 
     fn of_partitions(&self) -> Observed {
         let time = self.time();
-        let partitions: Vec<&PartitionHistory> = self.partitions().collect();
+        let partitions: Vec<&PartitionHistory> = self.created().collect();
         let sum = |of: &dyn Fn(&PartitionHistory) -> i64| {
             Observed::Number(partitions.iter().map(|partition| of(partition)).sum())
         };
@@ -241,7 +259,10 @@ impl<'a> Check<'a> {
             Measure::Leaders => sum(&|p| i64::from(leader(p) == self.broker)),
             Measure::UncleanElections => sum(&|p| unclean_elections(p, time)),
             Measure::Truncated => sum(&|p| truncated(p, self.broker, time)),
-            _ => partitions.first().map_or(Observed::None, |p| self.of_partition(p, time)),
+            Measure::Leaderless if !partitions.is_empty() => {
+                Observed::Duration(Micros(partitions.iter().map(|p| leaderless(p, time).0).sum()))
+            }
+            _ => partitions.last().map_or(Observed::None, |p| self.of_partition(p, time)),
         }
     }
 
@@ -266,7 +287,6 @@ impl<'a> Check<'a> {
             }
             (Measure::Replicas, _) => nodes(&state.replicas),
             (Measure::IsrSize, _) => number(Some(state.isr.len() as i64)),
-            (Measure::Leaderless, _) => Observed::Duration(leaderless(partition, time)),
             (Measure::LastStableOffset, _) => {
                 let own = self.run.history().last_stable(partition.partition);
                 number(own.unwrap_or(&partition.high_watermark).at(time))

@@ -18,6 +18,7 @@ mod running;
 mod settings;
 mod slowness;
 mod throttles;
+mod topic_changes;
 mod topics;
 mod transactions;
 
@@ -121,6 +122,8 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
 struct TopicEntry {
     spec: TopicSpec,
     line: u32,
+    /// Of its name in that line.
+    span: Span,
     /// When it is created; `None` if it exists from the start.
     created: Option<Time>,
     /// Its partitions could not be read.

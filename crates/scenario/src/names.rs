@@ -23,7 +23,7 @@ impl<'a> Names<'a> {
 
     /// A topic's name: those of the start come first, then those created, in order.
     pub fn topic(&self, topic: TopicId) -> &'a str {
-        self.schedule.topic_specs().nth(usize::from(topic.0)).map_or("?", |spec| &spec.name)
+        self.schedule.topic_name(topic)
     }
 
     /// A partition as the script writes it: `orders/0`.
@@ -109,6 +109,10 @@ impl<'a> Names<'a> {
                 format!("reassign {}/{partition} {target}", self.topic(TopicId(*topic)))
             }
             CreateTopic(spec) => format!("create topic {}", spec.name),
+            DeleteTopic(topic) => format!("delete topic {}", self.topic(TopicId(*topic))),
+            GrowTopic { topic, count } => {
+                format!("grow topic {} to {count}", self.topic(TopicId(*topic)))
+            }
             Client(client, verb) => self.client_action(*client, *verb),
         }
     }

@@ -166,6 +166,10 @@ impl Display for Action {
             }
             Action::Rate { producer, rate: None } => write!(f, "rate {} off", producer.value),
             Action::CreateTopic(line) => write!(f, "create topic {line}"),
+            Action::DeleteTopic(topic) => write!(f, "delete topic {}", topic.value),
+            Action::GrowTopic { topic, count } => {
+                write!(f, "grow topic {} to {}", topic.value, count.value)
+            }
             Action::Commit { consumer } => write!(f, "commit {}", consumer.value),
             Action::Transaction { verb, producer } => {
                 write!(f, "{} transaction {}", verb.word(), producer.value)

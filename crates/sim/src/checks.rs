@@ -241,7 +241,8 @@ impl Checks {
                 _ => {}
             }
         }
-        for change in &world.outbox.changes {
+        for change in world.outbox.changes.iter().filter(|it| it.cause != ChangeCause::TopicDeleted)
+        {
             self.context.preconditions.read_change(layout, world, change);
             self.logs.read_change(change);
         }

@@ -8,7 +8,7 @@ mod held;
 
 use crate::ledger::{ProgramLedger, ProgramNotes};
 use crate::run::Run;
-use crate::schedule::{Schedule, TimedAction, TopicSpec};
+use crate::schedule::{Schedule, TimedAction};
 use crate::world::layout::Layout;
 use crate::world::{Turn, World};
 use highwater_protocol::message::{
@@ -16,8 +16,7 @@ use highwater_protocol::message::{
     Message, OffsetsForLeaderEpochRequest, ProduceRequest, RequestId, TransactionRequest,
 };
 use highwater_protocol::program::{Handle, Query};
-use highwater_protocol::{FactId, Input, Node, NodeId, Time, TopicId};
-use std::ops::Range;
+use highwater_protocol::{FactId, Input, Node, NodeId, Time};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -34,8 +33,6 @@ pub enum Outside {
     Closed(Socket),
     /// The client id of a connection, before its first fetch or request to a group.
     Client(Socket, Handle),
-    /// It takes the next topic id, and the next ids of partitions.
-    Topic(TopicSpec),
     /// It takes the next group id.
     Group(String),
 }
@@ -108,7 +105,7 @@ impl World {
             Outside::Closed(socket) => {
                 self.step(process, FactId::NONE, &Input::Disconnected(connection(socket)))
             }
-            Outside::Topic(_) | Outside::Group(_) | Outside::Client(..) => Turn::Quiet,
+            Outside::Group(_) | Outside::Client(..) => Turn::Quiet,
         }
     }
 
@@ -172,7 +169,12 @@ impl Run {
         let is_same =
             own.iter().take_while(is_past).eq(schedule.actions.iter().take_while(is_past));
         if is_same {
-            let done = own.len() - self.future().len();
+            if let Some((own, new)) =
+                self.layout.schedule.environment.program.as_mut().zip(schedule.program())
+            {
+                own.topic_names.clone_from(&new.topic_names);
+            }
+            let done = self.schedule().actions.len() - self.future().len();
             self.set_future(schedule.actions[done..].iter().cloned());
         }
         is_same
@@ -198,12 +200,6 @@ impl Run {
 
     pub fn program_node(&self) -> Option<NodeId> {
         self.layout.program.map(|process| self.layout.node(process))
-    }
-
-    /// The ids of a topic's partitions.
-    pub fn partition_ids(&self, topic: TopicId) -> Range<u16> {
-        let topic = self.layout.topics[usize::from(topic.0)];
-        topic.first..topic.first + topic.partitions
     }
 
     /// Whether the program would learn at once that a broker takes no connections. A host without

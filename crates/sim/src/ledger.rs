@@ -9,6 +9,7 @@
 
 mod availability;
 mod candidates;
+mod deletions;
 mod groups;
 #[doc(hidden)]
 pub mod harms;
@@ -34,6 +35,7 @@ mod writes;
 
 pub use crate::recording::history::{Interval, merged};
 pub use availability::{Availability, total};
+pub(crate) use deletions::Deletions;
 pub use groups::{GroupLedger, Offsets, Repeat, Skip, SkipCause};
 pub use latency::Latency;
 pub(crate) use notes::{Notes, Removal};
@@ -183,7 +185,7 @@ pub enum Presence {
     /// It was in a leader's log, and no replica that can still become leader has it.
     Gone,
     NeverAppended,
-    /// It was committed, and retention has deleted it since.
+    /// It was committed, and retention has deleted it since. Or its topic was deleted.
     Expired,
 }
 
@@ -361,7 +363,7 @@ impl Ledger {
         detail: Detail,
     ) -> Ledger {
         let sources = Sources { layout, world, history, trace, notes };
-        let locations = locations::Locations::of(layout, world, &notes.removals, &readings.expired);
+        let locations = locations::Locations::of(layout, world, &notes.removals, readings);
         let mut partitions = Availability::of(&sources).await;
         let mut unavailable = vec![Vec::new(); history.partitions.len()];
         for own in &partitions {

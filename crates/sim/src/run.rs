@@ -6,6 +6,7 @@ pub mod divergence;
 mod memory;
 mod repair;
 mod settled;
+mod topics;
 
 use crate::checks::{Checks, Violation};
 use crate::ledger::{self, Ledger};
@@ -75,6 +76,8 @@ pub struct Run {
     pub(crate) blocks: RefCell<crate::replay::slice::Blocks>,
     checks: Option<Checks>,
     turns: u64,
+    /// Records of the controller's log that [`Run::learn_topics`] has read.
+    metadata_read: i64,
     events_max: u64,
     bytes_max: u64,
     /// At the last count.
@@ -115,6 +118,7 @@ impl Run {
             blocks: RefCell::default(),
             checks: None,
             turns: 0,
+            metadata_read: 0,
             events_max: EVENTS_MAX,
             bytes_max: BYTES_MAX,
             bytes: 0,
@@ -174,6 +178,7 @@ impl Run {
             self.end(end);
         }
         self.recorder.finish_slice(&self.world);
+        self.learn_topics();
         if self.done || self.is_cut_short() { Progress::Done } else { Progress::More }
     }
 
@@ -196,6 +201,7 @@ impl Run {
             self.world.now = time.max(self.world.now);
         }
         self.recorder.finish_slice(&self.world);
+        self.learn_topics();
         is_over || self.done
     }
 
@@ -264,7 +270,7 @@ impl Run {
     }
 
     fn counted_every(&self) -> u64 {
-        let partitions = self.layout.topics.last().map_or(0, |last| last.first + last.partitions);
+        let partitions = self.layout.numbered_partitions();
         COUNTED_EVERY * (1 + u64::from(partitions) / 250)
     }
 

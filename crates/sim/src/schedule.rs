@@ -64,10 +64,11 @@ impl Schedule {
         self.brokers.iter().find(|broker| broker.id == id)
     }
 
-    /// Every topic in the order of their ids: those of the start, those that actions create, and
-    /// those that a program has asked for.
+    /// Every topic in the order of their ids: those of the start, and those that actions create.
+    /// With a program, the later ones are added as the controller creates them.
     pub fn topic_specs(&self) -> impl Iterator<Item = &TopicSpec> {
-        let created = self.actions.iter().filter_map(|timed| match &timed.action {
+        let actions = if self.is_live() { &[][..] } else { &self.actions };
+        let created = actions.iter().filter_map(|timed| match &timed.action {
             Action::CreateTopic(spec) => Some(spec),
             _ => None,
         });

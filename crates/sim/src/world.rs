@@ -22,6 +22,7 @@ pub mod rng;
 mod rolling;
 mod space;
 pub(crate) mod stage;
+mod topics;
 mod traffic;
 mod unsent;
 pub mod view;
@@ -95,8 +96,12 @@ pub(crate) struct World {
     pub(crate) next_action: usize,
     /// An index into the journal.
     pub(crate) next_input: usize,
-    /// Restarts that wait for other brokers, as indices into the schedule's actions.
+    /// Restarts that wait for other brokers, and requests that wait for a change of topics, as
+    /// indices into the schedule's actions.
     pub(crate) rolling: Vec<u32>,
+    /// Calls given to the admin client, and the number of the last one that changes topics.
+    admin_calls: u32,
+    last_topic_call: u32,
     /// When the next action of the schedule is due, the next restart that waited, or the journal's
     /// next entry.
     action_due: Time,
@@ -136,6 +141,8 @@ impl World {
             next_action: 0,
             next_input: 0,
             rolling: Vec::new(),
+            admin_calls: 0,
+            last_topic_call: 0,
             action_due: layout.action_due(0).min(layout.input_due(0)),
             power,
             turns: vec![0; layout.schedule.producers.len()],

@@ -6,6 +6,7 @@ mod commits;
 mod configs;
 mod controller;
 mod creation;
+mod deletion;
 mod features;
 mod fetch;
 mod groups;
@@ -14,6 +15,7 @@ mod log_dirs;
 mod metadata;
 mod offsets;
 mod produce;
+mod refusals;
 mod transactions;
 
 use crate::call::{Answers, Call, Finish, Later, State};
@@ -97,6 +99,8 @@ served! {
     ListGroups 0..=5 groups::list,
     ApiVersions 0..=4 features::versions,
     CreateTopics 2..=7 creation::create,
+    DeleteTopics 1..=6 deletion::delete,
+    CreatePartitions 0..=3 creation::grow,
     InitProducerId 0..=5 transactions::init,
     OffsetForLeaderEpoch 2..=4 offsets::for_leader_epoch,
     AddPartitionsToTxn 0..=3 transactions::add_partitions,

@@ -122,7 +122,7 @@ impl Answers {
 
     pub fn image(&mut self, state: &mut State) -> Rc<MetadataImage> {
         let QueryAnswer::Metadata(image) = self.query() else { unreachable!("it was asked for") };
-        state.topics.learn(&image);
+        state.topics.asked = Some(Rc::clone(&image));
         image
     }
 }

@@ -112,6 +112,7 @@ impl Cluster {
     /// Takes a request, without its length. It sets off just after the run's present.
     pub fn receive(&mut self, socket: Socket, frame: Bytes) {
         let Some(own) = self.sockets.get_mut(&socket) else { return };
+        self.state.topics.asked = self.state.run.metadata_of(socket.broker).cloned();
         let (state, client, requests) = (&mut self.state, String::new(), Vec::new());
         let mut call = Call { state, socket, version: 0, client, requests };
         let reply = match Frame::new(frame).and_then(|frame| api::serve(&mut call, frame)) {
@@ -147,6 +148,7 @@ impl Cluster {
             Input::Disconnected(connection) => arrived.push((Socket::from(*connection), None)),
             Input::Start | Input::Timeout | Input::Command(_) => {}
         });
+        self.state.topics.follow(&self.state.run);
         for (socket, answer) in arrived {
             match answer {
                 Some(answer) => self.answered(socket, answer),

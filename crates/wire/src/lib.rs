@@ -31,6 +31,9 @@ pub enum Notice {
         topic: &'static str,
         key: &'static str,
     },
+    /// A topic or partitions weren't created: too many exist, or their ids are used up.
+    NoRoomForPartitions,
+    NoIdsForPartitions,
     ScriptedGroup(String),
     StaticMember,
 }

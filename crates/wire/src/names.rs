@@ -85,10 +85,9 @@ impl State {
     /// The partition of an internal topic that holds a name.
     fn holder(&self, role: TopicRole, name: &str) -> Option<PartitionId> {
         let schedule = self.run.schedule();
-        let first = self.run.partition_ids(schedule.internal_topic(role)?).start;
-        Some(PartitionId(
-            first + offsets_partition(name, schedule.environment.keys(role).partitions),
-        ))
+        let topic = self.topics.get(schedule.internal_topic(role)?);
+        let number = offsets_partition(name, schedule.environment.keys(role).partitions);
+        topic.partitions.get(usize::from(number)).copied()
     }
 
     pub fn group(&self, name: &str) -> GroupKey {

@@ -2,24 +2,22 @@
 
 use crate::call::code;
 use highwater_protocol::internal::TopicRole;
-use highwater_protocol::metadata::MetadataImage;
+use highwater_protocol::metadata::{MetadataImage, MetadataRecord};
 use highwater_protocol::{ErrorCode, PartitionId, TopicId};
 use highwater_sim::Run;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::TopicName;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use std::rc::Rc;
 use uuid::Uuid;
 
-/// A topic of the script, or one attempt of the program to create one.
+/// A topic that the controller has created. It may have been deleted since.
 pub(crate) struct Topic {
     pub id: TopicId,
     pub name: TopicName,
     pub uuid: Uuid,
-    pub partitions: Range<u16>,
-    pub is_scripted: bool,
-    /// Whether a broker has shown that it exists. No topic is ever deleted.
-    pub exists: bool,
+    /// By number.
+    pub partitions: Vec<PartitionId>,
     /// Settings that the program has given it, and that aren't simulated.
     pub other_settings: Vec<(String, String)>,
 }
@@ -30,11 +28,19 @@ impl Topic {
     }
 }
 
+/// Follows the controller's log.
+#[derive(Default)]
 pub(crate) struct Topics {
     /// By id.
     pub all: Vec<Topic>,
-    /// The attempt that has succeeded, or else the latest one.
+    /// Without the deleted ones.
     by_name: BTreeMap<String, TopicId>,
+    /// The topic of each partition, by id.
+    owners: Vec<TopicId>,
+    /// Records read so far.
+    offset: i64,
+    /// The metadata of the broker that is being asked, which may not have heard of a deletion.
+    pub asked: Option<Rc<MetadataImage>>,
     /// The first half of each UUID. A client that outlives the cluster sees new topics in the next.
     salt: u64,
 }
@@ -44,42 +50,58 @@ pub(crate) type Slot<T = PartitionId> = (i32, Result<T, i16>);
 
 impl Topics {
     pub fn new(run: &Run, made: i64) -> Topics {
-        let mut topics = Topics { all: Vec::new(), by_name: BTreeMap::new(), salt: made as u64 };
-        for spec in run.schedule().topic_specs() {
-            topics.add(run, &spec.name).is_scripted = true;
-        }
+        let mut topics = Topics { salt: made as u64, ..Topics::default() };
+        topics.follow(run);
         topics
     }
 
-    /// Takes the run's next topic.
-    pub fn add(&mut self, run: &Run, name: &str) -> &mut Topic {
-        let id = TopicId(self.all.len() as u16);
-        self.by_name.insert(name.to_owned(), id);
-        self.all.push(Topic {
-            id,
-            name: TopicName(name.to_owned().into()),
-            uuid: Uuid::from_u64_pair(self.salt | 1 << 62, id.0.into()),
-            partitions: run.partition_ids(id),
-            is_scripted: false,
-            exists: false,
-            other_settings: Vec::new(),
-        });
+    /// Reads what the controller has committed since the last call.
+    pub fn follow(&mut self, run: &Run) {
+        for record in run.metadata_from(self.offset).iter().flat_map(|batch| batch.iter()) {
+            self.offset += 1;
+            match record {
+                MetadataRecord::Topic(id, name) => {
+                    self.entry(*id).name = TopicName(name.to_string().into());
+                    self.by_name.insert(name.to_string(), *id);
+                }
+                MetadataRecord::Partition(id, registration) => {
+                    self.entry(registration.topic).partitions.push(*id);
+                    self.owners.resize(usize::from(id.0) + 1, registration.topic);
+                }
+                MetadataRecord::RemoveTopic(id, _) => {
+                    self.by_name.remove(self.all[usize::from(id.0)].name.as_str());
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn entry(&mut self, id: TopicId) -> &mut Topic {
+        for new in self.all.len() as u16..=id.0 {
+            self.all.push(Topic {
+                id: TopicId(new),
+                name: TopicName::default(),
+                uuid: Uuid::from_u64_pair(self.salt | 1 << 62, new.into()),
+                partitions: Vec::new(),
+                other_settings: Vec::new(),
+            });
+        }
         &mut self.all[usize::from(id.0)]
     }
 
-    pub fn confirm(&mut self, id: TopicId) {
-        let topic = &mut self.all[usize::from(id.0)];
-        topic.exists = true;
-        self.by_name.insert(topic.name.to_string(), id);
-    }
-
-    pub fn learn(&mut self, image: &MetadataImage) {
-        let new = self.all.iter().filter(|topic| !topic.exists && is_in(topic, image));
-        new.map(|topic| topic.id).collect::<Vec<_>>().into_iter().for_each(|id| self.confirm(id));
+    pub fn get(&self, id: TopicId) -> &Topic {
+        &self.all[usize::from(id.0)]
     }
 
     pub fn named(&self, name: &str) -> Option<&Topic> {
-        self.by_name.get(name).map(|id| &self.all[usize::from(id.0)])
+        let stale = || Some(self.asked.as_ref()?.topic_named(name)?.id);
+        self.by_name.get(name).copied().or_else(stale).map(|id| self.get(id))
+    }
+
+    /// Also finds a deleted topic.
+    pub fn with_uuid(&self, uuid: Uuid) -> Option<&Topic> {
+        let topic = self.all.get(usize::try_from(uuid.as_u64_pair().1).ok()?);
+        topic.filter(|topic| topic.uuid == uuid)
     }
 
     /// Newer versions of a request give a UUID in place of the name.
@@ -87,25 +109,30 @@ impl Topics {
         if uuid.is_nil() {
             return self.named(name).ok_or(code(ErrorCode::UnknownTopicOrPartition));
         }
-        let topic = usize::try_from(uuid.as_u64_pair().1).ok().and_then(|id| self.all.get(id));
-        topic.filter(|topic| topic.uuid == uuid).ok_or(code(ErrorCode::UnknownTopicId))
+        let is_known = |topic: &&Topic| {
+            self.by_name.get(topic.name.as_str()) == Some(&topic.id)
+                || self.asked.as_ref().is_some_and(|image| is_in(topic, image))
+        };
+        self.with_uuid(uuid).filter(is_known).ok_or(code(ErrorCode::UnknownTopicId))
     }
 
     /// The topics that a broker knows, by name.
     pub fn in_image<'a>(&'a self, image: &'a MetadataImage) -> impl Iterator<Item = &'a Topic> {
-        self.by_name.values().map(|id| &self.all[usize::from(id.0)]).filter(|it| is_in(it, image))
+        let mut known: Vec<_> = image.topics.iter().map(|topic| self.get(topic.id)).collect();
+        known.sort_by_key(|topic| &topic.name);
+        known.into_iter()
     }
 
     /// The topic of a partition, and the partition's number in it.
     pub fn of(&self, id: PartitionId) -> (&Topic, i32) {
-        let topic = &self.all[self.all.partition_point(|topic| topic.partitions.end <= id.0)];
-        (topic, (id.0 - topic.partitions.start).into())
+        let topic = self.get(self.owners[usize::from(id.0)]);
+        (topic, topic.partitions.partition_point(|other| *other < id) as i32)
     }
 
     pub fn partition(&self, (name, uuid): (&str, Uuid), number: i32) -> Result<PartitionId, i16> {
-        let mut ids = self.find(name, uuid)?.partitions.clone();
-        let id = usize::try_from(number).ok().and_then(|number| ids.nth(number));
-        id.map(PartitionId).ok_or(code(ErrorCode::UnknownTopicOrPartition))
+        let ids = &self.find(name, uuid)?.partitions;
+        let id = usize::try_from(number).ok().and_then(|number| ids.get(number));
+        id.copied().ok_or(code(ErrorCode::UnknownTopicOrPartition))
     }
 
     /// The same for a partition that a request hasn't `seen` yet.
@@ -127,5 +154,5 @@ impl Topics {
 }
 
 pub(crate) fn is_in(topic: &Topic, image: &MetadataImage) -> bool {
-    image.partition(PartitionId(topic.partitions.start)).is_some()
+    image.topic(topic.id).is_some()
 }

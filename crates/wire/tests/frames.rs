@@ -47,6 +47,8 @@ fn of_kind(key: ApiKey, version: i16, (id, member): (Uuid, &StrBytes)) -> Sample
         ApiKey::ListGroups => sample(version, &ListGroupsRequest::default()),
         ApiKey::ApiVersions => sample(version, &ApiVersionsRequest::default()),
         ApiKey::CreateTopics => sample(version, &samples::create("new", 1)),
+        ApiKey::DeleteTopics => sample(version, &samples::delete("new", version)),
+        ApiKey::CreatePartitions => sample(version, &samples::grow("orders", 2)),
         ApiKey::OffsetForLeaderEpoch => {
             use offset_for_leader_epoch_request::OffsetForLeaderTopic;
             let partitions = vec![Default::default()];

@@ -10,3 +10,4 @@ mod operations;
 mod readers;
 mod records;
 mod samples;
+mod topics;

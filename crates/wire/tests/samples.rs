@@ -101,6 +101,24 @@ pub fn create(name: &'static str, replication_factor: i16) -> CreateTopicsReques
     with!(CreateTopicsRequest { topics: vec![topic] })
 }
 
+pub fn delete(name: &'static str, version: i16) -> DeleteTopicsRequest {
+    let name = TopicName(name.into());
+    if version < 6 {
+        return with!(DeleteTopicsRequest { topic_names: vec![name] });
+    }
+    let topic = with!(delete_topics_request::DeleteTopicState { name: Some(name) });
+    with!(DeleteTopicsRequest { topics: vec![topic] })
+}
+
+pub fn grow(name: &'static str, count: i32) -> CreatePartitionsRequest {
+    let topic = with!(create_partitions_request::CreatePartitionsTopic {
+        name: TopicName(name.into()),
+        count: count,
+        assignments: None,
+    });
+    with!(CreatePartitionsRequest { topics: vec![topic] })
+}
+
 pub fn find_coordinator(key_type: i8, version: i16) -> FindCoordinatorRequest {
     let key = if key_type == 0 { GROUP.0 } else { TRANSACTION.0 };
     match version {

@@ -567,6 +567,8 @@ page-menu-unclean-hint = can lose records
 page-menu-set = Set { $key }
 page-menu-unset = Back to the default
 page-menu-create-topic = Create a topic
+page-menu-grow-topic = Add a partition to { $topic }
+page-menu-delete-topic = Delete topic { $topic }
 page-menu-crash = Crash
 page-menu-stop = Stop
 page-menu-start = Start
@@ -899,7 +901,7 @@ page-fate-possible = may still be written: an eligible replica has it, or the re
 page-fate-kept = not in the leader's log yet: an eligible replica has it, or the request is on its way
 page-fate-at-risk = at risk when the run ends
 page-fate-never-appended = never written to a log
-page-fate-expired = deleted by retention
+page-fate-expired = deleted by retention, or with the topic
 page-fate-gone = no longer in the leader's log
 # $time, $leader, $epoch
 page-fate-gone-elected = lost when { $leader } became leader without a copy at { $time } (leader epoch { $epoch })
@@ -1896,6 +1898,7 @@ why-ev-halted = { $node } stops: it can't run without the log directory that fai
 
 # $partition, $leader, $isr
 why-ch-created = { $partition } is created: leader { $leader }, ISR { $isr }
+why-ch-deleted = { $partition } is deleted with its topic
 # $partition, $leader, $epoch
 why-ch-leader = { $partition }: { $leader } elected leader, leader epoch { $epoch }
 # $partition, $epoch
@@ -1985,6 +1988,9 @@ why-act-consume-stop = { $consumer } stops reading
 why-act-reassign = The administrator moves { $partition } to replicas { $replicas }
 why-act-reassign-cancel = The administrator cancels the move of { $partition }
 why-act-create-topic = The administrator creates topic { $topic }
+why-act-delete-topic = The administrator deletes topic { $topic }
+# $topic, $count
+why-act-grow-topic = The administrator grows topic { $topic } to { $count } partitions
 why-act-ignored = No effect: { $action }
 why-act-start-waits = { $node } will start again as soon as it has stopped
 why-act-everything = all partitions
@@ -3497,6 +3503,8 @@ chart-produce =
 chart-rate = { $producer } changed to { $rate } records/s
 chart-reassign = { $partition } was reassigned
 chart-create = topic { $topic } was created
+chart-delete-topic = topic { $topic } was deleted
+chart-grow = topic { $topic } got more partitions
 chart-name-crash = crash { $what }
 chart-name-power = power off { $what }
 chart-name-stop = stop { $what }
@@ -3517,6 +3525,8 @@ chart-name-set = set { $what }
 chart-name-rate = rate { $what }
 chart-name-move = move { $what }
 chart-name-create = create { $what }
+chart-name-delete = delete { $what }
+chart-name-grow = grow { $what }
 chart-name-commit = commit { $what }
 chart-controller = controller
 chart-everyone = all
@@ -4824,7 +4834,7 @@ word-pause = freeze the process, as during a long garbage collection
 word-resume = end the pause
 word-wipe = give a broker that is down an empty disk
 word-truncate = truncate a log of a broker that is down: truncate orders/0 to 5 on broker 2
-word-delete = make a stopped broker start as after a crash: delete clean-shutdown file of broker 2
+word-delete = delete a topic, or make a stopped broker start as after a crash: delete clean-shutdown file of broker 2
 word-roll = restart brokers one after another: roll brokers 1..5
 word-fail = the disk of a log directory fails: fail log dir d1 of broker 2
 word-replace = an empty disk for a log directory, used after the broker's next start
@@ -4844,6 +4854,7 @@ word-commit = a member of a group commits its offsets, or a producer its transac
 word-begin = a transactional producer begins a transaction
 word-abort = a transactional producer aborts its transaction
 word-create = create a topic
+word-grow = add partitions to a topic: grow topic orders to 6
 
 ## Comparison with other ways to replicate a log
 
@@ -4936,6 +4947,12 @@ problem-not-per-broker = `set broker` changes only the rates of throttles; use `
 problem-unused-value = `{ $key }` is ignored: it must be { $wanted }, not `{ $value }`
 # $key, $missing
 problem-half-throttle = `{ $key }` throttles nothing unless you also set `{ $missing }`
+# $topic, $count
+problem-no-growth = `{ $topic }` can only grow: write a number of partitions above { $count }
+problem-internal-topic-stays = Highwater can't grow or delete `{ $topic }`: name one of your own topics
+problem-topics-stay-with-zookeeper = growing and deleting topics is only simulated with KRaft: use `kafka 4.0` or later
+problem-keeps-partitions = the script's clients don't use the new partitions of `{ $topic }`. Real clients find them when they refresh their metadata
+problem-not-created-again = the script's clients don't create `{ $topic }` again. Real clients do, unless `auto.create.topics.enable=false`
 # $key, $until
 problem-removed-key = Kafka no longer has `{ $key }`: { $until } was the last version with it
 problem-ignored-key = Kafka has `{ $key }`, but Highwater doesn't simulate it
@@ -5106,6 +5123,7 @@ wanted-word-on = `on`
 wanted-word-to = `to`
 wanted-word-transaction = `transaction`
 wanted-words-shutdown-file = `clean-shutdown file`
+wanted-deletable = `topic` or `clean-shutdown file`
 
 ## What a name can stand for, as part of an error
 
@@ -6078,6 +6096,8 @@ wait-keys = { $partition } has { $detail } of the keys of { $who }, and a key ne
 # $who, $whom, $partition, $detail, $count
 wait-client-failed = { $who } had stopped after a fatal error.
 # $who, $whom, $partition, $detail, $count
+wait-topic-deleted = { $who } needed { $partition }, whose topic was deleted.
+# $who, $whom, $partition, $detail, $count
 wait-read-replica = { $who } was reading from { $whom }, a follower.
 # $who, $whom, $partition, $detail, $count
 wait-log-end = The consumer's position, { $detail }, was beyond the end of the log on { $who }.
@@ -6283,6 +6303,8 @@ awaited-followers = waits for { $whom }
 awaited-recent-followers = waits for { $whom }
 # $who, $whom, $partition, $detail, $count
 awaited-high-watermark-check = waits for a write or fetch
+# $who, $whom, $partition, $detail, $count
+awaited-topic-deleted = its topic is deleted
 # $who, $whom, $partition, $detail, $count
 awaited-isr-change = waits for the new ISR
 # $who, $whom, $partition, $detail, $count
@@ -6695,12 +6717,14 @@ cluster-aborted = Records in aborted transactions: { $count }.
 cluster-open = Records in transactions that are still open: { $count }.
 cluster-hanging = Records in transactions that no coordinator will end: { $count }.
 cluster-exposed = Records that consumers can read although their transaction was aborted: { $count }.
-cluster-expired = Records that retention has deleted: { $count }.
+cluster-expired = Records that were deleted by retention or on request: { $count }.
 cluster-written-again = Records that are in the log again, in identical batches: { $count }.
 cluster-held-back = Further records that `read_committed` can't read, because they come after those: { $count }.
 cluster-unacknowledged = Records that are in a log, but weren't acknowledged: { $count }. Any that the program sent again are duplicates.
 cluster-own-topics = Topics that the program created, and that aren't in the script: { $topics }.
-cluster-undeclared = The program created topic { $topic }, so a line can't name it. Declare it in the script, with a `topic` line.
+cluster-no-room = A topic wasn't created or grown: Highwater simulates at most { $limit } partitions at once. Delete the topics that the program no longer needs.
+# $topics, $partitions
+cluster-no-ids = A topic wasn't created or grown: one run can create at most { $topics } topics and { $partitions } partitions, deleted ones included. Start another cluster for the rest.
 # $error, $count
 cluster-refused = Batches that the brokers refused with { $error }: { $count }.
 cluster-fetched =
@@ -6743,7 +6767,7 @@ cluster-not-simulated = Topic { $topic } has `{ $key }`, which isn't simulated.
 cluster-no-coordinator = There is no coordinator, because `{ $topic }` needs more brokers. Add `cluster { $key }=1` to the script.
 cluster-scripted-group = Group { $group } belongs to the script's consumers. Give the program another `group.id`.
 cluster-static-member = Static members aren't simulated. Leave out `group.instance.id`.
-cluster-only-actions = Only actions can be added while the cluster runs, and not `create topic`. Write for example `crash broker 1 for 5s`.
+cluster-only-actions = Only actions can be added while the cluster runs. Write for example `crash broker 1 for 5s`.
 cluster-past = The run is at { $time } already. Write a later time, or leave out `at` to have it happen now.
 cluster-replayed = The replay reached the same hash, { $hash }.
 # $version, $writer

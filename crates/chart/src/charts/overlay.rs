@@ -58,7 +58,7 @@ impl Value {
         Some(match self {
             Value::Isr(id) => {
                 let partition = history.partition(*id)?;
-                let state = &partition.changes_until(time).last()?.2.registration;
+                let state = &partition.change_at(time)?.2.registration;
                 let share = words.isr_value(&count(state.isr.len()), &count(state.replicas.len()));
                 let minimum = partition.min_insync_replicas.at(time);
                 let long = minimum.map(|it| listed(words, &share, words.minimum(&count(it))));

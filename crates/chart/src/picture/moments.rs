@@ -280,6 +280,7 @@ impl Teller<'_> {
     ) -> impl Iterator<Item = Moment> {
         let (words, chart) = (self.words, self.names.words);
         own.changes.windows(2).filter_map(move |pair| {
+            own.change_at(pair[1].0)?;
             let (before, after) = (&pair[0].2.registration, &pair[1].2.registration);
             let only_in = |these: &[NodeId], those: &[NodeId]| {
                 let ids = these.iter().filter(|id| !those.contains(id)).map(NodeId::to_string);

@@ -5,15 +5,15 @@ use crate::{LANGUAGES, assert_readable, texts};
 use highwater_chart::{Account, Cache, Flow, Lang, Options, Picture, Theme, first_partition, svg};
 use highwater_protocol::group::{CommittedOffset, GroupId, GroupKey, MemberId, NO_GENERATION};
 use highwater_protocol::message::{
-    Assignment, GroupCall, GroupRequest, NewTopic, ProducePartition, ProduceRequest,
+    AdminRequest, Assignment, GroupCall, GroupRequest, ProducePartition, ProduceRequest,
 };
-use highwater_protocol::program::{Creation, Handle, MemberCall, Query};
+use highwater_protocol::program::{Handle, MemberCall, Query};
+use highwater_protocol::topic::Creation;
 use highwater_protocol::{
-    Acks, BatchKind, Micros, NodeId, PartitionId, ProducerId, RecordBatch, Time, TopicId,
+    Acks, BatchKind, Micros, NodeId, PartitionId, ProducerId, RecordBatch, Time,
 };
 use highwater_sim::Run;
 use highwater_sim::journal::{Entry, Outside, Request, Socket};
-use highwater_sim::schedule::TopicSpec;
 
 const SCRIPT: &str = "controller broker.session.timeout.ms=3s\n\
     brokers 1..3 broker.heartbeat.interval.ms=500ms\n\
@@ -38,16 +38,11 @@ fn pass(run: &mut Run, millis: u64) {
 
 /// Asks for a topic with one partition on these brokers.
 fn create(run: &mut Run, name: &str, brokers: &[u16]) -> PartitionId {
-    let topic = TopicId(run.schedule().topic_specs().count() as u16);
     let assignment = Assignment::Manual(vec![brokers.iter().copied().map(NodeId).collect()]);
-    let spec = TopicSpec { name: name.into(), partitions: 1, assignment, configs: Vec::new() };
-    note(run, Outside::Topic(spec.clone()));
-    let (id, namesakes) = (PartitionId(run.partition_ids(topic).start), vec![topic]);
-    let TopicSpec { assignment, configs, .. } = spec;
-    let topic = NewTopic { topic, partitions: vec![id], assignment, configs };
-    let creation = Creation { topic, namesakes, only_validates: false, is_automatic: false };
-    send(run, 1, Request::Query(Query::CreateTopic(creation).into()));
-    id
+    let (name, configs) = (name.into(), Vec::new());
+    let creation = Creation { name, partitions: 1, assignment, configs, only_validates: false };
+    send(run, 1, Request::Query(Query::Admin(AdminRequest::CreateTopic(creation.into())).into()));
+    PartitionId(run.metadata().partitions.len() as u16)
 }
 
 fn write(run: &mut Run, partition: PartitionId, first_value: u64, count: u32) {
@@ -72,7 +67,8 @@ fn write(run: &mut Run, partition: PartitionId, first_value: u64, count: u32) {
 /// Any partition of `__consumer_offsets` can hold the group.
 fn commit(run: &mut Run, name: &str, partition: PartitionId, offset: i64) {
     note(run, Outside::Group(name.into()));
-    let holder = run.partition_ids(run.schedule().offsets_topic().expect("three brokers")).start;
+    let holder =
+        run.metadata().topic_named("__consumer_offsets").expect("three brokers").partitions[0].0;
     let leader = run.partitions().nth(holder.into()).and_then(|it| it.leader).expect("it is up");
     let offset = CommittedOffset { partition, offset, leader_epoch: -1 };
     let request = GroupRequest {
@@ -99,7 +95,7 @@ fn assert_has(text: &str, wanted: &[&str]) {
 #[test]
 fn a_program_is_drawn_with_its_losses_and_commits() {
     let mut run = started();
-    let refused = create(&mut run, "nowhere", &[9]);
+    create(&mut run, "nowhere", &[9]);
     let partition = create(&mut run, "orders", &[1, 2, 3]);
     pass(&mut run, 1_000);
     write(&mut run, partition, 0, 20);
@@ -107,7 +103,7 @@ fn a_program_is_drawn_with_its_losses_and_commits() {
     pass(&mut run, 2_500);
     write(&mut run, partition, 20, 7);
     pass(&mut run, 2_900);
-    assert_eq!(first_partition(run.history()), partition, "neither internal nor {refused:?}");
+    assert_eq!(first_partition(run.history()), partition, "neither internal nor refused");
     assert!(!Flow::has_several(&run));
 
     let options =

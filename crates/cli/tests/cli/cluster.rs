@@ -126,7 +126,8 @@ fn lines_of_script_happen_now_and_replay_to_the_same_hash() {
         ("crash broker 3", 409, "had no effect"),
         ("crash broker 9", 400, "broker 9"),
         ("at 0s crash broker 1", 400, "Write a later time"),
-        ("create topic late", 400, "Only actions"),
+        ("topic late", 400, "topic"),
+        ("delete topic late", 409, "no effect"),
         ("", 400, "Only actions"),
         ("at 6h crash broker 1\ncut program app <-> broker 2 for 1s", 200, ""),
     ] {

@@ -62,6 +62,10 @@ pub fn sentence(action: &Action, names: &Names) -> String {
             }
         }
         CreateTopic(topic) => t.act_create_topic(&topic.name),
+        DeleteTopic(topic) => t.act_delete_topic(names.topic(TopicId(*topic))),
+        GrowTopic { topic, count } => {
+            t.act_grow_topic(names.topic(TopicId(*topic)), &count.to_string())
+        }
         Produce { producer, count, .. } => t.act_produce(&names.producer(*producer), &say(count)),
         SetRate { producer, interval, .. } => match interval {
             Some(interval) => t.act_rate(&names.producer(*producer), &say(interval)),

@@ -9,6 +9,9 @@ use highwater_protocol::{ChangeCause, LeaderRecoveryState, NodeId, PartitionChan
 pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: &Names) -> String {
     let (t, partition, after) = (names.texts, &change.partition, &change.registration);
     let epoch = &after.leader_epoch.to_string();
+    if change.cause == ChangeCause::TopicDeleted {
+        return t.ch_deleted(&partition.say(names));
+    }
     let Some(before) = before else {
         let leader: &dyn Say = after.leader.as_ref().map_or(&t.nobody, |leader| leader);
         return t.ch_created(&partition.say(names), &leader.say(names), &after.isr.say(names));
@@ -51,7 +54,7 @@ pub fn cause(cause: ChangeCause, names: &Names) -> Option<String> {
     let t = names.texts;
     let of = |text: fn(&Texts, &str) -> String, broker: NodeId| Some(text(t, &broker.say(names)));
     match cause {
-        ChangeCause::TopicCreated => None,
+        ChangeCause::TopicCreated | ChangeCause::TopicDeleted => None,
         ChangeCause::BrokerFenced(broker) if names.zookeeper() => of(Texts::cause_gone, broker),
         ChangeCause::BrokerUnfenced(broker) if names.zookeeper() => of(Texts::cause_back, broker),
         ChangeCause::BrokerFenced(broker) => of(Texts::cause_fenced, broker),

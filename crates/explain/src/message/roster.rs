@@ -1,6 +1,7 @@
 //! Who and what there is in a run, by the names that its script gives.
 
 use highwater_protocol::group::GroupId;
+use highwater_protocol::topic::TOPIC_IDS;
 use highwater_protocol::{NodeId, PartitionId, TopicId};
 use highwater_sim::Run;
 use highwater_sim::schedule::{Client, CombinedNode, DEFAULT_LOG_DIR, Rack};
@@ -26,6 +27,8 @@ pub struct Roster {
     /// The actions that are done to whole racks, and those racks.
     rack_actions: Vec<(Range<usize>, Vec<Rack>)>,
     topics: Vec<String>,
+    /// Those that only actions name; see `ProgramSpec::topic_names`.
+    named_topics: Vec<String>,
     log_dirs: Vec<(NodeId, Vec<String>)>,
     /// By partition id: `orders/0`.
     partitions: Vec<String>,
@@ -64,6 +67,7 @@ impl Roster {
             rack_actions: schedule.rack_actions().into_iter().map(owned).collect(),
             partitions,
             topics,
+            named_topics: schedule.program().map_or(Vec::new(), |it| it.topic_names.clone()),
         }
     }
 
@@ -88,7 +92,8 @@ impl Roster {
     }
 
     pub fn topic(&self, topic: TopicId) -> &str {
-        self.topics.get(usize::from(topic.0)).map_or("?", String::as_str)
+        let named = || self.named_topics.get(usize::from(topic.0.checked_sub(TOPIC_IDS)?));
+        self.topics.get(usize::from(topic.0)).or_else(named).map_or("?", String::as_str)
     }
 
     pub fn group(&self, group: GroupId) -> &str {

@@ -46,7 +46,7 @@ pub(super) fn lower_minimums(run: &Run, ledger: &Ledger) -> Vec<Action> {
     let (key, now) = (ConfigKey::MinInsyncReplicas, run.now());
     let changes = ConfigChanges::of(run);
     let too_few = |id: PartitionId| {
-        let state = &run.history().partition(id)?.changes.last()?.2.registration;
+        let state = &run.history().partition(id)?.change_at(now)?.2.registration;
         let (wanted, replicas) =
             (Setting::of_topic(run, &changes, id, key, now)?, state.replicas.len());
         let minimum = run.schedule().features.effective_min_isr(wanted.number() as usize, replicas);

@@ -98,6 +98,7 @@ fn changed(change: &Change) -> Option<What> {
     let isr = (!left.is_empty() || !joined.is_empty()).then(|| both.clone());
     let epoch = after.leader_epoch;
     Some(match (before.leader, after.leader) {
+        _ if change.cause == highwater_protocol::ChangeCause::TopicDeleted => return None,
         (before, Some(leader)) if change.moves_leader() => {
             What::Elected { leader, before, epoch, unclean: change.is_unclean(), isr }
         }

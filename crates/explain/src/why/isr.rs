@@ -72,7 +72,9 @@ impl Why<'_> {
                 vec![Reason::new(Because::ElrCleared)]
             }
             ChangeCause::ConfigChange => vec![Reason::new(Because::Asked)],
-            ChangeCause::TopicCreated | ChangeCause::DirectoryAssignment => Vec::new(),
+            ChangeCause::TopicCreated
+            | ChangeCause::TopicDeleted
+            | ChangeCause::DirectoryAssignment => Vec::new(),
         }
     }
 

@@ -89,7 +89,7 @@ impl Row {
             Processing => Row::Pace,
             TransactionEnd => Row::OpenTransaction,
             NoMember | Down | PowerOff | Cut | RequestsCut | ResponsesCut => Row::Unreachable,
-            ClientFailed | LogEnd | HighWatermarkCheck => Row::Unlisted,
+            ClientFailed | LogEnd | HighWatermarkCheck | TopicDeleted => Row::Unlisted,
             Response
             | Retry
             | Sending

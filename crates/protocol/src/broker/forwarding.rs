@@ -18,17 +18,14 @@ pub(super) struct Forwarder {
 }
 
 fn is_awaited(query: &Query) -> bool {
-    match query {
-        Query::CreateTopic(creation) => !creation.is_automatic,
-        other => !matches!(other, Query::Unawaited(_)),
-    }
+    !matches!(query, Query::Unawaited(_))
 }
 
 fn answer(query: &Query, error: ErrorCode) -> Box<QueryAnswer> {
     let name = match query {
         Query::Admin(request) | Query::Unawaited(request) => request.names().1,
         Query::Controller(query) => query.names().1,
-        _ => "CreateTopicsResponse",
+        _ => unreachable!("a broker answers the others itself"),
     };
     Box::new(QueryAnswer::Admin(name, error))
 }

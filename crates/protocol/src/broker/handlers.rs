@@ -278,7 +278,7 @@ impl Broker {
                     None if response.has_no_op => now + handlers.pace.write,
                     None => now,
                 };
-                let touched = response.records().filter_map(MetadataRecord::partition);
+                let touched = response.records().flat_map(MetadataRecord::touched).copied();
                 touched.fold(read, |at, partition| handlers.free_from(partition, at))
             }
             Message::AlterPartitionResponse(response) => {

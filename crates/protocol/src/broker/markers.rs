@@ -35,7 +35,8 @@ pub(super) struct Marker {
 }
 
 impl Broker {
-    /// Drops the markers that are due for partitions without a leader (KAFKA-20734, R11.10).
+    /// Drops the markers that are due for partitions without a leader (KAFKA-20734, R11.10), and
+    /// those for deleted partitions (R6.54).
     pub(super) fn skip_leaderless(&self, entry: &mut Entry, out: &mut Outbox) {
         entry.unmarked.retain(|&Unmarked { partition, not_before }| {
             let is_skipped = self.known.features.leaderless_markers_are_skipped
@@ -44,7 +45,7 @@ impl Broker {
             if is_skipped {
                 out.emit(Event::MarkerSkipped { partition, id: entry.stored.id });
             }
-            !is_skipped
+            !is_skipped && !self.known.image.has_deleted(partition)
         });
     }
 

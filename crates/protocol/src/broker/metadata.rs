@@ -88,7 +88,7 @@ impl Broker {
         let cause = out.cause();
         assert_eq!(response.base_offset, self.known.image.offset, "records come in order");
         let mut touched: Vec<_> =
-            response.records().filter_map(MetadataRecord::partition).collect();
+            response.records().flat_map(MetadataRecord::touched).copied().collect();
         if self.loading_awaits_metadata() {
             self.load_logs(out);
         }

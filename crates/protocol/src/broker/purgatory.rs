@@ -184,6 +184,7 @@ impl Broker {
                 partition.check_enough_replicas(waiting.required_offset, acks, features)
             }
             None if self.is_offline(id) => Some(ErrorCode::KafkaStorageError),
+            None if self.known.image.has_deleted(id) => Some(ErrorCode::UnknownTopicOrPartition),
             None => Some(ErrorCode::NotLeaderOrFollower),
         }
     }

@@ -133,7 +133,7 @@ impl Controller {
     }
 
     pub(super) fn first_partition(&self, topic: TopicId) -> Option<&PartitionRegistration> {
-        let mut all = self.log.latest().partitions.iter().flatten();
-        all.find(|p| p.topic == topic && p.index == 0).map(Rc::as_ref)
+        let latest = self.log.latest();
+        latest.partition(*latest.topic(topic)?.partitions.first()?).map(Rc::as_ref)
     }
 }

@@ -8,8 +8,8 @@
 use crate::event::{ChangeCause, Event, FactId, PartitionChange};
 use crate::io::Outbox;
 use crate::message::Envelope;
-use crate::metadata::{MetadataImage, MetadataRecord, WrittenRecord};
-use crate::types::NodeId;
+use crate::metadata::{MetadataImage, MetadataRecord, PartitionRegistration, WrittenRecord};
+use crate::types::{NodeId, PartitionId};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -158,7 +158,7 @@ impl MetadataLog {
         let later = usize::try_from(self.committed.offset - offset).unwrap_or(0);
         let told = &told[..self.committed.offset as usize];
         let written = self.newest_first().zip(told.iter().rev()).take(later);
-        let changed = written.clone().find(|(record, _)| record.partition().is_some());
+        let changed = written.clone().find(|(record, _)| !record.touched().is_empty());
         changed.or_else(|| written.clone().next()).map(|(_, fact)| *fact)
     }
 
@@ -235,6 +235,24 @@ fn emit_record(
                 out.emit(Event::ConfigChanged { resource: *resource, key: *key });
             }
         }
-        MetadataRecord::NoOp | MetadataRecord::Batch(..) => {}
+        MetadataRecord::RemoveTopic(_, partitions) => emit_removal(partitions, before, out),
+        MetadataRecord::NoOp | MetadataRecord::Batch(..) | MetadataRecord::Topic(..) => {}
+    }
+}
+
+fn emit_removal(partitions: &[PartitionId], before: &MetadataImage, out: &mut Outbox) {
+    let request = out.cause();
+    for &partition in partitions {
+        let last = before.partition(partition).expect("only existing partitions are deleted");
+        let registration = Rc::new(PartitionRegistration {
+            topic: last.topic,
+            index: last.index,
+            leader_epoch: last.leader_epoch + 1,
+            partition_epoch: last.partition_epoch + 1,
+            ..Default::default()
+        });
+        let cause = ChangeCause::TopicDeleted;
+        out.resume(request);
+        out.partition_changed(PartitionChange { partition, cause, registration });
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::error_code::ErrorCode;
 use crate::metadata::{ConfigKey, ConfigResource};
+use crate::topic::{Creation, Growth, TopicKey};
 use crate::types::{NodeId, PartitionId, TopicId};
 
 /// The kind of leader election (KIP-460).
@@ -41,6 +42,12 @@ pub enum AdminRequest {
     },
     CreateTopics(NewTopic),
     #[doc(hidden)]
+    CreateTopic(Box<Creation>),
+    #[doc(hidden)]
+    CreatePartitions(Box<Growth>),
+    #[doc(hidden)]
+    DeleteTopic(TopicKey),
+    #[doc(hidden)]
     Throttle(crate::throttle::Throttle),
 }
 
@@ -55,7 +62,11 @@ impl AdminRequest {
             Self::AlterPartitionReassignments { .. } => {
                 ("AlterPartitionReassignmentsRequest", "AlterPartitionReassignmentsResponse")
             }
-            Self::CreateTopics(_) => ("CreateTopicsRequest", "CreateTopicsResponse"),
+            Self::CreatePartitions(_) => ("CreatePartitionsRequest", "CreatePartitionsResponse"),
+            Self::DeleteTopic(_) => ("DeleteTopicsRequest", "DeleteTopicsResponse"),
+            Self::CreateTopics(_) | Self::CreateTopic(_) => {
+                ("CreateTopicsRequest", "CreateTopicsResponse")
+            }
         }
     }
 }

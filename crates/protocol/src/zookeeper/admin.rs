@@ -19,6 +19,10 @@ impl ZooKeeper {
     ) -> Result<(), ErrorCode> {
         match &request {
             AdminRequest::CreateTopics(topic) => self.create_topic(topic, out),
+            // These are only modelled with KRaft.
+            AdminRequest::CreateTopic(_)
+            | AdminRequest::CreatePartitions(_)
+            | AdminRequest::DeleteTopic(_) => Err(ErrorCode::InvalidRequest),
             AdminRequest::IncrementalAlterConfigs { resource, key, value } => {
                 self.alter_config(*resource, *key, *value, out)
             }

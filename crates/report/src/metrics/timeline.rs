@@ -173,7 +173,7 @@ fn of_changes(partition: &PartitionHistory, steps: &mut Steps) {
                 .replicas
                 .iter()
                 .for_each(|broker| step(MetricValue::Replicas, *broker, by));
-            if registration.leader.is_none() {
+            if registration.leader.is_none() && !registration.replicas.is_empty() {
                 step(MetricValue::Offline, CONTROLLER, by);
             }
             if registration.leader != registration.replicas.first().copied() {

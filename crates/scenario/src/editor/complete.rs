@@ -122,8 +122,9 @@ fn action_candidates(
         ("fail" | "replace" | "fill" | "free", ["log", "dir", _, "of"]) => plain(&OF_BROKERS),
         ("fill" | "free", []) => plain(&["disk of", "log dir"]),
         ("reassign", [_, ..]) if !rest.contains(&"]") => Vec::new(),
-        ("delete", []) => plain(&["clean-shutdown file of"]),
-        ("truncate", [_]) => plain(&["to"]),
+        ("delete", []) => plain(&["topic", "clean-shutdown file of"]),
+        ("delete" | "grow", ["topic"]) => names(script, "topic"),
+        ("truncate", [_]) | ("grow", ["topic", _]) => plain(&["to"]),
         ("truncate", [_, "to", _]) => plain(&["on"]),
         ("delete", [.., "of"]) | ("truncate", [.., "on"]) => plain(&OF_BROKERS),
         ("begin" | "abort", []) => plain(&["transaction"]),
@@ -133,7 +134,7 @@ fn action_candidates(
         ("elect", []) => plain(&["preferred", "unclean"]),
         ("elect", [_]) | ("reassign" | "truncate", []) => partitions(script),
         ("set" | "unset", []) => plain(&["topic", "cluster", "broker"]),
-        ("create", []) => plain(&["topic"]),
+        ("create" | "grow", []) => plain(&["topic"]),
         ("set" | "unset", [kind @ ("topic" | "broker" | "brokers")]) => names(script, kind),
         ("set" | "unset", ["broker" | "brokers", ..]) => {
             let all = key_candidates(said, script, lang).into_iter();

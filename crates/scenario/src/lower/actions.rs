@@ -139,13 +139,9 @@ impl Lowering<'_> {
             Written::Transaction { verb, producer } => {
                 Vec::from_iter(self.transaction(*verb, producer))
             }
-            Written::CreateTopic(line) => {
-                let created = |topic: &&super::TopicEntry| {
-                    topic.created.is_some() && topic.spec.name == line.name.value
-                };
-                let spec = self.topics.iter().find(created).map(|topic| topic.spec.clone());
-                simple(spec.map(Action::CreateTopic))
-            }
+            Written::CreateTopic(line) => simple(self.create_topic(line)),
+            Written::DeleteTopic(topic) => simple(self.delete_topic(topic)),
+            Written::GrowTopic { topic, count } => simple(self.grow_topic(topic, count)),
         }
     }
 
@@ -332,12 +328,10 @@ impl Lowering<'_> {
             ConfigTarget::Brokers(node) => {
                 (self.brokers_of("set", node).into_iter().map(Broker).collect(), Levels::BROKER)
             }
-            ConfigTarget::Topic(name) => {
-                match self.index_of(Thing::Topic, &name.value, name.span) {
-                    None => return Vec::new(),
-                    Some(topic) => (vec![Topic(TopicId(topic))], Levels::TOPIC),
-                }
-            }
+            ConfigTarget::Topic(name) => match self.topic_index(&name.value, name.span) {
+                None => return Vec::new(),
+                Some(topic) => (vec![Topic(TopicId(topic))], Levels::TOPIC),
+            },
         };
         let mut actions = Vec::new();
         for (&Key { name, dynamic, .. }, values, span) in read(self, level) {

@@ -87,7 +87,13 @@ impl Lowering<'_> {
         let name = role.name().to_owned();
         let mut spec = TopicSpec { name, partitions: 0, assignment, configs: Vec::new() };
         self.make_internal(role, &mut spec, &[]);
-        self.topics.push(TopicEntry { spec, line: 0, created: None, unclear: false });
+        self.topics.push(TopicEntry {
+            span: Span::default(),
+            spec,
+            line: 0,
+            created: None,
+            unclear: false,
+        });
     }
 
     /// Gives a topic the settings of its role, and reduces it to the partitions that hold a group

@@ -4,12 +4,12 @@ use super::Lowering;
 use crate::ast::Statement;
 use crate::diagnostic::Problem;
 use crate::span::Span;
+pub use highwater_protocol::topic::PARTITIONS_MAX;
 use highwater_protocol::{Period, Time};
 use highwater_sim::schedule::{Action, ProducerSpec, TimedAction};
 
 pub(crate) const BROKERS_MAX: usize = 200;
 pub(crate) const CONTROLLERS_MAX: usize = 9;
-pub const PARTITIONS_MAX: usize = 2_000;
 pub(super) const REPLICAS_MAX: usize = 10_000;
 /// Producers, and as many consumers.
 pub(crate) const CLIENTS_MAX: usize = 200;

@@ -35,6 +35,7 @@ impl Lowering<'_> {
             default_partitions: 1,
             creates_topics: true,
             topics: Vec::new(),
+            topic_names: Vec::new(),
             groups: Vec::new(),
         });
     }

@@ -12,6 +12,7 @@ use crate::span::{Span, Spanned};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::topic::TOPIC_IDS;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::schedule::{Schedule, TopicSpec};
 
@@ -39,7 +40,9 @@ impl Lowering<'_> {
 
     fn topic(&mut self, created: Option<Time>, line: u32, topic: &TopicLine) {
         let name = topic.name.value.clone();
-        if let Some(other) = self.topics.iter().find(|other| other.spec.name == name) {
+        // With a program, the controller decides whether the name is free and there is room.
+        let is_numbered = created.is_none() || !self.is_live();
+        if let Some(other) = self.topics.iter().find(|it| is_numbered && it.spec.name == name) {
             let line = other.line;
             let problem = Problem::DuplicateName { thing: Thing::Topic, name, line };
             return self.report(topic.name.span, problem);
@@ -71,11 +74,11 @@ impl Lowering<'_> {
         } else if self.is_only_compacted(topic) {
             keep_for_ever(&mut spec);
         }
-        if let Some(problem) = self.too_many(&spec) {
+        if let Some(problem) = self.too_many(&spec, is_numbered) {
             self.hidden.push((Thing::Topic, spec.name));
             return self.report(topic.name.span, problem);
         }
-        self.topics.push(TopicEntry { spec, line, created, unclear });
+        self.topics.push(TopicEntry { spec, line, span: topic.name.span, created, unclear });
     }
 
     /// Whether `cleanup.policy`, or else the cluster's, leaves out `delete`.
@@ -90,8 +93,8 @@ impl Lowering<'_> {
         policy.is_some_and(|policy| !policy.value.value.to_string().contains("delete"))
     }
 
-    fn too_many(&self, spec: &TopicSpec) -> Option<Problem> {
-        let specs = || self.topics.iter().map(|topic| &topic.spec).chain([spec]);
+    fn too_many(&self, spec: &TopicSpec, with_others: bool) -> Option<Problem> {
+        let specs = || self.topics.iter().filter(|_| with_others).map(|it| &it.spec).chain([spec]);
         let partitions: usize = specs().map(|spec| usize::from(spec.partitions)).sum();
         let replicas: usize = specs().map(replicas).sum();
         if partitions > PARTITIONS_MAX {
@@ -171,8 +174,12 @@ impl Lowering<'_> {
 
     /// Topic and partition; reports if there is none such.
     pub(super) fn place_of(&mut self, subject: &Spanned<TopicRef>) -> Option<(u16, Option<u16>)> {
-        let topic = self.index_of(Thing::Topic, &subject.value.topic, subject.span)?;
+        let topic = self.topic_index(&subject.value.topic, subject.span)?;
+        let may_grow = self.is_live() && self.environment.role_of(&subject.value.topic).is_none();
         if let Some(partition) = subject.value.partition
+            && !may_grow
+            && topic < TOPIC_IDS
+            && partition >= self.grown_to(&subject.value.topic)
             && !self.check_partition(topic, u64::from(partition), subject.span)
         {
             return None;
@@ -183,13 +190,15 @@ impl Lowering<'_> {
     /// A partition; a topic alone will do if it has only one.
     pub(super) fn one_partition(&mut self, subject: &Spanned<TopicRef>) -> Option<(u16, u16)> {
         let (topic, partition) = self.place_of(subject)?;
+        let name = &subject.value.topic;
+        let own = self.topics.iter().find(|it| it.spec.name == *name);
         match partition {
             Some(partition) => Some((topic, partition)),
-            None if self.topics[usize::from(topic)].spec.partitions == 1 => {
+            None if own.is_some_and(|it| it.spec.partitions == 1) && self.grown_to(name) == 0 => {
                 let role = self.environment.role_of(&subject.value.topic);
                 Some((topic, role.map_or(0, |it| self.environment.keys(it).used_partitions()[0])))
             }
-            None if self.topics[usize::from(topic)].unclear => None,
+            None if own.is_some_and(|it| it.unclear) => None,
             None => {
                 let topic = subject.value.topic.clone();
                 self.report(subject.span, Problem::NeedsPartition { topic });

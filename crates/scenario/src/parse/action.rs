@@ -37,6 +37,7 @@ pub(crate) const ACTION_WORDS: &[&str] = &[
     "commit",
     "abort",
     "create",
+    "grow",
     "delete",
     "truncate",
 ];
@@ -51,6 +52,8 @@ const MEANT: &[(&str, &str)] = &[
     ("partition", "cut"),
     ("send", "produce"),
     ("rollback", "abort"),
+    ("add", "grow"),
+    ("remove", "delete"),
 ];
 
 pub(super) fn action(cursor: &mut Cursor) -> Parse<Action> {
@@ -75,6 +78,7 @@ pub(super) fn action(cursor: &mut Cursor) -> Parse<Action> {
         }
         "fill" | "free" => space(cursor, word.value == "fill"),
         "delete" => delete(cursor),
+        "grow" => grow(cursor),
         "truncate" => truncate(cursor),
         "slow" => slow(cursor),
         "heal" => heal(cursor),
@@ -147,9 +151,22 @@ fn dir_of(cursor: &mut Cursor) -> Parse<Spanned<String>> {
     Ok(dir)
 }
 
-/// `clean-shutdown file of broker 2`
+/// `topic orders to 6`
+fn grow(cursor: &mut Cursor) -> Parse<Action> {
+    cursor.need("topic", Wanted::WordTopic)?;
+    let topic = cursor.name(Wanted::Topic)?;
+    cursor.need("to", Wanted::WordTo)?;
+    let count = cursor.number()?;
+    cursor.eat_word("partitions");
+    Ok(Action::GrowTopic { topic, count })
+}
+
+/// `topic orders` or `clean-shutdown file of broker 2`
 fn delete(cursor: &mut Cursor) -> Parse<Action> {
-    cursor.need("clean-shutdown", Wanted::WordsShutdownFile)?;
+    if cursor.eat_word("topic") {
+        return cursor.name(Wanted::Topic).map(Action::DeleteTopic);
+    }
+    cursor.need("clean-shutdown", Wanted::Deletable)?;
     cursor.need("file", Wanted::WordsShutdownFile)?;
     cursor.need("of", Wanted::WordOf)?;
     Ok(Action::DeleteShutdownFile { node: cursor.node()? })

@@ -93,6 +93,7 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
                     u64::from(own.config.batch_size.max(own.config.record_size + 61)) > wait.number
                 })
         }
+        TopicDeleted => state.replicas.is_empty(),
         ClientFailed => said(&|who, event| {
             who == node
                 && matches!(

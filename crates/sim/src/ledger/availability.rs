@@ -11,7 +11,7 @@ use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Availability {
     pub partition: PartitionId,
-    /// From its creation to where the run has come.
+    /// From its creation to its deletion, or to where the run has come.
     pub lifetime: Interval,
     /// Without a leader, by the controller.
     pub leaderless: Vec<Interval>,
@@ -143,7 +143,7 @@ async fn of_partition(
     early: &[EarlyLeader],
     patience: Micros,
 ) -> Option<Availability> {
-    let lifetime = (partition.changes.first()?.0, history.now);
+    let lifetime = (partition.changes.first()?.0, partition.exists_until(history.now));
     let leaderships = partition.leaderships(history.now);
     let leaderless = partition.leaderless(history.now);
     let mut no_working_leader = leaderless.clone();
@@ -157,7 +157,7 @@ async fn of_partition(
     let no_working_leader = merged(no_working_leader);
     let mut stalled = no_working_leader.clone();
     stalled.extend(partition.below_min_isr(history.now));
-    stalled.extend(standing_still(partition, &leaderships, history.now, patience).await);
+    stalled.extend(standing_still(partition, &leaderships, lifetime.1, patience).await);
     let stalled = merged(stalled);
     Some(Availability {
         partition: partition.partition,

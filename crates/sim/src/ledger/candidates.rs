@@ -28,6 +28,8 @@ pub(super) struct Candidates {
     pub(super) next: Vec<NodeId>,
     /// Those that only an operator can make the leader, by an unclean election.
     out_of_sync: Vec<NodeId>,
+    /// Whether its records were deleted with its topic.
+    pub(super) is_deleted: bool,
 }
 
 impl Candidates {

@@ -3,11 +3,12 @@
 
 use super::candidates::Candidates;
 use super::notes::Removal;
+use super::readings::Readings;
 use super::transactions::{self, Mark};
 use crate::recording::value_runs::ValueRuns;
 use crate::world::World;
 use crate::world::layout::Layout;
-use highwater_protocol::log::UnifiedLog;
+use highwater_protocol::log::{Records, UnifiedLog};
 use highwater_protocol::message::{Envelope, Message};
 use highwater_protocol::metadata::MetadataRecord;
 use highwater_protocol::order;
@@ -105,7 +106,7 @@ impl Locations {
         layout: &Layout,
         world: &World,
         removals: &[Removal],
-        expired: &[(PartitionId, RecordBatch)],
+        readings: &Readings,
     ) -> Locations {
         let candidates = (0..).zip(&world.metadata().partitions).map(|(id, registration)| {
             let of = |now: &_| Candidates::of(layout, world, PartitionId(id), now);
@@ -124,7 +125,10 @@ impl Locations {
             }
         }
         locations.add_quorum_log(layout, world);
-        for (partition, batch) in expired {
+        for (partition, records) in &readings.deleted_logs {
+            locations.add_deleted_log(layout, *partition, records);
+        }
+        for (partition, batch) in &readings.expired {
             locations.note_marker(*partition, batch);
             if let Some(own) = locations.producer(layout, batch.producer) {
                 own.expired.push(LogRange::new(*partition, batch));
@@ -199,11 +203,7 @@ impl Locations {
             let Some(index) = writer_index(layout, batch.producer) else { continue };
             let own = &mut self.producers[index];
             if leads {
-                own.led.push(range);
-                // Nobody knows in which order a program's application sent its records.
-                if let Some(spec) = layout.schedule.producers.get(index) {
-                    own.check_order(range, spec.config.keys.into());
-                }
+                self.add_led(layout, index, range);
             } else if may_lead {
                 own.possible.push((range, broker));
             } else {
@@ -214,6 +214,27 @@ impl Locations {
                 own.uncounted
                     .extend((end < range.end).then(|| (range.from(end), Uncounted::Held(broker))));
             }
+        }
+    }
+
+    /// Deleting a topic doesn't undo its duplicates, its disorder or what its markers decided.
+    fn add_deleted_log(&mut self, layout: &Layout, partition: PartitionId, records: &Records) {
+        self.candidates[usize::from(partition.0)].is_deleted = true;
+        let mut decision = records.decider();
+        for batch in records.iter() {
+            let mark = decision(batch).map_or(Mark::None, Mark::Decided);
+            if let Some(index) = writer_index(layout, batch.producer) {
+                self.add_led(layout, index, LogRange { mark, ..LogRange::new(partition, batch) });
+            }
+        }
+    }
+
+    fn add_led(&mut self, layout: &Layout, writer: usize, range: LogRange) {
+        let own = &mut self.producers[writer];
+        own.led.push(range);
+        // Nobody knows in which order a program's application sent its records.
+        if let Some(spec) = layout.schedule.producers.get(writer) {
+            own.check_order(range, spec.config.keys.into());
         }
     }
 

@@ -281,8 +281,11 @@ impl<'a> Sweep<'a> {
         let expired = self.expired.at(first).first().map(|range| range.from(first));
         let kept = led.first().copied().or(expired);
         let kept = kept.or(possible.first().map(|(range, _)| range.from(first)));
+        let is_deleted = |range: &LogRange| {
+            self.candidates.get(usize::from(range.partition.0)).is_some_and(|it| it.is_deleted)
+        };
         let presence = match (kept, latest) {
-            _ if !led.is_empty() => Presence::InLog,
+            _ if !led.iter().all(is_deleted) => Presence::InLog,
             _ if expired.is_some() => Presence::Expired,
             _ if !possible.is_empty() || !in_transit.is_empty() => Presence::Possible,
             (_, Some(_)) => Presence::Gone,

@@ -7,6 +7,7 @@ use crate::recording::value_runs::ValueRuns;
 use crate::world::World;
 use crate::world::layout::Layout;
 use highwater_protocol::group::GroupId;
+use highwater_protocol::log::Records;
 use highwater_protocol::{Event, FactId, LeaderEpoch, Offset, PartitionId, RecordBatch, Time};
 use std::collections::BTreeMap;
 
@@ -15,6 +16,8 @@ pub(crate) struct Readings {
     pub(super) partitions: BTreeMap<(GroupId, PartitionId), Reading>,
     /// Records that a replica has deleted for their age or size. They aren't lost.
     pub(crate) expired: Vec<(PartitionId, RecordBatch)>,
+    /// The leader's last log of each deleted partition that had records. They are in `expired` too.
+    pub(crate) deleted_logs: Vec<(PartitionId, Records)>,
     /// How many records each member's producer has been given, by its index.
     forwarded: BTreeMap<u16, u64>,
 }

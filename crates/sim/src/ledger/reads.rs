@@ -77,6 +77,9 @@ pub(super) async fn outages<'a>(
         let Some(partition) = history.partition(id) else { continue };
         let first = partition.high_watermark.at(spec.start).filter(|_| starts_at_latest);
         let own = stretches(positions, (spec.start, history.now)).await.into_iter();
+        // Nobody waits for records that were deleted on purpose.
+        let own = own.map(|((from, to), at)| ((from, partition.exists_until(to)), at));
+        let own = own.filter(|((from, to), _)| from < to);
         let own = own.map(|(when, at)| Standstill { position: at.or(first).unwrap_or(0), when });
         standstills.push((id, own.collect::<Vec<_>>()));
     }

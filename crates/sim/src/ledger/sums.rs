@@ -72,7 +72,7 @@ pub(crate) fn outcome(
     answers: &[Answers],
     readings: &Readings,
 ) -> Outcome {
-    let locations = Locations::of(layout, world, &[], &readings.expired);
+    let locations = Locations::of(layout, world, &[], readings);
     let of = |(index, own): (usize, &Answers)| {
         pieces(&locations, index, (&own.responses(), own.endings.as_ref()), own.produced)
     };

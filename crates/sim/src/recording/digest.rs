@@ -107,6 +107,7 @@ fn cause_word(cause: ChangeCause) -> u64 {
         ChangeCause::ConfigChange => 10,
         ChangeCause::DirectoryAssignment => 11,
         ChangeCause::LogDirFailed(node) => of(12, node),
+        ChangeCause::TopicDeleted => 13,
     }
 }
 

@@ -1,6 +1,6 @@
 //! Records a run as it happens: hash, facts, history, and the responses to producers.
 
-use crate::ledger::{Answers, Notes, Readings, Removal};
+use crate::ledger::{Answers, Deletions, Notes, Readings, Removal};
 use crate::recording::course::Course;
 use crate::recording::digest::Digest;
 use crate::recording::historian::Historian;
@@ -34,6 +34,7 @@ pub(crate) struct Recorder {
     pub(crate) readings: Readings,
     pub(crate) course: Course,
     historian: Historian,
+    deletions: Deletions,
     changes: u32,
 }
 
@@ -48,6 +49,7 @@ impl Recorder {
             readings: Readings::default(),
             course: Course::default(),
             historian: Historian::new(layout),
+            deletions: Deletions::default(),
             changes: 0,
         }
     }
@@ -74,6 +76,9 @@ impl Recorder {
             }
             if unlikely(layout.program == Some(process)) {
                 self.read_program(world, process);
+            }
+            if unlikely(self.deletions.is_under_way()) {
+                self.deletions.note_step(world, process, &mut self.readings.expired);
             }
             world.settle(layout, process);
             // No event reports the end of a start or new settings, so read the node's state.
@@ -200,6 +205,7 @@ impl Recorder {
             let registered = &world.outbox.changes[*changes];
             *changes += 1;
             *change = self.changes;
+            self.deletions.note_change((layout, world), registered, &mut self.readings);
             self.read_change(layout, *time, id, registered);
         } else if self.recording >= Recording::History {
             self.historian.note_event(layout, *time, process, event);

@@ -119,6 +119,12 @@ pub enum Action {
     /// Change replication throttles (R3.21).
     #[doc(hidden)]
     Throttle(highwater_protocol::throttle::Throttle),
+    /// Delete a topic with its records (R6.54).
+    #[doc(hidden)]
+    DeleteTopic(u16),
+    /// Add partitions to a topic until it has this many (R6.55).
+    #[doc(hidden)]
+    GrowTopic { topic: u16, count: u16 },
 }
 
 /// A producer or consumer, by its index in the schedule.
@@ -239,6 +245,8 @@ impl Action {
             | SetClusterConfig { .. }
             | Reassign { .. }
             | Throttle(_)
+            | DeleteTopic(_)
+            | GrowTopic { .. }
             | CreateTopic(_) => ActionTarget::Cluster,
         }
     }
@@ -274,6 +282,8 @@ impl Action {
             | SetClusterConfig { .. }
             | Reassign { .. }
             | Throttle(_)
+            | DeleteTopic(_)
+            | GrowTopic { .. }
             | CreateTopic(_) => ActionKind::Admin,
             Produce { .. } | SetRate { .. } | SetConsuming { .. } => ActionKind::Workload,
             Client(_, ClientVerb::Crash) => ActionKind::Crash,
@@ -301,6 +311,7 @@ impl Action {
             ElectLeaders { .. } | SetTopicConfig { .. } | SetClusterConfig { .. } => false,
             Reassign { .. } | CreateTopic(_) | DeleteShutdownFile(_) => false,
             FillDisk { .. } | FreeDisk { .. } | Throttle(_) => false,
+            DeleteTopic(_) | GrowTopic { .. } => false,
             Produce { .. } | SetRate { .. } | SetConsuming { .. } | Client(..) => false,
         }
     }
@@ -324,7 +335,7 @@ impl Action {
             Start(_) | Resume(_) | ReplaceLogDir { .. } => None,
             Heal(_) | HealAll | HealConnections(_) => None,
             ElectLeaders { .. } | SetTopicConfig { .. } | SetClusterConfig { .. } => None,
-            Reassign { .. } | CreateTopic(_) => None,
+            Reassign { .. } | DeleteTopic(_) | GrowTopic { .. } | CreateTopic(_) => None,
             Produce { .. } | SetRate { .. } | SetConsuming { .. } => None,
             Client(client, ClientVerb::Crash | ClientVerb::Stop) => {
                 Some(Client(client, ClientVerb::Start))
@@ -380,6 +391,8 @@ impl Action {
             | SetTopicConfig { .. }
             | SetClusterConfig { .. }
             | Reassign { .. }
+            | DeleteTopic(_)
+            | GrowTopic { .. }
             | CreateTopic(_)
             | Produce { .. }
             | SetRate { .. }

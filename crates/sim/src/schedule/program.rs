@@ -1,6 +1,8 @@
 //! A real program, of which only its requests are known. They are in the run's journal.
 
 use super::{Schedule, TopicSpec};
+use highwater_protocol::TopicId;
+use highwater_protocol::topic::TOPIC_IDS;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProgramSpec {
@@ -11,9 +13,12 @@ pub struct ProgramSpec {
     pub default_partitions: u16,
     /// `auto.create.topics.enable`.
     pub creates_topics: bool,
-    /// What the journal has named so far. Their ids follow those of the script's own. A topic is
-    /// only an attempt to create one.
+    /// The topics that the controller has created since the start, by id. Some may be deleted.
     pub topics: Vec<TopicSpec>,
+    /// Topics that the script names, and that don't exist from the start. In actions and
+    /// expectations, their indices count from [`TOPIC_IDS`].
+    pub topic_names: Vec<String>,
+    /// What the journal has named so far. Their ids follow those of the script's own.
     pub groups: Vec<String>,
 }
 
@@ -22,6 +27,16 @@ impl Schedule {
     #[doc(hidden)]
     pub fn program(&self) -> Option<&ProgramSpec> {
         self.environment.program.as_ref()
+    }
+
+    /// Internal: the name of a topic, by its id or by its index in an action.
+    #[doc(hidden)]
+    pub fn topic_name(&self, topic: TopicId) -> &str {
+        let name = match topic.0.checked_sub(TOPIC_IDS) {
+            Some(index) => self.program().and_then(|it| it.topic_names.get(usize::from(index))),
+            None => self.topic_specs().nth(topic.0.into()).map(|spec| &spec.name),
+        };
+        name.map_or("?", String::as_str)
     }
 
     /// Internal: whether the program can connect. It can name any group or transactional id, so

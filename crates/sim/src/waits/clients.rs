@@ -11,6 +11,9 @@ impl<'a> Chain<'a> {
         let (Some(producer), Some(index)) = (producer, self.layout.producer_index(node)) else {
             return self.stopped(node);
         };
+        if let Some(id) = id.filter(|id| self.world.metadata().has_deleted(*id)) {
+            return self.add(Wait::new(WaitKind::TopicDeleted, node).about(id));
+        }
         let (wait, metadata) =
             (producer.wait(id, self.now), Some(producer.metadata_wait(self.now)));
         let (acks, key) =
@@ -116,6 +119,9 @@ impl<'a> Chain<'a> {
         serve: Serve<'_, 'a>,
     ) -> bool {
         let (client, leader) = (attempt.node, self.leader(id));
+        if self.world.metadata().has_deleted(id) {
+            return self.add(Wait::new(WaitKind::TopicDeleted, client).about(id));
+        }
         if attempt.kind == WaitKind::Response
             && attempt.peer().is_some_and(|server| self.refuses(&attempt, server))
         {

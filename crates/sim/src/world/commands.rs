@@ -1,11 +1,12 @@
 //! Turns actions into commands for producers, consumers and the admin client.
 
-use crate::schedule::Action;
+use crate::schedule::{Action, TopicSpec};
 use crate::world::World;
 use crate::world::layout::{Layout, creation};
 use highwater_protocol::message::AdminRequest;
 use highwater_protocol::metadata::{ConfigKey, ConfigResource};
-use highwater_protocol::{Command, PartitionId};
+use highwater_protocol::topic::{Creation, Growth, TopicKey};
+use highwater_protocol::{Command, PartitionId, TopicId};
 
 /// A burst of more batches than this changes its partition less often.
 const SHARES_MAX: u32 = 1_024;
@@ -13,7 +14,6 @@ const SHARES_MAX: u32 = 1_024;
 impl World {
     /// The command that an action gives to a client or the administrator.
     pub(super) fn command(&mut self, layout: &Layout, index: u32, action: &Action) -> Command {
-        let topic = |topic: u16| layout.topics[usize::from(topic)];
         match action {
             Action::SetRate { producer, interval, fraction } => {
                 let count = self.records_left(layout, usize::from(*producer));
@@ -23,31 +23,55 @@ impl World {
             Action::ElectLeaders { election_type, topic: of, partition } => {
                 let partitions = match (of, partition) {
                     (None, _) => self.existing_partitions(),
-                    (Some(of), None) => topic(*of).partitions().collect(),
-                    (Some(of), Some(index)) => layout.partition(*of, *index).into_iter().collect(),
+                    (Some(of), None) => self.partitions_of(layout, *of),
+                    (Some(of), Some(index)) => {
+                        self.partition(layout, *of, *index).into_iter().collect()
+                    }
                 };
                 let (election_type, all) = (*election_type, of.is_none());
                 Command::Admin(AdminRequest::ElectLeaders { election_type, partitions, all })
             }
             Action::SetTopicConfig { topic: of, key, value } => {
-                let resource = ConfigResource::Topic(topic(*of).id);
+                let resource = ConfigResource::Topic(TopicId(*of));
                 alter_config(resource, *key, *value)
             }
             Action::SetClusterConfig { key, value } => {
                 alter_config(ConfigResource::Cluster, *key, *value)
             }
             Action::Reassign { topic: of, partition, replicas } => {
-                let partition = layout.partition(*of, *partition).expect("it is possible");
+                let partition = self.partition(layout, *of, *partition).expect("it is possible");
                 let replicas = replicas.clone();
                 let request = AdminRequest::AlterPartitionReassignments { partition, replicas };
                 Command::Admin(request)
             }
             Action::Throttle(throttle) => Command::Admin(AdminRequest::Throttle(throttle.clone())),
+            Action::DeleteTopic(topic) => {
+                Command::Admin(AdminRequest::DeleteTopic(TopicKey::Id(TopicId(*topic))))
+            }
+            &Action::GrowTopic { topic, count } => {
+                let topic = TopicKey::Id(TopicId(topic));
+                let growth = Growth { topic, count, replicas: None, only_validates: false };
+                Command::Admin(AdminRequest::CreatePartitions(Box::new(growth)))
+            }
+            Action::CreateTopic(spec) if layout.schedule.is_live() => {
+                let TopicSpec { name, partitions, assignment, configs } = spec.clone();
+                let new = Creation { name, partitions, assignment, configs, only_validates: false };
+                Command::Admin(AdminRequest::CreateTopic(Box::new(new)))
+            }
             Action::CreateTopic(spec) => {
                 let topic = creation(layout.topic_created_by(index), spec);
                 Command::Admin(AdminRequest::CreateTopics(topic))
             }
             _ => unreachable!("the other actions are not commands"),
+        }
+    }
+
+    pub(super) fn count_call(&mut self, command: &Command) {
+        use AdminRequest::{CreatePartitions, CreateTopic, DeleteTopic};
+        let Command::Admin(request) = command else { return };
+        self.admin_calls += 1;
+        if matches!(request, CreateTopic(_) | CreatePartitions(_) | DeleteTopic(_)) {
+            self.last_topic_call = self.admin_calls;
         }
     }
 

@@ -28,8 +28,8 @@ const SLOW_START: Micros = Micros::from_millis(180);
 impl World {
     pub(crate) fn carry_out(&mut self, layout: &Layout, index: u32) {
         let action = &layout.schedule.actions[index as usize].action;
-        if let Action::Restart { after, .. } = action
-            && !after.is_empty()
+        if matches!(action, Action::Restart { after, .. } if !after.is_empty())
+            || self.awaits_topics(layout, index as usize)
         {
             self.rolling.push(index);
             return;
@@ -39,9 +39,10 @@ impl World {
 
     /// Carries out an action that waits for nothing.
     pub(crate) fn carry_out_now(&mut self, layout: &Layout, index: u32) {
-        let action = &self.addressed(layout, &layout.schedule.actions[index as usize].action);
+        let mut action = self.addressed(layout, &layout.schedule.actions[index as usize].action);
+        let (has_topic, action) = (self.find_topic(layout, &mut action), &action);
         let process = process_of(layout, action);
-        let able = process.is_some_and(|process| self.can(layout, process, action));
+        let able = has_topic && process.is_some_and(|process| self.can(layout, process, action));
         let Some(process) = process.filter(|_| able) else {
             let at = process.unwrap_or(layout.admin());
             self.emit(layout, at, FactId::NONE, WorldEvent::ActionIgnored(index));
@@ -70,7 +71,7 @@ impl World {
             Action::Crash(_) => self.kill(layout, process, cause),
             Action::PowerLoss(_) => self.lose_power(layout, layout.host(process), cause),
             Action::LoseTail { topic, partition, to, .. } => {
-                let id = layout.partition(*topic, *partition).expect("it is possible");
+                let id = self.partition(layout, *topic, *partition).expect("it is possible");
                 self.lose_tail(layout, process, id, *to, cause);
             }
             Action::Stop(_) => self.stop(layout, process, cause),
@@ -129,9 +130,12 @@ impl World {
             | Action::Reassign { .. }
             | Action::Throttle(_)
             | Action::CreateTopic(_)
+            | Action::GrowTopic { .. }
+            | Action::DeleteTopic(_)
             | Action::SetRate { .. }
             | Action::SetConsuming { .. } => {
                 let command = self.command(layout, index, action);
+                self.count_call(&command);
                 self.hand(process, self.now, cause, Content::Command(command));
             }
         }
@@ -161,10 +165,6 @@ impl World {
     /// Whether an action is possible now. If not, it is reported as ignored.
     pub(crate) fn can(&self, layout: &Layout, at: usize, action: &Action) -> bool {
         let process = &self.processes[at];
-        let has = |topic: u16, number: Option<u16>| match number {
-            Some(number) => layout.partition(topic, number).is_some(),
-            None => usize::from(topic) < layout.topics.len(),
-        };
         match action {
             Action::Crash(_) => layout.all_roles(at).any(|role| self.processes[role].is_up()),
             Action::Stop(_) => process.is_up(),
@@ -173,7 +173,6 @@ impl World {
             Action::Pause(_) => process.is_up() && !process.paused,
             Action::Resume(_) => process.paused,
             Action::Client(_, verb) => self.client_can(layout, at, *verb),
-            Action::LoseTail { topic, partition, .. } if !has(*topic, Some(*partition)) => false,
             Action::Wipe(_) | Action::LoseTail { .. } | Action::DeleteShutdownFile(_) => {
                 self.storage(at).is_some() && !process.is_up()
             }
@@ -189,13 +188,12 @@ impl World {
                 .is_some_and(|failed| failed || !process.is_up()),
             Action::Produce { producer, partition, .. } => {
                 let spec = &layout.schedule.producers[usize::from(*producer)];
-                process.is_up() && has(spec.topic, *partition)
+                process.is_up()
+                    && partition.is_none_or(|it| layout.partition(spec.topic, it).is_some())
             }
-            Action::ElectLeaders { topic, partition, .. } => {
-                topic.is_none_or(|topic| has(topic, *partition))
+            Action::CreateTopic(_) | Action::GrowTopic { .. } | Action::DeleteTopic(_) => {
+                self.can_change_topic(layout, action)
             }
-            Action::SetTopicConfig { topic, .. } => has(*topic, None),
-            Action::Reassign { topic, partition, .. } => has(*topic, Some(*partition)),
             Action::Restart { .. }
             | Action::SlowDisk(..)
             | Action::SlowBroker(..)
@@ -207,7 +205,9 @@ impl World {
             | Action::HealConnections(_)
             | Action::Throttle(_)
             | Action::SetClusterConfig { .. }
-            | Action::CreateTopic(_)
+            | Action::SetTopicConfig { .. }
+            | Action::ElectLeaders { .. }
+            | Action::Reassign { .. }
             | Action::SetRate { .. }
             | Action::SetConsuming { .. } => true,
         }

@@ -33,7 +33,8 @@ pub(crate) struct Layout {
     pub(crate) journal: Vec<Entry>,
     /// How many entries came before those; see `Run::forget_before`.
     pub(crate) forgotten: usize,
-    /// Topics in the order of their creation: the initial ones, then those that actions create.
+    /// The initial topics, and without a program those that actions create. The controller numbers
+    /// all others, and the partitions that are added later.
     pub(crate) topics: Vec<Topic>,
     /// Actions that create a topic: index of the action and of the topic, ascending.
     creations: Vec<(u32, u16)>,
@@ -65,6 +66,7 @@ pub(crate) struct Roles {
     pub(crate) program: bool,
 }
 
+/// The ids that a topic is created with.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Topic {
     pub(crate) id: TopicId,
@@ -159,10 +161,6 @@ impl Layout {
         assert!(self.journal.last().is_none_or(|last| last.at <= entry.at), "entries ascend");
         let program = self.schedule.environment.program.as_mut().expect("there is a program");
         match &entry.input {
-            Outside::Topic(spec) => {
-                add_topic(&mut self.topics, spec);
-                program.topics.push(spec.clone());
-            }
             Outside::Group(name) => program.groups.push(name.clone()),
             Outside::Request(..) | Outside::Closed(_) | Outside::Client(..) => {}
         }
@@ -274,7 +272,12 @@ impl Layout {
         self.node(self.consumers[index])
     }
 
-    /// A topic's partition by its number, if it is simulated.
+    /// How many partitions the schedule has numbered.
+    pub(crate) fn numbered_partitions(&self) -> u16 {
+        self.topics.last().map_or(0, |last| last.first + last.partitions)
+    }
+
+    /// One of those by its topic and number, if it is simulated.
     pub(crate) fn partition(&self, topic: u16, number: u16) -> Option<PartitionId> {
         let own = self.topics.get(usize::from(topic))?;
         let index = match self.schedule.role(own.id).is_some() {
@@ -373,14 +376,12 @@ pub(crate) fn creation(topic: Topic, spec: &TopicSpec) -> NewTopic {
 fn number_topics(schedule: &Schedule) -> (Vec<Topic>, Vec<(u32, u16)>) {
     let (mut topics, mut creations) = (Vec::new(), Vec::new());
     schedule.topics.iter().for_each(|spec| add_topic(&mut topics, spec));
-    for (i, timed) in schedule.actions.iter().enumerate() {
+    for (i, timed) in schedule.actions.iter().enumerate().filter(|_| !schedule.is_live()) {
         if let Action::CreateTopic(spec) = &timed.action {
             creations.push((i as u32, topics.len() as u16));
             add_topic(&mut topics, spec);
         }
     }
-    let asked = schedule.program().into_iter().flat_map(|program| &program.topics);
-    asked.for_each(|spec| add_topic(&mut topics, spec));
     (topics, creations)
 }
 

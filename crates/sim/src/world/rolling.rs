@@ -1,4 +1,4 @@
-//! Rolling restarts: when the next broker's turn has come.
+//! When the turn of an action that waits has come, above all in rolling restarts.
 
 use crate::schedule::{Action, RollWait};
 use crate::world::World;
@@ -19,11 +19,13 @@ impl World {
         self.start(layout, at, cause);
     }
 
-    /// Whether the last step may let a rolling restart continue: a partition has changed, or a
-    /// process has started or ended.
+    /// Whether the last step may end a wait: a partition has changed, a process has started or
+    /// ended, or the admin client has an answer.
     pub(crate) fn may_roll_on(&self) -> bool {
         let outbox = &self.outbox;
-        let starts = |(_, event): &(FactId, Event)| *event == Event::BrokerRunning;
+        let starts = |(_, event): &(FactId, Event)| {
+            matches!(event, Event::BrokerRunning | Event::AdminAnswered { .. })
+        };
         let ends = |order: &Order| matches!(order, Order::Exit(_));
         unlikely(!self.rolling.is_empty())
             && (!outbox.changes.is_empty()
@@ -47,11 +49,12 @@ impl World {
 
     /// When a restart that waits is due; never as long as that depends on what happens.
     fn due_of(&self, layout: &Layout, place: usize) -> Time {
-        let (node, after, wait) = step(layout, self.rolling[place]);
+        let Some((node, after, wait)) = step(layout, self.rolling[place]) else {
+            return if self.is_changing_topics(layout) { Time::NEVER } else { self.now };
+        };
         // A broker that has not had its own turn can't be back from it.
         let is_first = |earlier: &u32| {
-            let earlier = step(layout, *earlier).0;
-            earlier == node || after.contains(&earlier)
+            step(layout, *earlier).is_some_and(|(own, ..)| own == node || after.contains(&own))
         };
         if self.rolling[..place].iter().any(is_first) {
             return Time::NEVER;
@@ -85,9 +88,9 @@ impl World {
 }
 
 /// A restart of the schedule: which broker, after which others, and what it waits for.
-fn step(layout: &Layout, index: u32) -> (NodeId, &[NodeId], RollWait) {
+fn step(layout: &Layout, index: u32) -> Option<(NodeId, &[NodeId], RollWait)> {
     match &layout.schedule.actions[index as usize].action {
-        Action::Restart { node, after, wait } => (*node, after, *wait),
-        _ => unreachable!("only restarts wait for others"),
+        Action::Restart { node, after, wait } => Some((*node, after, *wait)),
+        _ => None,
     }
 }

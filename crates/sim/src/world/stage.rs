@@ -49,6 +49,13 @@ fn processes(layout: &Layout, outbox: &mut Outbox) -> Vec<NodeProcess> {
     let schedule = &layout.schedule;
     let (controllers, brokers) = if schedule.features.kraft {
         let mut controller = controller(layout, outbox);
+        controller.reserve_ids(layout.numbered_partitions());
+        // Only a program asks for a topic by its name.
+        for (spec, topic) in
+            schedule.topics.iter().zip(&layout.topics).filter(|_| schedule.is_live())
+        {
+            controller.name_topic(topic.id, &spec.name, outbox);
+        }
         schedule.environment.throttles.iter().for_each(|rate| controller.preset(*rate, outbox));
         let brokers = brokers(layout, controller.image(), None);
         let quorum =

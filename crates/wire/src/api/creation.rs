@@ -1,175 +1,230 @@
-//! CreateTopics, and topics that are created on demand. This only gives out the ids: the controller
-//! decides.
+//! CreateTopics, CreatePartitions, and topics that are created on demand.
 
 use super::configs;
+use super::refusals::{Refusal, Wanted, distinct, illegal_name, plain, refuse};
 use crate::Notice;
 use crate::call::{Answers, Call, Later, State, code};
 use highwater_protocol::internal::TopicRole;
-use highwater_protocol::message::{Assignment, NewTopic};
-use highwater_protocol::program::{Creation, Query};
-use highwater_protocol::{ErrorCode, NodeId, PartitionId, TopicId};
-use highwater_scenario::{PARTITIONS_MAX, is_legal_topic};
-use highwater_sim::journal::Outside;
-use highwater_sim::schedule::TopicSpec;
-use kafka_protocol::ResponseError;
+use highwater_protocol::message::{AdminRequest, Assignment};
+use highwater_protocol::program::Query;
+use highwater_protocol::topic::{Creation, Growth, PARTITION_IDS, TOPIC_IDS, TopicKey};
+use highwater_protocol::{ErrorCode, NodeId};
+use highwater_scenario::is_legal_topic;
+use kafka_protocol::messages::create_partitions_request::CreatePartitionsTopic;
+use kafka_protocol::messages::create_partitions_response::CreatePartitionsTopicResult;
 use kafka_protocol::messages::create_topics_request::CreatableTopic;
 use kafka_protocol::messages::create_topics_response::CreatableTopicResult;
-use kafka_protocol::messages::{CreateTopicsRequest, CreateTopicsResponse, TopicName};
+use kafka_protocol::messages::{
+    BrokerId, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest,
+    CreateTopicsResponse, TopicName,
+};
 
-/// An error with its message.
-type Refusal = (i16, String);
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Purpose {
-    Create,
-    Validate,
-    OnDemand,
-}
+const DUPLICATE: &str = "Duplicate topic name.";
 
 pub(super) fn create(
     call: &mut Call,
     request: CreateTopicsRequest,
 ) -> impl Later<CreateTopicsResponse> + use<> {
-    let purpose = if request.validate_only { Purpose::Validate } else { Purpose::Create };
-    let one = |topic: CreatableTopic| (ask(call, &topic, purpose), topic.name);
-    let asked: Vec<_> = request.topics.into_iter().map(one).collect();
-    move |state: &mut State, answers: &mut Answers| {
-        let result = |(asked, name): (Result<(TopicId, TopicSpec), Refusal>, TopicName)| {
-            let answered = asked.and_then(|asked| match answers.admin() {
-                ErrorCode::None => Ok(asked),
-                error => Err(refusal(error, &name)),
-            });
-            let mut own = CreatableTopicResult::default().with_name(name).with_error_message(None);
-            let (id, spec) = match answered {
-                Ok(created) => created,
-                Err((error, why)) => {
-                    return own.with_error_code(error).with_error_message(Some(why.into()));
-                }
-            };
-            if purpose == Purpose::Create {
-                state.topics.confirm(id);
-                own.topic_id = state.topics.all[usize::from(id.0)].uuid;
-            }
-            let default = state.run.schedule().controller_config.default_replication_factor;
-            let factor = Some(spec.replication_factor()).filter(|it| *it > 0).unwrap_or(default);
-            own.with_num_partitions(spec.partitions.into()).with_replication_factor(factor as i16)
+    let ask = |(topic, is_repeated): (CreatableTopic, bool)| {
+        let asked = match is_repeated {
+            true => refuse(ErrorCode::InvalidRequest, DUPLICATE),
+            false => read(call.state, &topic, request.validate_only),
         };
-        CreateTopicsResponse::default().with_topics(asked.into_iter().map(result).collect())
+        if let Ok((creation, _)) = &asked {
+            call.admin(AdminRequest::CreateTopic(Box::new(creation.clone())));
+        }
+        (topic.name, asked)
+    };
+    let topics = distinct(request.topics, |topic| topic.name.clone());
+    let asked: Vec<_> = topics.into_iter().map(ask).collect();
+    move |state: &mut State, answers: &mut Answers| {
+        let refused = |(error, why): Refusal| {
+            let own = CreatableTopicResult::default().with_error_code(error);
+            own.with_error_message(Some(why.into()))
+        };
+        let results = asked.into_iter().map(|(name, asked)| {
+            let answered = asked.and_then(|asked| created(state, asked, answers.admin()));
+            answered.unwrap_or_else(refused).with_name(name)
+        });
+        CreateTopicsResponse::default().with_topics(results.collect())
     }
 }
 
-/// The client hears that the topic is unknown, and asks again.
+/// Translates the controller's answer.
+fn created(
+    state: &mut State,
+    (creation, others): (Creation, configs::Others),
+    error: ErrorCode,
+) -> Result<CreatableTopicResult, Refusal> {
+    let default = state.run.schedule().controller_config.default_replication_factor;
+    let (name, count) = (&creation.name, creation.partitions);
+    let (factor, replicas) = match &creation.assignment {
+        Assignment::Manual(lists) => (lists[0].len(), &lists[..]),
+        Assignment::Automatic { replication_factor: 0 } => (default.into(), &[][..]),
+        Assignment::Automatic { replication_factor } => ((*replication_factor).into(), &[][..]),
+    };
+    match error {
+        ErrorCode::None => {}
+        ErrorCode::TopicAlreadyExists => {
+            return refuse(error, &format!("Topic '{name}' already exists."));
+        }
+        ErrorCode::InvalidTopicException => {
+            let other = state.run.metadata().colliding_topic(name).map_or("", |it| &it.name);
+            return refuse(error, &format!("Topic '{name}' collides with existing topic: {other}"));
+        }
+        _ => return Err(Wanted { first: 0, count, factor, replicas }.refusal(state, error)),
+    }
+    let mut own = CreatableTopicResult::default().with_error_message(None);
+    if let Some(topic) = state.topics.named(name).filter(|_| !creation.only_validates) {
+        own.topic_id = topic.uuid;
+        let notice = |key: &String| Notice::NotSimulated { topic: name.clone(), key: key.clone() };
+        let felt = others.iter().filter(|(key, value)| configs::is_felt(key, value));
+        state.notices.extend(felt.map(|(key, _)| notice(key)));
+        let index = usize::from(topic.id.0);
+        state.topics.all[index].other_settings = others;
+    }
+    Ok(own.with_num_partitions(count.into()).with_replication_factor(factor as i16))
+}
+
+/// The client hears that the topic is unknown, and asks again. It never gets the controller's
+/// answer, so only a notice can tell of the simulator's limits.
 pub(super) fn create_if_missing(call: &mut Call, name: &TopicName) {
     let is_allowed = call.state.run.schedule().program().is_some_and(|it| it.creates_topics);
-    if is_allowed && call.state.topics.named(name).is_none_or(|topic| !topic.exists) {
-        let topic = CreatableTopic::default().with_name(name.clone());
-        let topic = topic.with_num_partitions(-1).with_replication_factor(-1);
-        drop(ask(call, &topic, Purpose::OnDemand));
+    if !is_allowed || call.state.topics.named(name).is_some() {
+        return;
     }
-}
-
-fn refusal(error: ErrorCode, topic: &str) -> Refusal {
-    let why = match error {
-        ErrorCode::TopicAlreadyExists => format!("Topic '{topic}' already exists."),
-        ErrorCode::InvalidReplicationFactor => {
-            "The replication factor must be from 1 to the number of brokers.".to_owned()
-        }
-        ErrorCode::InvalidPartitions => "The number of partitions must be at least 1.".to_owned(),
-        other => format!("Topic '{topic}' can't be created: {other}."),
-    };
-    (code(error), why)
-}
-
-/// Asks for one topic. An attempt with as many partitions as the last one has the same ids.
-fn ask(
-    call: &mut Call,
-    topic: &CreatableTopic,
-    purpose: Purpose,
-) -> Result<(TopicId, TopicSpec), Refusal> {
-    let (state, name) = (&mut *call.state, topic.name.as_str());
-    let (spec, other_settings) = read(state, topic)?;
-    let earlier = state.topics.named(name);
-    if earlier.is_some_and(|earlier| earlier.is_scripted) {
-        return Err(refusal(ErrorCode::TopicAlreadyExists, name));
+    let topic = CreatableTopic::default().with_name(name.clone());
+    let topic = topic.with_num_partitions(-1).with_replication_factor(-1);
+    let Ok((creation, _)) = read(call.state, &topic, false) else { return };
+    let image = call.state.run.metadata();
+    let ids = image.partitions.len() + usize::from(creation.partitions);
+    if !image.has_room(creation.partitions) {
+        call.notice(Notice::NoRoomForPartitions);
+    } else if image.next_topic.0 >= TOPIC_IDS || ids > usize::from(PARTITION_IDS) {
+        call.notice(Notice::NoIdsForPartitions);
     }
-    let fits =
-        earlier.filter(|it| it.exists || it.partitions.len() == usize::from(spec.partitions));
-    let used = state.topics.all.last().map_or(0, |last| last.partitions.end);
-    if fits.is_none() && usize::from(used) + usize::from(spec.partitions) > PARTITIONS_MAX {
-        let why = format!("Highwater simulates at most {PARTITIONS_MAX} partitions.");
-        return Err((ResponseError::PolicyViolation.code(), why));
-    }
-    let (id, ids) = match fits {
-        Some(earlier) => (earlier.id, earlier.partitions.clone()),
-        None if purpose == Purpose::Validate => (TopicId(u16::MAX), 0..spec.partitions),
-        None => {
-            state.append(Outside::Topic(spec.clone()));
-            let new = state.topics.add(&state.run, name);
-            (new.id, new.partitions.clone())
-        }
-    };
-    let namesakes = state.topics.all.iter().filter(|it| it.name == topic.name).map(|it| it.id);
-    let namesakes = namesakes.collect();
-    if let Some(own) = state.topics.all.get_mut(usize::from(id.0))
-        && purpose == Purpose::Create
-        && !own.exists
-    {
-        let notice =
-            |key: &String| Notice::NotSimulated { topic: name.to_owned(), key: key.clone() };
-        let felt = other_settings.iter().filter(|(key, value)| configs::is_felt(key, value));
-        state.notices.extend(felt.map(|(key, _)| notice(key)));
-        own.other_settings = other_settings;
-    }
-    let (assignment, configs) = (spec.assignment.clone(), spec.configs.clone());
-    call.query(Query::CreateTopic(Creation {
-        topic: NewTopic {
-            topic: id,
-            partitions: ids.map(PartitionId).collect(),
-            assignment,
-            configs,
-        },
-        namesakes,
-        only_validates: purpose == Purpose::Validate,
-        is_automatic: purpose == Purpose::OnDemand,
-    }));
-    Ok((id, spec))
+    call.query(Query::Unawaited(AdminRequest::CreateTopic(Box::new(creation))));
 }
 
 /// A topic in the simulator's terms, and its settings that aren't simulated.
-fn read(state: &State, topic: &CreatableTopic) -> Result<(TopicSpec, configs::Others), Refusal> {
+fn read(
+    state: &State,
+    topic: &CreatableTopic,
+    only_validates: bool,
+) -> Result<(Creation, configs::Others), Refusal> {
     let name = topic.name.to_string();
-    if !is_legal_topic(&name) || TopicRole::of_name(&name).is_some() {
-        let why = "This isn't a legal name for a new topic.".to_owned();
-        return Err((ResponseError::InvalidTopicException.code(), why));
+    if !is_legal_topic(&name) {
+        return refuse(ErrorCode::InvalidTopicException, &illegal_name(&name));
     }
-    let default = state.run.schedule().program().map_or(1, |program| program.default_partitions);
-    let (count, assignment) = match (topic.num_partitions, topic.replication_factor) {
-        (-1, -1) if !topic.assignments.is_empty() => {
-            let mut lists = topic.assignments.clone();
-            lists.sort_by_key(|list| list.partition_index);
-            if !lists.iter().map(|list| list.partition_index).eq(0..lists.len() as i32) {
-                return Err(refusal(ErrorCode::InvalidReplicaAssignment, &name));
-            }
-            let node = |id: i32| NodeId(id.try_into().unwrap_or(u16::MAX));
-            let nodes =
-                lists.iter().map(|list| list.broker_ids.iter().map(|id| node(id.0)).collect());
-            (lists.len() as i32, Assignment::Manual(nodes.collect()))
-        }
-        _ if !topic.assignments.is_empty() => {
-            return Err(refusal(ErrorCode::InvalidRequest, &name));
-        }
-        (..=-2 | 0, _) => return Err(refusal(ErrorCode::InvalidPartitions, &name)),
-        (_, ..=-2 | 0) => return Err(refusal(ErrorCode::InvalidReplicationFactor, &name)),
-        (count, factor) => {
-            let replication_factor = factor.max(0).unsigned_abs();
-            (
-                if count < 0 { default.into() } else { count },
-                Assignment::Automatic { replication_factor },
-            )
-        }
-    };
+    let is_reserved = TopicRole::of_name(&name).is_some() && state.topics.named(&name).is_none();
+    if is_reserved || name == "__cluster_metadata" {
+        let why = format!("Creation of internal topic {name} is prohibited.");
+        return refuse(ErrorCode::InvalidRequest, &why);
+    }
     let invalid = |key| (code(ErrorCode::InvalidConfig), format!("Invalid value for {key}."));
     let (configs, others) = configs::read(&topic.configs).map_err(invalid)?;
+    let default = state.run.schedule().program().map_or(1, |program| program.default_partitions);
+    let (count, assignment) = match (topic.num_partitions, topic.replication_factor) {
+        _ if !topic.assignments.is_empty() => (topic.assignments.len() as i32, manual(topic)?),
+        (_, ..=-2 | 0) => {
+            let why = "Replication factor must be larger than 0, or -1 to use the default value.";
+            return refuse(ErrorCode::InvalidReplicationFactor, why);
+        }
+        (..=-2 | 0, _) => {
+            let why = "Number of partitions was set to an invalid non-positive value.";
+            return refuse(ErrorCode::InvalidPartitions, why);
+        }
+        (count, factor) => (
+            if count < 0 { default.into() } else { count },
+            Assignment::Automatic { replication_factor: factor.max(0).unsigned_abs() },
+        ),
+    };
     let partitions = count.try_into().unwrap_or(u16::MAX);
-    Ok((TopicSpec { name, partitions, assignment, configs }, others))
+    Ok((Creation { name, partitions, assignment, configs, only_validates }, others))
+}
+
+fn manual(topic: &CreatableTopic) -> Result<Assignment, Refusal> {
+    if (topic.replication_factor, topic.num_partitions) != (-1, -1) {
+        let set =
+            if topic.replication_factor == -1 { "numPartitions" } else { "replication factor" };
+        let why =
+            format!("A manual partition assignment was specified, but {set} was not set to -1.");
+        return refuse(ErrorCode::InvalidRequest, &why);
+    }
+    let mut lists: Vec<_> = topic.assignments.iter().collect();
+    lists.sort_by_key(|list| list.partition_index);
+    if !lists.iter().map(|list| list.partition_index).eq(0..lists.len() as i32) {
+        let why = "partitions should be a consecutive 0-based integer sequence";
+        return refuse(ErrorCode::InvalidReplicaAssignment, why);
+    }
+    Ok(Assignment::Manual(lists.iter().map(|list| nodes(&list.broker_ids)).collect()))
+}
+
+fn nodes(brokers: &[BrokerId]) -> Vec<NodeId> {
+    brokers.iter().map(|id| NodeId(id.0.try_into().unwrap_or(u16::MAX))).collect()
+}
+
+pub(super) fn grow(
+    call: &mut Call,
+    request: CreatePartitionsRequest,
+) -> impl Later<CreatePartitionsResponse> + use<> {
+    let ask = |(topic, is_repeated): (CreatePartitionsTopic, bool)| {
+        let lists = topic.assignments.as_ref();
+        let growth = (!is_repeated).then(|| Growth {
+            topic: TopicKey::Name(topic.name.to_string()),
+            count: topic.count.max(0).try_into().unwrap_or(u16::MAX),
+            replicas: lists.map(|all| all.iter().map(|list| nodes(&list.broker_ids)).collect()),
+            only_validates: request.validate_only,
+        });
+        if let Some(growth) = &growth {
+            call.admin(AdminRequest::CreatePartitions(Box::new(growth.clone())));
+        }
+        (topic, growth)
+    };
+    let topics = distinct(request.topics, |topic| topic.name.clone());
+    let asked: Vec<_> = topics.into_iter().map(ask).collect();
+    move |state: &mut State, answers: &mut Answers| {
+        let results = asked.into_iter().map(|(topic, growth)| {
+            let own = CreatePartitionsTopicResult::default().with_name(topic.name.clone());
+            let (error, why) = match growth.map(|growth| (growth, answers.admin())) {
+                Some((_, ErrorCode::None)) => return own,
+                Some((growth, error)) => not_grown(state, &topic, &growth, error),
+                None => (code(ErrorCode::InvalidRequest), DUPLICATE.to_owned()),
+            };
+            own.with_error_code(error).with_error_message(Some(why.into()))
+        });
+        CreatePartitionsResponse::default().with_results(results.collect())
+    }
+}
+
+fn not_grown(
+    state: &mut State,
+    asked: &CreatePartitionsTopic,
+    growth: &Growth,
+    error: ErrorCode,
+) -> Refusal {
+    let (name, image) = (asked.name.as_str(), state.run.metadata());
+    let Some(topic) = image.topic_named(name).filter(|_| TopicRole::of_name(name).is_none()) else {
+        return plain(error);
+    };
+    let first = topic.partitions.len();
+    let factor = image.partition(topic.partitions[0]).map_or(0, |it| it.replicas.len());
+    let count = growth.count.saturating_sub(first as u16);
+    let replicas = growth.replicas.as_deref().unwrap_or_default();
+    let why = match error {
+        ErrorCode::InvalidPartitions if usize::from(growth.count) == first => {
+            format!("Topic already has {first} partition(s).")
+        }
+        ErrorCode::InvalidPartitions => format!(
+            "The topic {name} currently has {first} partition(s); {} would not be an increase.",
+            asked.count
+        ),
+        ErrorCode::InvalidReplicaAssignment if replicas.len() != usize::from(count) => format!(
+            "Attempted to add {count} additional partition(s), but only {} assignment(s) were \
+             specified.",
+            replicas.len()
+        ),
+        _ => return Wanted { first, count, factor, replicas }.refusal(state, error),
+    };
+    (code(error), why)
 }

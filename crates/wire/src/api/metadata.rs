@@ -6,7 +6,7 @@ use crate::call::{Answers, Call, HOST, Later, State, broker_id, broker_ids, code
 use crate::topics::{Topic, is_in};
 use highwater_protocol::metadata::{MetadataImage, PartitionRegistration};
 use highwater_protocol::program::Query;
-use highwater_protocol::{ErrorCode, NodeId, PartitionId};
+use highwater_protocol::{ErrorCode, NodeId};
 use highwater_scenario::is_legal_topic;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_cluster_response::DescribeClusterBroker;
@@ -39,17 +39,20 @@ fn find<'a>(state: &'a State, image: &'a MetadataImage, wanted: Wanted) -> Vec<F
             true => ResponseError::InvalidTopicException.code(),
             false => code(ErrorCode::UnknownTopicId),
         };
-        let found = state.topics.find(text, uuid).ok().filter(|topic| is_in(topic, image));
+        let found = match uuid.is_nil() {
+            true => image.topic_named(text).map(|topic| state.topics.get(topic.id)),
+            false => state.topics.with_uuid(uuid).filter(|topic| is_in(topic, image)),
+        };
         found.ok_or((error, name, uuid))
     };
     wanted.into_iter().map(one).collect()
 }
 
 fn registrations<'a>(
-    topic: &Topic,
+    topic: &'a Topic,
     image: &'a MetadataImage,
 ) -> impl Iterator<Item = (i32, &'a PartitionRegistration)> + use<'a> {
-    (0..).zip(topic.partitions.clone().filter_map(|id| Some(&**image.partition(PartitionId(id))?)))
+    (0..).zip(topic.partitions.iter().filter_map(|id| Some(&**image.partition(*id)?)))
 }
 
 fn is_alive(image: &MetadataImage, broker: NodeId) -> bool {

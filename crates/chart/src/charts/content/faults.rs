@@ -121,6 +121,8 @@ fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
         SetRate { .. } => ChartTexts::name_rate,
         Reassign { .. } => ChartTexts::name_move,
         CreateTopic(_) => ChartTexts::name_create,
+        DeleteTopic(_) => ChartTexts::name_delete,
+        GrowTopic { .. } => ChartTexts::name_grow,
         ElectLeaders { .. } => return Some(frame.words.election.to_owned()),
         Produce { .. } | Client(..) => return None,
     };

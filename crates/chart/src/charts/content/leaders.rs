@@ -18,7 +18,7 @@ pub(super) fn of_partitions(frame: &Frame) -> Vec<Row<'static>> {
     let (words, history) = (frame.words, frame.names.history);
     let lane = |own: &PartitionHistory| {
         let state = |time| {
-            let Some((.., change)) = own.changes_until(time).last() else {
+            let Some((.., change)) = own.change_at(time) else {
                 return (Class::Track, Vec::new());
             };
             let Some(leader) = change.registration.leader else {

@@ -58,7 +58,7 @@ fn state(
     use Class::*;
     let (words, class) = (frame.words, segment.class);
     let mut texts = segments::texts(frame, Segment { epoch: None, ..segment });
-    let Some((.., change)) = subject.partition.changes_until(time).last() else {
+    let Some((.., change)) = subject.partition.change_at(time) else {
         return (class, texts);
     };
     let now = &change.registration;
@@ -198,7 +198,7 @@ fn steps(frame: &Frame, subject: &Subject) -> Vec<(Interval, Option<Members>)> {
     times.extend(partition.changes.iter().map(|it| it.0).chain(minimums.iter().map(|it| it.0)));
     let mut steps: Vec<(Interval, Option<Members>)> = Vec::new();
     for span in cut(subject.window, times) {
-        let members = match partition.changes_until(span.0).last() {
+        let members = match partition.change_at(span.0) {
             _ if covers(unknown, span.0) => None,
             Some((.., change)) => {
                 let mut brokers = change.registration.isr.clone();

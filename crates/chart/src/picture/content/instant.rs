@@ -122,7 +122,7 @@ impl<'a> Instant<'a> {
 
     /// A partition as the controller has it; `None` before it exists.
     pub fn registration(&self, id: PartitionId) -> Option<&'a PartitionRegistration> {
-        Some(&self.run.history().partition(id)?.changes_until(self.now.time).last()?.2.registration)
+        Some(&self.run.history().partition(id)?.change_at(self.now.time)?.2.registration)
     }
 
     pub(super) fn leader_of(&self, id: PartitionId) -> Option<NodeId> {

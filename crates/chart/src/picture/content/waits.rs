@@ -47,7 +47,7 @@ impl Instant<'_> {
     }
 
     pub(super) fn wait_note(&self, node: NodeId, rank: Rank) -> Option<Note> {
-        let change = self.history().changes_until(self.now.time).last();
+        let change = self.history().change_at(self.now.time);
         let is_fresh = change.is_some_and(|own| own.0 > self.ago(WAIT));
         // Keys end their chain, but say more than its first wait.
         let keys = self.shown_waits().filter(|wait| wait.kind == WaitKind::Keys);

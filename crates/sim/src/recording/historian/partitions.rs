@@ -21,7 +21,7 @@ impl Historian {
         let registration = &change.registration;
         while self.history.partitions.len() <= at {
             let next = PartitionId(self.history.partitions.len() as u16);
-            self.history.partitions.push(empty_partition(layout, next));
+            self.history.partitions.push(empty_partition(layout, next, registration));
             self.slots.resize(self.slots.len() + self.brokers, NO_REPLICA);
         }
         for replica in &registration.replicas {
@@ -110,6 +110,9 @@ impl Historian {
     pub(super) fn note_roles(&mut self, time: Time, partition: PartitionId) {
         let slots = &self.slots[self.slots_of(partition)];
         let history = &mut self.history.partitions[usize::from(partition.0)];
+        if history.deleted_at().is_some_and(|deleted| deleted < time) {
+            return;
+        }
         let Some((_, _, change)) = history.changes.last() else { return };
         for replica in &mut history.replicas {
             let brokers = &self.history.brokers;
@@ -148,16 +151,20 @@ impl Historian {
     }
 }
 
-fn empty_partition(layout: &Layout, partition: PartitionId) -> PartitionHistory {
+/// The controller's ids leave no gaps, so a partition that the schedule hasn't numbered is `new`.
+fn empty_partition(
+    layout: &Layout,
+    partition: PartitionId,
+    new: &PartitionRegistration,
+) -> PartitionHistory {
     let of =
         layout.topics.iter().find(|t| (t.first..t.first + t.partitions).contains(&partition.0));
-    let Some(topic) = of else { unreachable!("every partition is some topic's") };
-    let index = partition.0 - topic.first;
+    let (topic, index) = of.map_or((new.topic, new.index), |of| (of.id, partition.0 - of.first));
     PartitionHistory {
         partition,
-        topic: topic.id,
-        index: match layout.schedule.role(topic.id).is_some() {
-            true => layout.schedule.partition_numbers(topic.id)[usize::from(index)],
+        topic,
+        index: match layout.schedule.role(topic).is_some() {
+            true => layout.schedule.partition_numbers(topic)[usize::from(index)],
             false => index,
         },
         changes: Vec::new(),

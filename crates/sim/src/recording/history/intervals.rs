@@ -1,7 +1,7 @@
 //! Intervals of time: with a leader, with too few in-sync replicas, with waiting records.
 
 use super::{PartitionHistory, ProducerHistory};
-use highwater_protocol::{FactId, Micros, NodeId, PartitionChange, Time, order};
+use highwater_protocol::{ChangeCause, FactId, Micros, NodeId, PartitionChange, Time, order};
 
 /// Start and end; the end is not included.
 pub type Interval = (Time, Time);
@@ -12,8 +12,28 @@ impl PartitionHistory {
         &self.changes[..self.changes.partition_point(|(at, ..)| *at <= time)]
     }
 
+    /// Internal: the change in force at a time; none before its creation or after its deletion.
+    #[doc(hidden)]
+    pub fn change_at(&self, time: Time) -> Option<&(Time, FactId, PartitionChange)> {
+        self.changes_until(time).last().filter(|it| it.2.cause != ChangeCause::TopicDeleted)
+    }
+
+    /// Internal: when its topic was deleted.
+    #[doc(hidden)]
+    pub fn deleted_at(&self) -> Option<Time> {
+        let (time, _, last) = self.changes.last()?;
+        (last.cause == ChangeCause::TopicDeleted).then_some(*time)
+    }
+
+    /// Internal: a time, or that of its deletion if that is earlier.
+    #[doc(hidden)]
+    pub fn exists_until(&self, time: Time) -> Time {
+        self.deleted_at().map_or(time, |deleted| deleted.min(time))
+    }
+
     /// Each leader and its interval, according to the controller, up to a time.
     pub fn leaderships(&self, until: Time) -> Vec<(Interval, Option<NodeId>)> {
+        let until = self.exists_until(until);
         let mut leaderships: Vec<(Interval, Option<NodeId>)> = Vec::new();
         for (time, _, change) in self.changes.iter().take_while(|(time, ..)| *time < until) {
             let leader = change.registration.leader;
@@ -39,7 +59,8 @@ impl PartitionHistory {
         let mut times: Vec<Time> = sizes.iter().chain(wanted.iter()).map(|(t, _)| t).collect();
         order::sort(&mut times);
         times.dedup();
-        let ends = times.iter().skip(1).copied().chain([until]);
+        times.retain(|time| *time < self.exists_until(Time::NEVER));
+        let ends = times.iter().skip(1).copied().chain([self.exists_until(until)]);
         let is_below = |time: &Time| match (sizes.at(*time), wanted.at(*time)) {
             (Some(size), Some(least)) => size < least,
             _ => false,

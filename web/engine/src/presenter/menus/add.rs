@@ -112,6 +112,19 @@ impl Menus<'_> {
             setting(ConfigKey::UncleanLeaderElectionEnable, vec!["true".into(), "false".into()]),
             build("CreateTopic", x.menu_create_topic, "", create),
         ]);
+        let own = self.view.metadata.topic(shown.topic).filter(|_| self.schedule.features.kraft);
+        if let Some(own) = own.filter(|_| TopicRole::of_name(&topic).is_none()) {
+            let grow = format!("grow topic {topic} to {}", own.partitions.len() + 1);
+            rows.extend([
+                act("GrowTopic", &x.menu_grow_topic(&topic), "", grow),
+                act(
+                    "DeleteTopic",
+                    &x.menu_delete_topic(&topic),
+                    "",
+                    format!("delete topic {topic}"),
+                ),
+            ]);
+        }
         Some(rows)
     }
 

@@ -79,6 +79,8 @@ forms! {
     Action::Truncate { .. },
     Action::ThrottledMove { .. },
     Action::CreateTopic(_),
+    Action::GrowTopic { .. },
+    Action::DeleteTopic(_),
     Action::HealAll,
 }
 
