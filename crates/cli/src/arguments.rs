@@ -496,7 +496,7 @@ impl From<Colours> for Theme {
     }
 }
 
-fn time(text: &str) -> Result<Time, String> {
+pub fn time(text: &str) -> Result<Time, String> {
     let wanted = "write a number and a unit, such as 12.5s, 300ms or 2m";
     Duration::parse(text).map(|length| Time(length.micros)).ok_or_else(|| wanted.to_owned())
 }

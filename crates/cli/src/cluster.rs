@@ -4,10 +4,13 @@ mod printing;
 mod replay;
 mod results;
 
+pub use results::clear_after_wrong_usage;
+
 use crate::failure::Failure;
 use crate::source::{self, Source};
 use crate::{Answer, progress, terminal};
 use highwater_live::{Options, Printer, Runner, Script};
+use highwater_protocol::Time;
 use highwater_scenario::compile_live;
 use highwater_words::{Lang, texts};
 use printing::Stderr;
@@ -18,6 +21,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::thread;
+use std::time::Duration;
 
 const HELP: &str = "\
 COMMAND gets the brokers' addresses in KAFKA_BOOTSTRAP_SERVERS, and the run ends when it does.
@@ -28,8 +32,11 @@ HIGHWATER_URL is the address of a page that shows the running cluster; --open op
 fault at your own moment, POST a line such as `crash broker 1 for 5s` to the path `script` below
 that address. The path `report` has the result so far.
 
-Exit status: 0 success; 1 the program or an expectation failed, or nothing connected; 2 the cluster
-could not run or reached a limit, or a journal can't be replayed.";
+The result is passed, failed or can't tell. Lost records fail unless an `expect` allows them, and a
+fault that never happened is can't tell. Use --strict in CI, so that the exit status follows it.
+
+Exit status without --strict: 0 success; 1 the program or an expectation failed, or nothing
+connected; 2 the cluster could not run or reached a limit, or a journal can't be replayed.";
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
@@ -43,6 +50,13 @@ pub struct Arguments {
     /// Show the running cluster in a browser, where a click crashes a broker
     #[arg(long, conflicts_with = "replay")]
     open: bool,
+    /// Let the exit status and the report follow the result: 0 passed, 1 failed, 2 can't tell
+    #[arg(long)]
+    strict: bool,
+    /// End the run after this time, such as 90s; the program gets SIGTERM, which is no failure
+    #[arg(long, value_name = "DURATION", value_parser = crate::arguments::time)]
+    #[arg(conflicts_with = "replay")]
+    time_limit: Option<Time>,
     /// End the run when standard input closes, as it does when the test that started it ends
     #[arg(long, conflicts_with = "replay")]
     until_stdin_closes: bool,
@@ -75,7 +89,7 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     let lang = chosen.unwrap_or_default();
     let results = Results::prepare(options)?;
     if let Some(file) = &options.replay {
-        return replay::run(file, &results, lang);
+        return replay::run(file, &results, options.strict, lang);
     }
     let script = compile(match &options.file {
         Some(file) => without_assumed_clients(source::read_for_search(file, lang)?),
@@ -86,10 +100,13 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     let caveats = Vec::new();
 
     let (name, printer) = (script.source.name.clone(), Arc::new(Stderr));
-    let mut runner = Runner::new(script, brokers, Options { printer, page_lang: chosen, caveats })?;
+    let time_limit = options.time_limit.map(|limit| Duration::from_micros(limit.0));
+    let how =
+        Options { printer, page_lang: chosen, caveats, is_strict: options.strict, time_limit };
+    let mut runner = Runner::new(script, brokers, how)?;
     start(&mut runner, options, lang, out)?;
     let ended = runner.run()?;
-    results.write(&ended.outcome, &name, || ended.journal())
+    results.write(&ended.outcome, (&name, lang), || ended.journal())
 }
 
 /// Starts the program, or prints the addresses for one that the user starts.
@@ -113,8 +130,9 @@ fn start(
         terminal::complain(&(if opened { x.at(url) } else { x.by_hand(url) } + "\n"));
     }
     if options.command.is_empty() {
-        writeln!(out, "{}\n{url}", runner.servers())?;
-        out.flush()?;
+        // Elsewhere a closed pipe is a success, but here nothing was tested.
+        let printed = writeln!(out, "{}\n{url}", runner.servers()).and_then(|()| out.flush());
+        printed.map_err(|error| format!("can't print the addresses: {error}"))?;
     }
     if options.until_stdin_closes {
         let stopper = runner.stopper();

@@ -77,6 +77,7 @@ fn main() -> ExitCode {
         Err(error) if error.use_stderr() => {
             // It may quote an argument.
             terminal::complain(&error.to_string());
+            cluster::clear_after_wrong_usage();
             Err(Failure::Reported)
         }
         Err(help) => write!(out, "{help}").map(|()| true).map_err(Failure::from),

@@ -1,141 +1,172 @@
-//! The program's process, and the signals that end a run.
+//! The program's processes, and what ends a run: their exit, a signal, a time limit or a request.
 
+#[cfg(unix)]
+mod guard;
+#[cfg(unix)]
+mod terminal;
+#[cfg(unix)]
+mod unix;
+#[cfg(windows)]
+mod windows;
+
+use crate::Error;
+use crate::circumstances::Exit;
 use crate::driver::{Event, Events};
-use crate::{Error, Stopper};
-use signals::Signals;
+use std::future::pending;
+use std::io;
+use std::pin::pin;
+use std::process::{Command, ExitStatus};
+use std::sync::Arc;
 use std::time::Duration;
-use tokio::process::{self, Command};
-use tokio::sync::oneshot;
+use tokio::sync::{Notify, oneshot};
+use tokio::time::{Instant, sleep, sleep_until};
+#[cfg(unix)]
+use unix::{Group, Signals, was_terminated};
+#[cfg(windows)]
+use windows::{Group, Signals, was_terminated};
 
-/// How long a program gets to end by itself when the cluster has stopped under it.
-const GRACE: Duration = Duration::from_secs(5);
+/// How long a program gets to end before it is killed, as with `docker stop`.
+const GRACE: Duration = Duration::from_secs(10);
+/// The same for the processes that it leaves behind.
+const LEFTOVERS_GRACE: Duration = Duration::from_secs(3);
+/// Only its parent can wait for a process, so those are polled.
+const POLL: Duration = Duration::from_millis(5);
+
+/// Ends a run and its program, from any thread.
+#[derive(Clone, Default)]
+pub struct Stopper(Arc<Notify>);
+
+impl Stopper {
+    pub fn stop(&self) {
+        self.0.notify_one();
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Signal {
+    Interrupt,
+    Terminate,
+    HangUp,
+    Kill,
+}
 
 pub struct Child {
     /// `None` if the user starts the programs.
-    process: Option<process::Child>,
+    group: Option<Group>,
     signals: Signals,
-    stopper: Stopper,
+    pub stopper: Stopper,
+    deadline: Option<Instant>,
 }
 
 impl Child {
-    pub fn new(stopper: Stopper) -> Result<Child, Error> {
-        Ok(Child { process: None, signals: Signals::new()?, stopper })
+    pub fn new(time_limit: Option<Duration>) -> io::Result<Child> {
+        let deadline = time_limit.and_then(|limit| Instant::now().checked_add(limit));
+        Ok(Child { group: None, signals: Signals::new()?, stopper: Stopper::default(), deadline })
     }
 
-    pub fn start(&mut self, program: std::process::Command) -> Result<(), Error> {
+    pub fn start(&mut self, program: Command) -> Result<(), Error> {
         let name = program.get_program().display().to_string();
         let help = "after `--`, write the program and its arguments as in a shell";
-        let process = Command::from(program).kill_on_drop(true).spawn();
         let cannot_run = |error| Error::new(format!("can't run {name}: {error}"), help);
-        self.process = Some(process.map_err(cannot_run)?);
+        self.group = Some(Group::start(program).map_err(cannot_run)?);
         Ok(())
     }
 
-    /// Tells the driver when the run is to end. Returns when that is `over` and the process too.
-    pub async fn supervise(mut self, events: Events, mut over: oneshot::Receiver<()>) {
-        let ending = async {
-            let _ = events.send(self.wait(&events).await);
-            std::future::pending::<()>().await;
+    /// Tells the driver when the run is to end. Returns when the processes have ended, and the
+    /// receiver of `running` is dropped.
+    pub async fn supervise(self, events: Events, mut running: oneshot::Sender<()>) {
+        let Child { group, mut signals, stopper, deadline } = self;
+        let stop = async {
+            tokio::select! {
+                () = stopper.0.notified() => {}
+                () = until(deadline) => {}
+                () = running.closed() => {}
+            }
         };
+        if let Some(group) = group {
+            if let Err(error) = see_out(group, &mut signals, stop, &events).await {
+                let _ = events.send(Event::Failed(error.into()));
+            }
+        } else {
+            tokio::select! {
+                () = stop => {}
+                _ = signals.next() => {}
+            }
+            let _ = events.send(Event::Ended(Exit::Normal));
+        }
+        running.closed().await;
+    }
+}
+
+/// The first signal is for the program, which needs its brokers to close. The second kills it.
+async fn see_out(
+    mut group: Group,
+    signals: &mut Signals,
+    stop: impl Future<Output = ()>,
+    events: &Events,
+) -> io::Result<()> {
+    let (mut stop, mut deadline) = (pin!(stop), None);
+    let (mut was_signalled, mut was_stopped) = (false, false);
+    let status = loop {
+        let signal = tokio::select! {
+            biased;
+            status = group.wait() => break status?,
+            signal = signals.next() => match std::mem::replace(&mut was_signalled, true) {
+                // A terminal that closes and its shell each send a hang-up.
+                true if signal != Signal::HangUp => Signal::Kill,
+                _ => signal,
+            },
+            () = &mut stop, if !was_stopped => {
+                was_stopped = true;
+                Signal::Terminate
+            }
+            () = until(deadline) => Signal::Kill,
+        };
+        group.send(signal);
+        match signal {
+            // An interactive program may go on after Ctrl+C.
+            Signal::Interrupt => drop(events.send(Event::Interrupted)),
+            Signal::Terminate | Signal::HangUp => {
+                deadline.get_or_insert(Instant::now() + GRACE);
+            }
+            Signal::Kill => deadline = None,
+        }
+    };
+    let ended = Event::Ended(exit(status, was_stopped && !was_signalled));
+    let soon = Instant::now() + LEFTOVERS_GRACE;
+    if was_signalled || was_stopped {
+        // A wrapper such as `sh -c` ends at once, while its service still needs the brokers.
+        wait_for_all(&mut group, signals, deadline.unwrap_or(soon)).await;
+        let _ = events.send(ended);
+    } else {
+        let _ = events.send(ended);
+        group.send(Signal::Terminate);
+        wait_for_all(&mut group, signals, soon).await;
+    }
+    Ok(())
+}
+
+async fn wait_for_all(group: &mut Group, signals: &mut Signals, deadline: Instant) {
+    while !group.is_empty() && Instant::now() < deadline {
         tokio::select! {
-            () = ending => {}
-            _ = &mut over => {}
-        }
-        if let Some(process) = &mut self.process {
-            signals::terminate(process);
-            if tokio::time::timeout(GRACE, process.wait()).await.is_err() {
-                let _ = process.kill().await;
-            }
-        }
-    }
-
-    /// The first signal is for the program, which needs its brokers to close. The second kills it.
-    async fn wait(&mut self, events: &Events) -> Event {
-        let Some(process) = &mut self.process else {
-            tokio::select! {
-                () = self.signals.pass_on(None) => {}
-                () = self.stopper.stopped() => {}
-            }
-            return Event::Ended(None);
-        };
-        let mut was_signalled = false;
-        loop {
-            let id = process.id();
-            tokio::select! {
-                status = process.wait() => return match status {
-                    Ok(status) => Event::Ended(Some(status)),
-                    Err(error) => Event::Failed(error.into()),
-                },
-                () = self.signals.pass_on(id) => {}
-                () = self.stopper.stopped() => signals::terminate(process),
-            }
-            if std::mem::replace(&mut was_signalled, true) {
-                let _ = process.start_kill();
-            } else {
-                let _ = events.send(Event::Interrupted);
-            }
+            () = sleep(POLL) => {}
+            _ = signals.next() => break,
         }
     }
 }
 
-#[cfg(unix)]
-mod signals {
-    use rustix::process::{self, Pid, kill_process};
-    use std::io::{self, IsTerminal};
-    use tokio::signal::unix::{Signal, SignalKind, signal};
-
-    pub struct Signals {
-        interrupt: Signal,
-        terminate: Signal,
-    }
-
-    impl Signals {
-        pub fn new() -> io::Result<Signals> {
-            let interrupt = signal(SignalKind::interrupt())?;
-            Ok(Signals { interrupt, terminate: signal(SignalKind::terminate())? })
-        }
-
-        /// Waits for a signal, and sends it on to a process.
-        pub async fn pass_on(&mut self, id: Option<u32>) {
-            tokio::select! {
-                // A terminal sends Ctrl+C to the program too.
-                _ = self.interrupt.recv() => {
-                    send(id.filter(|_| !io::stdin().is_terminal()), process::Signal::INT);
-                }
-                _ = self.terminate.recv() => send(id, process::Signal::TERM),
-            }
-        }
-    }
-
-    pub fn terminate(child: &mut tokio::process::Child) {
-        send(child.id(), process::Signal::TERM);
-    }
-
-    fn send(id: Option<u32>, signal: process::Signal) {
-        if let Some(pid) = id.and_then(|id| Pid::from_raw(id.try_into().ok()?)) {
-            let _ = kill_process(pid, signal);
-        }
+fn exit(status: ExitStatus, was_stopped: bool) -> Exit {
+    match (status.success(), was_stopped) {
+        (true, false) => Exit::Normal,
+        (true, true) => Exit::Stopped,
+        (false, true) if was_terminated(status) => Exit::Terminated,
+        (false, _) => Exit::Failed(status.to_string()),
     }
 }
 
-#[cfg(windows)]
-mod signals {
-    use tokio::signal::windows::{CtrlC, ctrl_c};
-
-    pub struct Signals(CtrlC);
-
-    impl Signals {
-        pub fn new() -> std::io::Result<Signals> {
-            ctrl_c().map(Signals)
-        }
-
-        /// Waits for Ctrl+C, which the console sends to the program too.
-        pub async fn pass_on(&mut self, _: Option<u32>) {
-            self.0.recv().await;
-        }
-    }
-
-    pub fn terminate(child: &mut tokio::process::Child) {
-        let _ = child.start_kill();
+async fn until(deadline: Option<Instant>) {
+    match deadline {
+        Some(deadline) => sleep_until(deadline).await,
+        None => pending().await,
     }
 }

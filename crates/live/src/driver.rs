@@ -1,19 +1,18 @@
 //! Drives the simulation by the clock: lets time pass, writes the responses, and takes what came.
 
+use crate::circumstances::{Circumstances, Exit};
 use crate::script::Script;
 use crate::sockets::{Peer, PeerId, Port};
-use crate::verdict::{self, Circumstances};
-use crate::{Error, Options, Outcome, Printer, notices};
+use crate::{Error, Options, Outcome, Printer, notices, result, verdict};
 use bytes::Bytes;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
 use highwater_sim::Run;
 use highwater_sim::journal::{Entry, Socket};
-use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX};
+use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX, is_produce};
 use highwater_words::{ClusterTexts, Lang, texts};
 use std::collections::BTreeMap;
-use std::process::ExitStatus;
 use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant, SystemTime};
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
@@ -42,10 +41,11 @@ pub enum Event {
     Report(oneshot::Sender<ProgramReport>),
     /// A page's replay has this many entries of the journal, and asks for the rest.
     Follow(usize, oneshot::Sender<Stretch>),
-    /// A signal was passed on to the program.
+    /// Ctrl+C was passed on to the program.
     Interrupted,
-    /// With the program's status, if the tool started it.
-    Ended(Option<ExitStatus>),
+    /// A connection can't be accepted.
+    OutOfFiles,
+    Ended(Exit),
     Failed(Error),
 }
 
@@ -87,7 +87,7 @@ pub struct Driver {
 
 impl Driver {
     pub fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
-        let Options { printer, caveats, .. } = options;
+        let Options { printer, caveats, is_strict, .. } = options;
         caveats.iter().for_each(|caveat| printer.tell(caveat));
         let run = script.run();
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
@@ -101,7 +101,7 @@ impl Driver {
             started: None,
             ends: None,
             watched: None,
-            circumstances: Circumstances { notices: caveats, ..Circumstances::default() },
+            circumstances: Circumstances { caveats, is_strict, ..Circumstances::default() },
             printer,
         }
     }
@@ -119,7 +119,7 @@ impl Driver {
     }
 
     pub fn outcome(&self) -> Outcome {
-        self.circumstances.outcome(verdict::report(&self.script, self.run(), &self.circumstances))
+        result::judge(&self.script, self.run(), &self.circumstances)
     }
 
     /// After how many events a limit stopped the run, if that may be within an instant.
@@ -190,11 +190,14 @@ impl Driver {
     fn catch_up(&mut self) {
         let Some(start) = self.started else { return };
         let clock = || Time(start.elapsed().as_micros() as u64);
-        let due = self.run().next_time();
+        let (due, actions) = (self.run().next_time(), self.run().future().len());
         self.cluster.advance(clock().max(self.run().now()));
         self.hand_out();
-        let behind = &mut self.circumstances.behind;
-        *behind = Micros(clock().0.saturating_sub(due.0)).max(*behind);
+        let behind = Micros(clock().0.saturating_sub(due.0));
+        self.circumstances.behind = behind.max(self.circumstances.behind);
+        if self.run().future().len() < actions {
+            self.circumstances.jump = behind.max(self.circumstances.jump);
+        }
         self.circumstances.limit = self.cluster.limit();
     }
 
@@ -232,6 +235,7 @@ impl Driver {
                 }
             },
             Event::Frame(id, frame, _turn) => {
+                self.circumstances.has_produced |= is_produce(&frame);
                 if let Some(socket) = self.sockets.get(&id) {
                     self.cluster.receive(*socket, frame);
                 }
@@ -251,9 +255,9 @@ impl Driver {
                 drop(answer.send(self.stretch(known)));
             }
             Event::Interrupted => self.printer.tell(self.texts().waits_for_program),
-            Event::Ended(status) => {
-                let failure = status.filter(|status| !status.success());
-                self.circumstances.failure = failure.map(|status| status.to_string());
+            Event::OutOfFiles => self.tell(self.texts().out_of_files, self.texts().out_of_files),
+            Event::Ended(exit) => {
+                self.circumstances.exit = exit;
                 self.ends = Some(Instant::now() + LAST_READS);
             }
             Event::Failed(failure) => return Err(failure),
@@ -274,6 +278,7 @@ impl Driver {
         let mut actions = ProgramReport::actions(&self.script.plan, self.run());
         actions.retain(|action| action.line > known && action.time_us == time.0);
         let idle = self.script.speaking(lang, |script| verdict::without_effect(&actions, script));
+        let idle = Vec::from_iter(idle.into_iter().map(|(_, sentence)| sentence));
         if idle.is_empty() { Ok(()) } else { Err(Refusal::NoEffect(idle.join("\n"))) }
     }
 

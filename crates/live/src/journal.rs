@@ -4,11 +4,12 @@
 //! may only gain optional fields. The entries are the simulator's own types and may change, so
 //! they are read separately.
 
-use crate::Outcome;
+use crate::circumstances::{Circumstances, Exit, Original};
 use crate::driver::Driver;
+use crate::result::{Outcome, judge};
 use crate::script::{Script, Source};
-use crate::verdict::{self, Circumstances};
 use highwater_protocol::{Micros, Time};
+use highwater_report::program::ProgramResult;
 use highwater_report::trace_hash;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
@@ -45,6 +46,16 @@ pub struct SavedResult {
     pub cut_short: Option<u64>,
     notices: Vec<String>,
     behind_us: u64,
+    jump_us: Option<u64>,
+    result: Option<ProgramResult>,
+    #[serde(default)]
+    strict: bool,
+    #[serde(default)]
+    produced: bool,
+    #[serde(default)]
+    caveats: Vec<String>,
+    /// If the tool ended the program: whether that exited with success.
+    stopped_cleanly: Option<bool>,
 }
 
 #[derive(Serialize)]
@@ -84,7 +95,7 @@ pub(crate) fn text(ended: &Driver, outcome: &Outcome) -> String {
     let verdict = match script == source.text {
         true => outcome.report.verdict.clone(),
         false => Script::again(Source::new(&source.name, script.clone(), source.lang))
-            .map(|masked| verdict::report(&masked, run, around).verdict)
+            .map(|masked| judge(&masked, run, around).report.verdict)
             .unwrap_or_default(),
     };
     let result = SavedResult {
@@ -94,8 +105,18 @@ pub(crate) fn text(ended: &Driver, outcome: &Outcome) -> String {
         cut_short: ended.cut_short(),
         notices: around.notices.clone(),
         behind_us: around.behind.0,
+        jump_us: Some(around.jump.0),
+        result: Some(outcome.report.result),
+        strict: around.is_strict,
+        produced: around.has_produced,
+        caveats: around.caveats.clone(),
+        stopped_cleanly: match around.exit {
+            Exit::Stopped => Some(true),
+            Exit::Terminated => Some(false),
+            Exit::Normal | Exit::Failed(_) => None,
+        },
     };
-    let (end, failure) = (run.now().0, around.failure.clone());
+    let (end, failure) = (run.now().0, around.failure().map(str::to_owned));
     let saved = Saved { script, end, trace_hash: trace_hash(run), failure, result: Some(result) };
     let json = serde_json::to_string(&Whole { saved, entries: run.journal() });
     let json = json.expect("a journal has no maps");
@@ -130,7 +151,8 @@ impl Journal {
 
     /// What happened outside the simulation, as far as it was saved.
     pub(crate) fn circumstances(&self) -> Circumstances {
-        let mut around = Circumstances::after(self.saved.failure.clone());
+        let exit = self.saved.failure.clone().map_or(Exit::Normal, Exit::Failed);
+        let mut around = Circumstances { exit, ..Circumstances::default() };
         let Some(result) = &self.saved.result else { return around };
         if let Some((name, size)) = &result.limit {
             let time = |size| Limit::Time(Time(size));
@@ -141,6 +163,21 @@ impl Journal {
         }
         around.notices.clone_from(&result.notices);
         around.behind = Micros(result.behind_us);
+        around.jump = Micros(result.jump_us.unwrap_or(result.behind_us));
+        around.is_strict = result.strict;
+        around.has_produced = result.produced;
+        around.caveats.clone_from(&result.caveats);
+        if let Some(is_clean) = result.stopped_cleanly {
+            around.exit = if is_clean { Exit::Stopped } else { Exit::Terminated };
+        }
+        let status = result.status;
+        let result = match (result.result, status) {
+            (Some(own @ (ProgramResult::Failed | ProgramResult::CantTell)), _) => own,
+            (_, 0) => ProgramResult::Passed,
+            (_, 1) => ProgramResult::Failed,
+            _ => ProgramResult::CantTell,
+        };
+        around.original = Some(Original { writer: self.writer.clone(), status, result });
         around
     }
 }

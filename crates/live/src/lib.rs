@@ -6,6 +6,7 @@
 #![doc(hidden)]
 
 mod child;
+mod circumstances;
 mod control;
 mod driver;
 pub mod journal;
@@ -13,20 +14,37 @@ pub mod local;
 mod notices;
 mod page;
 pub mod replay;
+mod result;
 mod runner;
 mod script;
 mod sockets;
 mod verdict;
 mod viewer;
 
-pub use runner::{Ended, Options, Runner, Stopper};
+pub use child::Stopper;
+pub use result::Outcome;
+pub use runner::{Ended, Runner};
 pub use script::{Script, Source};
 pub use sockets::{Broker, listen};
-pub use verdict::Outcome;
 
 use highwater_report::program::ProgramReport;
 use highwater_scenario::Diagnostic;
+use highwater_words::Lang;
 use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+pub struct Options {
+    pub printer: Arc<dyn Printer>,
+    /// Without one, the page has the language of the browser.
+    pub page_lang: Option<Lang>,
+    /// Sentences on where the cluster differs from the user's file. The verdict repeats them.
+    pub caveats: Vec<String>,
+    /// Whether the exit status follows the result.
+    pub is_strict: bool,
+    /// Counted by the clock, from [`Runner::new`] on.
+    pub time_limit: Option<Duration>,
+}
 
 /// How the caller shows things to its user.
 pub trait Printer: Send + Sync {

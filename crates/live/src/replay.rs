@@ -2,7 +2,7 @@
 //! can only be listed.
 
 use crate::journal::{self, Journal, VERSION};
-use crate::{Outcome, Script, verdict};
+use crate::{Outcome, Script, result};
 use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
 use highwater_report::trace_hash;
@@ -24,12 +24,12 @@ pub enum Obstacle {
     Hash(String),
 }
 
-/// Runs a journal again, with its own script.
+/// Runs a journal again, with its own script. The replay of a strict run is always strict.
 ///
 /// # Panics
 /// The simulator trusts its entries, and another version's can name a partition or a group that
 /// this one lacks.
-pub fn replay(journal: &Journal, script: &Script) -> Result<Outcome, Obstacle> {
+pub fn replay(journal: &Journal, script: &Script, is_strict: bool) -> Result<Outcome, Obstacle> {
     let (saved, x) = (&journal.saved, texts(script.source.lang).cluster);
     let entries = journal.entries().ok_or(Obstacle::Requests)?;
     let mut run = script.run().without_snapshots();
@@ -42,13 +42,10 @@ pub fn replay(journal: &Journal, script: &Script) -> Result<Outcome, Obstacle> {
     let mut around = journal.circumstances();
     around.has_unnamed_limit |= saved.result.is_none() && has_stopped_at_limit(&run);
     run.stop();
-    let mut report = verdict::report(script, &run, &around);
-    if let Some(result) = saved.result.as_ref().filter(|it| it.status > around.status(&report)) {
-        (around.least_status, report.passed) = (result.status, false);
-        report.verdict.push(x.failed_originally(&journal.writer));
-    }
-    report.verdict.push(x.replayed(&report.trace_hash));
-    Ok(around.outcome(report))
+    around.is_strict |= is_strict;
+    let mut outcome = result::judge(script, &run, &around);
+    outcome.report.verdict.push(x.replayed(&outcome.report.trace_hash));
+    Ok(outcome)
 }
 
 /// Version 0.4.0 didn't save that a limit stopped the run. Only such a run ended soon after its

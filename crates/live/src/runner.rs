@@ -4,26 +4,17 @@
 //! local server and the child process, and sends it events. A third draws the live page, if one
 //! asks.
 
-use crate::child::Child;
+use crate::child::{Child, Stopper};
 use crate::control::{self, Server};
 use crate::driver::{Driver, Event, Events};
 use crate::page::Page;
 use crate::sockets::{self, Broker};
-use crate::{Error, Outcome, Printer, Script, journal, local};
-use highwater_words::Lang;
+use crate::{Error, Options, Outcome, Script, journal, local};
 use std::process::Command;
-use std::sync::{Arc, mpsc};
+use std::sync::mpsc;
 use std::thread;
 use tokio::runtime::{self, Runtime};
-use tokio::sync::{Notify, oneshot};
-
-pub struct Options {
-    pub printer: Arc<dyn Printer>,
-    /// Without one, the page has the language of the browser.
-    pub page_lang: Option<Lang>,
-    /// Sentences on where the cluster differs from the user's file. The verdict repeats them.
-    pub caveats: Vec<String>,
-}
+use tokio::sync::oneshot;
 
 pub struct Runner {
     servers: String,
@@ -31,24 +22,9 @@ pub struct Runner {
     driver: Driver,
     server: Server,
     child: Child,
-    stopper: Stopper,
     events: Events,
     inbox: mpsc::Receiver<Event>,
     runtime: Runtime,
-}
-
-/// Ends a run and its program, from any thread.
-#[derive(Clone, Default)]
-pub struct Stopper(Arc<Notify>);
-
-impl Stopper {
-    pub fn stop(&self) {
-        self.0.notify_one();
-    }
-
-    pub(crate) async fn stopped(&self) {
-        self.0.notified().await;
-    }
 }
 
 impl Runner {
@@ -59,14 +35,14 @@ impl Runner {
         let url = format!("http://{address}{root}");
         let runtime = runtime::Builder::new_current_thread().enable_all().build()?;
         let _entered = runtime.enter();
-        let ((events, inbox), stopper) = (mpsc::channel(), Stopper::default());
+        let (events, inbox) = mpsc::channel();
         let page = Page { servers: servers.clone(), lang: options.page_lang };
         let printer = options.printer.clone();
         let server = control::serve((listener, root), page, events.clone(), printer)?;
-        let child = Child::new(stopper.clone())?;
+        let child = Child::new(options.time_limit)?;
         let ports = brokers.into_iter().map(|broker| sockets::serve(broker, events.clone()));
         let driver = Driver::new(script, ports.collect::<Result<_, _>>()?, options);
-        Ok(Runner { servers, url, driver, server, child, stopper, events, inbox, runtime })
+        Ok(Runner { servers, url, driver, server, child, events, inbox, runtime })
     }
 
     /// The value for `bootstrap.servers`.
@@ -80,7 +56,7 @@ impl Runner {
     }
 
     pub fn stopper(&self) -> Stopper {
-        self.stopper.clone()
+        self.child.stopper.clone()
     }
 
     /// Starts the program, with the addresses in its environment. The run ends when it does.
@@ -95,14 +71,14 @@ impl Runner {
     /// Serves until the run and its program have ended.
     pub fn run(self) -> Result<Ended, Error> {
         let Runner { driver, server, child, events, inbox, runtime, .. } = self;
-        let (over, is_over) = oneshot::channel();
+        let (running, driving) = oneshot::channel();
         let outside = thread::spawn(move || {
-            runtime.block_on(child.supervise(events, is_over));
+            runtime.block_on(child.supervise(events, running));
             runtime
         });
         let ended = driver.drive(&inbox);
         let was_watched = ended.as_ref().is_ok_and(|ended| ended.see_off(&inbox));
-        drop((inbox, over));
+        drop((inbox, driving));
         let runtime = outside.join().expect("the sockets' thread doesn't panic");
         if was_watched {
             runtime.block_on(server.close());

@@ -20,6 +20,8 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
 const UNTAKEN_MAX: usize = 16;
 /// Bytes of responses that wait for the program to read them, on one connection.
 const UNSENT_MAX: u32 = 256 << 20;
+/// ENFILE, EMFILE and Windows' WSAEMFILE, which have no `io::ErrorKind`.
+const OUT_OF_FILES: [i32; 3] = [23, 24, 10_024];
 
 pub struct Broker {
     id: NodeId,
@@ -82,8 +84,12 @@ async fn accept(
         };
         match accepted {
             Some(Ok((stream, _))) => connect(stream, PeerId { broker, serial }, events),
-            // Too many open files, or a connection that is closed already.
-            Some(Err(_)) => tokio::time::sleep(Duration::from_millis(10)).await,
+            Some(Err(error)) => {
+                if error.raw_os_error().is_some_and(|code| OUT_OF_FILES.contains(&code)) {
+                    let _ = events.send(Event::OutOfFiles);
+                }
+                tokio::time::sleep(Duration::from_millis(10)).await;
+            }
             None => {
                 // A socket that doesn't listen refuses connections, and still keeps the port.
                 drop(listener);

@@ -2,7 +2,7 @@
 
 use crate::driver::{Event, Events, Stretch};
 use crate::script::{Script, Source};
-use crate::{journal, verdict};
+use crate::{journal, result};
 use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
 use highwater_explain::message::figures::short_instant;
 use highwater_protocol::{NodeId, PartitionId, Time};
@@ -138,7 +138,7 @@ impl Viewer {
             return View { notice: x.page_differs.to_owned(), ..view };
         }
         if view.verdict.is_empty() {
-            view.verdict = verdict::report(script, run, &last.circumstances).verdict;
+            view.verdict = result::judge(script, run, &last.circumstances).report.verdict;
         }
         let brokers = run.history().brokers.iter();
         let states = brokers.filter_map(|own| Some((own.broker, own.states.last()?.1)));

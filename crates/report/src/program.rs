@@ -5,7 +5,7 @@ use highwater_protocol::PartitionId;
 use highwater_scenario::{Names, Plan};
 use highwater_sim::ledger::{Fate, Receipt, RecordRun};
 use highwater_sim::{Ledger, Run};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// What the brokers saw of a real program.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -14,10 +14,15 @@ pub struct ProgramReport {
     /// Number of the format, 1.
     pub format: u32,
     /// False if the program or an expectation failed, nothing connected, or a limit was reached.
-    /// Lost records don't count, unless an expectation is about them.
+    /// Lost records don't count, unless an expectation is about them. With `--strict`, true only if
+    /// `result` is `passed`.
     pub passed: bool,
+    /// `passed`, `failed` or `cant_tell`. While the cluster runs, the result so far.
+    pub result: ProgramResult,
     /// The result in sentences, the answer first.
     pub verdict: Vec<String>,
+    /// Sentences of the verdict on where the cluster differs from the setup that it was given.
+    pub caveats: Vec<String>,
     /// True if a request came in.
     pub connected: bool,
     /// How far the run has come.
@@ -51,12 +56,35 @@ pub struct ProgramReport {
     /// Records that it read or committed past, and never fetched: `topic`, `partition`, `count`.
     /// Those before its first fetch from a partition don't count.
     pub unfetched: Vec<UnfetchedReport>,
+    /// Records that its consumers committed past, and never fetched.
+    pub skipped: u64,
     /// The script's expectations. While the cluster runs, only those whose time has come.
     pub expects: Vec<ExpectReport>,
     /// The actions so far, also those that were sent to the running cluster.
     pub actions: Vec<ActionReport>,
     /// Lines of the script with an action whose time hasn't come.
     pub unreached_lines: Vec<u32>,
+}
+
+/// The result of a run, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub enum ProgramResult {
+    Passed,
+    CantTell,
+    Failed,
+}
+
+impl ProgramResult {
+    /// The exit status with `--strict`.
+    pub fn status(self) -> u8 {
+        match self {
+            ProgramResult::Passed => 0,
+            ProgramResult::Failed => 1,
+            ProgramResult::CantTell => 2,
+        }
+    }
 }
 
 /// Acknowledged records at successive offsets, with the same fate.
@@ -129,7 +157,7 @@ impl ProgramReport {
         changes::actions(run, &plan.action_lines, &Names::new(run.schedule()))
     }
 
-    /// The report so far, without a verdict. `passed` doesn't know of the program's exit status.
+    /// The report so far, without result and verdict. `passed` ignores the program's exit status.
     pub fn new(plan: &Plan, run: &Run, ledger: &Ledger) -> ProgramReport {
         let expects = expects(plan, run, ledger);
         let (ledger, names) = (&ledger.program, Names::new(run.schedule()));
@@ -157,7 +185,9 @@ impl ProgramReport {
         ProgramReport {
             format: FORMAT,
             passed: connected && expects.iter().all(|expect| expect.held),
+            result: ProgramResult::CantTell,
             verdict: Vec::new(),
+            caveats: Vec::new(),
             connected,
             end_us: run.now().0,
             trace_hash: crate::trace_hash(run),
@@ -175,6 +205,7 @@ impl ProgramReport {
             fetched: ledger.fetched,
             fetched_again: ledger.fetched_again,
             unfetched: unfetched.collect(),
+            skipped: ledger.skipped,
             expects,
             actions,
             unreached_lines,

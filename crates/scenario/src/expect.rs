@@ -153,6 +153,7 @@ impl<'a> Check<'a> {
             Measure::Hanging => count(Fate::Hanging),
             Measure::Hidden => ledger.hidden as i64,
             Measure::Exposed => count(Fate::Exposed),
+            Measure::Skipped => ledger.skipped as i64,
             _ => return None,
         };
         Some((own, 0))

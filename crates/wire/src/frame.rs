@@ -40,6 +40,10 @@ pub fn frame_length(prefix: [u8; 4]) -> Result<usize, Closing> {
     }
 }
 
+pub fn is_produce(frame: &[u8]) -> bool {
+    frame.starts_with(&(ApiKey::Produce as i16).to_be_bytes())
+}
+
 /// A request that is read as far as its version.
 pub(crate) struct Frame {
     pub key: ApiKey,

@@ -16,7 +16,7 @@ mod sweeper;
 mod topics;
 
 pub use cluster::{Cluster, Limit, Output, SOCKETS_MAX};
-pub use frame::{Closing, frame_length};
+pub use frame::{Closing, frame_length, is_produce};
 
 /// Something that the program asked for and doesn't get, which its user should hear of.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]

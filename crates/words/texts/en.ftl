@@ -6682,7 +6682,21 @@ harm-unfinished = unfinished operations
 cluster-ready = The cluster is ready: above are its bootstrap servers and `HIGHWATER_URL`. Its time starts at the first request. Press Ctrl+C to stop.
 cluster-waits-for-program = Waiting for the program to end. Press Ctrl+C again to kill it.
 cluster-nothing-connected = Nothing connected to the cluster. Give your program the address in `KAFKA_BOOTSTRAP_SERVERS`, or choose the port with `--port`.
-cluster-none-acknowledged = The brokers acknowledged no record of the program.
+cluster-result-passed = Passed. { $reason }
+cluster-result-failed = Failed. { $reason }
+cluster-result-cant-tell = Can't tell. { $reason }
+cluster-not-strict = The exit status is 0. With `--strict` it would be { $status }.
+cluster-allowed = { $harm } An `expect` allows that.
+cluster-none-acknowledged = The program sent records, but the brokers acknowledged none.
+cluster-none-fetched = The program asked for records, but got none.
+cluster-no-records = The program connected, and neither wrote nor read records.
+cluster-skipped = Records that the program committed past, and never fetched: { $count }.
+cluster-stopped = Highwater stopped the program, and the run ended at { $time }.
+cluster-terminated = The program was stopped before it reported success. Give tests more time. Let a service exit with 0 at SIGTERM, or add a goal such as `expect records acknowledged >= 100`.
+cluster-jumped = The clock jumped by { $length } across a fault, so the program may have missed it. Run it again on a less busy machine.
+# $line, $text
+cluster-not-yet = Line { $line } hasn't happened yet: { $text }
+cluster-out-of-files = Highwater has run out of file descriptors, so new connections wait. Raise the limit with `ulimit -n`, or close unused clients.
 # $count, $all
 cluster-lost =
     { $count ->
@@ -6719,7 +6733,7 @@ cluster-hanging = Records in transactions that no coordinator will end: { $count
 cluster-exposed = Records that consumers can read although their transaction was aborted: { $count }.
 cluster-expired = Records that were deleted by retention or on request: { $count }.
 cluster-written-again = Records that are in the log again, in identical batches: { $count }.
-cluster-held-back = Further records that `read_committed` can't read, because they come after those: { $count }.
+cluster-held-back = Further records that `read_committed` can't read, because an unfinished transaction comes first: { $count }.
 cluster-unacknowledged = Records that are in a log, but weren't acknowledged: { $count }. Any that the program sent again are duplicates.
 cluster-own-topics = Topics that the program created, and that aren't in the script: { $topics }.
 cluster-no-room = A topic wasn't created or grown: Highwater simulates at most { $limit } partitions at once. Delete the topics that the program no longer needs.

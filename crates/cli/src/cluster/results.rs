@@ -5,8 +5,11 @@ use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
 use crate::{Answer, files, json};
 use highwater_live::{Outcome, journal};
-use highwater_report::program::ProgramReport;
+use highwater_words::{Lang, texts};
+use std::env;
 use std::path::Path;
+
+const BROKEN: &str = "the program failed, never connected, or reached a limit";
 
 pub struct Results<'a> {
     report: Option<&'a Path>,
@@ -18,31 +21,78 @@ impl Results<'_> {
     /// killed doesn't leave the last one's result.
     pub fn prepare(options: &Arguments) -> Result<Results<'_>, Failure> {
         let (report, journal) = (options.report.as_deref(), options.journal.as_deref());
-        if report.is_some() && report == journal {
+        let inputs = options.file.iter().map(Path::new).chain(options.replay.as_deref());
+        let inputs = Vec::from_iter(inputs.chain(options.command.iter().take(1).map(Path::new)));
+        let cleared = [
+            report.map(|path| clear(path, &inputs, is_report)),
+            journal.map(|path| clear(path, &inputs, journal::is_ours)),
+        ];
+        if report.zip(journal).is_some_and(|(one, other)| one == other || is_same(one, other)) {
             return Err(Failure::new("--report and --journal name one file", "give each its own"));
         }
-        report.map(|path| output(path, "", is_report)).transpose()?;
-        journal.map(|path| output(path, "", journal::is_ours)).transpose()?;
+        cleared.into_iter().flatten().collect::<Result<(), _>>()?;
         Ok(Results { report, journal })
     }
 
     /// Writes everything about a run that has ended.
-    pub fn write(&self, outcome: &Outcome, name: &str, journal: impl Fn() -> String) -> Answer {
+    pub fn write(
+        &self,
+        outcome: &Outcome,
+        (name, lang): (&str, Lang),
+        journal: impl Fn() -> String,
+    ) -> Answer {
         let report = &outcome.report;
-        printing::verdict(&report.verdict);
+        let (mut lines, strict) = (report.verdict.clone(), report.result.status());
+        if outcome.status == 0 && strict > 0 {
+            lines.push(texts(lang).cluster.not_strict(&strict.to_string()));
+        }
+        printing::verdict(&lines);
         if let Some(path) = self.journal {
             output(path, &journal(), journal::is_ours)?;
         }
         if let Some(path) = self.report {
             let mut text = Vec::new();
             match path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xml")) {
-                true => junit::write(&[suite(report, name, outcome.is_broken)], &mut text)?,
+                true => junit::write(&[suite(outcome, name)], &mut text)?,
                 false => json::write(report, &mut text)?,
             }
             output(path, &String::from_utf8_lossy(&text), is_report)?;
         }
         if outcome.status > 1 { Err(Failure::Reported) } else { Ok(outcome.status == 0) }
     }
+}
+
+/// Empties the results that a call of `cluster` names, although its arguments can't be parsed.
+pub fn clear_after_wrong_usage() {
+    let words = env::args_os().skip_while(|word| word != "cluster").take_while(|word| word != "--");
+    let words = Vec::from_iter(words.map(|word| word.to_string_lossy().into_owned()));
+    let parts = |word: &str| if word.starts_with("--") { 2 } else { 1 };
+    let words = Vec::from_iter(words.iter().flat_map(|word| word.splitn(parts(word), '=')));
+    for (index, pair) in words.windows(2).enumerate() {
+        let is_ours = match pair[0] {
+            "--report" => is_report,
+            // Beside `--replay`, the journal may be meant as its input.
+            "--journal" if !words.contains(&"--replay") => journal::is_ours,
+            _ => continue,
+        };
+        let others = words[..index].iter().chain(&words[index + 2..]).map(Path::new);
+        if Path::new(pair[1]).is_file() {
+            let _ = clear(Path::new(pair[1]), &Vec::from_iter(others), is_ours);
+        }
+    }
+}
+
+fn clear(path: &Path, inputs: &[&Path], is_ours: fn(&str) -> bool) -> Result<(), Failure> {
+    if inputs.iter().any(|input| *input == path || is_same(input, path)) {
+        let message = format!("can't write {}: it is an input of this run", path.display());
+        return Err(Failure::new(message, "choose another name"));
+    }
+    output(path, "", is_ours)
+}
+
+/// Only files are compared, since opening a named pipe would wait.
+fn is_same(one: &Path, other: &Path) -> bool {
+    one.is_file() && other.is_file() && same_file::is_same_file(one, other).unwrap_or(false)
 }
 
 fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), Failure> {
@@ -55,14 +105,16 @@ fn is_report(start: &str) -> bool {
         || start.contains(r#"<testsuitesname="highwater""#)
 }
 
-fn suite(report: &ProgramReport, name: &str, is_broken: bool) -> Suite {
-    let output = report.verdict.join("\n");
-    let trouble = (is_broken || !report.connected).then(|| Trouble {
-        kind: "failure",
-        message: "the program failed, never connected, or reached a limit".to_owned(),
-        text: output.clone(),
-    });
+fn suite(outcome: &Outcome, name: &str) -> Suite {
+    let (report, output) = (&outcome.report, outcome.report.verdict.join("\n"));
+    let kind = if outcome.is_strict && outcome.status > 1 { "error" } else { "failure" };
+    let message = match outcome.is_strict {
+        true => report.verdict.first().map(String::as_str).filter(|_| !report.passed),
+        false => outcome.is_broken.then_some(BROKEN),
+    };
+    let trouble = message.map(|it| Trouble { kind, message: it.to_owned(), text: output.clone() });
     let mut cases = vec![Case { name: "the program succeeds".to_owned(), output, trouble }];
     cases.extend(report.expects.iter().map(|expect| Case::of(expect, || report.verdict.clone())));
+    cases.iter_mut().flat_map(|case| &mut case.trouble).for_each(|trouble| trouble.kind = kind);
     Suite { name: name.to_owned(), cases }
 }

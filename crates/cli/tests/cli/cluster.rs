@@ -1,7 +1,10 @@
 //! `highwater cluster` over real sockets. `crates/wire/tests` has the protocol, and `e2e/clients`
 //! has real clients.
 
+mod client;
 pub mod journals;
+mod processes;
+mod results;
 
 use crate::folder::Folder;
 use rustix::process::{Pid, Signal, kill_process};

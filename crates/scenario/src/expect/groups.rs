@@ -20,7 +20,10 @@ pub(super) fn observe(check: &Check<'_>) -> Observed {
     let partitions = groups.iter().flat_map(|group| &group.partitions);
     let partitions = partitions.filter(|own| check.is_within(own.partition));
     let values: Vec<i64> = match check.measure {
-        Measure::Skipped => sums.iter().map(|own| own.skipped as i64).collect(),
+        Measure::Skipped => {
+            let program = check.of_program().map(|(skipped, _)| skipped);
+            sums.iter().map(|own| own.skipped as i64).chain(program).collect()
+        }
         Measure::Repeated => sums.iter().map(|own| own.repeated as i64).collect(),
         Measure::Written => sums.iter().map(|own| own.written as i64).collect(),
         Measure::WrittenAgain => sums.iter().map(|own| own.written_again as i64).collect(),

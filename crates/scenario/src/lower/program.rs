@@ -11,9 +11,9 @@ use highwater_sim::schedule::ProgramSpec;
 pub(super) const LIVE_END: Time = Time(24 * 3_600 * 1_000_000);
 
 /// The counts of records that brokers can see.
-const SEEN: [Measure; 7] = {
+const SEEN: [Measure; 8] = {
     use Measure::*;
-    [Acknowledged, Lost, AtRisk, Aborted, Hanging, Hidden, Exposed]
+    [Acknowledged, Lost, AtRisk, Aborted, Hanging, Hidden, Exposed, Skipped]
 };
 
 pub(super) const AUTO_CREATE: &str = "auto.create.topics.enable";

@@ -1,0 +1,113 @@
+//! Signals and process groups.
+
+use super::Signal;
+use super::guard::Guard;
+use super::terminal::Terminal;
+use rustix::process::{self as os, Pid, WaitOptions};
+use std::io;
+use std::os::unix::process::ExitStatusExt;
+use std::process::{Command, ExitStatus};
+use std::sync::LazyLock;
+use tokio::process;
+use tokio::signal::unix::{self, SignalKind, signal};
+
+/// As under `nohup`. Only `unsafe` code can ask the system, but a shell inherits the answer.
+static IGNORES_HANG_UP: LazyLock<bool> = LazyLock::new(|| {
+    let probe = Command::new("/bin/sh").args(["-c", "kill -s HUP $$"]).env_clear().output();
+    probe.is_ok_and(|probe| probe.status.success())
+});
+
+/// The signals that ask this process to end. Each run gets all of them.
+pub struct Signals {
+    interrupt: unix::Signal,
+    terminate: unix::Signal,
+    hang_up: Option<unix::Signal>,
+}
+
+impl Signals {
+    pub fn new() -> io::Result<Signals> {
+        Ok(Signals {
+            interrupt: signal(SignalKind::interrupt())?,
+            terminate: signal(SignalKind::terminate())?,
+            hang_up: (!*IGNORES_HANG_UP).then(|| signal(SignalKind::hangup())).transpose()?,
+        })
+    }
+
+    pub(super) async fn next(&mut self) -> Signal {
+        let Signals { interrupt, terminate, hang_up } = self;
+        tokio::select! {
+            _ = interrupt.recv() => Signal::Interrupt,
+            _ = terminate.recv() => Signal::Terminate,
+            Some(()) = async { hang_up.as_mut()?.recv().await } => Signal::HangUp,
+        }
+    }
+}
+
+/// The program, and all that it starts. Dropping the group kills them.
+pub struct Group {
+    leader: process::Child,
+    /// `None` once the group is empty, since the system may then reuse its id.
+    id: Option<Pid>,
+    terminal: Option<Terminal>,
+    _guard: Option<Guard>,
+}
+
+impl Group {
+    pub fn start(program: Command) -> io::Result<Group> {
+        let (terminal, mut guard) = (Terminal::open().ok(), Guard::start());
+        let leader = process::Command::from(program).process_group(0).spawn()?;
+        let id = leader.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
+        if let Some((guard, id)) = guard.as_mut().zip(id) {
+            guard.watch(id);
+        }
+        Ok(Group { leader, id, terminal, _guard: guard })
+    }
+
+    /// Waits for the program itself.
+    pub async fn wait(&mut self) -> io::Result<ExitStatus> {
+        let Group { leader, id, terminal, .. } = self;
+        let Some((terminal, id)) = terminal.as_mut().zip(*id) else { return leader.wait().await };
+        loop {
+            tokio::select! {
+                status = leader.wait() => return status,
+                () = terminal.relay(id) => {}
+            }
+        }
+    }
+
+    pub(super) fn send(&mut self, signal: Signal) {
+        let signal = match signal {
+            Signal::Interrupt => os::Signal::INT,
+            Signal::Terminate => os::Signal::TERM,
+            Signal::HangUp => os::Signal::HUP,
+            Signal::Kill => os::Signal::KILL,
+        };
+        if let Some(id) = self.id
+            && os::kill_process_group(id, signal).is_ok()
+        {
+            // A suspended process handles no signal.
+            let _ = os::kill_process_group(id, os::Signal::CONT);
+        }
+    }
+
+    /// Call it only after [`Group::wait`].
+    pub fn is_empty(&mut self) -> bool {
+        let Some(id) = self.id else { return true };
+        // As the first process of a container, this one inherits the orphans.
+        while let Ok(Some(_)) = os::waitpgid(id, WaitOptions::NOHANG) {}
+        self.id = os::test_kill_process_group(id).is_ok().then_some(id);
+        self.id.is_none()
+    }
+}
+
+impl Drop for Group {
+    fn drop(&mut self) {
+        self.send(Signal::Kill);
+    }
+}
+
+/// Whether SIGTERM or SIGKILL ended a process. Shells and Java report them as 128 and the number.
+pub fn was_terminated(status: ExitStatus) -> bool {
+    let number = status.signal().or(status.code().map(|code| code - 128));
+    [os::Signal::TERM, os::Signal::KILL].iter().any(|signal| Some(signal.as_raw()) == number)
+}

@@ -1,0 +1,70 @@
+//! What happened outside the simulation. No replay can work it out, so a journal saves it.
+
+use highwater_protocol::Micros;
+use highwater_report::program::ProgramResult;
+use highwater_wire::Limit;
+use std::collections::BTreeSet;
+
+/// Notices that are printed. A program can cause any number of different ones.
+const NOTICES_MAX: usize = 20;
+
+/// How the program ended.
+#[derive(Clone, PartialEq, Eq, Default)]
+pub enum Exit {
+    /// By itself and with success; or not yet; or the user started it.
+    #[default]
+    Normal,
+    /// With this status.
+    Failed(String),
+    /// With success, when the tool asked it to.
+    Stopped,
+    /// By the tool's signal, so its status says nothing about its work.
+    Terminated,
+}
+
+/// How the run ended that is being replayed.
+#[derive(Clone)]
+pub struct Original {
+    /// The version of Highwater.
+    pub writer: String,
+    pub status: u8,
+    pub result: ProgramResult,
+}
+
+#[derive(Clone, Default)]
+pub struct Circumstances {
+    pub is_strict: bool,
+    pub exit: Exit,
+    /// Whether a produce request came. One for an unknown topic never reaches the simulation.
+    pub has_produced: bool,
+    pub limit: Option<Limit>,
+    /// A limit stopped the run, and its journal doesn't say which.
+    pub has_unnamed_limit: bool,
+    pub original: Option<Original>,
+    /// How far the simulation was behind the clock at most.
+    pub behind: Micros,
+    /// The same, while an action of the script was due.
+    pub jump: Micros,
+    pub caveats: Vec<String>,
+    pub notices: Vec<String>,
+    /// The subjects of those.
+    pub told: BTreeSet<String>,
+}
+
+impl Circumstances {
+    /// The program's exit status, if it failed.
+    pub fn failure(&self) -> Option<&str> {
+        if let Exit::Failed(status) = &self.exit { Some(status) } else { None }
+    }
+
+    pub fn is_at_limit(&self) -> bool {
+        self.limit.is_some() || self.has_unnamed_limit
+    }
+
+    /// Keeps a sentence for the verdict. `false` if one about the same `subject` came before.
+    pub fn note(&mut self, subject: &str, sentence: &str) -> bool {
+        let is_new = self.told.len() < NOTICES_MAX && self.told.insert(subject.to_owned());
+        self.notices.extend(is_new.then(|| sentence.to_owned()));
+        is_new
+    }
+}

@@ -1,0 +1,244 @@
+//! The one result of a run: the worst of its findings. Verdict, report and status derive from it.
+
+use crate::circumstances::{Circumstances, Exit};
+use crate::script::Script;
+use crate::{notices, verdict};
+use highwater_explain::message::figures::{count, rough_duration, short_instant};
+use highwater_protocol::Micros;
+use highwater_report::program::ProgramResult::{CantTell, Failed, Passed};
+use highwater_report::program::{ProgramReport, ProgramResult};
+use highwater_scenario::ast::{Comparison, Expected, Measure};
+use highwater_scenario::expect::Observed;
+use highwater_scenario::{Expectation, Subject};
+use highwater_sim::ActionKind::{Admin, Recovery, Workload};
+use highwater_sim::Run;
+use highwater_sim::ledger::Fate;
+use highwater_words::{Texts, texts};
+use std::cmp::Reverse;
+
+/// A jump of the clock in which a program can miss a fault.
+const JUMP_MIN: Micros = Micros::from_millis(1_000);
+
+pub struct Outcome {
+    pub report: ProgramReport,
+    /// The tool's exit status.
+    pub status: u8,
+    /// Whether that follows the result.
+    pub is_strict: bool,
+    /// Whether the status isn't 0 even without `--strict`, whatever the expectations say.
+    pub is_broken: bool,
+}
+
+/// The outcome so far.
+pub fn judge(script: &Script, run: &Run, around: &Circumstances) -> Outcome {
+    let (mut report, t) =
+        (ProgramReport::new(&script.plan, run, &run.ledger()), texts(script.source.lang));
+    let mut judge = Judge { script, run, around, report: &report, t, findings: Vec::new() };
+    judge.harms();
+    judge.ending();
+    judge.traffic();
+    judge.scripted_producers();
+    judge.expectations();
+    judge.faults();
+
+    let is_broken = around.failure().is_some() || around.is_at_limit() || !report.connected;
+    let lenient = if around.is_at_limit() { 2 } else { u8::from(is_broken || !report.passed) };
+    let least = around.original.as_ref().map_or(0, |original| original.status);
+    judge.original(!around.is_strict && least > lenient);
+    let result = judge.result();
+    let status = if around.is_strict { result.status() } else { lenient.max(least) };
+
+    report.verdict = judge.verdict();
+    report.caveats.clone_from(&around.caveats);
+    (report.result, report.passed) = (result, status == 0);
+    Outcome { report, status, is_strict: around.is_strict, is_broken: is_broken || least > lenient }
+}
+
+struct Judge<'a> {
+    script: &'a Script,
+    run: &'a Run,
+    around: &'a Circumstances,
+    report: &'a ProgramReport,
+    t: &'static Texts,
+    /// Sentences, each with the best result that it leaves possible.
+    findings: Vec<(ProgramResult, String)>,
+}
+
+impl Judge<'_> {
+    fn add(&mut self, result: ProgramResult, sentences: impl IntoIterator<Item = String>) {
+        self.findings.extend(sentences.into_iter().map(|sentence| (result, sentence)));
+    }
+
+    fn result(&self) -> ProgramResult {
+        self.findings.iter().map(|(result, _)| *result).max().unwrap_or(Passed)
+    }
+
+    fn has_ended(&self) -> bool {
+        self.run.now() == self.run.schedule().end
+    }
+
+    /// What decided the result comes first. A run that goes on has no final word.
+    fn verdict(mut self) -> Vec<String> {
+        let (x, result, has_ended) = (self.t.cluster, self.result(), self.has_ended());
+        if has_ended {
+            self.findings.sort_by_key(|(result, _)| Reverse(*result));
+        }
+        let mut lines = Vec::from_iter(self.findings.into_iter().map(|(_, sentence)| sentence));
+        let mut details = verdict::details(self.report, self.run, self.around, self.t);
+        details.retain(|detail| !lines.contains(detail));
+        if has_ended && let Some(first) = lines.first_mut() {
+            *first = match result {
+                Passed => x.result_passed(first),
+                CantTell => x.result_cant_tell(first),
+                Failed => x.result_failed(first),
+            };
+        }
+        [lines, details].concat()
+    }
+
+    fn expected(&self, measure: Measure, of: Subject) -> impl Iterator<Item = &Expectation> {
+        let all = self.script.plan.expectations.iter();
+        all.filter(move |it| {
+            it.measure == measure && [Subject::Everything, of].contains(&it.subject)
+        })
+    }
+
+    /// Whether an `expect` leaves room for so many records. If it wants more, it fails by itself.
+    fn allows(&self, measure: Measure, of: Subject, records: u64) -> bool {
+        self.expected(measure, of).any(|it| match (it.comparison, &it.value) {
+            (Comparison::Equal | Comparison::AtMost, Expected::Number(most)) => records <= *most,
+            (Comparison::Less, Expected::Number(bound)) => records < *bound,
+            _ => true,
+        })
+    }
+
+    fn harms(&mut self) {
+        let (report, t, x) = (self.report, self.t, self.t.cluster);
+        let exposed = verdict::with_fate(report, Fate::Exposed);
+        let may_lose_all =
+            self.allows(Measure::Lost, Subject::Program, report.lost + report.at_risk);
+        let risk = if may_lose_all { Passed } else { CantTell };
+        for (measure, records, result, sentences) in [
+            (Measure::Lost, report.lost, Failed, verdict::losses(report, Fate::Lost, t)),
+            (Measure::AtRisk, report.at_risk, risk, verdict::losses(report, Fate::AtRisk, t)),
+            (Measure::Exposed, exposed, Failed, vec![x.exposed(&count(exposed))]),
+            (Measure::Hanging, report.hanging, Failed, vec![x.hanging(&count(report.hanging))]),
+            (Measure::Skipped, report.skipped, Failed, vec![x.skipped(&count(report.skipped))]),
+        ] {
+            if records > 0 && self.allows(measure, Subject::Program, records) {
+                let first = sentences.first().map(|harm| x.allowed(harm));
+                self.add(Passed, first.into_iter().chain(sentences.into_iter().skip(1)));
+            } else if records > 0 {
+                self.add(result, sentences);
+            }
+        }
+        if self.findings.is_empty() && report.acknowledged > 0 {
+            self.add(Passed, [x.none_lost(&count(report.acknowledged))]);
+        }
+    }
+
+    fn ending(&mut self) {
+        let (around, x, now) = (self.around, self.t.cluster, short_instant(self.run.now()));
+        self.add(Failed, around.failure().map(|status| x.failed(status)));
+        self.add(CantTell, around.limit.map(|limit| x.limit(&now, &notices::limit(limit, x))));
+        self.add(CantTell, around.has_unnamed_limit.then(|| x.limit_unnamed(&now)));
+        // A service and a test suite that is cut short end alike. Only the script can say how much
+        // work is enough.
+        let has_goal = self
+            .expected(Measure::Acknowledged, Subject::Program)
+            .any(|it| !matches!(it.comparison, Comparison::Less | Comparison::AtMost));
+        if around.exit == Exit::Terminated && !has_goal && self.report.connected {
+            self.add(CantTell, [x.terminated.to_owned()]);
+        }
+    }
+
+    /// What a program did that has no acknowledged record.
+    fn traffic(&mut self) {
+        let (report, x, program) = (self.report, self.t.cluster, &self.run.history().program);
+        let has_written = !program.written.is_empty() || self.around.has_produced;
+        let is_fault = |kind| !matches!(kind, Recovery | Admin | Workload);
+        let mut kinds = self.script.plan.schedule.actions.iter().map(|timed| timed.action.kind());
+        let checks_cluster = self
+            .script
+            .plan
+            .expectations
+            .iter()
+            .any(|it| !it.measure.counts_records() && !it.measure.is_about_groups());
+        // A client that a fault keeps from every leader sends no record at all.
+        let if_idle = if kinds.any(is_fault) && !checks_cluster { CantTell } else { Passed };
+        let finding = if !report.connected {
+            // A connection that was closed says more than that nothing connected.
+            let notice = self.around.notices.first().map(String::as_str);
+            (CantTell, notice.unwrap_or(x.nothing_connected).to_owned())
+        } else if report.acknowledged > 0 {
+            return;
+        } else if has_written {
+            let wants_none = |it: &Expectation| it.at.is_none() && it.value == Expected::Number(0);
+            let is_meant = self.expected(Measure::Acknowledged, Subject::Program).any(wants_none);
+            (if is_meant { Passed } else { CantTell }, x.none_acknowledged.to_owned())
+        } else if report.fetched > 0 {
+            (Passed, x.fetched(&count(report.fetched)))
+        } else if !program.read.is_empty() {
+            (if_idle, x.none_fetched.to_owned())
+        } else {
+            (if_idle, x.no_records.to_owned())
+        };
+        self.findings.push(finding);
+    }
+
+    fn scripted_producers(&mut self) {
+        let specs = &self.run.schedule().producers;
+        let outcomes = if specs.is_empty() { Vec::new() } else { self.run.outcome().producers };
+        for ((index, spec), own) in (0..).zip(specs).zip(outcomes) {
+            let is_fine =
+                own.lost == 0 || self.allows(Measure::Lost, Subject::Producer(index), own.lost);
+            let [all, lost] = [own.acknowledged, own.lost].map(count);
+            let sentence = self.t.cluster.of_producer(&spec.name, &all, &lost);
+            self.add(if is_fine { Passed } else { Failed }, [sentence]);
+        }
+    }
+
+    fn expectations(&mut self) {
+        let had_no_chance = self.around.is_at_limit() || !self.report.connected;
+        for it in self.report.expects.iter().filter(|expect| !expect.held) {
+            let is_open = had_no_chance || it.found == Observed::Unknown.to_string();
+            let sentence = self.t.summary.unmet(&it.line.to_string(), &it.text, &it.found);
+            self.add(if is_open { CantTell } else { Failed }, [sentence]);
+        }
+    }
+
+    /// Whether a line tries the program. One that only ends a fault doesn't.
+    fn is_trial(&self, line: u32) -> bool {
+        let plan = &self.script.plan;
+        let mut actions = plan.action_lines.iter().zip(&plan.schedule.actions);
+        actions.any(|(own, timed)| *own == line && timed.action.kind() != Recovery)
+    }
+
+    /// The faults that the program never met.
+    fn faults(&mut self) {
+        let (report, script, x) = (self.report, self.script, self.t.cluster);
+        if !report.connected {
+            return;
+        }
+        let (now, has_ended) = (short_instant(self.run.now()), self.has_ended());
+        let unreached = report.unreached_lines.iter().map(|&line| match has_ended {
+            true => (line, x.too_late(&line.to_string(), &now, script.line(line))),
+            false => (line, x.not_yet(&line.to_string(), script.line(line))),
+        });
+        for (line, sentence) in unreached.chain(verdict::without_effect(&report.actions, script)) {
+            self.add(if self.is_trial(line) { CantTell } else { Passed }, [sentence]);
+        }
+        if self.around.jump >= JUMP_MIN && !report.actions.is_empty() {
+            self.add(CantTell, [x.jumped(&rough_duration(self.around.jump))]);
+        }
+    }
+
+    /// A replay is no better than its original.
+    fn original(&mut self, had_worse_status: bool) {
+        if let Some(original) = &self.around.original
+            && (had_worse_status || original.result > self.result())
+        {
+            self.add(original.result, [self.t.cluster.failed_originally(&original.writer)]);
+        }
+    }
+}
