@@ -5,9 +5,12 @@ use crate::case::{Scenario, StepAction};
 use crate::compare::entries;
 use crate::read_back::{events, producer_answers, value_name};
 use crate::schedule::CasePlan;
-use highwater_protocol::group::{GroupId, OFFSETS_TOPIC, assignments, committed_offsets};
+use highwater_protocol::group::{
+    GroupId, GroupProtocol, OFFSETS_TOPIC, assignments, committed_offsets,
+};
 use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Event, Offset, PartitionId, RecordBatch, Time};
+use highwater_sim::schedule::ConsumerSpec;
 use highwater_sim::{ClusterView, Run, TraceEvent};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -39,7 +42,7 @@ pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &
     });
     sections["group_results"] = results.collect();
     let members = (0..).zip(&plan.schedule.consumers).filter(|(_, spec)| spec.group().is_some());
-    let member = |(index, spec): (u16, &highwater_sim::schedule::ConsumerSpec)| {
+    let member = |(index, spec): (u16, &ConsumerSpec)| {
         let own = processed.iter().filter(|record| record.consumer == index);
         json!({
             "member": spec.name, "processed": ranges(own.collect()),
@@ -187,7 +190,7 @@ fn describe(
         let held = own.flat_map(|(_, partitions)| partitions);
         let held: Vec<u16> =
             held.map(|id| run.history().partitions[usize::from(id.0)].index).collect();
-        owners.extend((!held.is_empty()).then(|| (spec.name.clone(), json!(held))));
+        owners.extend((!held.is_empty()).then(|| (client_id(plan, id, spec), json!(held))));
         let count =
             processed.iter().filter(|it| it.consumer == index && it.time <= view.time).count();
         counts.extend((count > 0).then(|| (spec.name.clone(), json!(count))));
@@ -196,6 +199,16 @@ fn describe(
         "step": step, "group": name, "coordinator": coordinator.map(|broker| broker.0),
         "owners": owners, "committed": committed, "processed": counts,
     })
+}
+
+/// The name under which Kafka lists a member. In the classic protocol, the successor of a static
+/// member inherits it.
+fn client_id(plan: &CasePlan, group: GroupId, member: &ConsumerSpec) -> String {
+    let instance = &member.config.group_instance_id;
+    let inherits = instance.is_some() && member.config.group_protocol == GroupProtocol::Classic;
+    let all = plan.schedule.members(group).map(|(_, spec)| spec);
+    let namesakes = all.filter(|spec| inherits && spec.config.group_instance_id == *instance);
+    namesakes.min_by_key(|spec| spec.start).unwrap_or(member).name.clone()
 }
 
 /// Whether a value is the next one of the same producer.

@@ -41,6 +41,6 @@ pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
             x.no_ids(&count(u64::from(TOPIC_IDS)), &count(u64::from(PARTITION_IDS)))
         }
         Notice::ScriptedGroup(group) => x.scripted_group(group),
-        Notice::StaticMember => x.static_member.to_owned(),
+        Notice::NoConsumerProtocol => x.no_consumer_protocol.to_owned(),
     }
 }

@@ -77,6 +77,7 @@ setting! {
     Micros: number => Some(Micros(number));
     Option<Micros>: number => Some(Some(Micros(number)));
     Option<u16>: _number => None;
+    Option<String>: _number => None;
     Acks: _number => None;
     AutoOffsetReset: _number => None;
     IsolationLevel: _number => None;

@@ -91,6 +91,8 @@ error_codes! {
     OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED",
     KafkaStorageError = 56 "KAFKA_STORAGE_ERROR",
     UnknownProducerId = 59 "UNKNOWN_PRODUCER_ID",
+    #[doc(hidden)]
+    NonEmptyGroup = 68 "NON_EMPTY_GROUP",
     GroupIdNotFound = 69 "GROUP_ID_NOT_FOUND",
     FencedLeaderEpoch = 74 "FENCED_LEADER_EPOCH",
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
@@ -99,6 +101,8 @@ error_codes! {
     #[doc(hidden)]
     MemberIdRequired = 79 "MEMBER_ID_REQUIRED",
     PreferredLeaderNotAvailable = 80 "PREFERRED_LEADER_NOT_AVAILABLE",
+    #[doc(hidden)]
+    FencedInstanceId = 82 "FENCED_INSTANCE_ID",
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE",
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED",
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS",
@@ -111,6 +115,8 @@ error_codes! {
     IneligibleReplica = 107 "INELIGIBLE_REPLICA",
     NewLeaderElected = 108 "NEW_LEADER_ELECTED",
     FencedMemberEpoch = 110 "FENCED_MEMBER_EPOCH",
+    #[doc(hidden)]
+    UnreleasedInstanceId = 111 "UNRELEASED_INSTANCE_ID",
     StaleMemberEpoch = 113 "STALE_MEMBER_EPOCH",
 }
 

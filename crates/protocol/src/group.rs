@@ -6,9 +6,14 @@
 
 mod admission;
 mod assignor;
+pub(crate) mod calls;
 mod classic;
 mod incremental;
+pub(crate) mod member;
+mod migration;
+mod offsets;
 mod record;
+mod released;
 mod state;
 
 pub(crate) use assignor::by_range;
@@ -41,7 +46,8 @@ pub struct GroupKey {
     pub partition: Option<PartitionId>,
 }
 
-/// A member. A consumer that is restarted is a new member, and the old one has to time out.
+/// A member. A consumer that is restarted is a new member, and the old one has to time out,
+/// unless it is static (R10.15).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MemberId {
@@ -98,6 +104,9 @@ pub enum Departure {
     SessionTimeout,
     /// It didn't give up its partitions in time for a rebalance.
     RebalanceTimeout,
+    /// Another consumer has joined with its `group.instance.id`.
+    #[doc(hidden)]
+    Replaced,
 }
 
 /// The number of the partition of [`OFFSETS_TOPIC`] that holds a group: the absolute value of the

@@ -4,17 +4,21 @@
 //! The bytes of records, subscriptions and assignments stay outside. Brokers only get their names.
 
 use crate::error_code::ErrorCode;
-use crate::group::{CommittedOffset, GroupId, MemberId};
 use crate::io::{Input, Outbox};
 use crate::message::{AdminRequest, Envelope, ListOffsetsRequest, ListOffsetsResponse};
 use crate::metadata::MetadataImage;
 use crate::operations::{
     ControllerAnswer, ControllerQuery, LogDirDescription, ProducerDescription,
 };
-use crate::time::Micros;
-use crate::transaction::{Identity, Transaction, TransactionKey};
+use crate::transaction::{Transaction, TransactionKey};
 use crate::types::{Offset, PartitionId, ProducerId, RecordBatch};
 use std::rc::Rc;
+
+pub use crate::group::calls::{
+    AWAY, Commit, GroupDescription, Join, Joined, MemberAnswer, MemberCall, Newcomer, Offer,
+    Pattern, Report, Share, Topics,
+};
+pub use crate::group::member::Member;
 
 /// Sends the program's requests, and holds each response until the next step.
 #[derive(Clone, Debug)]
@@ -120,72 +124,4 @@ impl QueryAnswer {
             Self::Admin(name, _) | Self::Controller(name, _) => name,
         }
     }
-}
-
-/// A committed offset with its metadata string.
-pub type Commit = (CommittedOffset, Handle);
-
-/// A request to a group's coordinator.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum MemberCall {
-    Join(Join),
-    /// The leader's has the assignments.
-    Sync(Vec<(MemberId, Handle)>),
-    /// At least one offset, perhaps in a transaction.
-    Commit(Vec<Commit>, Option<(TransactionKey, Identity)>),
-    FetchOffsets,
-    Describe,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Join {
-    pub offer: Offer,
-    pub session_timeout: Micros,
-    pub rebalance_timeout: Micros,
-    pub newcomer: Option<Newcomer>,
-}
-
-/// How a client without a member id gets the one that its request was given.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Newcomer {
-    /// With `MEMBER_ID_REQUIRED`, and then it joins again (KIP-394).
-    AsksForId,
-    JoinsAtOnce,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Offer {
-    pub protocol_type: Handle,
-    /// The name of each assignor with the member's subscription for it, the preferred one first.
-    pub protocols: Vec<(Handle, Handle)>,
-}
-
-impl Offer {
-    pub(crate) fn subscription(&self, assignor: Handle) -> Option<Handle> {
-        self.protocols.iter().find(|(name, _)| *name == assignor).map(|(_, own)| *own)
-    }
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum MemberAnswer {
-    Joined(GroupDescription),
-    Synced(Handle),
-    /// With the partitions that have an offset in an open transaction (R11.8).
-    Offsets(Vec<Commit>, Vec<PartitionId>),
-    Described(GroupDescription),
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct GroupDescription {
-    pub id: GroupId,
-    /// Kafka's name of the state; `None` if the coordinator knows no such group.
-    pub state: Option<&'static str>,
-    pub protocol_type: Handle,
-    pub assignor: Handle,
-    /// Each with its subscription and its assignment, the leader first.
-    pub members: Vec<(MemberId, Handle, Handle)>,
 }

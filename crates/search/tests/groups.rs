@@ -72,6 +72,22 @@ fn no_commit_is_lost_and_no_record_is_skipped() {
     assert!(judged > count / 3, "only {judged} of {count} schedules show anything");
 }
 
+/// R10.15, R10.16. Some members share an instance id, and some have none.
+#[test]
+fn static_members_skip_no_record() {
+    let lines = ["", "group.instance.id=one", "group.instance.id=two commit=after"];
+    let count = u64::from(highwater_testing::schedules(2_000) / 10);
+    let judged = sum(count, |seed| {
+        let script = script(seed, weather(seed), &lines);
+        let run = run(&script, Features::default());
+        assert_eq!(run.violations(), [], "{script}");
+        let group = run.outcome().groups[0];
+        assert!(run.is_suspended("I27") || group.skipped == 0, "{group:?}\n{script}");
+        u64::from(!run.is_suspended("I27") && group.processed > 0)
+    });
+    assert!(judged > count / 4, "only {judged} of {count} schedules show anything");
+}
+
 /// With other clients, retention and commits before processing, records may be skipped. But no
 /// guarantee breaks, and the account adds up.
 #[test]

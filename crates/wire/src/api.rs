@@ -9,8 +9,10 @@ mod creation;
 mod deletion;
 mod features;
 mod fetch;
+mod group_admin;
 mod groups;
 mod hanging;
+mod heartbeats;
 mod log_dirs;
 mod metadata;
 mod offsets;
@@ -90,13 +92,17 @@ served! {
     Metadata 0..=13 metadata::metadata,
     OffsetCommit 2..=9 commits::commit,
     OffsetFetch 1..=9 commits::fetch,
+    OffsetDelete 0..=0 commits::delete,
     FindCoordinator 0..=6 groups::find_coordinator,
     JoinGroup 0..=9 groups::join,
     Heartbeat 0..=4 groups::heartbeat,
     LeaveGroup 0..=5 groups::leave,
     SyncGroup 0..=5 groups::sync,
-    DescribeGroups 0..=6 groups::describe,
-    ListGroups 0..=5 groups::list,
+    ConsumerGroupHeartbeat 0..=1 heartbeats::heartbeat,
+    ConsumerGroupDescribe 0..=1 group_admin::describe_consumers,
+    DescribeGroups 0..=6 group_admin::describe,
+    DeleteGroups 0..=2 group_admin::delete,
+    ListGroups 0..=5 group_admin::list,
     ApiVersions 0..=4 features::versions,
     CreateTopics 2..=7 creation::create,
     DeleteTopics 1..=6 deletion::delete,

@@ -9,6 +9,7 @@
 mod api;
 mod call;
 mod cluster;
+mod consumer_protocol;
 mod frame;
 mod names;
 mod payloads;
@@ -35,5 +36,6 @@ pub enum Notice {
     NoRoomForPartitions,
     NoIdsForPartitions,
     ScriptedGroup(String),
-    StaticMember,
+    /// The release has no `group.protocol=consumer`.
+    NoConsumerProtocol,
 }

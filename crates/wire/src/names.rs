@@ -10,8 +10,10 @@ use highwater_protocol::program::Handle;
 use highwater_protocol::transaction::{TransactionKey, TransactionalId};
 use highwater_sim::Run;
 use highwater_sim::journal::Outside;
-use kafka_protocol::indexmap::IndexSet;
+use kafka_protocol::indexmap::{IndexMap, IndexSet};
 use kafka_protocol::protocol::StrBytes;
+use regex_lite::Regex;
+use std::collections::BTreeMap;
 
 /// Producers, groups and transactional ids together. Each kind has numbers of 16 bits.
 pub(crate) const IDS_MAX: usize = 60_000;
@@ -23,12 +25,22 @@ const UNKNOWN: u16 = u16::MAX;
 pub(crate) struct Names {
     groups: IndexSet<String>,
     transactional_ids: IndexSet<String>,
-    /// The first is the empty id, which no member has.
-    members: IndexSet<String>,
+    /// Each id with that of its client. The first is the empty id, which no member has.
+    members: IndexMap<String, String>,
+    pub sessions: BTreeMap<(GroupId, MemberId), Session>,
     handles: IndexSet<Bytes>,
     /// Requests for the id of a producer without transactions.
     pub producers: usize,
     bytes: u64,
+}
+
+/// What the heartbeats of KIP-848 and their responses leave out while it stays the same.
+#[derive(Default)]
+pub(crate) struct Session {
+    /// The member's regular expression, with its text.
+    pub pattern: Option<(Handle, Regex)>,
+    /// The last assignment that the member was sent.
+    pub told: Option<Vec<PartitionId>>,
 }
 
 /// Bytes of an entry in a table, beside its content.
@@ -40,8 +52,9 @@ impl Names {
         Names {
             groups: of(TopicRole::Offsets),
             transactional_ids: of(TopicRole::Transactions),
-            members: [String::new()].into(),
-            handles: [Bytes::new()].into(),
+            members: [(String::new(), String::new())].into(),
+            sessions: BTreeMap::new(),
+            handles: Handle::WORDS.map(Bytes::from).into(),
             producers: 0,
             bytes: 0,
         }
@@ -117,13 +130,16 @@ impl State {
         MemberId { consumer, incarnation: self.names.members.get_index_of(id).unwrap_or(0) as u32 }
     }
 
-    /// A new id. Like Kafka's, it consists of the client's id and a UUID.
-    pub fn new_member(&mut self, client: &str) -> StrBytes {
+    /// Like Kafka's, it consists of the instance's or the client's id, and a UUID.
+    pub fn new_member_id(&self, prefix: &str) -> StrBytes {
         let uuid = uuid::Uuid::from_u64_pair(self.made as u64, self.names.members.len() as u64);
-        let id = format!("{client}-{uuid}");
-        self.names.bytes += ENTRY + id.len() as u64;
-        self.names.members.insert(id.clone());
-        id.into()
+        format!("{prefix}-{uuid}").into()
+    }
+
+    pub fn add_member(&mut self, id: &str, client: &str) {
+        if self.names.members.insert(id.to_owned(), client.to_owned()).is_none() {
+            self.names.bytes += 2 * ENTRY + (id.len() + client.len()) as u64;
+        }
     }
 
     /// A member's id, and that of its client.
@@ -132,8 +148,8 @@ impl State {
             let name = &self.run.schedule().consumers[index].name;
             return (format!("{name}-{}", member.incarnation).into(), text(name));
         }
-        let id = &self.names.members[member.incarnation as usize];
-        (text(id), text(&id[..id.len().saturating_sub(1 + uuid::fmt::Hyphenated::LENGTH)]))
+        let entry = self.names.members.get_index(member.incarnation as usize);
+        entry.map(|(id, client)| (text(id), text(client))).unwrap_or_default()
     }
 }
 
@@ -145,8 +161,13 @@ impl Call<'_> {
             state.names.bytes += 3 * (ENTRY + name.len() as u64);
             state.append(Outside::Group(name.to_owned()));
         }
-        let key = state.group(name);
-        if usize::from(key.id.0) < state.run.schedule().environment.groups.names.len() {
+        self.unscripted_group(name)
+    }
+
+    /// The same for a request that changes a group, but can't create one.
+    pub fn unscripted_group(&mut self, name: &str) -> Option<GroupKey> {
+        let key = self.state.group(name);
+        if usize::from(key.id.0) < self.state.run.schedule().environment.groups.names.len() {
             self.notice(Notice::ScriptedGroup(name.to_owned()));
             return None;
         }

@@ -26,23 +26,6 @@ fn of_kind(key: ApiKey, version: i16, (id, member): (Uuid, &StrBytes)) -> Sample
         ApiKey::Fetch => sample(version, &samples::fetch(0, id)),
         ApiKey::ListOffsets => sample(version, &samples::list_offsets(5_001)),
         ApiKey::Metadata => sample(version, &samples::metadata("orders")),
-        ApiKey::OffsetCommit => sample(version, &samples::commit((member, 1), 1)),
-        ApiKey::OffsetFetch => sample(version, &samples::committed(version)),
-        ApiKey::FindCoordinator => sample(version, &samples::find_coordinator(0, version)),
-        ApiKey::JoinGroup => sample(version, &samples::join(member, &["range"], "")),
-        ApiKey::Heartbeat => sample(version, &samples::heartbeat((member, 1))),
-        ApiKey::SyncGroup => sample(version, &samples::sync((member, 1), &[(member, "all")])),
-        ApiKey::LeaveGroup if version < 3 => {
-            sample(version, &with!(LeaveGroupRequest { group_id: GROUP, member_id: "gone".into() }))
-        }
-        ApiKey::LeaveGroup => {
-            let gone = with!(leave_group_request::MemberIdentity { member_id: "gone".into() });
-            sample(version, &with!(LeaveGroupRequest { group_id: GROUP, members: vec![gone] }))
-        }
-        ApiKey::DescribeGroups => {
-            let groups = vec![GROUP, GroupId("unknown".into())];
-            sample(version, &with!(DescribeGroupsRequest { groups: groups }))
-        }
         ApiKey::SaslHandshake => sample(version, &SaslHandshakeRequest::default()),
         ApiKey::ListGroups => sample(version, &ListGroupsRequest::default()),
         ApiKey::ApiVersions => sample(version, &ApiVersionsRequest::default()),
@@ -69,6 +52,38 @@ fn of_kind(key: ApiKey, version: i16, (id, member): (Uuid, &StrBytes)) -> Sample
         ApiKey::DescribeCluster => sample(version, &DescribeClusterRequest::default()),
         ApiKey::DescribeTopicPartitions => {
             sample(version, &DescribeTopicPartitionsRequest::default())
+        }
+        _ => of_groups(key, version, member),
+    }
+}
+
+fn of_groups(key: ApiKey, version: i16, member: &StrBytes) -> Sample {
+    let groups = vec![GROUP, GroupId("modern".into()), GroupId("unknown".into())];
+    match key {
+        ApiKey::OffsetCommit => sample(version, &samples::commit((member, 1), 1)),
+        ApiKey::OffsetFetch => sample(version, &samples::committed(version)),
+        ApiKey::OffsetDelete => sample(version, &samples::delete_offset()),
+        ApiKey::FindCoordinator => sample(version, &samples::find_coordinator(0, version)),
+        ApiKey::JoinGroup => {
+            sample(version, &samples::join(member, &["range"], samples::OF_ORDERS))
+        }
+        ApiKey::Heartbeat => sample(version, &samples::heartbeat((member, 1))),
+        ApiKey::SyncGroup => sample(version, &samples::sync((member, 1), &[(member, "all")])),
+        ApiKey::LeaveGroup if version < 3 => {
+            sample(version, &with!(LeaveGroupRequest { group_id: GROUP, member_id: "gone".into() }))
+        }
+        ApiKey::LeaveGroup => sample(version, &samples::leave("gone", Some("pod"))),
+        ApiKey::ConsumerGroupHeartbeat => {
+            let request = samples::enter("one").with_group_id(groups[1].clone());
+            let pattern = (version > 0).then(|| "(or|ne).*".into());
+            sample(version, &request.with_subscribed_topic_regex(pattern))
+        }
+        ApiKey::ConsumerGroupDescribe => {
+            sample(version, &with!(ConsumerGroupDescribeRequest { group_ids: groups }))
+        }
+        ApiKey::DescribeGroups => sample(version, &with!(DescribeGroupsRequest { groups: groups })),
+        ApiKey::DeleteGroups => {
+            sample(version, &with!(DeleteGroupsRequest { groups_names: groups }))
         }
         _ => of_transactions(key, version),
     }

@@ -5,6 +5,7 @@ mod bench;
 mod frames;
 mod fuzz;
 mod groups;
+mod heartbeats;
 mod memory;
 mod operations;
 mod readers;

@@ -124,6 +124,32 @@ fn a_reset_of_offsets_is_no_skip_even_under_the_same_client_id() {
 }
 
 #[test]
+fn a_deleted_offset_lets_a_group_start_anew_and_hides_no_earlier_skip() {
+    for (committed, skipped) in [(1, 0), (2, 1)] {
+        let (mut bench, [mut before, mut after]) = start(["service"; 2]);
+        before.join(&mut bench);
+        before.fetch(&mut bench, 0);
+        before.commit(&mut bench, committed);
+        before.leave(&mut bench);
+        after.ask(&mut bench, (after.coordinator, 0), &samples::delete_offset());
+        after.visit(&mut bench, 4);
+        assert_eq!(missed(bench), (skipped, skipped));
+    }
+}
+
+#[test]
+fn a_static_member_of_the_new_protocol_skips_like_any_other() {
+    let (mut bench, [own, _]) = start(["service"; 2]);
+    let join = samples::enter("one").with_instance_id(Some("pod".into()));
+    let epoch = own.ask(&mut bench, (own.coordinator, 1), &join).member_epoch;
+    own.fetch(&mut bench, 0);
+    let commit =
+        samples::commit((&"one".into(), epoch), 5).with_group_instance_id(join.instance_id);
+    own.ask(&mut bench, (own.coordinator, 9), &commit);
+    assert_eq!(missed(bench), (4, 4));
+}
+
+#[test]
 fn a_start_at_the_end_is_no_skip_even_under_the_same_client_id() {
     for id in ["other", "service"] {
         let (mut bench, [mut service, other]) = start(["service", id]);

@@ -174,6 +174,42 @@ pub fn heartbeat((member, generation): Member) -> HeartbeatRequest {
     })
 }
 
+/// A consumer's subscription to `orders`.
+pub const OF_ORDERS: &str = "\0\0\0\0\0\x01\0\x06orders\0\0\0\0";
+
+pub fn leave(member: &str, instance: Option<&'static str>) -> LeaveGroupRequest {
+    let member = with!(leave_group_request::MemberIdentity {
+        member_id: member.to_owned().into(),
+        group_instance_id: instance.map(Into::into),
+    });
+    with!(LeaveGroupRequest { group_id: GROUP, members: vec![member] })
+}
+
+/// A heartbeat of KIP-848 without news.
+pub fn report(member: &'static str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
+    with!(ConsumerGroupHeartbeatRequest {
+        group_id: GROUP,
+        member_id: member.into(),
+        member_epoch: epoch,
+    })
+}
+
+/// The heartbeat that joins.
+pub fn enter(member: &'static str) -> ConsumerGroupHeartbeatRequest {
+    report(member, 0)
+        .with_rebalance_timeout_ms(10_000)
+        .with_subscribed_topic_names(Some(vec![TOPIC]))
+        .with_topic_partitions(Some(Vec::new()))
+}
+
+pub fn delete_offset() -> OffsetDeleteRequest {
+    let topic = with!(offset_delete_request::OffsetDeleteRequestTopic {
+        name: TOPIC,
+        partitions: vec![Default::default()],
+    });
+    with!(OffsetDeleteRequest { group_id: GROUP, topics: vec![topic] })
+}
+
 pub fn commit((member, generation): Member, offset: i64) -> OffsetCommitRequest {
     let partition = with!(offset_commit_request::OffsetCommitRequestPartition {
         committed_offset: offset,

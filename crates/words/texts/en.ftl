@@ -576,6 +576,9 @@ page-menu-power = Cut the power
 page-menu-pause = Pause
 page-menu-resume = Resume
 page-menu-slow-down = Slow down
+page-menu-make-static = Make static
+page-menu-make-dynamic = Make dynamic
+page-menu-stop-static = it closes, and keeps its partitions for one session
 page-menu-usual-speed = Back to its usual speed
 page-menu-link = Cut or slow a link
 page-menu-disk = Slow, fill or wipe the disk
@@ -1839,6 +1842,8 @@ why-ev-member-left = { $node } leaves group { $group }
 why-ev-member-silent = { $node } is removed from group { $group }: its session has timed out
 # $node, $group
 why-ev-member-late = { $node } is removed from group { $group }: it didn't take part in the rebalance in time
+# $node, $group
+why-ev-member-replaced = { $node } is removed from group { $group }: another consumer has joined with its group.instance.id
 why-ev-rebalance-started = Group { $group } begins to rebalance
 # $group, $generation, $members
 why-ev-rebalance-completed = Group { $group } has rebalanced (generation { $generation }, members: { $members })
@@ -3122,6 +3127,8 @@ account-session-timed-out = The coordinator removed { $node } from the group at 
 account-session-lives = No other member gets the partitions of { $node } before { $key } ({ $timeout }) has passed without a heartbeat.
 # $node, $time, $timeout
 account-missed-rebalance = The coordinator removed { $node } from the group at { $time }. It had not taken part in a rebalance within max.poll.interval.ms ({ $timeout }).
+account-instance-taken = Another consumer joined with the group.instance.id of { $node }, and took its place. Each member needs its own id.
+account-instance-in-use = The group.instance.id of { $node } was still in use. With group.protocol=consumer, an id is free only after its member has closed or its session has expired.
 # $node, $time, $timeout, $records
 account-poll-timed-out = { $node } left the group at { $time }, after max.poll.interval.ms ({ $timeout }) without a poll. A poll returns up to max.poll.records ({ $records }).
 account-rebalancing = The group was rebalancing from { $since } on.
@@ -3237,6 +3244,9 @@ error-topic-already-exists = A topic of this name exists already.
 error-unknown-member-id = The consumer isn't a member of the group any more, for example after a timeout. It gives up its partitions and joins again.
 error-rebalance-in-progress = The group is rebalancing. The member joins again at its next poll.
 error-fenced-member-epoch = The member claims partitions that the coordinator has given to others. It gives them up and joins again.
+error-fenced-instance-id = Another consumer has joined with this group.instance.id. This one stops.
+error-unreleased-instance-id = A member still has this group.instance.id. The new consumer stops.
+error-non-empty-group = A group that has members can't be deleted.
 error-stale-member-epoch = The member commits an offset for a partition that is no longer its own. The commit fails.
 error-group-id-not-found = The coordinator has no such group any more. A member with the consumer protocol fails, and doesn't join again.
 error-no-transaction = The application sent a record outside of a transaction. Java's producer throws IllegalStateException.
@@ -4240,6 +4250,9 @@ flow-row-in-sync = in sync
 flow-failed-but-kept = { $count } failed, yet in the log
 flow-by-the-end = by the end: { $harm }
 flow-idle = { $name } has no partition
+flow-static-member = { $name } is a static member|static member
+# $name, $time
+flow-place-kept = { $name } keeps its place for { $time }|place kept: { $time }
 flow-so-far = { $harm } so far
 flow-works-on = { $name } is out, but works on|{ $name } works on
 flow-last-known = the last known leader
@@ -4318,6 +4331,9 @@ preset-consumer-crashes-comments = Three clients, each with the commits that it 
 preset-consumer-paused-title = Why do I get a CommitFailedException, and the same records twice?
 preset-consumer-paused-summary = A member that is silent for session.timeout.ms is replaced. When it goes on, it finishes its records, and only then learns that it may not commit. The offset is safe, but the work was done twice.
 preset-consumer-paused-comments = Member a holds 5 records, and is paused for longer than its session. Member b takes over. | The session timeout is 45 s by default. | as in a long garbage collection | the application gets a CommitFailedException
+preset-static-member-title = Why does my consumer wait 45 s after a restart?
+preset-static-member-summary = After a crash it is a new member, and the group waits for the old one to time out. With group.instance.id it is a static member, and gets its partitions back without a rebalance.
+preset-static-member-comments = Two consumers crash, and are back after 3 s. Only b has a group.instance.id. | b takes its old place at once | a waits for its old session to end
 preset-coordinator-down-title = One broker is down. Why has one of my consumer groups stopped?
 preset-coordinator-down-summary = With offsets.topic.replication.factor=1, a group has no coordinator while one broker is down. It can neither commit nor rebalance. Producers and other groups go on. Use three replicas.
 preset-coordinator-down-comments = The records have three replicas. The committed offsets of each group have only one. | as with offsets.topic.replication.factor=1 | its coordinator is broker 3 | its coordinator is broker 1 | it waits for its commit, and reads nothing
@@ -4781,6 +4797,7 @@ setting-group-initial-rebalance-delay-ms = how long a group that was empty waits
 setting-group-consumer-session-timeout-ms = with group.protocol=consumer, how long a member may be silent before it is removed
 setting-group-consumer-heartbeat-interval-ms = with group.protocol=consumer, how often members send heartbeats
 setting-group-id = the consumer's group, whose members share the partitions and commit offsets
+setting-group-instance-id = makes the member static: it keeps its partitions if it returns within its session (KIP-345)
 setting-group-protocol = how the group rebalances: `classic` stops every member, `consumer` moves single partitions (KIP-848)
 setting-session-timeout-ms = how long a member may be silent before it is removed from its group
 setting-group-min-session-timeout-ms = the shortest session.timeout.ms that a member may ask for
@@ -6780,7 +6797,7 @@ cluster-not-simulated = Topic { $topic } has `{ $key }`, which isn't simulated.
 # $topic, $key
 cluster-no-coordinator = There is no coordinator, because `{ $topic }` needs more brokers. Add `cluster { $key }=1` to the script.
 cluster-scripted-group = Group { $group } belongs to the script's consumers. Give the program another `group.id`.
-cluster-static-member = Static members aren't simulated. Leave out `group.instance.id`.
+cluster-no-consumer-protocol = `group.protocol=consumer` needs Kafka 4.0 or later. Use `classic`, or a newer release.
 cluster-only-actions = Only actions can be added while the cluster runs. Write for example `crash broker 1 for 5s`.
 cluster-past = The run is at { $time } already. Write a later time, or leave out `at` to have it happen now.
 cluster-replayed = The replay reached the same hash, { $hash }.

@@ -487,6 +487,9 @@ page-menu-power = 断电
 page-menu-pause = 暂停
 page-menu-resume = 恢复
 page-menu-slow-down = 变慢
+page-menu-make-static = 设为静态成员
+page-menu-make-dynamic = 设为动态成员
+page-menu-stop-static = 正常关闭，分区保留到会话超时
 page-menu-usual-speed = 恢复正常速度
 page-menu-link = 切断链路或使其变慢
 page-menu-disk = 磁盘变慢、写满或清空
@@ -1335,6 +1338,7 @@ why-ev-member-joined = { $node } 加入消费者组 { $group }
 why-ev-member-left = { $node } 退出消费者组 { $group }
 why-ev-member-silent = { $node } 因会话超时被移出消费者组 { $group }
 why-ev-member-late = { $node } 未及时参与再均衡，被移出消费者组 { $group }
+why-ev-member-replaced = 另一个消费者以相同的 group.instance.id 加入，{ $node } 被移出消费者组 { $group }
 why-ev-rebalance-started = 消费者组 { $group } 开始再均衡
 why-ev-rebalance-completed = 消费者组 { $group } 完成再均衡（第 { $generation } 代，{ $members } 个成员）
 why-ev-group-empty = 消费者组 { $group } 没有成员了
@@ -1982,6 +1986,8 @@ account-coordinator-lost = { $node } 在 { $time } 没有可用的协调器：{ 
 account-session-timed-out = 协调器在 { $key }（{ $timeout }）内没有收到心跳，于 { $time } 把 { $node } 移出消费者组。
 account-session-lives = { $node } 停止心跳满 { $key }（{ $timeout }）之前，它的分区不会交给其他成员。
 account-missed-rebalance = { $node } 没有在 max.poll.interval.ms（{ $timeout }）内参与再均衡，协调器于 { $time } 把它移出消费者组。
+account-instance-taken = 另一个消费者以 { $node } 的 group.instance.id 加入，取代了它。每个成员都需要自己的 ID。
+account-instance-in-use = { $node } 的 group.instance.id 仍被占用。使用 group.protocol=consumer 时，只有原成员正常关闭或会话过期，ID 才会释放。
 account-poll-timed-out = { $node } 超过 max.poll.interval.ms（{ $timeout }）未调用 poll，于 { $time } 退出消费者组。每次 poll 最多返回 max.poll.records（{ $records }）条消息。
 account-rebalancing = 消费者组从 { $since } 起一直在再均衡。
 account-rebalanced = 消费者组从 { $since } 到 { $until } 在再均衡。
@@ -2078,6 +2084,9 @@ error-topic-already-exists = 同名的主题已经存在。
 error-unknown-member-id = 该消费者已不是组内成员，例如因为超时。它会交出分区并重新加入。
 error-rebalance-in-progress = 消费者组正在再均衡。成员会在下一次 poll 时重新加入。
 error-fenced-member-epoch = 该成员声称拥有的分区已被协调器分给其他成员。它会交出分区并重新加入。
+error-fenced-instance-id = 另一个消费者以这个 group.instance.id 加入了。当前消费者会停止。
+error-unreleased-instance-id = 仍有成员占用这个 group.instance.id。新的消费者会停止。
+error-non-empty-group = 仍有成员的消费者组不能删除。
 error-stale-member-epoch = 该成员为已不归自己的分区提交偏移量。提交失败。
 error-group-id-not-found = 协调器已经没有这个消费者组。使用 consumer 协议的成员会失败，并且不再加入。
 error-no-transaction = 应用在事务之外发送了消息。Java 生产者会抛出 IllegalStateException。
@@ -2879,6 +2888,8 @@ flow-row-in-sync = 已同步
 flow-failed-but-kept = { $count } 条写入失败，却在日志里
 flow-by-the-end = 最终：{ $harm }
 flow-idle = { $name } 没有分到分区
+flow-static-member = { $name } 是静态成员|静态成员
+flow-place-kept = { $name } 的位置再保留 { $time }|位置保留：{ $time }
 flow-so-far = 目前{ $harm }
 flow-works-on = { $name } 已被移出，仍在处理
 flow-last-known = 最后已知的 leader
@@ -2930,6 +2941,9 @@ preset-consumer-crashes-comments = 三个客户端，各自使用默认的提交
 preset-consumer-paused-title = 为什么出现 CommitFailedException，消息还被处理了两次？
 preset-consumer-paused-summary = 成员沉默超过 session.timeout.ms 就会被替换。它恢复后先处理完手上的消息，然后才知道自己不能提交。偏移量没有问题，但这些消息处理了两次。
 preset-consumer-paused-comments = 成员 a 手上有 5 条消息，暂停的时间超过了它的会话超时。成员 b 接管。 | 会话超时默认为 45 s。 | 就像遇到长时间的垃圾回收 | 应用程序收到 CommitFailedException
+preset-static-member-title = 消费者重启后为什么要等 45 s？
+preset-static-member-summary = 崩溃后它是一个新成员，消费者组要等旧成员超时。设置了 group.instance.id 就是静态成员，无需再均衡就能拿回分区。
+preset-static-member-comments = 两个消费者崩溃，3 s 后恢复。只有 b 设置了 group.instance.id。 | b 立即回到原来的位置 | a 等待旧会话结束
 preset-coordinator-down-title = 一个 broker 离线，为什么有个消费者组停了？
 preset-coordinator-down-summary = offsets.topic.replication.factor=1 时，一个 broker 离线，消费者组就没有协调器，既不能提交，也不能再均衡。生产者和其他消费者组不受影响。请使用三个副本。
 preset-coordinator-down-comments = 消息有三个副本，而每个消费者组的已提交偏移量只有一个。 | 相当于 offsets.topic.replication.factor=1 | 它的协调器是 broker 3 | 它的协调器是 broker 1 | 它等待提交完成，不再读取
@@ -3393,6 +3407,7 @@ setting-group-initial-rebalance-delay-ms = 原本为空的消费者组等待更�
 setting-group-consumer-session-timeout-ms = group.protocol=consumer 时，成员沉默多久后被移除
 setting-group-consumer-heartbeat-interval-ms = group.protocol=consumer 时，成员发送心跳的间隔
 setting-group-id = 消费者所属的组；组内成员分担分区并提交偏移量
+setting-group-instance-id = 使成员成为静态成员：在会话超时前回来就能保留分区（KIP-345）
 setting-group-protocol = 消费者组再均衡的方式：`classic` 让所有成员停下，`consumer` 逐个转移分区（KIP-848）
 setting-session-timeout-ms = 成员沉默多久后被移出消费者组
 setting-group-min-session-timeout-ms = 成员可以要求的最短 session.timeout.ms
@@ -4760,7 +4775,7 @@ cluster-too-many-connections = 已有 { $count } 个连接处于打开状态
 cluster-not-simulated = 主题 { $topic } 设置了 `{ $key }`，该参数不会被模拟。
 cluster-no-coordinator = 没有协调器，因为 `{ $topic }` 需要更多 broker。请在脚本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消费者组 { $group } 属于脚本中的消费者。请为程序设置另一个 `group.id`。
-cluster-static-member = 不模拟静态成员。请去掉 `group.instance.id`。
+cluster-no-consumer-protocol = `group.protocol=consumer` 需要 Kafka 4.0 或更高版本。请改用 `classic` 或更新的版本。
 cluster-only-actions = 集群运行时只能加入动作。例如：`crash broker 1 for 5s`。
 cluster-past = 运行已经到了 { $time }。请写一个更晚的时间，或者去掉 `at`，让它立即发生。
 cluster-replayed = 重放得到了相同的哈希值 { $hash }。

@@ -487,6 +487,9 @@ page-menu-power = 斷電
 page-menu-pause = 暫停
 page-menu-resume = 恢復
 page-menu-slow-down = 變慢
+page-menu-make-static = 設為靜態成員
+page-menu-make-dynamic = 設為動態成員
+page-menu-stop-static = 正常關閉，partition 保留到 session 逾時
 page-menu-usual-speed = 恢復正常速度
 page-menu-link = 切斷鏈路或使其變慢
 page-menu-disk = 磁碟變慢、寫滿或清空
@@ -1335,6 +1338,7 @@ why-ev-member-joined = { $node } 加入消費者群組 { $group }
 why-ev-member-left = { $node } 退出消費者群組 { $group }
 why-ev-member-silent = { $node } 因 session 逾時被移出消費者群組 { $group }
 why-ev-member-late = { $node } 未及時參與再平衡，被移出消費者群組 { $group }
+why-ev-member-replaced = 另一個消費者以相同的 group.instance.id 加入，{ $node } 被移出消費者群組 { $group }
 why-ev-rebalance-started = 消費者群組 { $group } 開始再平衡
 why-ev-rebalance-completed = 消費者群組 { $group } 完成再平衡（第 { $generation } 代，{ $members } 個成員）
 why-ev-group-empty = 消費者群組 { $group } 沒有成員了
@@ -1982,6 +1986,8 @@ account-coordinator-lost = { $node } 在 { $time } 沒有可用的協調器：{ 
 account-session-timed-out = 協調器在 { $key }（{ $timeout }）內沒有收到心跳，於 { $time } 把 { $node } 移出消費者群組。
 account-session-lives = { $node } 停止心跳滿 { $key }（{ $timeout }）之前，它的 partition 不會交給其他成員。
 account-missed-rebalance = { $node } 沒有在 max.poll.interval.ms（{ $timeout }）內參與再平衡，協調器於 { $time } 把它移出消費者群組。
+account-instance-taken = 另一個消費者以 { $node } 的 group.instance.id 加入，取代了它。每個成員都需要自己的 ID。
+account-instance-in-use = { $node } 的 group.instance.id 仍被占用。使用 group.protocol=consumer 時，只有原成員正常關閉或 session 過期，ID 才會釋放。
 account-poll-timed-out = { $node } 超過 max.poll.interval.ms（{ $timeout }）未呼叫 poll，於 { $time } 退出消費者群組。每次 poll 最多傳回 max.poll.records（{ $records }）筆訊息。
 account-rebalancing = 消費者群組從 { $since } 起一直在再平衡。
 account-rebalanced = 消費者群組從 { $since } 到 { $until } 在再平衡。
@@ -2078,6 +2084,9 @@ error-topic-already-exists = 同名的 topic 已經存在。
 error-unknown-member-id = 該消費者已不是群組成員，例如因為逾時。它會交出 partition 並重新加入。
 error-rebalance-in-progress = 消費者群組正在再平衡。成員會在下一次 poll 時重新加入。
 error-fenced-member-epoch = 該成員聲稱擁有的 partition 已被協調器分給其他成員。它會交出 partition 並重新加入。
+error-fenced-instance-id = 另一個消費者以這個 group.instance.id 加入了。目前的消費者會停止。
+error-unreleased-instance-id = 仍有成員占用這個 group.instance.id。新的消費者會停止。
+error-non-empty-group = 仍有成員的消費者群組不能刪除。
 error-stale-member-epoch = 該成員為已不歸自己的 partition 提交 offset。提交失敗。
 error-group-id-not-found = 協調器已經沒有這個消費者群組。使用 consumer 協定的成員會失敗，並且不再加入。
 error-no-transaction = 應用程式在交易之外傳送了訊息。Java 生產者會擲出 IllegalStateException。
@@ -2879,6 +2888,8 @@ flow-row-in-sync = 已同步
 flow-failed-but-kept = { $count } 筆寫入失敗，卻在日誌裡
 flow-by-the-end = 最終：{ $harm }
 flow-idle = { $name } 沒有分到 partition
+flow-static-member = { $name } 是靜態成員|靜態成員
+flow-place-kept = { $name } 的位置再保留 { $time }|位置保留：{ $time }
 flow-so-far = 目前{ $harm }
 flow-works-on = { $name } 已被移出，仍在處理
 flow-last-known = 最後已知的 leader
@@ -2930,6 +2941,9 @@ preset-consumer-crashes-comments = 三個用戶端，各自使用預設的提交
 preset-consumer-paused-title = 為什麼出現 CommitFailedException，訊息還被處理了兩次？
 preset-consumer-paused-summary = 成員沉默超過 session.timeout.ms 就會被取代。它恢復後先處理完手上的訊息，然後才知道自己不能提交。offset 沒有問題，但這些訊息處理了兩次。
 preset-consumer-paused-comments = 成員 a 手上有 5 筆訊息，暫停的時間超過了它的 session 逾時。成員 b 接手。 | session 逾時預設為 45 s。 | 就像遇到長時間的垃圾回收 | 應用程式收到 CommitFailedException
+preset-static-member-title = 消費者重新啟動後為什麼要等 45 s？
+preset-static-member-summary = 崩潰後它是一個新成員，消費者群組要等舊成員逾時。設定了 group.instance.id 就是靜態成員，不必再平衡就能拿回 partition。
+preset-static-member-comments = 兩個消費者崩潰，3 s 後恢復。只有 b 設定了 group.instance.id。 | b 立即回到原來的位置 | a 等待舊 session 結束
 preset-coordinator-down-title = 一個 broker 離線，為什麼有個消費者群組停了？
 preset-coordinator-down-summary = offsets.topic.replication.factor=1 時，一個 broker 離線，消費者群組就沒有協調器，既不能提交，也不能再平衡。生產者和其他消費者群組不受影響。請使用三個副本。
 preset-coordinator-down-comments = 訊息有三個副本，而每個消費者群組的已提交 offset 只有一個。 | 相當於 offsets.topic.replication.factor=1 | 它的協調器是 broker 3 | 它的協調器是 broker 1 | 它等待提交完成，不再讀取
@@ -3393,6 +3407,7 @@ setting-group-initial-rebalance-delay-ms = 原本沒有成員的消費者群組�
 setting-group-consumer-session-timeout-ms = group.protocol=consumer 時，成員沉默多久後被移除
 setting-group-consumer-heartbeat-interval-ms = group.protocol=consumer 時，成員傳送心跳的間隔
 setting-group-id = 消費者所屬的群組；群組成員分擔 partition 並提交 offset
+setting-group-instance-id = 使成員成為靜態成員：在 session 逾時前回來就能保留 partition（KIP-345）
 setting-group-protocol = 消費者群組再平衡的方式：`classic` 讓所有成員停下，`consumer` 逐一轉移 partition（KIP-848）
 setting-session-timeout-ms = 成員沉默多久後被移出消費者群組
 setting-group-min-session-timeout-ms = 成員可以要求的最短 session.timeout.ms
@@ -4760,7 +4775,7 @@ cluster-too-many-connections = 已有 { $count } 個連線處於開啟狀態
 cluster-not-simulated = topic { $topic } 設定了 `{ $key }`，這項設定不會被模擬。
 cluster-no-coordinator = 沒有協調器，因為 `{ $topic }` 需要更多 broker。請在腳本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消費者群組 { $group } 屬於腳本中的消費者。請為程式設定另一個 `group.id`。
-cluster-static-member = 不模擬靜態成員。請移除 `group.instance.id`。
+cluster-no-consumer-protocol = `group.protocol=consumer` 需要 Kafka 4.0 或更新的版本。請改用 `classic` 或較新的版本。
 cluster-only-actions = 叢集執行時只能加入動作。例如：`crash broker 1 for 5s`。
 cluster-past = 執行已經到了 { $time }。請寫一個更晚的時間，或者去掉 `at`，讓它立即發生。
 cluster-replayed = 重播得到了相同的雜湊值 { $hash }。

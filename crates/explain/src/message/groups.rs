@@ -170,6 +170,8 @@ impl Sentences {
             SessionTimedOut { member } => t.session_timed_out(&say(&member), time, key, setting),
             MemberSessionLives { member } => t.session_lives(&say(&member), key, setting),
             MissedRebalance { member } => t.missed_rebalance(&say(&member), time, setting),
+            InstanceTaken { member } => t.instance_taken(&say(&member)),
+            InstanceInUse { member } => t.instance_in_use(&say(&member)),
             PollTimedOut { member } => {
                 let records = reason.settings.get(1).map(value).unwrap_or_default();
                 t.poll_timed_out(&say(&member), time, setting, &records)

@@ -2,7 +2,7 @@
 
 use super::look::Change;
 use super::setting::{Setting, Source, Value};
-use super::{Because, Fault, FaultKind, Reason, Subject, What, Why};
+use super::{Because, Fault, FaultKind, InGroup, Reason, Subject, What, Why};
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{ErrorCode, Event, Micros, NodeId, Offset, PartitionId, Time};
 use highwater_sim::{Ledger, Series, TraceEvent};
@@ -18,8 +18,18 @@ impl Why<'_> {
             }
             _ => return Vec::new(),
         };
-        if subject.what.error() == Some(ErrorCode::NoOffsetForPartition) {
-            return self.no_committed_offset(consumer, subject);
+        let member = consumer;
+        match subject.what.error() {
+            Some(ErrorCode::NoOffsetForPartition) => {
+                return self.no_committed_offset(member, subject);
+            }
+            Some(ErrorCode::FencedInstanceId) => {
+                return vec![InGroup::InstanceTaken { member }.into()];
+            }
+            Some(ErrorCode::UnreleasedInstanceId) => {
+                return vec![InGroup::InstanceInUse { member }.into()];
+            }
+            _ => {}
         }
         if let Some((to, crash)) = to.zip(self.restart(consumer, partition, subject.time)) {
             return Reason::new(Because::StartedAnew { consumer, to }).then([crash]);

@@ -179,7 +179,12 @@ impl Row {
             | CommitWithoutEpoch { .. }
             | PositionUnchecked { .. } => Row::Commits,
             SlowProcessing { .. } => Row::Pace,
-            CommitsLost { .. } | ShorterLog { .. } | NotInAnyLog | WorkedOn { .. } => Row::Unlisted,
+            CommitsLost { .. }
+            | ShorterLog { .. }
+            | NotInAnyLog
+            | WorkedOn { .. }
+            | InstanceTaken { .. }
+            | InstanceInUse { .. } => Row::Unlisted,
             NoOffsetsTopic { .. }
             | NoCoordinator { .. }
             | TooFewToCommit { .. }

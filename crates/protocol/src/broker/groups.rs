@@ -1,16 +1,17 @@
 //! The group coordinator: the leader of a partition of `__consumer_offsets` keeps the groups that
-//! are stored there (classes `GroupCoordinatorService`, `CoordinatorRuntime`; R10.1 to R10.6).
+//! are stored there (classes `GroupCoordinatorService`, `CoordinatorRuntime`; R10.1 to R10.7).
 
 use super::coordinator::Coordinator;
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::group::{self, CommittedOffset, Effects, Group, GroupId, NO_GENERATION, Record};
+use crate::group::calls::{Address, Sender};
+use crate::group::{self, Effects, Group, GroupId, NO_GENERATION, Record};
 use crate::internal::Content;
 use crate::io::Outbox;
-use crate::message::{GroupAnswer, GroupCall, GroupRequest, GroupResponse, RequestId};
+use crate::message::{GroupAnswer, GroupRequest, GroupResponse, RequestId};
 use crate::partition::Partition;
-use crate::program::{Commit, GroupDescription, Handle, MemberAnswer, MemberCall};
+use crate::program::{Commit, GroupDescription, MemberAnswer, MemberCall};
 use crate::time::{Micros, Time};
 use crate::transaction::{Decision, Identity};
 use crate::types::{Acks, NodeId, Offset, PartitionId, ProducerId};
@@ -32,12 +33,36 @@ pub(super) struct Groups {
     markers: VecDeque<(Offset, ProducerId, Decision)>,
 }
 
+impl Groups {
+    fn delete_offsets(
+        &mut self,
+        group: GroupId,
+        is_gone: &dyn Fn(PartitionId) -> bool,
+        out: &mut Outbox,
+    ) {
+        let offsets = Group::of(&mut self.groups, group).offsets.iter().map(place);
+        for (partition, _) in offsets.filter(|(partition, _)| is_gone(*partition)) {
+            out.emit(Event::OffsetCommitted { partition, group, offset: -1 });
+        }
+        self.forget(&|own, partition| own == group && is_gone(partition));
+    }
+
+    /// Drops some offsets, also those that wait for the high watermark.
+    fn forget(&mut self, is_gone: &dyn Fn(GroupId, PartitionId) -> bool) {
+        self.commits.retain(|(_, group, (own, _))| !is_gone(*group, own.partition));
+        for group in &mut self.groups {
+            let id = group.id;
+            group.forget(&|partition| is_gone(id, partition));
+        }
+    }
+}
+
 /// A response that waits for the high watermark.
 #[derive(Clone, Debug)]
 struct Waiting {
     required: Offset,
     expires: Time,
-    to: RequestId,
+    to: Address,
     /// `None` for a JoinGroup: it fails like the others, but its group answers it.
     response: Option<GroupResponse>,
 }
@@ -62,15 +87,16 @@ impl Broker {
     }
 
     pub(super) fn handle_group(&mut self, to: RequestId, request: &GroupRequest, out: &mut Outbox) {
-        if request.call == GroupCall::FindCoordinator {
+        let (sender, call) = (request.sender(to), request.member_call());
+        if matches!(call, MemberCall::FindCoordinator) {
             return self.respond(to, Box::new(self.find_coordinator(request)), out);
         }
         let shard = request.group.partition.and_then(|id| self.take_shard(id));
         let Some(mut shard) = shard else {
             return self.respond(to, Box::new(request.refusal(ErrorCode::NotCoordinator)), out);
         };
-        if let Err(error) = self.serve_group(&mut shard, to, request, out) {
-            self.respond(to, Box::new(request.refusal(error)), out);
+        if let Err(error) = self.serve_group(&mut shard, sender, call, out) {
+            self.send_to(sender.address, request.refusal(error), out);
         }
         self.put_back(shard, out);
     }
@@ -86,104 +112,91 @@ impl Broker {
     fn serve_group(
         &mut self,
         shard: &mut Shard,
-        to: RequestId,
-        request: &GroupRequest,
+        sender: Sender,
+        call: MemberCall,
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
         shard.check_loaded(out.now())?;
-        let id = request.group.id;
-        let plain = |offsets: &[CommittedOffset]| -> Vec<Commit> {
-            offsets.iter().map(|commit| (*commit, Handle::default())).collect()
-        };
-        match &request.call {
-            GroupCall::OffsetCommit(all) => self.commit(shard, to, request, &plain(all), out),
-            GroupCall::TxnOffsetCommit(offsets, _, producer) => {
-                self.hold(shard, (to, request), (&plain(offsets), *producer), out)
+        let (id, to) = (sender.group, sender.address);
+        let group = Group::of(&mut shard.state.groups, id);
+        let answer = match call {
+            MemberCall::Commit(offsets, transaction) => {
+                return self.commit(shard, sender, (offsets, transaction.map(|it| it.1)), out);
             }
-            GroupCall::Program(MemberCall::Commit(offsets, transaction)) => match transaction {
-                None => self.commit(shard, to, request, offsets, out),
-                Some((_, producer)) => self.hold(shard, (to, request), (offsets, *producer), out),
-            },
-            GroupCall::Program(call @ (MemberCall::FetchOffsets | MemberCall::Describe)) => {
-                let group = Group::of(&mut shard.state.groups, id);
-                let held = group.held.iter().map(|(_, (commit, _))| commit.partition);
-                let answer = match call {
-                    MemberCall::Describe => MemberAnswer::Described(group.describe()),
-                    _ => MemberAnswer::Offsets(group.offsets.clone(), held.collect()),
-                };
-                self.answer(shard, to, success(GroupAnswer::Program(answer)), out);
-                Ok(())
+            MemberCall::FetchOffsets => group.fetch_offsets(sender)?,
+            MemberCall::FetchStableOffsets(wanted) => group.stable_offsets(&wanted)?,
+            MemberCall::Describe => MemberAnswer::Described(group.describe()),
+            MemberCall::Delete => {
+                group.check_deletion()?;
+                self.write_group(shard.partition, (id, Record::Deleted), None, out)?;
+                shard.state.delete_offsets(id, &|_| true, out);
+                shard.state.groups.retain(|group| group.id != id);
+                MemberAnswer::Deleted
             }
-            GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => {
-                let group = Group::of(&mut shard.state.groups, id);
-                let offsets = match &request.call {
-                    GroupCall::StableOffsetFetch(wanted) => group.stable_offsets(wanted)?,
-                    _ => group.plain_offsets(),
-                };
-                self.answer(shard, to, success(GroupAnswer::OffsetFetch(offsets)), out);
-                Ok(())
+            MemberCall::DeleteOffsets(partitions) => {
+                let (used, unused) = group.split_by_use(&partitions, &self.known.image)?;
+                if !unused.is_empty() {
+                    let record = Record::OffsetsDeleted(unused.clone());
+                    self.write_group(shard.partition, (id, record), None, out)?;
+                    shard.state.delete_offsets(id, &|own| unused.contains(&own), out);
+                }
+                MemberAnswer::OffsetsDeleted(used)
             }
             call => {
-                let joins = matches!(
-                    call,
-                    GroupCall::JoinGroup(_) | GroupCall::Program(MemberCall::Join(_))
-                );
-                if joins && self.is_new_coordinator() {
+                if matches!(call, MemberCall::Join(_)) && self.is_new_coordinator() {
                     self.wait(shard, to, None, out.now());
                 }
-                self.change(shard, id, out, |group, effects| group.handle(to, request, effects))
+                return self.change(shard, id, out, |own, all| own.handle(sender, &call, all));
             }
-        }
+        };
+        self.answer(shard, to, success(GroupAnswer::Program(answer)), out);
+        Ok(())
     }
 
     fn is_new_coordinator(&self) -> bool {
         self.known.features.new_group_coordinator
     }
 
-    /// R10.3.
+    /// Writes offsets (R10.3). Those of a producer count once its transaction is committed (R11.8).
     fn commit(
         &mut self,
         shard: &mut Shard,
-        to: RequestId,
-        request: &GroupRequest,
-        offsets: &[Commit],
+        sender: Sender,
+        (mut offsets, producer): (Vec<Commit>, Option<Identity>),
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
-        let id = request.group.id;
-        let group = Group::of(&mut shard.state.groups, id);
-        group.check_commit(request, (offsets, true), out.now())?;
-        let end =
-            self.write_group(shard.partition, (id, Record::Commit(offsets.to_vec())), None, out)?;
-        if self.is_new_coordinator() {
-            offsets.iter().for_each(|commit| group.store(*commit));
+        offsets.retain(|(own, _)| !self.known.image.has_deleted(own.partition));
+        if offsets.is_empty() {
+            return Err(ErrorCode::UnknownTopicOrPartition);
         }
-        shard.state.commits.extend(offsets.iter().map(|commit| (end, id, *commit)));
-        self.answer(shard, to, success(GroupAnswer::OffsetCommit), out);
+        let id = sender.group;
+        let group = Group::of(&mut shard.state.groups, id);
+        let is_fenced =
+            self.known.features.groups_fence_transactions && sender.generation != NO_GENERATION;
+        if producer.is_none() || is_fenced {
+            group.check_commit(sender, (&offsets, producer.is_none()), out.now())?;
+        }
+        let record = Record::Commit(offsets.clone());
+        let end = self.write_group(shard.partition, (id, record), producer, out)?;
+        let answer = if let Some(producer) = producer {
+            group.hold(producer.id, &offsets);
+            GroupAnswer::TxnOffsetCommit
+        } else {
+            if self.is_new_coordinator() {
+                offsets.iter().for_each(|commit| group.store(*commit));
+            }
+            shard.state.commits.extend(offsets.iter().map(|commit| (end, id, *commit)));
+            GroupAnswer::OffsetCommit
+        };
+        self.answer(shard, sender.address, success(answer), out);
         Ok(())
     }
 
-    /// Writes offsets that count once their transaction is committed (R11.8).
-    fn hold(
-        &mut self,
-        shard: &mut Shard,
-        (to, request): (RequestId, &GroupRequest),
-        (offsets, producer): (&[Commit], Identity),
-        out: &mut Outbox,
-    ) -> Result<(), ErrorCode> {
-        let id = request.group.id;
-        let group = Group::of(&mut shard.state.groups, id);
-        if self.known.features.groups_fence_transactions && request.generation != NO_GENERATION {
-            group.check_commit(request, (offsets, false), out.now())?;
+    /// R10.7. No partition's id is used twice, so the log needs no tombstones for this.
+    pub(super) fn forget_offsets_of_deleted_topics(&mut self) {
+        for shard in self.coordinator.iter_mut().flat_map(|own| &mut own.shards) {
+            shard.state.forget(&|_, id| self.known.image.has_deleted(id));
         }
-        self.write_group(
-            shard.partition,
-            (id, Record::Commit(offsets.to_vec())),
-            Some(producer),
-            out,
-        )?;
-        group.hold(producer.id, offsets);
-        self.answer(shard, to, success(GroupAnswer::TxnOffsetCommit), out);
-        Ok(())
     }
 
     /// A marker was appended, with this end offset. If the partition holds groups, the marker
@@ -208,14 +221,16 @@ impl Broker {
         change: impl FnOnce(&mut Group, &mut Effects) -> T,
     ) -> T {
         let (group, config) = (Group::of(&mut shard.state.groups, id), &self.known.config);
-        let mut effects = Effects { out, config, replies: Vec::new(), writes_members: false };
+        let (image, replies) = (&self.known.image, Vec::new());
+        let mut effects = Effects { out, config, image, replies, writes_members: false };
         let result = change(group, &mut effects);
         let Effects { mut replies, writes_members, .. } = effects;
         if writes_members
             && let Err(error) = self.write_group(shard.partition, (id, group.record()), None, out)
         {
             replies.iter_mut().for_each(|(_, response)| response.error = error);
-            let mut effects = Effects { out, config: &self.known.config, replies, writes_members };
+            let (config, image) = (&self.known.config, &self.known.image);
+            let mut effects = Effects { out, config, image, replies, writes_members };
             group.members_not_written(&mut effects);
             replies = effects.replies;
         }
@@ -240,12 +255,16 @@ impl Broker {
     fn answer(
         &mut self,
         shard: &mut Shard,
-        to: RequestId,
+        to: Address,
         response: GroupResponse,
         out: &mut Outbox,
     ) {
-        let waits = match response.answer {
-            GroupAnswer::JoinGroup(_) | GroupAnswer::Program(MemberAnswer::Joined(_)) => false,
+        let waits = match &response.answer {
+            GroupAnswer::JoinGroup(_) => false,
+            // Only a join without a rebalance writes the membership.
+            GroupAnswer::Program(MemberAnswer::Joined(joined)) => {
+                response.error.is_none() && (joined.replaced.is_some() || joined.leader.is_none())
+            }
             GroupAnswer::OffsetCommit
             | GroupAnswer::TxnOffsetCommit
             | GroupAnswer::Program(MemberAnswer::Synced(_))
@@ -254,11 +273,15 @@ impl Broker {
         };
         match waits {
             true => self.wait(shard, to, Some(response), out.now()),
-            false => self.respond(to, Box::new(response), out),
+            false => self.send_to(to, response, out),
         }
     }
 
-    fn wait(&self, shard: &mut Shard, to: RequestId, response: Option<GroupResponse>, now: Time) {
+    fn send_to(&mut self, to: Address, response: GroupResponse, out: &mut Outbox) {
+        self.respond(to.request, Box::new(to.fit(response)), out);
+    }
+
+    fn wait(&self, shard: &mut Shard, to: Address, response: Option<GroupResponse>, now: Time) {
         let required = self.partition(shard.partition).map_or(0, |it| it.log.log_end_offset());
         let expires = now + self.known.config.offsets_commit_timeout_ms;
         shard.state.waiting.push_back(Waiting { required, expires, to, response });
@@ -283,13 +306,14 @@ impl Broker {
         let hosted = self.partition(id).filter(|_| coordinator.is_about(id));
         let Some(partition) = hosted.filter(|_| !is_loaded) else { return };
         let groups = group::load(partition.log.records(), out.now());
+        let mut state = Groups { groups, ..Groups::default() };
+        state.forget(&|_, id| self.known.image.has_deleted(id));
         let loaded = out.emit(Event::CoordinatorLoaded { partition: id });
-        for Group { id: group, offsets, .. } in &groups {
-            for &(CommittedOffset { partition, offset, .. }, _) in offsets {
+        for Group { id: group, offsets, .. } in &state.groups {
+            for (partition, offset) in offsets.iter().map(place) {
                 out.emit_because(Event::OffsetLoaded { partition, group: *group, offset }, loaded);
             }
         }
-        let state = Groups { groups, ..Groups::default() };
         self.put_back(Shard::loading(id, partition.log.records(), state, out.now()), out);
     }
 
@@ -313,15 +337,14 @@ impl Broker {
             if !self.is_new_coordinator() {
                 Group::of(&mut shard.state.groups, group).store(commit);
             }
-            let CommittedOffset { partition, offset, .. } = commit.0;
+            let (partition, offset) = place(&commit);
             out.emit_because(Event::OffsetCommitted { partition, group, offset }, cause);
         }
         while let Some((_, producer, decision)) =
             shard.state.markers.pop_front_if(|it| it.0 <= reached)
         {
             for own in &mut shard.state.groups {
-                for (CommittedOffset { partition, offset, .. }, _) in
-                    own.end_transaction(producer, decision)
+                for (partition, offset) in own.end_transaction(producer, decision).iter().map(place)
                 {
                     out.emit_because(
                         Event::OffsetCommitted { partition, group: own.id, offset },
@@ -336,7 +359,7 @@ impl Broker {
                 let (partition, end) = (shard.partition, waiting.required);
                 out.emit_because(Event::CommitAcknowledged { partition, end }, cause);
             }
-            self.respond(waiting.to, Box::new(response), out);
+            self.send_to(waiting.to, response, out);
         }
         let first = shard.state.waiting.front().map_or(Time::NEVER, |waiting| waiting.expires);
         let next = shard.state.groups.iter().map(Group::next_timeout).fold(first, Time::min);
@@ -363,7 +386,7 @@ impl Broker {
             is_open.then(|| success(GroupAnswer::JoinGroup(Vec::new())))
         };
         if let Some(response) = response.or_else(join) {
-            self.respond(to, Box::new(GroupResponse { error, ..response }), out);
+            self.send_to(to, GroupResponse { error, ..response }, out);
         }
     }
 
@@ -395,7 +418,7 @@ impl Broker {
     pub(super) fn list_groups(&self, now: Time) -> Result<Vec<GroupDescription>, ErrorCode> {
         let shards = || self.coordinator.iter().flat_map(|own| &own.shards);
         shards().try_for_each(|shard| shard.check_loaded(now))?;
-        Ok(shards().flat_map(|shard| &shard.state.groups).map(Group::describe).collect())
+        Ok(shards().flat_map(|shard| &shard.state.groups).filter_map(Group::describe).collect())
     }
 
     /// Internal: see [`Group::waits`].
@@ -405,6 +428,11 @@ impl Broker {
         let group = shards.flat_map(|shard| &shard.state.groups).find(|group| group.id == id);
         group.map_or_else(Vec::new, |group| group.waits(self.id(), partition, &self.known.config))
     }
+}
+
+/// A commit as events report it. Any negative offset means that there is none.
+fn place((commit, _): &Commit) -> (PartitionId, Offset) {
+    (commit.partition, commit.offset.max(-1))
 }
 
 fn success(answer: GroupAnswer) -> GroupResponse {

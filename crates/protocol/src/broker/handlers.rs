@@ -8,8 +8,8 @@ use super::{Broker, BrokerState, Timer};
 use crate::event::{Event, FactId, Work};
 use crate::io::Outbox;
 use crate::message::{
-    Connection, Envelope, FetchPartition, FetchPartitionResponse, FetchRequest, GroupCall,
-    GroupRequest, Message, ProducePartition, ProduceRequest, TransactionCall,
+    Connection, Envelope, FetchPartition, FetchPartitionResponse, FetchRequest, GroupRequest,
+    Message, ProducePartition, ProduceRequest, TransactionCall,
 };
 use crate::metadata::MetadataRecord;
 use crate::partition::Partition;
@@ -329,13 +329,11 @@ impl Broker {
 
 /// How many records a group's coordinator appends for a request, whatever the group's state is.
 fn records_of(request: &GroupRequest) -> usize {
-    match &request.call {
-        // With KIP-848, a member joins with epoch 0, and leaves with -1.
-        GroupCall::ConsumerGroupHeartbeat(..) => usize::from(request.generation <= 0),
-        GroupCall::OffsetCommit(offsets) | GroupCall::TxnOffsetCommit(offsets, ..) => offsets.len(),
-        GroupCall::Program(MemberCall::Commit(offsets, _)) => offsets.len(),
-        GroupCall::SyncGroup(assignment) => assignment.len().min(1),
-        GroupCall::Program(MemberCall::Sync(assignment)) => assignment.len().min(1),
+    match request.member_call() {
+        // With KIP-848, a member joins with epoch 0, and leaves with a negative one.
+        MemberCall::Report(_) => usize::from(request.generation <= 0),
+        MemberCall::Commit(offsets, _) => offsets.len(),
+        MemberCall::Sync(assignment) => assignment.len().min(1),
         _ => 0,
     }
 }

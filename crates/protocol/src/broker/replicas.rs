@@ -20,6 +20,9 @@ impl Broker {
         if self.known.features.leader_learns_minimum_first {
             self.reload_changed_configs(out);
         }
+        if touched.iter().any(|id| self.known.image.has_deleted(*id)) {
+            self.forget_offsets_of_deleted_topics();
+        }
         let mut leaders = Vec::new();
         let mut followers = Vec::new();
         for &id in touched {

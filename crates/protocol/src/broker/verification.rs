@@ -7,7 +7,7 @@ use crate::error_code::ErrorCode;
 use crate::event::FactId;
 use crate::io::Outbox;
 use crate::message::{
-    Connection, Envelope, GroupCall, Message, RequestId, TransactionCall, TransactionRequest,
+    Connection, Envelope, Message, RequestId, TransactionCall, TransactionRequest,
 };
 use crate::program::MemberCall;
 use crate::time::{Micros, Time};
@@ -91,9 +91,8 @@ fn writes(
             let producer = Identity { id: batch.producer_id, epoch: batch.producer_epoch };
             (request.transaction?, producer, &request.partitions[..], None)
         }
-        Message::GroupRequest(request) => match request.call {
-            GroupCall::TxnOffsetCommit(_, key, producer)
-            | GroupCall::Program(MemberCall::Commit(_, Some((key, producer)))) => {
+        Message::GroupRequest(request) => match request.member_call() {
+            MemberCall::Commit(_, Some((key, producer))) => {
                 (key, producer, &[][..], request.group.partition)
             }
             _ => return None,

@@ -231,6 +231,9 @@ config! {
         /// `group.id`, a number per distinct name. The settings below count only in a group.
         group: Option<u16> = None,
         group_protocol: GroupProtocol = GroupProtocol::Classic,
+        /// Makes it a static member (R10.15).
+        #[doc(hidden)]
+        group_instance_id: Option<String> = None,
         session_timeout_ms: Micros = ms(45_000),
         heartbeat_interval_ms: Micros = ms(3_000),
         max_poll_interval_ms: Micros = ms(300_000),

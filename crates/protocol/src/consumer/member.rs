@@ -28,6 +28,8 @@ use membership::Phase;
 pub(super) struct Member {
     group: GroupKey,
     id: MemberId,
+    /// `group.instance.id`, if it subscribes.
+    instance: Option<String>,
     subscription: Subscription,
     phase: Phase,
     /// With KIP-848, its member epoch.
@@ -53,6 +55,7 @@ impl Member {
         Member {
             group,
             id,
+            instance: consumer.config.group_instance_id.clone().filter(|_| subscribes),
             subscription: Subscription { first: partitions[0], count: partitions.len() as u16 },
             phase: if subscribes { Phase::Joining } else { Phase::Standalone },
             generation: NO_GENERATION,

@@ -1,39 +1,49 @@
 //! The classic protocol: every member joins again, and the leader assigns (class `ClassicGroup`;
 //! R10.10).
 
-use super::state::{Effects, Group, InitialDelay, Member, State};
+use super::admission::Joiner;
+use super::calls::{Address, Sender};
+use super::member::Member;
+use super::state::{Effects, Group, InitialDelay, State};
 use super::{Departure, GroupProtocol, MemberId};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::message::{GroupAnswer, GroupResponse, Joining, RequestId};
-use crate::program::{MemberAnswer, Offer};
+use crate::message::{GroupAnswer, GroupResponse};
+use crate::program::{Handle, Join, Joined, MemberAnswer, Share};
+use crate::time::{Micros, Time};
+
+/// With rebalance timeouts of 0, time would stand still while only static members are awaited.
+const EXTENSION_MIN: Micros = Micros::from_secs(1);
 
 impl Group {
     pub(super) fn join(
         &mut self,
-        to: RequestId,
-        id: MemberId,
-        (joining, offer): (Joining, Option<&Offer>),
+        sender: Sender,
+        joiner: Joiner,
+        join: &Join,
         effects: &mut Effects,
     ) {
-        let (known, was_empty) = (self.index(id).ok(), self.members.is_empty());
+        let (to, was_empty) = (sender.address, self.members.is_empty());
         // A member that has only missed an answer gets it again. The leader may have news.
-        if let Some(index) = known
-            && self.members[index].offer.as_ref() == offer
+        if let Joiner::Known(index) = joiner
+            && self.members[index].offer.as_ref() == Some(&join.offer)
             && (self.state == State::CompletingRebalance
                 || self.state == State::Stable && index > 0)
         {
             self.members[index].renew_session(effects.out.now());
-            return effects.replies.push((to, self.joined(index)));
+            return effects.reply(to, self.generation, self.joined(index, None));
         }
-        self.protocol = GroupProtocol::Classic;
-        let index = known.unwrap_or_else(|| self.add(id, joining, effects.out));
-        let member = &mut self.members[index];
-        (member.session_timeout, member.rebalance_timeout) =
-            (joining.session_timeout, joining.rebalance_timeout);
-        member.offer = offer.cloned();
-        if let (State::PreparingRebalance { delay: Some(delay), .. }, None) =
-            (&mut self.state, known)
+        let replaced = self.holder_of(sender.instance).map(|index| self.members[index].id);
+        let index = self.seat(sender, joiner, join, effects);
+        // R10.15: a static member that returns to a stable group starts no rebalance.
+        if let (State::Stable, Joiner::Successor(_)) = (self.state, joiner)
+            && self.elect_assignor() == Some(self.assignor)
+        {
+            effects.writes_members = true;
+            return effects.reply(to, self.generation, self.joined(index, replaced));
+        }
+        if let (State::PreparingRebalance { delay: Some(delay), .. }, Joiner::New) =
+            (&mut self.state, joiner)
         {
             delay.has_grown = true;
         }
@@ -53,9 +63,16 @@ impl Group {
             }
             State::Stable => drop(effects.out.emit(Event::RebalanceStarted { group: self.id })),
         }
-        let longest = self.members.iter().map(|member| member.rebalance_timeout).max();
-        let deadline = effects.out.now() + longest.unwrap_or_default();
-        self.state = State::PreparingRebalance { deadline, delay };
+        let now = effects.out.now();
+        // No SyncGroup is awaited any more. Those that are overdue still count.
+        for member in self.members.iter_mut().filter(|member| member.acts_by > now) {
+            member.acts_by = Time::NEVER;
+        }
+        self.state = State::PreparingRebalance { deadline: now + self.rebalance_timeout(), delay };
+    }
+
+    fn rebalance_timeout(&self) -> Micros {
+        self.members.iter().map(|member| member.rebalance_timeout).max().unwrap_or_default()
     }
 
     /// The assignment couldn't be written, so the members have to join again.
@@ -79,80 +96,104 @@ impl Group {
         if now < *deadline && !(all_joined && (delay.is_none() || self.members.is_empty())) {
             return;
         }
-        while let Some(late) = self.members.iter().position(|member| !member.is_waiting) {
+        let is_late = |member: &Member| !member.is_waiting && member.instance.is_none();
+        while let Some(late) = self.members.iter().position(is_late) {
             self.drop_member(late, Departure::RebalanceTimeout, effects.out);
         }
+        // R10.15: a static member stays until its session ends, but can't lead meanwhile.
+        match self.members.iter().position(|member| member.is_waiting) {
+            Some(leader) => self.members.swap(0, leader),
+            None if self.members.is_empty() => {}
+            None => {
+                let deadline = now + self.rebalance_timeout().max(EXTENSION_MIN);
+                return self.state = State::PreparingRebalance { deadline, delay: None };
+            }
+        }
+        self.begin_generation(effects);
+    }
+
+    fn begin_generation(&mut self, effects: &mut Effects) {
         self.generation += 1;
+        self.assignor = self.elect_assignor().unwrap_or_default();
         if self.members.is_empty() {
             effects.writes_members = true;
             return self.become_stable(effects.out);
         }
         self.state = State::CompletingRebalance;
+        let now = effects.out.now();
+        let syncs_by = now + self.rebalance_timeout();
         for index in 0..self.members.len() {
-            let response = self.joined(index);
             let member = &mut self.members[index];
-            member.is_waiting = false;
+            (member.is_waiting, member.acts_by) = (false, syncs_by);
             member.renew_session(now);
-            effects.replies.extend(member.request.take().map(|to| (to, response)));
+            if let Some(to) = member.request.take() {
+                effects.reply(to, self.generation, self.joined(index, None));
+            }
         }
     }
 
-    /// The answer to a member's JoinGroup. Only the leader is told who the members are.
-    fn joined(&self, index: usize) -> GroupResponse {
-        if self.members[index].offer.is_some() {
-            return self.response(GroupAnswer::Program(MemberAnswer::Joined(self.describe())));
-        }
-        let members = self.members.iter().map(|member| (member.id, member.subscription));
-        self.response(GroupAnswer::JoinGroup(members.filter(|_| index == 0).collect()))
+    /// The answer to a member's JoinGroup.
+    fn joined(&self, index: usize, replaced: Option<MemberId>) -> GroupAnswer {
+        GroupAnswer::Program(MemberAnswer::Joined(Joined {
+            protocol_type: self.protocol_type,
+            assignor: self.assignor,
+            leader: Some(self.members[0].id),
+            members: if index == 0 { self.members.clone() } else { Vec::new() },
+            replaced,
+        }))
     }
 
-    fn response(&self, answer: GroupAnswer) -> GroupResponse {
-        GroupResponse { error: ErrorCode::None, generation: self.generation, answer }
+    fn ask_to_join(&self, to: Address, answer: GroupAnswer, effects: &mut Effects) {
+        let error = ErrorCode::RebalanceInProgress;
+        effects.replies.push((to, GroupResponse { error, generation: self.generation, answer }));
     }
 
     pub(super) fn sync(
         &mut self,
-        to: RequestId,
+        to: Address,
         index: usize,
-        assign: impl Fn(&mut Member),
+        shares: &[(MemberId, Share)],
         effects: &mut Effects,
     ) {
-        if let State::PreparingRebalance { .. } = self.state {
-            let response = self.response(GroupAnswer::SyncGroup(Vec::new()));
-            let error = ErrorCode::RebalanceInProgress;
-            return effects.replies.push((to, GroupResponse { error, ..response }));
+        let is_guest = self.protocol == GroupProtocol::Consumer;
+        if matches!(self.state, State::PreparingRebalance { .. })
+            || is_guest && self.has_overtaken(index)
+        {
+            return self.ask_to_join(to, GroupAnswer::SyncGroup(Vec::new()), effects);
         }
-        (self.members[index].is_waiting, self.members[index].request) = (true, Some(to));
-        if self.state == State::CompletingRebalance {
+        let member = &mut self.members[index];
+        (member.is_waiting, member.request, member.acts_by) = (true, Some(to), Time::NEVER);
+        if self.state == State::CompletingRebalance && !is_guest {
             if index > 0 {
                 return;
             }
-            self.members.iter_mut().for_each(assign);
+            for member in &mut self.members {
+                let own = shares.iter().find(|(id, _)| *id == member.id).map(|it| it.1.clone());
+                let nothing = Share { bytes: Some(Handle::default()), partitions: Vec::new() };
+                Share { bytes: member.assignment, partitions: member.assigned } =
+                    own.unwrap_or(nothing);
+            }
             effects.writes_members = true;
             self.become_stable(effects.out);
         }
-        for index in 0..self.members.len() {
-            let member = &mut self.members[index];
+        for member in &mut self.members {
             let Some(to) = member.request.take() else { continue };
             member.is_waiting = false;
             member.renew_session(effects.out.now());
-            let answer = match member.offer {
-                Some(_) => GroupAnswer::Program(MemberAnswer::Synced(member.assignment)),
-                None => GroupAnswer::SyncGroup(member.assigned.clone()),
-            };
-            effects.replies.push((to, self.response(answer)));
+            let share = Share { bytes: member.assignment, partitions: member.assigned.clone() };
+            effects.reply(to, self.generation, GroupAnswer::Program(MemberAnswer::Synced(share)));
         }
     }
 
     /// The answer to a heartbeat is how a member learns of a rebalance.
-    pub(super) fn heartbeat(&mut self, to: RequestId, index: usize, effects: &mut Effects) {
-        self.members[index].renew_session(effects.out.now());
-        let error = match self.state {
-            State::PreparingRebalance { .. } => ErrorCode::RebalanceInProgress,
-            State::Stable | State::CompletingRebalance => ErrorCode::None,
-        };
-        effects
-            .replies
-            .push((to, GroupResponse { error, ..self.response(GroupAnswer::Heartbeat) }));
+    pub(super) fn heartbeat(&mut self, to: Address, index: usize, effects: &mut Effects) {
+        let now = effects.out.now();
+        self.members[index].renew_session(now);
+        if matches!(self.state, State::PreparingRebalance { .. })
+            || self.protocol == GroupProtocol::Consumer && self.recall(index, now)
+        {
+            return self.ask_to_join(to, GroupAnswer::Heartbeat, effects);
+        }
+        effects.reply(to, self.generation, GroupAnswer::Heartbeat);
     }
 }

@@ -1,35 +1,32 @@
 //! The records of `__consumer_offsets`, and reading them back (R10.3, R10.5).
 
-use super::state::{Group, Member};
-use super::{GroupProtocol, MemberId, Subscription};
+use super::GroupProtocol;
+use super::member::Member;
+use super::state::Group;
 use crate::internal::Content;
 use crate::log::Records;
-use crate::program::{Commit, Handle, Offer};
-use crate::time::{Micros, Time};
+use crate::order;
+use crate::program::{Commit, Handle};
+use crate::time::Time;
 use crate::types::{BatchKind, PartitionId};
 
 /// What one batch says about a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Record {
     Commit(Vec<Commit>),
-    /// The whole membership.
-    Members {
-        generation: i32,
-        protocol: GroupProtocol,
-        members: Vec<StoredMember>,
-    },
+    Members(Membership),
+    /// Tombstones of the offsets of these partitions (R10.7).
+    OffsetsDeleted(Vec<PartitionId>),
+    /// The tombstone of the group and all its offsets.
+    Deleted,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct StoredMember {
-    id: MemberId,
-    epoch: i32,
-    subscription: Subscription,
-    session_timeout: Micros,
-    rebalance_timeout: Micros,
-    owned: Vec<PartitionId>,
-    offer: Option<Offer>,
-    assignment: Handle,
+pub(crate) struct Membership {
+    generation: i32,
+    protocol: GroupProtocol,
+    protocol_type: Handle,
+    members: Vec<Member>,
 }
 
 impl Record {
@@ -37,9 +34,11 @@ impl Record {
     pub(crate) fn count(&self) -> u32 {
         let count = match self {
             Record::Commit(offsets) => offsets.len(),
-            Record::Members { members, .. } => {
-                1 + members.iter().map(|it| 3 + it.owned.len()).sum::<usize>()
+            Record::Members(Membership { members, .. }) => {
+                1 + members.iter().map(|it| 3 + it.assigned.len()).sum::<usize>()
             }
+            Record::OffsetsDeleted(partitions) => partitions.len(),
+            Record::Deleted => 1,
         };
         count as u32
     }
@@ -48,40 +47,23 @@ impl Record {
 impl Group {
     /// The membership, for the log.
     pub fn record(&self) -> Record {
-        let stored = |member: &Member| {
-            let Member { id, epoch, subscription, session_timeout, rebalance_timeout, .. } =
-                *member;
-            let owned = [&member.assigned[..], &member.revoking].concat();
-            StoredMember {
-                id,
-                epoch,
-                subscription,
-                session_timeout,
-                rebalance_timeout,
-                owned,
-                offer: member.offer.clone(),
-                assignment: member.assignment,
-            }
-        };
-        let members = self.members.iter().map(stored).collect();
-        Record::Members { generation: self.generation, protocol: self.protocol, members }
+        let Group { generation, protocol, protocol_type, .. } = *self;
+        let members = self.members.iter().map(Member::stored).collect();
+        Record::Members(Membership { generation, protocol, protocol_type, members })
     }
-}
 
-impl StoredMember {
-    fn restored(&self) -> Member {
-        let StoredMember { id, epoch, subscription, session_timeout, rebalance_timeout, .. } =
-            *self;
-        let assigned = self.owned.clone();
-        Member {
-            epoch,
-            subscription,
-            session_timeout,
-            rebalance_timeout,
-            assigned,
-            offer: self.offer.clone(),
-            assignment: self.assignment,
-            ..Member::new(id)
+    /// Takes over a membership that was read from the log.
+    fn restore(&mut self, stored: &Membership, now: Time) {
+        self.begin_with(stored.protocol, stored.protocol_type);
+        (self.generation, self.members) = (stored.generation, stored.members.clone());
+        for member in &mut self.members {
+            order::sort(&mut member.assigned);
+            member.target.clone_from(&member.assigned);
+            member.renew_session(now);
+        }
+        match self.protocol {
+            GroupProtocol::Classic => self.assignor = self.elect_assignor().unwrap_or_default(),
+            GroupProtocol::Consumer => self.compute_targets(),
         }
     }
 }
@@ -106,10 +88,9 @@ pub(crate) fn load(records: &Records, now: Time) -> Vec<Group> {
                 group.hold(batch.producer_id, offsets)
             }
             Record::Commit(offsets) => offsets.iter().for_each(|commit| group.store(*commit)),
-            Record::Members { generation, protocol, members } => {
-                let members = members.iter().map(StoredMember::restored).collect();
-                group.restore(*generation, *protocol, members, now);
-            }
+            Record::Members(stored) => group.restore(stored, now),
+            Record::OffsetsDeleted(partitions) => group.forget(&|id| partitions.contains(&id)),
+            Record::Deleted => groups.retain(|group| group.id != *id),
         }
     }
     groups

@@ -1,17 +1,16 @@
 //! One group as its coordinator knows it, and what both protocols have in common.
 
-use super::{
-    CommittedOffset, Departure, GroupId, GroupProtocol, MemberId, NO_GENERATION, Subscription,
-};
+use super::calls::{Address, Sender};
+use super::member::Member;
+use super::{Departure, GroupId, GroupProtocol, MemberId, NO_GENERATION};
 use crate::config::BrokerConfig;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
-use crate::message::{GroupAnswer, GroupCall, GroupRequest, GroupResponse, Joining, RequestId};
-use crate::order;
-use crate::program::{Commit, Handle, MemberCall, Offer};
+use crate::message::{GroupAnswer, GroupResponse};
+use crate::metadata::MetadataImage;
+use crate::program::{Commit, GroupDescription, Handle, MemberCall};
 use crate::time::{Micros, Time};
-use crate::transaction::Decision;
 use crate::types::{NodeId, PartitionId, ProducerId};
 use crate::wait::{Timeout, Wait, WaitKind};
 
@@ -19,14 +18,22 @@ use crate::wait::{Timeout, Wait, WaitKind};
 pub(crate) struct Effects<'a> {
     pub out: &'a mut Outbox,
     pub config: &'a BrokerConfig,
-    pub replies: Vec<(RequestId, GroupResponse)>,
+    pub image: &'a MetadataImage,
+    pub replies: Vec<(Address, GroupResponse)>,
     /// Whether the membership is to be written to the log.
     pub writes_members: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+impl Effects<'_> {
+    pub(super) fn reply(&mut self, to: Address, generation: i32, answer: GroupAnswer) {
+        self.replies.push((to, GroupResponse { error: ErrorCode::None, generation, answer }));
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) enum State {
     /// Also when it has no members.
+    #[default]
     Stable,
     /// Waits for its members to join, until `deadline` at most.
     PreparingRebalance { deadline: Time, delay: Option<InitialDelay> },
@@ -45,11 +52,6 @@ impl State {
     }
 }
 
-/// What the leader has assigned to a member; nothing if it has left the member out.
-fn share<T: Clone + Default>(assignments: &[(MemberId, T)], member: MemberId) -> T {
-    assignments.iter().find(|(id, _)| *id == member).map(|it| it.1.clone()).unwrap_or_default()
-}
-
 /// A group that was empty waits for further members (`group.initial.rebalance.delay.ms`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct InitialDelay {
@@ -58,14 +60,20 @@ pub(super) struct InitialDelay {
     pub has_grown: bool,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Group {
     pub id: GroupId,
+    /// Whether anybody has joined or committed. A question alone makes no group.
+    pub(super) exists: bool,
     /// Ascending by partition.
     pub offsets: Vec<Commit>,
     /// Offsets that wait for the marker of their transaction (R11.8).
     pub held: Vec<(ProducerId, Commit)>,
     pub(super) protocol: GroupProtocol,
+    pub(super) protocol_type: Handle,
+    pub(super) assignor: Handle,
+    /// With KIP-848, the offset of the metadata in which the members' topics were looked up.
+    pub(super) resolved_at: i64,
     /// With KIP-848, the group epoch.
     pub(super) generation: i32,
     pub(super) state: State,
@@ -73,65 +81,6 @@ pub(crate) struct Group {
     pub(super) members: Vec<Member>,
     /// Ids that were given out and haven't joined yet, each with the end of its session.
     pub(super) pending: Vec<(MemberId, Time)>,
-}
-
-/// Its lists of partitions ascend.
-#[derive(Clone, Debug)]
-pub(super) struct Member {
-    pub id: MemberId,
-    pub subscription: Subscription,
-    pub session_timeout: Micros,
-    pub rebalance_timeout: Micros,
-    pub expires: Time,
-    pub assigned: Vec<PartitionId>,
-    /// A program's member has these in place of `subscription` and `assigned`.
-    pub offer: Option<Offer>,
-    pub assignment: Handle,
-    /// Classic: whether it has joined in this rebalance, or waits for its assignment.
-    pub is_waiting: bool,
-    /// Classic: the JoinGroup or SyncGroup that it waits with, unless that was refused.
-    pub request: Option<RequestId>,
-    /// KIP-848: its member epoch, what it should have, and what it has to give up by when.
-    pub epoch: i32,
-    pub target: Vec<PartitionId>,
-    pub revoking: Vec<PartitionId>,
-    pub revokes_by: Time,
-}
-
-impl Member {
-    pub fn new(id: MemberId) -> Member {
-        Member {
-            id,
-            subscription: Subscription::default(),
-            session_timeout: Micros::ZERO,
-            rebalance_timeout: Micros::ZERO,
-            expires: Time::NEVER,
-            assigned: Vec::new(),
-            offer: None,
-            assignment: Handle::default(),
-            is_waiting: false,
-            request: None,
-            epoch: 0,
-            target: Vec::new(),
-            revoking: Vec::new(),
-            revokes_by: Time::NEVER,
-        }
-    }
-
-    pub fn renew_session(&mut self, now: Time) {
-        self.expires = now + self.session_timeout;
-    }
-
-    pub fn holds(&self, partition: &PartitionId) -> bool {
-        self.assigned.binary_search(partition).is_ok() || self.revoking.contains(partition)
-    }
-
-    /// When it is removed unless something happens, and why. One that waits for the coordinator
-    /// sends no heartbeats, and needs none.
-    fn departure(&self) -> (Time, Departure) {
-        let session = if self.is_waiting { Time::NEVER } else { self.expires };
-        (session, Departure::SessionTimeout).min((self.revokes_by, Departure::RebalanceTimeout))
-    }
 }
 
 impl Group {
@@ -144,63 +93,10 @@ impl Group {
     /// The group with this id, which is added if it is new.
     pub fn of(groups: &mut Vec<Group>, id: GroupId) -> &mut Group {
         let index = groups.iter().position(|group| group.id == id).unwrap_or_else(|| {
-            let (offsets, members) = (Vec::new(), Vec::new());
-            let (protocol, state) = (GroupProtocol::Classic, State::Stable);
-            groups.push(Group {
-                id,
-                offsets,
-                held: Vec::new(),
-                protocol,
-                generation: 0,
-                state,
-                members,
-                pending: Vec::new(),
-            });
+            groups.push(Group { id, ..Group::default() });
             groups.len() - 1
         });
         &mut groups[index]
-    }
-
-    pub fn store(&mut self, commit: Commit) {
-        match self.offsets.binary_search_by_key(&commit.0.partition, |own| own.0.partition) {
-            Ok(index) => self.offsets[index] = commit,
-            Err(index) => self.offsets.insert(index, commit),
-        }
-    }
-
-    pub fn hold(&mut self, producer: ProducerId, offsets: &[Commit]) {
-        self.held.extend(offsets.iter().map(|commit| (producer, *commit)));
-    }
-
-    /// The committed offsets without their metadata.
-    pub fn plain_offsets(&self) -> Vec<CommittedOffset> {
-        self.offsets.iter().map(|(commit, _)| *commit).collect()
-    }
-
-    /// The committed offsets, unless a `wanted` partition has one in an open transaction (R11.8).
-    /// Other such partitions are marked, since the member may get them before the response.
-    pub(crate) fn stable_offsets(
-        &self,
-        wanted: &[PartitionId],
-    ) -> Result<Vec<CommittedOffset>, ErrorCode> {
-        let mut offsets = self.plain_offsets();
-        for (_, (held, _)) in &self.held {
-            if wanted.contains(&held.partition) {
-                return Err(ErrorCode::UnstableOffsetCommit);
-            }
-            offsets.retain(|it| it.partition != held.partition);
-            let index = offsets.partition_point(|it| it.partition < held.partition);
-            offsets.insert(index, CommittedOffset { offset: super::UNSTABLE_OFFSET, ..*held });
-        }
-        Ok(offsets)
-    }
-
-    /// Takes a marker. Returns the offsets that it has committed.
-    pub fn end_transaction(&mut self, producer: ProducerId, decision: Decision) -> Vec<Commit> {
-        let own = self.held.extract_if(.., |it| it.0 == producer).map(|it| it.1);
-        let committed: Vec<_> = own.filter(|_| decision == Decision::Commit).collect();
-        committed.iter().for_each(|commit| self.store(*commit));
-        committed
     }
 
     /// Handles a request about membership.
@@ -209,84 +105,100 @@ impl Group {
     /// The sender isn't the member that it thinks it is.
     pub fn handle(
         &mut self,
-        to: RequestId,
-        request: &GroupRequest,
+        sender: Sender,
+        call: &MemberCall,
         effects: &mut Effects,
     ) -> Result<(), ErrorCode> {
-        match &request.call {
-            GroupCall::JoinGroup(joining) => {
-                self.join(to, request.member, (*joining, None), effects);
-            }
-            GroupCall::Program(MemberCall::Join(join)) => {
-                self.admit(to, request.member, join, effects)?;
-            }
-            GroupCall::SyncGroup(all) => {
-                let assign = |member: &mut Member| member.assigned = share(all, member.id);
-                self.sync(to, self.current(request)?, assign, effects);
-            }
-            GroupCall::Program(MemberCall::Sync(all)) => {
-                let assign = |member: &mut Member| member.assignment = share(all, member.id);
-                self.sync(to, self.current(request)?, assign, effects);
-            }
-            GroupCall::Heartbeat => self.heartbeat(to, self.current(request)?, effects),
-            GroupCall::ConsumerGroupHeartbeat(..) | GroupCall::LeaveGroup if request.leaves() => {
-                match self.take_pending(request.member) {
-                    true => self.try_to_complete_join(effects),
-                    false => self.remove(self.index(request.member)?, Departure::Left, effects),
+        let to = sender.address;
+        match call {
+            MemberCall::Join(join) => self.admit(sender, join, effects)?,
+            MemberCall::Sync(shares) => self.sync(to, self.current(sender)?, shares, effects),
+            MemberCall::Heartbeat => self.heartbeat(to, self.current(sender)?, effects),
+            MemberCall::Report(report) => self.consumer_heartbeat(sender, report, effects)?,
+            MemberCall::Leave | MemberCall::Dismiss => {
+                match (call, self.holder_of(sender.instance)) {
+                    (MemberCall::Dismiss, Some(own)) => self.remove(own, Departure::Left, effects),
+                    _ if self.take_pending(sender) => self.try_to_complete_join(effects),
+                    _ => self.remove(self.identify(sender)?, Departure::Left, effects),
                 }
-                effects.replies.push((to, request.refusal(ErrorCode::None)));
+                effects.reply(to, NO_GENERATION, GroupAnswer::LeaveGroup);
             }
-            GroupCall::ConsumerGroupHeartbeat(joining, owned) => {
-                self.consumer_heartbeat(to, request, (*joining, owned), effects)?;
-            }
-            other => unreachable!("{other:?} is not about membership"),
+            _ => unreachable!("the call is not about membership"),
         }
         Ok(())
     }
 
-    /// Whether the sender may commit these offsets (R10.4).
-    ///
-    /// # Errors
-    /// The partitions may be somebody else's by now.
-    pub fn check_commit(
-        &mut self,
-        request: &GroupRequest,
-        (offsets, is_plain): (&[Commit], bool),
-        now: Time,
-    ) -> Result<(), ErrorCode> {
-        if request.generation == NO_GENERATION && self.members.is_empty() {
-            return Ok(()); // a consumer that chooses its own partitions
+    /// Sets the protocol. An empty group that changes it keeps only its offsets.
+    pub(super) fn begin_with(&mut self, protocol: GroupProtocol, protocol_type: Handle) {
+        if self.protocol != protocol && self.members.is_empty() {
+            self.generation = 0;
         }
-        if self.protocol == GroupProtocol::Consumer {
-            let member = &self.members[self.index(request.member)?];
-            let holds_all = offsets.iter().all(|(commit, _)| member.holds(&commit.partition));
-            return if holds_all { Ok(()) } else { Err(ErrorCode::StaleMemberEpoch) };
-        }
-        let index = self.current(request)?;
-        if is_plain && self.state == State::CompletingRebalance {
-            return Err(ErrorCode::RebalanceInProgress);
-        }
-        self.members[index].renew_session(now);
-        Ok(())
+        (self.exists, self.protocol, self.protocol_type) = (true, protocol, protocol_type);
+    }
+
+    /// `None` if there is no such group.
+    pub fn describe(&self) -> Option<GroupDescription> {
+        let Group { id, protocol, generation, protocol_type, assignor, .. } = *self;
+        let is_behind = |it: &Member| it.epoch != generation || !it.has_its_target();
+        let state = match (protocol, self.state) {
+            (_, State::PreparingRebalance { .. }) => "PreparingRebalance",
+            _ if self.members.is_empty() => "Empty",
+            (GroupProtocol::Classic, State::CompletingRebalance) => "CompletingRebalance",
+            (GroupProtocol::Consumer, _) if self.members.iter().any(is_behind) => "Reconciling",
+            _ => "Stable",
+        };
+        let members = self.exists.then(|| self.members.clone())?;
+        Some(GroupDescription { id, protocol, state, generation, protocol_type, assignor, members })
     }
 
     pub(super) fn index(&self, id: MemberId) -> Result<usize, ErrorCode> {
         self.members.iter().position(|member| member.id == id).ok_or(ErrorCode::UnknownMemberId)
     }
 
-    /// The index of the sender, if it is a member in this generation.
-    fn current(&self, request: &GroupRequest) -> Result<usize, ErrorCode> {
-        let index = self.index(request.member)?;
-        let is_current = request.generation == self.generation;
-        if is_current { Ok(index) } else { Err(ErrorCode::IllegalGeneration) }
+    /// The index of the static member with this `group.instance.id`.
+    pub(super) fn holder_of(&self, instance: Option<&str>) -> Option<usize> {
+        instance?;
+        self.members.iter().position(|member| member.instance.as_deref() == instance)
     }
 
-    pub(super) fn add(&mut self, id: MemberId, joining: Joining, out: &mut Outbox) -> usize {
-        let Joining { subscription, session_timeout, rebalance_timeout } = joining;
-        let member = Member { subscription, session_timeout, rebalance_timeout, ..Member::new(id) };
-        self.members.push(member);
-        out.emit(Event::MemberJoined { group: self.id, member: id.consumer });
+    /// The index of the sender, unless it was removed or replaced (R10.15).
+    pub(super) fn identify(&self, sender: Sender) -> Result<usize, ErrorCode> {
+        match self.holder_of(sender.instance) {
+            Some(index) if self.members[index].id != sender.id => Err(ErrorCode::FencedInstanceId),
+            None if sender.instance.is_some() => Err(ErrorCode::UnknownMemberId),
+            _ => self.index(sender.id),
+        }
+    }
+
+    /// The index of the sender, if it is a member of the classic protocol in this generation.
+    pub(super) fn current(&self, sender: Sender) -> Result<usize, ErrorCode> {
+        let index = self.identify(sender)?;
+        let generation = match (self.protocol, &self.members[index]) {
+            (GroupProtocol::Classic, _) => self.generation,
+            (_, Member { offer: Some(_), epoch, .. }) => *epoch,
+            _ => return Err(ErrorCode::UnknownMemberId),
+        };
+        if sender.generation == generation { Ok(index) } else { Err(ErrorCode::IllegalGeneration) }
+    }
+
+    pub(super) fn add(&mut self, sender: Sender, out: &mut Outbox) -> usize {
+        self.members.push(Member::new(sender));
+        out.emit(Event::MemberJoined { group: self.id, member: sender.id.consumer });
         self.members.len() - 1
+    }
+
+    /// Gives a static member's place and partitions to the sender (R10.15). Returns `index`.
+    pub(super) fn replace(&mut self, index: usize, sender: Sender, effects: &mut Effects) -> usize {
+        self.refuse(index, ErrorCode::FencedInstanceId, effects);
+        let (group, own) = (self.id, &mut self.members[index]);
+        let member = std::mem::replace(&mut own.id, sender.id).consumer;
+        (own.epoch, own.acts_by) = (0, Time::NEVER);
+        own.held_since.clear();
+        if member != sender.id.consumer {
+            effects.out.emit(Event::MemberRemoved { group, member, why: Departure::Replaced });
+        }
+        effects.out.emit(Event::MemberJoined { group, member: sender.id.consumer });
+        index
     }
 
     /// Takes a member out of the list.
@@ -296,19 +208,15 @@ impl Group {
     }
 
     /// Removes a member, and shares its partitions among the others.
-    fn remove(&mut self, index: usize, why: Departure, effects: &mut Effects) {
-        // A program can leave on one connection while it waits on another.
-        let member = &self.members[index];
-        if let Some(to) = member.request.filter(|_| member.offer.is_some()) {
-            effects.replies.push((to, self.state.refusal(ErrorCode::UnknownMemberId)));
-        }
+    pub(super) fn remove(&mut self, index: usize, why: Departure, effects: &mut Effects) {
+        // A member can leave on one connection while it waits on another.
+        self.refuse(index, ErrorCode::UnknownMemberId, effects);
         self.drop_member(index, why, effects.out);
-        match self.protocol {
-            GroupProtocol::Classic => {
-                self.prepare_rebalance(None, effects);
-                self.try_to_complete_join(effects);
-            }
-            GroupProtocol::Consumer => self.retarget(effects),
+        if self.downgrade() {
+            self.prepare_rebalance(None, effects);
+            self.try_to_complete_join(effects);
+        } else {
+            self.retarget(effects);
         }
     }
 
@@ -340,36 +248,20 @@ impl Group {
     }
 
     /// Forgets the request that a member waits with. Returns whether it was still unanswered.
-    pub fn withdraw(&mut self, request: RequestId) -> bool {
+    pub fn withdraw(&mut self, request: Address) -> bool {
         self.members.iter_mut().any(|it| it.request.take_if(|own| *own == request).is_some())
     }
 
     /// Refuses the JoinGroup or SyncGroup requests that wait.
     pub fn refuse_waiting(&mut self, error: ErrorCode, effects: &mut Effects) {
-        for member in &mut self.members {
-            member.is_waiting = false;
-            member.renew_session(effects.out.now());
-            effects.replies.extend(member.request.take().map(|to| (to, self.state.refusal(error))));
-        }
+        (0..self.members.len()).for_each(|index| self.refuse(index, error, effects));
     }
 
-    /// Takes over a membership that was read from the log.
-    pub(super) fn restore(
-        &mut self,
-        generation: i32,
-        protocol: GroupProtocol,
-        members: Vec<Member>,
-        now: Time,
-    ) {
-        (self.generation, self.protocol, self.members) = (generation, protocol, members);
-        for member in &mut self.members {
-            order::sort(&mut member.assigned);
-            member.target.clone_from(&member.assigned);
-            member.renew_session(now);
-        }
-        if protocol == GroupProtocol::Consumer {
-            self.compute_targets();
-        }
+    fn refuse(&mut self, index: usize, error: ErrorCode, effects: &mut Effects) {
+        let member = &mut self.members[index];
+        member.is_waiting = false;
+        member.renew_session(effects.out.now());
+        effects.replies.extend(member.request.take().map(|to| (to, self.state.refusal(error))));
     }
 
     /// The members that have to act before a partition is read, each with its session and its part
@@ -409,7 +301,7 @@ impl Group {
                     .with(member.id.incarnation.into())
             };
             if self.state != State::Stable {
-                let due = Some(deadline.min(member.revokes_by)).filter(|due| *due != Time::NEVER);
+                let due = Some(deadline.min(member.acts_by)).filter(|due| *due != Time::NEVER);
                 waits.push(wait(WaitKind::Rebalance).until(due.map(|due| {
                     Timeout::until("max.poll.interval.ms", member.rebalance_timeout, due)
                 })));

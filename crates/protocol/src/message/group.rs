@@ -38,6 +38,9 @@ pub enum GroupCall {
     TxnOffsetCommit(Vec<CommittedOffset>, TransactionKey, Identity),
     #[doc(hidden)]
     Program(MemberCall),
+    /// Any other call, with the `group.instance.id` of its sender (KIP-345).
+    #[doc(hidden)]
+    Static(String, Box<GroupCall>),
 }
 
 /// What a member says about itself when it joins.
@@ -76,87 +79,100 @@ pub enum GroupAnswer {
     Program(MemberAnswer),
 }
 
+impl GroupCall {
+    /// Internal: the same call from a sender that may be a static member.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_instance(self, instance: Option<&str>) -> GroupCall {
+        match instance {
+            Some(instance) => GroupCall::Static(instance.to_owned(), Box::new(self)),
+            None => self,
+        }
+    }
+
+    /// Internal: the sender's `group.instance.id`, and the call without it.
+    #[doc(hidden)]
+    pub fn parts(&self) -> (Option<&str>, &GroupCall) {
+        match self {
+            GroupCall::Static(instance, call) => (Some(instance), call),
+            call => (None, call),
+        }
+    }
+
+    /// The answer that goes with an error.
+    fn empty_answer(&self) -> GroupAnswer {
+        use {GroupAnswer as A, GroupCall as C, MemberCall as M};
+        match self {
+            C::Static(_, call) => call.empty_answer(),
+            C::FindCoordinator | C::Program(M::FindCoordinator) => A::FindCoordinator(None),
+            C::JoinGroup(_) | C::Program(M::Join(_)) => A::JoinGroup(Vec::new()),
+            C::SyncGroup(_) | C::Program(M::Sync(_)) => A::SyncGroup(Vec::new()),
+            C::Heartbeat | C::Program(M::Heartbeat) => A::Heartbeat,
+            C::LeaveGroup | C::Program(M::Leave | M::Dismiss) => A::LeaveGroup,
+            C::ConsumerGroupHeartbeat(..) | C::Program(M::Report(_)) => {
+                A::ConsumerGroupHeartbeat(Vec::new(), Micros::ZERO)
+            }
+            C::OffsetCommit(_) | C::Program(M::Commit(_, None)) => A::OffsetCommit,
+            C::TxnOffsetCommit(..) | C::Program(M::Commit(..)) => A::TxnOffsetCommit,
+            C::OffsetFetch
+            | C::StableOffsetFetch(_)
+            | C::Program(M::FetchOffsets | M::FetchStableOffsets(_)) => A::OffsetFetch(Vec::new()),
+            C::Program(M::Describe) => A::Program(MemberAnswer::Described(None)),
+            C::Program(M::Delete) => A::Program(MemberAnswer::Deleted),
+            C::Program(M::DeleteOffsets(_)) => A::Program(MemberAnswer::OffsetsDeleted(Vec::new())),
+        }
+    }
+}
+
+impl GroupAnswer {
+    /// Kafka's names of the request and of the response.
+    fn names(&self) -> (&'static str, &'static str) {
+        use {GroupAnswer as A, MemberAnswer as M};
+        macro_rules! names {
+            ($api:literal) => {
+                (concat!($api, "Request"), concat!($api, "Response"))
+            };
+        }
+        match self {
+            A::FindCoordinator(_) => names!("FindCoordinator"),
+            A::JoinGroup(_) | A::Program(M::Joined(_)) => names!("JoinGroup"),
+            A::SyncGroup(_) | A::Program(M::Synced(_)) => names!("SyncGroup"),
+            A::Heartbeat => names!("Heartbeat"),
+            A::LeaveGroup => names!("LeaveGroup"),
+            A::ConsumerGroupHeartbeat(..) => names!("ConsumerGroupHeartbeat"),
+            A::OffsetCommit => names!("OffsetCommit"),
+            A::OffsetFetch(_) | A::Program(M::Offsets(..)) => names!("OffsetFetch"),
+            A::TxnOffsetCommit => names!("TxnOffsetCommit"),
+            A::Program(M::Described(_)) => names!("DescribeGroups"),
+            A::Program(M::Deleted) => names!("DeleteGroups"),
+            A::Program(M::OffsetsDeleted(_)) => names!("OffsetDelete"),
+        }
+    }
+}
+
 impl GroupRequest {
     /// Kafka's name of the request.
     pub fn name(&self) -> &'static str {
-        match self.call {
-            GroupCall::FindCoordinator => "FindCoordinatorRequest",
-            GroupCall::JoinGroup(_) => "JoinGroupRequest",
-            GroupCall::SyncGroup(_) => "SyncGroupRequest",
-            GroupCall::Heartbeat => "HeartbeatRequest",
-            GroupCall::LeaveGroup => "LeaveGroupRequest",
-            GroupCall::ConsumerGroupHeartbeat(..) => "ConsumerGroupHeartbeatRequest",
-            GroupCall::OffsetCommit(_) => "OffsetCommitRequest",
-            GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => "OffsetFetchRequest",
-            GroupCall::TxnOffsetCommit(..) => "TxnOffsetCommitRequest",
-            GroupCall::Program(ref call) => match call {
-                MemberCall::Join(_) => "JoinGroupRequest",
-                MemberCall::Sync(_) => "SyncGroupRequest",
-                MemberCall::Commit(_, None) => "OffsetCommitRequest",
-                MemberCall::Commit(..) => "TxnOffsetCommitRequest",
-                MemberCall::FetchOffsets => "OffsetFetchRequest",
-                MemberCall::Describe => "DescribeGroupsRequest",
-            },
-        }
+        self.call.empty_answer().names().0
     }
 
     /// Whether the sender leaves the group, in either protocol.
     pub fn leaves(&self) -> bool {
-        match self.call {
-            GroupCall::ConsumerGroupHeartbeat(..) => self.generation == NO_GENERATION,
-            _ => self.call == GroupCall::LeaveGroup,
+        match self.member_call() {
+            MemberCall::Report(_) => self.generation < 0,
+            call => matches!(call, MemberCall::Leave),
         }
     }
 
     /// A response that holds nothing but an error code.
     pub fn refusal(&self, error: ErrorCode) -> GroupResponse {
-        let answer = match self.call {
-            GroupCall::FindCoordinator => GroupAnswer::FindCoordinator(None),
-            GroupCall::JoinGroup(_) => GroupAnswer::JoinGroup(Vec::new()),
-            GroupCall::SyncGroup(_) => GroupAnswer::SyncGroup(Vec::new()),
-            GroupCall::Heartbeat => GroupAnswer::Heartbeat,
-            GroupCall::LeaveGroup => GroupAnswer::LeaveGroup,
-            GroupCall::ConsumerGroupHeartbeat(..) => {
-                GroupAnswer::ConsumerGroupHeartbeat(Vec::new(), Micros::ZERO)
-            }
-            GroupCall::OffsetCommit(_) => GroupAnswer::OffsetCommit,
-            GroupCall::OffsetFetch | GroupCall::StableOffsetFetch(_) => {
-                GroupAnswer::OffsetFetch(Vec::new())
-            }
-            GroupCall::TxnOffsetCommit(..) => GroupAnswer::TxnOffsetCommit,
-            GroupCall::Program(ref call) => match call {
-                MemberCall::Join(_) => GroupAnswer::JoinGroup(Vec::new()),
-                MemberCall::Sync(_) => GroupAnswer::SyncGroup(Vec::new()),
-                MemberCall::Commit(_, None) => GroupAnswer::OffsetCommit,
-                MemberCall::Commit(..) => GroupAnswer::TxnOffsetCommit,
-                MemberCall::FetchOffsets | MemberCall::Describe => {
-                    GroupAnswer::OffsetFetch(Vec::new())
-                }
-            },
-        };
-        GroupResponse { error, generation: NO_GENERATION, answer }
+        GroupResponse { error, generation: NO_GENERATION, answer: self.call.empty_answer() }
     }
 }
 
 impl GroupResponse {
     /// Kafka's name of the response.
     pub fn name(&self) -> &'static str {
-        match self.answer {
-            GroupAnswer::FindCoordinator(_) => "FindCoordinatorResponse",
-            GroupAnswer::JoinGroup(_) => "JoinGroupResponse",
-            GroupAnswer::SyncGroup(_) => "SyncGroupResponse",
-            GroupAnswer::Heartbeat => "HeartbeatResponse",
-            GroupAnswer::LeaveGroup => "LeaveGroupResponse",
-            GroupAnswer::ConsumerGroupHeartbeat(..) => "ConsumerGroupHeartbeatResponse",
-            GroupAnswer::OffsetCommit => "OffsetCommitResponse",
-            GroupAnswer::OffsetFetch(_) => "OffsetFetchResponse",
-            GroupAnswer::TxnOffsetCommit => "TxnOffsetCommitResponse",
-            GroupAnswer::Program(ref answer) => match answer {
-                MemberAnswer::Joined(_) => "JoinGroupResponse",
-                MemberAnswer::Synced(_) => "SyncGroupResponse",
-                MemberAnswer::Offsets(..) => "OffsetFetchResponse",
-                MemberAnswer::Described(_) => "DescribeGroupsResponse",
-            },
-        }
+        self.answer.names().1
     }
 }

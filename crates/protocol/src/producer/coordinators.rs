@@ -112,6 +112,7 @@ impl Producer {
                     None => {
                         let call =
                             GroupCall::TxnOffsetCommit(offsets.clone(), own.key, own.producer?);
+                        let call = call.of_instance(member.call.parts().0);
                         return Some(Call::Group(GroupRequest { call, ..*member }));
                     }
                 }
@@ -194,7 +195,10 @@ impl Producer {
                 self.back_off(Micros::FOREVER, out.now())
             }
             // The member has been replaced (R11.8).
-            E::UnknownMemberId | E::IllegalGeneration | E::StaleMemberEpoch => {
+            E::UnknownMemberId
+            | E::IllegalGeneration
+            | E::StaleMemberEpoch
+            | E::FencedInstanceId => {
                 self.own().current.offsets = None;
                 self.fail_transaction(error, out)
             }

@@ -120,6 +120,7 @@ pub(super) fn consumer(config: &mut ConsumerConfig, read: &Read, racks: &mut Vec
             };
         }
         "client.rack" => config.client_rack = rack(racks, value),
+        "group.instance.id" => config.group_instance_id = Some(value.text().to_owned()),
         "group.protocol" => {
             config.group_protocol = match value.text() {
                 "consumer" => GroupProtocol::Consumer,

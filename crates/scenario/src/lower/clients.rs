@@ -280,7 +280,9 @@ impl Lowering<'_> {
 /// An application can make up for a missing limit or timeout, but not for these settings.
 fn asks_for_guarantee(setting: &Setting) -> bool {
     let is_off = setting.value.value.word().is_some_and(|it| it.eq_ignore_ascii_case("false"));
-    ["enable.idempotence", "transactional.id"].contains(&&setting.key.value[..]) && !is_off
+    ["enable.idempotence", "transactional.id", "group.instance.id"]
+        .contains(&&setting.key.value[..])
+        && !is_off
 }
 
 /// Whether a library is Kafka's own client or wraps it, and so is as old as the script's release.

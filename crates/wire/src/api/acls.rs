@@ -24,6 +24,7 @@ const IDEMPOTENT_WRITE: i32 = 1 << 12;
 // The operations on each kind of resource (class `AclEntry`).
 const ON_ANY: i32 = DESCRIBE | DESCRIBE_CONFIGS | ALTER_CONFIGS;
 pub(super) const ON_TOPIC: i32 = ON_ANY | READ | WRITE | CREATE | DELETE | ALTER;
+pub(super) const ON_GROUP: i32 = ON_ANY | READ | DELETE;
 pub(super) const ON_CLUSTER: i32 = ON_ANY | CREATE | ALTER | CLUSTER_ACTION | IDEMPOTENT_WRITE;
 
 /// The authorized operations of a response, which has them only on request.

@@ -1,17 +1,21 @@
 //! The committed offsets of groups.
 
-use super::groups::NOBODY;
+use super::by_topic;
+use super::groups::{NOBODY, Sender};
 use super::transactions::identity;
 use crate::call::{Answers, Call, Later, State, code};
 use crate::topics::Slot;
-use highwater_protocol::group::CommittedOffset;
-use highwater_protocol::message::{GroupAnswer, GroupCall};
+use highwater_protocol::group::{CommittedOffset, NO_GENERATION};
+use highwater_protocol::message::GroupAnswer;
 use highwater_protocol::program::{Commit, MemberAnswer, MemberCall};
 use highwater_protocol::transaction::{Identity, TransactionKey};
-use highwater_protocol::{ErrorCode, PartitionId};
+use highwater_protocol::{ErrorCode, PartitionId, order};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::offset_commit_response::{
     OffsetCommitResponsePartition, OffsetCommitResponseTopic,
+};
+use kafka_protocol::messages::offset_delete_response::{
+    OffsetDeleteResponsePartition, OffsetDeleteResponseTopic,
 };
 use kafka_protocol::messages::offset_fetch_response::{
     OffsetFetchResponseGroup, OffsetFetchResponsePartition, OffsetFetchResponsePartitions,
@@ -21,8 +25,9 @@ use kafka_protocol::messages::txn_offset_commit_response::{
     TxnOffsetCommitResponsePartition, TxnOffsetCommitResponseTopic,
 };
 use kafka_protocol::messages::{
-    GroupId, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchRequest, OffsetFetchResponse,
-    TopicName, TxnOffsetCommitRequest, TxnOffsetCommitResponse,
+    GroupId, OffsetCommitRequest, OffsetCommitResponse, OffsetDeleteRequest, OffsetDeleteResponse,
+    OffsetFetchRequest, OffsetFetchResponse, TopicName, TxnOffsetCommitRequest,
+    TxnOffsetCommitResponse,
 };
 use kafka_protocol::protocol::StrBytes;
 use std::collections::BTreeMap;
@@ -39,7 +44,7 @@ type ByTopic<T> = Vec<(TopicName, Vec<T>)>;
 /// Sends a commit. The result has the number and the error of each partition.
 fn ask(
     call: &mut Call,
-    (group, sender): (&str, (&str, i32)),
+    (group, sender): (&str, Sender),
     topics: ByTopic<Offered>,
     transaction: Option<(TransactionKey, Identity)>,
 ) -> impl Later<ByTopic<(i32, i16)>> + use<> {
@@ -52,8 +57,7 @@ fn ask(
             return Err(ResponseError::OffsetMetadataTooLarge.code());
         }
         let metadata = state.names.handle(metadata.as_bytes());
-        commits
-            .push((CommittedOffset { partition, offset: offset.max(-1), leader_epoch }, metadata));
+        commits.push((CommittedOffset { partition, offset, leader_epoch }, metadata));
         Ok(partition)
     };
     let topic = |(name, offered): (TopicName, Vec<Offered>)| {
@@ -63,10 +67,17 @@ fn ask(
     let asked: ByTopic<Slot> = topics.into_iter().map(topic).collect();
     let group = group.filter(|_| !commits.is_empty());
     if let Some(group) = group {
-        call.ask_group(group, sender, GroupCall::Program(MemberCall::Commit(commits, transaction)));
+        call.ask_group(group, sender, MemberCall::Commit(commits, transaction));
     }
+    let knows_epochs =
+        transaction.is_none() && call.version >= 9 && call.state.has_consumer_protocol();
     move |_: &mut State, answers: &mut Answers| {
-        let error = group.map_or(0, |_| code(answers.group().error));
+        let error = group.map_or(0, |_| match answers.group().error {
+            ErrorCode::GroupIdNotFound | ErrorCode::StaleMemberEpoch if !knows_epochs => {
+                code(ErrorCode::IllegalGeneration)
+            }
+            error => code(error),
+        });
         let result = |(number, slot): Slot| (number, slot.err().unwrap_or(error));
         asked.into_iter().map(|(name, all)| (name, all.into_iter().map(result).collect())).collect()
     }
@@ -100,7 +111,8 @@ pub(super) fn commit(
     call: &mut Call,
     request: OffsetCommitRequest,
 ) -> impl Later<OffsetCommitResponse> + use<> {
-    let sender = (request.member_id.as_str(), request.generation_id_or_member_epoch);
+    let instance = request.group_instance_id.as_deref();
+    let sender = Sender(&request.member_id, instance, request.generation_id_or_member_epoch);
     let later = ask(call, (&request.group_id, sender), offered!(request.topics), None);
     |state: &mut State, answers: &mut Answers| {
         let all = later(state, answers);
@@ -113,7 +125,8 @@ pub(super) fn commit_in_transaction(
     call: &mut Call,
     request: TxnOffsetCommitRequest,
 ) -> impl Later<TxnOffsetCommitResponse> + use<> {
-    let sender = (request.member_id.as_str(), request.generation_id_or_member_epoch);
+    let instance = request.group_instance_id.as_deref();
+    let sender = Sender(&request.member_id, instance, request.generation_id_or_member_epoch);
     let key = call.state.transaction(&request.transactional_id, call.version >= 5);
     let transaction = Some((key, identity(request.producer_id, request.producer_epoch)));
     let later = ask(call, (&request.group_id, sender), offered!(request.topics), transaction);
@@ -121,6 +134,41 @@ pub(super) fn commit_in_transaction(
         let all = later(state, answers);
         let topics = results!(all, TxnOffsetCommitResponseTopic, TxnOffsetCommitResponsePartition);
         TxnOffsetCommitResponse::default().with_topics(topics)
+    }
+}
+
+pub(super) fn delete(
+    call: &mut Call,
+    request: OffsetDeleteRequest,
+) -> impl Later<OffsetDeleteResponse> + use<> {
+    let topics = request.topics.iter().map(|topic| {
+        by_topic::named(
+            call.state,
+            &topic.name,
+            topic.partitions.iter().map(|it| it.partition_index),
+        )
+    });
+    let asked: ByTopic<Slot> = topics.collect();
+    let group = match request.group_id.as_str() {
+        "" => Err(ResponseError::InvalidGroupId.code()),
+        name => call.unscripted_group(name).ok_or(ResponseError::GroupAuthorizationFailed.code()),
+    };
+    if let Ok(group) = group {
+        let ids = by_topic::ids(&asked);
+        call.ask_group(group, NOBODY, MemberCall::DeleteOffsets(order::distinct(ids)));
+    }
+    move |_: &mut State, answers: &mut Answers| {
+        let own = OffsetDeleteResponse::default();
+        let kept = match group.and_then(|_| answers.member().map_err(code)) {
+            Ok(MemberAnswer::OffsetsDeleted(kept)) => kept,
+            other => return own.with_error_code(other.err().unwrap_or_default()),
+        };
+        let result = |(number, slot): Slot| match slot {
+            Ok(id) if kept.contains(&id) => (number, ResponseError::GroupSubscribedToTopic.code()),
+            _ => (number, slot.err().unwrap_or_default()),
+        };
+        let all = asked.into_iter().map(|(name, slots)| (name, slots.into_iter().map(result)));
+        own.with_topics(results!(all, OffsetDeleteResponseTopic, OffsetDeleteResponsePartition))
     }
 }
 
@@ -137,19 +185,19 @@ pub(super) fn fetch(
         };
     }
     let (version, needs_stable) = (call.version, request.require_stable);
-    let groups: BTreeMap<GroupId, Wanted> = match version {
-        8.. => request.groups.into_iter().map(|it| (it.group_id, wanted!(it.topics))).collect(),
-        _ => [(request.group_id, wanted!(request.topics))].into(),
-    };
-    for name in groups.keys() {
-        call.ask_group(
-            call.state.group(name),
-            NOBODY,
-            GroupCall::Program(MemberCall::FetchOffsets),
-        );
+    let mut groups: BTreeMap<GroupId, (Wanted, StrBytes, i32)> = BTreeMap::new();
+    if version < 8 {
+        groups.insert(request.group_id, (wanted!(request.topics), StrBytes::new(), NO_GENERATION));
+    }
+    for own in request.groups {
+        let member = own.member_id.unwrap_or_default();
+        groups.insert(own.group_id, (wanted!(own.topics), member, own.member_epoch));
+    }
+    for (name, (_, id, epoch)) in &groups {
+        call.ask_group(call.state.group(name), Sender(id, None, *epoch), MemberCall::FetchOffsets);
     }
     move |state: &mut State, answers: &mut Answers| {
-        let group = |(name, wanted): (GroupId, Wanted)| {
+        let group = |(name, (wanted, ..)): (GroupId, (Wanted, StrBytes, i32))| {
             let response = answers.group();
             let own = OffsetFetchResponseGroup::default().with_group_id(name);
             let topics = match response.answer {
@@ -182,9 +230,8 @@ fn fetched(
     error: i16,
 ) -> Vec<OffsetFetchResponseTopics> {
     let wanted = wanted.unwrap_or_else(|| {
-        let places: Vec<_> = commits.iter().map(|it| state.topics.of(it.0.partition)).collect();
-        let topics = places.chunk_by(|one, next| one.0.id == next.0.id);
-        topics.map(|own| (own[0].0.name.clone(), own.iter().map(|it| it.1).collect())).collect()
+        let ids: Vec<_> = commits.iter().map(|(commit, _)| commit.partition).collect();
+        state.topics.numbers(&ids).map(|(topic, numbers)| (topic.name.clone(), numbers)).collect()
     });
     let partition = |name: &str, number: i32| {
         let own = OffsetFetchResponsePartitions::default().with_partition_index(number);

@@ -3,35 +3,64 @@
 use super::transactions;
 use crate::Notice;
 use crate::call::{Answers, Call, HOST, Later, State, broker_id, code, millis, text};
-use highwater_protocol::group::{GroupKey, MemberId, NO_GENERATION};
+use bytes::Bytes;
+use highwater_protocol::group::{GroupKey, NO_GENERATION};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::{GroupAnswer, GroupCall, GroupRequest, TransactionCall};
 use highwater_protocol::program::{
-    GroupDescription, Handle, Join, MemberAnswer, MemberCall, Newcomer, Offer, Query, QueryAnswer,
+    Handle, Join, Member, MemberAnswer, MemberCall, Newcomer, Offer, Share, Topics,
 };
-use highwater_protocol::{ErrorCode, NodeId};
+use highwater_protocol::{ErrorCode, NodeId, PartitionId};
 use highwater_sim::journal::Request;
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::describe_groups_response::{DescribedGroup, DescribedGroupMember};
 use kafka_protocol::messages::find_coordinator_response::Coordinator;
 use kafka_protocol::messages::join_group_response::JoinGroupResponseMember;
 use kafka_protocol::messages::leave_group_response::MemberResponse;
-use kafka_protocol::messages::list_groups_response::ListedGroup;
 use kafka_protocol::messages::{
-    DescribeGroupsRequest, DescribeGroupsResponse, FindCoordinatorRequest, FindCoordinatorResponse,
-    GroupId, HeartbeatRequest, HeartbeatResponse, JoinGroupRequest, JoinGroupResponse,
-    LeaveGroupRequest, LeaveGroupResponse, ListGroupsRequest, ListGroupsResponse, SyncGroupRequest,
+    FindCoordinatorRequest, FindCoordinatorResponse, HeartbeatRequest, HeartbeatResponse,
+    JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, LeaveGroupResponse, SyncGroupRequest,
     SyncGroupResponse,
 };
 use kafka_protocol::protocol::StrBytes;
 
-/// The id and the generation of a sender that is no member.
-pub(super) const NOBODY: (&str, i32) = ("", NO_GENERATION);
+/// A member's id, its instance id and its generation, as a request gives them.
+#[derive(Clone, Copy)]
+pub(super) struct Sender<'a>(pub &'a str, pub Option<&'a str>, pub i32);
+
+/// A sender that is no member.
+pub(super) const NOBODY: Sender = Sender("", None, NO_GENERATION);
 
 impl Call<'_> {
-    pub(super) fn ask_group(&mut self, group: GroupKey, sender: (&str, i32), call: GroupCall) {
-        let (member, generation) = (self.state.member(sender.0), sender.1);
+    pub(super) fn ask_group(&mut self, group: GroupKey, sender: Sender, call: MemberCall) {
+        let Sender(id, instance, generation) = sender;
+        let (member, call) =
+            (self.state.member(id), GroupCall::Program(call).of_instance(instance));
         self.ask(Request::Group(Box::new(GroupRequest { group, member, generation, call })));
+    }
+}
+
+impl Answers {
+    pub(super) fn member(&mut self) -> Result<MemberAnswer, ErrorCode> {
+        let response = self.group();
+        match (response.error, response.answer) {
+            (ErrorCode::None, GroupAnswer::Program(answer)) => Ok(answer),
+            (error, _) => Err(error),
+        }
+    }
+}
+
+impl State {
+    pub(super) fn has_consumer_protocol(&self) -> bool {
+        self.run.schedule().features.new_group_coordinator
+    }
+
+    pub(super) fn subscription(&self, member: &Member, assignor: Handle) -> Bytes {
+        let handle = member.offer.as_ref().and_then(|offer| offer.subscription(assignor));
+        self.names.content(handle.unwrap_or_default())
+    }
+
+    pub(super) fn assignment(&self, bytes: Option<Handle>, partitions: &[PartitionId]) -> Bytes {
+        bytes.map_or_else(|| self.topics.write_assignment(partitions), |it| self.names.content(it))
     }
 }
 
@@ -51,7 +80,7 @@ pub(super) fn find_coordinator(
     }
     for name in keys.iter().filter(|_| role.is_some()) {
         if role == Some(TopicRole::Offsets) {
-            call.ask_group(call.state.group(name), NOBODY, GroupCall::FindCoordinator);
+            call.ask_group(call.state.group(name), NOBODY, MemberCall::FindCoordinator);
         } else {
             let key = call.state.transaction(name, false);
             transactions::ask(call, key, None, TransactionCall::FindCoordinator);
@@ -88,7 +117,7 @@ pub(super) fn join(
     call: &mut Call,
     request: JoinGroupRequest,
 ) -> impl Later<JoinGroupResponse> + use<> {
-    let asked = ask_to_join(call, &request);
+    let (asked, can_skip) = (ask_to_join(call, &request), call.version >= 9);
     move |state: &mut State, answers: &mut Answers| {
         let refusal = |error: i16, id: StrBytes| {
             let own = JoinGroupResponse::default().with_protocol_name(Some(StrBytes::new()));
@@ -98,23 +127,29 @@ pub(super) fn join(
             Ok(id) => (id, answers.group()),
             Err(error) => return refusal(error.code(), request.member_id),
         };
-        let group = match (response.error, response.answer) {
+        let mut group = match (response.error, response.answer) {
             (ErrorCode::None, GroupAnswer::Program(MemberAnswer::Joined(group))) => group,
             (error @ ErrorCode::MemberIdRequired, _) => return refusal(code(error), id),
             (error, _) => return refusal(code(error), request.member_id),
         };
-        let leader = state.member_name(group.members[0].0).0;
-        let member = |&(member, subscription, _): &(MemberId, Handle, Handle)| {
-            let own =
-                JoinGroupResponseMember::default().with_member_id(state.member_name(member).0);
-            own.with_metadata(state.names.content(subscription))
+        // A client that can't be told to skip the assignment must not learn that it leads.
+        let skips = group.replaced.is_some() && !group.members.is_empty();
+        if skips && !can_skip {
+            (group.leader, group.members) = (group.replaced, Vec::new());
+        }
+        let member = |member: &Member| {
+            JoinGroupResponseMember::default()
+                .with_member_id(state.member_name(member.id).0)
+                .with_group_instance_id(member.instance.as_deref().map(text))
+                .with_metadata(state.subscription(member, group.assignor))
         };
         JoinGroupResponse::default()
             .with_generation_id(response.generation)
             .with_protocol_type(Some(state.names.text(group.protocol_type)))
             .with_protocol_name(Some(state.names.text(group.assignor)))
-            .with_members(group.members.iter().filter(|_| leader == id).map(member).collect())
-            .with_leader(leader)
+            .with_members(group.members.iter().map(member).collect())
+            .with_leader(group.leader.map(|it| state.member_name(it).0).unwrap_or_default())
+            .with_skip_assignment(skips && can_skip)
             .with_member_id(id)
     }
 }
@@ -124,10 +159,6 @@ fn ask_to_join(call: &mut Call, request: &JoinGroupRequest) -> Result<StrBytes, 
     if request.group_id.is_empty() {
         return Err(ResponseError::InvalidGroupId);
     }
-    if request.group_instance_id.is_some() {
-        call.notice(Notice::StaticMember);
-        return Err(ResponseError::UnsupportedVersion);
-    }
     let group = call.own_group(&request.group_id).ok_or(ResponseError::GroupAuthorizationFailed)?;
     let names = &mut call.state.names;
     let protocols = request.protocols.iter();
@@ -136,15 +167,28 @@ fn ask_to_join(call: &mut Call, request: &JoinGroupRequest) -> Result<StrBytes, 
     let protocols = protocols.collect();
     let offer = Offer { protocol_type: names.handle(request.protocol_type.as_bytes()), protocols };
     let way = if call.version >= 4 { Newcomer::AsksForId } else { Newcomer::JoinsAtOnce };
-    let (id, newcomer) = match request.member_id.is_empty() {
-        true => (call.state.new_member(&call.client), Some(way)),
-        false => (request.member_id.clone(), None),
-    };
+    let (mut id, instance) = (request.member_id.clone(), request.group_instance_id.as_deref());
+    let newcomer = id.is_empty().then_some(way);
+    if id.is_empty() {
+        id = call.state.new_member_id(instance.unwrap_or(&call.client));
+        call.state.add_member(&id, &call.client);
+    }
+    let first = request.protocols.first().filter(|_| offer.protocol_type == Handle::CONSUMER);
+    let (names, owned) =
+        first.and_then(|it| call.state.topics.read_subscription(&it.metadata)).unzip();
     let session_timeout = millis(request.session_timeout_ms);
     let rebalance_timeout =
         if call.version == 0 { session_timeout } else { millis(request.rebalance_timeout_ms) };
-    let join = MemberCall::Join(Join { offer, session_timeout, rebalance_timeout, newcomer });
-    call.ask_group(group, (&id, NO_GENERATION), GroupCall::Program(join));
+    let join = Join {
+        offer,
+        topics: names.map(Topics::Named),
+        owned: owned.unwrap_or_default(),
+        session_timeout,
+        checks_session: true,
+        rebalance_timeout,
+        newcomer,
+    };
+    call.ask_group(group, Sender(&id, instance, NO_GENERATION), MemberCall::Join(Box::new(join)));
     Ok(id)
 }
 
@@ -153,22 +197,21 @@ pub(super) fn sync(
     request: SyncGroupRequest,
 ) -> impl Later<SyncGroupResponse> + use<> {
     let state = &mut *call.state;
-    let all = request.assignments.iter();
-    let all = all.map(|it| (state.member(&it.member_id), state.names.handle(&it.assignment)));
-    let sync = GroupCall::Program(MemberCall::Sync(all.collect()));
-    let sender = (request.member_id.as_str(), request.generation_id);
+    let shares = request.assignments.iter().map(|own| {
+        let bytes = Some(state.names.handle(&own.assignment));
+        let partitions = state.topics.read_assignment(&own.assignment);
+        (state.member(&own.member_id), Share { bytes, partitions })
+    });
+    let sync = MemberCall::Sync(shares.collect());
+    let sender =
+        Sender(&request.member_id, request.group_instance_id.as_deref(), request.generation_id);
     call.ask_group(call.state.group(&request.group_id), sender, sync);
-    move |state: &mut State, answers: &mut Answers| {
-        let response = answers.group();
-        match (response.error, response.answer) {
-            (ErrorCode::None, GroupAnswer::Program(MemberAnswer::Synced(own))) => {
-                SyncGroupResponse::default()
-                    .with_protocol_type(request.protocol_type)
-                    .with_protocol_name(request.protocol_name)
-                    .with_assignment(state.names.content(own))
-            }
-            (error, _) => SyncGroupResponse::default().with_error_code(code(error)),
-        }
+    move |state: &mut State, answers: &mut Answers| match answers.member() {
+        Ok(MemberAnswer::Synced(own)) => SyncGroupResponse::default()
+            .with_protocol_type(request.protocol_type)
+            .with_protocol_name(request.protocol_name)
+            .with_assignment(state.assignment(own.bytes, &own.partitions)),
+        other => SyncGroupResponse::default().with_error_code(other.err().map_or(0, code)),
     }
 }
 
@@ -176,8 +219,9 @@ pub(super) fn heartbeat(
     call: &mut Call,
     request: HeartbeatRequest,
 ) -> impl Later<HeartbeatResponse> + use<> {
-    let sender = (request.member_id.as_str(), request.generation_id);
-    call.ask_group(call.state.group(&request.group_id), sender, GroupCall::Heartbeat);
+    let sender =
+        Sender(&request.member_id, request.group_instance_id.as_deref(), request.generation_id);
+    call.ask_group(call.state.group(&request.group_id), sender, MemberCall::Heartbeat);
     |_: &mut State, answers: &mut Answers| {
         HeartbeatResponse::default().with_error_code(code(answers.group().error))
     }
@@ -187,87 +231,34 @@ pub(super) fn leave(
     call: &mut Call,
     request: LeaveGroupRequest,
 ) -> impl Later<LeaveGroupResponse> + use<> {
-    let (is_batched, group) = (call.version >= 3, call.state.group(&request.group_id));
-    let ids: Vec<StrBytes> = match is_batched {
-        true => request.members.into_iter().map(|member| member.member_id).collect(),
-        false => vec![request.member_id],
+    let (is_batched, group) = (call.version >= 3, call.unscripted_group(&request.group_id));
+    let members: Vec<(StrBytes, Option<StrBytes>)> = match is_batched {
+        true => {
+            request.members.into_iter().map(|it| (it.member_id, it.group_instance_id)).collect()
+        }
+        false => vec![(request.member_id, None)],
     };
-    ids.iter().for_each(|id| call.ask_group(group, (id, NO_GENERATION), GroupCall::LeaveGroup));
+    if let Some(group) = group {
+        for (id, instance) in &members {
+            let leave = if id.is_empty() { MemberCall::Dismiss } else { MemberCall::Leave };
+            call.ask_group(group, Sender(id, instance.as_deref(), NO_GENERATION), leave);
+        }
+    }
     move |_: &mut State, answers: &mut Answers| {
+        use ErrorCode::{FencedInstanceId, UnknownMemberId};
         let mut all = LeaveGroupResponse::default();
-        for id in ids {
+        if group.is_none() {
+            return all.with_error_code(ResponseError::GroupAuthorizationFailed.code());
+        }
+        for (id, instance) in members {
             match answers.group().error {
-                error @ (ErrorCode::None | ErrorCode::UnknownMemberId) if is_batched => {
-                    let own = MemberResponse::default().with_member_id(id);
-                    all.members.push(own.with_group_instance_id(None).with_error_code(code(error)));
+                error @ (ErrorCode::None | UnknownMemberId | FencedInstanceId) if is_batched => {
+                    let own = MemberResponse::default().with_error_code(code(error));
+                    all.members.push(own.with_member_id(id).with_group_instance_id(instance));
                 }
                 error => all.error_code = code(error),
             }
         }
         all
-    }
-}
-
-pub(super) fn describe(
-    call: &mut Call,
-    request: DescribeGroupsRequest,
-) -> impl Later<DescribeGroupsResponse> + use<> {
-    let (version, mut names) = (call.version, request.groups);
-    names.sort();
-    names.dedup();
-    for name in &names {
-        call.ask_group(call.state.group(name), NOBODY, GroupCall::Program(MemberCall::Describe));
-    }
-    move |state: &mut State, answers: &mut Answers| {
-        let member = |&(member, subscription, assignment): &(MemberId, Handle, Handle)| {
-            let (id, client) = state.member_name(member);
-            DescribedGroupMember::default()
-                .with_member_id(id)
-                .with_client_id(client)
-                .with_client_host(format!("/{HOST}").into())
-                .with_member_metadata(state.names.content(subscription))
-                .with_member_assignment(state.names.content(assignment))
-        };
-        let group = |name: GroupId| {
-            let (own, response) = (DescribedGroup::default().with_group_id(name), answers.group());
-            let group = match (response.error, response.answer) {
-                (ErrorCode::None, GroupAnswer::Program(MemberAnswer::Described(group))) => group,
-                (error, _) => return own.with_error_code(code(error)),
-            };
-            let is_missing = group.state.is_none() && version >= 6;
-            own.with_error_code(if is_missing { code(ErrorCode::GroupIdNotFound) } else { 0 })
-                .with_group_state(group.state.unwrap_or("Dead").into())
-                .with_protocol_type(state.names.text(group.protocol_type))
-                .with_protocol_data(state.names.text(group.assignor))
-                .with_members(group.members.iter().map(member).collect())
-        };
-        DescribeGroupsResponse::default().with_groups(names.into_iter().map(group).collect())
-    }
-}
-
-pub(super) fn list(
-    call: &mut Call,
-    request: ListGroupsRequest,
-) -> impl Later<ListGroupsResponse> + use<> {
-    call.query(Query::Groups);
-    move |state: &mut State, answers: &mut Answers| {
-        let QueryAnswer::Groups(groups) = answers.query() else { unreachable!("it was asked for") };
-        let passes = |filter: &[StrBytes], word: &str| {
-            filter.is_empty() || filter.iter().any(|it| it.eq_ignore_ascii_case(word))
-        };
-        let listed = |group: &GroupDescription| {
-            let word = group.state.filter(|word| passes(&request.states_filter, word))?;
-            let own = ListedGroup::default()
-                .with_group_id(GroupId(text(state.run.schedule().group_name(group.id))))
-                .with_protocol_type(state.names.text(group.protocol_type))
-                .with_group_state(word.into());
-            passes(&request.types_filter, "classic").then(|| own.with_group_type("classic".into()))
-        };
-        match groups {
-            Ok(all) => {
-                ListGroupsResponse::default().with_groups(all.iter().filter_map(listed).collect())
-            }
-            Err(error) => ListGroupsResponse::default().with_error_code(code(error)),
-        }
     }
 }

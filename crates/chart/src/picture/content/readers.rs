@@ -109,15 +109,23 @@ impl Instant<'_> {
         Card { node: Some(node), title: self.title(node).or(name), members, notes }
     }
 
+    fn is_static(&self, member: u16) -> bool {
+        self.run.schedule().consumers[usize::from(member)].config.group_instance_id.is_some()
+    }
+
     /// The session that runs out first, or else a rebalance.
     fn member_note(&self, reader: &Reader, now: &GroupReadout) -> Option<Note> {
         let (words, chart) = (self.words(), self.names().words);
         let silent = reader.members.iter().filter_map(|index| {
             let session = self.silent_session(*index, now.coordinator?)?;
-            Some((session, self.names().consumer(usize::from(*index))))
+            Some((session, *index))
         });
-        if let Some((session, name)) = silent.min_by_key(|(session, _)| session.end()) {
-            return self.countdown(session, &|left| words.member_session(name, left));
+        if let Some((session, index)) = silent.min_by_key(|(session, _)| session.end()) {
+            let name = self.names().consumer(index.into());
+            return self.countdown(session, &|left| match self.is_static(index) {
+                true => words.place_kept(name, left),
+                false => words.member_session(name, left),
+            });
         }
         let old =
             self.waits.iter().filter(|wait| wait.kind == WaitKind::OldMemberSession).find_map(
@@ -178,7 +186,8 @@ impl Instant<'_> {
             .then(|| Note::new(Rank::Detail, Tone::Reader, text).of(Part::Consumers))
     }
 
-    /// How long a member takes for a record, who has nothing to do, and the lag in all partitions.
+    /// Whether the member is static, how long it takes for a record, who has nothing to do, and the
+    /// lag in all partitions.
     fn work_notes(
         &self,
         reader: &Reader,
@@ -208,7 +217,9 @@ impl Instant<'_> {
             .iter()
             .find(has_none)
             .map(|own| words.idle(self.names().consumer((*own).into())));
-        [takes, idle, lag]
+        let fixed = Some(self.member_at_work(reader)).filter(|own| self.is_static(*own));
+        let fixed = fixed.map(|own| words.static_member(self.names().consumer(own.into())));
+        [fixed, takes, idle, lag]
             .into_iter()
             .flatten()
             .map(|text| Note::new(Rank::Figure, Tone::Muted, text))

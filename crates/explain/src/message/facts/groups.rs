@@ -23,6 +23,7 @@ pub fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
         CommitAcknowledged { .. } => x.ev_commit_acknowledged(who, partition),
         MemberJoined { group, member } => x.ev_member_joined(&say(&member), name(group)),
         MemberRemoved { group, member, why } => match why {
+            Departure::Replaced => x.ev_member_replaced(&say(&member), name(group)),
             Departure::Left => x.ev_member_left(&say(&member), name(group)),
             Departure::SessionTimeout => x.ev_member_silent(&say(&member), name(group)),
             Departure::RebalanceTimeout => x.ev_member_late(&say(&member), name(group)),

@@ -96,6 +96,7 @@ impl<'a> Scope<'a> {
                     Departure::RebalanceTimeout => {
                         (InGroup::MissedRebalance { member }, self.poll_interval(member))
                     }
+                    Departure::Replaced => (InGroup::InstanceTaken { member }, None),
                     Departure::Left => return None,
                 },
                 _ => return None,
@@ -115,7 +116,7 @@ impl<'a> Scope<'a> {
         };
         let is_slow = fault.is_none()
             && each > Micros::ZERO
-            && !matches!(because, InGroup::SessionTimedOut { .. });
+            && !matches!(because, InGroup::SessionTimedOut { .. } | InGroup::InstanceTaken { .. });
         let slow = is_slow.then(|| Reason::from(InGroup::SlowProcessing { member, each }));
         if matches!(because, InGroup::PollTimedOut { .. }) {
             reason = reason.by(self.poll_records(member));

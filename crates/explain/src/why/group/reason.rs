@@ -64,6 +64,12 @@ named! {
         CommitWithoutEpoch { member: NodeId },
         /// The same for a client or a release that never checks (R9.6).
         PositionUnchecked { member: NodeId },
+        /// Another consumer joined with a member's `group.instance.id` (R10.15).
+        #[doc(hidden)]
+        InstanceTaken { member: NodeId },
+        /// A consumer couldn't join, because a member still had that id (R10.16).
+        #[doc(hidden)]
+        InstanceInUse { member: NodeId },
     }
 }
 
@@ -79,6 +85,8 @@ impl InGroup {
             SessionTimedOut { .. } | MemberSessionLives { .. } => &["R10.11"],
             MissedRebalance { .. } => &["R10.10"],
             PollTimedOut { .. } => &["R10.12"],
+            InstanceTaken { .. } => &["R10.15"],
+            InstanceInUse { .. } => &["R10.16"],
             PollSearches { .. } => &["R10.21"],
             WaitsForCommit { .. }
             | CommitsAtIntervals { .. }
@@ -99,6 +107,7 @@ impl InGroup {
         match self {
             InGroup::CommitWithoutEpoch { .. } | InGroup::PositionUnchecked { .. } => &[320],
             InGroup::PollTimedOut { .. } => &[62],
+            InGroup::InstanceTaken { .. } => &[345],
             _ => &[],
         }
     }

@@ -170,7 +170,7 @@ impl Member {
                 Activity::Polling
             }
             Next::Close => {
-                self.leave();
+                self.leave(consumer);
                 Activity::Closing { deadline: now + CLOSE_TIMEOUT }
             }
         };
@@ -193,7 +193,10 @@ impl Member {
         let commits_last = mode == CommitMode::Automatic
             && self.may_commit(consumer)
             && (self.phase != Phase::Outside || self.commits.is_due(now));
-        let has_failed = || consumer.partitions.iter().any(|own| own.state == FetchState::Failed);
+        let has_failed = || {
+            self.phase == Phase::Failed
+                || consumer.partitions.iter().any(|own| own.state == FetchState::Failed)
+        };
         if let Some(output) = &mut consumer.output
             && output.replace_if_failed(out)
         {

@@ -139,8 +139,8 @@ impl Member {
     }
 
     pub(super) fn signed(&self, call: GroupCall) -> GroupRequest {
-        let (group, member, generation) = (self.group, self.id, self.generation_to_send());
-        GroupRequest { group, member, generation, call }
+        let (group, member, generation) = (self.group, self.id, self.generation_for(&call));
+        GroupRequest { group, member, generation, call: call.of_instance(self.instance.as_deref()) }
     }
 
     /// Takes the answer to FindCoordinator.
@@ -204,7 +204,7 @@ impl Member {
         }
         if self.poll_deadline(consumer) <= now {
             out.emit(Event::PollTimedOut);
-            self.leave();
+            self.leave(consumer);
         }
     }
 

@@ -1,4 +1,4 @@
-//! Joining, heartbeats and leaving, in both protocols (R10.10 to R10.13).
+//! Joining, heartbeats and leaving, in both protocols (R10.10 to R10.16).
 
 use super::Member;
 use crate::consumer::Consumer;
@@ -8,7 +8,7 @@ use crate::event::Event;
 use crate::group::{GroupProtocol, MemberId, NO_GENERATION, by_range};
 use crate::io::Outbox;
 use crate::message::{GroupAnswer, GroupCall, GroupResponse, Joining};
-
+use crate::program::AWAY;
 use crate::time::Time;
 use crate::types::PartitionId;
 
@@ -29,8 +29,13 @@ pub(super) enum Phase {
 }
 
 impl Member {
-    pub(super) fn generation_to_send(&self) -> i32 {
-        if self.phase == Phase::Joining { 0 } else { self.generation }
+    pub(super) fn generation_for(&self, call: &GroupCall) -> i32 {
+        match (&self.phase, &self.instance, call) {
+            (_, Some(_), GroupCall::JoinGroup(_)) => self.generation,
+            (Phase::Joining, ..) => 0,
+            (Phase::Leaving, Some(_), _) => AWAY,
+            _ => self.generation,
+        }
     }
 
     /// When it stops believing in a coordinator that accepts no heartbeat.
@@ -103,6 +108,9 @@ impl Member {
             {
                 self.leave_answered();
             }
+            (_, ErrorCode::FencedInstanceId | ErrorCode::UnreleasedInstanceId) => {
+                self.fail(consumer, error, out);
+            }
             (GroupAnswer::JoinGroup(members), ErrorCode::None) if is_joining => {
                 (self.phase, self.generation) =
                     (Phase::Syncing(by_range(members)), response.generation);
@@ -112,7 +120,12 @@ impl Member {
                 (self.heard, self.next_heartbeat) =
                     (now, now + consumer.config.heartbeat_interval_ms);
             }
-            (GroupAnswer::JoinGroup(_) | GroupAnswer::SyncGroup(_), _) => self.join_interrupted(),
+            (GroupAnswer::JoinGroup(_) | GroupAnswer::SyncGroup(_), _) => {
+                if matches!(error, ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration) {
+                    self.generation = NO_GENERATION;
+                }
+                self.join_interrupted();
+            }
             (GroupAnswer::ConsumerGroupHeartbeat(assigned, interval), ErrorCode::None)
                 if is_joining || self.phase == Phase::Stable =>
             {
@@ -127,7 +140,10 @@ impl Member {
                 self.drop_out(Phase::Outside);
                 self.has_stale_commit = self.commits.is_waiting();
             }
-            (_, ErrorCode::GroupIdNotFound) => self.fail(consumer, error, out),
+            (_, ErrorCode::GroupIdNotFound) => {
+                self.generation = NO_GENERATION;
+                self.fail(consumer, error, out);
+            }
             (answer, _) => {
                 self.needs_rejoin |= error == ErrorCode::RebalanceInProgress;
                 if *answer == GroupAnswer::Heartbeat {
@@ -138,9 +154,16 @@ impl Member {
         }
     }
 
-    /// With KIP-848, a member whose group is gone doesn't join again (R10.13).
+    /// A member doesn't join again if another has its instance id (R10.15, R10.16), or with KIP-848
+    /// if its group is gone (R10.13).
     fn fail(&mut self, consumer: &mut Consumer, error: ErrorCode, out: &mut Outbox) {
-        (self.phase, self.target, self.generation) = (Phase::Failed, None, NO_GENERATION);
+        if std::mem::replace(&mut self.phase, Phase::Failed) == Phase::Failed {
+            return;
+        }
+        (self.target, self.needs_rejoin) = (None, false);
+        if self.instance.is_some() && consumer.positions().is_empty() {
+            out.emit(Event::ConsumerFailed { partition: self.subscription.first, error });
+        }
         for own in consumer.partitions.iter_mut().filter(|own| own.state != FetchState::Unassigned)
         {
             let stored = (own.state == FetchState::Fetching).then(|| own.consumed());
@@ -159,10 +182,12 @@ impl Member {
         }
     }
 
-    /// Leaves the group, and says so if it knows the coordinator.
-    pub(super) fn leave(&mut self) {
+    /// Leaves the group, and says so if it knows the coordinator. A static member of the classic
+    /// protocol only falls silent (R10.15).
+    pub(super) fn leave(&mut self, consumer: &Consumer) {
+        let says_so = self.link.is_known && (self.instance.is_none() || !is_classic(consumer));
         if !matches!(self.phase, Phase::Standalone | Phase::Outside | Phase::Failed) {
-            self.drop_out(if self.link.is_known { Phase::Leaving } else { Phase::Outside });
+            self.drop_out(if says_so { Phase::Leaving } else { Phase::Outside });
         }
     }
 

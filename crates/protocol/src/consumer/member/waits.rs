@@ -1,5 +1,6 @@
 //! What a consumer waits for, in a group or alone.
 
+use super::Member;
 use super::membership::Phase;
 use crate::consumer::Consumer;
 use crate::consumer::position::FetchState;
@@ -13,8 +14,10 @@ impl Consumer {
     /// `number` of a fetch is the position.
     pub fn wait(&self, partition: PartitionId, now: Time) -> Option<Wait> {
         let place = self.network.metadata.place_of(partition)?;
+        let is_fenced = |own: &Member| own.phase == Phase::Failed && own.instance.is_some();
         let own = match self.partitions[place].state {
             FetchState::Unassigned => return None,
+            FetchState::Failed if self.member.as_deref().is_some_and(is_fenced) => return None,
             FetchState::Failed => return Some(Wait::new(WaitKind::ClientFailed, self.id())),
             FetchState::AwaitCommitted => {
                 Wait::new(WaitKind::GroupCoordinator, self.id()).about(self.offsets_partition())

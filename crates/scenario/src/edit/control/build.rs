@@ -172,8 +172,15 @@ impl Source<'_> {
         let name = letters.into_iter().find(|name| self.is_free(name)).unwrap_or_default();
         let model =
             like.and_then(|name| places(self.statements(), Place::of_consumer, name).next());
-        let settings = match model.and_then(|place| Some((place.settings.first()?, place.end))) {
-            Some((first, end)) => self.text[first.span().range().start..end].to_owned(),
+        let settings = match model.and_then(|place| Some((place.settings.first()?, place))) {
+            Some((first, place)) => {
+                let mut text = self.text[..place.end].to_owned();
+                // With the model's instance id, the new member would take its place.
+                if let Some(id) = place.get("group.instance.id") {
+                    text.replace_range(id.value.span.range(), &name);
+                }
+                text.split_off(first.span().range().start)
+            }
             None => {
                 let group =
                     free_name(&["app"], &|name| schedule.groups().all(|(_, own)| own != name));

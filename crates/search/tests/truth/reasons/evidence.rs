@@ -293,6 +293,13 @@ impl Witness<'_> {
             }
             SessionTimedOut { member } => removed(member, Departure::SessionTimeout),
             MissedRebalance { member } => removed(member, Departure::RebalanceTimeout),
+            InstanceTaken { member } => removed(member, Departure::Replaced),
+            InstanceInUse { member } => said!(
+                self,
+                at,
+                Some(member),
+                Event::ConsumerFailed { error, .. } if error.name() == "UNRELEASED_INSTANCE_ID"
+            ),
             MemberSessionLives { member: own } => {
                 said!(self, at, None, Event::MemberJoined { member, .. } if member == own)
             }

@@ -82,6 +82,10 @@ struct Progress {
     waived: ValueRuns,
     /// Whether the latest request to commit came from an administrator.
     is_reset: bool,
+    /// Whether an administrator has asked for a deletion since the latest commit.
+    is_deleting: bool,
+    /// Whether an administrator has deleted its offset, so that it may go on anywhere.
+    starts_anew: bool,
 }
 
 impl Reads {
@@ -153,8 +157,13 @@ impl Reads {
             group.clients.insert(client);
             self.memberships.entry(client).or_default().insert(id, request.member);
         }
-        let GroupCall::Program(MemberCall::Commit(offsets, transaction)) = &request.call else {
-            return;
+        let (offsets, transaction) = match request.call.parts().1 {
+            GroupCall::Program(MemberCall::Commit(offsets, transaction)) => (offsets, transaction),
+            GroupCall::Program(MemberCall::Delete | MemberCall::DeleteOffsets(_)) => {
+                let all = self.partitions.values_mut().filter_map(|own| own.groups.get_mut(&id));
+                return all.for_each(|own| own.is_deleting = true);
+            }
+            _ => return,
         };
         for (commit, _) in offsets {
             let partition = self.partitions.entry(commit.partition).or_default();
@@ -173,6 +182,10 @@ impl Reads {
         let starts = readers.iter().flat_map(|it| &it.stretches).map(|it| it.lowest);
         let start = starts.filter(|start| *start <= offset).max().unwrap_or(offset);
         let own = partition.groups.get_mut(&group)?;
+        if std::mem::take(&mut own.is_deleting) && offset < 0 {
+            own.starts_anew = true;
+            return Some(());
+        }
         if own.is_reset {
             own.waived.add(&between(own.passed.map_or(0, |(_, latest)| latest), offset));
         }
@@ -216,6 +229,9 @@ impl Reads {
 impl Progress {
     /// `start` is where the group began, if this is its first offset.
     fn move_to(&mut self, offset: Offset, start: Offset) {
+        if std::mem::take(&mut self.starts_anew) {
+            self.waived.add(&between(self.committed, start));
+        }
         self.passed = Some((self.passed.map_or(start, |(lowest, _)| lowest.min(offset)), offset));
     }
 }

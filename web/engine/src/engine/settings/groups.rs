@@ -25,7 +25,7 @@ const OF_CONSUMER: [&str; 2] = ["isolation.level", "group.id client auto.offset.
 const OF_MEMBER: [&str; 2] = [
     "client commit",
     "auto.offset.reset group.id isolation.level process.time session.timeout.ms \
-     max.poll.interval.ms group.protocol",
+     max.poll.interval.ms group.protocol group.instance.id",
 ];
 const OF_TOPIC: [&str; 2] =
     ["min.insync.replicas unclean.leader.election.enable", "max.message.bytes"];

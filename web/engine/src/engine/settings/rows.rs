@@ -124,6 +124,7 @@ impl Rows<'_> {
         let usual: Vec<&str> = match (key.name, usual(key.name)) {
             ("acks", _) => vec!["0", "1", "all"],
             ("group.id", _) => schedule.groups().map(|(_, name)| name).chain(["app"]).collect(),
+            ("group.instance.id", _) => vec![self.name()],
             ("transactional.id", _) => {
                 let names = schedule.environment.transactions.names.iter();
                 names.map(|it| &**it).chain([self.name()]).collect()
@@ -165,7 +166,9 @@ impl Rows<'_> {
             (Some(value), _) => x.settings_default(&value),
             (None, "commit") if self.has_transactions() => x.settings_default("transaction"),
             (None, "commit") => x.field_automatic.to_owned(),
-            (None, "group.id" | "transactional.id" | "rate") => x.field_none.to_owned(),
+            (None, "group.id" | "group.instance.id" | "transactional.id" | "rate") => {
+                x.field_none.to_owned()
+            }
             (None, "disk.size" | "log.recovery.rate" | "bandwidth") => x.field_unlimited.to_owned(),
             (None, _) => x.set_default.to_owned(),
         }

@@ -98,6 +98,7 @@ impl Menus<'_> {
             rows.extend(self.slow_member(spec));
             rows.push(act("Commit", x.menu_commit_offsets, "", format!("commit {name}")));
         }
+        rows.extend(spec.group().map(|_| self.static_member(spec)));
         rows.extend([self.settings(Owner::Consumer(name.clone())), rule()]);
         if spec.group().is_some() {
             let join = Build::Join(name.clone(), Time(self.time.0 / 1_000 * 1_000));
@@ -105,6 +106,17 @@ impl Menus<'_> {
         }
         rows.push(self.removal(client));
         Some(rows)
+    }
+
+    /// Gives a member its name as its instance id, or takes the id away.
+    fn static_member(&self, spec: &ConsumerSpec) -> MenuRow {
+        const KEY: &str = "group.instance.id";
+        let (words, id) = match spec.config.group_instance_id {
+            None => (self.x.menu_make_static, spec.name.clone()),
+            Some(_) => (self.x.menu_make_dynamic, String::new()),
+        };
+        let msg = Msg::Put(Owner::Consumer(spec.name.clone()), KEY.to_owned(), id);
+        button("StaticMember", words, KEY, msg)
     }
 
     /// Makes a member half as fast as its share of the fastest producer's records.
@@ -151,12 +163,11 @@ impl Menus<'_> {
                 if let Some(member) = member {
                     let long = member.config.session_timeout_ms + Micros::from_secs(5);
                     pauses.insert(1, self.for_length("LongPause", &pause, x.menu_outlasts, long));
-                    rows.push(act(
-                        "Stop",
-                        x.menu_stop,
-                        x.do_stop_member_help,
-                        format!("stop {who}"),
-                    ));
+                    let help = match member.config.group_instance_id {
+                        Some(_) => x.menu_stop_static,
+                        None => x.do_stop_member_help,
+                    };
+                    rows.push(act("Stop", x.menu_stop, help, format!("stop {who}")));
                 }
                 rows.push(submenu("Pauses", x.menu_pause, pauses));
                 rows
