@@ -9,10 +9,8 @@ pub(crate) fn ordinary(history: &History) -> impl DoubleEndedIterator<Item = &Pa
     history.partitions.iter().filter(|it| is_ordinary(history, it))
 }
 
-/// A topic that a program asked for in vain leaves a gap among the partitions.
 pub(crate) fn is_ordinary(history: &History, partition: &PartitionHistory) -> bool {
-    let is_gap = history.program.is_live && partition.changes.is_empty();
-    !is_gap && !history.is_internal(partition.partition)
+    !history.is_internal(partition.partition)
 }
 
 /// The partition to show if none is named: the first that isn't an internal one.

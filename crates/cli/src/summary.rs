@@ -65,13 +65,15 @@ pub fn write(
     guarantees(report, run, style).iter().try_for_each(|line| writeln!(out, "{line}"))?;
     writeln!(out, "{}", x.simulated(&duration(Micros(report.end_us)), &report.seed))?;
     style.heading(x.partitions, out)?;
-    let all = report.partitions.iter().zip(&report.availability).zip(&extras.ledger.partitions);
-    let listed = all.filter(|(_, own)| extras.all_partitions || is_listed(run, own));
+    let served = report.availability.iter().zip(&extras.ledger.partitions);
+    let existing = served.filter(|(_, own)| !run.metadata().has_deleted(own.partition));
+    let all = report.partitions.iter().zip(existing);
+    let listed = all.filter(|(_, (_, own))| extras.all_partitions || is_listed(run, own));
     let is_grouped = listed.clone().count() > FEW && !extras.all_partitions;
     if is_grouped {
         groups::partitions(run, extras.ledger, style, out)?;
     } else {
-        for ((partition, served), _) in listed {
+        for (partition, (served, _)) in listed {
             self::partition(partition, &report.brokers, style, out)?;
             availability(served, style, out)?;
         }

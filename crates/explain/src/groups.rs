@@ -57,10 +57,12 @@ impl Fared<'_> {
     }
 }
 
-/// Whether a partition is worth listing. An internal one is only if it was interrupted.
+/// Whether a partition is worth listing. An internal one is only if it was interrupted, and a
+/// deleted one never.
 pub fn is_listed(run: &Run, own: &Availability) -> bool {
     let was_interrupted = total(&own.no_working_leader).max(total(&own.stalled)) > DELAY;
-    was_interrupted || !run.history().is_internal(own.partition)
+    !run.metadata().has_deleted(own.partition)
+        && (was_interrupted || !run.history().is_internal(own.partition))
 }
 
 /// The listed partitions of a finished run in groups, the worst first.

@@ -29,33 +29,74 @@ pub(crate) enum Notice {
     /// A rolling restart had not finished at the end.
     Restart,
     /// Nor had the reassignment of this partition, and of so many others.
-    Reassignment { partition: String, others: usize },
+    Reassignment {
+        partition: String,
+        others: usize,
+    },
     /// Nor had a producer's commit.
-    Commit { producer: String, since: Time },
+    Commit {
+        producer: String,
+        since: Time,
+    },
     /// The first transactional call that outlasted `max.block.ms`, and when it committed anyway.
-    TimedOut { producer: String, call: &'static str, time: Time, committed: Option<Time> },
+    TimedOut {
+        producer: String,
+        call: &'static str,
+        time: Time,
+        committed: Option<Time>,
+    },
     /// A throttle keeps a replica of this partition out of the ISR.
-    Throttled { partition: String, held: Throttled },
+    Throttled {
+        partition: String,
+        held: Throttled,
+    },
     /// When each of these brokers first found a disk full.
     DisksFull(Vec<(NodeId, Time)>),
     /// The disk that came nearest to being full, if it came near.
-    DiskFills { broker: NodeId, percent: u64 },
+    DiskFills {
+        broker: NodeId,
+        percent: u64,
+    },
     /// A broker that is still recovering at the end, and when it will be done.
-    Recovering { broker: NodeId, until: Time },
+    Recovering {
+        broker: NodeId,
+        until: Time,
+    },
     /// The first fault without effect, in the words of the script, and how many more there were.
-    NoEffect { action: String, time: Time, is_of_disk: bool, others: usize },
+    NoEffect {
+        action: String,
+        time: Time,
+        is_of_disk: bool,
+        others: usize,
+    },
     /// Consumers never stopped, but got some records of this partition so much later.
-    LateReads { partition: String, length: Micros },
+    LateReads {
+        partition: String,
+        length: Micros,
+    },
     /// So many records with `acks=0` are in no log at the end, some of them for long.
-    OnTheirWay { records: u64 },
+    OnTheirWay {
+        records: u64,
+    },
     /// A power loss took records that the operating system would have flushed.
     OldPages,
     /// Requests may have waited behind the records of another connection.
     SharedLink,
     /// A broker checked large logs in no time.
-    InstantRecovery { broker: NodeId },
+    InstantRecovery {
+        broker: NodeId,
+    },
     /// A coordinator had a slow disk, which not all of its writes wait for.
-    SlowCoordinator { broker: NodeId },
+    SlowCoordinator {
+        broker: NodeId,
+    },
+    /// The first topic with clients that was deleted, and the first that grew.
+    Deleted {
+        topic: String,
+    },
+    Grown {
+        topic: String,
+    },
 }
 
 impl Notice {
@@ -67,6 +108,8 @@ impl Notice {
             filling(run),
             recovering(run),
             no_effect(run),
+            limits::deleted(run),
+            limits::grown(run),
             limits::old_pages(run, ledger),
             limits::shared_link(run, ledger),
             limits::instant_recovery(run),
@@ -94,6 +137,8 @@ impl Notice {
             self,
             Notice::OldPages
                 | Notice::SharedLink
+                | Notice::Deleted { .. }
+                | Notice::Grown { .. }
                 | Notice::InstantRecovery { .. }
                 | Notice::SlowCoordinator { .. }
         )
@@ -137,6 +182,8 @@ impl Notice {
             }
             Notice::OnTheirWay { records } => t.on_their_way(&count(*records)),
             Notice::SharedLink => t.shared_link.to_owned(),
+            Notice::Deleted { topic } => t.topic_deleted(topic),
+            Notice::Grown { topic } => t.topic_grown(topic),
             Notice::OldPages => t.old_pages.to_owned(),
             Notice::InstantRecovery { broker } => t.instant_recovery(&broker.to_string()),
             Notice::SlowCoordinator { broker } => t.slow_coordinator(&broker.to_string()),

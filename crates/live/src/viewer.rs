@@ -16,6 +16,8 @@ use tokio::sync::oneshot;
 
 /// The charts' axis grows by so many microseconds at a time, so that its scale seldom changes.
 const AXIS_STEP: u64 = 10_000_000;
+/// Deleted partitions that can still be chosen.
+const DELETED_MAX: usize = 50;
 /// The choice of the whole cluster.
 const WHOLE: &str = "all";
 
@@ -181,9 +183,12 @@ impl Viewer {
     }
 }
 
-/// The partitions that were created, and after them those of Kafka's own topics that have records.
+/// The partitions that exist, the newest deleted ones, and those of Kafka's own topics with records.
 fn offered(history: &History) -> Vec<&PartitionHistory> {
-    let created = history.partitions.iter().filter(|own| !own.changes.is_empty());
+    let (existing, deleted): (Vec<_>, Vec<_>) =
+        history.partitions.iter().partition(|own| own.deleted_at().is_none());
+    let newest = &deleted[deleted.len().saturating_sub(DELETED_MAX)..];
+    let created = existing.into_iter().chain(newest.iter().copied());
     let (internal, mut all): (Vec<_>, Vec<_>) =
         created.partition(|own| history.is_internal(own.partition));
     all.extend(internal.into_iter().filter(|own| own.high_watermark.highest() > 0));

@@ -2,7 +2,7 @@
 //! and what they are told.
 
 use crate::error_code::ErrorCode;
-use crate::message::ElectionType;
+use crate::message::{AdminRequest, ElectionType};
 use crate::metadata::PartitionRegistration;
 use crate::raft::RaftEpoch;
 use crate::time::Time;
@@ -14,6 +14,8 @@ use std::rc::Rc;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ControllerQuery {
+    /// Several parts of one request, such as its topics. They are committed together.
+    Changes(Vec<AdminRequest>),
     /// In these partitions, or else wherever it is needed.
     Elect(ElectionType, Option<Vec<PartitionId>>),
     Reassign {
@@ -29,6 +31,7 @@ impl ControllerQuery {
     /// Kafka's names of the request and of its response.
     pub(crate) fn names(&self) -> (&'static str, &'static str) {
         match self {
+            Self::Changes(all) => all.first().map(AdminRequest::names).unwrap_or_default(),
             Self::Elect(..) => ("ElectLeadersRequest", "ElectLeadersResponse"),
             Self::Reassign { .. } => {
                 ("AlterPartitionReassignmentsRequest", "AlterPartitionReassignmentsResponse")
@@ -43,6 +46,8 @@ impl ControllerQuery {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ControllerAnswer {
+    /// One for each change.
+    Errors(Vec<ErrorCode>),
     /// In the order of the request.
     Results(Vec<(PartitionId, ErrorCode)>),
     Reassignments(Vec<(PartitionId, Rc<PartitionRegistration>)>),

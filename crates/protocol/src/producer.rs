@@ -110,12 +110,14 @@ impl Producer {
         let idempotent = config.enable_idempotence && config.acks == Acks::All;
         let in_flight = usize::from(config.max_in_flight_requests_per_connection);
         let network = config.network(in_flight, &features);
+        let mut network = NetworkClient::new(id, network, partitions.clone(), &bootstrap, seed);
+        network.metadata.sees_deletions = features.kraft;
         Producer {
             partitions: partitions.iter().map(|id| Partition::new(*id)).collect(),
             keys: Keys::new(config.keys, partitions.len()),
             refuses_records: config.exceeded_limit().is_some(),
             split_batches: 0,
-            network: NetworkClient::new(id, network, partitions, &bootstrap, seed),
+            network,
             active: Vec::new(),
             next_value: 0,
             sticky: 0,

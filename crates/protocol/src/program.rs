@@ -61,9 +61,7 @@ pub enum Query {
     Batches(ListOffsetsRequest),
     LastStableOffsets(Vec<PartitionId>),
     Groups,
-    /// The broker forwards it to the controller.
-    Admin(AdminRequest),
-    /// The same, but nobody waits for the result (`auto.create.topics.enable`).
+    /// The broker forwards it, and nobody waits for the result (`auto.create.topics.enable`).
     Unawaited(AdminRequest),
 }
 
@@ -106,7 +104,7 @@ impl Query {
             Self::ProducerId => PRODUCER_ID.0,
             Self::Batches(_) | Self::LastStableOffsets(_) => OFFSETS.0,
             Self::Groups => GROUPS.0,
-            Self::Admin(request) | Self::Unawaited(request) => request.names().0,
+            Self::Unawaited(request) => request.names().0,
         }
     }
 }

@@ -254,10 +254,6 @@ problems! {
     InternalTopicStays { topic: String }: "E0540", t.internal_topic_stays(topic);
     #[doc(hidden)]
     TopicsStayWithZooKeeper: "E0540", t.topics_stay_with_zookeeper;
-    #[doc(hidden)]
-    KeepsPartitions { topic: String }: "W0541", t.keeps_partitions(topic);
-    #[doc(hidden)]
-    NotCreatedAgain { topic: String }: "W0541", t.not_created_again(topic);
     // Versions
     LanguageVersion { found: u64 }: "E0601", t.language_version(found);
     NoControllerHere { kafka: String }: "E0602", t.no_controller_here(kafka);

@@ -8,6 +8,7 @@ use crate::topics::Topics;
 use bytes::Bytes;
 use highwater_protocol::message::{AdminRequest, GroupResponse, Message, TransactionResponse};
 use highwater_protocol::metadata::MetadataImage;
+use highwater_protocol::operations::{ControllerAnswer, ControllerQuery};
 use highwater_protocol::program::{Query, QueryAnswer};
 use highwater_protocol::{ErrorCode, Micros, NodeId, Time};
 use highwater_sim::Run;
@@ -71,8 +72,14 @@ impl Call<'_> {
         self.ask(Request::Query(Box::new(query)));
     }
 
+    /// Changes that follow each other go to the controller as one request.
     pub fn admin(&mut self, request: AdminRequest) {
-        self.query(Query::Admin(request));
+        if let Some(Request::Query(last)) = self.requests.last_mut()
+            && let Query::Controller(ControllerQuery::Changes(all)) = &mut **last
+        {
+            return all.push(request);
+        }
+        self.query(Query::Controller(ControllerQuery::Changes(vec![request])));
     }
 
     pub fn notice(&mut self, notice: Notice) {
@@ -108,7 +115,16 @@ impl Answers {
     }
 
     pub fn admin(&mut self) -> ErrorCode {
-        let QueryAnswer::Admin(_, error) = self.query() else { unreachable!("it was asked for") };
+        let [Message::QueryAnswer(answer), ..] = self.0.as_mut_slice() else {
+            unreachable!("the controller was asked")
+        };
+        let QueryAnswer::Controller(_, ControllerAnswer::Errors(errors)) = &mut **answer else {
+            unreachable!("changes were asked for")
+        };
+        let error = errors.remove(0);
+        if errors.is_empty() {
+            self.0.next();
+        }
         error
     }
 

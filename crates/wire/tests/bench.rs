@@ -112,6 +112,8 @@ impl Bench {
     pub fn check(&self, expectation: &str) -> (bool, String) {
         let compiled = compile_live(&format!("{}expect {expectation}\n", self.script));
         let (plan, mut replay) = (compiled.plan.expect("it compiles"), self.replay());
+        // The expectation can name a topic that no other line does.
+        assert!(replay.add_actions(&plan.schedule));
         replay.advance_to(self.cluster.run().now(), u32::MAX);
         replay.stop();
         let checked = expect::check(&plan.expectations, &replay).remove(0);

@@ -178,6 +178,44 @@ fn deletion_makes_room() {
 }
 
 #[test]
+fn ids_run_out_with_a_notice() {
+    let mut bench = Bench::new("brokers 1..2\nat 0s pause broker 2\n");
+    // A broker that is paused spends no time on its replicas.
+    let list = |partition_index| {
+        let own = create_topics_request::CreatableReplicaAssignment::default();
+        own.with_partition_index(partition_index).with_broker_ids(vec![BrokerId(2)])
+    };
+    let mut request = samples::create("large", -1);
+    request.topics[0].num_partitions = -1;
+    request.topics[0].assignments = (0..2_000).map(list).collect();
+    for _ in 0..32 {
+        assert_eq!(bench.ask(1, 7, &request).topics[0].error_code, 0);
+        bench.ask(1, 5, &samples::delete("large", 5));
+    }
+    assert_eq!(bench.ask(1, 7, &request).topics[0].error_code, PolicyViolation.code());
+    assert_eq!(bench.cluster.take_notices(), [Notice::NoIdsForPartitions]);
+}
+
+#[test]
+fn the_topics_of_one_request_are_committed_or_time_out_together() {
+    let mut bench = Bench::new(ORDERS);
+    let topics = ["a", "orders", "b", "?", "c"].map(|name| samples::create(name, 1).topics);
+    let request = with!(CreateTopicsRequest { topics: topics.concat() });
+    let errors = |response: CreateTopicsResponse| {
+        Vec::from_iter(response.topics.iter().map(|it| it.error_code))
+    };
+    let (illegal, late) = (InvalidTopicException.code(), RequestTimedOut.code());
+    assert_eq!(errors(bench.ask(1, 7, &request)), [0, TopicAlreadyExists.code(), 0, illegal, 0]);
+    assert!(bench.cluster.run().now().0 < 50_000, "the controller lingers once");
+    bench.act("pause controller");
+    let socket = bench.connect(1);
+    bench.send(socket, 7, &request);
+    bench.pass(30_000);
+    let response = bench.response::<CreateTopicsRequest>(socket, 7);
+    assert_eq!(errors(response), [late, late, late, illegal, late]);
+}
+
+#[test]
 fn a_line_means_the_topic_that_has_the_name_then() {
     let mut bench = Bench::new(&format!("{ORDERS}at 2s create topic late replicas=[3]\n"));
     for line in ["elect preferred own", "set topic own retention.ms=1h", "reassign orders/1 [1]"] {

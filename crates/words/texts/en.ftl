@@ -2282,6 +2282,8 @@ cause-on-their-way =
     }
 cause-shared-link = real requests can wait less: connections share a narrow link, and Highwater's sends one message at a time
 cause-old-pages = a real power loss would probably take fewer records: Linux flushes after about 30 s, and Highwater doesn't simulate that
+cause-topic-deleted = topic { $topic } was deleted with its records. Real clients can create it again (auto.create.topics.enable), and these don't
+cause-topic-grown = real clients use the new partitions of { $topic } once they refresh their metadata, and these don't
 cause-instant-recovery = broker { $broker } checked its large logs in no time, and a real one would be back later: set log.recovery.rate
 cause-slow-coordinator = real waits can differ: only some of a coordinator's writes wait for the slow disk of broker { $broker } here
 cause-without-sizes = real records can take more or less room and time
@@ -3973,6 +3975,7 @@ flow-behind = { $count } behind
 flow-lost = { $count } lost
 flow-log-end = log end { $offset }
 flow-unassigned = not a replica
+flow-topic-deleted = topic deleted|deleted
 flow-no-controller = no link to controller
 flow-no-zookeeper = no link to ZooKeeper
 flow-committed = { $offset } committed (high watermark)
@@ -4968,8 +4971,6 @@ problem-half-throttle = `{ $key }` throttles nothing unless you also set `{ $mis
 problem-no-growth = `{ $topic }` can only grow: write a number of partitions above { $count }
 problem-internal-topic-stays = Highwater can't grow or delete `{ $topic }`: name one of your own topics
 problem-topics-stay-with-zookeeper = growing and deleting topics is only simulated with KRaft: use `kafka 4.0` or later
-problem-keeps-partitions = the script's clients don't use the new partitions of `{ $topic }`. Real clients find them when they refresh their metadata
-problem-not-created-again = the script's clients don't create `{ $topic }` again. Real clients do, unless `auto.create.topics.enable=false`
 # $key, $until
 problem-removed-key = Kafka no longer has `{ $key }`: { $until } was the last version with it
 problem-ignored-key = Kafka has `{ $key }`, but Highwater doesn't simulate it

@@ -1598,6 +1598,8 @@ cause-late-reads = { $partition } 的消息得到确认后，消费者最多等�
 cause-on-their-way = 运行结束时，有 { $count } 条以 acks=0 发送的消息还没有写入日志
 cause-shared-link = 真实的请求可能等得更短：多个连接会分享窄链路，而 Highwater 的链路一次只发送一个请求或响应
 cause-old-pages = 真实的断电多半会丢失更少的消息：Linux 约 30 s 后会自行刷盘，而 Highwater 不模拟这一点
+cause-topic-deleted = 主题 { $topic } 已连同消息一起删除。真实的客户端可能重新创建它（auto.create.topics.enable），这里的客户端不会
+cause-topic-grown = 真实的客户端刷新元数据后会使用 { $topic } 的新分区，这里的客户端不会
 cause-instant-recovery = broker { $broker } 瞬间就检查完了很大的日志，真实的 broker 会更晚恢复：请设置 log.recovery.rate
 cause-slow-coordinator = 真实的等待时间可能不同：这里协调器只有部分写入会等待 broker { $broker } 的慢磁盘
 cause-without-sizes = 真实消息占用的空间和时间可能不同
@@ -2680,6 +2682,7 @@ flow-behind = 落后 { $count } 条
 flow-lost = 丢失 { $count } 条
 flow-log-end = LEO { $offset }
 flow-unassigned = 不是副本
+flow-topic-deleted = 主题已删除|已删除
 flow-no-controller = 到控制器的链路中断
 flow-no-zookeeper = 到 ZooKeeper 的链路中断
 flow-committed = 已提交 { $offset } 条（高水位）
@@ -3559,8 +3562,6 @@ problem-half-throttle = 还要设置 `{ $missing }`，`{ $key }` 才会限流
 problem-no-growth = `{ $topic }` 的分区只能增加：请写一个大于 { $count } 的分区数
 problem-internal-topic-stays = Highwater 不能扩容或删除 `{ $topic }`：请指定你自己的主题
 problem-topics-stay-with-zookeeper = 只有 KRaft 下才模拟主题的扩容和删除：请使用 `kafka 4.0` 或更新的版本
-problem-keeps-partitions = 脚本中的客户端不使用 `{ $topic }` 的新分区。真实的客户端刷新元数据后会发现它们
-problem-not-created-again = 脚本中的客户端不会重新创建 `{ $topic }`。真实的客户端会，除非 `auto.create.topics.enable=false`
 problem-removed-key = Kafka 已没有 `{ $key }`：最后支持它的版本是 { $until }
 problem-ignored-key = Kafka 有 `{ $key }`，但 Highwater 不模拟它
 problem-harmless-keys = 未模拟，真实集群的结果可能不同：{ $keys }

@@ -1598,6 +1598,8 @@ cause-late-reads = { $partition } 的訊息得到確認後，消費者最多等�
 cause-on-their-way = 執行結束時，有 { $count } 筆以 acks=0 傳送的訊息還沒有寫入日誌
 cause-shared-link = 真實的請求可能等得更短：多個連線會分享窄鏈路，而 Highwater 的鏈路一次只傳送一個請求或回應
 cause-old-pages = 真實的斷電多半會遺失更少的訊息：Linux 約 30 s 後會自行 flush，而 Highwater 不模擬這一點
+cause-topic-deleted = topic { $topic } 已連同訊息一起刪除。真實的用戶端可能重新建立它（auto.create.topics.enable），這裡的用戶端不會
+cause-topic-grown = 真實的用戶端更新中繼資料後會使用 { $topic } 的新 partition，這裡的用戶端不會
 cause-instant-recovery = broker { $broker } 瞬間就檢查完了很大的日誌，真實的 broker 會更晚恢復：請設定 log.recovery.rate
 cause-slow-coordinator = 真實的等待時間可能不同：這裡協調器只有部分寫入會等待 broker { $broker } 的慢磁碟
 cause-without-sizes = 真實訊息占用的空間和時間可能不同
@@ -2680,6 +2682,7 @@ flow-behind = 落後 { $count } 筆
 flow-lost = 遺失 { $count } 筆
 flow-log-end = LEO { $offset }
 flow-unassigned = 不是副本
+flow-topic-deleted = topic 已刪除|已刪除
 flow-no-controller = 到控制器的鏈路中斷
 flow-no-zookeeper = 到 ZooKeeper 的鏈路中斷
 flow-committed = 已提交 { $offset } 筆（高水位）
@@ -3559,8 +3562,6 @@ problem-half-throttle = 還要設定 `{ $missing }`，`{ $key }` 才會限流
 problem-no-growth = `{ $topic }` 的 partition 只能增加：請寫一個大於 { $count } 的 partition 數
 problem-internal-topic-stays = Highwater 不能擴充或刪除 `{ $topic }`：請指定你自己的 topic
 problem-topics-stay-with-zookeeper = 只有 KRaft 下才模擬 topic 的擴充和刪除：請使用 `kafka 4.0` 或更新的版本
-problem-keeps-partitions = 腳本中的用戶端不使用 `{ $topic }` 的新 partition。真實的用戶端更新中繼資料後會發現它們
-problem-not-created-again = 腳本中的用戶端不會重新建立 `{ $topic }`。真實的用戶端會，除非 `auto.create.topics.enable=false`
 problem-removed-key = Kafka 已沒有 `{ $key }`：最後支援它的版本是 { $until }
 problem-ignored-key = Kafka 有 `{ $key }`，但 Highwater 不模擬它
 problem-harmless-keys = 未模擬，真實叢集的結果可能不同：{ $keys }

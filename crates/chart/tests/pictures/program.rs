@@ -41,7 +41,11 @@ fn create(run: &mut Run, name: &str, brokers: &[u16]) -> PartitionId {
     let assignment = Assignment::Manual(vec![brokers.iter().copied().map(NodeId).collect()]);
     let (name, configs) = (name.into(), Vec::new());
     let creation = Creation { name, partitions: 1, assignment, configs, only_validates: false };
-    send(run, 1, Request::Query(Query::Admin(AdminRequest::CreateTopic(creation.into())).into()));
+    send(
+        run,
+        1,
+        Request::Query(Query::Unawaited(AdminRequest::CreateTopic(creation.into())).into()),
+    );
     PartitionId(run.metadata().partitions.len() as u16)
 }
 

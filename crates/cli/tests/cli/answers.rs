@@ -10,6 +10,7 @@ mod records;
 mod stalls;
 mod storage;
 mod stories;
+mod topics;
 mod transactions;
 mod two_lines;
 

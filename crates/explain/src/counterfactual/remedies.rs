@@ -138,7 +138,7 @@ impl<'a> Remedies<'a> {
                 [vec![self.repair(root), self.near_replica(root)], self.bring_back(root)].concat()
             }
             Row::GaveUp => self.patience(root),
-            Row::LostMarker | Row::Handover | Row::Unlisted => Vec::new(),
+            Row::Deleted | Row::LostMarker | Row::Handover | Row::Unlisted => Vec::new(),
         };
         // Whatever is done about an obstacle, a leader that moves fails a write without retries.
         if root.kind == Some(Kind::Failed) && root.wait.is_some() {

@@ -4,7 +4,7 @@ use super::Notice;
 use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_sim::ledger::Ledger;
 use highwater_sim::schedule::Endpoint;
-use highwater_sim::{Action, Run, TraceEvent, WorldEvent};
+use highwater_sim::{Action, PartitionHistory, Run, TraceEvent, WorldEvent};
 
 /// Linux writes dirty pages back after this time (`vm.dirty_expire_centisecs`).
 const WRITEBACK: Micros = Micros::from_secs(30);
@@ -93,4 +93,26 @@ pub(super) fn slow_coordinator(run: &Run) -> Option<Notice> {
         }
     }
     None
+}
+
+/// A script's clients create no topic on demand.
+pub(super) fn deleted(run: &Run) -> Option<Notice> {
+    used_topic(run, |own| own.deleted_at().is_some()).map(|topic| Notice::Deleted { topic })
+}
+
+/// They keep the partitions that exist from the start.
+pub(super) fn grown(run: &Run) -> Option<Notice> {
+    let is_added = |own: &PartitionHistory| own.changes.first().is_some_and(|it| it.0 > Time::ZERO);
+    used_topic(run, is_added).map(|topic| Notice::Grown { topic })
+}
+
+/// The first topic that has a client and such a partition.
+fn used_topic(run: &Run, is_such: fn(&PartitionHistory) -> bool) -> Option<String> {
+    let schedule = run.schedule();
+    let mut such = run.history().partitions.iter().filter(|own| is_such(own));
+    let used = such.find(|own| {
+        schedule.producers.iter().any(|spec| spec.topic == own.topic.0)
+            || schedule.consumers.iter().any(|spec| spec.topic == own.topic.0)
+    })?;
+    Some(schedule.topic_name(used.topic).to_owned())
 }

@@ -2,7 +2,9 @@
 
 use super::look::Change;
 use super::{Subject, What, Why};
-use highwater_protocol::{ErrorCode, Event, FactId, Micros, NodeId, PartitionId, order};
+use highwater_protocol::{
+    ChangeCause, ErrorCode, Event, FactId, Micros, NodeId, PartitionId, order,
+};
 use highwater_sim::{Fact, Ledger, TraceEvent, WorldEvent};
 use std::mem::{Discriminant, discriminant};
 
@@ -98,7 +100,7 @@ fn changed(change: &Change) -> Option<What> {
     let isr = (!left.is_empty() || !joined.is_empty()).then(|| both.clone());
     let epoch = after.leader_epoch;
     Some(match (before.leader, after.leader) {
-        _ if change.cause == highwater_protocol::ChangeCause::TopicDeleted => return None,
+        _ if change.cause == ChangeCause::TopicDeleted => return None,
         (before, Some(leader)) if change.moves_leader() => {
             What::Elected { leader, before, epoch, unclean: change.is_unclean(), isr }
         }

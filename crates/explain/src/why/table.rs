@@ -34,6 +34,8 @@ pub enum Row {
     TransactionTimeout,
     LostMarker,
     Disk,
+    /// A client's topic was deleted.
+    Deleted,
     Recovery,
     Throttle,
     Quorum,
@@ -89,7 +91,8 @@ impl Row {
             Processing => Row::Pace,
             TransactionEnd => Row::OpenTransaction,
             NoMember | Down | PowerOff | Cut | RequestsCut | ResponsesCut => Row::Unreachable,
-            ClientFailed | LogEnd | HighWatermarkCheck | TopicDeleted => Row::Unlisted,
+            ClientFailed | LogEnd | HighWatermarkCheck => Row::Unlisted,
+            TopicDeleted => Row::Deleted,
             Response
             | Retry
             | Sending

@@ -1,6 +1,6 @@
 //! The changes of leaders and ISRs, with those of several partitions at one time as one.
 
-use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
+use highwater_protocol::{ChangeCause, Micros, NodeId, PartitionId, Time, order};
 
 use super::{Because, Fault, Why};
 
@@ -41,6 +41,7 @@ impl Why<'_> {
             let [before, after] =
                 &[change.before, change.after].map(|own| order::distinct(own.isr.iter().copied()));
             let (kind, nodes) = match change.after.leader {
+                None if change.cause == ChangeCause::TopicDeleted => continue,
                 None if change.moves_leader() => (TurnKind::Leaderless, Vec::new()),
                 Some(leader) if change.is_unclean() && change.before.last_known_elr != [leader] => {
                     (TurnKind::ElectedUnclean, vec![leader])

@@ -6,6 +6,7 @@ use super::{Broker, RECONNECT_BACKOFF, Timer};
 use crate::error_code::ErrorCode;
 use crate::io::Outbox;
 use crate::message::{Channel, Connection, Envelope, Message, RequestId};
+use crate::operations::{ControllerAnswer, ControllerQuery};
 use crate::program::{Query, QueryAnswer};
 use crate::time::Time;
 use std::collections::VecDeque;
@@ -23,7 +24,11 @@ fn is_awaited(query: &Query) -> bool {
 
 fn answer(query: &Query, error: ErrorCode) -> Box<QueryAnswer> {
     let name = match query {
-        Query::Admin(request) | Query::Unawaited(request) => request.names().1,
+        Query::Unawaited(request) => request.names().1,
+        Query::Controller(query @ ControllerQuery::Changes(all)) => {
+            let errors = ControllerAnswer::Errors(vec![error; all.len()]);
+            return Box::new(QueryAnswer::Controller(query.names().1, errors));
+        }
         Query::Controller(query) => query.names().1,
         _ => unreachable!("a broker answers the others itself"),
     };
@@ -63,7 +68,7 @@ impl Broker {
             }
             if own.requester.is_ready(now) {
                 let message: Message = match query.clone() {
-                    Query::Admin(request) | Query::Unawaited(request) => request.into(),
+                    Query::Unawaited(request) => request.into(),
                     other => Box::new(other).into(),
                 };
                 own.requester.send(deadline.since(now), message, out);

@@ -39,7 +39,7 @@ impl Broker {
                 QueryAnswer::LastStableOffsets(all.iter().map(of).collect())
             }
             Query::Groups => QueryAnswer::Groups(self.list_groups(out.now())),
-            Query::Controller(_) | Query::Admin(_) | Query::Unawaited(_) => {
+            Query::Controller(_) | Query::Unawaited(_) => {
                 return self.forward(to, query, out);
             }
         };

@@ -31,6 +31,9 @@ pub struct Metadata {
     pub known: bool,
     /// An update is wanted as soon as backoff allows (R2.33).
     pub requested: bool,
+    /// Whether a partition that an answer lacks was deleted. With ZooKeeper, a broker that has just
+    /// started doesn't know them all.
+    pub(crate) sees_deletions: bool,
     refresh_backoff: ExponentialBackoff,
     max_age: Micros,
     last_success: Time,
@@ -135,6 +138,7 @@ impl Metadata {
             let at = response.partitions.binary_search_by_key(partition, |p| p.0);
             // UNKNOWN_TOPIC_OR_PARTITION: ask again.
             let Ok(at) = at else {
+                leader.broker.take_if(|_| self.sees_deletions);
                 self.requested = true;
                 continue;
             };

@@ -11,6 +11,10 @@ use crate::types::{NodeId, PartitionId};
 impl Controller {
     pub(super) fn answer(&mut self, query: ControllerQuery, out: &mut Outbox) -> ControllerAnswer {
         match query {
+            ControllerQuery::Changes(all) => {
+                let error = |change| self.administer(change, out).err().unwrap_or_default();
+                ControllerAnswer::Errors(all.into_iter().map(error).collect())
+            }
             ControllerQuery::Elect(kind, named) => {
                 let is_named = named.is_some();
                 let all = named.unwrap_or_else(|| self.partitions_where(|_| true));

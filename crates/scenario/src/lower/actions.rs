@@ -140,7 +140,9 @@ impl Lowering<'_> {
                 Vec::from_iter(self.transaction(*verb, producer))
             }
             Written::CreateTopic(line) => simple(self.create_topic(line)),
-            Written::DeleteTopic(topic) => simple(self.delete_topic(topic)),
+            Written::DeleteTopic(topic) => {
+                simple(self.changeable_topic(topic).map(Action::DeleteTopic))
+            }
             Written::GrowTopic { topic, count } => simple(self.grow_topic(topic, count)),
         }
     }

@@ -49,14 +49,6 @@ impl Lowering<'_> {
         Some(Action::CreateTopic(own.spec.clone()))
     }
 
-    pub(super) fn delete_topic(&mut self, name: &Spanned<String>) -> Option<Action> {
-        let topic = self.changeable_topic(name)?;
-        if self.has_clients(topic) {
-            self.report(name.span, Problem::NotCreatedAgain { topic: name.value.clone() });
-        }
-        Some(Action::DeleteTopic(topic))
-    }
-
     pub(super) fn grow_topic(
         &mut self,
         name: &Spanned<String>,
@@ -69,13 +61,11 @@ impl Lowering<'_> {
             self.report(to.span, Problem::TooManyPartitions { limit: PARTITIONS_MAX });
         } else if let Some(count) = before.filter(|before| to.value <= *before) {
             self.report(to.span, Problem::NoGrowth { topic, count });
-        } else if self.has_clients(index) {
-            self.report(name.span, Problem::KeepsPartitions { topic });
         }
         Some(Action::GrowTopic { topic: index, count: to.value as u16 })
     }
 
-    fn changeable_topic(&mut self, name: &Spanned<String>) -> Option<u16> {
+    pub(super) fn changeable_topic(&mut self, name: &Spanned<String>) -> Option<u16> {
         if !self.features.kraft {
             self.report(name.span, Problem::TopicsStayWithZooKeeper);
         } else if TopicRole::of_name(&name.value).is_some() {
@@ -84,10 +74,5 @@ impl Lowering<'_> {
             return self.topic_index(&name.value, name.span);
         }
         None
-    }
-
-    fn has_clients(&self, topic: u16) -> bool {
-        self.producers.iter().any(|spec| spec.topic == topic)
-            || self.consumers.iter().any(|spec| spec.topic == topic)
     }
 }

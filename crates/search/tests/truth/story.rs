@@ -143,6 +143,7 @@ fn holds(case: &Case, root: &Root) -> bool {
                 wait.kind == WaitKind::InternalTopic || replicas() as u64 <= wait.number.max(1)
             })
         }),
+        (Row::Deleted, Some((_, hold))) => case.run.metadata().has_deleted(hold.partition()),
         (Row::Hurried, Some((obstacle, hold))) => {
             obstacle.hurried.is_some_and(|(stop, missing)| {
                 let action = &schedule.actions[stop.action as usize].action;

@@ -60,6 +60,7 @@ impl Instant<'_> {
         }
         let (tone, text) = match replica.state.map_or(Role::Unassigned, |own| own.role) {
             _ if replica.state.is_some_and(|own| own.offline) => (Tone::Bad, chart.offline),
+            _ if self.is_deleted(self.facts.partition) => (Tone::Muted, words.topic_deleted),
             Role::Unassigned => (Tone::Muted, words.unassigned),
             _ if !self.shows(Part::Roles) => (Tone::Muted, ""),
             Role::Leader => (Tone::Accent, words.the_leader),

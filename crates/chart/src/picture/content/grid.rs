@@ -117,6 +117,9 @@ impl Instant<'_> {
             cells: rows.iter().map(|brokers| self.cell(&all, brokers)).collect(),
             in_sync: match worst {
                 Some((Trouble::TooFew(..), _)) => Note::plain(Tone::Bad, words.only(&least)),
+                _ if ids.iter().all(|id| self.is_deleted(*id)) => {
+                    Note::plain(Tone::Muted, words.topic_deleted)
+                }
                 _ => Note::plain(Tone::Muted, least),
             },
             is_counted: lost.is_some() || ids.len() > 1,
@@ -148,7 +151,7 @@ impl Instant<'_> {
     pub fn topic_of(&self, ids: &[PartitionId]) -> Option<&str> {
         let topic = |id: &PartitionId| self.run.history().partitions[usize::from(id.0)].topic;
         let first = topic(ids.first()?);
-        (first == topic(ids.last()?)).then(|| self.names().topic(first))
+        ids.iter().all(|id| topic(id) == first).then(|| self.names().topic(first))
     }
 
     /// A column's name, and its wordings below the topic's name.

@@ -125,6 +125,11 @@ impl<'a> Instant<'a> {
         Some(&self.run.history().partition(id)?.change_at(self.now.time)?.2.registration)
     }
 
+    pub(super) fn is_deleted(&self, id: PartitionId) -> bool {
+        let deleted = self.run.history().partition(id).and_then(|own| own.deleted_at());
+        deleted.is_some_and(|time| time <= self.now.time)
+    }
+
     pub(super) fn leader_of(&self, id: PartitionId) -> Option<NodeId> {
         self.registration(id)?.leader
     }

@@ -22,7 +22,9 @@ impl Instant<'_> {
     /// A collapsed log has only the leader's row.
     pub fn log(&self, trips: &[Trip], is_collapsed: bool) -> Log {
         let mut log = Log {
-            high_watermark: self.high_watermark(),
+            high_watermark: self
+                .high_watermark()
+                .filter(|_| !self.is_deleted(self.facts.partition)),
             writes: self.writes(),
             harm: self.harm(Some(self.facts.partition)),
             is_fast: self.blur() > 0,

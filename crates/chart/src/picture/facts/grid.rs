@@ -57,7 +57,11 @@ impl Grid {
             )
         });
         let rows = mergings(&Vec::from_iter(brokers), NodeId);
-        Grid { rows, columns: mergings(&Vec::from_iter(partitions), PartitionId), outages }
+        let mut columns = mergings(&Vec::from_iter(partitions), PartitionId);
+        // Partitions that were added later go beside the others of their topic.
+        let topic = |ids: &Vec<PartitionId>| run.history().partitions[usize::from(ids[0].0)].topic;
+        columns.iter_mut().for_each(|own| order::sort_by_key(own, topic));
+        Grid { rows, columns, outages }
     }
 }
 

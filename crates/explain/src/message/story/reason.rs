@@ -47,6 +47,7 @@ impl StoryWriter<'_> {
             Row::ReadUncommitted | Row::Unlisted => vec![self.unlisted(root)?],
             // Only a wait has these.
             Row::Disk
+            | Row::Deleted
             | Row::Recovery
             | Row::Throttle
             | Row::Quorum

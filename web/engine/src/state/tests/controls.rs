@@ -97,6 +97,18 @@ fn offered(reader: &Reader) -> BTreeSet<String> {
 }
 
 #[test]
+fn a_topic_is_grown_and_deleted_from_the_menu() {
+    let script = "brokers 1..3\ntopic t replicas=[1,2,3]\nproducer p rate=2/s\nrun 10s\n";
+    for (id, line) in [("GrowTopic", "grow topic t to 2"), ("DeleteTopic", "delete topic t")] {
+        let mut reader = Reader::at(script, 4);
+        reader.click(reader.menus().remove(0), &[], id);
+        assert!(reader.0.text.contains(&format!("at 4s {line}")), "{}", reader.0.text);
+        assert!(!offered(&Reader::at(&reader.0.text, 6)).contains(line), "{line} again");
+    }
+    assert!(offered(&Reader::at(OLD, 4)).iter().all(|it| !it.starts_with("delete topic")));
+}
+
+#[test]
 fn every_action_of_the_language_is_in_a_menu() {
     let mut reader = Reader::at(TROUBLED, 6);
     let mut all = offered(&reader);
