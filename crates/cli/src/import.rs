@@ -53,7 +53,7 @@ pub fn run(options: &Import, lang: Lang, out: &mut Output) -> Answer {
     let inputs = files.inputs();
     let survey = Survey::new(&inputs, &files.sources, kafka);
     let is_read = announce(&survey, &inputs, &options.files, lang)? && !files.has_failed;
-    let Some(setup) = survey.first() else {
+    let Some(setup) = survey.setups().next() else {
         let nothing = texts(lang).import.nothing_in_folder(&options.files.join(" "));
         return Err(Failure::new(nothing, "`highwater drill` says what is missing"));
     };

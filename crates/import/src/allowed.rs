@@ -19,10 +19,11 @@ pub enum Level {
 /// be a host's.
 pub const LABELS: [&str; 4] = ["broker.rack", "client.rack", "group.id", "transactional.id"];
 
-/// A drill needs it, and a script doesn't.
+/// A drill and a real program need it, and a script's own clients don't.
 pub const AUTO_CREATE: &str = "auto.create.topics.enable";
 
 const NUMBER: Kind = Kind::Count { min: 0, max: i64::MAX as u64 };
+const TIMESTAMPS: Kind = Kind::Choice(&["CreateTime", "LogAppendTime"]);
 const POLICY: Kind = Kind::Choice(&["delete", "compact", "compact,delete", "delete,compact"]);
 
 /// What the simulator lacks although it can decide a result, with the values that can't: these
@@ -31,6 +32,8 @@ const UNSIMULATED: &[(&str, Level, Kind, &[&str])] = &[
     (AUTO_CREATE, Level::Server, Kind::Bool, &["true"]),
     ("log.cleanup.policy", Level::Server, POLICY, &["delete"]),
     ("cleanup.policy", Level::Topic, POLICY, &["delete"]),
+    ("log.message.timestamp.type", Level::Server, TIMESTAMPS, &["CreateTime"]),
+    ("message.timestamp.type", Level::Topic, TIMESTAMPS, &["CreateTime"]),
     ("partitioner.rack.aware", Level::Producer, Kind::Bool, &["false"]),
     ("partitioner.ignore.keys", Level::Producer, Kind::Bool, &["false"]),
     ("partitioner.adaptive.partitioning.enable", Level::Producer, Kind::Bool, &["true"]),

@@ -44,6 +44,8 @@ const SAFE: &[(Tool, &[&str])] = &[
     // Spring Cloud Stream's `KafkaTopicProvisioner`.
     (Tool::Creator, REPLICAS),
     (Tool::Creator, OF_TOPICS),
+    (Tool::Application, REPLICAS),
+    (Tool::Application, OF_TOPICS),
     // Alters the topic's settings in place: `KafkaHandler` in Strimzi's Topic Operator.
     (Tool::StrimziTopic, OF_TOPICS),
     // The same: `Update` in `internal/service/kafka/topic.go` of the provider for AWS.
@@ -71,8 +73,10 @@ pub enum Tool {
     ReassigningTopic,
     StrimziTopic,
     Unknown,
-    /// A command or a program that creates a topic unless it exists.
+    /// A command that creates a topic unless it exists.
     Creator,
+    /// A program that does so for its own use.
+    Application,
     Properties,
     Compose,
     StatefulSet,

@@ -11,6 +11,7 @@ mod groups;
 mod helm;
 mod image;
 mod kubernetes;
+mod listeners;
 mod listing;
 mod log;
 mod msk;

@@ -360,7 +360,7 @@ impl Reader {
     ) -> Option<&mut Topic> {
         // The replicas count even if the name is a variable.
         let stand_in = || {
-            let own = format!("topic-of-line-{}", name.place.line);
+            let own = format!("{UNNAMED}-{}", name.place.line);
             let other = self.topic_indices.get(&own).map(|index| self.topics[*index].origin);
             match other.is_some_and(|it| it != Origin::File(name.place)) {
                 true => name.with_value(&format!("{own}-{}", name.place.file)),

@@ -35,13 +35,16 @@ pub struct Script {
     pub notes: Vec<Note>,
 }
 
+/// Without clients, the script has only the cluster and its topics.
 pub fn script(setup: &Setup, failure: Failure, lang: Lang) -> Script {
     let selection = Selection::of(setup);
     compose(setup, lang, &|lines| {
         cluster::write(&selection, lines);
         topics::write(&selection, lines);
-        clients::write(&selection, lines);
-        actions::write(&selection, failure, lines);
+        if !setup.clients.is_empty() {
+            clients::write(&selection, lines);
+            actions::write(&selection, failure, lines);
+        }
     })
 }
 

@@ -8,6 +8,8 @@ use highwater_scenario::libraries::Library;
 
 /// The setting that names a client's library.
 pub(crate) const CLIENT: &str = "client";
+/// Stands for a topic's name that is a variable.
+pub(crate) const UNNAMED: &str = "topic-of-line";
 pub(crate) const MIN_ISR: &str = "min.insync.replicas";
 pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
 
@@ -152,6 +154,19 @@ struct Stored {
     list: Vec<Setting>,
     /// Of a topic in its own settings, and of all nodes in [`Setup::cluster`].
     deployment: Deployment,
+    listeners: Vec<Listener>,
+}
+
+/// Internal: an address that a broker gives to clients.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Listener {
+    pub advertised: Option<u16>,
+    /// The port of the container's host that leads to it.
+    pub published: Option<u16>,
+    pub is_local: bool,
+    /// With TLS or SASL.
+    pub is_secured: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -323,6 +338,12 @@ impl Settings {
 
     pub(crate) fn set_all(&mut self, settings: Settings) {
         settings.0.list.into_iter().for_each(|setting| self.set(setting));
+        self.0.listeners.extend(settings.0.listeners);
+    }
+
+    #[doc(hidden)]
+    pub fn listeners(&mut self) -> &mut Vec<Listener> {
+        &mut self.0.listeners
     }
 
     pub(crate) fn set_defaults(&mut self, of: &'static str, defaults: &[(&'static str, &str)]) {
@@ -331,7 +352,8 @@ impl Settings {
         }
     }
 
-    pub(crate) fn retain(&mut self, keep: impl FnMut(&Setting) -> bool) {
+    #[doc(hidden)]
+    pub fn retain(&mut self, keep: impl FnMut(&Setting) -> bool) {
         self.0.list.retain(keep);
     }
 
@@ -385,6 +407,13 @@ impl Topic {
     /// Whether a listing of the running cluster has it.
     pub(crate) fn is_listed(&self) -> bool {
         self.partitions.iter().any(|partition| partition.state.is_some())
+    }
+
+    /// Internal: whether it exists before any application starts.
+    #[doc(hidden)]
+    pub fn is_provided(&self) -> bool {
+        let is_created = self.settings.deployment().tools.iter().any(|it| *it != Tool::Application);
+        !self.partitions.is_empty() || is_created && !self.name.starts_with(UNNAMED)
     }
 
     pub fn is_internal(&self) -> bool {

@@ -235,9 +235,9 @@ impl<'a> Survey<'a> {
         self.groups.iter().flat_map(|it| &it.files).map(|file| self.inputs[*file].name).collect()
     }
 
-    /// `None` if the files have no setup at all.
-    pub fn first(&self) -> Option<Setup> {
-        Some(self.setup(self.groups.first()?, self.inputs))
+    /// In the order of [`Survey::names`].
+    pub fn setups(&self) -> impl Iterator<Item = Setup> {
+        self.groups.iter().map(|group| self.setup(group, self.inputs))
     }
 
     fn setup(&self, group: &Group, inputs: &[Input]) -> Setup {
@@ -274,7 +274,7 @@ impl<'a> Survey<'a> {
         options: &Options,
         known: Option<&Known>,
     ) -> Result<DrillReport, UnknownNode> {
-        let setups: Vec<Setup> = self.groups.iter().map(|it| self.setup(it, self.inputs)).collect();
+        let setups: Vec<Setup> = self.setups().collect();
         let is_assumed = |setup: &Setup| setup.has_note(|it| *it == Problem::NoCluster);
         let has_cluster = !setups.iter().all(is_assumed);
         let mut reports = Vec::new();

@@ -49,7 +49,7 @@ pub fn answer(all: &[Input], lang: Lang) -> Answer {
 
 /// The only setup as a script, with an example of a failure.
 fn whole_script(survey: &Survey, lang: Lang) -> Option<String> {
-    let only = survey.first().filter(|_| survey.names().count() == 1)?;
+    let only = survey.setups().next().filter(|_| survey.names().count() == 1)?;
     Some(highwater_import::script(&only, Failure::Example, lang).text)
 }
 

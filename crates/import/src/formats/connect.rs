@@ -18,7 +18,7 @@ pub fn topics(entries: &[Entry], reader: &mut Reader) -> bool {
         let name = setting("topic").cloned();
         let name = name.unwrap_or_else(|| factor.with_value(&format!("connect-{kind}")));
         let partitions = setting("partitions").cloned().unwrap_or(factor.with_value(partitions));
-        reader.create_topic(&name, [Some(&partitions), Some(factor)], &[], Tool::Creator);
+        reader.create_topic(&name, [Some(&partitions), Some(factor)], &[], Tool::Application);
         found = true;
     }
     found
@@ -35,7 +35,7 @@ pub fn topics_of_debezium(image: &Entry, variables: &[Entry], reader: &mut Reade
         let name = name.unwrap_or_else(|| image.with_value(&format!("connect-{kind}")));
         let partitions = image.with_value(partitions);
         if let Some(topic) =
-            reader.create_topic(&name, [Some(&partitions), None], &[], Tool::Creator)
+            reader.create_topic(&name, [Some(&partitions), None], &[], Tool::Application)
             && topic.replication_factor.value == 0
         {
             topic.replication_factor = Origin::Default(DEBEZIUM).of(1);

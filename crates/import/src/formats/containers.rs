@@ -8,7 +8,7 @@ pub use service::{Mounted, Service, Volume, command};
 
 use super::image::{self, Defaults, Image};
 use super::server::{self, Server};
-use super::{commands, deciding};
+use super::{commands, deciding, listeners};
 use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
@@ -243,6 +243,7 @@ impl Kafka<'_> {
         let entries: Vec<Entry> = entries.iter().filter(|it| !is_left_out(it)).cloned().collect();
         for _ in 0..copies {
             let mut server = Server::read(&entries, &|name| variable(image.prefix, name), reader);
+            *server.settings.listeners() = listeners::read(&entries, &service.ports);
             if defaults != Defaults::None {
                 server.settings.set_defaults(image.names[0], image::SHIPPED);
             }

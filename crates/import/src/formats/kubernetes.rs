@@ -149,6 +149,7 @@ impl Maps<'_> {
         Service {
             hosts: [name.clone()].into_iter().chain(of_pods).collect(),
             has_other_network: pod.get("hostAliases").or(pod.at("dnsConfig.searches")).is_some(),
+            ports: Vec::new(),
             networks: Vec::new(),
             in_memory: Vec::new(),
             has_unused_claim: resource.items_at("spec.volumeClaimTemplates").iter().any(is_unused),

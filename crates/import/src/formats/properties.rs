@@ -1,8 +1,8 @@
 //! `server.properties`, and the properties of clients.
 
 use super::client::{self, Library};
-use super::connect;
 use super::server::Server;
+use super::{connect, listeners};
 use crate::allowed::Level;
 use crate::deployment::Tool;
 use crate::note::Problem;
@@ -57,10 +57,11 @@ pub fn read(entries: &[Entry], reader: &mut Reader) -> bool {
 
 /// A file without an id or roles holds for every node.
 pub fn read_server(entries: &[Entry], first: &Entry, reader: &mut Reader) {
-    let server = Server::read(entries, &str::to_owned, reader);
+    let mut server = Server::read(entries, &str::to_owned, reader);
     reader.settings_are_at(first.place, Notation::Properties);
     reader.cluster.deployed_by(Tool::Properties);
     if let Some(origin) = server.id.map(|id| id.origin).or(server.roles.map(|it| it.origin)) {
+        *server.settings.listeners() = listeners::read(entries, &[]);
         return server.add(origin, None, reader);
     }
     // MSK lets nobody set these.

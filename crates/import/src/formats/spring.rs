@@ -243,7 +243,7 @@ fn read_binder(binder: &[Entry], mut client: Client, destinations: &[Entry], rea
     for destination in if destinations.is_empty() { &unnamed[..] } else { destinations } {
         for name in destination.value.split(',') {
             let name = destination.with_value(name);
-            reader.create_topic(&name, [None, Some(factor)], &[], Tool::Creator);
+            reader.create_topic(&name, [None, Some(factor)], &[], Tool::Application);
         }
     }
 }

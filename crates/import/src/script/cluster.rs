@@ -21,7 +21,7 @@ pub fn write(selection: &Selection, lines: &mut Lines) {
     write_controllers(selection, lines);
     let nodes = || selection.brokers.iter().chain(&selection.controllers);
     let all = setup.cluster.iter().chain(nodes().flat_map(|node| node.settings.iter()));
-    let mut names = BTreeSet::from([AUTO_CREATE]);
+    let mut names = BTreeSet::from_iter(setup.clients.first().map(|_| AUTO_CREATE));
     for name in all.map(|setting| setting.name).filter(|name| names.insert(*name)) {
         write_setting(name, selection, lines);
     }

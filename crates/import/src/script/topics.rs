@@ -60,7 +60,7 @@ pub fn write(selection: &Selection, lines: &mut Lines) {
 /// Kafka places replicas at random, so a topic with few partitions may not be on the broker that
 /// fails. The first producer's topic gets them in turn instead, across the racks.
 fn placement(selection: &Selection, part: &Part) -> Option<String> {
-    let is_first = selection.part_of(selection.clients[0]).name == part.name;
+    let is_first = selection.part_of(selection.clients.first()?).name == part.name;
     if !is_first || part.count >= selection.brokers.len() {
         return None;
     }

@@ -177,6 +177,7 @@ impl<'a> Project<'a> {
             replicas: last("deploy.replicas").or(last("scale")),
             hosts: hosts.map(|host| host.value).chain([name.to_owned()]).collect(),
             has_other_network: networks.into_iter().any(|key| all(key).next().is_some()),
+            ports: all("ports").flat_map(Yaml::items).filter_map(|it| self.port(it)).collect(),
             namespace: None,
             networks: network_names(all("networks")),
             volumes: items().filter_map(|it| mounts::volume(it, &|it| self.filled(it))).collect(),
@@ -188,6 +189,13 @@ impl<'a> Project<'a> {
             profiles: profiles.map(str::to_owned).collect(),
         }
         .with_scripts()
+    }
+
+    /// An item of `ports` in its short form.
+    fn port(&self, item: &Yaml) -> Option<String> {
+        let long = || Some(format!("{}:{}", item.text_at("published")?, item.text_at("target")?));
+        let text = item.text().map(str::to_owned).or_else(long)?;
+        Some(self.filled(&Entry::new("", &text, item.place)).value)
     }
 
     /// The files that were given, and where a `server.properties` is mounted that wasn't.

@@ -41,6 +41,7 @@ pub struct Service {
     pub hooks: Vec<(String, Place)>,
     pub replicas: Option<Entry>,
     pub hosts: Vec<String>,
+    pub ports: Vec<String>,
     /// Whether it resolves host names in a way that the files don't show.
     pub has_other_network: bool,
     /// Those of Compose that it joins.
