@@ -80,18 +80,14 @@ pub fn outline(input: &Input) -> Outline {
     let named = pending.compose.iter().flat_map(compose::references);
     let named = named.chain(pending.helm.references());
     let named = named.chain(pending.terraform.iter().flat_map(terraform::references));
+    let mounted = pending.compose.iter().flat_map(compose::mounted);
+    let mounted = mounted.chain(pending.terraform.iter().flat_map(terraform::loaded));
     let label = |resource| strimzi::cluster_of(resource).map(str::to_owned);
     let is_kafka = |resource: &&Yaml| resource.text_at("kind") == Some("Kafka");
     Outline {
         format,
         references: named.map(|path| paths::beside(input.name, &path)).collect(),
-        mounted: pending
-            .compose
-            .iter()
-            .flat_map(compose::mounted)
-            .chain(pending.terraform.iter().flat_map(terraform::loaded))
-            .map(|it| paths::beside(input.name, &it))
-            .collect(),
+        mounted: mounted.map(|path| paths::beside(input.name, &path)).collect(),
         services: pending.compose.iter().flat_map(compose::names).collect(),
         labels: pending.strimzi.iter().filter_map(label).collect(),
         kafkas: pending.strimzi.iter().filter(is_kafka).filter_map(label).collect(),
@@ -276,11 +272,8 @@ fn sort_documents(
     if pending.msk.add(documents) {
         return Some(Format::Msk);
     }
-
-    if keep(
-        &mut pending.compose,
-        documents.iter().filter(|it| compose::is_compose(it)).cloned().collect(),
-    ) {
+    let projects = documents.iter().filter(|it| compose::is_compose(it));
+    if keep(&mut pending.compose, projects.cloned().collect()) {
         return Some(Format::Compose);
     }
     let flat: Vec<Vec<Entry>> = documents.iter().map(Yaml::flatten).collect();

@@ -166,12 +166,8 @@ impl Files<'_> {
                 .get(path)
                 .or(self.by_path.get(paths::base(path)).filter(|it| self.is_named(**it)))
         };
-        self.outlines[file]
-            .references
-            .iter()
-            .filter_map(find)
-            .copied()
-            .filter(move |it| *it != file)
+        let named = self.outlines[file].references.iter().filter_map(find);
+        named.copied().filter(move |it| *it != file)
     }
 
     /// The names of a Compose project's services that run a node or ZooKeeper.
@@ -257,12 +253,8 @@ impl<'a> Survey<'a> {
 
     /// Whether there is anything to report: a setup, or a file that may be one.
     pub fn has_something(&self) -> bool {
-        let is_found = |file: &usize| self.sources[*file] != Source::Named;
-        !self.groups.is_empty()
-            || self
-                .unread
-                .iter()
-                .any(|it| is_found(&it.file) && it.weight == others::Weight::Deciding)
+        let mut found = self.unread.iter().filter(|it| self.sources[it.file] != Source::Named);
+        !self.groups.is_empty() || found.any(|it| it.weight == others::Weight::Deciding)
     }
 
     /// Drills every setup. `known` takes the place of the baseline in `options`.
@@ -323,20 +315,14 @@ fn groups(files: &Files, core: &Core) -> Vec<Group> {
             let file = |(_, at): &(String, Place)| is_pod(at).then_some(at.file);
             let own = clusters.get(index).and_then(file);
             let path = |file: usize| paths::normal(&plain.files[file].name);
-            let mut name = core.name.replacen(
-                &path(0),
-                &path(own.filter(|_| clusters.len() > 1).unwrap_or(0)),
-                1,
-            );
+            let shown = own.filter(|_| clusters.len() > 1).unwrap_or(0);
+            let mut name = core.name.replacen(&path(0), &path(shown), 1);
             let with = profile.as_ref().map(|it| format!(" --profile {it}")).unwrap_or_default();
             let among = |others: Vec<&(String, Place)>| match clusters.get(index) {
                 Some((own, _)) if others.len() > 1 => {
                     let is_unique = others.iter().filter(|it| it.0 == *own).count() == 1;
-                    if is_unique {
-                        format!("{with} ({own})")
-                    } else {
-                        format!("{with} ({})", index + 1)
-                    }
+                    let label = if is_unique { own.clone() } else { (index + 1).to_string() };
+                    format!("{with} ({label})")
                 }
                 _ => with.clone(),
             };

@@ -168,11 +168,8 @@ impl Charts<'_> {
         let of = self.incident.partitions.iter().find(|it| it.name() == partition)?;
         let time = self.zero + (time.0 / 1_000) as Millis;
         let is_known = of.gaps(self.end()).iter().all(|(from, to)| !(*from..*to).contains(&time));
-        let state = of
-            .states
-            .iter()
-            .rfind(|state| state.time <= time)
-            .filter(|it| is_known && it.ends.is_none_or(|end| time <= end))?;
+        let last = of.states.iter().rfind(|state| state.time <= time);
+        let state = last.filter(|it| is_known && it.ends.is_none_or(|end| time <= end))?;
         state.whole().map(|(leader, isr)| (leader.node(), isr))
     }
 

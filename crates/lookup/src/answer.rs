@@ -143,10 +143,8 @@ pub fn ask(text: &str, lang: Lang) -> Reply {
     let is_explained = found.iter().any(|it| it.error.weight > Weight::Effect);
     let mut entries: Vec<Entry> = found.into_iter().map(|found| entry(found, lang)).collect();
     // An attempt that may have written the record decides, whatever the others got.
-    let doubt = entries
-        .iter()
-        .find(|it| matches!(it.retry.kind, Retry::MayDuplicate | Retry::IfIdempotent))
-        .cloned();
+    let may_have_written = |kind: &Retry| matches!(kind, Retry::MayDuplicate | Retry::IfIdempotent);
+    let doubt = entries.iter().find(|it| may_have_written(&it.retry.kind)).cloned();
     if let Some((first, doubt)) = entries.first_mut().zip(doubt)
         && first.retry.kind == Retry::Safe
     {

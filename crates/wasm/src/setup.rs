@@ -25,8 +25,10 @@ pub fn import_files(
     let inputs = inputs(&files);
     let sources = survey::sources(&inputs);
     let survey = read(&inputs, &sources, options.kafka.as_deref(), lang)?;
-    let setup =
-        survey.setups().next().ok_or_else(|| Refusal::option(Problem::Unrecognised.message(lang)))?;
+    let setup = survey
+        .setups()
+        .next()
+        .ok_or_else(|| Refusal::option(Problem::Unrecognised.message(lang)))?;
     let script = highwater_import::script(&setup, Failure::Example, lang);
     let notes = setup.notes.iter().chain(&script.notes);
     let mut warnings = survey.errors(lang);

@@ -207,11 +207,8 @@ impl Changes<'_> {
             }
         };
         let others: Vec<&Subject> = subjects.clone().filter(is_declared).collect();
-        let mut changes: Vec<DrillChange> = others
-            .iter()
-            .take(self.topics_max())
-            .flat_map(|it| self.set_factor(it, factor))
-            .collect();
+        let shown = others.iter().take(self.topics_max());
+        let mut changes = Vec::from_iter(shown.flat_map(|it| self.set_factor(it, factor)));
         changes.extend(
             (others.len() > self.topics_max()).then(|| step(files.texts.other_topics, None)),
         );
@@ -342,12 +339,8 @@ impl Changes<'_> {
                 let in_rack =
                     chosen.iter().filter(|it| cluster.rack_of[**it] == cluster.rack_of[*node]);
                 let is_new = !partition.replicas.contains(node);
-                (
-                    cluster.is_down_now(*node),
-                    in_rack.count(),
-                    is_new,
-                    (node + count - chosen[0]) % count,
-                )
+                let distance = (node + count - chosen[0]) % count;
+                (cluster.is_down_now(*node), in_rack.count(), is_new, distance)
             };
             let free = cluster.brokers.iter().copied().filter(|node| !chosen.contains(node));
             let Some(next) = free.min_by_key(cost) else { break };

@@ -54,10 +54,8 @@ pub fn script(
     nodes.extend(&read_from);
     let is_shown = |node: &&usize| nodes.contains(node);
     // The last member of an ISR is the last to go down.
-    let (last, down): (Vec<usize>, Vec<usize>) = nodes
-        .iter()
-        .filter(|node| !is_running(node))
-        .partition(|node| partition.isr.contains(node));
+    let stopped = nodes.iter().filter(|node| !is_running(node));
+    let (last, down): (Vec<usize>, Vec<usize>) = stopped.partition(|it| partition.isr.contains(it));
     let mut failing: Vec<usize> =
         trial.nodes.iter().filter(is_shown).copied().filter(is_running).chain(last).collect();
     // Controllers alone stop nothing until an election is needed.

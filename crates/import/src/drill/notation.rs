@@ -145,10 +145,8 @@ impl<'a> Files<'a> {
             let edits = same.iter().map(|(edit, _)| edit.clone()).collect();
             DrillChange { file, lines: lines.collect(), edits, ..step(message, text) }
         };
-        edits
-            .chunk_by(|a, b| (a.0.place.file, &a.1) == (b.0.place.file, &b.1))
-            .map(change)
-            .collect()
+        let alike = edits.chunk_by(|a, b| (a.0.place.file, &a.1) == (b.0.place.file, &b.1));
+        alike.map(change).collect()
     }
 
     /// A text to add to the file of `place`. `message` gets that file's name.

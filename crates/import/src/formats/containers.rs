@@ -260,11 +260,8 @@ impl Kafka<'_> {
             {
                 continue;
             }
-            server.add(
-                Origin::File(if is_pod { service.place } else { home }),
-                Some(image.prefix),
-                reader,
-            );
+            let origin = Origin::File(if is_pod { service.place } else { home });
+            server.add(origin, Some(image.prefix), reader);
         }
         let first_topic = reader.topics.len();
         create_listed_topics(&service.variables, image.topics, reader);
@@ -319,12 +316,8 @@ fn create_listed_topics(variables: &[Entry], name: Option<&str>, reader: &mut Re
         let parts: Vec<Entry> = topic.split(':').map(|part| list.with_value(part)).collect();
         let policy = parts.get(3).map(|policy| policy.renamed("cleanup.policy"));
         if !topic.is_empty() {
-            reader.create_topic(
-                &parts[0],
-                [parts.get(1), parts.get(2)],
-                policy.as_slice(),
-                Tool::Creator,
-            );
+            let counts = [parts.get(1), parts.get(2)];
+            reader.create_topic(&parts[0], counts, policy.as_slice(), Tool::Creator);
         }
     }
 }

@@ -231,12 +231,8 @@ impl Release {
         // A pasted text has no path.
         let files = files.map(|it| if it.name.contains('.') { &it.name } else { "values.yaml" });
         let files = files.map(|name| format!(" -f {}", shell::quoted(name)));
-        let set = self
-            .set
-            .iter()
-            .map(|it| &it.0)
-            .filter(|pair| !is_secret(&pair.replace(['[', ']'], "")));
-        let set = set.map(|pair| format!(" --set {}", shell::quoted(pair)));
+        let set = self.set.iter().filter(|(pair, _)| !is_secret(&pair.replace(['[', ']'], "")));
+        let set = set.map(|(pair, _)| format!(" --set {}", shell::quoted(pair)));
         format!("helm template kafka {chart}")
             + &version.chain(files).chain(set).collect::<String>()
     }
@@ -281,12 +277,8 @@ pub fn read(release: Release, reader: &mut Reader) {
     release.unread.iter().for_each(|it| reader.not_followed(it.place, &it.key));
     // One pasted file of values can have any name.
     let is_pasted = release.files.len() == 1 && !release.values.is_empty();
-    let given: Vec<String> = reader
-        .files
-        .iter()
-        .filter(|it| it.format.is_some())
-        .map(|it| paths::base(&it.name).to_owned())
-        .collect();
+    let read = reader.files.iter().filter(|it| it.format.is_some());
+    let given: Vec<String> = read.map(|it| paths::base(&it.name).to_owned()).collect();
     let is_missing =
         |file: &&Entry| !is_pasted && given.iter().all(|it| it != paths::base(&file.value));
     for file in release.files.iter().filter(is_missing) {
@@ -299,10 +291,8 @@ pub fn read(release: Release, reader: &mut Reader) {
     let plain = |pair: &str| pair.replace("\\,", ",").replace("\\.", ".");
     let set = release.set.iter().filter_map(|(pair, place)| Entry::split(&plain(pair), *place));
     let entries: Vec<Entry> = release.values.into_iter().chain(set).collect();
-    let given = release
-        .version
-        .as_ref()
-        .and_then(|it| Some(Origin::File(it.place).of(version(&it.value)?)));
+    let written = release.version.as_ref();
+    let given = written.and_then(|it| Some(Origin::File(it.place).of(version(&it.value)?)));
     let version = given.unwrap_or(Origin::Inferred(place).of(guess_version(&entries)));
     let chart = Chart::of(version.value);
     let tag = find(&entries, "image.tag");

@@ -146,6 +146,7 @@ impl Maps<'_> {
             name.is_some() && all.all(|mount| mount.text_at("name") != name)
         };
         let of_pods = resource.text_at("spec.serviceName").map(|it| format!("{name}.{it}"));
+        let settings = volumes.iter().find(is_settings).map(|it| it.place);
         Service {
             hosts: [name.clone()].into_iter().chain(of_pods).collect(),
             has_other_network: pod.get("hostAliases").or(pod.at("dnsConfig.searches")).is_some(),
@@ -165,11 +166,7 @@ impl Maps<'_> {
             commands,
             hooks,
             replicas: resource.entry_at("spec.replicas"),
-            missing_properties: volumes
-                .iter()
-                .find(is_settings)
-                .filter(|_| !is_given)
-                .map(|it| it.place),
+            missing_properties: settings.filter(|_| !is_given),
             volumes,
             files,
             missing_files,
@@ -184,13 +181,10 @@ impl Maps<'_> {
         };
         let path = |mount: &Yaml| paths::normal(mount.text_at("mountPath").unwrap_or_default());
         let is_passing = |it: &Yaml| PASSING.iter().any(|key| it.get(key).is_some());
+        let claims = self.resource.items_at("spec.volumeClaimTemplates");
         let is_claim = |mount: &Yaml| match source(mount) {
             Some(volume) => volume.get("persistentVolumeClaim").is_some(),
-            None => self
-                .resource
-                .items_at("spec.volumeClaimTemplates")
-                .iter()
-                .any(|claim| claim.text_at("metadata.name") == mount.text_at("name")),
+            None => claims.iter().any(|it| it.text_at("metadata.name") == mount.text_at("name")),
         };
         let volume = |it: &Yaml| Volume {
             path: path(it),

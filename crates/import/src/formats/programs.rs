@@ -26,12 +26,8 @@ pub fn read(image: Option<&Entry>, variables: &[Entry], reader: &mut Reader) {
             let fits = value.parse::<usize>().map_or(true, |factor| factor <= nodes);
             let counts = [Some(&variable.with_value("1")), Some(variable)];
             if fits {
-                reader.create_topic(
-                    &variable.with_value("_schemas"),
-                    counts,
-                    &[],
-                    Tool::Application,
-                );
+                let name = variable.with_value("_schemas");
+                reader.create_topic(&name, counts, &[], Tool::Application);
             }
         } else if JAVA_ACKS.contains(&name) {
             let (entries, origin) = ([variable.renamed("acks")], Origin::File(variable.place));

@@ -47,12 +47,8 @@ pub fn loaded(file: &Yaml) -> impl Iterator<Item = String> {
 
 /// The path in a call of `file` or `templatefile`.
 fn path_in(value: &str) -> Option<&str> {
-    value
-        .strip_prefix("${")?
-        .trim_start_matches("template")
-        .strip_prefix("file(\"")?
-        .split('"')
-        .next()
+    let call = value.strip_prefix("${")?.trim_start_matches("template");
+    call.strip_prefix("file(\"")?.split('"').next()
 }
 
 /// The reference in `join("\n", [for key, value in var.map : ...])`, which writes a map as lines.

@@ -97,10 +97,7 @@ fn write_setting(name: &'static str, selection: &Selection, lines: &mut Lines) {
     // A node without a file is like the others, except for its rack.
     let values = |nodes: &[&Node]| -> Vec<Option<&Setting>> {
         let nodes = nodes.iter().filter(|node| node.is_described);
-        nodes
-            .filter_map(|node| setup.node(node.id.value))
-            .map(|it| setup.setting(it, name))
-            .collect()
+        nodes.filter_map(|node| Some(setup.setting(setup.node(node.id.value)?, name))).collect()
     };
     let (of_brokers, of_controllers) = (values(&selection.brokers), values(&selection.controllers));
     let levels = keys::find(name).map(|key| key.levels);

@@ -50,11 +50,8 @@ pub fn story(setup: &Setup, story: &Story, lang: Lang) -> String {
         story.comment.iter().for_each(|comment| lines.comment(comment));
         let ((name, origin), (ids, placed)) = (story.topic, &story.replicas);
         let replicas = Setting::new("replicas", list(&selection, ids), *placed);
-        lines.statement(
-            &format!("topic {name}"),
-            origin,
-            [&[replicas], &story.settings[..]].concat(),
-        );
+        let settings = [&[replicas], &story.settings[..]].concat();
+        lines.statement(&format!("topic {name}"), origin, settings);
         let role = TopicRole::of_name(name).filter(|_| !story.clients_use.is_empty());
         if role.is_some() {
             let replicas = list(&selection, &story.clients_use);

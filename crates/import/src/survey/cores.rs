@@ -40,12 +40,9 @@ impl Core {
         let producers = reader.clients.iter().filter(|it| it.kind == ClientKind::Producer);
         let mut acks = producers.filter_map(|client| client.settings.get("acks"));
         let is_pool = format == Format::Strimzi && reader.clusters.is_empty();
+        let names = own[..shown].iter().map(|file| paths::normal(files.name(*file)));
         Some(Core {
-            name: own[..shown]
-                .iter()
-                .map(|file| paths::normal(files.name(*file)))
-                .collect::<Vec<_>>()
-                .join(" + "),
+            name: Vec::from_iter(names).join(" + "),
             folder: files.folder(own[0]),
             format,
             is_named: files.is_named(own[0]),

@@ -54,10 +54,8 @@ impl Overlays {
             let named =
                 changes.iter().filter_map(|it| files.by_path.get(&paths::beside(input.name, it)));
             let patches: Vec<usize> = named.copied().collect();
-            let all = changes
-                .iter()
-                .map(String::as_str)
-                .chain(patches.iter().map(|it| files.inputs[*it].text));
+            let patched = patches.iter().map(|it| files.inputs[*it].text);
+            let all = changes.iter().map(String::as_str).chain(patched);
             let is_kafkas = |text: &str| {
                 ["kafka", "broker"].iter().any(|it| text.to_ascii_lowercase().contains(it))
             };

@@ -170,11 +170,8 @@ fn unified(name: &str, old: &str, new: &str, context: usize) -> String {
     // `patch` reads a name with spaces only if a tab ends it.
     let end = if path.contains(' ') { "\t" } else { "" };
     let [from, to] = ["a", "b"].map(|side| format!("{side}/{}{end}", path.trim_start_matches('/')));
-    TextDiff::from_lines(old, new)
-        .unified_diff()
-        .context_radius(context)
-        .header(&from, &to)
-        .to_string()
+    let diff = TextDiff::from_lines(old, new);
+    diff.unified_diff().context_radius(context).header(&from, &to).to_string()
 }
 
 impl Patch {

@@ -198,10 +198,8 @@ fn is_blank(line: &str) -> bool {
 /// The lines without a title or a prompt above them, and indented with spaces.
 fn prepared(text: &str) -> Vec<String> {
     let is_start = |line: &str| {
-        let key = line
-            .trim()
-            .split_once(':')
-            .filter(|(_, it)| it.is_empty() || it.starts_with([' ', '\t']));
+        let pair = line.trim().split_once(':');
+        let key = pair.filter(|(_, it)| it.is_empty() || it.starts_with([' ', '\t']));
         let is_key = key.is_some_and(|(key, _)| !key.trim_end().contains([' ', '$']));
         is_key || line.trim_start().starts_with(['{', '-']) || line.trim() == "["
     };

@@ -12,7 +12,8 @@ use std::process::Command;
 /// The statements of the first setup's script. Compose sorts the variables, so order doesn't count.
 fn statements(files: &Files) -> BTreeSet<String> {
     let inputs = inputs(files);
-    let setup = Survey::new(&inputs, &survey::sources(&inputs), None).setups().next().expect("a setup");
+    let setup =
+        Survey::new(&inputs, &survey::sources(&inputs), None).setups().next().expect("a setup");
     let text = script(&setup, Failure::Example, Lang::En).text;
     let plain = text.lines().filter_map(|line| line.split('#').next()).map(str::trim);
     plain.filter(|line| !line.is_empty()).map(str::to_owned).collect()

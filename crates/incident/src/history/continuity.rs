@@ -67,12 +67,8 @@ impl Continuity {
     pub fn check(&mut self, life: &Lifetime, states: &[State], starts: &[&Event]) {
         let is_sole =
             states.iter().all(|it| it.isr.iter().chain(&it.replicas).all(|ids| ids.len() <= 1));
-        let writers: BTreeSet<u32> = life
-            .facts
-            .iter()
-            .filter(|it| log_end(it).is_some())
-            .filter_map(|it| it.writer.node())
-            .collect();
+        let ends = life.facts.iter().filter(|it| log_end(it).is_some());
+        let writers: BTreeSet<u32> = ends.filter_map(|it| it.writer.node()).collect();
         self.leaders(life, is_sole && writers.len() == 1);
         self.elections(life, states);
         self.logs(life);

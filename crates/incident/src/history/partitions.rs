@@ -175,11 +175,8 @@ impl Surroundings<'_> {
         last: Option<&State>,
         next: Option<&Lifetime>,
     ) -> Option<Millis> {
-        let seen = life
-            .facts
-            .iter()
-            .rfind(|it| it.has_state() && !it.is_old)
-            .map_or(last?.time, |it| it.time);
+        let latest = life.facts.iter().rfind(|it| it.has_state() && !it.is_old);
+        let seen = latest.map_or(last?.time, |it| it.time);
         let is_own =
             |id: u32| last.is_some_and(|it| it.leader.node().is_none_or(|leader| leader == id));
         let is_back = |it: &&&Event| {

@@ -118,10 +118,7 @@ impl<'a> Writer<'a> {
 
     fn stale_versions(&self) -> Found {
         let find = |partition: &'a Partition| {
-            partition
-                .errors_of(Kind::Refused)
-                .map(|fact| (fact.writer.node(), fact.place))
-                .collect()
+            partition.errors_of(Kind::Refused).map(|it| (it.writer.node(), it.place)).collect()
         };
         self.by_broker(find, |node, names, places| {
             (self.t.stale_version(node, names, &count(places.len())), places[0])

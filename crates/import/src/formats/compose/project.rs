@@ -64,11 +64,8 @@ impl<'a> Project<'a> {
             let extended = services(document).iter().filter_map(|it| it.1.entry_at("extends.file"));
             for path in includes(document).into_iter().chain(extended) {
                 let Some(file) = project.document(&path).map(|it| it.place.file) else { continue };
-                let mut own: Vec<Entry> = given
-                    .iter()
-                    .filter(|it| it.0.value == path.value)
-                    .map(|it| it.1.clone())
-                    .collect();
+                let own = given.iter().filter(|it| it.0.value == path.value);
+                let mut own: Vec<Entry> = own.map(|it| it.1.clone()).collect();
                 if own.is_empty() && path.key == "include" {
                     own.push(Entry::new("", ".env", Place { file, line: 1 }));
                 }

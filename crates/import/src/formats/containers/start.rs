@@ -150,10 +150,8 @@ fn other_change(service: &Service, entries: &[Entry]) -> Option<Place> {
     let is_read = |it: &Entry| {
         let stands = |own: &&Entry| own.places().any(|place| place == it.place);
         let counts = |own: &Entry| find(entries, &own.key).is_some_and(|it| it.value == own.value);
-        entries
-            .iter()
-            .filter(stands)
-            .any(|own| counts(own) && deciding::kind(&own.key) == deciding::kind(&it.key))
+        let mut here = entries.iter().filter(stands);
+        here.any(|own| counts(own) && deciding::kind(&own.key) == deciding::kind(&it.key))
     };
     let of_topics: Vec<Place> =
         service.calls(&["kafka-topics"]).concat().iter().map(|it| it.place).collect();
