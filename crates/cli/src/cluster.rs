@@ -1,23 +1,24 @@
 //! `highwater cluster`: the simulated brokers on ports of this machine, for a real program.
 
+mod input;
 mod printing;
 mod replay;
 mod results;
+mod setup;
 
 pub use results::clear_after_wrong_usage;
 
 use crate::failure::Failure;
-use crate::source::{self, Source};
 use crate::{Answer, progress, terminal};
-use highwater_live::{Options, Printer, Runner, Script};
+use highwater_live::{Broker, Options, Printer, Runner};
 use highwater_protocol::Time;
-use highwater_scenario::compile_live;
 use highwater_words::{Lang, texts};
+use input::Input;
 use printing::Stderr;
 use results::Results;
 use std::ffi::OsString;
 use std::io::{self, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::thread;
@@ -41,10 +42,15 @@ connected; 2 the cluster could not run or reached a limit, or a journal can't be
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
 pub struct Arguments {
-    /// Script with the cluster and its faults [default: three healthy brokers]
+    /// A script, your setup (such as a Compose file or its folder), or both [default: three healthy
+    /// brokers]
     #[arg(value_name = "FILE")]
-    file: Option<String>,
-    /// Port of the first broker; the others take the next ones [default: any free ports]
+    files: Vec<String>,
+    /// Which setup runs, if the files have several
+    #[arg(long, value_name = "NAME", requires = "files")]
+    setup: Option<String>,
+    /// Port of the first broker; the others take the next ones [default: the setup's ports, or any
+    /// free ones]
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
     port: Option<u16>,
     /// Show the running cluster in a browser, where a click crashes a broker
@@ -67,7 +73,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FILE")]
     journal: Option<PathBuf>,
     /// Replay a journal in place of a program; show its contents if the run isn't the same
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["file", "port", "journal", "command"])]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["files", "port", "journal", "command"])]
     replay: Option<PathBuf>,
     /// The program to run, with its arguments
     #[arg(last = true)]
@@ -77,12 +83,13 @@ pub struct Arguments {
 impl Arguments {
     /// Whether FILE may be meant as the command.
     pub fn may_lack_dashes(&self) -> bool {
-        self.command.is_empty() && self.file.as_ref().is_some_and(|file| !file.ends_with(".hw"))
+        let is_input = |file: &String| {
+            [".hw", ".yml", ".yaml", ".properties"].iter().any(|end| file.ends_with(end))
+                || Path::new(file).is_dir()
+        };
+        self.command.is_empty() && !self.files.iter().all(is_input)
     }
 }
-
-/// The cluster without a file.
-const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.insync.replicas=2\n";
 
 /// Without a `chosen` language, the page has that of the browser.
 pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
@@ -91,13 +98,10 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     if let Some(file) = &options.replay {
         return replay::run(file, &results, options.strict, lang);
     }
-    let script = compile(match &options.file {
-        Some(file) => without_assumed_clients(source::read_for_search(file, lang)?),
-        None => Source::new("<cluster>", HEALTHY.to_owned(), lang),
-    })?;
+    let mut input = input::read(&options.files, options.setup.as_deref(), lang)?;
     progress::end();
-    let brokers = highwater_live::listen(&script.plan.schedule, options.port)?;
-    let caveats = Vec::new();
+    let brokers = listen(&mut input, options.port, lang)?;
+    let Input { script, caveats, .. } = input;
 
     let (name, printer) = (script.source.name.clone(), Arc::new(Stderr));
     let time_limit = options.time_limit.map(|limit| Duration::from_micros(limit.0));
@@ -146,20 +150,17 @@ fn start(
     Ok(())
 }
 
-/// Prints the script's warnings.
-fn compile(source: Source) -> Result<Script, Failure> {
-    let plan = crate::run::plan_of(compile_live(&source.text), &source)?;
-    Ok(Script { source: highwater_live::Source::new(&source.name, source.text, source.lang), plan })
-}
-
-/// An import assumes clients, whose records would mix with those of the program.
-fn without_assumed_clients(source: Source) -> Source {
-    if !source.name.starts_with("<import ") {
-        return source;
-    }
-    let is_of_clients = |line: &str| {
-        matches!(line.split(' ').next(), Some("producer" | "consumer" | "at" | "expect"))
+/// Takes the ports from `first` on, or else those of the setup.
+fn listen(input: &mut Input, first: Option<u16>, lang: Lang) -> Result<Vec<Broker>, Failure> {
+    let (x, schedule) = (texts(lang).cluster, &input.script.plan.schedule);
+    let (brokers, taken) = match first {
+        Some(_) => (highwater_live::listen(schedule, first)?, Vec::new()),
+        None => highwater_live::listen_at(schedule, &input.ports)?,
     };
-    let lines = source.text.split_inclusive('\n').filter(|line| !is_of_clients(line));
-    Source { text: lines.collect(), ..source }
+    input.caveats.extend(taken.iter().map(|port| x.port_taken(&port.to_string())));
+    if let Some(setup) = &input.setup {
+        let each = brokers.iter().map(|it| format!("{} ({})", it.id, it.address.port()));
+        Stderr.tell(&x.of_setup(setup, &Vec::from_iter(each).join(texts(lang).verdict.list)));
+    }
+    Ok(brokers)
 }

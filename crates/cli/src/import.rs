@@ -61,11 +61,7 @@ pub fn run(options: &Import, lang: Lang, out: &mut Output) -> Answer {
     out.write_script(&script.text)?;
     io::Write::flush(out)?;
     report(setup.notes.iter().chain(&script.notes), &setup, lang);
-    if let [first, others @ ..] = &survey.names().collect::<Vec<_>>()[..]
-        && !others.is_empty()
-    {
-        warn(&texts(lang).import.several(first, &others.join(", ")));
-    }
+    warn_of_others(survey.names(), lang);
     if is_read { Ok(true) } else { Err(Failure::Reported) }
 }
 
@@ -124,28 +120,52 @@ pub fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Failure> {
     })
 }
 
-/// The script for a file that another command was given in place of one. `None` if the file is
-/// meant as a script, or is nothing that Highwater knows.
-pub fn in_place_of_script(
-    input: Input,
-    failure: import::Failure,
+/// The setups in files that a command was given in place of a script, with their names. `None` if
+/// the files are nothing that Highwater knows, and otherwise at least one.
+pub fn setups(
+    files: &Gathered,
+    kafka: Option<Generation>,
     lang: Lang,
-) -> Result<Option<String>, Failure> {
-    let is_own = input.name.ends_with(".hw") || highwater_lesson::is_lesson(input.text);
-    if is_own || import::is_script(input.text) {
+) -> Result<Option<Vec<(String, Setup)>>, Failure> {
+    if files.has_failed {
+        return Err(Failure::Reported);
+    }
+    let inputs = files.inputs();
+    // A script in another encoding gets the error of a script.
+    if matches!(&inputs[..], [only] if import::is_script(only.text)) {
         return Ok(None);
     }
-    let setup = import::read(&[input], None);
-    match setup.notes.iter().find(|note| note.is_error()) {
-        Some(note) if note.problem == Problem::Unrecognised => return Ok(None),
-        Some(note) => return Err(note.message(&setup.files, lang).into()),
-        None => {}
+    let survey = Survey::new(&inputs, &files.sources, kafka);
+    let setups = Vec::from_iter(survey.names().map(str::to_owned).zip(survey.setups()));
+    let unknown = Problem::Unrecognised.message(lang);
+    let counts = |error: &String| !setups.is_empty() || !error.ends_with(&unknown);
+    match survey.errors(lang).into_iter().find(counts) {
+        Some(error) => Err(error.into()),
+        None => Ok((!setups.is_empty()).then_some(setups)),
     }
-    let script = import::script(&setup, failure, lang);
-    let command = format!("highwater import {}", argument_for(input.name));
-    terminal::complain(&(texts(lang).import.as_script(input.name, &command) + "\n"));
-    report(setup.notes.iter().chain(&script.notes), &setup, lang);
-    Ok(Some(script.text))
+}
+
+/// The script for the first of the [`setups`] in the file `name`.
+pub fn in_place_of_script(
+    name: &str,
+    setups: &[(String, Setup)],
+    failure: import::Failure,
+    lang: Lang,
+) -> String {
+    let (setup, command) = (&setups[0].1, format!("highwater import {}", argument_for(name)));
+    let script = import::script(setup, failure, lang);
+    terminal::complain(&(texts(lang).import.as_script(name, &command) + "\n"));
+    report(setup.notes.iter().chain(&script.notes), setup, lang);
+    warn_of_others(setups.iter().map(|(name, _)| name.as_str()), lang);
+    script.text
+}
+
+fn warn_of_others<'a>(names: impl Iterator<Item = &'a str>, lang: Lang) {
+    if let [first, others @ ..] = &Vec::from_iter(names)[..]
+        && !others.is_empty()
+    {
+        warn(&texts(lang).import.several(first, &others.join(", ")));
+    }
 }
 
 fn hint_at_incident(name: &str, lang: Lang) -> String {

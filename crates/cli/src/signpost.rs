@@ -80,7 +80,7 @@ pub fn after_wrong_usage(error: &clap::Error) -> Option<String> {
     let usage =
         context(ContextKind::Usage).filter(|_| error.kind() == ErrorKind::UnknownArgument)?;
     let is_word = !context(ContextKind::InvalidArg)?.starts_with('-');
-    if is_word && usage.contains(" cluster ") {
+    if usage.contains(" cluster ") {
         return Some(PROGRAM.to_owned());
     }
     let is_second_script = is_word && usage.contains(" compare ");

@@ -2,8 +2,9 @@
 
 use crate::failure::Failure;
 use crate::files::{self, ReadError, TextFile};
+use crate::import::Gathered;
 use crate::{import, incident, progress, terminal};
-use highwater_import::{Failure as ExampleFailure, Input};
+use highwater_import::Failure as ExampleFailure;
 use highwater_scenario::link::{self, View, is_link};
 use highwater_scenario::{Lang, presets, secrets, text};
 use std::borrow::Cow;
@@ -78,29 +79,43 @@ pub fn read_for_search(argument: &str, lang: Lang) -> Result<Source, Failure> {
 }
 
 fn read_or_import(argument: &str, failure: ExampleFailure, lang: Lang) -> Result<Source, Failure> {
-    if let Some(script) = incident::in_place_of_script(argument, lang)? {
-        let source = Source::new(&format!("<incident {argument}>"), script, lang);
-        return Ok(Source { imported_from: Some(argument.to_owned()), ..source });
+    if let Some(source) = of_logs(argument, lang)? {
+        return Ok(source);
     }
     let source = read_as_written(argument, lang);
-    let other;
-    let input = match &source {
-        Ok(source) if source.file.is_some() || source.name == "<stdin>" => {
-            Input { name: &source.name, text: &source.text }
-        }
-        // What is imported may be larger than a script, and in any encoding.
-        Err(_) if Path::new(argument).is_file() && !argument.ends_with(".hw") => {
-            let Ok(text) = import::read(argument, argument, lang) else { return source };
-            other = text;
-            Input { name: argument, text: &other }
-        }
-        _ => return source,
-    };
-    let Some(script) = import::in_place_of_script(input, failure, lang)? else { return source };
+    if !may_be_setup(argument, &source) {
+        return source;
+    }
+    let files = Gathered::after(&[(argument, &source)], lang);
+    let Some(setups) = import::setups(&files, None, lang)? else { return source };
+    let name = if argument == "-" { "<stdin>" } else { argument };
+    let script = import::in_place_of_script(name, &setups, failure, lang);
     progress::start(lang);
     // Without a `file`, no command writes the script over what was imported.
-    let source = Source::new(&format!("<import {}>", input.name), script, lang);
+    let source = Source::new(&format!("<import {name}>"), script, lang);
     Ok(Source { imported_from: (argument != "-").then(|| argument.to_owned()), ..source })
+}
+
+/// The replay of an incident, if `argument` names logs.
+pub fn of_logs(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
+    Ok(incident::in_place_of_script(argument, lang)?.map(|script| {
+        let source = Source::new(&format!("<incident {argument}>"), script, lang);
+        Source { imported_from: Some(argument.to_owned()), ..source }
+    }))
+}
+
+/// Whether a file isn't meant as a script, by what [`read_as_written`] gave for it.
+pub fn may_be_setup(argument: &str, written: &Result<Source, Failure>) -> bool {
+    match written {
+        _ if argument.ends_with(".hw") => false,
+        Ok(Source { file, name, text, .. }) => {
+            (file.is_some() || name == "<stdin>")
+                && !highwater_lesson::is_lesson(text)
+                && !highwater_import::is_script(text)
+        }
+        // A setup may be larger than a script, and in any encoding.
+        Err(_) => Path::new(argument).is_file(),
+    }
 }
 
 /// Reads a script or a lesson, and imports nothing.

@@ -39,9 +39,10 @@ pub struct Script {
 pub fn script(setup: &Setup, failure: Failure, lang: Lang) -> Script {
     let selection = Selection::of(setup);
     compose(setup, lang, &|lines| {
+        lines.is_for_program = setup.clients.is_empty();
         cluster::write(&selection, lines);
         topics::write(&selection, lines);
-        if !setup.clients.is_empty() {
+        if !lines.is_for_program {
             clients::write(&selection, lines);
             actions::write(&selection, failure, lines);
         }

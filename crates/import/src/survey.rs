@@ -130,9 +130,8 @@ pub fn may_matter(input: &Input) -> bool {
 
 /// The paths of the files that a Compose file, or a call of Compose or Helm, needs.
 pub fn references(input: &Input) -> Vec<String> {
-    let is_plain = ["services", "include", "helm", "environment", "aws_msk", "kafka:"]
-        .iter()
-        .all(|it| !input.text.contains(it));
+    let marks = ["services", "include", "helm", "environment", "aws_msk", "kafka:"];
+    let is_plain = marks.iter().all(|it| !input.text.contains(it));
     let outline = if is_plain { Outline::default() } else { formats::outline(input) };
     // A script is often run from the folder above its own.
     let loaded = shell::loaded(input.text, &unread::LOADING).into_iter();
@@ -162,9 +161,8 @@ impl Files<'_> {
     /// The files that one names. A pasted file has no folder, so its name is enough.
     fn named_by(&self, file: usize) -> impl Iterator<Item = usize> {
         let find = |path: &String| {
-            self.by_path
-                .get(path)
-                .or(self.by_path.get(paths::base(path)).filter(|it| self.is_named(**it)))
+            let namesake = self.by_path.get(paths::base(path)).filter(|it| self.is_named(**it));
+            self.by_path.get(path).or(namesake)
         };
         let named = self.outlines[file].references.iter().filter_map(find);
         named.copied().filter(move |it| *it != file)

@@ -25,7 +25,7 @@ pub use child::Stopper;
 pub use result::Outcome;
 pub use runner::{Ended, Runner};
 pub use script::{Script, Source};
-pub use sockets::{Broker, listen};
+pub use sockets::{Broker, listen, listen_at};
 
 use highwater_report::program::ProgramReport;
 use highwater_scenario::Diagnostic;

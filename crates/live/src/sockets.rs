@@ -7,8 +7,9 @@ use bytes::Bytes;
 use highwater_protocol::NodeId;
 use highwater_sim::Schedule;
 use highwater_wire::{Closing, frame_length};
+use std::collections::BTreeMap;
 use std::io;
-use std::net::{self, SocketAddr};
+use std::net::{self, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
@@ -24,8 +25,8 @@ const UNSENT_MAX: u32 = 256 << 20;
 const OUT_OF_FILES: [i32; 3] = [23, 24, 10_024];
 
 pub struct Broker {
-    id: NodeId,
-    address: SocketAddr,
+    pub id: NodeId,
+    pub address: SocketAddr,
     listener: net::TcpListener,
 }
 
@@ -39,6 +40,31 @@ pub fn listen(schedule: &Schedule, first: Option<u16>) -> Result<Vec<Broker>, Er
         Ok(Broker { id, address, listener })
     };
     (0..).zip(schedule.brokers.iter().map(|broker| broker.id)).map(one).collect()
+}
+
+/// Takes each broker's `wanted` port, or else any. Also gives the wanted ports at which a program
+/// might reach something else.
+pub fn listen_at(
+    schedule: &Schedule,
+    wanted: &BTreeMap<NodeId, u16>,
+) -> Result<(Vec<Broker>, Vec<u16>), Error> {
+    // These come first, so that no other broker gets one of them by chance.
+    let bound = wanted.iter().filter_map(|(id, port)| Some((*id, local::listen(&[*port]).ok()?)));
+    let mut bound = BTreeMap::from_iter(bound);
+    // `localhost` also stands for this address.
+    let is_used_on_ipv6 = |port: u16| {
+        let tried = net::TcpListener::bind((Ipv6Addr::LOCALHOST, port));
+        tried.is_err_and(|error| error.kind() == io::ErrorKind::AddrInUse)
+    };
+    let taken =
+        wanted.iter().filter(|(id, port)| !bound.contains_key(*id) || is_used_on_ipv6(**port));
+    let taken = taken.map(|(_, port)| *port).collect();
+    let mut brokers = Vec::new();
+    for id in schedule.brokers.iter().map(|broker| broker.id) {
+        let (address, listener) = bound.remove(&id).map_or_else(|| local::listen(&[0]), Ok)?;
+        brokers.push(Broker { id, address, listener });
+    }
+    Ok((brokers, taken))
 }
 
 pub fn bootstrap_servers(brokers: &[Broker]) -> String {

@@ -260,8 +260,6 @@ problems! {
     NoZooKeeperHere { kafka: String }: "E0604", t.no_zookeeper_here(kafka);
     UnknownGeneration { version: String }: "E0603", t.unknown_generation(version);
     OneLogDirHere { kafka: String }: "E0605", t.one_log_dir_here(kafka);
-    #[doc(hidden)]
-    NoProgramHere { kafka: String }: "E0606", t.no_program_here(kafka);
     // Statements about the end
     WrongSubject { wanted: Thing }: "E0701", t.wrong_subject(wanted);
     NeedsSubject { wanted: Thing }: "E0702", t.needs_subject(wanted);

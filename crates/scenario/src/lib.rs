@@ -52,7 +52,7 @@ pub use ast::Script;
 pub use diagnostic::{Diagnostic, Lang, Severity, has_errors};
 pub use lower::{Expectation, Plan, Question, Subject};
 #[doc(hidden)]
-pub use lower::{PARTITIONS_MAX, is_legal_topic};
+pub use lower::{PARTITIONS_MAX, is_legal_topic, replaces_zookeeper};
 pub use names::Names;
 pub use parse::{is_fence, nearest, parse};
 pub use print::{print, print_compact};

@@ -21,12 +21,14 @@ mod throttles;
 mod topic_changes;
 mod topics;
 mod transactions;
+mod zookeeper;
 
 pub use expectations::{Expectation, Subject};
 pub use limits::PARTITIONS_MAX;
 pub(crate) use limits::{BROKERS_MAX, CLIENTS_MAX, CONTROLLERS_MAX};
 pub(crate) use racks::{RACK, is_only_rack};
 pub use topics::is_legal_topic;
+pub use zookeeper::replaces_zookeeper;
 
 use crate::ast::{Answer, Comparison, Content, Era, NodeRef, Script, Statement};
 use crate::diagnostic::{Problem, Sink, Thing};
@@ -75,7 +77,7 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     lowering.take_generation();
     lowering.leave_out_other_eras();
     lowering.check_singles();
-    lowering.take_features();
+    let switches = lowering.take_features();
     lowering.name_program(is_live);
     lowering.cluster();
     lowering.serve_program(is_live);
@@ -95,6 +97,9 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     lowering.check_throttles();
     lowering.check_offsets_retention(end);
     lowering.note_omitted_settings(&actions);
+    if is_live {
+        lowering.replace_zookeeper(&switches);
+    }
     let has_program = lowering.environment.program.is_some();
     if lowering.topics.is_empty() && !has_program && !lowering.sink.has_errors() {
         lowering.report(Span::default(), Problem::NoTopic);
@@ -275,7 +280,9 @@ impl<'a> Lowering<'a> {
         }
     }
 
-    fn take_features(&mut self) {
+    /// Gives what the `feature` lines set.
+    fn take_features(&mut self) -> Vec<settings::Read> {
+        let mut switches = Vec::new();
         self.features = self.generation.features();
         if self.generation.quorum() == Quorum::Either {
             self.take_quorum();
@@ -284,9 +291,11 @@ impl<'a> Lowering<'a> {
             if let Statement::Feature(settings) = statement {
                 for read in self.read_settings(settings, Levels::FEATURE) {
                     apply::feature(&mut self.features, &read);
+                    switches.push(read);
                 }
             }
         }
+        switches
     }
 
     /// Who keeps the metadata where a release leaves the choice: whoever the script has a line of.

@@ -5030,7 +5030,6 @@ problem-fetch-wait-beyond-socket-timeout = `replica.fetch.wait.max.ms` must not 
 problem-no-offsets-topic = no group can work: `__consumer_offsets` needs { $replicas } brokers, but there are only { $brokers }
 problem-needs-group = `{ $what }` has no effect on a consumer without a group
 problem-program-does-not-run = program `{ $name }` doesn't run here, so the result says nothing about it
-problem-no-program-here = a program needs Kafka 4.0 or later, not { $kafka }
 problem-not-seen-of-program = `{ $words }` can't be checked for a program, because brokers don't see it
 problem-only-of-script = `{ $words }` covers only the script's own clients, not the program
 problem-mixed-protocols = a group with both protocols isn't simulated, so all members of `{ $group }` use that of the first
@@ -6793,6 +6792,19 @@ cluster-version-not-served = it sent version { $version } of { $request }, and H
 cluster-unread = the program doesn't read its responses
 cluster-log-dir-move = Choosing a replica's log directory isn't simulated. Write `any` in the plan's `log_dirs`.
 cluster-too-many-connections = { $count } connections are open already
+# $setup, $brokers
+cluster-of-setup = The brokers of { $setup }, with their ports on 127.0.0.1: { $brokers }.
+cluster-which-setup = the files have several setups. Which one should run?
+cluster-no-such-setup = the files have no setup with the name { $name }
+cluster-choose-setup = add one of these options:
+cluster-first-setup = The files have several setups, and only the first one runs. For another, add one of these options: { $options }
+# $broker, $brokers
+cluster-not-in-setup = the setup has no broker { $broker }. Its brokers are { $brokers }
+cluster-port-taken = Port { $port } isn't free, so a program that uses it might reach whatever is there, such as a real Kafka. Stop that, or use the addresses in `KAFKA_BOOTSTRAP_SERVERS`.
+cluster-secured = The setup has listeners with TLS or SASL. These brokers have neither, so your program needs `security.protocol=PLAINTEXT`.
+cluster-reduced = The setup is too large to run whole, so some of its topics or partitions are missing. Declare those that you need in a script.
+cluster-newer-requests = The rules and defaults are those of Kafka { $kafka }, but the brokers also accept newer requests, which { $kafka } would refuse.
+cluster-without-zookeeper = A KRaft controller runs in place of ZooKeeper. Elections and replication follow Kafka 4.0, and the brokers accept newer requests. The defaults, the session timeout and the rules of `min.insync.replicas` are those of { $kafka }.
 # $topic, $key
 cluster-not-simulated = Topic { $topic } has `{ $key }`, which isn't simulated.
 # $topic, $key

@@ -3606,7 +3606,6 @@ problem-fetch-wait-beyond-socket-timeout = `replica.fetch.wait.max.ms` 不得大
 problem-no-offsets-topic = 消费者组都无法工作：`__consumer_offsets` 需要 { $replicas } 个 broker，但只有 { $brokers } 个
 problem-needs-group = `{ $what }` 对不属于消费者组的消费者不起作用
 problem-program-does-not-run = 程序 `{ $name }` 不会在这里运行，结果与它无关
-problem-no-program-here = 程序需要 Kafka 4.0 或更高版本，而不是 { $kafka }
 problem-not-seen-of-program = 无法对程序检查 `{ $words }`，因为 broker 看不到这一点
 problem-only-of-script = `{ $words }` 只涵盖脚本自己的客户端，不包括程序
 problem-mixed-protocols = 不模拟混用两种协议的消费者组，因此 `{ $group }` 的所有成员都使用第一个成员的协议
@@ -4773,6 +4772,17 @@ cluster-version-not-served = 它发送了 { $request } 的第 { $version } 版�
 cluster-unread = 程序没有读取响应
 cluster-log-dir-move = 不模拟为副本选择日志目录。请在计划的 `log_dirs` 中写 `any`。
 cluster-too-many-connections = 已有 { $count } 个连接处于打开状态
+cluster-of-setup = { $setup } 的 broker 及其在 127.0.0.1 上的端口：{ $brokers }。
+cluster-which-setup = 这些文件中有多套配置。要运行哪一套？
+cluster-no-such-setup = 这些文件中没有名为 { $name } 的配置
+cluster-choose-setup = 请加上以下选项之一：
+cluster-first-setup = 这些文件中有多套配置，只运行第一套。要运行其他的，请加上以下选项之一：{ $options }
+cluster-not-in-setup = 这套配置中没有 broker { $broker }。它的 broker 是 { $brokers }
+cluster-port-taken = 端口 { $port } 不可用，使用它的程序可能连到那里的其他服务，例如真实的 Kafka。请停止该服务，或使用 `KAFKA_BOOTSTRAP_SERVERS` 中的地址。
+cluster-secured = 这套配置有使用 TLS 或 SASL 的监听器。这里的 broker 两者都不支持，程序需要设置 `security.protocol=PLAINTEXT`。
+cluster-reduced = 这套配置太大，无法完整运行，因此缺少部分主题或分区。请在脚本中声明需要的部分。
+cluster-newer-requests = 规则和默认值来自 Kafka { $kafka }，但 broker 也接受 { $kafka } 会拒绝的较新请求。
+cluster-without-zookeeper = KRaft 控制器代替 ZooKeeper 运行。选举和复制遵循 Kafka 4.0，broker 也接受较新的请求。默认值、会话超时和 `min.insync.replicas` 的规则来自 { $kafka }。
 cluster-not-simulated = 主题 { $topic } 设置了 `{ $key }`，该参数不会被模拟。
 cluster-no-coordinator = 没有协调器，因为 `{ $topic }` 需要更多 broker。请在脚本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消费者组 { $group } 属于脚本中的消费者。请为程序设置另一个 `group.id`。

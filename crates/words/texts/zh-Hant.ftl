@@ -3606,7 +3606,6 @@ problem-fetch-wait-beyond-socket-timeout = `replica.fetch.wait.max.ms` 不得大
 problem-no-offsets-topic = 消費者群組都無法運作：`__consumer_offsets` 需要 { $replicas } 個 broker，但只有 { $brokers } 個
 problem-needs-group = `{ $what }` 對不屬於消費者群組的消費者不起作用
 problem-program-does-not-run = 程式 `{ $name }` 不會在這裡執行，結果與它無關
-problem-no-program-here = 程式需要 Kafka 4.0 或更新的版本，而不是 { $kafka }
 problem-not-seen-of-program = 無法對程式檢查 `{ $words }`，因為 broker 看不到這一點
 problem-only-of-script = `{ $words }` 只涵蓋腳本自己的用戶端，不包括程式
 problem-mixed-protocols = 不模擬混用兩種協定的消費者群組，因此 `{ $group }` 的所有成員都使用第一個成員的協定
@@ -4773,6 +4772,17 @@ cluster-version-not-served = 它傳送了 { $request } 的第 { $version } 版�
 cluster-unread = 程式沒有讀取回應
 cluster-log-dir-move = 不模擬為副本選擇日誌目錄。請在計畫的 `log_dirs` 中寫 `any`。
 cluster-too-many-connections = 已有 { $count } 個連線處於開啟狀態
+cluster-of-setup = { $setup } 的 broker 及其在 127.0.0.1 上的連接埠：{ $brokers }。
+cluster-which-setup = 這些檔案中有多套配置。要執行哪一套？
+cluster-no-such-setup = 這些檔案中沒有名為 { $name } 的配置
+cluster-choose-setup = 請加上以下選項之一：
+cluster-first-setup = 這些檔案中有多套配置，只執行第一套。要執行其他的，請加上以下選項之一：{ $options }
+cluster-not-in-setup = 這套配置中沒有 broker { $broker }。它的 broker 是 { $brokers }
+cluster-port-taken = 連接埠 { $port } 無法使用，使用它的程式可能連到那裡的其他服務，例如真實的 Kafka。請停止該服務，或使用 `KAFKA_BOOTSTRAP_SERVERS` 中的位址。
+cluster-secured = 這套配置有使用 TLS 或 SASL 的監聽器。這裡的 broker 兩者都不支援，程式需要設定 `security.protocol=PLAINTEXT`。
+cluster-reduced = 這套配置太大，無法完整執行，因此缺少部分 topic 或 partition。請在腳本中宣告需要的部分。
+cluster-newer-requests = 規則和預設值來自 Kafka { $kafka }，但 broker 也接受 { $kafka } 會拒絕的較新請求。
+cluster-without-zookeeper = KRaft 控制器代替 ZooKeeper 執行。選舉和複製遵循 Kafka 4.0，broker 也接受較新的請求。預設值、session 逾時和 `min.insync.replicas` 的規則來自 { $kafka }。
 cluster-not-simulated = topic { $topic } 設定了 `{ $key }`，這項設定不會被模擬。
 cluster-no-coordinator = 沒有協調器，因為 `{ $topic }` 需要更多 broker。請在腳本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消費者群組 { $group } 屬於腳本中的消費者。請為程式設定另一個 `group.id`。

@@ -1,7 +1,7 @@
 //! `highwater cluster --replay`: prints a journal's verdict, or else the journal.
 
-use super::printing;
 use super::results::Results;
+use super::{input, printing};
 use crate::failure::Failure;
 use crate::source::Source;
 use crate::{Answer, terminal};
@@ -23,9 +23,9 @@ pub fn run(path: &Path, results: &Results, is_strict: bool, lang: Lang) -> Answe
             process::exit(2)
         }));
     }
-    let script = super::compile(Source::new(&name, journal.saved.script.clone(), lang));
+    let script = input::compile(Source::new(&name, journal.saved.script.clone(), lang));
     let script = script.inspect_err(Failure::report).map_err(|_| Obstacle::Script);
-    let replayed = script.and_then(|script| replay::replay(&journal, &script, is_strict));
+    let replayed = script.and_then(|it| replay::replay(&journal, &it.script, is_strict));
     panic::set_hook(usual);
     match replayed {
         Ok(outcome) => results.write(&outcome, (&name, lang), String::new),

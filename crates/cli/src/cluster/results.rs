@@ -21,7 +21,7 @@ impl Results<'_> {
     /// killed doesn't leave the last one's result.
     pub fn prepare(options: &Arguments) -> Result<Results<'_>, Failure> {
         let (report, journal) = (options.report.as_deref(), options.journal.as_deref());
-        let inputs = options.file.iter().map(Path::new).chain(options.replay.as_deref());
+        let inputs = options.files.iter().map(Path::new).chain(options.replay.as_deref());
         let inputs = Vec::from_iter(inputs.chain(options.command.iter().take(1).map(Path::new)));
         let cleared = [
             report.map(|path| clear(path, &inputs, is_report)),

@@ -5,7 +5,7 @@ use super::{Text, hint_at_incident, listing};
 use crate::failure::Failure;
 use crate::files::ReadError;
 use crate::progress::{self, Stage};
-use crate::{incident, terminal};
+use crate::{incident, source, terminal};
 use highwater_import::Input;
 use highwater_import::survey::{self, Source, Survey};
 use highwater_scenario::Lang;
@@ -53,6 +53,23 @@ impl Gathered {
             path => Some(path.canonicalize().ok()?.parent()?.to_owned()),
         };
         all.add_references(&arguments().filter_map(folder).collect::<Vec<_>>(), lang);
+        all
+    }
+
+    /// The same for arguments that were first tried as scripts. A pipe can't be read again, so its
+    /// text comes from that try.
+    pub fn after(tried: &[(&str, &Result<source::Source, Failure>)], lang: Lang) -> Gathered {
+        let (mut paths, mut pipes) = (Vec::new(), Vec::new());
+        for (argument, written) in tried {
+            match written {
+                Ok(own) if *argument == "-" || !Path::new(argument).is_file() => pipes.push(own),
+                _ => paths.push((*argument).to_owned()),
+            }
+        }
+        let mut all = Gathered::of(&paths, None, &Gitignore::empty(), lang);
+        for pipe in pipes {
+            all.add(Ok(Text { name: pipe.name.clone(), text: pipe.text.clone() }), Source::Named);
+        }
         all
     }
 

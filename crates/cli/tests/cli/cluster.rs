@@ -5,6 +5,7 @@ mod client;
 pub mod journals;
 mod processes;
 mod results;
+mod setups;
 
 use crate::folder::Folder;
 use rustix::process::{Pid, Signal, kill_process};

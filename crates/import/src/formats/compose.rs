@@ -138,9 +138,8 @@ pub fn read(
     // An application's own services don't matter, wherever they are.
     missing.retain(|entry| !is_kafkas || entry.value.contains("kafka"));
     let given = documents.iter().flat_map(included_variables).map(|(_, file)| file);
-    missing.extend(
-        given.filter(|it| is_kafkas && it.key == "env_file" && project.variables(it).is_none()),
-    );
+    let given = given.filter(|it| is_kafkas && it.key == "env_file");
+    missing.extend(given.filter(|it| project.variables(it).is_none()));
     for entry in &missing {
         reader.note(entry.place, Problem::NeedsFile { name: entry.value.clone() });
     }

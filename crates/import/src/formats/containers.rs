@@ -70,14 +70,12 @@ pub fn read(services: &[Service], reader: &mut Reader) -> bool {
             }
         }
         service.hosts.iter().for_each(|host| reader.add_hosts(host));
-
         // ZooKeeper can share an `env_file` with the nodes, and has several folders.
         if service.is_zookeeper() {
             reader.cluster.add_fragile(service.definition());
         }
-        reader
-            .servers
-            .extend((is_node(service) || service.is_zookeeper()).then(|| service.name.clone()));
+        let is_server = is_node(service) || service.is_zookeeper();
+        reader.servers.extend(is_server.then(|| service.name.clone()));
         if !is_node(service) {
             service.read_program(reader);
         }

@@ -16,12 +16,15 @@ const FOR_NEW_TOPICS: [&str; 2] = ["default.replication.factor", "num.partitions
 
 pub fn write(selection: &Selection, lines: &mut Lines) {
     let setup = lines.setup;
-    lines.line(&format!("kafka {}", setup.kafka.value), [setup.kafka.origin]);
+    // Beside a real program, the release is chosen by a line of the user's script.
+    if setup.kafka.origin != Origin::Chosen || !lines.is_for_program {
+        lines.line(&format!("kafka {}", setup.kafka.value), [setup.kafka.origin]);
+    }
     write_brokers(selection, lines);
     write_controllers(selection, lines);
     let nodes = || selection.brokers.iter().chain(&selection.controllers);
     let all = setup.cluster.iter().chain(nodes().flat_map(|node| node.settings.iter()));
-    let mut names = BTreeSet::from_iter(setup.clients.first().map(|_| AUTO_CREATE));
+    let mut names = BTreeSet::from_iter((!lines.is_for_program).then_some(AUTO_CREATE));
     for name in all.map(|setting| setting.name).filter(|name| names.insert(*name)) {
         write_setting(name, selection, lines);
     }
@@ -36,7 +39,7 @@ pub fn write(selection: &Selection, lines: &mut Lines) {
         lines.setting("cluster", &[&factor]);
     }
     // It decides so much that its default is worth a line.
-    if !names.contains(MIN_ISR)
+    if !(names.contains(MIN_ISR) || lines.is_for_program)
         && selection.parts.iter().any(|it| it.topic.settings.get(MIN_ISR).is_none())
     {
         let is_known =

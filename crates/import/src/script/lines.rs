@@ -13,6 +13,7 @@ pub struct Lines<'a> {
     pub setup: &'a Setup,
     pub texts: &'static ImportTexts,
     pub notes: Vec<Note>,
+    pub is_for_program: bool,
     left_out: &'a [Setting],
     file_names: Vec<String>,
     /// Each line with the settings on it.
@@ -26,7 +27,8 @@ impl<'a> Lines<'a> {
         let read = setup.files.iter().zip(&file_names).filter(|(file, _)| file.format.is_some());
         let title = texts.title(&shortened(read.map(|(_, name)| name.clone()), PLACES_MAX));
         let lines = vec![(format!("# {title}"), Vec::new())];
-        Lines { setup, texts, notes: Vec::new(), left_out, file_names, lines }
+        let is_for_program = false;
+        Lines { setup, texts, notes: Vec::new(), left_out, file_names, lines, is_for_program }
     }
 
     pub fn retitle(&mut self, title: &str) {

@@ -54,17 +54,10 @@ impl Lowering<'_> {
         groups.partitions = broker.config.offsets_topic_num_partitions;
         transactions.partitions = broker.config.transaction_state_log_num_partitions;
         for (_, statement) in &self.statements {
-            match statement {
-                Statement::Cluster(settings) | Statement::Brokers { settings, .. } => {
-                    let value =
-                        Setting::find(settings, AUTO_CREATE).and_then(|it| it.value.value.word());
-                    value.inspect(|it| program.creates_topics = !it.eq_ignore_ascii_case("false"));
-                }
-                Statement::Kafka(version) if !self.generation.features().new_group_coordinator => {
-                    let kafka = self.generation.to_string();
-                    self.sink.report(version.span, Problem::NoProgramHere { kafka });
-                }
-                _ => {}
+            if let Statement::Cluster(settings) | Statement::Brokers { settings, .. } = statement {
+                let value =
+                    Setting::find(settings, AUTO_CREATE).and_then(|it| it.value.value.word());
+                value.inspect(|it| program.creates_topics = !it.eq_ignore_ascii_case("false"));
             }
         }
     }

@@ -66,7 +66,8 @@ impl Lowering<'_> {
     }
 
     pub(super) fn changeable_topic(&mut self, name: &Spanned<String>) -> Option<u16> {
-        if !self.features.kraft {
+        // Beside a real program, a controller takes ZooKeeper's place.
+        if !self.features.kraft && !self.environment.groups.is_open {
             self.report(name.span, Problem::TopicsStayWithZooKeeper);
         } else if TopicRole::of_name(&name.value).is_some() {
             self.report(name.span, Problem::InternalTopicStays { topic: name.value.clone() });
