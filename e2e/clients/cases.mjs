@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "./cluster.mjs";
-import { examples, franzTests, go, here, java, kafkaPythonSource, kafkaTool, python } from "./install.mjs";
+import { franzTests, go, here, java, kafkaPythonSource, kafkaTool, python } from "./install.mjs";
 
 export const cases = {};
 
@@ -210,10 +210,3 @@ for (const part of ["producer", "consumer"]) {
     };
   };
 }
-
-const example = (command, cwd) => async (bench) => {
-  const { report } = await bench.under(null, command, { cwd });
-  assert.deepEqual([report.passed, report.acknowledged, report.lost], [true, 200, 0]);
-};
-cases["example pytest"] = () => example([...python(), "-m", "pytest"], examples());
-cases["example junit"] = () => example(["mvn", "-q", "test"], examples());

@@ -84,9 +84,11 @@ export function franzTests() {
 
 /** A copy of the examples, since pytest and Maven write beside them. */
 export function examples() {
-  const sources = ["pom.xml", "src/test/java/FailoverTest.java", "test_failover.py"].map((name) => `examples/${name}`);
+  const sources = ["examples", "examples/src/test/java"].flatMap((folder) =>
+    readdirSync(here(folder), { withFileTypes: true }).filter((it) => it.isFile()).map(({ name }) => `${folder}/${name}`));
   return cached("examples", sources, (run, folder) => {
     cpSync(here("examples"), folder, { recursive: true });
     run("mvn", "-q", "-B", "test-compile");
+    run("go", "test", "-run=^$");
   });
 }

@@ -4,6 +4,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { cases } from "./cases.mjs";
 import { Bench } from "./cluster.mjs";
+import { firstRecord } from "./first-record.mjs";
+import { fixtures } from "./fixtures.mjs";
 import { speed } from "./speed.mjs";
 
 const { values, positionals: filters } = parseArgs({ allowPositionals: true, options: { jobs: { type: "string", default: "4" } } });
@@ -33,12 +35,13 @@ async function run(name, test) {
 }
 
 // Everything is installed first, so that no build takes the time of a running case.
-const queue = Object.entries(cases)
+const queue = Object.entries({ ...cases, ...fixtures })
   .filter(([name]) => filters.length === 0 || filters.some((filter) => name.includes(filter)))
   .map(([name, install]) => [name, install()]);
 await Promise.all(Array.from({ length: Number(values.jobs) }, async () => {
   while (queue.length > 0) await run(...queue.shift());
 }));
+if (filters.includes("first-record")) await run("first-record", firstRecord());
 if (filters.includes("speed")) await run("speed", speed());
 
 const status = counts.failed > 0 || counts.passed === 0 ? 1 : 0;

@@ -21,6 +21,7 @@ cd ../../../e2e/clients
 "$TOOLS/bin/ruff" format --no-cache --check
 "$TOOLS/bin/ruff" check --no-cache
 "$TOOLS/bin/mypy" --cache-dir "$TOOLS/mypy-cache-clients"
-gofmt -d go | (! grep .)
+gofmt -d go examples | (! grep .)
 go vet -C go
+go vet -C examples
 javac -proc:none -Xlint:all,-classfile,-path -Werror -d "$TOOLS/classes" -cp "$JARS/*" Program.java
