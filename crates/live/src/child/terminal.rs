@@ -7,7 +7,10 @@ use nix::sys::signal::{SIGTTOU, SigSet, SigmaskHow};
 use nix::unistd::{self, getpgrp, getsid, tcgetpgrp, tcsetpgrp};
 use rustix::process::{self as os, Pid, Signal, WaitId, WaitIdOptions};
 use std::fs::File;
-use std::io;
+use std::io::{self, PipeWriter};
+use std::os::unix::process::CommandExt;
+use std::process::{Command, Stdio};
+use std::thread;
 use tokio::signal::unix::{self, SignalKind, signal};
 
 pub struct Terminal {
@@ -44,7 +47,8 @@ impl Terminal {
     }
 
     fn follow(&mut self, program: Pid) {
-        let stop = os::waitid(WaitId::Pid(program), WaitIdOptions::STOPPED | WaitIdOptions::NOHANG);
+        let stop =
+            os::waitid(WaitId::Pgid(Some(program)), WaitIdOptions::STOPPED | WaitIdOptions::NOHANG);
         let cause = stop.ok().flatten().and_then(|stop| stop.stopping_signal());
         match cause.and_then(Signal::from_named_raw) {
             Some(Signal::TTIN | Signal::TTOU) if tcgetpgrp(&self.device) == Ok(getpgrp()) => {
@@ -83,6 +87,22 @@ impl Drop for Terminal {
     fn drop(&mut self) {
         self.take_back();
     }
+}
+
+/// Adds an idle process to the group, until the pipe is dropped. It is suspended when any member
+/// wants the terminal, which shows that even behind a wrapper that ignores the signal.
+pub fn add_sentinel(group: Pid) -> io::Result<PipeWriter> {
+    let ((input, pipe), mut cat) = (io::pipe()?, Command::new("cat"));
+    cat.stdin(input).stdout(Stdio::null()).stderr(Stdio::null());
+    cat.process_group(group.as_raw_nonzero().get());
+    // `spawn` waits if the process is suspended while it starts.
+    thread::spawn(move || {
+        let mut sentinel = cat.spawn()?;
+        // A member that was suspended before this tries again.
+        send(group, Signal::CONT);
+        sentinel.wait()
+    });
+    Ok(pipe)
 }
 
 fn send(group: Pid, signal: Signal) {

@@ -2,7 +2,7 @@
 
 use super::Signal;
 use super::guard::Guard;
-use super::terminal::Terminal;
+use super::terminal::{Terminal, add_sentinel};
 use rustix::process::{self as os, Pid, WaitOptions};
 use std::io;
 use std::os::unix::process::ExitStatusExt;
@@ -49,6 +49,7 @@ pub struct Group {
     /// `None` once the group is empty, since the system may then reuse its id.
     id: Option<Pid>,
     terminal: Option<Terminal>,
+    sentinel: Option<io::PipeWriter>,
     _guard: Option<Guard>,
 }
 
@@ -60,7 +61,8 @@ impl Group {
         if let Some((guard, id)) = guard.as_mut().zip(id) {
             guard.watch(id);
         }
-        Ok(Group { leader, id, terminal, _guard: guard })
+        let sentinel = terminal.as_ref().and(id).and_then(|id| add_sentinel(id).ok());
+        Ok(Group { leader, id, terminal, sentinel, _guard: guard })
     }
 
     /// Waits for the program itself.
@@ -82,6 +84,9 @@ impl Group {
             Signal::HangUp => os::Signal::HUP,
             Signal::Kill => os::Signal::KILL,
         };
+        // Orphans stay in the group until they are reaped, which a container's init may never do.
+        #[cfg(target_os = "linux")]
+        let _ = os::set_child_subreaper(Some(os::getpid()));
         if let Some(id) = self.id
             && os::kill_process_group(id, signal).is_ok()
         {
@@ -93,7 +98,7 @@ impl Group {
     /// Call it only after [`Group::wait`].
     pub fn is_empty(&mut self) -> bool {
         let Some(id) = self.id else { return true };
-        // As the first process of a container, this one inherits the orphans.
+        self.sentinel = None;
         while let Ok(Some(_)) = os::waitpgid(id, WaitOptions::NOHANG) {}
         self.id = os::test_kill_process_group(id).is_ok().then_some(id);
         self.id.is_none()

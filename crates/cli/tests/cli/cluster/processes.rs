@@ -143,6 +143,9 @@ fn a_program_reads_its_terminal_and_gets_ctrl_c() {
     let asks = "echo name?; read name; echo hello $name; read more";
     let shown = converse(asks, &[("name?", "Ada\n"), ("hello Ada", "\x03")]);
     assert!(shown.contains("SIGINT"), "{shown}");
+    // `timeout` ignores the signal that suspends its child.
+    let wrapped = "exec timeout --foreground 60 sh -c 'echo name?; read name; echo hello $name'";
+    assert!(converse(wrapped, &[("name?", "Ada\n")]).contains("hello Ada"));
     let stubborn = "trap '' INT; echo ready; sleep 60";
     let shown = converse(stubborn, &[("ready", "\x03"), ("Ctrl+C again", "\x03")]);
     assert!(shown.contains("SIGKILL"), "{shown}");
