@@ -6,6 +6,7 @@ import { cases } from "./cases.mjs";
 import { Bench } from "./cluster.mjs";
 import { firstRecord } from "./first-record.mjs";
 import { fixtures } from "./fixtures.mjs";
+import { memory } from "./memory.mjs";
 import { speed } from "./speed.mjs";
 
 const { values, positionals: filters } = parseArgs({ allowPositionals: true, options: { jobs: { type: "string", default: "4" } } });
@@ -18,7 +19,7 @@ const indented = (text) => text.trimEnd().replaceAll("\n", "\n    ");
 async function run(name, test) {
   const [bench, start] = [new Bench(), Date.now()];
   const title = () => `${name} (${Math.round((Date.now() - start) / 1000)} s)`;
-  const minutes = /^(upstream|speed)/.test(name) ? 10 : 3;
+  const minutes = /^(upstream|speed|memory)/.test(name) ? 10 : 3;
   const tooLate = sleep(60_000 * minutes).then(() => Promise.reject(new Error(`not done after ${minutes} minutes`)));
   benches.add(bench);
   try {
@@ -43,6 +44,9 @@ await Promise.all(Array.from({ length: Number(values.jobs) }, async () => {
 }));
 if (filters.includes("first-record")) await run("first-record", firstRecord());
 if (filters.includes("speed")) await run("speed", speed());
+for (const [name, install] of Object.entries(memory)) {
+  if (filters.includes("memory") || filters.includes(name)) await run(name, install());
+}
 
 const status = counts.failed > 0 || counts.passed === 0 ? 1 : 0;
 process.stdout.write(`${counts.passed} passed, ${counts.failed} failed\n`, () => process.exit(status));
