@@ -110,7 +110,7 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     let mut runner = Runner::new(script, brokers, how)?;
     start(&mut runner, options, lang, out)?;
     let ended = runner.run()?;
-    results.write(&ended.outcome, (&name, lang), || ended.journal())
+    results.write(&ended.outcome, (&name, lang), |out| ended.write_journal(out))
 }
 
 /// Starts the program, or prints the addresses for one that the user starts.

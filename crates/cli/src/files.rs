@@ -97,6 +97,20 @@ pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), 
     }
 }
 
+/// The same for a result that may not fit into memory. If the tool is killed meanwhile, a part of
+/// it stays, so it needs a checksum.
+pub fn output_in_parts(
+    path: &Path,
+    parts: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    is_ours: fn(&str) -> bool,
+) -> Result<(), WriteError> {
+    if path.is_file() || !path.exists() {
+        output(path, "", is_ours)?;
+    }
+    let mut file = OpenOptions::new().append(true).open(path)?;
+    Ok(parts(&mut file).inspect_err(|_| drop(file.set_len(0)))?)
+}
+
 /// Writes `new` if the file still holds `old`, which is `None` for a file that doesn't exist.
 fn write(path: &Path, new: &[u8], old: Option<&[u8]>) -> Result<(), WriteError> {
     // A symbolic link stays, and its target is written.

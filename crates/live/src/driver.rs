@@ -1,15 +1,17 @@
 //! Drives the simulation by the clock: lets time pass, writes the responses, and takes what came.
 
 use crate::circumstances::{Circumstances, Exit};
+use crate::memory::Gauge;
 use crate::script::Script;
 use crate::sockets::{Peer, PeerId, Port};
+use crate::spool::{Packed, Spool};
 use crate::{Error, Options, Outcome, Printer, notices, result, verdict};
 use bytes::Bytes;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
 use highwater_sim::Run;
-use highwater_sim::journal::{Entry, Socket};
+use highwater_sim::journal::Socket;
 use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX, is_produce};
 use highwater_words::{ClusterTexts, Lang, texts};
 use std::collections::BTreeMap;
@@ -23,8 +25,6 @@ const LAST_READS: Duration = Duration::from_millis(200);
 const LAST_REQUESTS: Micros = Micros::from_millis(100);
 /// Events that are taken at one instant.
 const EVENTS_AT_ONCE: usize = 64;
-/// Entries of the journal that are copied at once, so that a page never holds up the brokers.
-const ENTRIES_AT_ONCE: usize = 10_000;
 /// A page that has asked so recently is waited for at the end, and for so long.
 const WATCHED: Duration = Duration::from_secs(3);
 const LAST_LOOK: Duration = Duration::from_secs(2);
@@ -57,9 +57,8 @@ pub enum Refusal {
 
 /// What a replay needs to get as far as the run.
 pub struct Stretch {
-    pub entries: Vec<Entry>,
-    /// Whether the journal has more than these.
-    pub has_more: bool,
+    /// Only one chunk, so that a page never holds up the brokers. `None` if it can't be read.
+    pub entries: Option<Packed>,
     pub script: String,
     pub now: Time,
     pub hash: String,
@@ -69,9 +68,17 @@ pub struct Stretch {
     pub has_ended: bool,
 }
 
+impl Stretch {
+    pub fn is_last(&self) -> bool {
+        self.entries.as_ref().is_none_or(|entries| entries.is_last)
+    }
+}
+
 pub struct Driver {
     script: Script,
     cluster: Cluster,
+    spool: Spool,
+    gauge: Gauge,
     ports: Vec<Port>,
     sockets: BTreeMap<PeerId, Socket>,
     peers: BTreeMap<Socket, Peer>,
@@ -94,6 +101,8 @@ impl Driver {
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
         Driver {
             cluster: Cluster::new(run.without_snapshots(), numbers, now),
+            spool: Spool::default(),
+            gauge: Gauge::new(),
             script,
             ports,
             sockets: BTreeMap::new(),
@@ -114,17 +123,21 @@ impl Driver {
         self.cluster.run()
     }
 
+    pub fn spool(&self) -> &Spool {
+        &self.spool
+    }
+
     pub fn circumstances(&self) -> &Circumstances {
         &self.circumstances
     }
 
     pub fn outcome(&self) -> Outcome {
-        result::judge(&self.script, self.run(), &self.circumstances)
+        result::judge(&self.script, (self.run(), &self.run().ledger()), &self.circumstances)
     }
 
     /// After how many events a limit stopped the run, if that may be within an instant.
     pub fn cut_short(&self) -> Option<u64> {
-        let is_sudden = |limit: &Limit| matches!(limit, Limit::Events(_) | Limit::Bytes(_));
+        let is_sudden = |limit: &Limit| matches!(limit, Limit::Events(_));
         self.circumstances.limit.filter(is_sudden).map(|_| self.run().events())
     }
 
@@ -145,9 +158,10 @@ impl Driver {
         if self.started.is_some() && self.circumstances.limit.is_none() {
             let next = self.run().future().first().map(|next| Time(next.at.0.saturating_sub(1)));
             let end = self.run().now() + LAST_REQUESTS;
-            self.cluster.advance(next.map_or(end, |next| next.min(end)).max(self.run().now()));
+            self.advance(next.map_or(end, |next| next.min(end)).max(self.run().now()));
         }
         self.cluster.run_mut().stop();
+        self.spool.extend(self.cluster.run().journal());
         Ok(self)
     }
 
@@ -160,7 +174,7 @@ impl Driver {
         while let Some(left) = deadline.checked_duration_since(Instant::now()) {
             if let Ok(Event::Follow(known, answer)) = inbox.recv_timeout(left) {
                 let stretch = Stretch { has_ended: true, ..self.stretch(known) };
-                let is_last = !stretch.has_more;
+                let is_last = stretch.is_last();
                 if answer.send(stretch).is_ok() && is_last {
                     break;
                 }
@@ -170,10 +184,9 @@ impl Driver {
     }
 
     fn stretch(&self, known: usize) -> Stretch {
-        let (run, new) = (self.run(), &self.run().journal()[known..]);
+        let run = self.run();
         Stretch {
-            entries: new.iter().take(ENTRIES_AT_ONCE).cloned().collect(),
-            has_more: new.len() > ENTRIES_AT_ONCE,
+            entries: self.spool.after(known).ok(),
             script: self.script.source.text.clone(),
             now: run.now(),
             hash: trace_hash(run),
@@ -187,18 +200,23 @@ impl Driver {
         self.ends.is_some_and(|end| self.peers.is_empty() || Instant::now() >= end)
     }
 
+    fn advance(&mut self, time: Time) {
+        self.cluster.advance(time);
+        self.spool.extend(&self.cluster.run_mut().forget_before(time));
+    }
+
     fn catch_up(&mut self) {
         let Some(start) = self.started else { return };
         let clock = || Time(start.elapsed().as_micros() as u64);
         let (due, actions) = (self.run().next_time(), self.run().future().len());
-        self.cluster.advance(clock().max(self.run().now()));
+        self.advance(clock().max(self.run().now()));
         self.hand_out();
         let behind = Micros(clock().0.saturating_sub(due.0));
         self.circumstances.behind = behind.max(self.circumstances.behind);
         if self.run().future().len() < actions {
             self.circumstances.jump = behind.max(self.circumstances.jump);
         }
-        self.circumstances.limit = self.cluster.limit();
+        self.circumstances.limit = self.cluster.limit().or_else(|| self.gauge.reached());
     }
 
     /// Passes on what the cluster has for the sockets and for the user.
@@ -239,7 +257,7 @@ impl Driver {
                 if let Some(socket) = self.sockets.get(&id) {
                     self.cluster.receive(*socket, frame);
                 }
-                if !self.run().journal().is_empty() {
+                if self.run().is_connected() {
                     self.started.get_or_insert_with(Instant::now);
                 }
             }
@@ -273,7 +291,7 @@ impl Driver {
             .speaking(lang, |script| script.add(lines, time, run))
             .map_err(|mistake| Refusal::Wrong(mistake.words(&*self.printer)))?;
         self.started.get_or_insert_with(Instant::now);
-        self.cluster.advance(time);
+        self.advance(time);
         self.hand_out();
         let mut actions = ProgramReport::actions(&self.script.plan, self.run());
         actions.retain(|action| action.line > known && action.time_us == time.0);

@@ -8,15 +8,16 @@ use crate::circumstances::{Circumstances, Exit, Original};
 use crate::driver::Driver;
 use crate::result::{Outcome, judge};
 use crate::script::{Script, Source};
+use crate::spool::Spool;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramResult;
 use highwater_report::trace_hash;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
-use highwater_sim::journal::Entry;
 use highwater_wire::Limit;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use std::io::{self, Write};
 
 const START: &str = "highwater journal ";
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -58,13 +59,6 @@ pub struct SavedResult {
     stopped_cleanly: Option<bool>,
 }
 
-#[derive(Serialize)]
-struct Whole<'a> {
-    #[serde(flatten)]
-    saved: Saved,
-    entries: &'a [Entry],
-}
-
 #[derive(Deserialize)]
 struct Entries<T> {
     entries: Vec<T>,
@@ -83,19 +77,19 @@ pub fn is_ours(start: &str) -> bool {
 }
 
 /// The file's first line. The simulator trusts its journal, so a checksum keeps out a damaged one.
-fn heading(version: &str, json: &str) -> String {
-    format!("{START}{version} {:08x}", crc32fast::hash(json.as_bytes()))
+fn heading(version: &str, checksum: u32) -> String {
+    format!("{START}{version} {checksum:08x}")
 }
 
-/// The file of a run that has ended with this outcome.
-pub(crate) fn text(ended: &Driver, outcome: &Outcome) -> String {
+/// Writes the file of a run that has ended with this outcome.
+pub(crate) fn write(ended: &Driver, outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
     let (run, around, source) = (ended.run(), ended.circumstances(), &ended.script().source);
     let script = secrets::mask(&source.text).into_owned();
     // A verdict quotes lines of the script.
     let verdict = match script == source.text {
         true => outcome.report.verdict.clone(),
         false => Script::again(Source::new(&source.name, script.clone(), source.lang))
-            .map(|masked| judge(&masked, run, around).report.verdict)
+            .map(|masked| judge(&masked, (run, &run.ledger()), around).report.verdict)
             .unwrap_or_default(),
     };
     let result = SavedResult {
@@ -118,9 +112,26 @@ pub(crate) fn text(ended: &Driver, outcome: &Outcome) -> String {
     };
     let (end, failure) = (run.now().0, around.failure().map(str::to_owned));
     let saved = Saved { script, end, trace_hash: trace_hash(run), failure, result: Some(result) };
-    let json = serde_json::to_string(&Whole { saved, entries: run.journal() });
-    let json = json.expect("a journal has no maps");
-    format!("{}\n{json}\n", heading(VERSION, &json))
+    write_parts(&serde_json::to_string(&saved)?, ended.spool(), out)
+}
+
+/// Writes an object of JSON with the entries as its last field. They may not fit into memory, so
+/// they are read twice: for the checksum, and for the file.
+fn write_parts(object: &str, entries: &Spool, out: &mut dyn Write) -> io::Result<()> {
+    let parts = |take: &mut dyn FnMut(&[u8]) -> io::Result<()>| {
+        take(object.strip_suffix('}').expect("it is an object").as_bytes())?;
+        take(br#","entries":"#)?;
+        entries.list(take)?;
+        take(b"}")
+    };
+    let mut checksum = crc32fast::Hasher::new();
+    parts(&mut |part: &[u8]| {
+        checksum.update(part);
+        Ok(())
+    })?;
+    writeln!(out, "{}", heading(VERSION, checksum.finalize()))?;
+    parts(&mut |part: &[u8]| out.write_all(part))?;
+    writeln!(out)
 }
 
 fn kind(limit: Limit) -> (&'static str, u64) {
@@ -139,7 +150,9 @@ impl Journal {
         let mut lines = text.lines();
         let (first, json) = lines.next().zip(lines.next())?;
         let (writer, _) = first.strip_prefix(START)?.split_once(' ')?;
-        let saved = (first == heading(writer, json)).then(|| serde_json::from_str(json))?.ok()?;
+        let saved = (first == heading(writer, crc32fast::hash(json.as_bytes())))
+            .then(|| serde_json::from_str(json))?
+            .ok()?;
         let [writer, json] = [writer, json].map(str::to_owned);
         Some(Journal { writer, saved, json })
     }
@@ -182,9 +195,8 @@ impl Journal {
     }
 }
 
-/// Replays further entries of a journal, up to a time. Returns whether the run then has this hash.
-pub(crate) fn follow(run: &mut Run, entries: Vec<Entry>, until: Time, hash: &str) -> bool {
-    entries.into_iter().for_each(|entry| run.append(entry));
+/// Replays up to a time. Returns whether the run then has this hash.
+pub(crate) fn reaches(run: &mut Run, until: Time, hash: &str) -> bool {
     if until > Time::ZERO {
         run.advance_to(until, u32::MAX);
     }

@@ -2,7 +2,7 @@
 //! real program.
 //!
 //! A [`Runner`] is one run. It stays on the thread that made it, and a process can have several.
-//! This crate writes no file, and prints only through a [`Printer`].
+//! This crate writes no file that stays, and prints only through a [`Printer`].
 #![doc(hidden)]
 
 mod child;
@@ -11,6 +11,7 @@ mod control;
 mod driver;
 pub mod journal;
 pub mod local;
+mod memory;
 mod notices;
 mod page;
 pub mod replay;
@@ -18,6 +19,7 @@ mod result;
 mod runner;
 mod script;
 mod sockets;
+mod spool;
 mod verdict;
 mod viewer;
 

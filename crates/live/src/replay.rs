@@ -36,14 +36,15 @@ pub fn replay(journal: &Journal, script: &Script, is_strict: bool) -> Result<Out
     if let Some(events) = saved.result.as_ref().and_then(|result| result.cut_short) {
         run.limit(events, u64::MAX);
     }
-    if !journal::follow(&mut run, entries, Time(saved.end), &saved.trace_hash) {
+    entries.into_iter().for_each(|entry| run.append(entry));
+    if !journal::reaches(&mut run, Time(saved.end), &saved.trace_hash) {
         return Err(Obstacle::Hash(trace_hash(&run)));
     }
     let mut around = journal.circumstances();
     around.has_unnamed_limit |= saved.result.is_none() && has_stopped_at_limit(&run);
     run.stop();
     around.is_strict |= is_strict;
-    let mut outcome = result::judge(script, &run, &around);
+    let mut outcome = result::judge(script, (&run, &run.ledger()), &around);
     outcome.report.verdict.push(x.replayed(&outcome.report.trace_hash));
     Ok(outcome)
 }

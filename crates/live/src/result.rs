@@ -11,8 +11,8 @@ use highwater_scenario::ast::{Comparison, Expected, Measure};
 use highwater_scenario::expect::Observed;
 use highwater_scenario::{Expectation, Subject};
 use highwater_sim::ActionKind::{Admin, Recovery, Workload};
-use highwater_sim::Run;
 use highwater_sim::ledger::Fate;
+use highwater_sim::{Ledger, Run};
 use highwater_words::{Texts, texts};
 use std::cmp::Reverse;
 
@@ -30,9 +30,9 @@ pub struct Outcome {
 }
 
 /// The outcome so far.
-pub fn judge(script: &Script, run: &Run, around: &Circumstances) -> Outcome {
+pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumstances) -> Outcome {
     let (mut report, t) =
-        (ProgramReport::new(&script.plan, run, &run.ledger()), texts(script.source.lang));
+        (ProgramReport::new(&script.plan, run, ledger), texts(script.source.lang));
     let mut judge = Judge { script, run, around, report: &report, t, findings: Vec::new() };
     judge.harms();
     judge.ending();

@@ -10,6 +10,7 @@ use crate::driver::{Driver, Event, Events};
 use crate::page::Page;
 use crate::sockets::{self, Broker};
 use crate::{Error, Options, Outcome, Script, journal, local};
+use std::io::{self, Write};
 use std::process::Command;
 use std::sync::mpsc;
 use std::thread;
@@ -93,8 +94,7 @@ pub struct Ended {
 }
 
 impl Ended {
-    /// The text of the run's journal.
-    pub fn journal(&self) -> String {
-        journal::text(&self.driver, &self.outcome)
+    pub fn write_journal(&self, out: &mut dyn Write) -> io::Result<()> {
+        journal::write(&self.driver, &self.outcome, out)
     }
 }

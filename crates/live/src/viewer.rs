@@ -2,22 +2,25 @@
 
 use crate::driver::{Event, Events, Stretch};
 use crate::script::{Script, Source};
+use crate::spool::Packed;
 use crate::{journal, result};
 use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
 use highwater_explain::message::figures::short_instant;
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_scenario::{Names, secrets};
-use highwater_sim::{History, PartitionHistory, Process, Run};
+use highwater_sim::{History, Ledger, PartitionHistory, Process, Run};
 use highwater_words::{Lang, PageTexts, texts};
 use serde::Serialize;
 use std::sync::mpsc;
-use std::thread;
+use std::{io, thread};
 use tokio::sync::oneshot;
 
 /// The charts' axis grows by so many microseconds at a time, so that its scale seldom changes.
 const AXIS_STEP: u64 = 10_000_000;
 /// Deleted partitions that can still be chosen.
 const DELETED_MAX: usize = 50;
+/// How far back the replay can go, in microseconds. The picture replays the messages under way.
+const PAST: u64 = 3_000_000;
 /// The choice of the whole cluster.
 const WHOLE: &str = "all";
 
@@ -74,17 +77,30 @@ struct Viewer {
 }
 
 /// The driver's run as it is now, with all entries after the `known` ones. `None` if it is gone.
-fn ask(events: &Events, known: usize) -> Option<Stretch> {
-    let mut entries = Vec::new();
+fn ask(events: &Events, known: usize) -> Option<(Stretch, Vec<Packed>)> {
+    let mut chunks: Vec<Packed> = Vec::new();
     loop {
         let (answer, answered) = oneshot::channel();
-        events.send(Event::Follow(known + entries.len(), answer)).ok()?;
+        events.send(Event::Follow(chunks.last().map_or(known, |last| last.end), answer)).ok()?;
         let mut stretch = answered.blocking_recv().ok()?;
-        entries.append(&mut stretch.entries);
-        if !stretch.has_more {
-            return Some(Stretch { entries, ..stretch });
+        let is_last = stretch.is_last();
+        chunks.push(stretch.entries.take()?);
+        if is_last {
+            return Some((stretch, chunks));
         }
     }
+}
+
+/// Replays a chunk up to its last instant, which the next chunk can share.
+fn replay(run: &mut Run, chunk: Packed) -> io::Result<()> {
+    let entries = chunk.entries()?;
+    let before_last = entries.last().map(|last| Time(last.at.0 - 1));
+    entries.into_iter().for_each(|entry| run.append(entry));
+    if let Some(time) = before_last {
+        run.advance_to(time, u32::MAX);
+    }
+    run.forget_before(Time(run.now().0.saturating_sub(PAST)));
+    Ok(())
 }
 
 impl Viewer {
@@ -92,12 +108,12 @@ impl Viewer {
         if own.as_ref().is_some_and(|own| own.last.has_ended) {
             return own.as_mut();
         }
-        let last = ask(events, own.as_ref().map_or(0, |own| own.known))?;
+        let (last, chunks) = ask(events, own.as_ref().map_or(0, |own| own.known))?;
         let viewer = match own.take() {
             Some(viewer) => own.insert(Viewer { last, ..viewer }),
             None => own.insert(Viewer::new(last)?),
         };
-        viewer.follow();
+        viewer.follow(chunks);
         Some(viewer)
     }
 
@@ -108,17 +124,17 @@ impl Viewer {
     }
 
     /// Replays the last stretch.
-    fn follow(&mut self) {
+    fn follow(&mut self, chunks: Vec<Packed>) {
         let Viewer { script, run, last, .. } = self;
-        let entries = std::mem::take(&mut last.entries);
         let lines = &last.script[script.source.text.len()..];
-        self.known += entries.len();
+        self.known = chunks.last().map_or(self.known, |last| last.end);
         if let Some(events) = last.cut_short {
             run.limit(events, u64::MAX);
         }
         self.agrees = self.agrees
             && (lines.is_empty() || script.extend(lines, run).is_ok())
-            && journal::follow(run, entries, last.now, &last.hash);
+            && chunks.into_iter().all(|chunk| replay(run, chunk).is_ok())
+            && journal::reaches(run, last.now, &last.hash);
         if last.has_ended {
             run.stop();
         }
@@ -139,18 +155,20 @@ impl Viewer {
         if !self.agrees {
             return View { notice: x.page_differs.to_owned(), ..view };
         }
+        let ledger = run.ledger();
         if view.verdict.is_empty() {
-            view.verdict = result::judge(script, run, &last.circumstances).report.verdict;
+            view.verdict =
+                result::judge(script, (run, &ledger), &last.circumstances).report.verdict;
         }
         let brokers = run.history().brokers.iter();
         let states = brokers.filter_map(|own| Some((own.broker, own.states.last()?.1)));
         view.buttons = states.flat_map(|(id, state)| buttons(id, state, wish.lang)).collect();
-        self.draw(wish, &mut view);
+        self.draw(wish, &ledger, &mut view);
         view
     }
 
     /// Draws nothing while there is no partition to choose.
-    fn draw(&self, wish: &Wish, view: &mut View) -> Option<()> {
+    fn draw(&self, wish: &Wish, ledger: &Ledger, view: &mut View) -> Option<()> {
         let (run, names) = (&self.run, Names::new(self.run.schedule()));
         let (offered, key) = (offered(run.history()), |id: PartitionId| id.0.to_string());
         let ids = || offered.iter().map(|own| own.partition);
@@ -171,11 +189,10 @@ impl Viewer {
         };
         let (width, language, window) = (wish.width, wish.lang, Some((Time::ZERO, end)));
         let options = Options { width, partition, window, language, ..Options::default() };
-        let ledger = run.ledger();
-        let flow = Flow::showing(run, &ledger, (partition, is_whole), language)?;
+        let flow = Flow::showing(run, ledger, (partition, is_whole), language)?;
         view.cluster = svg::cluster((&flow, run), run.now(), &options, Theme::Auto);
         let options = Options { id: "hw-charts".to_owned(), ..options };
-        let (account, cache) = (Account::new(run, &ledger), &mut Cache::default());
+        let (account, cache) = (Account::new(run, ledger), &mut Cache::default());
         let extras = Extras { is_whole, ..Extras::default() };
         let charts = Picture::with_extras((run, &account), &options, cache, extras);
         view.charts = svg::render(&charts, Theme::Auto);

@@ -11,8 +11,8 @@ use crate::{Notice, api};
 use bytes::Bytes;
 use highwater_protocol::message::Message;
 use highwater_protocol::{Acks, Input, NodeId, Time};
+use highwater_sim::Run;
 use highwater_sim::journal::{Outside, Request, Socket};
-use highwater_sim::{BYTES_MAX, EVENTS_MAX, Run};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Connections that can be open at once.
@@ -195,13 +195,12 @@ impl Cluster {
         new.filter(|notice| self.told.insert(notice.clone())).collect()
     }
 
-    /// The limit that the cluster has reached, if any.
-    pub fn limit(&mut self) -> Option<Limit> {
-        let State { run, names, payloads, .. } = &mut self.state;
-        run.limit(EVENTS_MAX, BYTES_MAX.saturating_sub(payloads.bytes() + names.bytes()));
+    /// The limit that the cluster has reached, if any. Its caller measures the memory.
+    pub fn limit(&self) -> Option<Limit> {
+        let State { run, names, payloads, .. } = &self.state;
         match run.cut_short() {
             Some(highwater_sim::Limit::Events(events)) => Some(Limit::Events(events)),
-            Some(highwater_sim::Limit::Bytes(_)) => Some(Limit::Bytes(BYTES_MAX)),
+            Some(highwater_sim::Limit::Bytes(bytes)) => Some(Limit::Bytes(bytes)),
             None if names.ids() >= IDS_MAX => Some(Limit::Ids(IDS_MAX as u64)),
             None if payloads.records() >= RECORDS_MAX => Some(Limit::Records(RECORDS_MAX)),
             None => (run.now() >= run.schedule().end).then_some(Limit::Time(run.now())),

@@ -31,7 +31,6 @@ pub(crate) struct Names {
     handles: IndexSet<Bytes>,
     /// Requests for the id of a producer without transactions.
     pub producers: usize,
-    bytes: u64,
 }
 
 /// What the heartbeats of KIP-848 and their responses leave out while it stays the same.
@@ -43,9 +42,6 @@ pub(crate) struct Session {
     pub told: Option<Vec<PartitionId>>,
 }
 
-/// Bytes of an entry in a table, beside its content.
-const ENTRY: u64 = 80;
-
 impl Names {
     pub fn new(run: &Run) -> Names {
         let of = |role| run.schedule().environment.keys(role).names.iter().cloned().collect();
@@ -56,16 +52,11 @@ impl Names {
             sessions: BTreeMap::new(),
             handles: Handle::WORDS.map(Bytes::from).into(),
             producers: 0,
-            bytes: 0,
         }
     }
 
     pub fn ids(&self) -> usize {
         self.groups.len() + self.transactional_ids.len() + self.producers
-    }
-
-    pub fn bytes(&self) -> u64 {
-        self.bytes
     }
 
     pub fn transactional_id(&self, id: TransactionalId) -> StrBytes {
@@ -77,10 +68,10 @@ impl Names {
     }
 
     pub fn handle(&mut self, bytes: &[u8]) -> Handle {
-        let index = self.handles.get_index_of(bytes).unwrap_or_else(|| {
-            self.bytes += ENTRY + bytes.len() as u64;
-            self.handles.insert_full(Bytes::copy_from_slice(bytes)).0
-        });
+        let index = self
+            .handles
+            .get_index_of(bytes)
+            .unwrap_or_else(|| self.handles.insert_full(Bytes::copy_from_slice(bytes)).0);
         Handle(index as u32)
     }
 
@@ -119,9 +110,7 @@ impl State {
     }
 
     pub fn add_transactional_id(&mut self, name: &str) {
-        if self.names.transactional_ids.insert(name.to_owned()) {
-            self.names.bytes += ENTRY + name.len() as u64;
-        }
+        self.names.transactional_ids.insert(name.to_owned());
     }
 
     /// An id that was never given out is nobody's.
@@ -137,9 +126,7 @@ impl State {
     }
 
     pub fn add_member(&mut self, id: &str, client: &str) {
-        if self.names.members.insert(id.to_owned(), client.to_owned()).is_none() {
-            self.names.bytes += 2 * ENTRY + (id.len() + client.len()) as u64;
-        }
+        self.names.members.insert(id.to_owned(), client.to_owned());
     }
 
     /// A member's id, and that of its client.
@@ -158,7 +145,6 @@ impl Call<'_> {
     pub fn own_group(&mut self, name: &str) -> Option<GroupKey> {
         let state = &mut *self.state;
         if state.names.groups.insert(name.to_owned()) {
-            state.names.bytes += 3 * (ENTRY + name.len() as u64);
             state.append(Outside::Group(name.to_owned()));
         }
         self.unscripted_group(name)

@@ -99,3 +99,16 @@ fn a_skip_counts_if_it_came_before_the_deletion() {
         assert_eq!(bench.end().skipped, skipped);
     }
 }
+
+#[test]
+fn a_deleted_topic_frees_its_bytes_and_hides_no_skip() {
+    let mut bench = Bench::new(SHORT_LIVED);
+    bench.ask(1, 12, &samples::fetch(0, Uuid::nil()));
+    write(&mut bench, Batch::of(&["a", "b"]));
+    let coordinator = bench.ask(1, 3, &samples::find_coordinator(0, 3)).node_id.0;
+    bench.ask(coordinator, 8, &samples::commit((&"".into(), -1), 2));
+    bench.ask(1, 5, &samples::delete("orders", 5));
+    bench.pass(500);
+    assert_eq!(bench.cluster.payload_bytes(), 0);
+    assert_eq!(bench.end().skipped, 2);
+}

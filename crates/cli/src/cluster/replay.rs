@@ -28,7 +28,7 @@ pub fn run(path: &Path, results: &Results, is_strict: bool, lang: Lang) -> Answe
     let replayed = script.and_then(|it| replay::replay(&journal, &it.script, is_strict));
     panic::set_hook(usual);
     match replayed {
-        Ok(outcome) => results.write(&outcome, (&name, lang), String::new),
+        Ok(outcome) => results.write(&outcome, (&name, lang), |_| Ok(())),
         Err(obstacle) => {
             show(&journal, &obstacle, lang);
             Err(Failure::Reported)

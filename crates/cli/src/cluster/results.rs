@@ -7,6 +7,7 @@ use crate::{Answer, files, json};
 use highwater_live::{Outcome, journal};
 use highwater_words::{Lang, texts};
 use std::env;
+use std::io::{self, Write};
 use std::path::Path;
 
 const BROKEN: &str = "the program failed, never connected, or reached a limit";
@@ -39,7 +40,7 @@ impl Results<'_> {
         &self,
         outcome: &Outcome,
         (name, lang): (&str, Lang),
-        journal: impl Fn() -> String,
+        journal: impl FnOnce(&mut dyn Write) -> io::Result<()>,
     ) -> Answer {
         let report = &outcome.report;
         let (mut lines, strict) = (report.verdict.clone(), report.result.status());
@@ -48,7 +49,7 @@ impl Results<'_> {
         }
         printing::verdict(&lines);
         if let Some(path) = self.journal {
-            output(path, &journal(), journal::is_ours)?;
+            files::output_in_parts(path, journal, journal::is_ours).map_err(|it| it.about(path))?;
         }
         if let Some(path) = self.report {
             let mut text = Vec::new();

@@ -3,6 +3,7 @@
 
 mod client;
 pub mod journals;
+mod memory;
 mod processes;
 mod results;
 mod setups;
