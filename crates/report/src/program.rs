@@ -54,7 +54,7 @@ pub struct ProgramReport {
     /// How often it fetched one of them again.
     pub fetched_again: u64,
     /// Records that it read or committed past, and never fetched: `topic`, `partition`, `count`.
-    /// Those before its first fetch from a partition don't count.
+    /// Each group or client id counts by itself, from its first fetch from a partition on.
     pub unfetched: Vec<UnfetchedReport>,
     /// Records that its consumers committed past, and never fetched.
     pub skipped: u64,
@@ -106,8 +106,9 @@ pub struct ProgramRecordsReport {
     pub acks: String,
     /// When the first and the last one were acknowledged.
     pub acknowledged_us: [u64; 2],
-    /// `kept`, `lost`, `at_risk`, or `expired` by retention. In a transaction also `aborted`,
-    /// `open`, `hanging` without a coordinator, or `exposed` to readers although aborted.
+    /// `kept`, `lost`, `at_risk`, or `expired` by retention or deletion. In a transaction also
+    /// `aborted`, `open`, `hanging` without a coordinator, or `exposed` to readers although
+    /// aborted.
     #[serde(with = "ProgramFate")]
     pub fate: Fate,
     /// Election that lost them: `time_us`, `leader`, `leader_epoch`, `unclean`, `fact`.
