@@ -49,6 +49,13 @@ fn a_part_goes_with_the_lines_that_need_it_and_no_others() {
 }
 
 #[test]
+fn a_member_like_a_static_one_gets_its_own_instance_id() {
+    let text = "brokers 1..3\ntopic orders\nconsumer a group.instance.id=pod group.id=g\nrun 5s\n";
+    let text = built(text, &[Build::Join("a".into(), highwater_protocol::Time(2_000_000))]);
+    assert!(text.contains("consumer b group.instance.id=b group.id=g"), "{text}");
+}
+
+#[test]
 fn every_example_can_be_built_on() {
     let mut refused = Vec::new();
     for preset in presets::all() {

@@ -56,7 +56,9 @@ impl Topics {
     /// The topics of some partitions, each with the numbers of its own.
     pub fn numbers(&self, partitions: &[PartitionId]) -> impl Iterator<Item = (&Topic, Vec<i32>)> {
         let mut topics = BTreeMap::new();
-        for (topic, number) in partitions.iter().map(|id| self.of(*id)) {
+        for (topic, number) in
+            partitions.iter().filter(|id| self.has_seen(**id)).map(|id| self.of(*id))
+        {
             topics.entry(topic.id).or_insert((topic, Vec::new())).1.push(number);
         }
         topics.into_values()

@@ -123,6 +123,11 @@ impl Topics {
         known.into_iter()
     }
 
+    /// Whether a partition was ever created. A script's consumer can have one that wasn't.
+    pub fn has_seen(&self, id: PartitionId) -> bool {
+        usize::from(id.0) < self.owners.len()
+    }
+
     /// The topic of a partition, and the partition's number in it.
     pub fn of(&self, id: PartitionId) -> (&Topic, i32) {
         let topic = self.get(self.owners[usize::from(id.0)]);

@@ -3,6 +3,7 @@
 use crate::bench::{Bench, ORDERS};
 use crate::groups::{committed, coordinator, fail_over};
 use crate::samples::{self, GROUP, OF_ORDERS, TOPIC, enter, report, with};
+use highwater_protocol::random::SplitMix64;
 use kafka_protocol::ResponseError::{self, *};
 use kafka_protocol::messages::consumer_group_heartbeat_request::TopicPartitions;
 use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest as Heartbeat, *};
@@ -148,8 +149,10 @@ fn an_invalid_heartbeat_makes_no_group() {
     ] {
         assert_eq!(group.beat(&request), Err(error));
     }
-    let request = with!(ConsumerGroupDescribeRequest { group_ids: vec![GROUP] });
-    assert_eq!(group.0.ask(group.1, 1, &request).groups[0].error_code, GroupIdNotFound.code());
+    let request =
+        with!(ConsumerGroupDescribeRequest { group_ids: vec![GroupId::default(), GROUP] });
+    let errors = group.0.ask(group.1, 1, &request).groups.into_iter().map(|own| own.error_code);
+    assert_eq!(Vec::from_iter(errors), [InvalidGroupId.code(), GroupIdNotFound.code()]);
     group.0.end();
 }
 
@@ -179,5 +182,43 @@ fn a_group_changes_its_protocol_while_it_has_members() {
     assert_eq!(rejoin(&mut group, 2), (3, true));
     assert_eq!(group.listed(), "classic CompletingRebalance");
     assert_eq!(committed(&mut group.0, at), 7);
+    group.0.end();
+}
+
+/// Members of both protocols come and go at random, and take each other's instance ids.
+#[test]
+fn no_partition_has_two_owners_and_a_deserted_group_becomes_empty() {
+    let (Group(mut bench, at), mut random) = (Group::new(), SplitMix64::new(1));
+    let describe = with!(ConsumerGroupDescribeRequest { group_ids: vec![GROUP] });
+    let mut shared = 0;
+    for _ in 0..600 {
+        let members = bench.ask(at, 1, &describe).groups.remove(0).members;
+        let topics = || members.iter().flat_map(|own| &own.assignment.topic_partitions);
+        for number in [0, 1] {
+            assert!(topics().filter(|own| own.partitions.contains(&number)).count() <= 1);
+        }
+        shared += usize::from(topics().count() == 2);
+        let own = members.get(random.below(3) as usize).cloned().unwrap_or_default();
+        let instance = (random.below(2) == 0).then(|| "pod".into());
+        let name = ["one", "two", "three"][random.below(3) as usize];
+        let beat = report("", own.member_epoch).with_member_id(own.member_id.clone());
+        let (beat, socket) = (beat.with_instance_id(own.instance_id), bench.connect(at));
+        let join = samples::join(&own.member_id, &["range"], OF_ORDERS);
+        match random.below(8) {
+            0 => bench.send(socket, 1, &enter(name).with_instance_id(instance)),
+            1 => bench.send(socket, 5, &join.with_group_instance_id(instance)),
+            2 => bench.send(socket, 3, &join),
+            3 => bench.send(socket, 3, &samples::sync((&own.member_id, own.member_epoch), &[])),
+            4 => bench.send(socket, 3, &samples::leave(&own.member_id, None)),
+            5 => bench.send(socket, 1, &beat.with_member_epoch(-2)),
+            _ => bench.send(socket, 1, &beat.with_topic_partitions(Some(Vec::new()))),
+        }
+        bench.pass(50);
+        bench.cluster.close(socket);
+    }
+    assert!(shared > 10, "only {shared} times did two members have partitions");
+    bench.pass(120_000);
+    let mut group = Group(bench, at);
+    assert!(group.listed().ends_with("Empty"));
     group.0.end();
 }

@@ -88,6 +88,15 @@ fn the_repeated_records_never_get_fewer() {
 }
 
 #[test]
+fn a_static_member_is_named_and_keeps_its_place() {
+    let member = "consumer a group.id=g group.instance.id=pod\nat 6s stop consumer a";
+    let run = run(&format!("brokers 1..3\n{TOPIC}{member}\nrun 9s"));
+    assert!(drawn(&run, 5_000).contains("static member"));
+    let away = drawn(&run, 8_000);
+    assert!(away.contains("keeps its place") || away.contains("place kept"), "{away}");
+}
+
+#[test]
 fn only_what_the_script_has_is_drawn() {
     assert_eq!(
         marks(&format!("{TOPIC}run 1s")),

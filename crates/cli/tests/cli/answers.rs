@@ -8,6 +8,7 @@ mod mechanisms;
 mod readers;
 mod records;
 mod stalls;
+mod static_members;
 mod storage;
 mod stories;
 mod topics;

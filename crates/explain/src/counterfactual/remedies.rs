@@ -138,7 +138,8 @@ impl<'a> Remedies<'a> {
                 [vec![self.repair(root), self.near_replica(root)], self.bring_back(root)].concat()
             }
             Row::GaveUp => self.patience(root),
-            Row::Deleted | Row::LostMarker | Row::Handover | Row::Unlisted => Vec::new(),
+            Row::Unlisted => Vec::from_iter(self.own_instance(root).map(|change| vec![change])),
+            Row::Deleted | Row::LostMarker | Row::Handover => Vec::new(),
         };
         // Whatever is done about an obstacle, a leader that moves fails a write without retries.
         if root.kind == Some(Kind::Failed) && root.wait.is_some() {

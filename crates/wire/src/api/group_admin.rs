@@ -105,6 +105,9 @@ pub(super) fn describe_consumers(
             let found = described(answers, &name, GroupProtocol::Consumer);
             let own = modern::DescribedGroup::default().with_group_id(name);
             match found {
+                _ if own.group_id.is_empty() => {
+                    own.with_error_code(ResponseError::InvalidGroupId.code())
+                }
                 Err((error, text)) => own.with_error_code(code(error)).with_error_message(text),
                 Ok(group) => own
                     .with_group_state(group.state.into())

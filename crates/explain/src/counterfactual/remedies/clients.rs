@@ -290,6 +290,25 @@ impl<'a> Remedies<'a> {
         Vec::from_iter(first)
     }
 
+    /// Another instance id for a member that shares its own with a second consumer.
+    pub(super) fn own_instance(&self, root: &Root) -> Option<Change> {
+        use InGroup::{InstanceInUse, InstanceTaken};
+        let Because::Group(InstanceTaken { member } | InstanceInUse { member }) =
+            root.reason.as_ref()?.because
+        else {
+            return None;
+        };
+        let own = &self.schedule().consumers[self.why.run().consumer_index(member)?];
+        let id = own.config.group_instance_id.as_ref()?;
+        let members = self.schedule().members(own.group()?);
+        let holders = members.filter(|(_, it)| it.config.group_instance_id.as_ref() == Some(id));
+        (holders.count() > 1).then(|| Change::Setting {
+            key: "group.instance.id",
+            value: format!("{id}-{}", own.name),
+            of: Owner::Consumer(own.name.clone()),
+        })
+    }
+
     pub(super) fn shorter_transactions(&self, root: &Root) -> Edit {
         let long = self.transactional(root).into_iter().filter(|own| {
             own.config.input.is_none()

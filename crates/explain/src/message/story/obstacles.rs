@@ -373,6 +373,24 @@ impl StoryWriter<'_> {
         (!waiters.is_empty()).then_some(who)
     }
 
+    /// Names only the silent members. A group waits for a static one without a rebalance.
+    fn step_of_group(&self, all: &[&Obstacle], who: &str, has_expired: bool) -> String {
+        let (t, run) = (self.texts(), self.why.run());
+        let sessions = [WaitKind::MemberSession, WaitKind::OldMemberSession];
+        let holds = all.iter().flat_map(|own| &own.holds);
+        let silent = order::distinct(holds.filter_map(|hold| hold.find(&sessions)?.peer()));
+        let is_static = |node: &NodeId| {
+            let spec = run.consumer_index(*node).map(|index| &run.schedule().consumers[index]);
+            spec.is_some_and(|spec| spec.config.group_instance_id.is_some())
+        };
+        let whom = &self.names().nodes(&silent);
+        match silent.len() {
+            many @ 1.. if has_expired => t.until_expired(who, whom, &count(many)),
+            1.. if silent.iter().all(is_static) => t.waited_for(who, whom),
+            _ => t.rebalance(who),
+        }
+    }
+
     /// Obstacles of one row as a step. Empty where the faults and the election say it all.
     pub(super) fn step_of(&self, all: &[&Obstacle]) -> String {
         let (t, first) = (self.texts(), all[0]);
@@ -385,7 +403,6 @@ impl StoryWriter<'_> {
         let has_expired = all
             .iter()
             .all(|own| own.expired().is_some_and(|(it, _)| Row::of_wait(it.kind) == Some(own.row)));
-        let is_of_member = has_expired && kind == Some(WaitKind::MemberSession);
         let waits_for_self = hold.phase.chain.first().is_some_and(|own| nodes.contains(&own.node));
         let text = match first.row {
             Row::NewSession | Row::BrokerSession if has_expired && !nodes.is_empty() => {
@@ -402,8 +419,9 @@ impl StoryWriter<'_> {
             Row::Quorum => t.no_controller(who),
             Row::Recovery => t.recovery(who, whom),
             Row::Throttle => t.throttle(who),
-            Row::Rebalance if is_of_member && !nodes.is_empty() => t.until_expired(who, whom, many),
-            Row::Rebalance => t.rebalance(who),
+            Row::Rebalance => {
+                self.step_of_group(all, who, has_expired && kind == Some(WaitKind::MemberSession))
+            }
             Row::OldLeader if !nodes.is_empty() => t.old_leader(who, whom),
             Row::OpenTransaction | Row::LostMarker => t.open_transaction(who),
             Row::Unreachable if waits_for_self => t.stopped(who),

@@ -165,6 +165,19 @@ fn healing_keeps_a_declared_latency() {
 }
 
 #[test]
+fn a_member_becomes_static_and_dynamic_again() {
+    let mut reader = Reader::at("brokers 1..3\ntopic orders\nconsumer a group.id=g\nrun 9s\n", 5);
+    for is_static in [true, false] {
+        let all = rows(&reader.0, MenuOf::Add(None), Vec::new());
+        let (_, row) = all.iter().find(|(_, it)| it.id == "StaticMember").expect("a row");
+        for msg in messages(row) {
+            reader.send(msg);
+        }
+        assert_eq!(reader.0.text.contains("group.instance.id=a"), is_static, "{}", reader.0.text);
+    }
+}
+
+#[test]
 fn an_abort_that_is_offered_aborts_in_spite_of_slow_copies() {
     let id =
         |it: &str| Msg::Put(Owner::Producer("web".into()), "transactional.id".into(), it.into());
