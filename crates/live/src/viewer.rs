@@ -200,7 +200,8 @@ impl Viewer {
     }
 }
 
-/// The partitions that exist, the newest deleted ones, and those of Kafka's own topics with records.
+/// The partitions that exist, the newest deleted ones, and those of Kafka's own topics with
+/// records.
 fn offered(history: &History) -> Vec<&PartitionHistory> {
     let (existing, deleted): (Vec<_>, Vec<_>) =
         history.partitions.iter().partition(|own| own.deleted_at().is_none());
