@@ -152,6 +152,9 @@ problems! {
     // Names
     UnknownName { thing: Thing, name: String, suggestion: Option<String> }:
         "E0301", t.unknown_name(thing, name);
+    #[doc(hidden)]
+    NearTopic { thing: Thing, name: String, suggestion: Option<String> }:
+        "W0301", t.unknown_name(thing, name);
     UnknownRack { name: String, known: String, suggestion: Option<String> }:
         "E0301", t.unknown_rack(name);
     NoRacks { name: String }: "E0301", t.no_racks;
@@ -284,6 +287,7 @@ impl Problem {
             | Problem::UnknownAction { suggestion, .. }
             | Problem::UnknownMeasure { suggestion, .. }
             | Problem::UnknownName { suggestion, .. }
+            | Problem::NearTopic { suggestion, .. }
             | Problem::UnknownRack { suggestion, .. }
             | Problem::UnknownError { suggestion, .. }
             | Problem::UnknownKey { suggestion, .. } => suggestion.as_deref(),

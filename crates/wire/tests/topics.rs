@@ -240,3 +240,12 @@ fn a_line_means_the_topic_that_has_the_name_then() {
     }
     bench.end();
 }
+
+#[test]
+fn a_name_near_a_declared_one_gets_a_warning() {
+    for (name, codes) in [("ordres", &["W0301"][..]), ("payments", &[])] {
+        let script = format!("{ORDERS}at 1s delete topic {name}\n");
+        let found = highwater_scenario::compile_live(&script).diagnostics;
+        assert_eq!(Vec::from_iter(found.iter().map(|it| it.problem.code())), codes);
+    }
+}

@@ -21,6 +21,13 @@ impl Lowering<'_> {
         if is_initial || !self.is_live() || !is_legal_topic(name) {
             return self.index_of(Thing::Topic, name, span);
         }
+        // The program may create it, but a slip of the finger is as likely.
+        let known = || self.topics.iter().map(|it| &*it.spec.name);
+        let suggestion = self.sink.nearest(name, known());
+        if suggestion.is_some() && known().all(|known| known != name) {
+            let (thing, name) = (Thing::Topic, name.to_owned());
+            self.report(span, Problem::NearTopic { thing, name, suggestion });
+        }
         let names = &mut self.environment.program.as_mut()?.topic_names;
         let index = names.iter().position(|known| known == name).unwrap_or(names.len());
         if index >= usize::from(TOPIC_IDS) {
