@@ -3,7 +3,9 @@
 use crate::failure::Failure;
 use crate::source::Source;
 use crate::{import, terminal};
-use highwater_import::{Listener, Note, Origin, Problem, Roles, Settings, Setup, Topic};
+use highwater_import::{
+    Format, Listener, Note, Origin, Place, Problem, Roles, Settings, Setup, Topic,
+};
 use highwater_protocol::NodeId;
 use highwater_scenario::ast::{Action, NodeRef, Setting, Statement};
 use highwater_scenario::{Plan, parse};
@@ -94,10 +96,14 @@ impl Chosen {
     pub fn script(&mut self, lang: Lang) -> String {
         let setup = &self.setup;
         let script = highwater_import::script(setup, highwater_import::Failure::None, lang);
+        let is_applications = |place: Place| {
+            use Format::{Quarkus, SpringProperties, SpringYaml};
+            matches!(setup.files[place.file].format, Some(Quarkus | SpringProperties | SpringYaml))
+        };
         let applies = |note: &&Note| match &note.problem {
             Problem::TooFewBrokers { topic, .. } => setup.topics.iter().any(|it| it.name == *topic),
             Problem::Groups | Problem::OneZooKeeper | Problem::Unsafe { .. } => false,
-            _ => true,
+            _ => !note.place.is_some_and(is_applications),
         };
         for note in setup.notes.iter().chain(&script.notes).filter(applies) {
             let message = note.message(&setup.files, lang);

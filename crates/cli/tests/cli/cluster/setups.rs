@@ -93,12 +93,22 @@ fn the_cluster_has_only_what_the_files_create_and_a_script_overrides_it() {
 
     let create = |name| format!("kafka-topics --create --topic {name} --partitions 5\n");
     folder.put("topics.sh", ["orders", "$OTHER"].map(create).concat());
-    folder.put("application.properties", "spring.kafka.template.default-topic=named\n");
+    folder.put(
+        "application.properties",
+        "spring.kafka.template.default-topic=named\nspring.kafka.producer.acks=many\n",
+    );
     let plain = script(&folder, &["."]);
     for line in ["topics.enable=false", "delay.ms=0", "num.partitions=4", "orders partitions=5"] {
         assert!(plain.contains(line), "{line}: {plain}");
     }
-    for line in ["topic named", "topic-of-line", "producer app", "crash", "insync.replicas=1"] {
+    for line in [
+        "topic named",
+        "topic-of-line",
+        "producer app",
+        "crash",
+        "was left out",
+        "insync.replicas=1",
+    ] {
         assert!(!plain.contains(line), "{line}: {plain}");
     }
 
@@ -133,8 +143,9 @@ fn messages_name_the_lines_of_the_users_script() {
 
 #[test]
 fn only_an_unknown_image_is_taken_to_fit_its_single_broker() {
-    for (image, fits) in [("confluentinc/cp-kafka", false), ("our/kafka", true)] {
+    for (image, fits) in [("confluentinc/cp-kafka", false), ("our/kafka-kraft", true)] {
         let text = compose("", &[INSIDE]).replace("confluentinc/cp-kafka", image);
+        let text = text.replace("  kafka:", "  broker:").replace(ZOOKEEPER, "A=1");
         let script = script(&Folder::with("compose.yml", text), &["."]);
         assert_eq!(script.contains("offsets.topic.replication.factor=1"), fits, "{script}");
     }

@@ -187,8 +187,8 @@ impl Service {
             }
             Some(image) if image.is_unresolved() => is_named(&self.name),
             Some(image) => {
-                let has_name = is_named(&self.name) && self.name.starts_with("kafka");
-                (has_name || is_named(image::repository(&image.value)))
+                let has_name = ["kafka", "broker"].iter().any(|it| self.name.starts_with(it));
+                (has_name && is_named(&self.name) || is_named(image::repository(&image.value)))
                     && image.value.contains("kafka")
             }
             None if self.missing_files.iter().any(|it| it.key == "file") => true,
