@@ -148,7 +148,7 @@ fn lines_of_script_happen_now_and_replay_to_the_same_hash() {
     assert!(status == 0 && told.contains("Line 3 never happened"), "{told}");
 
     let report: Value = serde_json::from_str(&folder.text("a.json")).expect("it is JSON");
-    assert_eq!(report["unreached_lines"], serde_json::json!([3, 6]));
+    assert_eq!(report["unreached_lines"], serde_json::json!([3, 7]));
     let replayed = folder.call(&["cluster", "--replay", "a.journal"], 0).stderr;
     assert!(replayed.contains(report["trace_hash"].as_str().expect("it has a hash")), "{replayed}");
     folder.put("a.journal", folder.text("a.journal").replace("broker 3", "broker 1"));
@@ -184,7 +184,7 @@ fn a_topic_that_the_script_lacks_is_named() {
     // Metadata, version 0, for the topic `order`.
     assert!(cluster.responds(1, b"\0\0\0\x15\0\x03\0\0\0\0\0\x07\xff\xff\0\0\0\x01\0\x05order"));
     let (status, answer) = cluster.post("elect preferred order/0");
-    assert!(status == 400 && answer.contains("Declare it in the script"), "{answer}");
+    assert!(status == 409 && answer.contains("had no effect"), "{answer}");
     let (_, told) = cluster.end();
     assert!(told.contains("aren't in the script: order.\n"), "{told}");
 }

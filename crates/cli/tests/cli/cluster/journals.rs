@@ -1,6 +1,7 @@
 //! Journals: replayed where the run is the same, and otherwise shown without a verdict.
 //! `releases/cluster.rs` opens those that releases wrote.
 
+use super::processes::{LINGER, READY};
 use super::{Cluster, REQUEST, produce};
 use crate::folder::Folder;
 use serde_json::{Value, json};
@@ -131,12 +132,18 @@ fn a_journal_without_a_result_shows_a_limit_by_its_sudden_end() {
 #[test]
 fn the_replay_of_a_run_that_stopped_at_its_limit_stops_there_too() {
     let folder = Folder::with("a.hw", "brokers 1\ntopic orders replicas=[1]\n");
-    let cluster = Cluster::start(&folder, &["a.hw", "--journal", "b.journal"]);
+    let program = format!("({LINGER}) & {READY}; wait");
+    let cluster =
+        Cluster::start(&folder, &["a.hw", "--journal", "b.journal", "--", "sh", "-c", &program]);
     let mut stream = TcpStream::connect(&cluster.servers[0]).expect("it listens");
-    stream.write_all(&produce(0, 1_000_000).repeat(2_000)).expect("it reads");
+    // Equal batches would be retries. The last one reaches the limit.
+    let batches = (0..2_003).flat_map(|index| produce(1, 1_000_000 - index));
+    stream.write_all(&Vec::from_iter(batches)).expect("it reads");
     let (status, told) = cluster.wait();
     let limit = "at its limit of 2,000,000,000 records";
-    assert!(status == 2 && told.contains(limit), "{told}");
+    assert!(status == 2 && told.contains(limit) && !told.contains("survived"), "{told}");
+    let told = folder.call(&[&REPLAY[..], &["--strict"]].concat(), 2).stderr;
+    assert!(told.contains("Can't tell. The cluster stopped"), "{told}");
     let told = folder.call(&REPLAY, 2).stderr;
     assert!(told.contains(limit) && told.contains("same hash"), "{told}");
     assert!(folder.text("b.json").contains("\"passed\": false"));

@@ -10,8 +10,8 @@ use std::net::TcpStream;
 use std::process::{Command, Stdio};
 
 const TOOL: &str = env!("CARGO_BIN_EXE_highwater");
-const READY: &str = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL";
-const LINGER: &str = "sleep 60 && echo survived >&2";
+pub const READY: &str = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL";
+pub const LINGER: &str = "sleep 60 && echo survived >&2";
 
 fn start(folder: &Folder, flags: &[&str], program: &str) -> Cluster {
     let mut command = folder.command(&[&["cluster"], flags, &["--", "sh", "-c", program]].concat());
