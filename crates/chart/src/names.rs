@@ -246,13 +246,8 @@ fn setting(key: ConfigKey, value: Option<i64>, words: &ChartTexts) -> String {
         ConfigKey::UncleanLeaderElectionEnable => "unclean.leader.election",
         _ => key.name(),
     };
-    match (key, value) {
-        (_, None) => format!("{name}={}", words.default),
-        (ConfigKey::UncleanLeaderElectionEnable, Some(on)) => format!("{name}={}", on != 0),
-        (ConfigKey::RetentionMs | ConfigKey::RetentionBytes, Some(i64::MAX)) => {
-            format!("{name}=-1")
-        }
-        (_, Some(us)) if key.is_time() => format!("{name}={}", us / 1_000),
-        (_, Some(value)) => format!("{name}={value}"),
+    match value {
+        None => format!("{name}={}", words.default),
+        Some(value) => format!("{name}={}", key.kind().write(value)),
     }
 }

@@ -255,6 +255,8 @@ impl Driver {
             Event::Frame(id, frame, _turn) => {
                 self.circumstances.has_produced |= is_produce(&frame);
                 if let Some(socket) = self.sockets.get(&id) {
+                    let today = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+                    self.cluster.set_clock(today.as_micros() as i64);
                     self.cluster.receive(*socket, frame);
                 }
                 if self.run().is_connected() {

@@ -33,6 +33,7 @@ pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
 
 pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
     match notice {
+        Notice::BrokerSetting(key) => x.broker_setting(key),
         Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
         Notice::LogDirMove => x.log_dir_move.to_owned(),
         Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),

@@ -3,6 +3,7 @@
 mod alter_partition;
 mod by_partition;
 mod coordinator;
+mod delete_records;
 mod descriptions;
 mod fetch;
 mod fetch_limits;
@@ -26,6 +27,7 @@ mod replicas;
 mod requester;
 mod retention;
 mod server;
+mod settings;
 mod space;
 mod storage;
 mod throttles;
@@ -59,6 +61,7 @@ use crate::types::{NO_BROKER_EPOCH, NodeId, PartitionId};
 use std::rc::Rc;
 
 use alter_partition::AlterPartitionManager;
+use delete_records::DelayedDeletion;
 use fetch_limits::Turns;
 use fetcher::Fetcher;
 use forwarding::Forwarder;
@@ -117,6 +120,8 @@ timers! {
     Groups,
     /// Delete old segments (`log.retention.check.interval.ms`).
     Retention,
+    /// A request to delete records expires.
+    Deletions,
     /// A transaction, a marker or a question to a coordinator may have timed out.
     Transactions,
     /// A request for a new topic is due, or overdue.
@@ -189,6 +194,7 @@ pub struct Broker {
     fetchers: Vec<Fetcher>,
     server: Server,
     purgatory: Purgatory,
+    deletions: Vec<DelayedDeletion>,
     turns: Turns,
     /// In ZooKeeper mode, the session that takes the place of heartbeats and of the metadata log.
     zookeeper: Option<Box<Member>>,
@@ -275,6 +281,7 @@ impl Broker {
             fetchers: Vec::new(),
             server: Server::default(),
             purgatory: Purgatory::default(),
+            deletions: Vec::new(),
             zookeeper: None,
             quorum: None,
             sending: Vec::new(),
@@ -348,6 +355,9 @@ impl Broker {
         match input {
             Input::Message(envelope) => self.receive(envelope, out),
             other => self.take_seldom(other, out),
+        }
+        if !self.deletions.is_empty() {
+            self.complete_deletions(out);
         }
         self.serve_waiting(out);
         if self.zookeeper.is_some() || self.transactions.is_some() {
@@ -445,6 +455,7 @@ impl Broker {
                 Timer::Handlers => self.finish_work(out),
                 Timer::Groups => self.expire_groups(out),
                 Timer::Retention => self.delete_old_segments(out),
+                Timer::Deletions => self.complete_deletions(out),
                 Timer::Transactions => self.transactions().is_busy = true,
                 Timer::Forwarding => self.poll_forwarder(out),
             }

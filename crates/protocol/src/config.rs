@@ -45,6 +45,7 @@ pub use broker::ControllerConfig;
 
 use crate::group::GroupProtocol;
 use crate::message::IsolationLevel;
+use crate::metadata::ConfigKey;
 use crate::time::Micros;
 use crate::types::Acks;
 
@@ -78,6 +79,7 @@ setting! {
     Option<Micros>: number => Some(Some(Micros(number)));
     Option<u16>: _number => None;
     Option<String>: _number => None;
+    Vec<(ConfigKey, i64)>: _number => None;
     Acks: _number => None;
     AutoOffsetReset: _number => None;
     IsolationLevel: _number => None;

@@ -313,6 +313,11 @@ impl Controller {
             AdminRequest::AlterPartitionReassignments { partition, replicas } => {
                 self.alter_partition_reassignment(partition, replicas, out)
             }
+            AdminRequest::AlterConfigs(alteration) => {
+                let has_elr = self.features.eligible_leader_replicas;
+                let requests = alteration.requests(self.log.latest(), has_elr)?;
+                requests.into_iter().try_for_each(|request| self.administer(request, out))
+            }
             AdminRequest::Throttle(throttle) => self.alter_throttle(&throttle, out),
             AdminRequest::CreateTopics(topic) => self.create_topic(&topic, out),
             AdminRequest::CreateTopic(creation) => self.create_named_topic(*creation, out),

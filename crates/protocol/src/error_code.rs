@@ -59,6 +59,8 @@ error_codes! {
     NotCoordinator = 16 "NOT_COORDINATOR",
     #[doc(hidden)]
     InvalidTopicException = 17 "INVALID_TOPIC_EXCEPTION",
+    #[doc(hidden)]
+    RecordListTooLarge = 18 "RECORD_LIST_TOO_LARGE",
     NotEnoughReplicas = 19 "NOT_ENOUGH_REPLICAS",
     NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
     InvalidRequiredAcks = 21 "INVALID_REQUIRED_ACKS",
@@ -69,6 +71,8 @@ error_codes! {
     #[doc(hidden)]
     InvalidSessionTimeout = 26 "INVALID_SESSION_TIMEOUT",
     RebalanceInProgress = 27 "REBALANCE_IN_PROGRESS",
+    #[doc(hidden)]
+    InvalidTimestamp = 32 "INVALID_TIMESTAMP",
     #[doc(hidden)]
     TopicAlreadyExists = 36 "TOPIC_ALREADY_EXISTS",
     InvalidPartitions = 37 "INVALID_PARTITIONS",
@@ -106,6 +110,8 @@ error_codes! {
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE",
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED",
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS",
+    #[doc(hidden)]
+    InvalidRecord = 87 "INVALID_RECORD",
     UnstableOffsetCommit = 88 "UNSTABLE_OFFSET_COMMIT",
     ProducerFenced = 90 "PRODUCER_FENCED",
     InvalidUpdateVersion = 95 "INVALID_UPDATE_VERSION",

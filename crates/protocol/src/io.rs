@@ -1,6 +1,7 @@
 //! What goes into a node's step, and what comes out of it.
 
 use crate::event::{Event, FactId, PartitionChange};
+use crate::log::Summaries;
 use crate::message::{AdminRequest, Connection, Envelope};
 use crate::slab::{Slab, Slot};
 use crate::time::{Micros, Time};
@@ -109,6 +110,8 @@ pub struct Outbox {
     pub told: Vec<FactId>,
     /// Whether the broker of this step has read the settings of its partitions anew.
     pub settings_read: bool,
+    #[doc(hidden)]
+    pub summaries: Summaries,
     now: Time,
     /// The cause of what is emitted next: at first the cause of the step itself.
     cause: FactId,

@@ -335,6 +335,7 @@ impl KafkaController {
             }
             // The tools write these themselves.
             AdminRequest::IncrementalAlterConfigs { .. }
+            | AdminRequest::AlterConfigs(_)
             | AdminRequest::Throttle(_)
             | AdminRequest::CreateTopics(_)
             | AdminRequest::CreateTopic(_)

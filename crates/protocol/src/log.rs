@@ -9,6 +9,7 @@ mod producer_state;
 mod records;
 mod segments;
 mod unified;
+mod validator;
 
 #[doc(hidden)]
 pub use contents::Contents;
@@ -18,6 +19,9 @@ pub use records::Records;
 pub use segments::Retention;
 pub(crate) use segments::Segments;
 pub use unified::UnifiedLog;
+#[doc(hidden)]
+pub use validator::{BatchSummary, Defect, Summaries};
+pub(crate) use validator::{Stamp, Validator};
 
 /// Records whose values and sequences are numbered like their offsets.
 #[cfg(test)]

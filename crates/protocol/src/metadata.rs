@@ -1,5 +1,16 @@
 //! The controller's metadata: its log records and the image they add up to.
 
+mod alteration;
+mod settings;
+mod values;
+
+#[doc(hidden)]
+pub use alteration::{Alteration, Operation, conflict};
+pub use settings::ConfigKey;
+pub(crate) use settings::SEGMENT_BYTES_MIN;
+#[doc(hidden)]
+pub use values::{Policy, ValueKind};
+
 use crate::config::Features;
 use crate::error_code::ErrorCode;
 use crate::event::{ChangeCause, FactId};
@@ -20,86 +31,6 @@ pub enum ConfigResource {
     /// Every broker (the cluster's dynamic default).
     Cluster,
     Broker(NodeId),
-}
-
-/// Settings that can be changed while the cluster runs.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum ConfigKey {
-    MinInsyncReplicas,
-    UncleanLeaderElectionEnable,
-    /// `flush.messages` (topic), `log.flush.interval.messages` (broker).
-    FlushMessages,
-    /// `flush.ms` (topic), `log.flush.interval.ms` (broker).
-    FlushMs,
-    /// `retention.ms` (topic), `log.retention.ms` (broker); `i64::MAX` for no limit.
-    RetentionMs,
-    /// `retention.bytes` (topic), `log.retention.bytes` (broker); `i64::MAX` for no limit.
-    RetentionBytes,
-    /// `segment.ms` (topic), `log.roll.ms` (broker).
-    SegmentMs,
-    /// `segment.bytes` (topic), `log.segment.bytes` (broker).
-    SegmentBytes,
-    /// `max.message.bytes` (topic), `message.max.bytes` (broker).
-    #[doc(hidden)]
-    MaxMessageBytes,
-    /// Of brokers, in bytes a second.
-    #[doc(hidden)]
-    LeaderThrottledRate,
-    #[doc(hidden)]
-    FollowerThrottledRate,
-    /// Of topics. A list has a value for each entry.
-    #[doc(hidden)]
-    LeaderThrottledReplicas,
-    #[doc(hidden)]
-    FollowerThrottledReplicas,
-    /// `file.delete.delay.ms` (topic), `log.segment.delete.delay.ms` (broker).
-    #[doc(hidden)]
-    FileDeleteDelayMs,
-}
-
-impl ConfigKey {
-    pub fn name(self) -> &'static str {
-        match self {
-            ConfigKey::MinInsyncReplicas => "min.insync.replicas",
-            ConfigKey::UncleanLeaderElectionEnable => "unclean.leader.election.enable",
-            ConfigKey::FlushMessages => "flush.messages",
-            ConfigKey::FlushMs => "flush.ms",
-            ConfigKey::MaxMessageBytes => "max.message.bytes",
-            ConfigKey::RetentionMs => "retention.ms",
-            ConfigKey::RetentionBytes => "retention.bytes",
-            ConfigKey::SegmentMs => "segment.ms",
-            ConfigKey::SegmentBytes => "segment.bytes",
-            ConfigKey::FileDeleteDelayMs => "file.delete.delay.ms",
-            ConfigKey::LeaderThrottledRate => "leader.replication.throttled.rate",
-            ConfigKey::FollowerThrottledRate => "follower.replication.throttled.rate",
-            ConfigKey::LeaderThrottledReplicas => "leader.replication.throttled.replicas",
-            ConfigKey::FollowerThrottledReplicas => "follower.replication.throttled.replicas",
-        }
-    }
-
-    /// Whether its values are microseconds.
-    pub fn is_time(self) -> bool {
-        use ConfigKey::{FileDeleteDelayMs, FlushMs, RetentionMs, SegmentMs};
-        matches!(self, FlushMs | RetentionMs | SegmentMs | FileDeleteDelayMs)
-    }
-
-    pub(crate) fn accepts(self, value: i64) -> bool {
-        match self {
-            ConfigKey::MinInsyncReplicas | ConfigKey::FlushMessages => value >= 1,
-            ConfigKey::UncleanLeaderElectionEnable => value == 0 || value == 1,
-            ConfigKey::FlushMs
-            | ConfigKey::RetentionMs
-            | ConfigKey::RetentionBytes
-            | ConfigKey::FileDeleteDelayMs
-            | ConfigKey::MaxMessageBytes => value >= 0,
-            ConfigKey::SegmentMs | ConfigKey::SegmentBytes => value >= 1,
-            ConfigKey::LeaderThrottledRate
-            | ConfigKey::FollowerThrottledRate
-            | ConfigKey::LeaderThrottledReplicas
-            | ConfigKey::FollowerThrottledReplicas => value >= 0,
-        }
-    }
 }
 
 /// A partition as the controller has registered it (class `PartitionRegistration`).

@@ -5,11 +5,13 @@
 
 use crate::error_code::ErrorCode;
 use crate::io::{Input, Outbox};
+use crate::log::Contents;
 use crate::message::{AdminRequest, Envelope, ListOffsetsRequest, ListOffsetsResponse};
 use crate::metadata::MetadataImage;
 use crate::operations::{
     ControllerAnswer, ControllerQuery, LogDirDescription, ProducerDescription,
 };
+use crate::time::Micros;
 use crate::transaction::{Transaction, TransactionKey};
 use crate::types::{Offset, PartitionId, ProducerId, RecordBatch};
 use std::rc::Rc;
@@ -59,6 +61,8 @@ pub enum Query {
     ProducerId,
     /// The batches up to the offset that the request asks for, to find a timestamp in them.
     Batches(ListOffsetsRequest),
+    /// The records before these offsets, and how long to wait for the followers.
+    DeleteRecords(Vec<(PartitionId, Offset)>, Micros),
     LastStableOffsets(Vec<PartitionId>),
     Groups,
     /// The broker forwards it, and nobody waits for the result (`auto.create.topics.enable`).
@@ -75,7 +79,9 @@ pub enum QueryAnswer {
     Producers(Result<Vec<ProducerDescription>, ErrorCode>),
     Transactions(Result<Vec<Transaction>, ErrorCode>),
     ProducerId(ProducerId),
-    Batches(ListOffsetsResponse, Vec<RecordBatch>),
+    Batches(ListOffsetsResponse, Vec<RecordBatch>, Contents),
+    /// With the low watermarks.
+    DeleteRecords(Vec<(ErrorCode, Offset)>),
     LastStableOffsets(Vec<Option<Offset>>),
     Groups(Result<Vec<GroupDescription>, ErrorCode>),
     /// With Kafka's name of the response.
@@ -90,6 +96,7 @@ const LOG_DIRS: Names = ("DescribeLogDirsRequest", "DescribeLogDirsResponse");
 const PRODUCERS: Names = ("DescribeProducersRequest", "DescribeProducersResponse");
 const TRANSACTIONS: Names = ("DescribeTransactionsRequest", "DescribeTransactionsResponse");
 const PRODUCER_ID: Names = ("InitProducerIdRequest", "InitProducerIdResponse");
+const DELETE_RECORDS: Names = ("DeleteRecordsRequest", "DeleteRecordsResponse");
 const OFFSETS: Names = ("ListOffsetsRequest", "ListOffsetsResponse");
 const GROUPS: Names = ("ListGroupsRequest", "ListGroupsResponse");
 
@@ -102,6 +109,7 @@ impl Query {
             Self::Producers(_) => PRODUCERS.0,
             Self::Transactions(_) => TRANSACTIONS.0,
             Self::ProducerId => PRODUCER_ID.0,
+            Self::DeleteRecords(..) => DELETE_RECORDS.0,
             Self::Batches(_) | Self::LastStableOffsets(_) => OFFSETS.0,
             Self::Groups => GROUPS.0,
             Self::Unawaited(request) => request.names().0,
@@ -117,6 +125,7 @@ impl QueryAnswer {
             Self::Producers(_) => PRODUCERS.1,
             Self::Transactions(_) => TRANSACTIONS.1,
             Self::ProducerId(_) => PRODUCER_ID.1,
+            Self::DeleteRecords(..) => DELETE_RECORDS.1,
             Self::Batches(..) | Self::LastStableOffsets(_) => OFFSETS.1,
             Self::Groups(_) => GROUPS.1,
             Self::Admin(name, _) | Self::Controller(name, _) => name,

@@ -19,14 +19,9 @@ pub fn list_entry(index: u16, broker: NodeId) -> i64 {
     i64::from(index) << 16 | i64::from(broker.0)
 }
 
-/// A rate or a list as Kafka writes it.
+/// A setting's value, or the entries of a list, as Kafka writes them.
 pub fn written(key: ConfigKey, values: &[i64]) -> String {
-    let value = |value: &i64| match *value {
-        rate if RATES.contains(&key) => rate.to_string(),
-        ALL_REPLICAS => "*".to_owned(),
-        entry => format!("{}:{}", entry >> 16, entry & 0xffff),
-    };
-    values.iter().map(value).collect::<Vec<_>>().join(",")
+    values.iter().map(|value| key.kind().write(*value)).collect::<Vec<_>>().join(",")
 }
 
 /// An administrator's change of throttles.
@@ -66,10 +61,10 @@ impl Throttle {
             values.map(|value| MetadataRecord::Config { resource, key, value }).collect()
         };
         let is_news = |(resource, key, values): &Change| {
-            let mut old = image.configs.iter().filter(|row| (row.0, row.1) == (*resource, *key));
+            let old = image.values(*resource, *key);
             RATES.contains(key)
-                || old.clone().count() != values.len()
-                || old.any(|row| !values.contains(&row.2))
+                || old.len() != values.len()
+                || old.iter().any(|entry| !values.contains(entry))
         };
         Ok(changes.into_iter().filter(is_news).map(records).collect())
     }

@@ -38,6 +38,7 @@ mod names;
 mod parse;
 pub mod presets;
 mod print;
+mod properties;
 #[doc(hidden)]
 pub mod secrets;
 pub mod span;
@@ -81,7 +82,12 @@ pub fn compile_at(text: &str, first_line: u32) -> Compiled {
 /// gets one, and its `run` line doesn't count.
 #[doc(hidden)]
 pub fn compile_live(text: &str) -> Compiled {
-    compile_as(text, 1, true)
+    let mut compiled = compile_as(text, 1, true);
+    if let Some(plan) = &mut compiled.plan {
+        let properties = properties::of_brokers(&compiled.script, plan);
+        plan.schedule.environment.program.as_mut().expect("it is live").properties = properties;
+    }
+    compiled
 }
 
 fn compile_as(text: &str, first_line: u32, is_live: bool) -> Compiled {

@@ -5,6 +5,7 @@ mod actions;
 mod apply;
 mod clients;
 mod cluster;
+mod configs;
 mod expectations;
 mod groups;
 mod internal;
@@ -80,6 +81,7 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     let switches = lowering.take_features();
     lowering.name_program(is_live);
     lowering.cluster();
+    lowering.log_defaults();
     lowering.serve_program(is_live);
     lowering.name_keys();
     lowering.topics();
@@ -119,7 +121,7 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
         environment: lowering.environment,
         actions,
     };
-    topics::drop_idle_retention(&mut schedule);
+    configs::drop_idle_settings(&mut schedule);
     let (racks, generation) = (lowering.racks, lowering.generation);
     Plan { schedule, action_lines, expectations, questions, racks, generation }
 }

@@ -218,11 +218,9 @@ fn list(nodes: &[NodeId]) -> String {
 fn setting(target: &str, key: ConfigKey, value: Option<i64>) -> String {
     let name = key.name();
     let Some(value) = value else { return format!("unset {target} {name}") };
-    let value = match key {
-        ConfigKey::UncleanLeaderElectionEnable => (value != 0).to_string(),
-        ConfigKey::RetentionMs | ConfigKey::RetentionBytes if value == i64::MAX => "-1".to_owned(),
-        _ if key.is_time() => Micros(value.unsigned_abs()).to_string(),
-        _ => value.to_string(),
+    let value = match key.is_time() && (0..i64::MAX).contains(&value) {
+        true => Micros(value.unsigned_abs()).to_string(),
+        false => key.kind().write(value),
     };
     format!("set {target} {name}={value}")
 }

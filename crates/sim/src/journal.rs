@@ -11,6 +11,8 @@ use crate::run::Run;
 use crate::schedule::{Schedule, TimedAction};
 use crate::world::layout::Layout;
 use crate::world::{Turn, World};
+use highwater_protocol::broker::Broker;
+use highwater_protocol::log::BatchSummary;
 use highwater_protocol::message::{
     ApiVersionsRequest, Channel, Connection, FetchRequest, GroupRequest, ListOffsetsRequest,
     Message, OffsetsForLeaderEpochRequest, ProduceRequest, RequestId, TransactionRequest,
@@ -33,6 +35,8 @@ pub enum Outside {
     Closed(Socket),
     /// The client id of a connection, before its first fetch or request to a group.
     Client(Socket, Handle),
+    /// What is in the batches of the next request.
+    Batches(Vec<BatchSummary>),
     /// It takes the next group id.
     Group(String),
 }
@@ -101,6 +105,10 @@ impl World {
             Outside::Request(socket, correlation, request) => {
                 let id = RequestId { connection: connection(socket), correlation: *correlation };
                 self.step(process, FactId::NONE, &Input::Message(&id.answer(request.clone())))
+            }
+            Outside::Batches(all) => {
+                all.iter().for_each(|summary| self.outbox.summaries.add(*summary));
+                Turn::Quiet
             }
             Outside::Closed(socket) => {
                 self.step(process, FactId::NONE, &Input::Disconnected(connection(socket)))
@@ -200,6 +208,11 @@ impl Run {
 
     pub fn program_node(&self) -> Option<NodeId> {
         self.layout.program.map(|process| self.layout.node(process))
+    }
+
+    /// A broker as it is now, if its process runs.
+    pub fn running_broker(&self, id: NodeId) -> Option<&Broker> {
+        self.world.broker_process(&self.layout, id)?.broker()
     }
 
     /// Whether the program would learn at once that a broker takes no connections. A host without

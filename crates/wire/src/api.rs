@@ -6,6 +6,7 @@ mod commits;
 mod configs;
 mod controller;
 mod creation;
+mod delete_records;
 mod deletion;
 mod features;
 mod fetch;
@@ -89,6 +90,7 @@ macro_rules! served {
 served! {
     Fetch 4..=18 fetch::fetch,
     ListOffsets 1..=10 offsets::list,
+    DeleteRecords 0..=2 delete_records::delete,
     Metadata 0..=13 metadata::metadata,
     OffsetCommit 2..=9 commits::commit,
     OffsetFetch 1..=9 commits::fetch,
@@ -118,6 +120,9 @@ served! {
     WriteTxnMarkers 1..=1 hanging::write_markers,
     TxnOffsetCommit 0..=5 commits::commit_in_transaction,
     DescribeConfigs 1..=4 configs::describe,
+    AlterConfigs 0..=2 configs::alter,
+    IncrementalAlterConfigs 0..=1 configs::alter_incrementally,
+    ListConfigResources 0..=1 configs::list,
     ListPartitionReassignments 0..=0 controller::reassignments,
     AlterPartitionReassignments 0..=1 controller::reassign,
     ElectLeaders 0..=2 controller::elect,

@@ -30,6 +30,8 @@ pub(crate) struct State {
     pub ports: Vec<(NodeId, u16)>,
     /// When the cluster was made, in milliseconds since 1970.
     pub made: i64,
+    /// The time of day at the run's time zero, in microseconds since 1970.
+    pub clock: i64,
     pub notices: BTreeSet<Notice>,
 }
 
@@ -41,7 +43,7 @@ impl State {
 
     /// An instant of the run, in milliseconds since 1970.
     pub fn timestamp(&self, time: Time) -> i64 {
-        self.made + (time.0 / 1_000) as i64
+        self.clock.saturating_add_unsigned(time.0) / 1_000
     }
 
     pub fn port(&self, broker: NodeId) -> i32 {

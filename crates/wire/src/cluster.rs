@@ -68,7 +68,16 @@ impl Cluster {
         let (topics, names) = (Topics::new(&run, made), Names::new(&run));
         let (payloads, notices) = (Payloads::default(), BTreeSet::new());
         Cluster {
-            state: State { run, topics, names, payloads, ports, made, notices },
+            state: State {
+                run,
+                topics,
+                names,
+                payloads,
+                ports,
+                made,
+                clock: made * 1_000,
+                notices,
+            },
             sockets: BTreeMap::new(),
             accepted: 0,
             outputs: Vec::new(),
@@ -84,6 +93,12 @@ impl Cluster {
     /// To change the run's future, or to stop it. Only [`Cluster::advance`] may let time pass.
     pub fn run_mut(&mut self) -> &mut Run {
         &mut self.state.run
+    }
+
+    /// Says what time of day the run's present is, in microseconds since 1970. A run can wait for
+    /// its first request or fall behind, while the timestamps of records go on.
+    pub fn set_clock(&mut self, now: i64) {
+        self.state.clock = now.saturating_sub_unsigned(self.state.run.now().0);
     }
 
     /// A new connection to a broker; `None` if there are too many.

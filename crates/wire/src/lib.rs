@@ -7,6 +7,7 @@
 #![doc(hidden)]
 
 mod api;
+mod batch;
 mod call;
 mod cluster;
 mod consumer_protocol;
@@ -27,6 +28,8 @@ pub enum Notice {
         key: String,
     },
     LogDirMove,
+    /// The program has changed this setting of brokers, and the change isn't simulated.
+    BrokerSetting(&'static str),
     /// This internal topic needs more brokers, unless this setting is lowered.
     NoCoordinator {
         topic: &'static str,

@@ -1,6 +1,7 @@
 //! The bytes of record batches. Each is kept once, under the number of its first record, and is
 //! never encoded again. Logs hold only that number.
 
+use crate::batch::{CHECKSUM, LEADER_EPOCH, MAGIC, MAX_TIMESTAMP, PRODUCER_ID, RECORD_COUNT};
 use crate::call::State;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use highwater_protocol::transaction::Decision;
@@ -9,10 +10,8 @@ use highwater_protocol::{
     UNKNOWN_OFFSET,
 };
 use highwater_sim::journal::Socket;
-use kafka_protocol::ResponseError;
 use kafka_protocol::records::{
-    BatchDecodeInfo, Compression, Record, RecordBatchDecoder, RecordBatchEncoder,
-    RecordEncodeOptions, TimestampType,
+    BatchDecodeInfo, Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
 };
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{DefaultHasher, Hasher};
@@ -20,17 +19,6 @@ use std::ops::Range;
 
 /// Records of a run. Events count them in 32 bits.
 pub(crate) const RECORDS_MAX: u64 = 2_000_000_000;
-/// Records of a batch: the most that librdkafka allows. A compressed batch can claim any number.
-const COUNT_MAX: i32 = 1_000_000;
-
-/// Where fields begin in a batch's header. The checksum covers what follows it.
-const LEADER_EPOCH: usize = 12;
-const MAGIC: usize = 16;
-const CHECKSUM: usize = 17;
-const LAST_OFFSET_DELTA: usize = 23;
-const MAX_TIMESTAMP: usize = 35;
-const PRODUCER_ID: usize = 43;
-const RECORD_COUNT: usize = 57;
 
 /// Batches of one producer and partition that a broker recognises when they come again.
 const RETRIED_MAX: usize = 5;
@@ -111,7 +99,7 @@ impl Payloads {
         latest.find(|(own, _)| is_same(*own)).map(|(_, first)| *first)
     }
 
-    /// Keeps a batch that has passed [`check`], and returns what the brokers get in its place.
+    /// Keeps a batch whose header is valid, and returns what the brokers get in its place.
     pub fn add(
         &mut self,
         (bytes, info): (Bytes, BatchDecodeInfo),
@@ -195,29 +183,6 @@ fn identity(batch: &[u8]) -> u64 {
     }
 }
 
-/// The one batch that a request has for a partition, as a leader checks it (class `LogValidator`).
-/// The records within are not read.
-pub(crate) fn check(bytes: Bytes) -> Result<(Bytes, BatchDecodeInfo), ResponseError> {
-    if bytes.get(MAGIC) != Some(&2) {
-        return Err(ResponseError::InvalidRecord);
-    }
-    let mut rest = bytes.clone();
-    let all = RecordBatchDecoder::decode_batch_info(&mut rest);
-    let all = all.map_err(|_| ResponseError::CorruptMessage)?;
-    let (Ok([info]), true) = (<[_; 1]>::try_from(all), rest.is_empty()) else {
-        return Err(ResponseError::InvalidRecord);
-    };
-    let has_producer = match info.producer_id {
-        ..=-1 => !info.transactional,
-        1..=0xffff => info.producer_epoch >= 0 && info.base_sequence >= 0,
-        _ => return Err(ResponseError::UnknownProducerId),
-    };
-    let is_whole = (1..=COUNT_MAX).contains(&info.record_count)
-        && (&bytes[LAST_OFFSET_DELTA..]).get_i32() == info.record_count - 1;
-    let is_valid = has_producer && is_whole && !info.control;
-    is_valid.then_some((bytes, info)).ok_or(ResponseError::InvalidRecord)
-}
-
 impl State {
     /// The bytes of a batch in a log, if they came from the program.
     fn payload(&self, batch: &RecordBatch) -> Option<&Bytes> {
@@ -232,7 +197,8 @@ impl State {
             let written = RecordBatchEncoder::encode(out, &self.made_up(batch), &options);
             return written.expect("the records are well formed");
         };
-        out.put_i64(batch.base_offset);
+        // A log can start inside a batch, which is still served whole (R8.15).
+        out.put_i64(batch.next_offset() - Offset::from((&bytes[RECORD_COUNT..]).get_i32()));
         out.put_slice(&bytes[8..LEADER_EPOCH]);
         out.put_i32(batch.leader_epoch);
         out.put_slice(&bytes[MAGIC..]);
@@ -275,15 +241,5 @@ impl State {
 
     pub fn max_timestamp(&self, batch: &RecordBatch) -> i64 {
         self.payload(batch).map_or(self.made, |bytes| (&bytes[MAX_TIMESTAMP..]).get_i64())
-    }
-
-    /// The offset and the timestamp of a batch's first record from `time` on. Nothing is
-    /// decompressed, so in a compressed batch that is its first record.
-    pub fn first_from(&self, batch: &RecordBatch, time: i64) -> (Offset, i64) {
-        let set =
-            self.payload(batch).and_then(|it| RecordBatchDecoder::decode(&mut it.clone()).ok());
-        let mut records = (batch.base_offset..).zip(set.into_iter().flat_map(|set| set.records));
-        let found = records.find(|(_, record)| record.timestamp >= time);
-        found.map_or((batch.base_offset, self.max_timestamp(batch)), |(at, it)| (at, it.timestamp))
     }
 }

@@ -18,8 +18,6 @@ pub(crate) struct Topic {
     pub uuid: Uuid,
     /// By number.
     pub partitions: Vec<PartitionId>,
-    /// Settings that the program has given it, and that aren't simulated.
-    pub other_settings: Vec<(String, String)>,
 }
 
 impl Topic {
@@ -83,7 +81,6 @@ impl Topics {
                 name: TopicName::default(),
                 uuid: Uuid::from_u64_pair(self.salt | 1 << 62, new.into()),
                 partitions: Vec::new(),
-                other_settings: Vec::new(),
             });
         }
         &mut self.all[usize::from(id.0)]

@@ -38,6 +38,15 @@ fn of_kind(key: ApiKey, version: i16, (id, member): (Uuid, &StrBytes)) -> Sample
             let topic = with!(OffsetForLeaderTopic { topic: TOPIC, partitions: partitions });
             sample(version, &with!(OffsetForLeaderEpochRequest { topics: vec![topic] }))
         }
+        ApiKey::DeleteRecords => sample(version, &samples::delete_records(1)),
+        ApiKey::AlterConfigs => {
+            sample(version, &samples::replace((4, "1".into()), "log.roll.ms=10 num.io.threads=9"))
+        }
+        ApiKey::IncrementalAlterConfigs => {
+            let changes = "cleanup.policy+=compact min.cleanable.dirty.ratio=1.0E-2 flush.ms";
+            sample(version, &samples::alter((2, TOPIC.0), changes))
+        }
+        ApiKey::ListConfigResources => sample(version, &ListConfigResourcesRequest::default()),
         ApiKey::DescribeConfigs => {
             let topic = with!(describe_configs_request::DescribeConfigsResource {
                 resource_type: 2,

@@ -92,6 +92,42 @@ pub fn list_offsets(timestamp: i64) -> ListOffsetsRequest {
     with!(ListOffsetsRequest { replica_id: BrokerId(-1), topics: vec![topic] })
 }
 
+pub fn delete_records(offset: i64) -> DeleteRecordsRequest {
+    use delete_records_request::*;
+    let partitions = vec![with!(DeleteRecordsPartition { offset: offset })];
+    let topic = with!(DeleteRecordsTopic { name: TOPIC, partitions: partitions });
+    with!(DeleteRecordsRequest { topics: vec![topic], timeout_ms: 2_000 })
+}
+
+/// The kind and the name of what has settings.
+pub type Resource = (i8, StrBytes);
+
+/// Each change is `key=value`, `key+=entry`, `key-=entry`, or a key that is to be deleted.
+pub fn alter((kind, name): Resource, changes: &str) -> IncrementalAlterConfigsRequest {
+    use incremental_alter_configs_request::*;
+    let config = |change: &str| {
+        let mut signs = [("+=", 2), ("-=", 3), ("=", 0)].into_iter();
+        let found = signs.find_map(|(sign, code)| Some((change.split_once(sign)?, code)));
+        let ((key, value), operation) = found.unwrap_or(((change, ""), 1));
+        with!(AlterableConfig {
+            name: key.to_owned().into(),
+            config_operation: operation,
+            value: found.map(|_| value.to_owned().into()),
+        })
+    };
+    let own = with!(AlterConfigsResource { resource_type: kind, resource_name: name });
+    let resources = vec![own.with_configs(changes.split_whitespace().map(config).collect())];
+    with!(IncrementalAlterConfigsRequest { resources: resources })
+}
+
+pub fn replace(of: Resource, settings: &str) -> AlterConfigsRequest {
+    use alter_configs_request::*;
+    let own = with!(AlterConfigsResource { resource_type: of.0, resource_name: of.1.clone() });
+    let configs = alter(of, settings).resources.remove(0).configs.into_iter();
+    let configs = configs.map(|it| with!(AlterableConfig { name: it.name, value: it.value }));
+    with!(AlterConfigsRequest { resources: vec![own.with_configs(configs.collect())] })
+}
+
 pub fn create(name: &'static str, replication_factor: i16) -> CreateTopicsRequest {
     let topic = with!(create_topics_request::CreatableTopic {
         name: TopicName(name.into()),

@@ -3256,6 +3256,9 @@ error-invalid-transaction-timeout = The producer's transaction.timeout.ms is abo
 error-illegal-state = A commit or abort has timed out. Every other call fails until the application repeats it.
 error-fatal = An earlier error was fatal. The application needs a new producer.
 error-message-too-large = A record or batch is above a size limit. The producer has `max.request.size`, and the topic has `max.message.bytes`.
+error-record-list-too-large = A batch is larger than `segment.bytes`.
+error-invalid-timestamp = A record's timestamp is too far from the broker's clock.
+error-invalid-record = A record is malformed, or has no key in a compacted topic.
 error-transaction-aborted = The record's transaction was aborted before the record was sent.
 error-invalid-txn-state = The request doesn't fit the state of the transaction, for example a commit after a timeout. After such a commit the producer can't go on.
 error-invalid-producer-id-mapping = The coordinator doesn't know this producer id for the transactional id. Since 4.0, Java's producer can't go on.
@@ -6807,6 +6810,7 @@ cluster-newer-requests = The rules and defaults are those of Kafka { $kafka }, b
 cluster-without-zookeeper = A KRaft controller runs in place of ZooKeeper. Elections and replication follow Kafka 4.0, and the brokers accept newer requests. The defaults, the session timeout and the rules of `min.insync.replicas` are those of { $kafka }.
 # $topic, $key
 cluster-not-simulated = Topic { $topic } has `{ $key }`, which isn't simulated.
+cluster-broker-setting = The program changed `{ $key }` of brokers. That change isn't simulated.
 # $topic, $key
 cluster-no-coordinator = There is no coordinator, because `{ $topic }` needs more brokers. Add `cluster { $key }=1` to the script.
 cluster-scripted-group = Group { $group } belongs to the script's consumers. Give the program another `group.id`.

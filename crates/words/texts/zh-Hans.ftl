@@ -2096,6 +2096,9 @@ error-invalid-transaction-timeout = 生产者的 transaction.timeout.ms 超过�
 error-illegal-state = 提交或中止已超时。在应用重复它之前，其他调用都会失败。
 error-fatal = 之前发生了致命错误。应用需要新的生产者。
 error-message-too-large = 消息或批次超过了大小上限。生产者的上限是 `max.request.size`，主题的上限是 `max.message.bytes`。
+error-record-list-too-large = 批次大于 `segment.bytes`。
+error-invalid-timestamp = 消息的时间戳与 broker 的时钟相差太大。
+error-invalid-record = 消息格式有误，或者写入 compact 主题的消息没有 key。
 error-transaction-aborted = 消息还没有发出，它所在的事务就已中止。
 error-invalid-txn-state = 请求与事务的状态不符，例如在超时之后提交。这样提交之后，生产者无法继续。
 error-invalid-producer-id-mapping = 协调器不认识该事务 id 下的这个生产者 id。从 4.0 起，Java 生产者无法继续。
@@ -4784,6 +4787,7 @@ cluster-reduced = 这套配置太大，无法完整运行，因此缺少部分�
 cluster-newer-requests = 规则和默认值来自 Kafka { $kafka }，但 broker 也接受 { $kafka } 会拒绝的较新请求。
 cluster-without-zookeeper = KRaft 控制器代替 ZooKeeper 运行。选举和复制遵循 Kafka 4.0，broker 也接受较新的请求。默认值、会话超时和 `min.insync.replicas` 的规则来自 { $kafka }。
 cluster-not-simulated = 主题 { $topic } 设置了 `{ $key }`，该参数不会被模拟。
+cluster-broker-setting = 程序修改了 broker 的 `{ $key }`。这项修改不会被模拟。
 cluster-no-coordinator = 没有协调器，因为 `{ $topic }` 需要更多 broker。请在脚本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消费者组 { $group } 属于脚本中的消费者。请为程序设置另一个 `group.id`。
 cluster-no-consumer-protocol = `group.protocol=consumer` 需要 Kafka 4.0 或更高版本。请改用 `classic` 或更新的版本。

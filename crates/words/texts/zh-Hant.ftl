@@ -2096,6 +2096,9 @@ error-invalid-transaction-timeout = 生產者的 transaction.timeout.ms 超過�
 error-illegal-state = 提交或中止已逾時。在應用程式重複它之前，其他呼叫都會失敗。
 error-fatal = 先前發生了致命錯誤。應用程式需要新的生產者。
 error-message-too-large = 訊息或批次超過了大小上限。生產者的上限是 `max.request.size`，topic 的上限是 `max.message.bytes`。
+error-record-list-too-large = 批次大於 `segment.bytes`。
+error-invalid-timestamp = 訊息的時間戳記與 broker 的時鐘相差太大。
+error-invalid-record = 訊息格式有誤，或者寫入 compact topic 的訊息沒有 key。
 error-transaction-aborted = 訊息還沒有送出，它所在的交易就已中止。
 error-invalid-txn-state = 請求與交易的狀態不符，例如在逾時之後提交。這樣提交之後，生產者無法繼續。
 error-invalid-producer-id-mapping = 協調器不認識該交易 id 下的這個生產者 id。從 4.0 起，Java 生產者無法繼續。
@@ -4784,6 +4787,7 @@ cluster-reduced = 這套配置太大，無法完整執行，因此缺少部分 t
 cluster-newer-requests = 規則和預設值來自 Kafka { $kafka }，但 broker 也接受 { $kafka } 會拒絕的較新請求。
 cluster-without-zookeeper = KRaft 控制器代替 ZooKeeper 執行。選舉和複製遵循 Kafka 4.0，broker 也接受較新的請求。預設值、session 逾時和 `min.insync.replicas` 的規則來自 { $kafka }。
 cluster-not-simulated = topic { $topic } 設定了 `{ $key }`，這項設定不會被模擬。
+cluster-broker-setting = 程式修改了 broker 的 `{ $key }`。這項修改不會被模擬。
 cluster-no-coordinator = 沒有協調器，因為 `{ $topic }` 需要更多 broker。請在腳本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消費者群組 { $group } 屬於腳本中的消費者。請為程式設定另一個 `group.id`。
 cluster-no-consumer-protocol = `group.protocol=consumer` 需要 Kafka 4.0 或更新的版本。請改用 `classic` 或較新的版本。

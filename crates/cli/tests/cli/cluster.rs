@@ -18,13 +18,14 @@ use std::process::{Child, Command, Stdio};
 /// ApiVersions, version 0, with the correlation id 7.
 pub const REQUEST: &[u8] = b"\0\0\0\x0a\0\x12\0\0\0\0\0\x07\xff\xff";
 
-/// Produce, version 3, with the same id: one batch for `orders/0`, of which only the header is
-/// there. The brokers don't look inside a compressed batch.
+/// Produce, version 3, with the same id: one batch for `orders/0`. It has three records, so the
+/// leader refuses it if it claims another number.
 pub fn produce(acks: i16, records: i32) -> Vec<u8> {
     let sized = |bytes: Vec<u8>| [&(bytes.len() as u32).to_be_bytes(), &bytes[..]].concat();
     let (last, count) = ((records - 1).to_be_bytes(), records.to_be_bytes());
-    // Gzip, the last offset, two timestamps, no producer, and the number of records.
-    let checked = [&[0, 1][..], &last, &[0; 16], &[0xff; 14], &count].concat();
+    let body = [0, 2, 4].map(|offset| [12, 0, 0, offset, 1, 1, 0]).concat();
+    // No codec, the last offset, two timestamps, no producer, and the number of records.
+    let checked = [&[0, 0][..], &last, &[0xff; 16], &[0xff; 14], &count, &body].concat();
     let bit = |crc: u32, _| (crc >> 1) ^ (0x82f6_3b78 * (crc & 1));
     let crc32c = !checked.iter().fold(!0, |crc, byte| (0..8).fold(crc ^ u32::from(*byte), bit));
     let batch = sized([&b"\xff\xff\xff\xff\x02"[..], &crc32c.to_be_bytes(), &checked].concat());

@@ -133,10 +133,8 @@ fn set(target: &str, key: ConfigKey, value: Option<i64>, names: &Names) -> Strin
 }
 
 fn config_value(key: ConfigKey, value: i64) -> String {
-    match key {
-        ConfigKey::UncleanLeaderElectionEnable => (value != 0).to_string(),
-        ConfigKey::RetentionMs | ConfigKey::RetentionBytes if value == i64::MAX => "-1".to_owned(),
-        _ if key.is_time() => duration(Micros(value.unsigned_abs())),
-        _ => value.to_string(),
+    match key.is_time() && (0..i64::MAX).contains(&value) {
+        true => duration(Micros(value.unsigned_abs())),
+        false => key.kind().write(value),
     }
 }

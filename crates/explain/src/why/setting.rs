@@ -139,10 +139,6 @@ impl Setting {
             ConfigKey::UncleanLeaderElectionEnable => {
                 (i64::from(config.unclean_leader_election_enable), 0)
             }
-            ConfigKey::LeaderThrottledRate
-            | ConfigKey::FollowerThrottledRate
-            | ConfigKey::LeaderThrottledReplicas
-            | ConfigKey::FollowerThrottledReplicas => return None,
             ConfigKey::FlushMessages | ConfigKey::FlushMs => (i64::MAX, i64::MAX),
             ConfigKey::MaxMessageBytes => of_brokers(|config| config.message_max_bytes),
             ConfigKey::RetentionMs => of_brokers(|config| config.log_retention_ms.0),
@@ -152,6 +148,7 @@ impl Setting {
                 of_brokers(|config| config.log_segment_delete_delay_ms.0)
             }
             ConfigKey::SegmentBytes => of_brokers(|config| config.log_segment_bytes),
+            _ => return None,
         };
         let spec = run.schedule().topic_specs().nth(usize::from(topic.0))?;
         let initial = spec.configs.iter().find(|(k, _)| *k == key).map(|(_, value)| *value);

@@ -447,11 +447,11 @@ impl Broker {
         let epoch = state.leader_epoch;
         let count =
             partition.append_as_follower(&answer.records, epoch, features.ignores_newer_batches);
-        partition.note_append(state.fetch_offset, out.now());
         let end = partition.log.log_end_offset();
         if !answer.contents.is_empty() {
             partition.log.contents_mut().copy(&answer.contents, state.fetch_offset..end);
         }
+        partition.note_append(state.fetch_offset, out.now());
         state.fetch_offset = end;
         if count > 0 || state.is_in_sync.is_none() {
             state.is_in_sync = Some(end >= answer.high_watermark);

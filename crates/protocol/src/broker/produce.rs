@@ -5,6 +5,7 @@ use super::purgatory::{DelayedPartition, DelayedProduce};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
+use crate::log::Stamp;
 use crate::message::{
     Channel, ProducePartition, ProducePartitionResponse, ProduceRequest, ProduceResponse, RequestId,
 };
@@ -64,6 +65,17 @@ impl Broker {
         }
     }
 
+    /// Checks a batch's records, as far as they are known (R2.47).
+    fn validate(
+        &self,
+        &ProducePartition { partition: id, batch }: &ProducePartition,
+        out: &mut Outbox,
+    ) -> Result<Option<Stamp>, ErrorCode> {
+        let Some(summary) = out.summaries.take(id, &batch) else { return Ok(None) };
+        let validator = self.partition(id).and_then(|own| self.known.validator(id, &own.settings));
+        validator.map_or(Ok(None), |validator| validator.check(&summary, out.now()))
+    }
+
     /// Appends one batch, steps 2 to 7 of R2.3.
     fn append_batch(
         &mut self,
@@ -80,6 +92,7 @@ impl Broker {
             current_leader: None,
         };
         let lacks_room = self.lacks_room(id, std::slice::from_ref(&produce.batch), out.now());
+        let validated = self.validate(produce, out);
         let hosted = self.partitions.get_mut(id);
         let features = &self.known.features;
         let known = acks.count().is_none_or(|count| count <= 1);
@@ -98,7 +111,7 @@ impl Broker {
                     batch.producer_epoch = -1; // nothing is known of producers
                 }
                 let before = partition.log.log_end_offset();
-                let appended = partition.append_runs(batch, runs, acks, features);
+                let appended = partition.append_runs(batch, runs, validated, acks, features);
                 let writes = appended.is_ok_and(|appended| !appended.duplicate);
                 if let Some(log) = intact.filter(|_| writes) {
                     partition.log = *log;
@@ -123,11 +136,8 @@ impl Broker {
         match appended {
             Ok(Appended { base_offset, required_offset, duplicate }) => {
                 if duplicate {
-                    out.emit(Event::DuplicateDropped {
-                        partition: id,
-                        producer,
-                        base: base_offset,
-                    });
+                    let base = base_offset;
+                    out.emit(Event::DuplicateDropped { partition: id, producer, base });
                     // `Partition.appendRecordsToLeader` checks the high watermark after a duplicate
                     // batch too (R4.1).
                     self.advance(id, out);

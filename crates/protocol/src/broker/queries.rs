@@ -12,7 +12,7 @@ use crate::program::{Query, QueryAnswer};
 use crate::types::{PartitionId, UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 
 impl Broker {
-    fn led(&self, id: PartitionId, epoch: i32) -> Result<&Partition, ErrorCode> {
+    pub(super) fn led(&self, id: PartitionId, epoch: i32) -> Result<&Partition, ErrorCode> {
         let partition = self.partition(id).ok_or_else(|| self.unknown_partition(id))?;
         partition.check_leader_epoch(epoch, true)?;
         Ok(partition)
@@ -32,7 +32,11 @@ impl Broker {
                 let log = self.partition(request.partition).filter(|_| end.error.is_none());
                 let read =
                     log.map(|it| it.log.read(it.log.log_start_offset(), end.offset, u64::MAX));
-                QueryAnswer::Batches(end, read.unwrap_or_default().to_vec())
+                let contents = log.map(|it| it.log.records().contents.clone()).unwrap_or_default();
+                QueryAnswer::Batches(end, read.unwrap_or_default().to_vec(), contents)
+            }
+            Query::DeleteRecords(partitions, timeout) => {
+                return self.delete_records(to, (partitions, *timeout), out);
             }
             Query::LastStableOffsets(all) => {
                 let of = |id: &PartitionId| Some(self.partition(*id)?.log.last_stable_offset());

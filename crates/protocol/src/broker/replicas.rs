@@ -1,14 +1,14 @@
 //! Taking up and laying down roles (`ReplicaManager.applyDelta`), and the replicas' chores.
 
-use super::{Broker, BrokerInfo, Timer};
+use super::{Broker, Timer};
 use crate::config::Features;
 use crate::event::Event;
 use crate::io::Outbox;
 use crate::log::UnifiedLog;
-use crate::metadata::{ConfigKey, PartitionRegistration};
-use crate::partition::{Partition, TopicSettings};
-use crate::time::{Micros, Time};
-use crate::types::{LeaderEpoch, NodeId, PartitionId, TopicId};
+use crate::metadata::PartitionRegistration;
+use crate::partition::Partition;
+use crate::time::Time;
+use crate::types::{LeaderEpoch, NodeId, PartitionId};
 use std::rc::Rc;
 
 impl Broker {
@@ -260,26 +260,6 @@ impl Broker {
                 partition.log.flush();
                 partition.flushed_at = now;
             }
-        }
-    }
-}
-
-impl BrokerInfo {
-    fn settings_of(&self, topic: TopicId) -> TopicSettings {
-        let set = |key| self.image.topic_config(topic, key);
-        let config = &self.config;
-        TopicSettings {
-            min_insync_replicas: set(ConfigKey::MinInsyncReplicas)
-                .map_or(config.min_insync_replicas, |value| value as u16),
-            flush_messages: set(ConfigKey::FlushMessages)
-                .map_or(config.log_flush_interval_messages, |value| value as u64),
-            flush_interval: set(ConfigKey::FlushMs)
-                .map(|value| Micros(value.unsigned_abs()))
-                .or(config.log_flush_interval_ms)
-                .unwrap_or(config.log_flush_scheduler_interval_ms),
-            retention: self.retention_of(topic),
-            max_message_bytes: set(ConfigKey::MaxMessageBytes)
-                .map_or(config.message_max_bytes, i64::unsigned_abs),
         }
     }
 }

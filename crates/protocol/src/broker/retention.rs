@@ -1,13 +1,10 @@
 //! Deleting old records (`LogManager.cleanupLogs`; R8.13).
 
-use super::{Broker, BrokerInfo, DeletedFiles, Timer};
+use super::{Broker, DeletedFiles, Timer};
 use crate::event::Event;
 use crate::io::Outbox;
-use crate::log::Retention;
-use crate::metadata::ConfigKey;
 use crate::partition::Partition;
-use crate::time::Micros;
-use crate::types::{Offset, PartitionId, TopicId};
+use crate::types::{Offset, PartitionId};
 
 impl Broker {
     /// Makes it keep track of segments and delete old ones. In most runs nothing gets that old.
@@ -56,19 +53,5 @@ pub(super) fn move_log_start(
         let segments = log.segments.clone();
         log.delete_before(start);
         files.note(partition, &segments, out.now());
-    }
-}
-
-impl BrokerInfo {
-    pub(super) fn retention_of(&self, topic: TopicId) -> Option<Retention> {
-        let set = |key| self.image.topic_config(topic, key).map(i64::unsigned_abs);
-        let config = &self.config;
-        let needs_sizes = config.disk_size > 0 || config.log_recovery_rate > 0;
-        (self.deletes_segments || needs_sizes).then(|| Retention {
-            time: set(ConfigKey::RetentionMs).map_or(config.log_retention_ms, Micros),
-            bytes: set(ConfigKey::RetentionBytes).unwrap_or(config.log_retention_bytes),
-            segment_time: set(ConfigKey::SegmentMs).map_or(config.log_roll_ms, Micros),
-            segment_bytes: set(ConfigKey::SegmentBytes).unwrap_or(config.log_segment_bytes),
-        })
     }
 }

@@ -57,7 +57,7 @@ impl DeletedFiles {
 impl BrokerInfo {
     fn is_on_disk(&self, file: &DeletedFile, now: Time) -> bool {
         let topic = self.image.partition(file.partition).map(|state| state.topic);
-        let set = topic.and_then(|it| self.image.topic_config(it, ConfigKey::FileDeleteDelayMs));
+        let set = topic.and_then(|it| self.setting(it, ConfigKey::FileDeleteDelayMs));
         let delay =
             set.map_or(self.config.log_segment_delete_delay_ms, |it| Micros(it.unsigned_abs()));
         now < file.since + delay

@@ -1,6 +1,7 @@
 //! Settings of brokers and controllers.
 
 use super::ms;
+use crate::metadata::ConfigKey;
 #[cfg(doc)]
 use crate::metadata::LOG_DIRS_MAX;
 use crate::time::Micros;
@@ -99,6 +100,10 @@ config! {
         log_segment_bytes: u64 = 1 << 30,
         #[doc(hidden)]
         log_segment_delete_delay_ms: Micros = ms(60_000),
+        /// Internal: its defaults for the settings of topics that have no field here, such as
+        /// `log.cleanup.policy`. A later entry wins.
+        #[doc(hidden)]
+        log_defaults: Vec<(ConfigKey, i64)> = Vec::new(),
         /// `log.roll.ms` or `log.roll.hours`.
         log_roll_ms: Micros = Micros::from_secs(168 * 3_600),
         offsets_topic_replication_factor: u16 = 3,

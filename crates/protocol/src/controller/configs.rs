@@ -18,7 +18,8 @@ impl Controller {
         value: Option<i64>,
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
-        self.validate_config(resource, key, value)?;
+        let has_elr = self.features.eligible_leader_replicas;
+        self.log.latest().check_config((resource, key, value), has_elr)?;
         let same = self.log.latest().config(resource, key) == value;
         if same && matches!(resource, ConfigResource::Topic(_)) {
             return Ok(());
@@ -55,32 +56,6 @@ impl Controller {
     ) {
         self.append(MetadataRecord::Config { resource, key, value: Some(value) }, None, out);
         self.log.commit(out);
-    }
-
-    fn validate_config(
-        &self,
-        resource: ConfigResource,
-        key: ConfigKey,
-        value: Option<i64>,
-    ) -> Result<(), ErrorCode> {
-        if let ConfigResource::Topic(topic) = resource
-            && self.first_partition(topic).is_none()
-        {
-            return Err(ErrorCode::UnknownTopicOrPartition);
-        }
-        // R6.34: with ELR the cluster's value always exists, and brokers have none of their own.
-        let elr = self.features.eligible_leader_replicas;
-        let forbidden = elr
-            && key == ConfigKey::MinInsyncReplicas
-            && match resource {
-                ConfigResource::Topic(_) => false,
-                ConfigResource::Cluster => value.is_none(),
-                ConfigResource::Broker(_) => true,
-            };
-        match value.is_none_or(|value| key.accepts(value)) && !forbidden {
-            true => Ok(()),
-            false => Err(ErrorCode::InvalidConfig),
-        }
     }
 
     /// R6.34: who was eligible under the old minimum need not be under the new one, so ELR and

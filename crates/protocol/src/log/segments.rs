@@ -32,9 +32,14 @@ struct Segment {
     start: Offset,
     end: Offset,
     bytes: u64,
-    /// When its first and its last record were appended.
-    first: Time,
-    last: Time,
+    /// The time of its first batch, and the latest of any: its timestamp, or else when it was
+    /// appended. They are microseconds of the run, and can lie before it.
+    first: i64,
+    last: i64,
+}
+
+fn between(earlier: i64, later: i64) -> Micros {
+    Micros(later.saturating_sub(earlier).max(0).cast_unsigned())
 }
 
 impl Segments {
@@ -43,18 +48,20 @@ impl Segments {
         &mut self,
         (start, end): (Offset, Offset),
         bytes: u64,
-        now: Time,
+        time: i64,
         by: &Retention,
     ) {
         let has_room = |active: &&mut Segment| {
-            active.bytes + bytes <= by.segment_bytes && now.since(active.first) <= by.segment_time
+            active.bytes + bytes <= by.segment_bytes
+                && between(active.first, time) <= by.segment_time
         };
         match self.all.last_mut().filter(has_room) {
             Some(active) => {
-                (active.end, active.bytes, active.last) = (end, active.bytes + bytes, now)
+                (active.end, active.bytes, active.last) =
+                    (end, active.bytes + bytes, active.last.max(time))
             }
             None => {
-                self.all.push(Segment { start, end, bytes, first: now, last: now });
+                self.all.push(Segment { start, end, bytes, first: time, last: time });
                 self.rolled = start;
             }
         }
@@ -110,7 +117,8 @@ impl Segments {
         let mut left = self.bytes();
         let is_due = |segment: &&Segment| {
             left -= segment.bytes;
-            segment.end <= high_watermark && (left >= by.bytes || now.since(segment.last) > by.time)
+            let age = between(segment.last, now.0.cast_signed());
+            segment.end <= high_watermark && (left >= by.bytes || age > by.time)
         };
         self.all.iter().take_while(is_due).last().map(|segment| segment.end)
     }
@@ -130,7 +138,7 @@ mod tests {
     /// Ten records of 100 bytes, one every microsecond: segments end at 3, 6, 9 and 10.
     fn segments() -> Segments {
         let mut segments = Segments::default();
-        (0..10).for_each(|i| segments.append((i, i + 1), 100, Time(i as u64), &NEVER));
+        (0..10).for_each(|i| segments.append((i, i + 1), 100, i, &NEVER));
         segments
     }
 

@@ -45,6 +45,11 @@ impl UnifiedLog {
         self.producers.last_stable(self.high_watermark).max(self.records.start())
     }
 
+    #[doc(hidden)]
+    pub fn contents(&self) -> &Contents {
+        &self.records.contents
+    }
+
     pub(crate) fn contents_mut(&mut self) -> &mut Contents {
         &mut self.records.contents
     }
@@ -160,14 +165,13 @@ impl UnifiedLog {
     /// Notes in which segment the records from `start` on are, which were just appended.
     pub(crate) fn note_segment(&mut self, start: Offset, now: Time, retention: &Retention) {
         let appended = self.records.read(start, self.records.end(), u64::MAX);
+        let mut stamps: Vec<_> = self.records.contents.stamps(start).collect();
         for runs in appended.chunk_by(|_, next| next.continues_batch) {
             let offsets = (runs[0].base_offset, runs[runs.len() - 1].next_offset());
-            self.segments.append(
-                offsets,
-                runs.iter().map(RecordBatch::bytes).sum(),
-                now,
-                retention,
-            );
+            let stamp = stamps.pop_if(|(last, _)| *last < offsets.1);
+            let time = stamp.map_or(now.0.cast_signed(), |(_, stamp)| stamp.latest);
+            let bytes = runs.iter().map(RecordBatch::bytes).sum();
+            self.segments.append(offsets, bytes, time, retention);
         }
         // R8.1: a segment is flushed when the next one begins.
         self.flushed = self.flushed.max(self.segments.active_start());
@@ -186,7 +190,7 @@ impl UnifiedLog {
     pub(crate) fn delete_before(&mut self, start: Offset) {
         let mut kept = Records::starting_at(start);
         self.records.batches(start, self.records.end()).for_each(|batch| kept.append(batch));
-        kept.contents = self.records.contents.clone();
+        kept.contents.copy(&self.records.contents, start..self.records.end());
         self.records = kept;
         self.epochs.truncate_from_start(start);
         self.segments.delete_before(start);

@@ -49,6 +49,8 @@ pub enum AdminRequest {
     DeleteTopic(TopicKey),
     #[doc(hidden)]
     Throttle(crate::throttle::Throttle),
+    #[doc(hidden)]
+    AlterConfigs(crate::metadata::Alteration),
 }
 
 impl AdminRequest {
@@ -56,7 +58,7 @@ impl AdminRequest {
     pub(crate) fn names(&self) -> (&'static str, &'static str) {
         match self {
             Self::ElectLeaders { .. } => ("ElectLeadersRequest", "ElectLeadersResponse"),
-            Self::IncrementalAlterConfigs { .. } | Self::Throttle(_) => {
+            Self::IncrementalAlterConfigs { .. } | Self::Throttle(_) | Self::AlterConfigs(_) => {
                 ("IncrementalAlterConfigsRequest", "IncrementalAlterConfigsResponse")
             }
             Self::AlterPartitionReassignments { .. } => {

@@ -28,7 +28,13 @@ impl Partition {
             if ignores_newer && batch.leader_epoch > fetched_in {
                 break;
             }
-            self.log.append(*batch, self.settings.flush_messages);
+            if batch.base_offset >= before || before > self.log.log_start_offset() {
+                self.log.append(*batch, self.settings.flush_messages);
+            } else if batch.next_offset() > before {
+                // R8.15: this log starts inside a batch of which a new leader has deleted nothing.
+                let rest = batch.slice(before, batch.next_offset());
+                self.log.append(rest, self.settings.flush_messages);
+            }
         }
         (self.log.log_end_offset() - before) as u64
     }

@@ -3,7 +3,7 @@
 use super::{Context, IsrState, Partition, RemoteReplica};
 use crate::config::Features;
 use crate::error_code::ErrorCode;
-use crate::log::SequenceCheck;
+use crate::log::{SequenceCheck, Stamp};
 use crate::message::AlterPartition;
 use crate::message::ProducePartition;
 use crate::metadata::PartitionRegistration;
@@ -108,7 +108,8 @@ impl Partition {
         acks: Acks,
         features: &Features,
     ) -> Result<Appended, ErrorCode> {
-        self.append_runs(batch, &[ProducePartition { partition: self.id, batch }], acks, features)
+        let runs = [ProducePartition { partition: self.id, batch }];
+        self.append_runs(batch, &runs, Ok(None), acks, features)
     }
 
     /// Whether a producer's batch  is above `max.message.bytes` (R2.46). In the
@@ -119,11 +120,12 @@ impl Partition {
         bytes > self.settings.max_message_bytes && batch.kind.is_data()
     }
 
-    /// Appends a batch whose values are those of `runs`.
+    /// Appends a batch whose values are those of `runs`. `validated` is the result for its records.
     pub(crate) fn append_runs(
         &mut self,
         mut batch: RecordBatch,
         runs: &[ProducePartition],
+        validated: Result<Option<Stamp>, ErrorCode>,
         acks: Acks,
         features: &Features,
     ) -> Result<Appended, ErrorCode> {
@@ -131,6 +133,7 @@ impl Partition {
         if self.is_too_large(batch, features) {
             return Err(ErrorCode::MessageTooLarge);
         }
+        let stamp = validated?;
         match self.log.producers().check(&batch) {
             SequenceCheck::Duplicate { base_offset, next_offset } => {
                 return Ok(Appended { base_offset, required_offset: next_offset, duplicate: true });
@@ -146,6 +149,9 @@ impl Partition {
             self.log.append(run, self.settings.flush_messages);
         }
         let required_offset = batch.next_offset();
+        if let Some(stamp) = stamp {
+            self.log.contents_mut().stamp(required_offset - 1, stamp);
+        }
         Ok(Appended { base_offset: batch.base_offset, required_offset, duplicate: false })
     }
 

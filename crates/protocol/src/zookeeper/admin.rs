@@ -26,6 +26,10 @@ impl ZooKeeper {
             AdminRequest::IncrementalAlterConfigs { resource, key, value } => {
                 self.alter_config(*resource, *key, *value, out)
             }
+            AdminRequest::AlterConfigs(alteration) => {
+                let requests = alteration.requests(&self.image, false)?;
+                requests.into_iter().try_for_each(|request| self.administer(request, out))
+            }
             AdminRequest::Throttle(throttle) => {
                 for records in throttle.records(&self.image)? {
                     records.iter().for_each(|record| self.image.apply(record));
@@ -105,15 +109,7 @@ impl ZooKeeper {
         value: Option<i64>,
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
-        if let ConfigResource::Topic(topic) = resource {
-            let mut topics = self.image.partitions.iter().flatten().map(|state| state.topic);
-            if !topics.any(|known| known == topic) {
-                return Err(ErrorCode::UnknownTopicOrPartition);
-            }
-        }
-        if value.is_some_and(|value| !key.accepts(value)) {
-            return Err(ErrorCode::InvalidConfig);
-        }
+        self.image.check_config((resource, key, value), false)?;
         self.image.apply(&MetadataRecord::Config { resource, key, value });
         out.emit(Event::ConfigChanged { resource, key });
         self.fire(Watch::Configs, out);

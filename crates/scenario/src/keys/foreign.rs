@@ -3,6 +3,7 @@
 
 use super::Levels;
 use crate::generation::{LAST_PATCH, Version};
+use highwater_protocol::metadata::ConfigKey;
 use highwater_words::Texts;
 
 const LISTS: &str = include_str!("../../unused-settings.txt");
@@ -37,7 +38,10 @@ pub fn known_to_kafka(level: Levels) -> impl Iterator<Item = &'static str> {
         (Levels::CONSUMER, "consumer"),
         (Levels::FEATURE, "feature"),
     ];
-    lists.into_iter().filter(move |(levels, _)| level.meets(*levels)).flat_map(|(_, it)| list(it))
+    let kept = ConfigKey::of_topics().map(ConfigKey::name);
+    let kept = kept.filter(move |name| level.meets(Levels::TOPIC) && super::find(name).is_none());
+    let lists = lists.into_iter().filter(move |(levels, _)| level.meets(*levels));
+    lists.flat_map(|(_, heading)| list(heading)).chain(kept)
 }
 
 /// The last release lines that had the settings that Kafka has removed.

@@ -1,16 +1,16 @@
 //! What happens when.
 
 use super::Lowering;
+use super::configs::{Change, config_key};
 use super::limits::{ACTIONS_MAX, LINKS_MAX, PRODUCE_MAX};
 use super::settings::{given, was_ignored};
-use super::throttles::{config_values, throttle_key};
-use super::topics::config_key;
+use super::throttles::throttle_key;
 use crate::ast::{
     Action as Written, ConfigTarget, LinkRef, LinkVerb, NodeRef, ProcessVerb, Setting, Statement,
     TopicRef,
 };
 use crate::diagnostic::{Problem, Thing, Wanted};
-use crate::keys::{Key, Levels};
+use crate::keys::Levels;
 use crate::span::{Span, Spanned};
 use highwater_protocol::message::ElectionType;
 use highwater_protocol::metadata::ConfigResource;
@@ -115,14 +115,12 @@ impl Lowering<'_> {
                 let reassign = self.reassign(partition, Some(replicas));
                 self.throttled(reassign, settings)
             }
-            Written::Set { target, settings } => self.configure(target, |own, level| {
-                let reads = own.read_settings(settings, level);
-                reads.iter().map(|read| (read.key, config_values(read), read.span)).collect()
-            }),
-            Written::Unset { target, keys } => self.configure(target, |own, level| {
-                let known = keys.iter().map(|key| (own.known_key(key, level), key.span));
-                known.filter_map(|(key, span)| Some((key?, Vec::new(), span))).collect()
-            }),
+            Written::Set { target, settings } => {
+                self.configure(target, |own, level| own.sets(settings, level))
+            }
+            Written::Unset { target, keys } => {
+                self.configure(target, |own, level| own.unsets(keys, level))
+            }
             Written::Produce { producer, count, settings } => {
                 simple(self.produce(producer, count, settings))
             }
@@ -322,7 +320,7 @@ impl Lowering<'_> {
     fn configure(
         &mut self,
         target: &ConfigTarget,
-        read: impl FnOnce(&mut Self, Levels) -> Vec<(&'static Key, Vec<i64>, Span)>,
+        read: impl FnOnce(&mut Self, Levels) -> Vec<Change>,
     ) -> Vec<Doing> {
         use ConfigResource::{Broker, Cluster, Topic};
         let (resources, level) = match target {
@@ -336,8 +334,8 @@ impl Lowering<'_> {
             },
         };
         let mut actions = Vec::new();
-        for (&Key { name, dynamic, .. }, values, span) in read(self, level) {
-            let Some(key) = config_key(name).filter(|_| dynamic) else {
+        for (name, values, span) in read(self, level) {
+            let Some(key) = config_key(name) else {
                 if was_ignored(name) {
                     self.ignore(&Spanned::new(name.to_owned(), span));
                 } else {

@@ -114,7 +114,12 @@ impl Lowering<'_> {
         }
         spec.partitions = used.len() as u16;
         // The topic is compacted, which keeps the last record of every key.
-        super::topics::keep_for_ever(spec);
+        let codec = if role == TopicRole::Transactions { "uncompressed" } else { "producer" };
+        let fixed = [(ConfigKey::CleanupPolicy, "compact"), (ConfigKey::CompressionType, codec)];
+        for (key, value) in fixed {
+            spec.configs.retain(|(own, _)| *own != key);
+            spec.configs.extend(key.kind().read(value).map(|values| (key, values[0])));
+        }
         if let Some(broker) = self.brokers.first().filter(|_| role == TopicRole::Transactions) {
             let minimum = broker.config.transaction_state_log_min_isr.into();
             for (key, value) in [

@@ -32,6 +32,7 @@ impl Lowering<'_> {
         self.environment.program = name.map(|name| ProgramSpec {
             name,
             release: (major, minor),
+            properties: Default::default(),
             default_partitions: 1,
             creates_topics: true,
             topics: Vec::new(),

@@ -1,5 +1,6 @@
 //! Settings: known keys, in their place, with values that fit.
 
+use super::configs::config_key;
 use super::throttles::throttle_key;
 use super::{Lowering, roles};
 use crate::ast::Setting;
@@ -99,6 +100,11 @@ impl Lowering<'_> {
         if name == roles::ROLES && self.is_about_roles(name)
             || name == super::program::AUTO_CREATE && self.environment.program.is_some()
         {
+            return None;
+        }
+        // Only a program's records have timestamps.
+        let is_of_time = name.contains("message.timestamp.") && config_key(name).is_some();
+        if is_of_time && self.environment.program.is_some() {
             return None;
         }
         if Unsimulated::of(name).is_none() || self.is_about_roles(name) {

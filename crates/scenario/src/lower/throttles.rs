@@ -2,8 +2,8 @@
 
 use super::Lowering;
 use super::actions::Doing;
+use super::configs::config_value;
 use super::settings::{Read, given};
-use super::topics::config_value;
 use crate::ast::Setting;
 use crate::diagnostic::Problem;
 use crate::keys::{Levels, Typed};

@@ -3,7 +3,6 @@
 use super::cluster::number;
 use super::limits::{PARTITIONS_MAX, REPLICAS_MAX};
 use super::settings::{Read, given};
-use super::throttles::{config_values, throttle_key};
 use super::{Lowering, TopicEntry};
 use crate::ast::{Action, Setting, Statement, TopicLine, TopicRef};
 use crate::diagnostic::{Problem, Thing};
@@ -11,10 +10,9 @@ use crate::keys::{Levels, Typed};
 use crate::span::{Span, Spanned};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::Assignment;
-use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::topic::TOPIC_IDS;
 use highwater_protocol::{NodeId, Time, order};
-use highwater_sim::schedule::{Schedule, TopicSpec};
+use highwater_sim::schedule::TopicSpec;
 
 impl Lowering<'_> {
     /// Every topic; those created later come after the others, by the time of their creation, so
@@ -63,34 +61,16 @@ impl Lowering<'_> {
             None => self.controller_config.default_replication_factor,
         };
         let (partitions, assignment) = self.assignment(&reads, factor, topic.name.span, unclear);
-        let config = |read: &Read| {
-            let key = config_key(read.key.name)?;
-            Some(config_values(read).into_iter().map(move |value| (key, value)))
-        };
-        let configs = reads.iter().filter_map(config).flatten().collect();
+        let configs = self.configs(&topic.settings, &reads);
         let mut spec = TopicSpec { name, partitions, assignment, configs };
         if let Some(role) = role {
             self.make_internal(role, &mut spec, &reads);
-        } else if self.is_only_compacted(topic) {
-            keep_for_ever(&mut spec);
         }
         if let Some(problem) = self.too_many(&spec, is_numbered) {
             self.hidden.push((Thing::Topic, spec.name));
             return self.report(topic.name.span, problem);
         }
         self.topics.push(TopicEntry { spec, line, span: topic.name.span, created, unclear });
-    }
-
-    /// Whether `cleanup.policy`, or else the cluster's, leaves out `delete`.
-    fn is_only_compacted(&self, topic: &TopicLine) -> bool {
-        let of_cluster = self.statements.iter().rev().find_map(|(_, statement)| match statement {
-            Statement::Cluster(settings) | Statement::Brokers { settings, .. } => {
-                Setting::find(settings, "log.cleanup.policy")
-            }
-            _ => None,
-        });
-        let policy = Setting::find(&topic.settings, "cleanup.policy").or(of_cluster);
-        policy.is_some_and(|policy| !policy.value.value.to_string().contains("delete"))
     }
 
     fn too_many(&self, spec: &TopicSpec, with_others: bool) -> Option<Problem> {
@@ -222,59 +202,6 @@ impl Lowering<'_> {
             self.report(span, problem);
         }
         known
-    }
-}
-
-/// A value as the controller keeps it.
-pub(super) fn config_value(read: &Read) -> i64 {
-    i64::try_from(read.value.number()).unwrap_or(i64::MAX)
-}
-
-/// The key by which the controller keeps a setting that may change.
-pub(super) fn config_key(name: &str) -> Option<ConfigKey> {
-    match name {
-        "min.insync.replicas" => Some(ConfigKey::MinInsyncReplicas),
-        "unclean.leader.election.enable" => Some(ConfigKey::UncleanLeaderElectionEnable),
-        "flush.messages" | "log.flush.interval.messages" => Some(ConfigKey::FlushMessages),
-        "flush.ms" | "log.flush.interval.ms" => Some(ConfigKey::FlushMs),
-        "max.message.bytes" | "message.max.bytes" => Some(ConfigKey::MaxMessageBytes),
-        "retention.ms" | "log.retention.ms" => Some(ConfigKey::RetentionMs),
-        "retention.bytes" | "log.retention.bytes" => Some(ConfigKey::RetentionBytes),
-        "segment.ms" | "log.roll.ms" => Some(ConfigKey::SegmentMs),
-        "segment.bytes" | "log.segment.bytes" => Some(ConfigKey::SegmentBytes),
-        "file.delete.delay.ms" | "log.segment.delete.delay.ms" => {
-            Some(ConfigKey::FileDeleteDelayMs)
-        }
-        _ => throttle_key(name),
-    }
-}
-
-/// Exempts a topic from retention.
-pub(super) fn keep_for_ever(spec: &mut TopicSpec) {
-    spec.configs.retain(|(key, _)| !LIMITS.contains(key));
-    spec.configs.extend(LIMITS.map(|key| (key, i64::MAX)));
-}
-
-const LIMITS: [ConfigKey; 2] = [ConfigKey::RetentionMs, ConfigKey::RetentionBytes];
-
-/// Drops the settings of retention where it deletes nothing. They would only be more records in
-/// the metadata log, and so change the run of a script that can't feel them.
-pub(super) fn drop_idle_retention(schedule: &mut Schedule) {
-    let configs = || schedule.brokers.iter().map(|it| &it.config);
-    // Recovery needs the size of segments too.
-    let has_segments = schedule.has_retention() || configs().any(|it| it.log_recovery_rate > 0);
-    let counts_room = schedule.is_live() || configs().any(|it| it.disk_size > 0);
-    let stays = |key: &ConfigKey| match key {
-        ConfigKey::FileDeleteDelayMs => counts_room,
-        ConfigKey::SegmentMs | ConfigKey::SegmentBytes => has_segments,
-        _ => has_segments || !LIMITS.contains(key),
-    };
-    let created = schedule.actions.iter_mut().filter_map(|timed| match &mut timed.action {
-        highwater_sim::Action::CreateTopic(spec) => Some(spec),
-        _ => None,
-    });
-    for spec in schedule.topics.iter_mut().chain(created) {
-        spec.configs.retain(|(key, _)| stays(key));
     }
 }
 

@@ -48,7 +48,7 @@ fn batches_of(message: &Message) -> Vec<&RecordBatch> {
         Message::ProduceRequest(it) => it.partitions.iter().map(|part| &part.batch).collect(),
         Message::FetchResponse(it) => it.partitions.iter().flat_map(|part| &part.records).collect(),
         Message::QueryAnswer(answer) => match &**answer {
-            QueryAnswer::Batches(_, batches) => batches.iter().collect(),
+            QueryAnswer::Batches(_, batches, _) => batches.iter().collect(),
             _ => Vec::new(),
         },
         _ => Vec::new(),

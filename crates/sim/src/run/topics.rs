@@ -16,7 +16,7 @@ impl Run {
 
     /// What a running broker knows of it.
     pub fn metadata_of(&self, broker: NodeId) -> Option<&Rc<MetadataImage>> {
-        Some(self.world.broker_process(&self.layout, broker)?.broker()?.image())
+        Some(self.running_broker(broker)?.image())
     }
 
     /// The committed records from an offset on, in batches.

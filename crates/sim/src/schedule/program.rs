@@ -1,14 +1,15 @@
 //! A real program, of which only its requests are known. They are in the run's journal.
 
 use super::{Schedule, TopicSpec};
-use highwater_protocol::TopicId;
 use highwater_protocol::topic::TOPIC_IDS;
+use highwater_protocol::{NodeId, TopicId};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProgramSpec {
     pub name: String,
     /// The first two numbers of Kafka's version.
     pub release: (u16, u16),
+    pub properties: Properties,
     /// `num.partitions`.
     pub default_partitions: u16,
     /// `auto.create.topics.enable`.
@@ -20,6 +21,15 @@ pub struct ProgramSpec {
     pub topic_names: Vec<String>,
     /// What the journal has named so far. Their ids follow those of the script's own.
     pub groups: Vec<String>,
+}
+
+/// The brokers' settings as Kafka writes them. They are only described: no rule reads them.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Properties {
+    /// The names and values of each broker. A later entry wins.
+    pub files: Vec<(NodeId, Vec<(String, String)>)>,
+    /// Where this release's defaults differ from the newest one's.
+    pub defaults: Vec<(String, String)>,
 }
 
 impl Schedule {

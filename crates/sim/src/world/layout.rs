@@ -162,7 +162,10 @@ impl Layout {
         let program = self.schedule.environment.program.as_mut().expect("there is a program");
         match &entry.input {
             Outside::Group(name) => program.groups.push(name.clone()),
-            Outside::Request(..) | Outside::Closed(_) | Outside::Client(..) => {}
+            Outside::Request(..)
+            | Outside::Closed(_)
+            | Outside::Client(..)
+            | Outside::Batches(_) => {}
         }
         self.journal.push(entry);
     }

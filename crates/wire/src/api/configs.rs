@@ -1,178 +1,145 @@
-//! The settings of topics as text, and DescribeConfigs.
+//! Settings in requests: their resources, and their values with Kafka's messages for wrong ones.
 
-use crate::call::{Answers, Call, Later, State, code, text};
-use crate::topics::{Topic, is_in};
-use highwater_protocol::metadata::{ConfigKey, ConfigResource, MetadataImage};
-use highwater_protocol::program::Query;
+mod alter;
+mod brokers;
+mod describe;
+mod sources;
+
+pub(super) use alter::{alter, alter_incrementally};
+pub(super) use describe::{created, describe, list};
+
+use super::refusals::{Refusal, illegal_name, refuse};
+use crate::Notice;
+use crate::call::{State, code};
+use highwater_protocol::metadata::{ConfigKey, ConfigResource, Policy, ValueKind, conflict};
 use highwater_protocol::{ErrorCode, NodeId};
-use highwater_sim::Schedule;
+use highwater_scenario::is_legal_topic;
+use highwater_sim::schedule::ProgramSpec;
 use kafka_protocol::messages::create_topics_request::CreatableTopicConfig;
-use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
-use kafka_protocol::messages::describe_configs_response::{
-    DescribeConfigsResourceResult, DescribeConfigsResult,
-};
-use kafka_protocol::messages::{DescribeConfigsRequest, DescribeConfigsResponse};
 
-/// Settings that aren't simulated, as the program wrote them.
-pub(super) type Others = Vec<(String, String)>;
-
-const KEYS: [ConfigKey; 10] = {
-    use ConfigKey::*;
-    [
-        FileDeleteDelayMs,
-        FlushMessages,
-        FlushMs,
-        MaxMessageBytes,
-        MinInsyncReplicas,
-        RetentionBytes,
-        RetentionMs,
-        SegmentBytes,
-        SegmentMs,
-        UncleanLeaderElectionEnable,
-    ]
-};
-
-const RETENTION: [ConfigKey; 2] = [ConfigKey::RetentionMs, ConfigKey::RetentionBytes];
-const CLEANUP: &str = "cleanup.policy";
-
-/// Kafka's numbers for kinds of resources, and for where a value comes from.
+/// Kafka's numbers for kinds of resources.
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
-const OF_TOPIC: i8 = 1;
-const OF_CLUSTER: i8 = 3;
-const OF_BROKER: i8 = 4;
 
-/// The simulated settings of a new topic, and the others. The error is the name of a setting.
-pub(super) fn read(
-    all: &[CreatableTopicConfig],
-) -> Result<(Vec<(ConfigKey, i64)>, Others), String> {
-    let (mut simulated, mut others) = (Vec::new(), Others::new());
-    for CreatableTopicConfig { name, value, .. } in all {
-        let value = value.as_ref().ok_or_else(|| name.to_string())?.trim();
-        match KEYS.into_iter().find(|key| key.name() == name.as_str()) {
-            Some(key) => simulated.push((key, parse(key, value).ok_or_else(|| name.to_string())?)),
-            None => others.push((name.to_string(), value.to_owned())),
+/// The smallest `segment.bytes` before Kafka 4.0.
+const OLD_SEGMENT_BYTES_MIN: i32 = 14;
+
+fn invalid_config(why: String) -> Refusal {
+    (code(ErrorCode::InvalidConfig), why)
+}
+
+fn invalid_request(why: impl Into<String>) -> Refusal {
+    (code(ErrorCode::InvalidRequest), why.into())
+}
+
+fn unknown_topic(name: &str) -> Refusal {
+    (code(ErrorCode::UnknownTopicOrPartition), format!("The topic '{name}' does not exist."))
+}
+
+fn program(state: &State) -> &ProgramSpec {
+    state.run.schedule().program().expect("the run is live")
+}
+
+/// What a request to the broker `at` names.
+fn resource(state: &State, at: NodeId, kind: i8, name: &str) -> Result<ConfigResource, Refusal> {
+    match kind {
+        TOPIC if !is_legal_topic(name) => {
+            refuse(ErrorCode::InvalidTopicException, &illegal_name(name))
         }
+        TOPIC => match state.topics.named(name) {
+            Some(topic) => Ok(ConfigResource::Topic(topic.id)),
+            None => Err(unknown_topic(name)),
+        },
+        BROKER if name.is_empty() => Ok(ConfigResource::Cluster),
+        BROKER if name.parse() == Ok(at.0) => Ok(ConfigResource::Broker(at)),
+        BROKER => Err(invalid_request(format!("Unexpected broker id, expected {at}."))),
+        _ => Err(invalid_request("Highwater has settings only for topics and brokers.")),
     }
-    if others.iter().any(|(key, value)| key == CLEANUP && !value.contains("delete")) {
-        simulated.extend(RETENTION.map(|key| (key, i64::MAX)));
-    }
-    Ok((simulated, others))
 }
 
-/// Whether a setting that isn't simulated could make a difference.
-pub(super) fn is_felt(key: &str, value: &str) -> bool {
-    ![(CLEANUP, "delete"), ("message.timestamp.type", "CreateTime")].contains(&(key, value))
+fn topic_key(name: &str) -> Result<ConfigKey, Refusal> {
+    let unknown = || invalid_config(format!("Unknown topic config name: {name:.250}"));
+    ConfigKey::of_topic(name).ok_or_else(unknown)
 }
 
-fn parse(key: ConfigKey, value: &str) -> Option<i64> {
-    if key == ConfigKey::UncleanLeaderElectionEnable {
-        return value.to_ascii_lowercase().parse::<bool>().ok().map(i64::from);
+/// The numbers that the controller keeps for a setting, or why it takes none.
+fn values(state: &State, key: ConfigKey, (name, text): (&str, &str)) -> Result<Vec<i64>, String> {
+    let kind = match key {
+        ConfigKey::SegmentBytes if program(state).release < (4, 0) => {
+            ValueKind::Int(OLD_SEGMENT_BYTES_MIN, i32::MAX)
+        }
+        _ => key.kind(),
+    };
+    let values = kind.read(text).filter(|all| all.iter().all(|value| key.accepts(*value)));
+    let why = || wanted(key, kind, text.trim());
+    values.ok_or_else(|| format!("Invalid value {text:.250} for configuration {name}: {}", why()))
+}
+
+fn wanted(key: ConfigKey, kind: ValueKind, text: &str) -> String {
+    use ValueKind::*;
+    match (kind, text.parse::<i32>()) {
+        (Bool, _) => "Expected value to be either true or false".to_owned(),
+        (Int(..), Err(_)) => "Not a number of type INT".to_owned(),
+        _ if key == ConfigKey::GzipLevel => "Value must be between 1 and 9 or equal to -1".into(),
+        (Int(_, max), Ok(number)) if number > max => format!("Value must be no more than {max}"),
+        (Int(min, _) | Long(min) | Millis(min), _) if text.parse::<i64>().is_ok() => {
+            format!("Value must be at least {min}")
+        }
+        (Int(..) | Long(_) | Millis(_) | Limit, _) => "Not a number of type LONG".to_owned(),
+        (Ratio, _) => "Value must be a number from 0 to 1".to_owned(),
+        (Choice(words), _) => format!("String must be one of: {}", words.join(", ")),
+        (Policies, _) => "String must be one of: compact, delete".to_owned(),
+        (Replicas, _) => "It must be '*', or a list of [partitionId]:[brokerId]".to_owned(),
     }
-    Some(match value.parse::<i64>().ok()? {
-        -1 if RETENTION.contains(&key) => i64::MAX,
-        number if key.is_time() => number.saturating_mul(1_000),
-        number => number,
+}
+
+/// Why the controller may refuse a setting whose value is in its range.
+fn condition(key: ConfigKey) -> Option<&'static str> {
+    Some(match key {
+        ConfigKey::RemoteStorageEnable => "Tiered Storage functionality is disabled in the broker.",
+        ConfigKey::MinCompactionLagMs | ConfigKey::MaxCompactionLagMs => {
+            "min.compaction.lag.ms must not be above max.compaction.lag.ms."
+        }
+        ConfigKey::MinInsyncReplicas => {
+            "While ELR is enabled, min.insync.replicas cannot be altered for one broker, or \
+             deleted for the cluster."
+        }
+        _ if key.kind() == ValueKind::Replicas => "A list of replicas with '*' has no other entry.",
+        _ => return None,
     })
 }
 
-fn print(key: ConfigKey, value: i64) -> String {
-    match value {
-        _ if key == ConfigKey::UncleanLeaderElectionEnable => (value != 0).to_string(),
-        i64::MAX if RETENTION.contains(&key) => "-1".to_owned(),
-        _ if key.is_time() && value < i64::MAX => (value / 1_000).to_string(),
-        _ => value.to_string(),
+/// The settings of a new topic. If a name comes twice, its last value counts.
+pub(super) fn read(
+    state: &State,
+    all: &[CreatableTopicConfig],
+) -> Result<Vec<(ConfigKey, i64)>, Refusal> {
+    let mut settings: Vec<(ConfigKey, i64)> = Vec::new();
+    for CreatableTopicConfig { name, value, .. } in all {
+        let (key, name) = (topic_key(name)?, name.as_str());
+        let null = || invalid_config(format!("Null value not supported for topic configs: {name}"));
+        let values = values(state, key, (name, value.as_ref().ok_or_else(null)?));
+        settings.retain(|(earlier, _)| *earlier != key);
+        settings.extend(values.map_err(invalid_config)?.into_iter().map(|value| (key, value)));
     }
+    let why = conflict(&settings).and_then(condition);
+    why.map_or(Ok(settings), |why| Err(invalid_config(why.to_owned())))
 }
 
-/// The value that a broker takes if neither the topic nor the cluster has one.
-fn default(schedule: &Schedule, broker: NodeId, key: ConfigKey) -> i64 {
-    let config = &schedule.broker(broker).expect("it has answered").config;
-    let value = match key {
-        ConfigKey::FileDeleteDelayMs => config.log_segment_delete_delay_ms.0,
-        ConfigKey::FlushMessages => config.log_flush_interval_messages,
-        ConfigKey::FlushMs => config.log_flush_interval_ms.map_or(u64::MAX, |it| it.0),
-        ConfigKey::MaxMessageBytes => config.message_max_bytes,
-        ConfigKey::MinInsyncReplicas => config.min_insync_replicas.into(),
-        ConfigKey::RetentionBytes => config.log_retention_bytes,
-        ConfigKey::RetentionMs => config.log_retention_ms.0,
-        ConfigKey::SegmentBytes => config.log_segment_bytes,
-        ConfigKey::SegmentMs => config.log_roll_ms.0,
-        _ => schedule.controller_config.unclean_leader_election_enable.into(),
+/// What the user should hear of a value that does less here than in Kafka. It is a topic's, or
+/// with `None` that of brokers.
+pub(super) fn notice(topic: Option<&str>, (key, value): (ConfigKey, i64)) -> Option<Notice> {
+    let written = key.kind().write(value);
+    let is_simulated = match key {
+        ConfigKey::CleanupPolicy => !Policy::Compact.is_in(Some(value)),
+        ConfigKey::CompressionType => false,
+        _ => key.is_simulated(),
     };
-    value.try_into().unwrap_or(i64::MAX)
-}
-
-/// A setting's name, its value and where that comes from.
-type Described = (String, String, i8);
-
-fn of_topic(
-    schedule: &Schedule,
-    image: &MetadataImage,
-    topic: &Topic,
-    at: NodeId,
-) -> Vec<Described> {
-    let simulated = KEYS.map(|key| {
-        let own = image.config(ConfigResource::Topic(topic.id), key).map(|it| (it, OF_TOPIC));
-        let value = own.or(image.config(ConfigResource::Cluster, key).map(|it| (it, OF_CLUSTER)));
-        let (value, source) = value.unwrap_or((default(schedule, at, key), OF_BROKER));
-        (key.name().to_owned(), print(key, value), source)
-    });
-    let others = topic.other_settings.iter().cloned().map(|(key, value)| (key, value, OF_TOPIC));
-    let mut all: Vec<Described> = simulated.into_iter().chain(others).collect();
-    if all.iter().all(|(key, ..)| key != CLEANUP) {
-        let policy = if topic.is_internal() { "compact" } else { "delete" };
-        all.push((CLEANUP.to_owned(), policy.to_owned(), OF_BROKER));
+    if is_simulated || key.topic_default() == Some(&written) {
+        return None;
     }
-    all
-}
-
-fn of_broker(schedule: &Schedule, image: &MetadataImage, at: NodeId) -> Vec<Described> {
-    let program = schedule.program().expect("the run is live");
-    let value = |key| {
-        print(key, image.config(ConfigResource::Cluster, key).unwrap_or(default(schedule, at, key)))
-    };
-    let factor = schedule.controller_config.default_replication_factor;
-    let all = [
-        ("auto.create.topics.enable", program.creates_topics.to_string()),
-        ("default.replication.factor", factor.to_string()),
-        ("message.max.bytes", value(ConfigKey::MaxMessageBytes)),
-        ("min.insync.replicas", value(ConfigKey::MinInsyncReplicas)),
-        ("num.partitions", program.default_partitions.to_string()),
-    ];
-    all.map(|(key, value)| (key.to_owned(), value, OF_BROKER)).into()
-}
-
-pub(super) fn describe(
-    call: &mut Call,
-    request: DescribeConfigsRequest,
-) -> impl Later<DescribeConfigsResponse> + use<> {
-    call.query(Query::Metadata);
-    let at = call.socket.broker;
-    move |state: &mut State, answers: &mut Answers| {
-        let (image, schedule) = (&answers.image(state), state.run.schedule());
-        let result = |resource: DescribeConfigsResource| {
-            let topic = state.topics.named(&resource.resource_name).filter(|it| is_in(it, image));
-            let (error, all) = match (resource.resource_type, topic) {
-                (TOPIC, Some(topic)) => (ErrorCode::None, of_topic(schedule, image, topic, at)),
-                (TOPIC, None) => (ErrorCode::UnknownTopicOrPartition, Vec::new()),
-                (BROKER, _) => (ErrorCode::None, of_broker(schedule, image, at)),
-                _ => (ErrorCode::InvalidRequest, Vec::new()),
-            };
-            let keys = resource.configuration_keys.unwrap_or_default();
-            let wanted =
-                all.into_iter().filter(|it| keys.is_empty() || keys.contains(&text(&it.0)));
-            let configs = wanted.map(|(key, value, source)| {
-                let own = DescribeConfigsResourceResult::default().with_name(key.into());
-                own.with_value(Some(value.into())).with_config_source(source)
-            });
-            DescribeConfigsResult::default()
-                .with_error_code(code(error))
-                .with_resource_type(resource.resource_type)
-                .with_resource_name(resource.resource_name)
-                .with_configs(configs.collect())
-        };
-        let results = request.resources.into_iter().map(result).collect();
-        DescribeConfigsResponse::default().with_results(results)
-    }
+    Some(match topic {
+        Some(topic) => Notice::NotSimulated { topic: topic.to_owned(), key: key.name().to_owned() },
+        None => Notice::BrokerSetting(key.broker_names().next()?),
+    })
 }

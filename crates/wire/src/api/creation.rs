@@ -25,12 +25,13 @@ pub(super) fn create(
     call: &mut Call,
     request: CreateTopicsRequest,
 ) -> impl Later<CreateTopicsResponse> + use<> {
+    let at = call.socket.broker;
     let ask = |(topic, is_repeated): (CreatableTopic, bool)| {
         let asked = match is_repeated {
             true => refuse(ErrorCode::InvalidRequest, DUPLICATE),
             false => read(call.state, &topic, request.validate_only),
         };
-        if let Ok((creation, _)) = &asked {
+        if let Ok(creation) = &asked {
             call.admin(AdminRequest::CreateTopic(Box::new(creation.clone())));
         }
         (topic.name, asked)
@@ -43,7 +44,7 @@ pub(super) fn create(
             own.with_error_message(Some(why.into()))
         };
         let results = asked.into_iter().map(|(name, asked)| {
-            let answered = asked.and_then(|asked| created(state, asked, answers.admin()));
+            let answered = asked.and_then(|asked| created(state, (asked, at), answers.admin()));
             answered.unwrap_or_else(refused).with_name(name)
         });
         CreateTopicsResponse::default().with_topics(results.collect())
@@ -53,7 +54,7 @@ pub(super) fn create(
 /// Translates the controller's answer.
 fn created(
     state: &mut State,
-    (creation, others): (Creation, configs::Others),
+    (creation, at): (Creation, NodeId),
     error: ErrorCode,
 ) -> Result<CreatableTopicResult, Refusal> {
     let default = state.run.schedule().controller_config.default_replication_factor;
@@ -77,12 +78,10 @@ fn created(
     let mut own = CreatableTopicResult::default().with_error_message(None);
     if let Some(topic) = state.topics.named(name).filter(|_| !creation.only_validates) {
         own.topic_id = topic.uuid;
-        let notice = |key: &String| Notice::NotSimulated { topic: name.clone(), key: key.clone() };
-        let felt = others.iter().filter(|(key, value)| configs::is_felt(key, value));
-        state.notices.extend(felt.map(|(key, _)| notice(key)));
-        let index = usize::from(topic.id.0);
-        state.topics.all[index].other_settings = others;
+        let notices = creation.configs.iter().filter_map(|own| configs::notice(Some(name), *own));
+        state.notices.extend(notices);
     }
+    own.configs = Some(configs::created(state, at, &creation.configs));
     Ok(own.with_num_partitions(count.into()).with_replication_factor(factor as i16))
 }
 
@@ -95,7 +94,7 @@ pub(super) fn create_if_missing(call: &mut Call, name: &TopicName) {
     }
     let topic = CreatableTopic::default().with_name(name.clone());
     let topic = topic.with_num_partitions(-1).with_replication_factor(-1);
-    let Ok((creation, _)) = read(call.state, &topic, false) else { return };
+    let Ok(creation) = read(call.state, &topic, false) else { return };
     let image = call.state.run.metadata();
     let ids = image.partitions.len() + usize::from(creation.partitions);
     if !image.has_room(creation.partitions) {
@@ -106,12 +105,8 @@ pub(super) fn create_if_missing(call: &mut Call, name: &TopicName) {
     call.query(Query::Unawaited(AdminRequest::CreateTopic(Box::new(creation))));
 }
 
-/// A topic in the simulator's terms, and its settings that aren't simulated.
-fn read(
-    state: &State,
-    topic: &CreatableTopic,
-    only_validates: bool,
-) -> Result<(Creation, configs::Others), Refusal> {
+/// A topic in the simulator's terms.
+fn read(state: &State, topic: &CreatableTopic, only_validates: bool) -> Result<Creation, Refusal> {
     let name = topic.name.to_string();
     if !is_legal_topic(&name) {
         return refuse(ErrorCode::InvalidTopicException, &illegal_name(&name));
@@ -121,8 +116,7 @@ fn read(
         let why = format!("Creation of internal topic {name} is prohibited.");
         return refuse(ErrorCode::InvalidRequest, &why);
     }
-    let invalid = |key| (code(ErrorCode::InvalidConfig), format!("Invalid value for {key}."));
-    let (configs, others) = configs::read(&topic.configs).map_err(invalid)?;
+    let configs = configs::read(state, &topic.configs)?;
     let default = state.run.schedule().program().map_or(1, |program| program.default_partitions);
     let (count, assignment) = match (topic.num_partitions, topic.replication_factor) {
         _ if !topic.assignments.is_empty() => (topic.assignments.len() as i32, manual(topic)?),
@@ -140,7 +134,7 @@ fn read(
         ),
     };
     let partitions = count.try_into().unwrap_or(u16::MAX);
-    Ok((Creation { name, partitions, assignment, configs, only_validates }, others))
+    Ok(Creation { name, partitions, assignment, configs, only_validates })
 }
 
 fn manual(topic: &CreatableTopic) -> Result<Assignment, Refusal> {

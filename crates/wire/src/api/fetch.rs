@@ -1,5 +1,6 @@
 //! Fetch, without sessions. A broker may decline one, and then each request names all partitions.
 
+use crate::batch::set_append_time;
 use crate::call::{Answers, Call, HOST, Later, State, broker_id, code, millis, next};
 use crate::topics::Slot;
 use bytes::BytesMut;
@@ -125,7 +126,13 @@ fn data(
     version: i16,
 ) -> PartitionData {
     let mut records = BytesMut::new();
-    answer.records.iter().for_each(|batch| state.write_batch(batch, &mut records));
+    for (batch, time) in answer.records.iter().zip(answer.contents.append_times(&answer.records)) {
+        let start = records.len();
+        state.write_batch(batch, &mut records);
+        if let Some(time) = time {
+            set_append_time(&mut records[start..], time);
+        }
+    }
     let error = match answer.error {
         ErrorCode::KafkaStorageError if version < 6 => ErrorCode::NotLeaderOrFollower,
         error => error,
@@ -137,6 +144,9 @@ fn data(
         .with_log_start_offset(answer.log_start_offset)
         .with_preferred_read_replica(broker_id(answer.preferred_read_replica))
         .with_records(Some(records.freeze()));
+    if !error.is_none() {
+        (own.high_watermark, own.last_stable_offset, own.log_start_offset) = (-1, -1, -1);
+    }
     if let Some(end) = answer.diverging_epoch {
         own.diverging_epoch =
             EpochEndOffset::default().with_epoch(end.leader_epoch).with_end_offset(end.end_offset);

@@ -1,11 +1,14 @@
 //! ListOffsets and OffsetForLeaderEpoch. The brokers take one partition at a time.
 
+use crate::batch::first_from;
 use crate::call::{Answers, Call, Later, State, code, next};
 use crate::topics::Slot;
+use bytes::BytesMut;
 use highwater_protocol::message::{self as ours, ListOffsetsTimestamp, Message};
 use highwater_protocol::program::{Query, QueryAnswer};
 use highwater_protocol::{ErrorCode, LeaderEpoch, Offset, RecordBatch};
 use highwater_sim::journal::Request;
+use kafka_protocol::ResponseError;
 use kafka_protocol::messages::list_offsets_response::{
     ListOffsetsPartitionResponse, ListOffsetsTopicResponse,
 };
@@ -19,11 +22,23 @@ use kafka_protocol::messages::{
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
-/// Timestamps with a meaning of their own. The others below zero are about tiered storage.
+/// Timestamps with a meaning of their own.
 const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
 const MAX_TIMESTAMP: i64 = -3;
 const EARLIEST_LOCAL: i64 = -4;
+const LATEST_TIERED: i64 = -5;
+
+/// The first version of the request that knows a timestamp.
+fn first_version(timestamp: i64) -> i16 {
+    match timestamp {
+        EARLIEST.. => 0,
+        MAX_TIMESTAMP => 7,
+        EARLIEST_LOCAL => 8,
+        LATEST_TIERED => 9,
+        _ => i16::MAX,
+    }
+}
 
 pub(super) fn list(
     call: &mut Call,
@@ -35,6 +50,8 @@ pub(super) fn list(
         for own in topic.partitions {
             let id =
                 call.state.topics.once((&topic.name, Uuid::nil()), own.partition_index, &mut seen);
+            let is_known = call.version >= first_version(own.timestamp);
+            let id = if is_known { id } else { Err(ResponseError::UnsupportedVersion.code()) };
             slots.push((own.partition_index, id.map(|_| own.timestamp)));
             let Ok(partition) = id else { continue };
             let timestamp = match own.timestamp {
@@ -88,22 +105,32 @@ fn listed(
 ) -> Result<Option<(Offset, i64, LeaderEpoch)>, ErrorCode> {
     let (end, batches) = match time {
         0.. | MAX_TIMESTAMP => match answers.query() {
-            QueryAnswer::Batches(end, batches) => (end, batches),
+            QueryAnswer::Batches(end, batches, contents) => {
+                let times = contents.append_times(&batches);
+                (end, batches.into_iter().zip(times).collect())
+            }
             _ => unreachable!("batches were asked for"),
         },
         _ => (next!(answers, Message::ListOffsetsResponse(it) => it), Vec::new()),
     };
+    let latest = |(batch, appended): &(RecordBatch, Option<i64>)| {
+        appended.unwrap_or_else(|| state.max_timestamp(batch))
+    };
     let time = match time {
         _ if !end.error.is_none() => return Err(end.error),
         LATEST | EARLIEST | EARLIEST_LOCAL => return Ok(Some((end.offset, -1, end.leader_epoch))),
-        MAX_TIMESTAMP => batches.iter().map(|it| state.max_timestamp(it)).max().unwrap_or(0),
+        MAX_TIMESTAMP => batches.iter().map(latest).max().unwrap_or(0),
         time => time,
     };
-    let place = |batch: &RecordBatch| {
-        let (offset, timestamp) = state.first_from(batch, time);
-        (offset, timestamp, batch.leader_epoch)
+    let place = |(batch, appended): &(RecordBatch, Option<i64>)| {
+        let (offset, timestamp) = appended.map(|own| (batch.base_offset, own)).or_else(|| {
+            let mut bytes = BytesMut::new();
+            state.write_batch(batch, &mut bytes);
+            first_from(&bytes, (batch.base_offset, time))
+        })?;
+        Some((offset, timestamp, batch.leader_epoch))
     };
-    Ok(batches.iter().find(|batch| state.max_timestamp(batch) >= time).map(place))
+    Ok(batches.iter().filter(|own| latest(own) >= time).find_map(place))
 }
 
 pub(super) fn for_leader_epoch(
