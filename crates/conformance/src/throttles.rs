@@ -29,6 +29,7 @@ pub fn record(run: &Run, time: Time, resource: ConfigResource, key: ConfigKey) -
         }
         ConfigResource::Broker(broker) => ("broker", broker.to_string()),
         ConfigResource::Cluster => ("broker", String::new()),
+        ConfigResource::Group(_) => return None,
     };
     Some(json!({
         "type": "config", "resource_type": kind, "resource": name, "key": key.name(),

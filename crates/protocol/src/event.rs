@@ -385,6 +385,7 @@ fn resource_word(resource: ConfigResource) -> u64 {
     match resource {
         ConfigResource::Topic(topic) => 1 | u64::from(topic.0) << 8,
         ConfigResource::Cluster => 2,
+        ConfigResource::Group(group) => 4 | u64::from(group.0) << 8,
         ConfigResource::Broker(broker) => 3 | u64::from(broker.0) << 8,
     }
 }

@@ -31,6 +31,8 @@ pub enum ConfigResource {
     /// Every broker (the cluster's dynamic default).
     Cluster,
     Broker(NodeId),
+    #[doc(hidden)]
+    Group(crate::group::GroupId),
 }
 
 /// A partition as the controller has registered it (class `PartitionRegistration`).

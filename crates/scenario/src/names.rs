@@ -150,6 +150,7 @@ impl<'a> Names<'a> {
                     ConfigResource::Topic(topic) => format!("topic {}", self.topic(topic)),
                     ConfigResource::Cluster => "cluster".to_owned(),
                     ConfigResource::Broker(node) => self.node(node),
+                    ConfigResource::Group(_) => unreachable!("groups have no throttles"),
                 };
                 match values.is_empty() {
                     true => setting(&target, *key, None),

@@ -9,6 +9,7 @@ use highwater_scenario::compile;
 use highwater_scenario::keys::{self, Levels, read_value};
 use highwater_wire::Notice;
 use kafka_protocol::ResponseError;
+use kafka_protocol::messages::ListConfigResourcesRequest;
 use kafka_protocol::messages::create_topics_request::CreatableTopicConfig;
 
 const ONE: Records = Records::of(1);
@@ -112,5 +113,30 @@ fn a_throttle_holds_a_move_back_until_it_is_deleted() {
     assert_eq!(in_sync(&mut probe), 1);
     probe.alter("broker:1 leader.replication.throttled.rate");
     assert_eq!(in_sync(&mut probe), 2);
+    probe.bench.end();
+}
+
+#[test]
+fn resources_are_listed_by_their_kind() {
+    let mut probe = Probe::new(ORDERS);
+    probe.alter("group:audit consumer.session.timeout.ms=50000");
+    let request = with!(ListConfigResourcesRequest { resource_types: vec![4, 32] });
+    let all = probe.bench.ask(1, 1, &request).config_resources;
+    assert_eq!(Vec::from_iter(all.iter().map(|it| &*it.resource_name)), ["1", "2", "3", "audit"]);
+}
+
+/// R8.17
+#[test]
+fn a_group_has_its_own_heartbeat_and_session() {
+    let mut probe = Probe::new(ONE_BROKER);
+    probe
+        .alter("group:audit consumer.session.timeout.ms=60000 consumer.heartbeat.interval.ms=6000");
+    let entered = probe.bench.ask(1, 1, &samples::enter("one"));
+    assert_eq!(entered.heartbeat_interval_ms, 6_000);
+    for (silence, error) in [(59_000, 0), (61_000, ResponseError::UnknownMemberId.code())] {
+        probe.bench.pass(silence);
+        let request = samples::report("one", entered.member_epoch);
+        assert_eq!(probe.bench.ask(1, 1, &request).error_code, error);
+    }
     probe.bench.end();
 }

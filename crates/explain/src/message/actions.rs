@@ -89,6 +89,7 @@ fn of_throttle(throttle: &Throttle, names: &Names) -> String {
                 ConfigResource::Topic(topic) => names.topic(*topic).to_owned(),
                 ConfigResource::Cluster => t.act_cluster.to_owned(),
                 ConfigResource::Broker(node) => node.say(names),
+                ConfigResource::Group(_) => unreachable!("groups have no throttles"),
             };
             match values.is_empty() {
                 true => t.act_unset(&target, key.name()),

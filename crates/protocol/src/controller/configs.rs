@@ -67,7 +67,7 @@ impl Controller {
         let concerned = |p: &PartitionRegistration| match resource {
             ConfigResource::Topic(topic) => p.topic == topic,
             ConfigResource::Cluster => true,
-            ConfigResource::Broker(_) => false,
+            ConfigResource::Broker(_) | ConfigResource::Group(_) => false,
         };
         let any = |p: &PartitionRegistration| !p.elr.is_empty() || !p.last_known_elr.is_empty();
         // A new partition epoch refuses the proposals of leaders that don't know the minimum yet.

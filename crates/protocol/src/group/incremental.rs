@@ -9,7 +9,7 @@ use super::{Departure, GroupProtocol, NO_GENERATION};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::message::GroupAnswer;
-use crate::metadata::MetadataImage;
+use crate::metadata::{ConfigKey, ConfigResource, MetadataImage};
 use crate::order;
 use crate::program::{AWAY, Handle, Report, Topics};
 use crate::time::{Micros, Time};
@@ -38,7 +38,12 @@ impl Group {
         if sender.generation != member.epoch && !has_missed_answer {
             return Err(ErrorCode::FencedMemberEpoch);
         }
-        member.session_timeout = effects.config.group_consumer_session_timeout_ms;
+        let [timeout, interval] = ConfigKey::OF_GROUPS.map(|key| {
+            let own = effects.image.config(ConfigResource::Group(self.id), key); // R8.17
+            own.map(|millis| Micros::from_millis(millis.unsigned_abs()))
+        });
+        member.session_timeout =
+            timeout.unwrap_or(effects.config.group_consumer_session_timeout_ms);
         member.renew_session(effects.out.now());
         let has_news = self.note(index, report) || was_classic;
         let is_stale = has_news || self.resolved_at != effects.image.offset;
@@ -47,7 +52,7 @@ impl Group {
         }
         self.reconcile(index, owned, effects);
         let member = &self.members[index];
-        let interval = effects.config.group_consumer_heartbeat_interval_ms;
+        let interval = interval.unwrap_or(effects.config.group_consumer_heartbeat_interval_ms);
         let answer = GroupAnswer::ConsumerGroupHeartbeat(member.assigned.clone(), interval);
         effects.reply(sender.address, member.epoch, answer);
         Ok(())

@@ -122,7 +122,7 @@ impl MetadataImage {
             && match resource {
                 ConfigResource::Topic(_) => false,
                 ConfigResource::Cluster => value.is_none(),
-                ConfigResource::Broker(_) => true,
+                ConfigResource::Broker(_) | ConfigResource::Group(_) => true,
             };
         match value.is_none_or(|value| key.accepts(value)) && !forbidden {
             true => Ok(()),

@@ -4,7 +4,8 @@
 use super::values::ValueKind::{self, *};
 
 /// Declares the settings. A topic's has its name, its values, its default in Kafka 4.3, and the
-/// brokers' settings that it falls back on, in their order. A row without a default is of brokers.
+/// brokers' settings that it falls back on, in their order. A row without them is of brokers,
+/// or of groups.
 macro_rules! settings {
     (
         released { $($(#[$doc:meta])* $old:ident $old_row:tt)* }
@@ -51,6 +52,7 @@ macro_rules! settings {
             pub fn broker_names(self) -> impl Iterator<Item = &'static str> + Clone {
                 let names = match self {
                     $($(Self::$key => $synonyms,)?)*
+                    _ if Self::OF_GROUPS.contains(&self) => "",
                     _ => self.name(),
                 };
                 names.split_ascii_whitespace()
@@ -156,10 +158,17 @@ settings! {
         NumRecoveryThreads("num.recovery.threads.per.data.dir", Int(1, ANY))
         NumReplicaFetchers("num.replica.fetchers", Int(1, ANY))
         ProducerIdExpirationMs("producer.id.expiration.ms", Int(1, ANY))
+        ConsumerSessionTimeoutMs("consumer.session.timeout.ms", Int(1, ANY))
+        ConsumerHeartbeatIntervalMs("consumer.heartbeat.interval.ms", Int(1, ANY))
     }
 }
 
 impl ConfigKey {
+    /// Internal: in milliseconds. The brokers' names for them begin with `group.`.
+    #[doc(hidden)]
+    pub const OF_GROUPS: [ConfigKey; 2] =
+        [Self::ConsumerSessionTimeoutMs, Self::ConsumerHeartbeatIntervalMs];
+
     /// Whether its values are microseconds.
     pub fn is_time(self) -> bool {
         matches!(self.kind(), Millis(_))
@@ -183,7 +192,7 @@ impl ConfigKey {
     /// Internal: whether a rule reads it. The others are only kept and described.
     #[doc(hidden)]
     pub fn is_simulated(self) -> bool {
-        self <= Self::TimestampAfterMaxMs
+        self <= Self::TimestampAfterMaxMs || Self::OF_GROUPS.contains(&self)
     }
 
     /// Internal: whether a controller takes this value.

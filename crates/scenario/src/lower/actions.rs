@@ -351,7 +351,7 @@ impl Lowering<'_> {
                     }
                     Topic(TopicId(topic)) => Action::SetTopicConfig { topic, key, value },
                     Cluster => Action::SetClusterConfig { key, value },
-                    Broker(_) => {
+                    _ => {
                         self.report(span, Problem::NotPerBroker { key: name.to_owned() });
                         break;
                     }

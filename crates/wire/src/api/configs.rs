@@ -20,6 +20,7 @@ use kafka_protocol::messages::create_topics_request::CreatableTopicConfig;
 /// Kafka's numbers for kinds of resources.
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
+const GROUP: i8 = 32;
 
 /// The smallest `segment.bytes` before Kafka 4.0.
 const OLD_SEGMENT_BYTES_MIN: i32 = 14;
@@ -53,7 +54,11 @@ fn resource(state: &State, at: NodeId, kind: i8, name: &str) -> Result<ConfigRes
         BROKER if name.is_empty() => Ok(ConfigResource::Cluster),
         BROKER if name.parse() == Ok(at.0) => Ok(ConfigResource::Broker(at)),
         BROKER => Err(invalid_request(format!("Unexpected broker id, expected {at}."))),
-        _ => Err(invalid_request("Highwater has settings only for topics and brokers.")),
+        GROUP if name.is_empty() => {
+            Err(invalid_request("Default group resources are not allowed."))
+        }
+        GROUP => Ok(ConfigResource::Group(state.group(name).id)),
+        _ => Err(invalid_request("Highwater has settings only for topics, brokers and groups.")),
     }
 }
 

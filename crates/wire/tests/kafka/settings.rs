@@ -25,7 +25,11 @@ impl Probe {
         let mut words = line.splitn(3, ' ');
         let [verb, target, rest] = [(); 3].map(|()| words.next().unwrap_or_default());
         let (kind, name) = target.split_once(':').unwrap_or(("topic", target));
-        let of = (if kind == "topic" { 2 } else { 4 }, text(name));
+        let of = match kind {
+            "topic" => (2, text(name)),
+            "broker" => (4, text(name)),
+            _ => (32, text(name)),
+        };
         let error = match verb {
             "create" => self.on(name).create(rest, 1, 1),
             "replace" => self.bench.ask(1, 1, &samples::replace(of, rest)).responses[0].error_code,

@@ -1,8 +1,8 @@
 //! IncrementalAlterConfigs and AlterConfigs (class `ConfigAdminManager`).
 
 use super::brokers::{self, Type};
-use super::sources::type_of;
-use super::{Refusal, TOPIC, invalid_config, invalid_request};
+use super::sources::{Sources, type_of};
+use super::{BROKER, GROUP, Refusal, TOPIC, invalid_config, invalid_request};
 use crate::call::{Answers, Call, Later, State, code};
 use highwater_protocol::ErrorCode;
 use highwater_protocol::message::AdminRequest;
@@ -78,8 +78,16 @@ fn ask(
         if counts[named] > 1 {
             return Err(invalid_request("Each resource must appear at most once."));
         }
-        let resource = super::resource(call.state, call.socket.broker, *kind, name)?;
-        let changes = changes(call.state, *kind == TOPIC, written)?;
+        if *kind == GROUP && !name.is_empty() && call.own_group(name).is_none() {
+            return Err(invalid_request("This group belongs to the script's consumers."));
+        }
+        let (state, at) = (&*call.state, call.socket.broker);
+        let resource = super::resource(state, at, *kind, name)?;
+        let changes = changes(state, *kind, written)?;
+        if *kind == GROUP {
+            let sources = Sources { state, image: state.run.metadata(), at };
+            changes.iter().try_for_each(|change| check_bounds(&sources, change))?;
+        }
         let own = Alteration { resource, changes: changes.clone(), replaces, only_validates };
         call.admin(AdminRequest::AlterConfigs(own));
         Ok(changes)
@@ -116,14 +124,18 @@ fn answered(error: ErrorCode, name: &str, changes: Vec<Change>) -> Result<Vec<Ch
     }
 }
 
-fn changes(state: &State, is_topic: bool, all: &[Written]) -> Result<Vec<Change>, Refusal> {
+fn changes(state: &State, kind: i8, all: &[Written]) -> Result<Vec<Change>, Refusal> {
     let (mut changes, mut seen) = (Vec::new(), BTreeSet::new());
     for (name, operation, value) in all {
         let name = name.as_str();
         if !seen.insert(name) {
             return Err(invalid_request("Error due to duplicate config keys"));
         }
-        let key = if is_topic { super::topic_key(name) } else { broker_key(name) };
+        let key = match kind {
+            TOPIC => super::topic_key(name),
+            GROUP => group_key(name),
+            _ => broker_key(name),
+        };
         let (operation, value) = match (*operation, value) {
             (DELETE, _) => {
                 changes.extend(key.map(|key| (key, Operation::Set, Vec::new())));
@@ -143,7 +155,7 @@ fn changes(state: &State, is_topic: bool, all: &[Written]) -> Result<Vec<Change>
             let why = format!("Can't {verb} to key {name} because its type is not LIST.");
             return Err(invalid_config(why));
         }
-        let refuse = |why| if is_topic { invalid_config(why) } else { invalid_request(why) };
+        let refuse = |why| if kind == BROKER { invalid_request(why) } else { invalid_config(why) };
         changes.push((key, operation, super::values(state, key, (name, value)).map_err(refuse)?));
     }
     Ok(changes)
@@ -158,4 +170,24 @@ fn broker_key(name: &str) -> Result<ConfigKey, Refusal> {
             _ => format!("Highwater can't change {name:.250} of a broker."),
         })
     })
+}
+
+fn group_key(name: &str) -> Result<ConfigKey, Refusal> {
+    ConfigKey::OF_GROUPS.into_iter().find(|key| key.name() == name).ok_or_else(|| {
+        let known = ConfigKey::OF_GROUPS.map(ConfigKey::name).join(" and ");
+        invalid_config(format!("Highwater's groups have only {known}, not {name:.250}."))
+    })
+}
+
+/// The range of a group's setting is in the broker's file.
+fn check_bounds(sources: &Sources, (key, _, values): &Change) -> Result<(), Refusal> {
+    let name = key.name();
+    let [min, max] =
+        ["min", "max"].map(|it| name.replace("consumer", &format!("group.consumer.{it}")));
+    let bound = |name: &str| sources.in_force(name)?.parse::<i64>().ok();
+    let range = bound(&min).unwrap_or(1)..=bound(&max).unwrap_or(i64::MAX);
+    match values.iter().all(|value| range.contains(value)) {
+        true => Ok(()),
+        false => Err(invalid_config(format!("{name} must be from {min} to {max}."))),
+    }
 }

@@ -2,8 +2,8 @@
 
 use super::brokers::Type;
 use super::sources::{Described, Sources, Synonym};
-use super::{BROKER, Refusal, TOPIC, invalid_request, resource, unknown_topic};
-use crate::call::{Answers, Call, Later, State};
+use super::{BROKER, GROUP, Refusal, TOPIC, invalid_request, resource, unknown_topic};
+use crate::call::{Answers, Call, Later, State, text};
 use crate::topics::is_in;
 use highwater_protocol::NodeId;
 use highwater_protocol::metadata::{ConfigKey, ConfigResource};
@@ -59,6 +59,7 @@ fn settings(sources: &Sources, asked: &DescribeConfigsResource) -> Result<Vec<De
     let (&Sources { state, image, at }, name) = (sources, asked.resource_name.as_str());
     match resource(state, at, asked.resource_type, name)? {
         ConfigResource::Broker(_) => Ok(sources.of_broker()),
+        group @ ConfigResource::Group(_) => Ok(sources.of_group(group)),
         ConfigResource::Cluster => Ok(sources.of_cluster()),
         topic if state.topics.named(name).is_some_and(|own| is_in(own, image)) => {
             Ok(sources.of_topic(|key| image.values(topic, key)))
@@ -109,7 +110,12 @@ pub(crate) fn list(
         let image = &answers.image(state);
         let topics = state.topics.in_image(image).map(|topic| (TOPIC, topic.name.0.clone()));
         let brokers = image.brokers.iter().map(|own| (BROKER, own.broker.to_string().into()));
-        let all = topics.chain(brokers);
+        let resources = image.configs.chunk_by(|one, next| one.0 == next.0);
+        let groups = resources.filter_map(|rows| match rows[0].0 {
+            ConfigResource::Group(id) => Some((GROUP, text(state.run.schedule().group_name(id)))),
+            _ => None,
+        });
+        let all = topics.chain(brokers).chain(groups);
         let wanted = all.filter(|(kind, _)| wants_all || request.resource_types.contains(kind));
         let entry = |(kind, name)| {
             listed::ConfigResource::default().with_resource_type(kind).with_resource_name(name)

@@ -7,7 +7,7 @@ use highwater_protocol::NodeId;
 use highwater_protocol::metadata::{ConfigKey, ConfigResource, MetadataImage, ValueKind};
 use highwater_protocol::throttle::written;
 
-/// Kafka's numbers for where a value comes from. The first that has one counts.
+/// Kafka's numbers for where a value comes from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Source {
     Topic = 1,
@@ -15,8 +15,10 @@ pub(super) enum Source {
     Cluster,
     File,
     Default,
+    Group = 8,
 }
 
+/// The first that has a value counts.
 const OF_BROKER: [Source; 4] = [Source::Broker, Source::Cluster, Source::File, Source::Default];
 
 /// A setting's name, its value and where that comes from.
@@ -54,7 +56,7 @@ impl Sources<'_> {
         let last = |all: &[(String, String)]| Some(all.iter().rfind(|it| it.0 == name)?.1.clone());
         let properties = &program(self.state).properties;
         match (source, name) {
-            (Source::Topic, _) => None,
+            (Source::Topic | Source::Group, _) => None,
             (Source::Broker, _) => dynamic(ConfigResource::Broker(self.at)),
             (Source::Cluster, _) => dynamic(ConfigResource::Cluster),
             (Source::File, "node.id" | "broker.id") => Some(self.at.to_string()),
@@ -72,7 +74,7 @@ impl Sources<'_> {
         }
     }
 
-    fn in_force(&self, name: &str) -> Option<String> {
+    pub fn in_force(&self, name: &str) -> Option<String> {
         OF_BROKER.into_iter().find_map(|source| self.value(name, source))
     }
 
@@ -105,6 +107,19 @@ impl Sources<'_> {
             Described { name, value, kind: type_of(key), is_read_only: false, synonyms }
         };
         ConfigKey::of_topics().map(describe).collect()
+    }
+
+    pub fn of_group(&self, group: ConfigResource) -> Vec<Described> {
+        let describe = |key: ConfigKey| {
+            let name = key.name();
+            let own = self.image.config(group, key).map(|it| (name, it.to_string(), Source::Group));
+            let inherited =
+                self.describe(brokers::find(&format!("group.{name}"))?.name, &OF_BROKER);
+            let synonyms: Vec<Synonym> = own.into_iter().chain(inherited.synonyms).collect();
+            let value = synonyms.first().map(|first| first.1.clone());
+            Some(Described { name, value, kind: type_of(key), is_read_only: false, synonyms })
+        };
+        ConfigKey::OF_GROUPS.into_iter().filter_map(describe).collect()
     }
 
     /// All of Kafka's, and the rates of throttles that are set.
