@@ -4,8 +4,9 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "./cluster.mjs";
 import { franzTests, go, here, java, kafkaPythonSource, kafkaTool, python } from "./install.mjs";
+import { toolCases } from "./tools.mjs";
 
-export const cases = {};
+export const cases = { ...toolCases };
 
 const topic = "orders";
 const range = (first, count) => Array.from({ length: count }, (_, i) => first + i);
@@ -73,22 +74,10 @@ const withTools = (test) => () => {
       const [name, ...args] = line.split(" ");
       return bench.run([...start.with(-1, start.at(-1) + name), "--bootstrap-server", cluster.servers, ...args], { input });
     };
-    await test(tool, cluster);
+    await test(tool);
     await cluster.end();
   };
 };
-
-cases["tools topics"] = withTools(async (tool, cluster) => {
-  assert.match(await tool(`TopicCommand --create --topic ${topic} --partitions 2 --replication-factor 3`), /Created topic/);
-  const showsIsr = (brokers) => until(`the ISR ${brokers}`, async () => {
-    const text = await tool(`TopicCommand --describe --topic ${topic}`);
-    assert.deepEqual([...text.matchAll(/Isr: ([\d,]*)/g)].map(([, isr]) => isr.split(",").sort().join()), [brokers, brokers]);
-    return true;
-  }, { every: 4000 });
-  await showsIsr("1,2,3");
-  await cluster.script("crash broker 2");
-  await showsIsr("1,3");
-});
 
 cases["tools console and groups"] = withTools(async (tool) => {
   const lines = range(0, 10).map((n) => `order ${n}\n`).join("");

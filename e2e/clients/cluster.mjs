@@ -31,14 +31,15 @@ export class Bench {
   connections = [];
   env = { ...process.env };
 
-  /** Starts a process. Its `out` and `err` grow, and `ended` gives its status. */
+  /** Starts a process. Its `out` and `err` grow, and `ended` gives its status. With `input: null`, `write` feeds it. */
   start([program, ...args], { cwd = this.folder, input = "" } = {}) {
     const child = spawn(program, args, { cwd, env: this.env, detached: true });
-    const started = { pid: child.pid, out: "", err: "", isRunning: true };
+    const started = { pid: child.pid, out: "", err: "", isRunning: true, write: (text) => child.stdin.write(text) };
     child.stdout.setEncoding("utf8").on("data", (text) => (started.out += text));
     child.stderr.setEncoding("utf8").on("data", (text) => (started.err += text));
     child.on("error", (error) => (started.err += error.message));
-    child.stdin.on("error", () => {}).end(input);
+    child.stdin.on("error", () => {});
+    if (input !== null) child.stdin.end(input);
     started.ended = new Promise((done) => child.on("close", (status, signal) => {
       started.isRunning = false;
       done(status ?? signal);

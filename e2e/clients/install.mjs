@@ -36,10 +36,10 @@ export function jars() {
 
 export const kafkaTool = (name, flags = QUICK_JVM) => ["java", ...flags, "-cp", jars(), `org.apache.kafka.tools.${name}`];
 
-export function java() {
-  const classes = cached("java", ["Program.java"], (run) =>
-    run("javac", "-proc:none", "-d", ".", "-cp", jars(), here("Program.java")));
-  return ["java", ...QUICK_JVM, "-cp", `${classes}:${jars()}`, "Program"];
+export function java(name = "Program") {
+  const classes = cached(`java-${name}`, [`${name}.java`], (run) =>
+    run("javac", "-proc:none", "-d", ".", "-cp", jars(), here(`${name}.java`)));
+  return ["java", ...QUICK_JVM, "-cp", `${classes}:${jars()}`, name];
 }
 
 const PIP = ["-m", "pip", "--quiet", "--disable-pip-version-check"];

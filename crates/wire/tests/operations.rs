@@ -64,7 +64,8 @@ fn an_unclean_election_loses_the_same_whoever_asks_for_it() {
         assert_eq!(placement(&mut bench).0, 2);
         assert_eq!(bench.check("acknowledged records lost = 0"), (false, "2".to_owned()));
         assert_eq!(bench.violations(), [""; 0]);
-        bench.end();
+        let election = bench.end().runs[0].loss.as_ref().and_then(|loss| loss.election);
+        assert!(election.is_some_and(|election| election.unclean));
     }
 }
 

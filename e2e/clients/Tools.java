@@ -1,0 +1,35 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import org.apache.kafka.common.utils.Exit;
+
+/**
+ * Runs Kafka's tools in one JVM. Each line of input is a class with its arguments. Their output ends
+ * with a line such as "exit status 0".
+ */
+public class Tools {
+  static Integer status;
+
+  static class Exited extends Error {}
+
+  public static void main(String[] unused) throws Exception {
+    System.setErr(System.out);
+    Exit.setExitProcedure((code, message) -> {
+      if (status == null) status = code;
+      throw new Exited();
+    });
+    var input = new BufferedReader(new InputStreamReader(System.in));
+    for (String line; (line = input.readLine()) != null; status = null) {
+      var words = line.split(" ");
+      var main = Class.forName(words[0]).getMethod("main", String[].class);
+      try {
+        main.invoke(null, (Object) Arrays.copyOfRange(words, 1, words.length));
+      } catch (InvocationTargetException thrown) {
+        if (!(thrown.getCause() instanceof Exited)) thrown.getCause().printStackTrace();
+        if (status == null) status = 1;
+      }
+      System.out.println("\nexit status " + (status == null ? 0 : status));
+    }
+  }
+}
