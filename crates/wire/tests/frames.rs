@@ -140,8 +140,9 @@ topic __transaction_state replicas=[1,2,3]
 ";
 
 /// A cluster with a member and a transactional id, and a sample of each version that it offers.
-pub fn offered() -> (Bench, Vec<(i16, Sample)>) {
-    let mut bench = Bench::new(SINGLE);
+/// `more` has further lines for its script.
+pub fn offered(more: &str) -> (Bench, Vec<(i16, Sample)>) {
+    let mut bench = Bench::new(&format!("{more}\n{SINGLE}"));
     let id = bench.ask(1, 12, &samples::metadata("orders")).topics[0].topic_id;
     let member = bench.ask(1, 3, &samples::join(&"".into(), &["range"], "")).member_id;
     assert_eq!(bench.ask(1, 4, &samples::init(Some(TRANSACTION))).producer_id.0, 1);
@@ -157,7 +158,7 @@ pub fn offered() -> (Bench, Vec<(i16, Sample)>) {
 
 #[test]
 fn each_offered_version_gets_a_response_from_leader_and_follower() {
-    let (mut bench, all) = offered();
+    let (mut bench, all) = offered("");
     assert!(all.len() > 150, "{}", all.len());
     for broker in [1, 2] {
         for (version, (request, read)) in &all {

@@ -1,11 +1,13 @@
 //! The core asserts on its input, so no request that reaches it may break one of its assumptions.
 
+mod changes;
+
 use crate::bench::{Bench, frame};
 use crate::frames::offered;
-use crate::operations::requests;
-use crate::samples::{self, Batch, TRANSACTION};
+use crate::samples::{self, Batch, TRANSACTION, with};
 use bytes::Bytes;
-use kafka_protocol::messages::TopicName;
+use kafka_protocol::messages::DescribeConfigsRequest;
+use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
@@ -22,15 +24,20 @@ impl Dice {
     }
 }
 
-fn seeds() -> impl Iterator<Item = (u64, Dice)> {
-    let all = 1..=u64::from(highwater_testing::cases(10));
-    all.map(|seed| (seed, Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15))))
+/// Goes on after a panic, to name every seed that fails.
+fn for_seeds(test: fn(u64, Dice)) {
+    let fails = |&seed: &u64| {
+        let dice = Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        std::panic::catch_unwind(|| test(seed, dice)).is_err()
+    };
+    let failed = Vec::from_iter((1..=highwater_testing::cases(10).into()).filter(fails));
+    assert!(failed.is_empty(), "these seeds fail: {failed:?}");
 }
 
 #[test]
 fn damaged_requests_never_end_the_run() {
-    for (seed, mut dice) in seeds() {
-        let ((mut bench, all), mut closed) = (offered(), 0);
+    for_seeds(|seed, mut dice| {
+        let ((mut bench, all), mut closed) = (offered(""), 0);
         for _ in 0..1_000 {
             let mut bytes = dice.pick(&all).1.0.to_vec();
             for _ in 0..dice.below(4) {
@@ -50,7 +57,7 @@ fn damaged_requests_never_end_the_run() {
         assert!((100..750).contains(&closed), "seed {seed}: {closed} were unreadable");
         assert_eq!(bench.ask(2, 12, &samples::metadata("orders")).topics[0].error_code, 0);
         bench.end();
-    }
+    });
 }
 
 /// A request that is well formed, from a client that has lost track of everything.
@@ -86,34 +93,10 @@ fn confused(dice: &mut Dice, members: &[StrBytes]) -> Bytes {
     }
 }
 
-/// The same from an operator.
-fn reckless(dice: &mut Dice) -> Bytes {
-    let topic = TopicName(dice.pick(&TOPICS).into());
-    match dice.below(4) {
-        0 => frame(2, &requests::elect(dice.pick(&[0, 1]), dice.pick(&[None, Some(&[0, 0][..])]))),
-        1 | 2 => {
-            let target = dice.pick(&[&[1][..], &[2], &[1, 3], &[3, 2], &[1, 2, 3], &[0]]);
-            let mut request = requests::reassign((dice.below(4) > 0).then_some(target));
-            request.topics[0].name = topic;
-            // A second change of the partition is committed together with the first.
-            let again = requests::reassign(dice.pick(&[None, Some(&[1, 2][..])])).topics;
-            request.topics.extend(again.into_iter().take(dice.below(2)));
-            frame(1, &request)
-        }
-        _ => {
-            let mut request = requests::abort((dice.pick(&[1, 2]), dice.pick(&[0, 1, i16::MAX])));
-            let marker = &mut request.markers[0];
-            (marker.topics[0].name, marker.transaction_result) = (topic, dice.below(2) == 0);
-            marker.coordinator_epoch = dice.pick(&[-1, 0, i32::MAX]);
-            frame(1, &request)
-        }
-    }
-}
-
-const TOPICS: [&str; 5] = ["orders", "orders", "new", "__consumer_offsets", "__transaction_state"];
-
 const FAULTS: &[&str] = &[
     "crash controller for 1s",
+    "cut controller -> broker 1 for 2s",
+    "crash broker 2 for 11s",
     "crash broker 1 for 1s",
     "power-loss brokers 1..3 for 1s",
     "stop broker 1 for 3s",
@@ -122,28 +105,64 @@ const FAULTS: &[&str] = &[
     "reassign orders/0 [3,2]",
 ];
 
+/// What sets the clusters apart.
+const CLUSTERS: &[&str] = &[
+    "",
+    "controllers 7..9",
+    "kafka 4.0",
+    "producer web topic=orders rate=2/s\nconsumer reader topic=orders group.id=readers",
+    "cluster log.retention.check.interval.ms=1s log.retention.ms=3s log.roll.ms=1s",
+];
+
+/// The settings that the cluster describes as changeable, and the rates of throttles.
+fn settings(bench: &mut Bench) -> Vec<changes::Setting> {
+    let rate = |side| (4, format!("{side}.replication.throttled.rate"));
+    let mut all = vec![rate("leader"), rate("follower")];
+    for (kind, name) in [(2, "orders"), (4, "1")] {
+        let of = with!(DescribeConfigsResource {
+            resource_type: kind,
+            resource_name: name.into(),
+            configuration_keys: None,
+        });
+        let response = bench.ask(1, 4, &with!(DescribeConfigsRequest { resources: vec![of] }));
+        let open = response.results[0].configs.iter().filter(|it| !it.read_only);
+        all.extend(open.map(|it| (kind, it.name.to_string())));
+    }
+    all
+}
+
 #[test]
 fn requests_in_any_order_and_under_faults_never_end_the_run() {
-    for (_, mut dice) in seeds() {
-        let (mut bench, all): (Bench, _) = offered();
+    for_seeds(|seed, mut dice| {
+        let (mut bench, all) = offered(CLUSTERS[seed as usize % CLUSTERS.len()]);
         let mut id = || bench.ask(1, 5, &samples::join(&"".into(), &["range"], "")).member_id;
-        let members = [id(), id(), "".into()];
+        let (members, settings) = ([id(), id(), "".into()], settings(&mut bench));
         let mut sockets = [1, 1, 1, 2, 3].map(|broker| bench.connect(broker));
-        for _ in 0..1_000 {
+        for step in 0..1_500 {
             let socket = &mut sockets[dice.below(5)];
-            match dice.below(300) {
-                0 => bench.act(dice.pick(FAULTS)),
-                1 => bench.pass(12_000),
-                2..=40 => {
+            let request = match dice.below(300) {
+                0..=1 if step > 100 => {
+                    bench.act(dice.pick(FAULTS));
+                    continue;
+                }
+                2 => {
+                    bench.pass(12_000);
+                    continue;
+                }
+                3..=40 => {
                     bench.cluster.close(*socket);
                     *socket = bench.connect(socket.broker.0.into());
+                    continue;
                 }
-                41..=100 => bench.cluster.receive(*socket, dice.pick(&all).1.0),
-                101..=115 => bench.cluster.receive(*socket, reckless(&mut dice)),
-                _ => bench.cluster.receive(*socket, confused(&mut dice, &members)),
-            }
-            bench.pass(dice.pick(&[0, 1, 10]));
+                41..=100 => dice.pick(&all).1.0,
+                101..=160 if step > 300 => changes::any(&mut dice, &settings),
+                _ => confused(&mut dice, &members),
+            };
+            bench.cluster.receive(*socket, request);
+            bench.pass(dice.pick(&[0, 1, 10, 30]));
         }
+        let violations = bench.violations();
         assert!(bench.end().acknowledged() > 0);
-    }
+        assert_eq!(violations.first(), None, "seed {seed}");
+    });
 }
