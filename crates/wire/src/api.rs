@@ -116,7 +116,7 @@ served! {
     EndTxn 0..=5 transactions::end,
     DescribeProducers 0..=0 hanging::producers,
     DescribeTransactions 0..=0 hanging::describe,
-    ListTransactions 0..=1 hanging::list,
+    ListTransactions 0..=2 hanging::list,
     WriteTxnMarkers 1..=1 hanging::write_markers,
     TxnOffsetCommit 0..=5 commits::commit_in_transaction,
     DescribeConfigs 1..=4 configs::describe,

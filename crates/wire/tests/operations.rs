@@ -185,13 +185,15 @@ fn only_its_coordinator_describes_and_lists_a_transaction() {
     for (broker, request, counts) in [
         (1, any(), (1, 0)),
         (2, any(), (0, 0)),
+        (1, any().with_transactional_id_pattern(Some("t.*".into())), (1, 0)),
+        (1, any().with_transactional_id_pattern(Some("t".into())), (0, 0)),
         (1, any().with_state_filters(vec!["Ongoing".into()]), (1, 0)),
         (1, any().with_state_filters(vec!["Empty".into(), "Open".into()]), (0, 1)),
         (1, any().with_producer_id_filters(vec![ProducerId(2)]), (0, 0)),
         (1, any().with_duration_filter(4_000), (1, 0)),
         (1, any().with_duration_filter(8_000), (0, 0)),
     ] {
-        let listed = bench.ask(broker, 1, &request);
+        let listed = bench.ask(broker, 2, &request);
         let found = (listed.transaction_states.len(), listed.unknown_state_filters.len());
         assert_eq!(found, counts, "{request:?}");
     }

@@ -1,6 +1,7 @@
 //! The requests with which an operator finds a hanging transaction, and aborts it (KIP-664).
 
 use super::by_topic::{Named, grouped, ids, named};
+use super::heartbeats::compile;
 use super::transactions::identity;
 use crate::call::{Answers, Call, Later, State, code, next};
 use crate::topics::Slot;
@@ -127,20 +128,24 @@ pub(super) fn list(
 ) -> impl Later<ListTransactionsResponse> + use<> {
     call.query(Query::Transactions(None));
     move |state: &mut State, answers: &mut Answers| {
-        let all = match transactions(answers) {
-            Ok(all) => all,
+        let pattern = request.transactional_id_pattern.as_deref().filter(|it| !it.is_empty());
+        let pattern = pattern.map(compile).transpose().map_err(|(error, _)| error.code());
+        let (all, pattern) = match transactions(answers).and_then(|all| Ok((all, pattern?))) {
+            Ok(found) => found,
             Err(error) => return ListTransactionsResponse::default().with_error_code(error),
         };
         let (states, producers) = (&request.state_filters, &request.producer_id_filters);
         let now = state.timestamp(state.run.now());
         let listed = |own: &Transaction| {
             let (name, producer) = (own.state.name().into(), ProducerId(own.producer.id.0.into()));
-            let is_wanted = (states.is_empty() || states.contains(&name))
+            let id = state.names.transactional_id(own.id);
+            let is_wanted = pattern.as_ref().is_none_or(|it| it.is_match(&id))
+                && (states.is_empty() || states.contains(&name))
                 && (producers.is_empty() || producers.contains(&producer))
                 && now - start_time(state, own) > request.duration_filter;
             is_wanted.then(|| {
                 Listed::default()
-                    .with_transactional_id(TransactionalId(state.names.transactional_id(own.id)))
+                    .with_transactional_id(TransactionalId(id))
                     .with_producer_id(producer)
                     .with_transaction_state(name)
             })

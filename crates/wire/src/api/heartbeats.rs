@@ -144,7 +144,7 @@ fn assignor(name: &str) -> Result<Handle, Refusal> {
 }
 
 /// An expression has to match a whole name. The empty one, which matches none, ends a subscription.
-fn compile(text: &str) -> Result<Regex, Refusal> {
+pub(super) fn compile(text: &str) -> Result<Regex, Refusal> {
     let build = |text: &str| RegexBuilder::new(text).size_limit(PATTERN_MAX).build();
     build(text).and_then(|_| build(&format!("^(?:{text})$"))).map_err(|error| {
         let message = format!("`{text}` is not a valid regular expression: {error}.");
