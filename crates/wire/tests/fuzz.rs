@@ -6,8 +6,9 @@ use crate::bench::{Bench, frame};
 use crate::frames::offered;
 use crate::samples::{self, Batch, TRANSACTION, with};
 use bytes::Bytes;
-use kafka_protocol::messages::DescribeConfigsRequest;
+use kafka_protocol::messages::consumer_group_heartbeat_request::TopicPartitions;
 use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
+use kafka_protocol::messages::{DescribeConfigsRequest, GroupId};
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
@@ -93,6 +94,33 @@ fn confused(dice: &mut Dice, members: &[StrBytes]) -> Bytes {
     }
 }
 
+/// The same from a static member, or one with `group.protocol=consumer`.
+fn confused_member(dice: &mut Dice, members: &[StrBytes], topic: Uuid) -> Bytes {
+    let (name, pod) = (dice.pick(&["one", "two"]), dice.pick(&[None, Some("pod")]));
+    let (id, epoch) = (dice.pick(members), dice.pick(&[-2, -1, 1, 2, 3, 4, 5]));
+    let (group, instance) = (GroupId(dice.pick(&["audit", "modern"]).into()), pod.map(Into::into));
+    let heartbeat = match dice.below(8) {
+        0 => {
+            let request = samples::join(&id, &["range"], samples::OF_ORDERS).with_group_id(group);
+            return frame(
+                9,
+                &request.with_group_instance_id(instance).with_rebalance_timeout_ms(50),
+            );
+        }
+        1 => return frame(5, &samples::leave(&id, pod).with_group_id(group)),
+        2 => return frame(9, &samples::commit((&name.into(), epoch), 1).with_group_id(group)),
+        3..=4 => {
+            samples::enter(name).with_server_assignor(dice.pick(&[None, Some("range".into())]))
+        }
+        _ => {
+            let partitions = dice.pick(&[&[][..], &[0], &[1], &[0, 1, 9]]).to_vec();
+            let owned = with!(TopicPartitions { topic_id: topic, partitions: partitions });
+            samples::report(name, epoch).with_topic_partitions(Some(vec![owned]))
+        }
+    };
+    frame(1, &heartbeat.with_group_id(group).with_instance_id(instance))
+}
+
 const FAULTS: &[&str] = &[
     "crash controller for 1s",
     "cut controller -> broker 1 for 2s",
@@ -137,6 +165,7 @@ fn requests_in_any_order_and_under_faults_never_end_the_run() {
         let (mut bench, all) = offered(CLUSTERS[seed as usize % CLUSTERS.len()]);
         let mut id = || bench.ask(1, 5, &samples::join(&"".into(), &["range"], "")).member_id;
         let (members, settings) = ([id(), id(), "".into()], settings(&mut bench));
+        let topic = bench.ask(1, 12, &samples::metadata("orders")).topics[0].topic_id;
         let mut sockets = [1, 1, 1, 2, 3].map(|broker| bench.connect(broker));
         for step in 0..1_500 {
             let socket = &mut sockets[dice.below(5)];
@@ -156,6 +185,7 @@ fn requests_in_any_order_and_under_faults_never_end_the_run() {
                 }
                 41..=100 => dice.pick(&all).1.0,
                 101..=160 if step > 300 => changes::any(&mut dice, &settings),
+                161..=195 => confused_member(&mut dice, &members, topic),
                 _ => confused(&mut dice, &members),
             };
             bench.cluster.receive(*socket, request);
