@@ -137,7 +137,7 @@ const FAULTS: &[&str] = &[
 const CLUSTERS: &[&str] = &[
     "",
     "controllers 7..9",
-    "kafka 4.0",
+    "kafka 3.5",
     "producer web topic=orders rate=2/s\nconsumer reader topic=orders group.id=readers",
     "cluster log.retention.check.interval.ms=1s log.retention.ms=3s log.roll.ms=1s",
 ];
