@@ -1,5 +1,7 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import org.apache.kafka.common.utils.Exit;
@@ -14,13 +16,15 @@ public class Tools {
   static class Exited extends Error {}
 
   public static void main(String[] unused) throws Exception {
-    System.setErr(System.out);
     Exit.setExitProcedure((code, message) -> {
       if (status == null) status = code;
+      // Some tools catch the error, and print it.
+      System.setErr(new PrintStream(OutputStream.nullOutputStream()));
       throw new Exited();
     });
     var input = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = input.readLine()) != null; status = null) {
+      System.setErr(System.out);
       var words = line.split(" ");
       var main = Class.forName(words[0]).getMethod("main", String[].class);
       try {
