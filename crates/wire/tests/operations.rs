@@ -245,3 +245,17 @@ fn the_features_are_those_of_the_release() {
         assert!(response.supported_features.iter().all(|it| it.min_version > 0));
     }
 }
+
+/// Goal: I24. The leader loads its empty log before the follower has created one.
+#[test]
+fn a_replica_without_a_log_lacks_nothing_of_an_empty_partition() {
+    let mut bench = Bench::new(
+        "brokers 1..2
+at 1s crash broker 2
+at 2s create topic orders replicas=[1,2]
+at 3s crash broker 1 for 1s
+",
+    );
+    bench.pass(20_000);
+    assert_eq!(bench.violations(), [""; 0]);
+}

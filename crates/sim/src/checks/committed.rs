@@ -173,7 +173,7 @@ fn check_quorum(scene: &mut Scene, hosted: &Partition, to: Offset) {
         return;
     }
     let lacks =
-        |id: &&NodeId| scene.log(**id, partition).is_none_or(|log| log.log_end_offset() < to);
+        |id: &&NodeId| scene.log(**id, partition).map_or(0, UnifiedLog::log_end_offset) < to;
     let counts = |id: &&NodeId| leading.isr.is_in_maximal(**id);
     if let Some(member) = registered.replicas.iter().filter(lacks).find(counts) {
         scene.report("I24", partition, format!("committed up to {to} while {member} lacks it"));
