@@ -162,7 +162,8 @@ fn settings(bench: &mut Bench) -> Vec<changes::Setting> {
 #[test]
 fn requests_in_any_order_and_under_faults_never_end_the_run() {
     for_seeds(|seed, mut dice| {
-        let (mut bench, all) = offered(CLUSTERS[seed as usize % CLUSTERS.len()]);
+        let cluster = CLUSTERS[seed as usize % CLUSTERS.len()];
+        let (mut bench, all) = offered(cluster);
         let mut id = || bench.ask(1, 5, &samples::join(&"".into(), &["range"], "")).member_id;
         let (members, settings) = ([id(), id(), "".into()], settings(&mut bench));
         let topic = bench.ask(1, 12, &samples::metadata("orders")).topics[0].topic_id;
@@ -193,6 +194,8 @@ fn requests_in_any_order_and_under_faults_never_end_the_run() {
         }
         let violations = bench.violations();
         assert!(bench.end().acknowledged() > 0);
-        assert_eq!(violations.first(), None, "seed {seed}");
+        // With another `cleanup.policy` for `__consumer_offsets`, retention deletes commits.
+        let is_excused = |found: &&String| cluster.contains("retention") && found.contains("I26");
+        assert_eq!(violations.iter().find(|it| !is_excused(it)), None, "seed {seed}");
     });
 }
