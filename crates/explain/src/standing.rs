@@ -157,6 +157,8 @@ impl Look<'_> {
         for (id, fact) in self.run.trace().facts.iter().filter(|(_, it)| it.event == loaded) {
             let time = fact.time;
             found.extend(self.history.partitions.iter().filter_map(|own| {
+                // A deleted topic takes its committed offsets with it.
+                self.run.history().partition(own.partition)?.change_at(time)?;
                 let from = own.committed_at(Time(time.0.checked_sub(1)?))?;
                 let (partition, to) = (own.partition, own.committed_at(time));
                 (to < Some(from)).then_some(Rewind { time, fact: *id, partition, from, to })
@@ -208,7 +210,9 @@ impl Look<'_> {
         let long = starts
             .zip(ends)
             .filter(|((since, _), until)| until.since(*since) > DELAY + least.unwrap_or_default());
-        long.filter_map(|(start, until)| within(start, until)).collect()
+        let deleted = self.run.history().partition(own.partition).and_then(|it| it.deleted_at());
+        let end = deleted.unwrap_or(Time::NEVER);
+        long.filter_map(|(start, until)| within(start, until.min(end))).collect()
     }
 
     /// A commit that hangs reports nothing. So this is the member that read on after it must have

@@ -43,6 +43,20 @@ fn a_producer_without_acks_stops_sending_to_a_deleted_topic() {
 }
 
 #[test]
+fn offsets_that_go_with_their_topic_are_neither_lost_nor_stuck() {
+    let script = on_three(
+        "topic __consumer_offsets replicas=[1,2,3]
+        producer p topic=t rate=2/s
+        consumer c topic=t group.id=g
+        at 7s stop producer p
+        at 8s delete topic t
+        at 12s stop broker 1
+        run 30s",
+    );
+    verdict(&script).lacks("lost its committed offset").lacks("stuck");
+}
+
+#[test]
 fn duplicates_stay_a_harm_after_the_deletion() {
     let script = on_three(
         "producer p enable.idempotence=false request.timeout.ms=1s

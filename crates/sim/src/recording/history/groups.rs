@@ -55,6 +55,7 @@ impl GroupPartition {
     /// The high watermark less the committed offset, as `kafka-consumer-groups` shows it. It is
     /// negative if the log has lost records that the group has committed.
     pub fn lag(&self, history: &History, time: Time) -> Option<Offset> {
+        history.partition(self.partition)?.change_at(time)?;
         Some(
             history.partition(self.partition)?.high_watermark.at(time)?
                 - self.committed_at(time)?,
