@@ -36,7 +36,7 @@ use crate::metadata::{
     BrokerRegistration, ConfigKey, ConfigResource, MetadataImage, MetadataRecord,
     PartitionRegistration,
 };
-use crate::program::{Query, QueryAnswer};
+use crate::program::{self, Query, QueryAnswer};
 use crate::random::SplitMix64;
 use crate::time::{Micros, Time};
 use crate::timer::{TimerTable, timers};
@@ -275,7 +275,7 @@ impl Controller {
                 let error = self.administer(request, out).err().unwrap_or_default();
                 Outcome::Committed(AdminResponse { error }.into())
             }
-            Message::Query(query) => match *query {
+            Message::Query(query) if program::CAN_CONNECT => match *query {
                 Query::Controller(query) => {
                     let answer = QueryAnswer::Controller(query.names().1, self.answer(query, out));
                     Outcome::Committed(Box::new(answer).into())

@@ -22,6 +22,9 @@ pub use crate::group::calls::{
 };
 pub use crate::group::member::Member;
 
+/// No program can connect to a browser, so the page leaves out what only programs ask for.
+pub const CAN_CONNECT: bool = !cfg!(all(target_family = "wasm", target_os = "unknown"));
+
 /// Sends the program's requests, and holds each response until the next step.
 #[derive(Clone, Debug)]
 pub struct StandIn {

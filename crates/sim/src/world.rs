@@ -43,6 +43,7 @@ use highwater_protocol::message::Envelope;
 use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::slab::{Place, Slab};
 
+use highwater_protocol::program;
 use highwater_protocol::{
     Command, Event, FactId, Input, NodeId, Order, Outbox, OutgoingMessage, Time,
 };
@@ -204,7 +205,7 @@ impl World {
         if layout.action_due(self.next_action) == self.now {
             self.carry_out(layout, self.next_action as u32);
             self.next_action += 1;
-        } else if layout.input_due(self.next_input) == self.now {
+        } else if program::CAN_CONNECT && layout.input_due(self.next_input) == self.now {
             turn = self.take_input(layout);
         } else {
             self.roll_on(layout);

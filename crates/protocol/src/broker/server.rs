@@ -3,6 +3,7 @@
 use super::{Broker, BrokerState};
 use crate::io::Outbox;
 use crate::message::{ApiVersionsResponse, Connection, Envelope, Message, RequestId};
+use crate::program;
 use std::collections::VecDeque;
 
 /// Connections that clients and followers have opened.
@@ -161,7 +162,7 @@ impl Broker {
                 self.respond(to, self.offsets_for_leader_epoch(*request), out);
             }
             Message::MetadataRequest(_) => self.respond(to, self.known.image.describe(), out),
-            Message::Query(query) => self.handle_query(to, query, out),
+            Message::Query(query) if program::CAN_CONNECT => self.handle_query(to, query, out),
             Message::GroupRequest(request) => self.handle_group(to, request, out),
             Message::TransactionRequest(request) => self.handle_transaction(to, request, out),
             Message::WriteTxnMarkersRequest(request) => self.handle_produce(to, request, &[], out),
