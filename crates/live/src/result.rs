@@ -11,7 +11,7 @@ use highwater_scenario::ast::{Comparison, Expected, Measure};
 use highwater_scenario::expect::Observed;
 use highwater_scenario::{Expectation, Subject};
 use highwater_sim::ActionKind::{Admin, Recovery, Workload};
-use highwater_sim::ledger::Fate;
+use highwater_sim::ledger::{Fate, Presence, RecordRun};
 use highwater_sim::{Ledger, Run};
 use highwater_words::{Texts, texts};
 use std::cmp::Reverse;
@@ -40,6 +40,7 @@ pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumsta
     judge.scripted_producers();
     judge.expectations();
     judge.faults();
+    judge.deleted_transactions(ledger);
 
     let is_broken = around.failure().is_some() || around.is_at_limit() || !report.connected;
     let lenient = if around.is_at_limit() { 2 } else { u8::from(is_broken || !report.passed) };
@@ -230,6 +231,21 @@ impl Judge<'_> {
         }
         if self.around.jump >= JUMP_MIN && !report.actions.is_empty() {
             self.add(CantTell, [x.jumped(&rough_duration(self.around.jump))]);
+        }
+    }
+
+    /// A transaction is judged by its marker, which retention and DeleteRecords remove. The log of
+    /// a deleted topic is kept for that.
+    fn deleted_transactions(&mut self, ledger: &Ledger) {
+        let lacks_marker = |it: &&RecordRun| {
+            let partition = it.partition.and_then(|id| self.run.history().partition(id));
+            it.transaction.is_some()
+                && it.presence == Presence::Expired
+                && partition.is_some_and(|own| own.deleted_at().is_none())
+        };
+        let records: u64 = ledger.program.runs.iter().filter(lacks_marker).map(|it| it.count).sum();
+        if records > 0 && !self.report.actions.is_empty() {
+            self.add(Passed, [self.t.cluster.expired_in_transactions(&count(records))]);
         }
     }
 

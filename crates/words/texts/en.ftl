@@ -6752,6 +6752,7 @@ cluster-open = Records in transactions that are still open: { $count }.
 cluster-hanging = Records in transactions that no coordinator will end: { $count }.
 cluster-exposed = Records that consumers can read although their transaction was aborted: { $count }.
 cluster-expired = Records that were deleted by retention or on request: { $count }.
+cluster-expired-in-transactions = Records of transactions that were deleted before the end: { $count }. Whether a fault turned their commit or abort wasn't checked.
 cluster-written-again = Records that are in the log again, in identical batches: { $count }.
 cluster-held-back = Further records that `read_committed` can't read, because an unfinished transaction comes first: { $count }.
 cluster-unacknowledged = Records that are in a log, but weren't acknowledged: { $count }. Any that the program sent again are duplicates.

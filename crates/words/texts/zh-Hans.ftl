@@ -4746,6 +4746,7 @@ cluster-open = 尚未结束的事务中的消息：{ $count } 条。
 cluster-hanging = 不会再有协调器来结束的事务中的消息：{ $count } 条。
 cluster-exposed = 事务已中止、消费者却能读到的消息：{ $count } 条。
 cluster-expired = 按保留策略或应请求删除的消息：{ $count } 条。
+cluster-expired-in-transactions = 结束前已被删除的事务消息：{ $count } 条。没有检查故障是否改变了它们提交或中止的结果。
 cluster-written-again = 以相同批次再次写入日志的消息：{ $count } 条。
 cluster-held-back = 排在未结束的事务之后、因而 `read_committed` 读不到的消息：{ $count } 条。
 cluster-unacknowledged = 已写入日志、但没有得到确认的消息：{ $count } 条。其中被程序重发的就是重复消息。

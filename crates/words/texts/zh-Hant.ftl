@@ -4746,6 +4746,7 @@ cluster-open = 尚未結束的交易中的訊息：{ $count } 筆。
 cluster-hanging = 不會再有協調器來結束的交易中的訊息：{ $count } 筆。
 cluster-exposed = 交易已中止、消費者卻能讀到的訊息：{ $count } 筆。
 cluster-expired = 依保留原則或應請求刪除的訊息：{ $count } 筆。
+cluster-expired-in-transactions = 結束前已被刪除的交易訊息：{ $count } 筆。沒有檢查故障是否改變了它們提交或中止的結果。
 cluster-written-again = 以相同批次再次寫入日誌的訊息：{ $count } 筆。
 cluster-held-back = 排在未結束的交易之後、因而 `read_committed` 讀不到的訊息：{ $count } 筆。
 cluster-unacknowledged = 已寫入日誌、但沒有得到確認的訊息：{ $count } 筆。其中被程式重送的就是重複訊息。

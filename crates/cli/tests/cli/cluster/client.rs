@@ -132,6 +132,15 @@ impl Client {
         self.producer = None;
     }
 
+    pub fn delete_records(&mut self, below: i64) {
+        let partition =
+            delete_records_request::DeleteRecordsPartition::default().with_offset(below);
+        let topic = delete_records_request::DeleteRecordsTopic::default().with_name(TOPIC);
+        let request = DeleteRecordsRequest::default()
+            .with_topics(vec![topic.with_partitions(vec![partition])]);
+        eventually(|| self.ask(1, &request).topics[0].partitions[0].error_code == 0);
+    }
+
     pub fn create_topic(&mut self) {
         let topic = create_topics_request::CreatableTopic::default().with_name(TOPIC);
         let topic = topic.with_num_partitions(1).with_replication_factor(1);

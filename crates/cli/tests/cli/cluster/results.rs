@@ -129,6 +129,17 @@ fn a_suite_that_tests_refusals_seeks_and_aborts_passes() {
 }
 
 #[test]
+fn a_transaction_whose_marker_is_deleted_is_named_as_unchecked() {
+    let delete = |cluster: &Cluster, mut client: Client| {
+        client.write_and_abort();
+        client.delete_records(3);
+        assert_eq!(cluster.post("cut program app <-> broker 1").0, 200);
+    };
+    let report = check(&[ONE], delete, "Passed.", 0);
+    assert!(report["verdict"].to_string().contains("deleted before the end: 2."), "{report}");
+}
+
+#[test]
 fn a_program_that_writes_nothing_is_told_what_it_did() {
     let administer = |_: &Cluster, mut client: Client| client.create_topic();
     check(&["brokers 1\n"], administer, "Passed. The program connected", 0);
