@@ -29,6 +29,9 @@ const EVENTS_AT_ONCE: usize = 64;
 const WATCHED: Duration = Duration::from_secs(3);
 const LAST_LOOK: Duration = Duration::from_secs(2);
 
+/// The longest that a response waits for the controller to change a topic.
+const CHANGE_MAX: Micros = Micros::from_millis(5_000);
+
 pub type Events = mpsc::Sender<Event>;
 
 pub enum Event {
@@ -88,6 +91,8 @@ pub struct Driver {
     ends: Option<Instant>,
     /// When a page last asked.
     watched: Option<Instant>,
+    /// Responses to lines, each with its deadline. They wait while those lines change a topic.
+    unconfirmed: Vec<(oneshot::Sender<Result<(), Refusal>>, Time)>,
     circumstances: Circumstances,
     printer: Arc<dyn Printer>,
 }
@@ -110,6 +115,7 @@ impl Driver {
             started: None,
             ends: None,
             watched: None,
+            unconfirmed: Vec::new(),
             circumstances: Circumstances { caveats, is_strict, ..Circumstances::default() },
             printer,
         }
@@ -238,6 +244,10 @@ impl Driver {
         for port in &self.ports {
             port.refuse(self.run().refuses_connections(port.broker));
         }
+        let (now, is_done) = (self.run().now(), !self.run().is_changing_topics());
+        for (answer, _) in self.unconfirmed.extract_if(.., |(_, due)| is_done || *due <= now) {
+            drop(answer.send(Ok(())));
+        }
     }
 
     fn take(&mut self, event: Event) -> Result<(), Error> {
@@ -268,7 +278,15 @@ impl Driver {
                     self.close(*socket, self.words(reason));
                 }
             }
-            Event::Lines(lines, lang, answer) => drop(answer.send(self.carry_out(&lines, lang))),
+            Event::Lines(lines, lang, answer) => {
+                let was_changing = self.run().is_changing_topics();
+                match self.carry_out(&lines, lang) {
+                    Ok(()) if !was_changing => {
+                        self.unconfirmed.push((answer, self.run().now() + CHANGE_MAX));
+                    }
+                    result => drop(answer.send(result)),
+                }
+            }
             Event::Report(answer) => drop(answer.send(self.outcome().report)),
             Event::Follow(known, answer) => {
                 self.watched = Some(Instant::now());

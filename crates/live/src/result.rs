@@ -34,7 +34,7 @@ pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumsta
     let (mut report, t) =
         (ProgramReport::new(&script.plan, run, ledger), texts(script.source.lang));
     let mut judge = Judge { script, run, around, report: &report, t, findings: Vec::new() };
-    judge.harms();
+    judge.harms(ledger);
     judge.ending();
     judge.traffic();
     judge.scripted_producers();
@@ -113,7 +113,7 @@ impl Judge<'_> {
         })
     }
 
-    fn harms(&mut self) {
+    fn harms(&mut self, ledger: &Ledger) {
         let (report, t, x) = (self.report, self.t, self.t.cluster);
         let exposed = verdict::with_fate(report, Fate::Exposed);
         let may_lose_all =
@@ -130,7 +130,16 @@ impl Judge<'_> {
                 let first = sentences.first().map(|harm| x.allowed(harm));
                 self.add(Passed, first.into_iter().chain(sentences.into_iter().skip(1)));
             } else if records > 0 {
-                self.add(result, sentences);
+                let is_deleted =
+                    |it: &RecordRun| it.risk.is_some() && it.presence == Presence::Expired;
+                let help = match measure {
+                    Measure::Skipped => Some(x.skipped_on_purpose),
+                    Measure::AtRisk if ledger.program.runs.iter().any(is_deleted) => {
+                        Some(x.deleted_at_risk)
+                    }
+                    _ => None,
+                };
+                self.add(result, sentences.into_iter().chain(help.map(str::to_owned)));
             }
         }
         if self.findings.is_empty() && report.acknowledged > 0 {

@@ -131,6 +131,11 @@ impl Run {
         &self.layout.journal
     }
 
+    /// Whether a line that creates, grows or deletes a topic still awaits the controller's answer.
+    pub fn is_changing_topics(&self) -> bool {
+        self.world.is_changing_topics(&self.layout)
+    }
+
     /// Whether anything has come from the program.
     pub fn is_connected(&self) -> bool {
         self.recorder.notes.program.is_some()

@@ -84,15 +84,35 @@ fn deletion_ends_waiting_fetches_and_writes() {
     bench.end();
 }
 
-#[test]
-fn a_transaction_completes_without_its_deleted_partition() {
-    let mut bench = Bench::new(ORDERS);
+fn write_in_transaction(bench: &mut Bench) -> (i32, (i64, i16)) {
     let coordinator = bench.ask(1, 3, &samples::find_coordinator(1, 3)).node_id.0;
     let own = bench.ask(coordinator, 5, &samples::init(Some(TRANSACTION)));
     let (id, epoch) = (own.producer_id.0, own.producer_epoch);
     let batch = Batch { producer: (id, epoch, 0), is_transactional: true, ..Batch::of(&["a"]) };
     let request = samples::produce(-1, batch.bytes()).with_transactional_id(Some(TRANSACTION));
     assert_eq!(bench.ask(1, 12, &request).responses[0].partition_responses[0].error_code, 0);
+    (coordinator, (id, epoch))
+}
+
+#[test]
+fn deletion_hides_no_hanging_transaction() {
+    let mut bench = Bench::new(&ORDERS.replace("[1,2,3] min.insync.replicas=2", "[1]"));
+    let (coordinator, producer) = write_in_transaction(&mut bench);
+    assert_eq!(bench.ask(coordinator, 5, &samples::end(producer, true)).error_code, 0);
+    for line in ["crash broker 1", "truncate orders/0 to 1 on broker 1", "start broker 1"] {
+        bench.pass(1_000);
+        bench.act(line);
+    }
+    bench.pass(10_000);
+    assert!(bench.check("records hanging = 1").0);
+    assert_eq!(delete(&mut bench, "orders"), 0);
+    assert_eq!(bench.end().count(Fate::Hanging), 1);
+}
+
+#[test]
+fn a_transaction_completes_without_its_deleted_partition() {
+    let mut bench = Bench::new(ORDERS);
+    let (coordinator, (id, epoch)) = write_in_transaction(&mut bench);
     assert_eq!(delete(&mut bench, "orders"), 0);
     assert_eq!(bench.ask(coordinator, 5, &samples::end((id, epoch), true)).error_code, 0);
     bench.pass(100);

@@ -1870,7 +1870,7 @@ why-ev-resumed = { $node } continues { $partition } at offset { $offset }, which
 why-ev-processed = { $node } has processed { $partition } up to offset { $offset }
 # $node, $error
 why-ev-commit-failed = { $node } fails to commit its offsets: { $error }
-why-ev-poll-timed-out = { $node } hasn't polled for max.poll.interval.ms, and leaves its group
+why-ev-poll-timed-out = { $node } hasn't polled for max.poll.interval.ms, and gives up its partitions
 # $node, $count, $partition
 why-ev-power-lost =
     { $count ->
@@ -3249,6 +3249,8 @@ error-fenced-member-epoch = The member claims partitions that the coordinator ha
 error-fenced-instance-id = Another consumer has joined with this group.instance.id. This one stops.
 error-unreleased-instance-id = A member still has this group.instance.id. The new consumer stops.
 error-non-empty-group = A group that has members can't be deleted.
+error-invalid-topic-exception = The topic's name isn't allowed, or collides with another.
+error-policy-violation = The cluster doesn't allow this change, for example because of a limit.
 error-stale-member-epoch = The member commits an offset for a partition that is no longer its own. The commit fails.
 error-group-id-not-found = The coordinator has no such group any more. A member with the consumer protocol fails, and doesn't join again.
 error-no-transaction = The application sent a record outside of a transaction. Java's producer throws IllegalStateException.
@@ -6711,6 +6713,8 @@ cluster-none-acknowledged = The program sent records, but the brokers acknowledg
 cluster-none-fetched = The program asked for records, but got none.
 cluster-no-records = The program connected, and neither wrote nor read records.
 cluster-skipped = Records that the program committed past, and never fetched: { $count }.
+cluster-skipped-on-purpose = If it seeks forward on purpose, add `expect records skipped >= 0` to the script.
+cluster-deleted-at-risk = A topic was deleted before that was decided. Let your test wait for the election before it cleans up.
 cluster-stopped = Highwater stopped the program, and the run ended at { $time }.
 cluster-terminated = The program was stopped before it reported success. Give tests more time. Let a service exit with 0 at SIGTERM, or add a goal such as `expect records acknowledged >= 100`.
 cluster-jumped = The clock jumped by { $length } across a fault, so the program may have missed it. Run it again on a less busy machine.

@@ -33,6 +33,21 @@ pub(super) struct Candidates {
 }
 
 impl Candidates {
+    /// By partition id.
+    pub(super) fn of_all(layout: &Layout, world: &World) -> Vec<Candidates> {
+        let each = (0..).zip(&world.metadata().partitions).map(|(id, registration)| {
+            let of = |now: &_| Candidates::of(layout, world, PartitionId(id), now);
+            registration.as_deref().map(of).unwrap_or_default()
+        });
+        each.collect()
+    }
+
+    /// Keeps only what [`Candidates::risk`] needs.
+    pub(super) fn deleted(&self) -> Candidates {
+        let (next, out_of_sync) = (self.next.clone(), self.out_of_sync.clone());
+        Candidates { next, out_of_sync, is_deleted: true, ..Candidates::default() }
+    }
+
     pub(super) fn of(
         layout: &Layout,
         world: &World,

@@ -2,6 +2,7 @@
 //! where they were truncated.
 
 use super::candidates::Candidates;
+use super::deletions::Undecided;
 use super::notes::Removal;
 use super::readings::Readings;
 use super::transactions::{self, Mark};
@@ -108,11 +109,7 @@ impl Locations {
         removals: &[Removal],
         readings: &Readings,
     ) -> Locations {
-        let candidates = (0..).zip(&world.metadata().partitions).map(|(id, registration)| {
-            let of = |now: &_| Candidates::of(layout, world, PartitionId(id), now);
-            registration.as_deref().map(of).unwrap_or_default()
-        });
-        let candidates: Vec<Candidates> = candidates.collect();
+        let candidates = Candidates::of_all(layout, world);
         let mut locations = Locations {
             producers: vec![ProducerLocations::default(); layout.schedule.producers.len() + 1],
             markers: vec![ValueRuns::default(); candidates.len()],
@@ -126,8 +123,10 @@ impl Locations {
         }
         locations.add_quorum_log(layout, world);
         for (partition, records) in &readings.deleted_logs {
-            locations.add_deleted_log(layout, *partition, records);
+            let open = readings.undecided.iter().find(|it| it.partition == *partition);
+            locations.add_deleted_log(layout, *partition, records, open);
         }
+        readings.undecided.iter().for_each(|open| locations.add_undecided(layout, open));
         for (partition, batch) in &readings.expired {
             locations.note_marker(*partition, batch);
             if let Some(own) = locations.producer(layout, batch.producer) {
@@ -156,12 +155,6 @@ impl Locations {
         if let BatchKind::Marker(_) = batch.kind {
             self.markers[usize::from(partition.0)].insert(batch.base_offset.unsigned_abs(), 1);
         }
-    }
-
-    /// Whether no coordinator is going to send the marker of a batch.
-    fn is_forgotten(&self, partition: PartitionId, batch: &RecordBatch) -> bool {
-        let knows = |own: &Transaction| own.will_mark(batch.producer_id, partition);
-        self.transactions.as_ref().is_some_and(|all| !all.iter().any(knows))
     }
 
     fn add_log(
@@ -193,7 +186,12 @@ impl Locations {
                 Some(decision) => Mark::Decided(decision),
                 None if !batch.kind.is_transactional() => Mark::None,
                 // A leader that is down or starting may be replaced by one that has the marker.
-                None if leads && is_stable && self.is_forgotten(partition, batch) => Mark::Never,
+                None if leads
+                    && is_stable
+                    && is_forgotten(self.transactions.as_deref(), partition, batch) =>
+                {
+                    Mark::Never
+                }
                 None => Mark::Awaited,
             };
             let range = LogRange { mark, ..LogRange::new(partition, batch) };
@@ -218,13 +216,34 @@ impl Locations {
     }
 
     /// Deleting a topic doesn't undo its duplicates, its disorder or what its markers decided.
-    fn add_deleted_log(&mut self, layout: &Layout, partition: PartitionId, records: &Records) {
+    fn add_deleted_log(
+        &mut self,
+        layout: &Layout,
+        partition: PartitionId,
+        records: &Records,
+        open: Option<&Undecided>,
+    ) {
         self.candidates[usize::from(partition.0)].is_deleted = true;
         let mut decision = records.decider();
         for batch in records.iter() {
-            let mark = decision(batch).map_or(Mark::None, Mark::Decided);
+            let hangs = batch.kind.is_transactional()
+                && layout.process(batch.producer) == layout.program
+                && is_forgotten(open.and_then(|it| it.transactions.as_deref()), partition, batch);
+            let unmarked = if hangs { Mark::Never } else { Mark::None };
+            let mark = decision(batch).map_or(unmarked, Mark::Decided);
             if let Some(index) = writer_index(layout, batch.producer) {
                 self.add_led(layout, index, LogRange { mark, ..LogRange::new(partition, batch) });
+            }
+        }
+    }
+
+    fn add_undecided(&mut self, layout: &Layout, open: &Undecided) {
+        self.candidates[usize::from(open.partition.0)] = open.candidates.clone();
+        for (broker, batch) in &open.copies {
+            if layout.process(batch.producer) == layout.program
+                && let Some(own) = self.producer(layout, batch.producer)
+            {
+                own.possible.push((LogRange::new(open.partition, batch), *broker));
             }
         }
     }
@@ -288,6 +307,11 @@ impl Locations {
             own.in_transit.push(InTransit { first, end, is_safe });
         }
     }
+}
+
+/// Whether no coordinator is going to send the marker of a batch.
+fn is_forgotten(all: Option<&[Transaction]>, partition: PartitionId, batch: &RecordBatch) -> bool {
+    all.is_some_and(|all| !all.iter().any(|own| own.will_mark(batch.producer_id, partition)))
 }
 
 /// A node's index in [`Locations::producers`].

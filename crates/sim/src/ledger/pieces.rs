@@ -298,7 +298,8 @@ impl<'a> Sweep<'a> {
         let transaction = endings.map(|all| TransactionFate::of(all.at(first), mark));
         let risk = match kept {
             _ if transaction.is_some_and(TransactionFate::is_aborted) => None,
-            _ if response.answer != Answer::Acknowledged || expired.is_some() => None,
+            _ if response.answer != Answer::Acknowledged => None,
+            _ if expired.is_some() && !possible.iter().any(|(range, _)| is_deleted(range)) => None,
             Some(range) => self.candidates.get(usize::from(range.partition.0)).and_then(|known| {
                 let leader = known.leader.filter(|_| !led.is_empty());
                 let others = possible.iter().map(|(_, broker)| *broker);

@@ -1,6 +1,7 @@
 //! Notes on what the members of groups processed, and on what retention deleted. They are taken in
 //! every run, with or without a history, and grow only when something unusual happens.
 
+use super::deletions::Undecided;
 use super::groups::key;
 use super::{DELAY, Span};
 use crate::recording::value_runs::ValueRuns;
@@ -18,6 +19,7 @@ pub(crate) struct Readings {
     pub(crate) expired: Vec<(PartitionId, RecordBatch)>,
     /// The leader's last log of each deleted partition that had records. They are in `expired` too.
     pub(crate) deleted_logs: Vec<(PartitionId, Records)>,
+    pub(super) undecided: Vec<Undecided>,
     /// How many records each member's producer has been given, by its index.
     forwarded: BTreeMap<u16, u64>,
 }

@@ -78,7 +78,7 @@ impl World {
     }
 
     /// Whether the admin client awaits an answer that can change what a name means.
-    pub(super) fn is_changing_topics(&self, layout: &Layout) -> bool {
+    pub(crate) fn is_changing_topics(&self, layout: &Layout) -> bool {
         let Some(Node::Admin(admin)) = &self.processes[layout.admin()].node else { return false };
         admin.finished() < self.last_topic_call
     }

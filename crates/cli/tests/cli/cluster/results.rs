@@ -70,6 +70,14 @@ fn records_at_risk_leave_the_result_open() {
     check(&[three], risk, "Can't tell. 3 of 3 acknowledged records can still be lost", 0);
     check(&[three, NONE_LOST], risk, "Can't tell. 3 of 3", 1);
     check(&[three, "expect records lost <= 3"], risk, "Passed. 3 of 3", 0);
+
+    let clean_up = |cluster: &Cluster, mut client: Client| {
+        assert!(client.write(-1, 2));
+        risk(cluster, client);
+        assert_eq!([(); 2].map(|()| cluster.post("delete topic orders").0), [200, 409]);
+    };
+    let report = check(&[three, NONE_LOST], clean_up, "Can't tell. 3 of 5", 1);
+    assert!(report["verdict"].to_string().contains("A topic was deleted before"), "{report}");
 }
 
 #[test]
