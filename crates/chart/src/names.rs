@@ -94,10 +94,7 @@ impl<'a> Names<'a> {
             CutConnections(connections) => named(ChartTexts::cut, self.link(&connections.link())),
             HealConnections(connections) => named(ChartTexts::heal, self.link(&connections.link())),
             HealAll => [words.heal_all, words.everyone].map(str::to_string),
-            Slow(link, latency) => {
-                let link = self.link(link);
-                [words.slow(&link, &latency.to_string()), link]
-            }
+            Slow(link, by) => [words.slow(&self.link(link), &by.to_string()), self.link(link)],
             SlowDisk(id, Micros::ZERO) => node(ChartTexts::usual_disk, id),
             SlowDisk(id, latency) => with(ChartTexts::slow_disk, id, latency.to_string()),
             SlowBroker(id, 1) => node(ChartTexts::usual_pace, id),

@@ -113,10 +113,8 @@ impl World {
                 self.set_pace(process, Pace { write: *write, ..self.host_of(process).pace });
             }
             Action::SlowBroker(_, factor) => {
-                let handling = match factor {
-                    0 | 1 => Micros::ZERO,
-                    factor => USUAL_HANDLING * u64::from(*factor),
-                };
+                let factor = if *factor > 1 { u64::from(*factor) } else { 0 };
+                let handling = USUAL_HANDLING * factor;
                 self.set_pace(process, Pace { handling, ..self.host_of(process).pace });
             }
             Action::Produce { producer, partition, count } => {

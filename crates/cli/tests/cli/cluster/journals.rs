@@ -73,7 +73,7 @@ fn a_journal_that_cannot_be_replayed_is_shown_with_its_saved_result() {
     for (pointer, value, reason) in [
         ("/trace_hash", json!("0123456789abcdef"), "not 0123456789abcdef"),
         ("/script", json!(format!("{SCRIPT}teleport broker 1\n")), "script has errors"),
-        ("/entries/1/input", unknown, "can't carry out"),
+        ("/entries/2/input", unknown, "can't carry out"),
         // The simulator panics at entries that don't ascend.
         ("/entries/0/at", json!(u32::MAX), "can't carry out"),
     ] {

@@ -174,7 +174,7 @@ fn an_old_release_keeps_its_rule_for_the_minimum() {
         let (cluster, mut response) = (Cluster::start(&folder, &["a.hw"]), [0; 30]);
         let mut stream = TcpStream::connect(&cluster.servers[0]).expect("it listens");
         stream
-            .write_all(&produce(-1, 1))
+            .write_all(&produce(-1, 3))
             .and(stream.read_exact(&mut response))
             .expect("it responds");
         let (_, told) = cluster.end();
