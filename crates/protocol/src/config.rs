@@ -56,8 +56,8 @@ pub trait Setting {
 }
 
 macro_rules! setting {
-    ($($type:ty: $number:ident => $value:expr;)*) => {
-        $(impl Setting for $type {
+    ($($(#[$attribute:meta])? $type:ty: $number:ident => $value:expr;)*) => {
+        $($(#[$attribute])? impl Setting for $type {
             fn set(&mut self, $number: u64) -> bool {
                 let value: Option<$type> = $value;
                 value.is_some_and(|value| {
@@ -78,8 +78,8 @@ setting! {
     Micros: number => Some(Micros(number));
     Option<Micros>: number => Some(Some(Micros(number)));
     Option<u16>: _number => None;
-    Option<String>: _number => None;
-    Vec<(ConfigKey, i64)>: _number => None;
+    #[doc(hidden)] Option<String>: _number => None;
+    #[doc(hidden)] Vec<(ConfigKey, i64)>: _number => None;
     Acks: _number => None;
     AutoOffsetReset: _number => None;
     IsolationLevel: _number => None;

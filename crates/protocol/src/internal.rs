@@ -44,6 +44,7 @@ const COORDINATOR: NodeId = NodeId(u16::MAX);
 const SIZE: u32 = 60;
 
 /// The marker that ends a producer's transaction in one partition.
+#[doc(hidden)]
 pub fn marker(decision: Decision, of: Identity, coordinator_epoch: LeaderEpoch) -> RecordBatch {
     batch(BatchKind::Marker(decision), 1, coordinator_epoch.unsigned_abs().into(), Some(of))
 }

@@ -164,6 +164,7 @@ impl Transaction {
     }
 
     /// When its latest transaction began; `None` if there was none since InitProducerId.
+    #[doc(hidden)]
     pub fn start(&self) -> Option<Time> {
         (self.state != TransactionState::Empty).then_some(self.started)
     }
