@@ -37,7 +37,7 @@ fn a_signal_ends_the_service_behind_a_wrapper() {
     // SIGABRT is what a panic raises in a release build.
     for signal in [Signal::TERM, Signal::HUP, Signal::INT, Signal::KILL, Signal::ABORT] {
         let folder = Folder::with("empty", "");
-        let program = format!("({READY}; {LINGER}); true");
+        let program = format!("({LINGER}) & {READY}; wait");
         let mut cluster = start(&folder, &["--report", "a.json"], &program);
         assert!(cluster.responds(1, REQUEST));
         kill_process(Pid::from_child(&cluster.tool), signal).expect("it runs");
