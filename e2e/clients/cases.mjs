@@ -167,13 +167,13 @@ for (const test of ["TestGroupETL", "TestTxnEtl"]) {
     return async (bench) => {
       const { servers, end } = await bench.serve();
       Object.assign(bench.env, { KGO_SEEDS: servers, KGO_TEST_RF: "3", KGO_TEST_RECORDS: "2000" });
-      const choice = [`-test.run=^${test}$/^(range|cooperative-sticky)$`, "-test.skip=././848|././static"];
+      const choice = [`-test.run=^${test}$/^(range|cooperative-sticky)$`];
       const child = bench.start([...program, "-test.v", "-test.timeout=8m", ...choice]);
       const status = await child.ended;
       const passed = child.out.match(/--- PASS: \w+\//g)?.length ?? 0;
-      assert.ok(status === 0 && passed === 2, `${passed} of 2 passed\n${child.out.slice(-5000)}`);
+      assert.ok(status === 0 && passed === 4, `${passed} of 4 passed\n${child.out.slice(-5000)}`);
       await end();
-      return "2 of 2 passed";
+      return "4 of 4 passed";
     };
   };
 }
@@ -191,9 +191,7 @@ for (const part of ["producer", "consumer"]) {
       const lines = child.out.trim().split("\n");
       const failures = lines.filter((line) => /^(FAILED|ERROR) /.test(line)).map((line) => line.replace(/^.*?::/, ""));
       const summary = [lines.findLast((line) => / in [\d.]+s/.test(line)), ...failures].join("\n");
-      // That test infers the release from the requests that are offered, and Highwater offers fewer.
-      const isKnown = failures.length === 1 && failures[0].startsWith("test_kafka_version_infer");
-      assert.ok(status === 0 || isKnown, summary);
+      assert.equal(status, 0, summary);
       await end();
       return summary;
     };
