@@ -52,7 +52,7 @@ test("a click crashes the leader under a running program", async ({ page }) => {
 
     process.kill(tool.pid, "SIGTERM");
     await page.getByText("The run ended at").waitFor();
-    assert.match(await page.textContent("h1"), /^No acknowledged record of the program was lost.* 4 records\.$/);
+    assert.match(await page.textContent("h1"), /^Passed\. No acknowledged record of the program was lost.* 4 records\.$/);
     assert.ok(await page.isDisabled(ui.liveLine));
     assert.equal(await tool.ended, 0);
   } finally {
