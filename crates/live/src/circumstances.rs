@@ -45,6 +45,9 @@ pub struct Circumstances {
     pub behind: Micros,
     /// The same, while an action of the script was due.
     pub jump: Micros,
+    /// The topics that the script's file names, and leaves to the program. A replay needs none,
+    /// since it keeps the original's status.
+    pub awaited_topics: Vec<String>,
     pub caveats: Vec<String>,
     pub notices: Vec<String>,
     /// The subjects of those.

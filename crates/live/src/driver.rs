@@ -101,7 +101,7 @@ impl Driver {
     pub fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
         let Options { printer, caveats, is_strict, .. } = options;
         caveats.iter().for_each(|caveat| printer.tell(caveat));
-        let run = script.run();
+        let (run, awaited_topics) = (script.run(), script.awaited_topics());
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
         Driver {
@@ -116,7 +116,12 @@ impl Driver {
             ends: None,
             watched: None,
             unconfirmed: Vec::new(),
-            circumstances: Circumstances { caveats, is_strict, ..Circumstances::default() },
+            circumstances: Circumstances {
+                caveats,
+                is_strict,
+                awaited_topics,
+                ..Circumstances::default()
+            },
             printer,
         }
     }

@@ -42,8 +42,9 @@ pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumsta
     judge.faults();
     judge.deleted_transactions(ledger);
 
-    let is_broken = around.failure().is_some() || around.is_at_limit() || !report.connected;
-    let lenient = if around.is_at_limit() { 2 } else { u8::from(is_broken || !report.passed) };
+    let is_void = around.is_at_limit() || judge.names_unknown_topic();
+    let is_broken = around.failure().is_some() || is_void || !report.connected;
+    let lenient = if is_void { 2 } else { u8::from(is_broken || !report.passed) };
     let least = around.original.as_ref().map_or(0, |original| original.status);
     judge.original(!around.is_strict && least > lenient);
     let result = judge.result();
@@ -76,6 +77,13 @@ impl Judge<'_> {
 
     fn has_ended(&self) -> bool {
         self.run.now() == self.run.schedule().end
+    }
+
+    /// A topic that never came to exist is an error in the script, which shows only at the end.
+    fn names_unknown_topic(&self) -> bool {
+        let is_unknown =
+            |name: &String| self.run.schedule().topic_specs().all(|it| it.name != *name);
+        self.has_ended() && self.around.awaited_topics.iter().any(is_unknown)
     }
 
     /// What decided the result comes first. A run that goes on has no final word.

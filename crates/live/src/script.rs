@@ -6,7 +6,7 @@ use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
 use highwater_scenario::ast::Statement;
 use highwater_scenario::{Diagnostic, Plan, Severity, compile_live};
-use highwater_sim::{Recording, Run};
+use highwater_sim::{Action, Recording, Run};
 use highwater_words::{Lang, texts};
 
 pub struct Source {
@@ -70,6 +70,17 @@ impl Script {
     /// Its run at time 0.
     pub(crate) fn run(&self) -> Run {
         Run::recording(self.plan.schedule.clone(), Recording::History)
+    }
+
+    /// The topics that it names, and neither declares nor creates.
+    pub(crate) fn awaited_topics(&self) -> Vec<String> {
+        let schedule = &self.plan.schedule;
+        let creates = |name: &String| {
+            let mut actions = schedule.actions.iter().map(|timed| &timed.action);
+            actions.any(|it| matches!(it, Action::CreateTopic(new) if new.name == *name))
+        };
+        let named = schedule.program().into_iter().flat_map(|it| &it.topic_names);
+        named.filter(|name| !creates(name)).cloned().collect()
     }
 
     /// A line's text, by its number.

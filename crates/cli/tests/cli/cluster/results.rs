@@ -137,6 +137,18 @@ fn a_suite_that_tests_refusals_seeks_and_aborts_passes() {
 }
 
 #[test]
+fn a_topic_that_never_exists_keeps_the_status_of_an_error() {
+    let create = |_: &Cluster, mut client: Client| client.create_topic();
+    for (lines, status) in [
+        ("at 5h delete topic bills", 2),
+        ("at 5h delete topic orders", 0),
+        ("at 4h create topic bills replicas=[1]\nat 5h delete topic bills", 0),
+    ] {
+        check(&["brokers 1\n", lines], create, "Can't tell.", status);
+    }
+}
+
+#[test]
 fn a_transaction_whose_marker_is_deleted_is_named_as_unchecked() {
     let delete = |cluster: &Cluster, mut client: Client| {
         client.write_and_abort();
