@@ -6,7 +6,7 @@ cd "$(dirname "$0")"
 TOOLS=$PWD/../../../target/recorder
 # A cache of Cargo's target folder brings this one back empty.
 [ -x "$TOOLS/bin/pip" ] || python3 -m venv "$TOOLS"
-"$TOOLS/bin/pip" install -q --disable-pip-version-check -r clients/python/requirements.txt ruff==0.17.8 mypy==2.5.0
+"$TOOLS/bin/pip" install -q --disable-pip-version-check -r clients/python/requirements.txt ruff==0.17.8 mypy==2.5.0 pytest==9.2.0
 "$TOOLS/bin/ruff" format --no-cache --check
 "$TOOLS/bin/ruff" check --no-cache
 "$TOOLS/bin/mypy" --cache-dir "$TOOLS/mypy-cache"
