@@ -314,7 +314,7 @@ impl Driver {
         let run = self.cluster.run_mut();
         self.script
             .speaking(lang, |script| script.add(lines, time, run))
-            .map_err(|mistake| Refusal::Wrong(mistake.words(&*self.printer)))?;
+            .map_err(|wrong| Refusal::Wrong(wrong.words(&*self.printer)))?;
         self.started.get_or_insert_with(Instant::now);
         self.advance(time);
         self.hand_out();

@@ -27,17 +27,17 @@ impl Source {
 }
 
 /// Why lines can't be added.
-pub(crate) enum Mistake {
+pub(crate) enum WrongLines {
     /// With the script that has the lines.
     Errors(Vec<Diagnostic>, Source),
     Other(String),
 }
 
-impl Mistake {
+impl WrongLines {
     pub fn words(self, printer: &dyn Printer) -> String {
         match self {
-            Mistake::Errors(errors, source) => printer.errors(&errors, &source),
-            Mistake::Other(sentence) => sentence,
+            WrongLines::Errors(errors, source) => printer.errors(&errors, &source),
+            WrongLines::Other(sentence) => sentence,
         }
     }
 }
@@ -94,7 +94,7 @@ impl Script {
 
     /// Adds actions to the script and to its run. Those without a time happen at `time`, which is
     /// a whole millisecond. The error says what is wrong with them.
-    pub(crate) fn add(&mut self, lines: &str, time: Time, run: &mut Run) -> Result<(), Mistake> {
+    pub(crate) fn add(&mut self, lines: &str, time: Time, run: &mut Run) -> Result<(), WrongLines> {
         let at = format!("at {} ", instant(time).replace(' ', ""));
         let lines =
             lines.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with('#'));
@@ -106,22 +106,22 @@ impl Script {
     }
 
     /// The same for lines that have their times.
-    pub(crate) fn extend(&mut self, lines: &str, run: &mut Run) -> Result<(), Mistake> {
+    pub(crate) fn extend(&mut self, lines: &str, run: &mut Run) -> Result<(), WrongLines> {
         let (old, x) = (&self.source, texts(self.source.lang).cluster);
         let source = Source::new(&old.name, format!("{}{lines}", old.text), old.lang);
         let mut compiled = compile_live(&source.text);
         let Some(plan) = compiled.plan else {
             compiled.diagnostics.retain(|diagnostic| diagnostic.severity() == Severity::Error);
-            return Err(Mistake::Errors(compiled.diagnostics, source));
+            return Err(WrongLines::Errors(compiled.diagnostics, source));
         };
         let known = self.lines();
         let added = compiled.script.statements().filter(|(line, _)| line.number > known);
         let is_action = |statement: &Statement| matches!(statement, Statement::At { .. });
         if lines.is_empty() || !added.map(|(_, statement)| statement).all(is_action) {
-            return Err(Mistake::Other(x.only_actions.to_owned()));
+            return Err(WrongLines::Other(x.only_actions.to_owned()));
         }
         if !run.add_actions(&plan.schedule) {
-            return Err(Mistake::Other(x.past(&instant(run.now()))));
+            return Err(WrongLines::Other(x.past(&instant(run.now()))));
         }
         *self = Script { source, plan };
         Ok(())

@@ -86,7 +86,7 @@ fn created(
 }
 
 /// The client hears that the topic is unknown, and asks again. It never gets the controller's
-/// answer, so only a notice can tell of the simulator's limits.
+/// answer, so only a notice can report the simulator's limits.
 pub(super) fn create_if_missing(call: &mut Call, name: &TopicName) {
     let is_allowed = call.state.run.schedule().program().is_some_and(|it| it.creates_topics);
     if !is_allowed || call.state.topics.named(name).is_some() {
