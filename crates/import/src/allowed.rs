@@ -4,6 +4,7 @@
 //! address can pass, under whatever name it is written.
 
 use highwater_scenario::ast::Value;
+pub use highwater_scenario::is_legal_topic;
 use highwater_scenario::keys::{self, Kind, Levels};
 
 /// Where a setting stands.
@@ -23,6 +24,7 @@ pub const LABELS: [&str; 4] = ["broker.rack", "client.rack", "group.id", "transa
 pub const AUTO_CREATE: &str = "auto.create.topics.enable";
 
 const NUMBER: Kind = Kind::Count { min: 0, max: i64::MAX as u64 };
+const NEVER: &str = "9223372036854775807";
 const TIMESTAMPS: Kind = Kind::Choice(&["CreateTime", "LogAppendTime"]);
 const POLICY: Kind = Kind::Choice(&["delete", "compact", "compact,delete", "delete,compact"]);
 
@@ -30,9 +32,12 @@ const POLICY: Kind = Kind::Choice(&["delete", "compact", "compact,delete", "dele
 /// are left out, so that the verdict doesn't warn of them.
 const UNSIMULATED: &[(&str, Level, Kind, &[&str])] = &[
     (AUTO_CREATE, Level::Server, Kind::Bool, &["true"]),
+    ("delete.topic.enable", Level::Server, Kind::Bool, &["true"]),
     ("log.cleanup.policy", Level::Server, POLICY, &["delete"]),
     ("cleanup.policy", Level::Topic, POLICY, &["delete"]),
     ("log.message.timestamp.type", Level::Server, TIMESTAMPS, &["CreateTime"]),
+    ("log.message.timestamp.before.max.ms", Level::Server, NUMBER, &[NEVER]),
+    ("log.message.timestamp.after.max.ms", Level::Server, NUMBER, &[NEVER, "3600000"]),
     ("message.timestamp.type", Level::Topic, TIMESTAMPS, &["CreateTime"]),
     ("partitioner.rack.aware", Level::Producer, Kind::Bool, &["false"]),
     ("partitioner.ignore.keys", Level::Producer, Kind::Bool, &["false"]),
@@ -96,12 +101,6 @@ impl Allowed {
         keys::read_value(self.kind, &Value::Word(value.clone()))?;
         Some(if self.kind == Kind::Acks && value == "-1" { "all".to_owned() } else { value })
     }
-}
-
-/// Kafka's rule for the names of topics.
-pub fn is_topic_name(name: &str) -> bool {
-    let is_legal = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
-    (1..=249).contains(&name.len()) && name.chars().all(is_legal) && name != "." && name != ".."
 }
 
 /// A node's id: Kafka's have 32 bits and a sign.

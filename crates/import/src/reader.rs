@@ -1,6 +1,6 @@
 //! What has been read so far. Each format adds to it, and `complete` makes a setup of it.
 
-use crate::allowed::{Level, is_topic_name};
+use crate::allowed::{Level, is_legal_topic};
 use crate::deployment::Tool;
 use crate::formats::deciding;
 use crate::note::{Doubt, Note, Problem};
@@ -343,7 +343,7 @@ impl Reader {
 
     /// The value of an entry as a topic's name; anything else is noted.
     pub fn topic_name(&mut self, entry: &Entry) -> Option<Sourced<String>> {
-        if !is_topic_name(&entry.value) {
+        if !is_legal_topic(&entry.value) {
             self.unusable(entry);
             return None;
         }

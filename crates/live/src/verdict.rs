@@ -7,8 +7,8 @@ use highwater_protocol::internal::TopicRole;
 use highwater_protocol::{Micros, Time};
 use highwater_report::ActionReport;
 use highwater_report::program::{ProgramRecordsReport, ProgramReport};
-use highwater_sim::Run;
 use highwater_sim::ledger::Fate;
+use highwater_sim::{Action, Run};
 use highwater_words::{ClusterTexts, Texts, texts};
 use std::collections::BTreeSet;
 
@@ -36,11 +36,29 @@ pub fn details(
     lines.extend(around.caveats.iter().cloned());
     lines.extend(was_stopped.then(|| x.stopped(&short_instant(run.now()))));
     lines.extend(counted(counts, x).into_iter().chain(writes(report, x)).chain(reads(report, x)));
+    lines.extend(created_again(run).map(|topic| x.created_again(topic)));
+    lines.extend(may_return(report, run).then(|| x.stays_deleted.to_owned()));
     lines.extend(own_topics(run, t).into_iter().chain(around.notices.iter().cloned()));
     lines.extend(
         (around.behind >= BEHIND_NOTABLY).then(|| x.behind(&rough_duration(around.behind))),
     );
     lines
+}
+
+/// A topic that the program read both before its deletion and after it was created again.
+fn created_again(run: &Run) -> Option<&str> {
+    let (history, mut seen) = (run.history(), BTreeSet::new());
+    let read = history.program.read.iter().filter_map(|id| Some(history.partition(*id)?.topic));
+    let mut names = BTreeSet::from_iter(read).into_iter().map(|id| run.schedule().topic_name(id));
+    names.find(|name| !seen.insert(*name))
+}
+
+/// Whether the run has a crash, and deleted records in a topic that still exists.
+fn may_return(report: &ProgramReport, run: &Run) -> bool {
+    let mut past = run.schedule().actions.iter().filter(|timed| timed.at <= run.now());
+    let mut deleted = report.records.iter().filter(|it| it.fate == Fate::Expired);
+    past.any(|timed| matches!(timed.action, Action::Crash(_) | Action::PowerLoss(_)))
+        && deleted.any(|it| run.metadata().topic_named(&it.topic).is_some())
 }
 
 /// How many records are lost, or at risk, and where.
@@ -130,7 +148,7 @@ fn own_topics(run: &Run, t: &Texts) -> Option<String> {
     let names = schedule.program()?.topics.iter().map(|topic| topic.name.as_str());
     let mut names = BTreeSet::from_iter(names);
     let created = schedule.actions.iter().filter_map(|timed| match &timed.action {
-        highwater_sim::Action::CreateTopic(spec) => Some(spec),
+        Action::CreateTopic(spec) => Some(spec),
         _ => None,
     });
     for scripted in schedule.topics.iter().chain(created) {

@@ -6713,6 +6713,9 @@ cluster-none-acknowledged = The program sent records, but the brokers acknowledg
 cluster-none-fetched = The program asked for records, but got none.
 cluster-no-records = The program connected, and neither wrote nor read records.
 cluster-skipped = Records that the program committed past, and never fetched: { $count }.
+cluster-created-again = The program read { $topic } after it was created again. Whether a consumer kept its old offset and skipped records wasn't checked.
+cluster-stays-deleted = Deleted records stay deleted here. In Kafka, they can return after a crash.
+cluster-deletes-topics = Topics can be deleted here, although `delete.topic.enable` is false.
 cluster-skipped-on-purpose = If it seeks forward on purpose, add `expect records skipped >= 0` to the script.
 cluster-deleted-at-risk = A topic was deleted before that was decided. Let your test wait for the election before it cleans up.
 cluster-stopped = Highwater stopped the program, and the run ended at { $time }.

@@ -4727,6 +4727,9 @@ cluster-none-acknowledged = 程序发送了消息，但 broker 一条也没有�
 cluster-none-fetched = 程序请求了消息，但一条也没有收到。
 cluster-no-records = 程序已连接，没有写入或读取消息。
 cluster-skipped = 程序提交时越过、从未拉取的消息：{ $count } 条。
+cluster-created-again = { $topic } 重新创建之后，程序读取过它。没有检查消费者是否沿用旧的偏移量而跳过了消息。
+cluster-stays-deleted = 在这里，删除的消息不会恢复。在 Kafka 中，它们可能在崩溃后重新出现。
+cluster-deletes-topics = 虽然 `delete.topic.enable` 为 false，这里仍然可以删除主题。
 cluster-skipped-on-purpose = 如果程序是有意向前跳过的，请在脚本中加上 `expect records skipped >= 0`。
 cluster-deleted-at-risk = 还没有结果，主题就被删除了。请让测试等到选举之后再清理。
 cluster-stopped = Highwater 停止了程序，运行在 { $time } 结束。

@@ -4727,6 +4727,9 @@ cluster-none-acknowledged = 程式傳送了訊息，但 broker 一筆也沒有�
 cluster-none-fetched = 程式請求了訊息，但一筆也沒有收到。
 cluster-no-records = 程式已連線，沒有寫入或讀取訊息。
 cluster-skipped = 程式提交時越過、從未拉取的訊息：{ $count } 筆。
+cluster-created-again = { $topic } 重新建立之後，程式讀取過它。沒有檢查消費者是否沿用舊的 offset 而跳過了訊息。
+cluster-stays-deleted = 在這裡，刪除的訊息不會恢復。在 Kafka 中，它們可能在崩潰後重新出現。
+cluster-deletes-topics = 雖然 `delete.topic.enable` 為 false，這裡仍然可以刪除 topic。
 cluster-skipped-on-purpose = 如果程式是刻意向前跳過的，請在腳本中加上 `expect records skipped >= 0`。
 cluster-deleted-at-risk = 還沒有結果，topic 就被刪除了。請讓測試等到選舉之後再清理。
 cluster-stopped = Highwater 停止了程式，執行在 { $time } 結束。

@@ -82,10 +82,15 @@ fn release(script: &Source) -> Option<Generation> {
 
 fn of_script(Source { name, text, lang, .. }: Source, plan: Plan) -> Input {
     let (x, kafka) = (texts(lang).cluster, plan.generation.to_string());
-    let caveats = Vec::from_iter(match replaces_zookeeper(&plan) {
+    let mut caveats = Vec::from_iter(match replaces_zookeeper(&plan) {
         true => Some(x.without_zookeeper(&kafka)),
         false => (plan.generation.version() < (4, 0, 0)).then(|| x.newer_requests(&kafka)),
     });
+    let files = plan.schedule.program().into_iter().flat_map(|it| &it.properties.files);
+    let forbids_deletion = files
+        .flat_map(|(_, settings)| settings)
+        .any(|(key, value)| key == "delete.topic.enable" && value == "false");
+    caveats.extend(forbids_deletion.then(|| x.deletes_topics.to_owned()));
     let script = Script { source: highwater_live::Source::new(&name, text, lang), plan };
     Input { script, setup: None, ports: BTreeMap::new(), caveats }
 }

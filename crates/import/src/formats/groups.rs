@@ -1,6 +1,6 @@
 //! The output of `kafka-consumer-groups --describe`.
 
-use crate::allowed::is_topic_name;
+use crate::allowed::is_legal_topic;
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::{Client, ClientKind, GroupOffset, Origin, Place, Setting, Settings};
@@ -51,7 +51,7 @@ fn row(cells: &[&str], topic: usize, offsets: usize, place: Place) -> Option<Gro
     };
     Some(GroupOffset {
         group: cells.first().filter(|_| topic > 0).map(|group| (*group).to_owned()),
-        topic: (*cells.get(topic).filter(|name| is_topic_name(name))?).to_owned(),
+        topic: (*cells.get(topic).filter(|name| is_legal_topic(name))?).to_owned(),
         partition: cells.get(topic + 1)?.parse::<i32>().ok()?.try_into().ok()?,
         committed: offset(offsets)?,
         log_end: offset(offsets + 1)?,

@@ -1,6 +1,6 @@
 //! The output of `kafka-topics --describe` since 0.8, and of `kafka-broker-api-versions`.
 
-use crate::allowed::{Level, is_topic_name, node_id};
+use crate::allowed::{Level, is_legal_topic, node_id};
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::{Origin, Partition, PartitionState, Place, Setting};
@@ -151,7 +151,7 @@ fn version_of(line: &str, fields: &Fields) -> Option<&'static str> {
 }
 
 fn topic(fields: &Fields, place: Place, reader: &mut Reader) -> Option<()> {
-    let name = fields.get("topic").filter(|name| is_topic_name(name))?;
+    let name = fields.get("topic").filter(|name| is_legal_topic(name))?;
     let count = |label| fields.get(label)?.parse().ok().filter(|count| *count > 0);
     let (partitions, factor) = (count("partitioncount")?, count("replicationfactor")?);
     // Values can have commas, too. What follows one has no `=`, or no name that is read here.
@@ -178,7 +178,7 @@ fn topic(fields: &Fields, place: Place, reader: &mut Reader) -> Option<()> {
 }
 
 fn partition(fields: &Fields, place: Place, reader: &mut Reader) -> Option<()> {
-    let name = fields.get("topic").filter(|name| is_topic_name(name))?;
+    let name = fields.get("topic").filter(|name| is_legal_topic(name))?;
     let number = node_id(fields.get("partition")?)?;
     let leader = match fields.get("leader")? {
         none if none == "-1" || none.eq_ignore_ascii_case("none") => None,

@@ -1,7 +1,7 @@
 //! The JSON of `kafka-reassign-partitions`, alone or in that tool's output.
 
 use super::listing::is_assignment;
-use crate::allowed::{is_topic_name, node_id};
+use crate::allowed::{is_legal_topic, node_id};
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::{Move, Place};
@@ -54,7 +54,7 @@ fn objects(text: &str) -> impl Iterator<Item = (&str, u32)> {
 fn assignment(json: &Yaml) -> Option<Move> {
     let ids = json.get("replicas")?.items().iter().map(|id| node_id(id.text()?));
     Some(Move {
-        topic: json.text_at("topic").filter(|name| is_topic_name(name))?.to_owned(),
+        topic: json.text_at("topic").filter(|name| is_legal_topic(name))?.to_owned(),
         partition: node_id(json.text_at("partition")?)?,
         replicas: ids.collect::<Option<Vec<u32>>>().filter(|ids| is_assignment(ids))?,
         place: json.place,

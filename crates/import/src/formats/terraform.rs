@@ -5,7 +5,7 @@ mod values;
 use super::deciding::{self, Kind};
 use super::msk::{self, Cluster, Configuration};
 use super::others::mentions_kafka;
-use crate::allowed::is_topic_name;
+use crate::allowed::is_legal_topic;
 use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::Reader;
@@ -142,12 +142,12 @@ type Uses = BTreeMap<Place, BTreeSet<Tool>>;
 
 impl<'a> Modules<'a> {
     fn add_topic(&self, topic: Value<'a>, tool: Tool, uses: &mut Uses, reader: &mut Reader) {
-        let label = Some(topic.label()).filter(|it| is_topic_name(it)).unwrap_or("${}".into());
+        let label = Some(topic.label()).filter(|it| is_legal_topic(it)).unwrap_or("${}".into());
         let topic = &self.resolved(topic);
         if topic.node.text().is_some() {
             return reader.not_followed(topic.node.place, "topics");
         }
-        let name = self.entry(topic, "name").filter(|it| is_topic_name(&it.value));
+        let name = self.entry(topic, "name").filter(|it| is_legal_topic(&it.value));
         let name = name.unwrap_or(Entry::new("name", &label, topic.node.place));
         let partitions = self.entry(topic, "partitions").or(self.entry(topic, "partition_count"));
         let factor = self.entry(topic, "replication_factor");

@@ -149,6 +149,27 @@ fn a_topic_that_never_exists_keeps_the_status_of_an_error() {
 }
 
 #[test]
+fn a_topic_that_is_created_again_and_a_crash_after_a_deletion_are_named() {
+    for is_so in [true, false] {
+        let work = |cluster: &Cluster, mut client: Client| {
+            assert!(client.write(-1, 3) && client.fetch(0));
+            if is_so {
+                assert_eq!(cluster.post("delete topic orders").0, 200);
+                client.create_topic();
+                eventually(|| client.write(-1, 3) && client.fetch(0));
+            }
+            client.delete_records(1);
+            if is_so {
+                assert_eq!(cluster.post("crash broker 1").0, 200);
+            }
+        };
+        let verdict = check(&[ONE], work, "Passed.", 0)["verdict"].to_string();
+        let named = ["created again", "can return"].map(|words| verdict.contains(words));
+        assert_eq!(named, [is_so; 2], "{verdict}");
+    }
+}
+
+#[test]
 fn a_transaction_whose_marker_is_deleted_is_named_as_unchecked() {
     let delete = |cluster: &Cluster, mut client: Client| {
         client.write_and_abort();

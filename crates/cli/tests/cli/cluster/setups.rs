@@ -142,6 +142,17 @@ fn messages_name_the_lines_of_the_users_script() {
 }
 
 #[test]
+fn bounds_of_timestamps_are_kept_and_forbidden_deletion_is_named() {
+    for allows in [true, false] {
+        let deletion = format!("KAFKA_DELETE_TOPIC_ENABLE={allows}");
+        let text = compose("", &[INSIDE, &deletion, "KAFKA_LOG_MESSAGE_TIMESTAMP_BEFORE_MAX_MS=7"]);
+        let journal = script(&Folder::with("compose.yml", text), &["."]);
+        assert!(journal.contains("log.message.timestamp.before.max.ms=7"), "{journal}");
+        assert_eq!(journal.contains("Topics can be deleted here"), !allows, "{journal}");
+    }
+}
+
+#[test]
 fn only_an_unknown_image_is_taken_to_fit_its_single_broker() {
     for (image, fits) in [("confluentinc/cp-kafka", false), ("our/kafka-kraft", true)] {
         let text = compose("", &[INSIDE]).replace("confluentinc/cp-kafka", image);
