@@ -81,6 +81,14 @@ impl Cluster {
         self.ask(("POST", "script"), "", lines)
     }
 
+    /// How many milliseconds of the script's time have passed, once a request has come.
+    fn millis(&self) -> Option<u64> {
+        let report = self.ask(("GET", "report"), "", "").1;
+        let report: Value = serde_json::from_str(&report).expect("it is JSON");
+        let now = report["end_us"].as_u64().expect("it has a time");
+        (report["connected"] == true).then_some(now / 1_000)
+    }
+
     /// Sends SIGTERM, and gives the exit status and standard error.
     pub fn end(self) -> (i32, String) {
         kill_process(Pid::from_child(&self.tool), Signal::TERM).expect("it runs");

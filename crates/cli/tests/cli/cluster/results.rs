@@ -14,6 +14,9 @@ const ONE: &str = "brokers 1\ntopic orders replicas=[1] max.message.bytes=2000\n
 const NONE_LOST: &str = "expect acknowledged records lost = 0\n";
 const FILES: [&str; 4] = ["--report", "a.json", "--journal", "a.journal"];
 
+/// A script's faults are either due by then, or hours away.
+const EARLY_MILLIS: u64 = 2;
+
 fn json(text: &str) -> Value {
     serde_json::from_str(text).expect("it is JSON")
 }
@@ -29,6 +32,8 @@ fn check(script: &[&str], work: impl Fn(&Cluster, Client), answer: &str, lenient
     let folder = Folder::with("a.hw", script.concat());
     let cluster = Cluster::start(&folder, &[&["a.hw"][..], &FILES].concat());
     work(&cluster, Client::new(&cluster, "app"));
+    // On a fast machine the work is done before the first fault. Without a request, no time passes.
+    eventually(|| cluster.millis().is_none_or(|now| now >= EARLY_MILLIS));
     let ((status, told), report) = (cluster.end(), json(&folder.text("a.json")));
     assert!(told.contains(&format!("\n{answer}")), "{told}");
     assert_eq!((status, &report["result"]), (lenient, &result.into()), "{told}");
@@ -100,8 +105,7 @@ fn a_run_in_which_every_write_was_refused_leaves_the_result_open() {
 fn a_clock_that_jumps_across_a_fault_leaves_the_result_open() {
     let freeze = |cluster: &Cluster, client| {
         write(cluster, client);
-        let report = json(&cluster.ask(("GET", "report"), "", "").1);
-        let soon = report["end_us"].as_u64().expect("it has a time") / 1_000 + 2_000;
+        let soon = cluster.millis().expect("the run has begun") + 2_000;
         assert_eq!(cluster.post(&format!("at {soon}ms pause broker 1 for 10ms")).0, 200);
         let send = |signal| kill_process(Pid::from_child(&cluster.tool), signal).expect("it runs");
         send(Signal::STOP);
