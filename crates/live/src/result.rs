@@ -41,6 +41,7 @@ pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumsta
     judge.expectations();
     judge.faults();
     judge.deleted_transactions(ledger);
+    judge.shared_client_id(ledger);
 
     let is_void = around.is_at_limit() || judge.names_unknown_topic();
     let is_broken = around.failure().is_some() || is_void || !report.connected;
@@ -149,6 +150,10 @@ impl Judge<'_> {
                 };
                 self.add(result, sentences.into_iter().chain(help.map(str::to_owned)));
             }
+        }
+        let late = ledger.program.fetched_after_commit;
+        if late > 0 && !self.allows(Measure::Skipped, Subject::Program, report.skipped + late) {
+            self.add(CantTell, [x.fetched_after_commit(&count(late))]);
         }
         if self.findings.is_empty() && report.acknowledged > 0 {
             self.add(Passed, [x.none_lost(&count(report.acknowledged))]);
@@ -263,6 +268,16 @@ impl Judge<'_> {
         let records: u64 = ledger.program.runs.iter().filter(lacks_marker).map(|it| it.count).sum();
         if records > 0 && !self.report.actions.is_empty() {
             self.add(Passed, [self.t.cluster.expired_in_transactions(&count(records))]);
+        }
+    }
+
+    /// Records that were fetched after their commit have their own sentence, with the same advice.
+    fn shared_client_id(&mut self, ledger: &Ledger) {
+        let (program, history) = (&ledger.program, self.run.history());
+        let first = program.read_under_one_id.first().and_then(|id| history.partition(*id));
+        if let Some(partition) = first.filter(|_| program.fetched_after_commit == 0) {
+            let topic = self.run.schedule().topic_name(partition.topic);
+            self.add(Passed, [self.t.cluster.shared_client_id(topic)]);
         }
     }
 

@@ -101,6 +101,70 @@ fn a_second_reader_hides_no_skip() {
     }
 }
 
+/// How many records were fetched only after their commit, and whether reads could hide a skip.
+fn doubts(bench: Bench) -> (u64, bool) {
+    let ledger = bench.end();
+    assert_eq!(ledger.skipped, 0);
+    (ledger.fetched_after_commit, !ledger.read_under_one_id.is_empty())
+}
+
+#[test]
+fn a_later_reader_with_the_same_client_id_leaves_a_skip_in_doubt() {
+    for (joins, read, late) in [(false, 1, 4), (true, 1, 4), (true, 5, 0)] {
+        let (mut bench, [mut service, audit]) = start(["rdkafka"; 2]);
+        if joins {
+            service.join(&mut bench);
+        }
+        (0..read).for_each(|offset| service.fetch(&mut bench, offset));
+        service.commit(&mut bench, 5);
+        (0..5).for_each(|offset| audit.fetch(&mut bench, offset));
+        assert_eq!(doubts(bench), (late, true));
+    }
+}
+
+#[test]
+fn an_earlier_reader_with_the_same_client_id_is_noticed() {
+    for (id, commits) in [("rdkafka", true), ("rdkafka", false), ("audit", true)] {
+        let (mut bench, [mut service, audit]) = start(["rdkafka", id]);
+        (0..5).for_each(|offset| audit.fetch(&mut bench, offset));
+        service.join(&mut bench);
+        service.fetch(&mut bench, 0);
+        if commits {
+            service.commit(&mut bench, 1);
+        }
+        assert_eq!(doubts(bench), (0, id == "rdkafka" && commits));
+    }
+}
+
+#[test]
+fn a_member_that_resumes_or_seeks_back_raises_no_doubt() {
+    let (mut bench, [mut before, mut after]) = start(["service"; 2]);
+    before.join(&mut bench);
+    (0..4).for_each(|offset| before.fetch(&mut bench, offset));
+    before.commit(&mut bench, 2);
+    before.leave(&mut bench);
+    after.join(&mut bench);
+    (2..5).for_each(|offset| after.fetch(&mut bench, offset));
+    after.commit(&mut bench, 5);
+    assert_eq!(doubts(bench), (0, false));
+
+    let (mut bench, [seeker, _]) = start(["seeker"; 2]);
+    seeker.fetch(&mut bench, 0);
+    seeker.commit(&mut bench, 5);
+    (0..5).for_each(|offset| seeker.fetch(&mut bench, offset));
+    assert_eq!(doubts(bench), (0, false));
+}
+
+#[test]
+fn records_before_a_groups_start_or_reset_are_not_fetched_late() {
+    let (mut bench, [mut service, audit]) = start(["rdkafka"; 2]);
+    service.visit(&mut bench, 1);
+    audit.commit(&mut bench, 4);
+    service.visit(&mut bench, 4);
+    (0..5).for_each(|offset| audit.fetch(&mut bench, offset));
+    assert_eq!(doubts(bench).0, 0);
+}
+
 #[test]
 fn members_with_different_ids_skip_only_what_neither_fetched() {
     for (last, skipped) in [(2, 0), (4, 2)] {

@@ -129,6 +129,28 @@ fn a_commit_past_unread_records_fails_whoever_else_reads_them() {
 }
 
 #[test]
+fn a_reader_with_the_same_client_id_gives_no_silent_pass() {
+    let checks_afterwards = |cluster: &Cluster, mut client: Client| {
+        assert!(client.write(-1, 1) && client.fetch(0) && client.write(-1, 90));
+        client.commit(91);
+        assert!(Client::new(cluster, "app").fetch(0));
+    };
+    let doubt = "Can't tell. Records that the program committed past, and fetched only later: 90.";
+    check(&[ONE], checks_afterwards, doubt, 0);
+    check(&[ONE, "expect records skipped = 0"], checks_afterwards, doubt, 0);
+    check(&[ONE, "expect records skipped >= 0"], checks_afterwards, "Passed.", 0);
+
+    for id in ["app", "audit"] {
+        let reads_first = |cluster: &Cluster, mut client: Client| {
+            assert!(client.write(-1, 3) && Client::new(cluster, id).fetch(0) && client.fetch(0));
+            client.commit(3);
+        };
+        let verdict = check(&[ONE], reads_first, "Passed.", 0)["verdict"].to_string();
+        assert_eq!(verdict.contains("can hide a skip"), id == "app", "{verdict}");
+    }
+}
+
+#[test]
 fn a_suite_that_tests_refusals_seeks_and_aborts_passes() {
     let suite = |_: &Cluster, mut client: Client| {
         assert!(!client.write(-1, 500) && client.write(-1, 1) && client.fetch(0));

@@ -130,6 +130,8 @@ impl Witness for ProgramNotes {
             fetched_again: sent.last().unwrap_or(0).unsigned_abs() - fetched,
             unfetched,
             skipped,
+            fetched_after_commit: self.reads.fetched_after_commit(),
+            read_under_one_id: self.reads.read_under_one_id(),
             ..self.writes.ledger(sources, locations)
         }
     }

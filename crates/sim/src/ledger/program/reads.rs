@@ -3,6 +3,8 @@
 //! A fetch names no group, so a group has fetched what the client ids of its members have. Several
 //! consumers can share a client id, so a connection that starts at another offset skips nothing.
 
+mod sharing;
+
 use crate::ledger::Sources;
 use crate::ledger::groups::key;
 use crate::recording::value_runs::ValueRuns;
@@ -10,6 +12,7 @@ use highwater_protocol::group::{GroupId, MemberId, NO_GENERATION};
 use highwater_protocol::message::{FetchPartitionResponse, GroupCall, GroupRequest};
 use highwater_protocol::program::{Handle, MemberCall};
 use highwater_protocol::{BatchKind, Offset, PartitionId, RecordBatch};
+use sharing::Sharing;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of a client id.
@@ -59,6 +62,7 @@ struct Reader {
     stretches: Vec<Stretch>,
     /// The member that began the latest stretch, if that is known.
     member: Option<MemberId>,
+    sharing: Sharing,
 }
 
 /// The fetches of one consumer: on one connection, and on those that continue at its position.
@@ -78,6 +82,8 @@ struct Progress {
     /// Its lowest and its latest offset.
     passed: Option<(Offset, Offset)>,
     committed: Offset,
+    /// Its lowest offset at the time of that commit.
+    committed_from: Offset,
     /// The offsets that an administrator has moved it past.
     waived: ValueRuns,
     /// Whether the latest request to commit came from an administrator.
@@ -105,8 +111,10 @@ impl Reads {
     pub fn note_fetch(&mut self, connection: Serial, id: PartitionId, offset: Offset) -> usize {
         let (client, offset) = (self.client(connection), offset.max(0));
         let partition = self.partitions.entry(id).or_default();
-        let Reader { stretches, member, .. } = partition.readers.entry(client).or_default();
+        let Reader { stretches, member, sharing, .. } =
+            partition.readers.entry(client).or_default();
         let own = stretches.iter().rposition(|it| it.connection == connection);
+        sharing.has_several_connections |= own.is_none() && !stretches.is_empty();
         let continued =
             || stretches.iter().rposition(|it| (it.position..=it.next).contains(&offset));
         if let Some(index) = own.or_else(continued) {
@@ -133,6 +141,7 @@ impl Reads {
     ) -> Option<u64> {
         let client = self.client(connection);
         let partition = self.partitions.get_mut(&answer.partition)?;
+        partition.note_sharing((client, connection), (offset, &answer.records), &self.groups);
         let reader = partition.readers.get_mut(&client)?;
         let own = reader.stretches.get_mut(stretch)?;
         (own.lowest, own.position) = (own.lowest.min(offset), offset);
@@ -190,7 +199,7 @@ impl Reads {
             own.waived.add(&between(own.passed.map_or(0, |(_, latest)| latest), offset));
         }
         own.move_to(offset, start);
-        own.committed = offset;
+        (own.committed_from, own.committed) = (own.passed?.0, offset);
         own.passed.take_if(|_| offset < 0);
         Some(())
     }
