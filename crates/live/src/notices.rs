@@ -42,6 +42,7 @@ pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
             x.no_ids(&count(u64::from(TOPIC_IDS)), &count(u64::from(PARTITION_IDS)))
         }
         Notice::ScriptedGroup(group) => x.scripted_group(group),
+        Notice::UnicodeClass => x.unicode_class.to_owned(),
         Notice::NoConsumerProtocol => x.no_consumer_protocol.to_owned(),
     }
 }

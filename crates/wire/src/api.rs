@@ -17,6 +17,7 @@ mod heartbeats;
 mod log_dirs;
 mod metadata;
 mod offsets;
+mod patterns;
 mod produce;
 mod refusals;
 mod transactions;

@@ -41,4 +41,6 @@ pub enum Notice {
     ScriptedGroup(String),
     /// The release has no `group.protocol=consumer`.
     NoConsumerProtocol,
+    /// A subscription was refused whose regular expression has `\p`, which Kafka reads.
+    UnicodeClass,
 }

@@ -4,9 +4,13 @@ use crate::bench::{Bench, ORDERS};
 use crate::groups::{committed, coordinator, fail_over};
 use crate::samples::{self, GROUP, OF_ORDERS, TOPIC, enter, report, with};
 use highwater_protocol::random::SplitMix64;
+use highwater_wire::Notice;
 use kafka_protocol::ResponseError::{self, *};
 use kafka_protocol::messages::consumer_group_heartbeat_request::TopicPartitions;
 use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest as Heartbeat, *};
+
+/// An assignment of both partitions of `orders`.
+const BOTH: &str = "\0\0\0\0\0\x01\0\x06orders\0\0\0\x02\0\0\0\0\0\0\0\x01\0\0\0\0";
 
 /// A cluster in which `orders` has two partitions, and the coordinator.
 struct Group(Bench, i32);
@@ -48,6 +52,14 @@ impl Group {
         ResponseError::try_from_code(response.topics[0].partitions[0].error_code)
     }
 
+    /// The partitions that each member is described with.
+    fn described(&mut self) -> Vec<Vec<i32>> {
+        let request = with!(ConsumerGroupDescribeRequest { group_ids: vec![GROUP] });
+        let members = self.0.ask(self.1, 1, &request).groups.remove(0).members.into_iter();
+        let topics = members.map(|own| own.assignment.topic_partitions.into_iter());
+        topics.map(|all| all.flat_map(|own| own.partitions).collect()).collect()
+    }
+
     fn listed(&mut self) -> String {
         let own = self.0.ask(self.1, 5, &ListGroupsRequest::default()).groups.remove(0);
         format!("{} {}", own.group_type, own.group_state)
@@ -61,6 +73,9 @@ fn a_partition_moves_once_its_owner_has_given_it_up_even_across_a_failover() {
     assert_eq!(group.beat(&enter("two")), told(2, &[]));
     assert_eq!(group.beat(&report("one", 1)), told(1, &[&[0]]));
     assert_eq!(group.beat(&report("one", 1)), Ok((1, None)));
+    assert_eq!(group.described(), [vec![0, 1], vec![]]);
+    let lacks_topics = report("one", 1).with_rebalance_timeout_ms(10_000);
+    assert_eq!(group.owning(lacks_topics, &[0, 1]), Ok((1, None)));
     assert_eq!(group.beat(&report("two", 2)), Ok((2, None)));
     group.1 = fail_over(&mut group.0, group.1);
     assert_eq!(group.listed(), "consumer Reconciling");
@@ -109,7 +124,10 @@ fn a_static_member_is_replaced_only_after_it_has_left() {
 fn a_subscription_follows_topics_that_appear_grow_and_go() {
     let by_name =
         enter("one").with_subscribed_topic_names(Some(vec![TOPIC, TopicName("new".into())]));
-    for join in [by_name, enter("one").with_subscribed_topic_regex(Some("n.w".into()))] {
+    let by_pattern =
+        |text: &'static str| enter("one").with_subscribed_topic_regex(Some(text.into()));
+    // The last one would match `newer` too if its dots weren't quoted.
+    for join in [by_name, by_pattern("n.w"), by_pattern(r"\Qne\E\w|\\Q|\Qnew..")] {
         let mut group = Group::new();
         assert_eq!(group.beat(&join), told(1, &[&[0, 1]]));
         assert_eq!(group.commit("one", 1, 0), None);
@@ -128,6 +146,7 @@ fn a_subscription_follows_topics_that_appear_grow_and_go() {
         assert_eq!(group.beat(&report("one", 2)), told(3, &[&[0, 1, 2], &[0, 1]]));
         group.0.ask(1, 5, &with!(DeleteTopicsRequest { topic_names: vec![TOPIC] }));
         group.0.pass(100);
+        assert_eq!(group.described(), [[0, 1]]);
         assert_eq!(group.beat(&report("one", 3)), told(3, &[&[0, 1]]));
         assert_eq!(group.0.ask(group.1, 9, &samples::committed(9)).groups[0].topics, []);
         let next = fail_over(&mut group.0, group.1);
@@ -149,6 +168,10 @@ fn an_invalid_heartbeat_makes_no_group() {
     ] {
         assert_eq!(group.beat(&request), Err(error));
     }
+    assert_eq!(group.0.cluster.take_notices(), []);
+    let letters = enter("one").with_subscribed_topic_regex(Some(r"\p{L}+".into()));
+    assert_eq!(group.beat(&letters), Err(InvalidRegularExpression));
+    assert_eq!(group.0.cluster.take_notices(), [Notice::UnicodeClass]);
     let request =
         with!(ConsumerGroupDescribeRequest { group_ids: vec![GroupId::default(), GROUP] });
     let errors = group.0.ask(group.1, 1, &request).groups.into_iter().map(|own| own.error_code);
@@ -159,7 +182,6 @@ fn an_invalid_heartbeat_makes_no_group() {
 /// R10.18.
 #[test]
 fn a_group_changes_its_protocol_while_it_has_members() {
-    const BOTH: &str = "\0\0\0\0\0\x01\0\x06orders\0\0\0\x02\0\0\0\0\0\0\0\x01\0\0\0\0";
     const FIRST: &[u8] = b"\0\0\0\0\0\x01\0\x06orders\0\0\0\x01\0\0\0\0\xff\xff\xff\xff";
     let mut group = Group::new();
     let at = group.1;
@@ -183,6 +205,45 @@ fn a_group_changes_its_protocol_while_it_has_members() {
     assert_eq!(group.listed(), "classic CompletingRebalance");
     assert_eq!(committed(&mut group.0, at), 7);
     group.0.end();
+}
+
+/// R10.18.
+#[test]
+fn a_static_member_changes_its_protocol_and_back_without_a_rebalance() {
+    let mut group = Group::new();
+    let (at, pod) = (group.1, || Some("pod".into()));
+    let join = samples::join(&"".into(), &["range"], OF_ORDERS).with_group_instance_id(pod());
+    let old = group.0.ask(at, 5, &join).member_id;
+    group.0.ask(at, 3, &samples::sync((&old, 1), &[(&old, BOTH)]));
+
+    assert_eq!(group.beat(&enter("new").with_instance_id(pod())), told(1, &[&[0, 1]]));
+    assert_eq!(group.listed(), "consumer Stable");
+    assert_eq!(group.beat(&report("new", -2).with_instance_id(pod())), Ok((-2, None)));
+
+    let back = group.0.ask(at, 5, &join);
+    assert_eq!((back.generation_id, back.leader.as_str()), (1, ""));
+    assert_eq!(group.listed(), "classic Stable");
+    let synced = group.0.ask(at, 3, &samples::sync((&back.member_id, 1), &[]));
+    assert!(synced.assignment.starts_with(&BOTH.as_bytes()[..BOTH.len() - 4]), "{synced:?}");
+    group.1 = fail_over(&mut group.0, at);
+    assert_eq!(group.0.ask(group.1, 3, &samples::heartbeat((&back.member_id, 1))).error_code, 0);
+    group.0.end();
+}
+
+#[test]
+fn a_classic_member_is_described_with_its_partitions_during_a_rebalance() {
+    let Group(mut bench, at) = Group::new();
+    let join = samples::join(&"".into(), &["range"], OF_ORDERS);
+    let old = bench.ask(at, 3, &join).member_id;
+    bench.ask(at, 3, &samples::sync((&old, 1), &[(&old, BOTH)]));
+    let newcomer = bench.connect(at);
+    bench.send(newcomer, 3, &join);
+    bench.pass(50);
+    let own =
+        bench.ask(at, 5, &with!(DescribeGroupsRequest { groups: vec![GROUP] })).groups.remove(0);
+    assert_eq!(own.group_state.as_str(), "PreparingRebalance");
+    assert_eq!(Vec::from_iter(own.members.iter().map(|it| &it.member_assignment)), [BOTH, ""]);
+    bench.end();
 }
 
 /// Members of both protocols come and go at random, and take each other's instance ids.

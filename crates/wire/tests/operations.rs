@@ -80,7 +80,8 @@ fn a_reassignment_is_listed_until_it_is_cancelled_or_complete() {
     assert_eq!(write(&mut bench, -1, Batch::of(&["a"])), 0);
     assert_eq!(reassign(&mut bench, None, true), NoReassignmentInProgress.code());
     for target in [&[][..], &[1, 1], &[9], &[-1]] {
-        assert_eq!(reassign(&mut bench, Some(target), true), InvalidReplicaAssignment.code());
+        let errors = [true, false].map(|may_resize| reassign(&mut bench, Some(target), may_resize));
+        assert_eq!(errors, [InvalidReplicaAssignment.code(); 2]);
     }
     bench.act("pause broker 3 for 3s");
     assert_eq!(reassign(&mut bench, Some(&[1, 3]), false), 0);

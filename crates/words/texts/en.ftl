@@ -6825,6 +6825,7 @@ cluster-broker-setting = The program changed `{ $key }` of brokers. That change 
 cluster-no-coordinator = There is no coordinator, because `{ $topic }` needs more brokers. Add `cluster { $key }=1` to the script.
 cluster-scripted-group = Group { $group } belongs to the script's consumers. Give the program another `group.id`.
 cluster-no-consumer-protocol = `group.protocol=consumer` needs Kafka 4.0 or later. Use `classic`, or a newer release.
+cluster-unicode-class = A subscription with `\p` in its regular expression was refused, although Kafka may accept it. Write a range such as `[a-z]`.
 cluster-only-actions = Only actions can be added while the cluster runs. Write for example `crash broker 1 for 5s`.
 cluster-past = The run is at { $time } already. Write a later time, or leave out `at` to have it happen now.
 cluster-replayed = The replay reached the same hash, { $hash }.

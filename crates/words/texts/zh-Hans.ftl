@@ -4801,6 +4801,7 @@ cluster-broker-setting = 程序修改了 broker 的 `{ $key }`。这项修改不
 cluster-no-coordinator = 没有协调器，因为 `{ $topic }` 需要更多 broker。请在脚本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消费者组 { $group } 属于脚本中的消费者。请为程序设置另一个 `group.id`。
 cluster-no-consumer-protocol = `group.protocol=consumer` 需要 Kafka 4.0 或更高版本。请改用 `classic` 或更新的版本。
+cluster-unicode-class = 正则表达式中含有 `\p` 的订阅被拒绝了，而 Kafka 可能会接受。请改写成 `[a-z]` 这样的范围。
 cluster-only-actions = 集群运行时只能加入动作。例如：`crash broker 1 for 5s`。
 cluster-past = 运行已经到了 { $time }。请写一个更晚的时间，或者去掉 `at`，让它立即发生。
 cluster-replayed = 重放得到了相同的哈希值 { $hash }。

@@ -4801,6 +4801,7 @@ cluster-broker-setting = 程式修改了 broker 的 `{ $key }`。這項修改不
 cluster-no-coordinator = 沒有協調器，因為 `{ $topic }` 需要更多 broker。請在腳本中加入 `cluster { $key }=1`。
 cluster-scripted-group = 消費者群組 { $group } 屬於腳本中的消費者。請為程式設定另一個 `group.id`。
 cluster-no-consumer-protocol = `group.protocol=consumer` 需要 Kafka 4.0 或更新的版本。請改用 `classic` 或較新的版本。
+cluster-unicode-class = 正規表示式中含有 `\p` 的訂閱被拒絕了，而 Kafka 可能會接受。請改寫成 `[a-z]` 這樣的範圍。
 cluster-only-actions = 叢集執行時只能加入動作。例如：`crash broker 1 for 5s`。
 cluster-past = 執行已經到了 { $time }。請寫一個更晚的時間，或者去掉 `at`，讓它立即發生。
 cluster-replayed = 重播得到了相同的雜湊值 { $hash }。

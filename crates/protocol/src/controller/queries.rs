@@ -48,6 +48,7 @@ impl Controller {
     fn check_same_factor(&self, id: PartitionId, target: &[NodeId]) -> Result<(), ErrorCode> {
         let latest = self.log.latest();
         let now = latest.partition(id).ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        latest.check_assignment(target)?;
         let is_same = now.replicas.len() == target.len() + now.removing_replicas.len();
         is_same.then_some(()).ok_or(ErrorCode::InvalidReplicationFactor)
     }

@@ -45,7 +45,7 @@ impl Group {
         member.session_timeout =
             timeout.unwrap_or(effects.config.group_consumer_session_timeout_ms);
         member.renew_session(effects.out.now());
-        let has_news = self.note(index, report) || was_classic;
+        let has_news = self.note(index, report);
         let is_stale = has_news || self.resolved_at != effects.image.offset;
         if is_stale && self.resolve_topics(effects.image) || has_news {
             self.retarget(effects);

@@ -86,6 +86,11 @@ impl Member {
         self.expires = now + self.session_timeout;
     }
 
+    /// Its partitions, with those that it has yet to give up.
+    pub fn held(&self) -> Vec<PartitionId> {
+        order::distinct([&self.assigned[..], &self.revoking].concat())
+    }
+
     pub(super) fn holds(&self, partition: &PartitionId) -> bool {
         self.assigned.binary_search(partition).is_ok() || self.revoking.contains(partition)
     }

@@ -11,7 +11,7 @@ use crate::program::{Handle, Join, Joined, MemberAnswer, Pattern};
 use crate::time::Time;
 
 impl Group {
-    /// The first member of KIP-848 joins.
+    /// The first member of KIP-848 joins. The members keep their partitions as their targets.
     ///
     /// # Errors
     /// The members are not all consumers.
@@ -21,7 +21,8 @@ impl Group {
         }
         self.refuse_waiting(ErrorCode::RebalanceInProgress, effects);
         self.begin_with(GroupProtocol::Consumer, Handle::CONSUMER);
-        self.state = State::Stable;
+        (self.state, self.assignor) = (State::Stable, Handle::UNIFORM);
+        self.resolve_topics(effects.image);
         // A leader may have given one partition to several members.
         let mut taken = Vec::new();
         for member in &mut self.members {
@@ -55,14 +56,19 @@ impl Group {
     ) {
         let (index, now) = (self.seat(sender, joiner, join, effects), effects.out.now());
         (self.members[index].pattern, self.members[index].assignor) = (Pattern::default(), None);
-        if self.downgrade() {
+        let has_news = self.resolve_topics(effects.image) || matches!(joiner, Joiner::New);
+        if (has_news || self.state != State::Stable) && self.downgrade() {
             self.prepare_rebalance(None, effects);
             return self.join(sender, Joiner::Known(index), join, effects);
         }
-        if self.resolve_topics(effects.image) || matches!(joiner, Joiner::New) {
+        if has_news {
             self.retarget(effects);
         }
         self.reconcile(index, Some(&join.owned), effects);
+        // The successor of the last member of KIP-848 ends that protocol without a rebalance.
+        if self.downgrade() {
+            self.assignor = self.elect_assignor().unwrap_or_default();
+        }
         effects.writes_members = true;
         let member = &mut self.members[index];
         member.renew_session(now);

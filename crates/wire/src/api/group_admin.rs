@@ -73,7 +73,7 @@ pub(super) fn describe(
     }
 }
 
-/// Only a stable group shows its assignor and its members' bytes.
+/// Only a stable group shows its assignor and its members' subscriptions.
 fn classic_group(state: &State, group: &GroupDescription) -> DescribedGroup {
     let assignor = Some(group.assignor).filter(|_| group.state == "Stable");
     let member = |member: &Member| {
@@ -83,9 +83,12 @@ fn classic_group(state: &State, group: &GroupDescription) -> DescribedGroup {
             .with_group_instance_id(member.instance.as_deref().map(text))
             .with_client_id(client)
             .with_client_host(format!("/{HOST}").into());
-        let Some(assignor) = assignor else { return own };
-        own.with_member_metadata(state.subscription(member, assignor))
-            .with_member_assignment(state.assignment(member.assignment, &member.assigned))
+        let is_assigned =
+            assignor.is_some() || member.assignment.is_some() || !member.assigned.is_empty();
+        let assignment = is_assigned.then(|| state.assignment(member.assignment, &member.assigned));
+        let subscription = assignor.map(|assignor| state.subscription(member, assignor));
+        own.with_member_metadata(subscription.unwrap_or_default())
+            .with_member_assignment(assignment.unwrap_or_default())
     };
     DescribedGroup::default()
         .with_group_state(group.state.into())
@@ -124,7 +127,9 @@ pub(super) fn describe_consumers(
 
 fn consumer(state: &State, member: &Member) -> modern::Member {
     let assignment = |partitions: &[PartitionId]| {
-        let topics = state.topics.numbers(partitions).map(|(topic, numbers)| {
+        let mut partitions = partitions.to_vec();
+        partitions.retain(|id| !state.run.metadata().has_deleted(*id));
+        let topics = state.topics.numbers(&partitions).map(|(topic, numbers)| {
             let own = modern::TopicPartitions::default().with_topic_id(topic.uuid);
             own.with_topic_name(topic.name.clone()).with_partitions(numbers)
         });
@@ -148,7 +153,7 @@ fn consumer(state: &State, member: &Member) -> modern::Member {
         .with_client_host(format!("/{HOST}").into())
         .with_subscribed_topic_names(topics)
         .with_subscribed_topic_regex(pattern.map(|pattern| state.names.text(pattern)))
-        .with_assignment(assignment(&member.assigned))
+        .with_assignment(assignment(&member.held()))
         .with_target_assignment(assignment(&member.target))
         .with_member_type(member.offer.is_none().into())
 }

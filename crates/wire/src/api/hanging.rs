@@ -1,7 +1,7 @@
 //! The requests with which an operator finds a hanging transaction, and aborts it (KIP-664).
 
 use super::by_topic::{Named, grouped, ids, named};
-use super::heartbeats::compile;
+use super::patterns::compile;
 use super::transactions::identity;
 use crate::call::{Answers, Call, Later, State, code, next};
 use crate::topics::Slot;

@@ -1,6 +1,7 @@
 //! ConsumerGroupHeartbeat, the one request for membership with `group.protocol=consumer`.
 
 use super::groups::Sender;
+use super::patterns::{compile, has_unicode_class};
 use crate::Notice;
 use crate::call::{Answers, Call, Later, State, code, millis};
 use crate::names::Session;
@@ -14,10 +15,6 @@ use kafka_protocol::messages::{
     ConsumerGroupHeartbeatRequest as Request, ConsumerGroupHeartbeatResponse as Response,
 };
 use kafka_protocol::protocol::StrBytes;
-use regex_lite::{Regex, RegexBuilder};
-
-/// Bytes of a compiled regular expression.
-const PATTERN_MAX: usize = 1 << 18;
 
 /// An error with its message.
 type Refusal = (ResponseError, String);
@@ -44,7 +41,9 @@ pub(super) fn heartbeat(call: &mut Call, request: Request) -> impl Later<Respons
             return own.with_member_epoch(request.member_epoch).with_assignment(None);
         }
         // A client that may have missed a response sends every field again.
-        let is_full = request.rebalance_timeout_ms >= 0 && request.topic_partitions.is_some();
+        let is_full = request.rebalance_timeout_ms >= 0
+            && subscribes(&request)
+            && request.topic_partitions.is_some();
         let told = state.names.sessions.entry(key).or_default().told.replace(assigned.clone());
         let assignment = (is_full || told.as_ref() != Some(&assigned)).then(|| {
             let topics = state.topics.numbers(&assigned).map(|(topic, numbers)| {
@@ -80,7 +79,11 @@ fn ask(call: &mut Call, request: &Request) -> Result<(GroupId, MemberId), Refusa
     }
     let assignor = request.server_assignor.as_deref().map(assignor).transpose()?;
     let text = request.subscribed_topic_regex.as_deref();
-    let regex = text.map(compile).transpose()?;
+    let regex = text.map(compile).transpose().inspect_err(|_| {
+        if text.is_some_and(has_unicode_class) {
+            call.notice(Notice::UnicodeClass);
+        }
+    })?;
     let group = call.own_group(&request.group_id).ok_or_else(|| {
         (ResponseError::GroupAuthorizationFailed, "The script has this group.".to_owned())
     })?;
@@ -114,12 +117,15 @@ fn ask(call: &mut Call, request: &Request) -> Result<(GroupId, MemberId), Refusa
     Ok(key)
 }
 
+fn subscribes(request: &Request) -> bool {
+    request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some()
+}
+
 /// What makes a request invalid, whatever the state of its group is.
 fn flaw(request: &Request, version: i16) -> Option<&'static str> {
     let is_blank = |text: &StrBytes| text.trim().is_empty();
     let (epoch, joins) = (request.member_epoch, request.member_epoch == 0);
-    let subscribes =
-        request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
+    let subscribes = subscribes(request);
     let has_nothing = request.topic_partitions.as_ref().is_some_and(Vec::is_empty);
     let flaws = [
         (is_blank(&request.member_id) && (version >= 1 || !joins), "MemberId is empty."),
@@ -140,15 +146,6 @@ fn assignor(name: &str) -> Result<Handle, Refusal> {
     known.find(|it| Handle::WORDS[it.0 as usize] == name).ok_or_else(|| {
         let message = format!("ServerAssignor {name} is not supported. Use uniform or range.");
         (ResponseError::UnsupportedAssignor, message)
-    })
-}
-
-/// An expression has to match a whole name. The empty one, which matches none, ends a subscription.
-pub(super) fn compile(text: &str) -> Result<Regex, Refusal> {
-    let build = |text: &str| RegexBuilder::new(text).size_limit(PATTERN_MAX).build();
-    build(text).and_then(|_| build(&format!("^(?:{text})$"))).map_err(|error| {
-        let message = format!("`{text}` is not a valid regular expression: {error}.");
-        (ResponseError::InvalidRegularExpression, message)
     })
 }
 
