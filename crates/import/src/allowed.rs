@@ -26,6 +26,7 @@ pub const AUTO_CREATE: &str = "auto.create.topics.enable";
 const NUMBER: Kind = Kind::Count { min: 0, max: i64::MAX as u64 };
 const NEVER: &str = "9223372036854775807";
 const TIMESTAMPS: Kind = Kind::Choice(&["CreateTime", "LogAppendTime"]);
+const CODECS: Kind = Kind::Choice(&["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"]);
 const POLICY: Kind = Kind::Choice(&["delete", "compact", "compact,delete", "delete,compact"]);
 
 /// What the simulator lacks although it can decide a result, with the values that can't: these
@@ -37,8 +38,12 @@ const UNSIMULATED: &[(&str, Level, Kind, &[&str])] = &[
     ("cleanup.policy", Level::Topic, POLICY, &["delete"]),
     ("log.message.timestamp.type", Level::Server, TIMESTAMPS, &["CreateTime"]),
     ("log.message.timestamp.before.max.ms", Level::Server, NUMBER, &[NEVER]),
-    ("log.message.timestamp.after.max.ms", Level::Server, NUMBER, &[NEVER, "3600000"]),
+    ("log.message.timestamp.after.max.ms", Level::Server, NUMBER, &["3600000"]),
     ("message.timestamp.type", Level::Topic, TIMESTAMPS, &["CreateTime"]),
+    ("message.timestamp.before.max.ms", Level::Topic, NUMBER, &[NEVER]),
+    ("message.timestamp.after.max.ms", Level::Topic, NUMBER, &["3600000"]),
+    ("compression.type", Level::Server, CODECS, &["producer"]),
+    ("compression.type", Level::Topic, CODECS, &["producer"]),
     ("partitioner.rack.aware", Level::Producer, Kind::Bool, &["false"]),
     ("partitioner.ignore.keys", Level::Producer, Kind::Bool, &["false"]),
     ("partitioner.adaptive.partitioning.enable", Level::Producer, Kind::Bool, &["true"]),
@@ -49,7 +54,7 @@ const UNSIMULATED: &[(&str, Level, Kind, &[&str])] = &[
 pub struct Allowed {
     pub name: &'static str,
     kind: Kind,
-    harmless: &'static [&'static str],
+    pub harmless: &'static [&'static str],
 }
 
 impl Level {
@@ -81,10 +86,6 @@ impl Level {
 }
 
 impl Allowed {
-    pub fn is_harmless(&self, written: &str) -> bool {
-        self.harmless.contains(&written)
-    }
-
     /// The value as a script writes it, if Kafka takes it.
     pub fn value(&self, written: &str) -> Option<String> {
         let value = match self.kind {

@@ -197,7 +197,7 @@ impl Reader {
                 continue;
             };
             self.take(entry, deciding::kind(allowed.name));
-            if entry.value.is_empty() || allowed.is_harmless(&entry.value) {
+            if entry.value.is_empty() || allowed.harmless.contains(&&*entry.value) {
                 settings.retain(|setting| setting.name != allowed.name);
                 continue;
             }

@@ -51,8 +51,9 @@ pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumsta
     let result = judge.result();
     let status = if around.is_strict { result.status() } else { lenient.max(least) };
 
-    report.verdict = judge.verdict();
-    report.caveats.clone_from(&around.caveats);
+    let caveats = [around.caveats.clone(), verdict::not_simulated(script, run)].concat();
+    report.verdict = judge.verdict(&caveats);
+    report.caveats = caveats;
     (report.result, report.passed) = (result, status == 0);
     Outcome { report, status, is_strict: around.is_strict, is_broken: is_broken || least > lenient }
 }
@@ -88,7 +89,7 @@ impl Judge<'_> {
     }
 
     /// What decided the result comes first. A run that goes on has no final word.
-    fn verdict(mut self) -> Vec<String> {
+    fn verdict(mut self, caveats: &[String]) -> Vec<String> {
         let (x, result, has_ended) = (self.t.cluster, self.result(), self.has_ended());
         if has_ended {
             self.findings.sort_by_key(|(result, _)| Reverse(*result));
@@ -103,7 +104,7 @@ impl Judge<'_> {
                 Failed => x.result_failed(first),
             };
         }
-        [lines, details].concat()
+        [&lines, caveats, &details].concat()
     }
 
     fn expected(&self, measure: Measure, of: Subject) -> impl Iterator<Item = &Expectation> {

@@ -3,6 +3,7 @@
 use crate::circumstances::{Circumstances, Exit};
 use crate::script::Script;
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
+use highwater_explain::message::{Names, headline};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::{Micros, Time};
 use highwater_report::ActionReport;
@@ -33,7 +34,6 @@ pub fn details(
         (unanswered, ClusterTexts::unacknowledged),
     ];
     let was_stopped = matches!(around.exit, Exit::Stopped | Exit::Terminated);
-    lines.extend(around.caveats.iter().cloned());
     lines.extend(was_stopped.then(|| x.stopped(&short_instant(run.now()))));
     lines.extend(counted(counts, x).into_iter().chain(writes(report, x)).chain(reads(report, x)));
     lines.extend(created_again(run).map(|topic| x.created_again(topic)));
@@ -43,6 +43,12 @@ pub fn details(
         (around.behind >= BEHIND_NOTABLY).then(|| x.behind(&rough_duration(around.behind))),
     );
     lines
+}
+
+/// The script's settings that could decide the result, and aren't simulated. Lines that were sent
+/// to the cluster count too.
+pub fn not_simulated(script: &Script, run: &Run) -> Vec<String> {
+    headline::not_simulated(&script.plan.schedule, &Names::new(run, script.source.lang))
 }
 
 /// A topic that the program read both before its deletion and after it was created again.

@@ -222,7 +222,8 @@ pub fn not_simulated(schedule: &Schedule, names: &Names) -> Vec<String> {
     let words = highwater_words::texts(names.lang);
     let mut parts: Vec<(&str, Vec<String>)> = Vec::new();
     for key in &schedule.environment.omitted.not_simulated {
-        let part = keys::consequence(key, words).unwrap_or_default();
+        // A program's run has its own sentence on ZooKeeper.
+        let Some(part) = keys::consequence(key, words) else { continue };
         match parts.iter_mut().find(|(known, _)| *known == part) {
             Some((_, keys)) => keys.push(key.clone()),
             None => parts.push((part, vec![key.clone()])),

@@ -135,6 +135,8 @@ impl Lowering<'_> {
         let mut actions = actions.iter().map(|timed| &timed.action);
         match occasion {
             Occasion::SlowBroker => actions.any(|it| matches!(it, Action::SlowBroker(..))),
+            // A program's records have real sizes, and its client may lack a codec.
+            Occasion::Sizes if self.environment.program.is_some() => true,
             Occasion::Sizes => SIZES.iter().any(|key| self.written.contains(key)),
             Occasion::Silence => actions.any(|it| {
                 use Action::{Client, Cut, CutConnections, Pause, PowerLoss};

@@ -153,6 +153,42 @@ fn bounds_of_timestamps_are_kept_and_forbidden_deletion_is_named() {
 }
 
 #[test]
+fn a_topics_own_bounds_are_kept_and_so_is_the_lack_of_a_bound() {
+    let never = "KAFKA_LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS=9223372036854775807";
+    let folder = Folder::with("compose.yml", compose("", &[INSIDE, never]));
+    let bounds = ["before.max.ms=7", "after.max.ms=8"].map(|it| format!("message.timestamp.{it}"));
+    let configs = bounds.join(" --config ");
+    folder.put("topics.sh", format!("kafka-topics --create --topic orders --config {configs}\n"));
+    let journal = script(&folder, &["."]);
+    for setting in [&bounds[0], &bounds[1], "after.max.ms=9223372036854775807"] {
+        assert!(journal.contains(setting), "{setting}: {journal}");
+    }
+    assert!(!journal.contains("doesn't simulate"), "{journal}");
+}
+
+#[test]
+fn settings_that_are_not_simulated_are_in_the_verdict_and_its_replay() {
+    let with = |variable| ("compose.yml", compose("", &[INSIDE, variable]));
+    for ((name, text), named) in [
+        (with("KAFKA_COMPRESSION_TYPE=lz4"), Some("compression.type")),
+        (with("KAFKA_COMPRESSION_TYPE=producer"), None),
+        (with("KAFKA_LOG_CLEANUP_POLICY=compact"), Some("log.cleanup.policy")),
+        (("a.hw", "brokers 1\ncluster group.max.size=2\n".into()), Some("group.max.size")),
+        (("a.hw", "brokers 1\ncluster num.io.threads=2\n".into()), None),
+    ] {
+        let folder = Folder::with(name, text);
+        let cluster = Cluster::start(&folder, &[name, "--journal", "a.journal"]);
+        assert!(cluster.responds(1, REQUEST));
+        let told = cluster.end().1;
+        for told in [told, folder.call(&["cluster", "--replay", "a.journal"], 0).stderr] {
+            let (_, verdict) = told.split_once("Passed.").expect("it has a verdict");
+            let key = verdict.split_once("doesn't simulate ").and_then(|it| it.1.split_once(':'));
+            assert_eq!(key.map(|(key, _)| key), named, "{told}");
+        }
+    }
+}
+
+#[test]
 fn only_an_unknown_image_is_taken_to_fit_its_single_broker() {
     for (image, fits) in [("confluentinc/cp-kafka", false), ("our/kafka-kraft", true)] {
         let text = compose("", &[INSIDE]).replace("confluentinc/cp-kafka", image);
