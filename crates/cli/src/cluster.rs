@@ -5,6 +5,7 @@ mod printing;
 mod replay;
 mod results;
 mod setup;
+mod shell;
 
 pub use results::clear_after_wrong_usage;
 

@@ -41,7 +41,7 @@ pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumsta
     judge.expectations();
     judge.faults();
     judge.deleted_transactions(ledger);
-    judge.shared_client_id(ledger);
+    judge.possible_skips(ledger);
 
     let is_void = around.is_at_limit() || judge.names_unknown_topic();
     let is_broken = around.failure().is_some() || is_void || !report.connected;
@@ -272,9 +272,13 @@ impl Judge<'_> {
         }
     }
 
-    /// Records that were fetched after their commit have their own sentence, with the same advice.
-    fn shared_client_id(&mut self, ledger: &Ledger) {
+    /// What correct programs do too, and what brokers can't tell from a skip.
+    fn possible_skips(&mut self, ledger: &Ledger) {
         let (program, history) = (&ledger.program, self.run.history());
+        if program.reset_past > 0 {
+            self.add(Passed, [self.t.cluster.reset_past(&count(program.reset_past))]);
+        }
+        // Records that were fetched after their commit have a sentence with the same advice.
         let first = program.read_under_one_id.first().and_then(|id| history.partition(*id));
         if let Some(partition) = first.filter(|_| program.fetched_after_commit == 0) {
             let topic = self.run.schedule().topic_name(partition.topic);

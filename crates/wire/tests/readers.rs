@@ -183,8 +183,18 @@ fn a_reset_of_offsets_is_no_skip_even_under_the_same_client_id() {
         service.visit(&mut bench, 0);
         admin.commit(&mut bench, 4);
         service.visit(&mut bench, 4);
-        assert_eq!(missed(bench), (0, 0));
+        let ledger = bench.end();
+        assert_eq!((ledger.unfetched, ledger.skipped, ledger.reset_past), (vec![], 0, 3));
     }
+}
+
+#[test]
+fn a_reset_that_is_taken_back_passes_no_record() {
+    let (mut bench, [mut service, admin]) = start(["service", "admin"]);
+    service.visit(&mut bench, 0);
+    admin.commit(&mut bench, 4);
+    admin.commit(&mut bench, 0);
+    assert_eq!(bench.end().reset_past, 0);
 }
 
 #[test]

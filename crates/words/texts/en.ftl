@@ -6715,6 +6715,7 @@ cluster-no-records = The program connected, and neither wrote nor read records.
 cluster-skipped = Records that the program committed past, and never fetched: { $count }.
 cluster-fetched-after-commit = Records that the program committed past, and fetched only later: { $count }. If another consumer fetched them, they were skipped. Give each consumer its own `client.id`.
 cluster-shared-client-id = Consumers with the same `client.id` fetched the same records of { $topic }, which can hide a skip. Give each consumer its own.
+cluster-reset-past = Records that a group never fetched, because its offsets were changed from outside: { $count }. That counts as a reset, not as a skip.
 cluster-created-again = The program read { $topic } after it was created again. Whether a consumer kept its old offset and skipped records wasn't checked.
 cluster-stays-deleted = Deleted records stay deleted here. In Kafka, they can return after a crash.
 cluster-deletes-topics = Topics can be deleted here, although `delete.topic.enable` is false.
@@ -6815,6 +6816,7 @@ cluster-first-setup = The files have several setups, and only the first one runs
 cluster-not-in-setup = the setup has no broker { $broker }. Its brokers are { $brokers }
 cluster-port-taken = Port { $port } isn't free, so a program that uses it might reach whatever is there, such as a real Kafka. Stop that, or use the addresses in `KAFKA_BOOTSTRAP_SERVERS`.
 cluster-secured = The setup has listeners with TLS or SASL. These brokers have neither, so your program needs `security.protocol=PLAINTEXT`.
+cluster-shell-variables = Compose would take { $names } from your shell, and Highwater doesn't. If the brokers depend on that, put the values into `.env`.
 cluster-reduced = The setup is too large to run whole, so some of its topics or partitions are missing. Declare those that you need in a script.
 cluster-newer-requests = The rules and defaults are those of Kafka { $kafka }, but the brokers also accept newer requests, which { $kafka } would refuse.
 cluster-without-zookeeper = A KRaft controller runs in place of ZooKeeper. Elections and replication follow Kafka 4.0, and the brokers accept newer requests. The defaults, the session timeout and the rules of `min.insync.replicas` are those of { $kafka }.

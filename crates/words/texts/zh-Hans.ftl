@@ -4729,6 +4729,7 @@ cluster-no-records = 程序已连接，没有写入或读取消息。
 cluster-skipped = 程序提交时越过、从未拉取的消息：{ $count } 条。
 cluster-fetched-after-commit = 程序提交时越过、之后才拉取的消息：{ $count } 条。如果是另一个消费者拉取的，这些消息就被跳过了。请给每个消费者单独设置 `client.id`。
 cluster-shared-client-id = `client.id` 相同的消费者拉取了 { $topic } 的相同消息，这可能掩盖被跳过的消息。请给每个消费者单独设置。
+cluster-reset-past = 因为偏移量从组外被修改，消费者组从未拉取的消息：{ $count } 条。这算作重置，不算跳过。
 cluster-created-again = { $topic } 重新创建之后，程序读取过它。没有检查消费者是否沿用旧的偏移量而跳过了消息。
 cluster-stays-deleted = 在这里，删除的消息不会恢复。在 Kafka 中，它们可能在崩溃后重新出现。
 cluster-deletes-topics = 虽然 `delete.topic.enable` 为 false，这里仍然可以删除主题。
@@ -4793,6 +4794,7 @@ cluster-first-setup = 这些文件中有多套配置，只运行第一套。要�
 cluster-not-in-setup = 这套配置中没有 broker { $broker }。它的 broker 是 { $brokers }
 cluster-port-taken = 端口 { $port } 不可用，使用它的程序可能连到那里的其他服务，例如真实的 Kafka。请停止该服务，或使用 `KAFKA_BOOTSTRAP_SERVERS` 中的地址。
 cluster-secured = 这套配置有使用 TLS 或 SASL 的监听器。这里的 broker 两者都不支持，程序需要设置 `security.protocol=PLAINTEXT`。
+cluster-shell-variables = Compose 会从你的 shell 读取 { $names }，Highwater 不会。如果 broker 依赖这些值，请把它们写入 `.env`。
 cluster-reduced = 这套配置太大，无法完整运行，因此缺少部分主题或分区。请在脚本中声明需要的部分。
 cluster-newer-requests = 规则和默认值来自 Kafka { $kafka }，但 broker 也接受 { $kafka } 会拒绝的较新请求。
 cluster-without-zookeeper = KRaft 控制器代替 ZooKeeper 运行。选举和复制遵循 Kafka 4.0，broker 也接受较新的请求。默认值、会话超时和 `min.insync.replicas` 的规则来自 { $kafka }。

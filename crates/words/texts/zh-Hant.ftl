@@ -4729,6 +4729,7 @@ cluster-no-records = 程式已連線，沒有寫入或讀取訊息。
 cluster-skipped = 程式提交時越過、從未拉取的訊息：{ $count } 筆。
 cluster-fetched-after-commit = 程式提交時越過、之後才拉取的訊息：{ $count } 筆。如果是另一個消費者拉取的，這些訊息就被跳過了。請為每個消費者個別設定 `client.id`。
 cluster-shared-client-id = `client.id` 相同的消費者拉取了 { $topic } 的相同訊息，這可能掩蓋被跳過的訊息。請為每個消費者個別設定。
+cluster-reset-past = 因為 offset 從群組外被修改，消費者群組從未拉取的訊息：{ $count } 筆。這算作重設，不算跳過。
 cluster-created-again = { $topic } 重新建立之後，程式讀取過它。沒有檢查消費者是否沿用舊的 offset 而跳過了訊息。
 cluster-stays-deleted = 在這裡，刪除的訊息不會恢復。在 Kafka 中，它們可能在崩潰後重新出現。
 cluster-deletes-topics = 雖然 `delete.topic.enable` 為 false，這裡仍然可以刪除 topic。
@@ -4793,6 +4794,7 @@ cluster-first-setup = 這些檔案中有多套配置，只執行第一套。要�
 cluster-not-in-setup = 這套配置中沒有 broker { $broker }。它的 broker 是 { $brokers }
 cluster-port-taken = 連接埠 { $port } 無法使用，使用它的程式可能連到那裡的其他服務，例如真實的 Kafka。請停止該服務，或使用 `KAFKA_BOOTSTRAP_SERVERS` 中的位址。
 cluster-secured = 這套配置有使用 TLS 或 SASL 的監聽器。這裡的 broker 兩者都不支援，程式需要設定 `security.protocol=PLAINTEXT`。
+cluster-shell-variables = Compose 會從你的 shell 讀取 { $names }，Highwater 不會。如果 broker 依賴這些值，請把它們寫入 `.env`。
 cluster-reduced = 這套配置太大，無法完整執行，因此缺少部分 topic 或 partition。請在腳本中宣告需要的部分。
 cluster-newer-requests = 規則和預設值來自 Kafka { $kafka }，但 broker 也接受 { $kafka } 會拒絕的較新請求。
 cluster-without-zookeeper = KRaft 控制器代替 ZooKeeper 執行。選舉和複製遵循 Kafka 4.0，broker 也接受較新的請求。預設值、session 逾時和 `min.insync.replicas` 的規則來自 { $kafka }。

@@ -53,8 +53,11 @@ pub fn read(arguments: &[String], wanted: Option<&str>, lang: Lang) -> Result<In
     let (script, tried) = (scripts.pop(), Vec::from_iter(others.iter().map(|it| (it.0, &it.1))));
     let folder = others.iter().map(|it| it.0).find(|it| Path::new(it).is_dir());
     let kafka = script.as_ref().and_then(release);
-    if let Some(setups) = import::setups(&Gathered::after(&tried, lang), kafka, lang)? {
-        return of_setup(Chosen::among(setups, wanted, folder.is_some(), lang)?, script, lang);
+    let files = Gathered::after(&tried, lang);
+    if let Some(setups) = import::setups(&files, kafka, lang)? {
+        let mut chosen = Chosen::among(setups, wanted, folder.is_some(), lang)?;
+        chosen.note_shell_variables(&files.inputs(), lang);
+        return of_setup(chosen, script, lang);
     }
     let t = texts(lang).import;
     let source = match (folder, wanted, others.pop()) {

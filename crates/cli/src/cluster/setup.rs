@@ -1,16 +1,17 @@
 //! A user's setup as the cluster for a program.
 
+use super::shell;
 use crate::failure::Failure;
 use crate::source::Source;
 use crate::{import, terminal};
 use highwater_import::{
-    Format, Listener, Note, Origin, Place, Problem, Roles, Settings, Setup, Topic,
+    Format, Input, Listener, Note, Origin, Place, Problem, Roles, Settings, Setup, Topic,
 };
 use highwater_protocol::NodeId;
 use highwater_scenario::ast::{Action, NodeRef, Setting, Statement};
 use highwater_scenario::{Plan, parse};
 use highwater_words::{Lang, texts};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Chosen {
     pub name: String,
@@ -50,6 +51,20 @@ impl Chosen {
         fit_unknown_image(&mut setup);
         let caveats = Vec::from_iter(is_open.then(|| x.first_setup(&options[1..].join(", "))));
         Ok(Chosen { name, setup, caveats })
+    }
+
+    /// Adds a caveat if Compose would take values from the shell.
+    pub fn note_shell_variables(&mut self, inputs: &[Input], lang: Lang) {
+        let is_compose = |input: &&Input| {
+            let mut files = self.setup.files.iter();
+            files.any(|file| file.name == input.name && file.format == Some(Format::Compose))
+        };
+        let names =
+            inputs.iter().filter(is_compose).flat_map(|it| shell::variables_set_for(it.text));
+        let (t, names) = (texts(lang), Vec::from_iter(BTreeSet::from_iter(names)));
+        if !names.is_empty() {
+            self.caveats.push(t.cluster.shell_variables(&names.join(t.verdict.list)));
+        }
     }
 
     /// Leaves out the settings and topics that a script has too. Fails if that names other brokers.

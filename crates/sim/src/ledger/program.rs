@@ -31,8 +31,11 @@ pub struct ProgramLedger {
     pub unfetched: Vec<(PartitionId, u64)>,
     /// Those of them that a group's own consumers committed past.
     pub skipped: u64,
-    /// Records that were fetched only after such a commit, perhaps by another consumer with the
-    /// same client id.
+    /// Records that a group never fetched because its offsets were reset or deleted. A consumer
+    /// that commits without joining looks the same.
+    pub reset_past: u64,
+    /// Records that were fetched only after their group's commit, perhaps by another consumer with
+    /// the same client id.
     pub fetched_after_commit: u64,
     /// Partitions in which the reads of such a consumer can hide a skip.
     pub read_under_one_id: Vec<PartitionId>,

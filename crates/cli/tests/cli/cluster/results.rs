@@ -151,6 +151,20 @@ fn a_reader_with_the_same_client_id_gives_no_silent_pass() {
 }
 
 #[test]
+fn records_that_a_reset_passes_over_are_named() {
+    for offset in [1, 5] {
+        let reset = |cluster: &Cluster, mut client: Client| {
+            assert!(client.write(-1, 1) && client.fetch(0) && client.write(-1, 4));
+            client.commit(1);
+            Client::new(cluster, "admin").commit(offset);
+        };
+        let verdict = check(&[ONE], reset, "Passed.", 0)["verdict"].to_string();
+        assert_eq!(verdict.contains("from outside"), offset == 5, "{verdict}");
+        assert_eq!(verdict.contains("from outside: 4."), offset == 5, "{verdict}");
+    }
+}
+
+#[test]
 fn a_suite_that_tests_refusals_seeks_and_aborts_passes() {
     let suite = |_: &Cluster, mut client: Client| {
         assert!(!client.write(-1, 500) && client.write(-1, 1) && client.fetch(0));

@@ -81,6 +81,21 @@ fn every_command_reads_the_variables_beside_a_compose_file() {
 }
 
 #[test]
+fn a_variable_that_compose_would_take_from_the_shell_is_named() {
+    let variables = [INSIDE, "KAFKA_NUM_PARTITIONS=${PARTITIONS:-1}", "A=$$INNER", "B=$HOME/b$"];
+    let folder = Folder::with("compose.yml", compose("", &variables));
+    for name in ["PARTITIONS", "PARTITION", "INNER", "HOME"] {
+        let mut command = folder.command(&["cluster", "compose.yml"]);
+        command.env(name, "12345");
+        let cluster = Cluster::of(command);
+        assert!(cluster.responds(1, REQUEST));
+        let told = cluster.end().1;
+        let times = if name == "PARTITIONS" { 2 } else { 0 };
+        assert_eq!(told.matches(&format!("{name} from your shell")).count(), times, "{told}");
+    }
+}
+
+#[test]
 fn the_cluster_has_only_what_the_files_create_and_a_script_overrides_it() {
     let variables = [
         INSIDE,

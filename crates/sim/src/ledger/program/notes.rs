@@ -123,13 +123,14 @@ impl Witness for ProgramNotes {
 
     fn ledger(&self, sources: &Sources, locations: &Locations) -> ProgramLedger {
         let (fetched, sent) = (self.reads.fetched(), &sources.history.program.fetched);
-        let (unfetched, skipped) = self.reads.missed(sources);
+        let (unfetched, skipped, reset_past) = self.reads.missed(sources);
         ProgramLedger {
             refusals: self.refusals.iter().map(|(error, count)| (*error, *count)).collect(),
             fetched,
             fetched_again: sent.last().unwrap_or(0).unsigned_abs() - fetched,
             unfetched,
             skipped,
+            reset_past,
             fetched_after_commit: self.reads.fetched_after_commit(),
             read_under_one_id: self.reads.read_under_one_id(),
             ..self.writes.ledger(sources, locations)

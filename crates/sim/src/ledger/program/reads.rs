@@ -54,6 +54,8 @@ struct Missed {
     all: ValueRuns,
     /// Those below their group's committed offset.
     committed: ValueRuns,
+    /// Records beside `all` that a reset has moved a group past.
+    waived: ValueRuns,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -216,22 +218,23 @@ impl Reads {
         self.partitions.values().map(|own| own.fetched.len()).sum()
     }
 
-    /// How many records were missed in each partition that has any, and how many of them all were
-    /// committed past.
-    pub fn missed(&self, sources: &Sources) -> (Vec<(PartitionId, u64)>, u64) {
+    /// How many records were missed in each partition that has any, how many of them all were
+    /// committed past, and how many others were passed by a reset.
+    pub fn missed(&self, sources: &Sources) -> (Vec<(PartitionId, u64)>, u64, u64) {
         let Sources { layout, world, history, .. } = sources;
         let log = |id: PartitionId| {
             let mut changes = history.partition(id)?.changes.iter().rev();
             let last_leader = changes.find_map(|(.., change)| change.registration.leader)?;
             Some(Vec::from_iter(world.log(layout.process(last_leader)?, id)?.records().since(0)))
         };
-        let (mut each, mut committed) = (Vec::new(), 0);
+        let (mut each, mut committed, mut waived) = (Vec::new(), 0, 0);
         for (id, own) in &self.partitions {
             let missed = own.missed_with(&log(*id).unwrap_or_default(), &self.groups);
             each.extend(Some((*id, missed.all.len())).filter(|(_, count)| *count > 0));
             committed += missed.committed.len();
+            waived += missed.waived.len();
         }
-        (each, committed)
+        (each, committed, waived)
     }
 }
 
@@ -264,6 +267,7 @@ impl Partition {
             let until = |end| unfetched(&between(lowest, end).without(&own.waived), &readers);
             missed.all.add(&until(latest.max(own.committed)));
             missed.committed.add(&until(own.committed));
+            missed.waived.add(&unfetched(&own.waived.within(&between(0, own.committed)), &readers));
         }
         for (client, reader) in &self.readers {
             let (mut passed, mut fellows) = (ValueRuns::default(), vec![reader]);
