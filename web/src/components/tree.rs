@@ -7,7 +7,7 @@ use crate::browser::dom;
 use crate::msg::Msg;
 use crate::store::{Ui, use_popup, use_ui, use_view};
 use crate::view::{MenuOf, MenuRow, Picks, Query, RowKind, View};
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// What the arrows up and down move between.
@@ -55,7 +55,10 @@ pub fn TreeMenu(props: &TreeMenuProps) -> Html {
     use_effect_with((view.clone(), (*tree.path).clone()), move |(_, path)| {
         let last = shown.cast().and_then(|tree| place::panels(&tree, &opener));
         let before = before.replace(path.clone());
-        if let Some(last) = last.filter(|_| before != *path || !dom::has_focus(shown.get())) {
+        // When the focused row goes, the focus can fall to its panel before this runs.
+        let lacks_row =
+            |last: &HtmlElement| !dom::has_focus(shown.get()) || last.matches(":focus") == Ok(true);
+        if let Some(last) = last.filter(|last| before != *path || lacks_row(last)) {
             let closed = before.get(path.len()).filter(|_| before.starts_with(path));
             let id = closed.map_or_else(String::new, |id| format!("={id}"));
             dom::walk(&last, &format!("[data-act{id}]:enabled"), "Home");
