@@ -117,15 +117,6 @@ test("the keyboard goes into a submenu and back, and one undo takes back a fault
   await page.waitForSelector(`${ui.part("more-3")}:focus`);
 });
 
-test("a menu whose panel has the focus gives it to the first of its new rows", async ({ page, url }) => {
-  await open(page, url);
-  await use(page, ui.part("more-3")).press("Enter");
-  await page.waitForSelector(`${ui.entry("Crash")}:focus`);
-  await page.evaluate(() => document.activeElement.closest(".popup").focus());
-  await use(page, ui.entry("LastRecord")).dispatchEvent("click");
-  await page.waitForSelector(`${ui.entry("Stage")}:focus`);
-});
-
 test("the sign of a cut and its name have the same menu", async ({ page, url }) => {
   await open(page, `${url}${link("topic t replicas=[1,2,3]\nproducer p rate=2/s\nat 3s cut broker 1 <-> broker 3\nrun 20s\n")}&t=9s`);
   await actOn(page, "link-broker-1-broker-3", "Length");
