@@ -181,6 +181,14 @@ fn a_topics_own_bounds_are_kept_and_so_is_the_lack_of_a_bound() {
     assert!(!journal.contains("doesn't simulate"), "{journal}");
 }
 
+/// Before 4.0, the default is no bound.
+#[test]
+fn a_bound_of_one_hour_is_kept() {
+    let text = compose("", &[INSIDE, "KAFKA_LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS=3600000"]);
+    let journal = script(&Folder::with("compose.yml", text), &["."]);
+    assert!(journal.contains("log.message.timestamp.after.max.ms=3600000"), "{journal}");
+}
+
 #[test]
 fn settings_that_are_not_simulated_are_in_the_verdict_and_its_replay() {
     let with = |variable| ("compose.yml", compose("", &[INSIDE, variable]));
