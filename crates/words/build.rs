@@ -12,7 +12,7 @@ use std::path::Path;
 use std::{env, fs, process};
 
 /// The tables that the page needs only when somebody brings files, or never.
-const NOT_AT_START: [&str; 3] = ["import", "incident", "cluster"];
+const NOT_AT_START: [&str; 4] = ["import", "incident", "cluster", "service"];
 
 fn main() {
     println!("cargo::rerun-if-changed=build");

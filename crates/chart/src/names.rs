@@ -128,6 +128,7 @@ impl<'a> Names<'a> {
             DeleteTopic(id) => named(ChartTexts::delete_topic, self.topic(TopicId(*id)).into()),
             GrowTopic { topic, .. } => named(ChartTexts::grow, self.topic(TopicId(*topic)).into()),
             Client(client, verb) => named(of_client(*verb), self.client(*client)),
+            Program(own) => [own.to_string(), self.program().to_string()],
         }
     }
 

@@ -60,6 +60,8 @@ pub enum Command {
     Import(Import),
     /// Say what one failure stops or loses in your own setup, and what to change
     Drill(Drill),
+    /// Find where your service loses, repeats or stalls when Kafka fails
+    Test(crate::test::Arguments),
     /// Run your own program against the simulated brokers, and say what became of its records
     Cluster(crate::cluster::Arguments),
     /// Format scripts

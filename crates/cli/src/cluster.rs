@@ -1,9 +1,10 @@
 //! `highwater cluster`: the simulated brokers on ports of this machine, for a real program.
 
-mod input;
+pub mod input;
 mod printing;
 mod replay;
-mod results;
+pub mod results;
+pub mod samples;
 mod setup;
 mod shell;
 
@@ -11,7 +12,7 @@ pub use results::clear_after_wrong_usage;
 
 use crate::failure::Failure;
 use crate::{Answer, progress, terminal};
-use highwater_live::{Broker, Options, Printer, Runner};
+use highwater_live::{Broker, Options, Printer, Runner, Samples};
 use highwater_protocol::Time;
 use highwater_words::{Lang, texts};
 use input::Input;
@@ -106,8 +107,17 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
 
     let (name, printer) = (script.source.name.clone(), Arc::new(Stderr));
     let time_limit = options.time_limit.map(|limit| Duration::from_micros(limit.0));
-    let how =
-        Options { printer, page_lang: chosen, caveats, is_strict: options.strict, time_limit };
+    let files =
+        script.samples().map(|file| Ok((file.to_owned(), samples::read(file, Some(&name))?)));
+    let samples = Samples { files: files.collect::<Result<_, Failure>>()?, ..Samples::default() };
+    let how = Options {
+        printer,
+        page_lang: chosen,
+        caveats,
+        is_strict: options.strict,
+        time_limit,
+        samples,
+    };
     let mut runner = Runner::new(script, brokers, how)?;
     start(&mut runner, options, lang, out)?;
     let ended = runner.run()?;

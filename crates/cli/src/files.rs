@@ -70,6 +70,12 @@ pub fn create(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     write(path, bytes, None)
 }
 
+/// Opens a file that doesn't exist yet, and makes its folders. Several processes can write to it.
+pub fn create_to_append(path: &Path) -> io::Result<File> {
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    File::options().append(true).create_new(true).open(path)
+}
+
 /// Replaces a file that still holds `old`.
 pub fn replace(path: &Path, new: &[u8], old: &[u8]) -> Result<(), WriteError> {
     write(path, new, Some(old))

@@ -12,7 +12,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
         &["run", "why", "advise", "diff", "sweep", "search", "compare", "check", "fmt"],
     ),
     ("With your setup", &["drill", "import"]),
-    ("With your program", &["cluster"]),
+    ("With your program", &["test", "cluster"]),
     ("With logs or an error", &["incident", "lookup"]),
     ("For documents and courses", &["link", "render", "docs", "lesson", "site"]),
     ("Other", &["conform", "completions", "help"]),

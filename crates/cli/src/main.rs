@@ -45,6 +45,7 @@ mod summary;
 mod sweep;
 mod table;
 mod terminal;
+mod test;
 mod why;
 
 use arguments::{Arguments, Command};
@@ -128,6 +129,7 @@ fn carry_out(command: &Command, chosen: Option<Lang>, out: &mut Output) -> Answe
         Command::Check { files } => check::run(files, lang, out),
         Command::Import(options) => import::run(options, lang, out),
         Command::Cluster(options) => cluster::run(options, chosen, out),
+        Command::Test(options) => test::run(options, lang, out),
         Command::Drill(options) => drill::run(options, lang, out),
         Command::Incident(options) => incident::run(options, lang, out),
         Command::Lookup(options) => lookup::run(options, chosen, out),

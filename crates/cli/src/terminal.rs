@@ -86,11 +86,13 @@ pub fn quoted(path: &str) -> String {
     let path = if path.starts_with('-') { format!("./{path}") } else { path.to_owned() };
     let is_plain =
         |c: char| c.is_alphanumeric() || "-_./:".contains(c) || cfg!(windows) && c == '\\';
-    if path.chars().all(is_plain) {
-        path
-    } else if cfg!(windows) {
-        format!("\"{path}\"")
-    } else {
-        shlex::try_quote(&path).map_or_else(|_| path.clone(), Into::into)
+    if path.chars().all(is_plain) { path } else { word(&path) }
+}
+
+/// Any text as one argument.
+pub fn word(text: &str) -> String {
+    match cfg!(windows) {
+        true => format!("\"{text}\""),
+        false => shlex::try_quote(text).map_or_else(|_| text.to_owned(), Into::into),
     }
 }

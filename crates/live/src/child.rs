@@ -3,6 +3,8 @@
 #[cfg(unix)]
 mod guard;
 #[cfg(unix)]
+mod strays;
+#[cfg(unix)]
 mod terminal;
 #[cfg(unix)]
 mod unix;
@@ -12,18 +14,26 @@ mod windows;
 use crate::Error;
 use crate::circumstances::Exit;
 use crate::driver::{Event, Events};
+use highwater_sim::schedule::ProgramAction;
 use std::future::pending;
 use std::io;
-use std::pin::pin;
+use std::mem::replace;
+use std::pin::{Pin, pin};
 use std::process::{Command, ExitStatus};
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::process;
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::sync::{Notify, oneshot};
 use tokio::time::{Instant, sleep, sleep_until};
 #[cfg(unix)]
-use unix::{Group, Signals, was_terminated};
+use unix::was_terminated;
+#[cfg(unix)]
+pub use unix::{Group, Signals};
 #[cfg(windows)]
-use windows::{Group, Signals, was_terminated};
+use windows::was_terminated;
+#[cfg(windows)]
+pub use windows::{Group, Signals};
 
 /// How long a program gets to end before it is killed, as with `docker stop`.
 const GRACE: Duration = Duration::from_secs(10);
@@ -43,116 +53,218 @@ impl Stopper {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Signal {
+pub enum Signal {
     Interrupt,
     Terminate,
     HangUp,
     Kill,
+    Pause,
+    Resume,
+}
+
+pub type Orders = UnboundedSender<ProgramAction>;
+
+/// Whose program it is.
+#[derive(Clone, PartialEq, Eq)]
+pub enum Keeping {
+    /// The user's: it shares the terminal, and the run ends when it does.
+    Attended,
+    /// A test's: the run goes on without it. With this text in its environment, a process belongs
+    /// to it even outside its group.
+    Tested(String),
 }
 
 pub struct Child {
     /// `None` if the user starts the programs.
+    program: Option<(process::Command, Keeping)>,
     group: Option<Group>,
     signals: Signals,
     pub stopper: Stopper,
     deadline: Option<Instant>,
+    orders: UnboundedReceiver<ProgramAction>,
+}
+
+/// What a supervisor listens to, and whom it tells.
+struct Watch<'a, F> {
+    signals: Signals,
+    stop: Pin<&'a mut F>,
+    orders: UnboundedReceiver<ProgramAction>,
+    events: &'a Events,
+    is_tested: bool,
+}
+
+/// What follows the end of the program's processes.
+enum Sequel {
+    EndOfRun,
+    Wait,
+    Start,
 }
 
 impl Child {
-    pub fn new(time_limit: Option<Duration>) -> io::Result<Child> {
+    /// Also gives the way to crash, stop, start, pause and resume the program.
+    pub fn new(time_limit: Option<Duration>) -> io::Result<(Child, Orders)> {
         let deadline = time_limit.and_then(|limit| Instant::now().checked_add(limit));
-        Ok(Child { group: None, signals: Signals::new()?, stopper: Stopper::default(), deadline })
+        let (signals, stopper, (sender, orders)) =
+            (Signals::new()?, Stopper::default(), unbounded_channel());
+        Ok((Child { program: None, group: None, signals, stopper, deadline, orders }, sender))
     }
 
-    pub fn start(&mut self, program: Command) -> Result<(), Error> {
-        let name = program.get_program().display().to_string();
-        let help = "after `--`, write the program and its arguments as in a shell";
-        let cannot_run = |error| Error::new(format!("can't run {name}: {error}"), help);
-        self.group = Some(Group::start(program).map_err(cannot_run)?);
+    pub fn set_program(&mut self, program: Command, keeping: Keeping) {
+        self.program = Some((program.into(), keeping));
+    }
+
+    pub fn start(&mut self) -> Result<(), Error> {
+        self.group = self.program.as_mut().map(start).transpose()?;
         Ok(())
     }
 
     /// Tells the driver when the run is to end. Returns when the processes have ended, and the
     /// receiver of `running` is dropped.
     pub async fn supervise(self, events: Events, mut running: oneshot::Sender<()>) {
-        let Child { group, mut signals, stopper, deadline } = self;
-        let stop = async {
-            tokio::select! {
-                () = stopper.0.notified() => {}
-                () = until(deadline) => {}
-                () = running.closed() => {}
+        let Child { program, group, signals, stopper, deadline, orders } = self;
+        {
+            let stop = pin!(async {
+                tokio::select! {
+                    () = stopper.0.notified() => {}
+                    () = until(deadline) => {}
+                    () = running.closed() => {}
+                }
+            });
+            let is_tested = matches!(program, Some((_, Keeping::Tested(_))));
+            let mut watch = Watch { signals, stop, orders, events: &events, is_tested };
+            if let Err(error) = watch.follow(program, group).await {
+                let _ = events.send(Event::Failed(error));
             }
-        };
-        if let Some(group) = group {
-            if let Err(error) = see_out(group, &mut signals, stop, &events).await {
-                let _ = events.send(Event::Failed(error.into()));
-            }
-        } else {
-            tokio::select! {
-                () = stop => {}
-                _ = signals.next() => {}
-            }
-            let _ = events.send(Event::Ended(Exit::Normal));
         }
         running.closed().await;
     }
 }
 
-/// The first signal is for the program, which needs its brokers to close. The second kills it.
-async fn see_out(
-    mut group: Group,
-    signals: &mut Signals,
-    stop: impl Future<Output = ()>,
-    events: &Events,
-) -> io::Result<()> {
-    let (mut stop, mut deadline) = (pin!(stop), None);
-    let (mut was_signalled, mut was_stopped) = (false, false);
-    let status = loop {
-        let signal = tokio::select! {
-            biased;
-            status = group.wait() => break status?,
-            signal = signals.next() => match std::mem::replace(&mut was_signalled, true) {
-                // A terminal that closes and its shell each send a hang-up.
-                true if signal != Signal::HangUp => Signal::Kill,
-                _ => signal,
-            },
-            () = &mut stop, if !was_stopped => {
-                was_stopped = true;
-                Signal::Terminate
-            }
-            () = until(deadline) => Signal::Kill,
-        };
-        group.send(signal);
-        match signal {
-            // An interactive program may go on after Ctrl+C.
-            Signal::Interrupt => drop(events.send(Event::Interrupted)),
-            Signal::Terminate | Signal::HangUp => {
-                deadline.get_or_insert(Instant::now() + GRACE);
-            }
-            Signal::Kill => deadline = None,
-        }
+fn start((program, keeping): &mut (process::Command, Keeping)) -> Result<Group, Error> {
+    let name = program.as_std().get_program().display().to_string();
+    let help = "after `--`, write the program and its arguments as in a shell";
+    let group = match keeping {
+        Keeping::Attended => Group::on_terminal(program),
+        Keeping::Tested(mark) => Group::apart(program, Some(mark.clone())),
     };
-    let ended = Event::Ended(exit(status, was_stopped && !was_signalled));
-    let soon = Instant::now() + LEFTOVERS_GRACE;
-    if was_signalled || was_stopped {
-        // A wrapper such as `sh -c` ends at once, while its service still needs the brokers.
-        wait_for_all(&mut group, signals, deadline.unwrap_or(soon)).await;
-        let _ = events.send(ended);
-    } else {
-        let _ = events.send(ended);
-        group.send(Signal::Terminate);
-        wait_for_all(&mut group, signals, soon).await;
-    }
-    Ok(())
+    group.map_err(|error| Error::new(format!("can't run {name}: {error}"), help))
 }
 
-async fn wait_for_all(group: &mut Group, signals: &mut Signals, deadline: Instant) {
+impl<F: Future<Output = ()>> Watch<'_, F> {
+    /// Follows the program through its starts.
+    async fn follow(
+        &mut self,
+        mut program: Option<(process::Command, Keeping)>,
+        mut group: Option<Group>,
+    ) -> Result<(), Error> {
+        loop {
+            let sequel = match group.take() {
+                Some(group) => self.see_out(group).await?,
+                None => Sequel::Wait,
+            };
+            match sequel {
+                Sequel::EndOfRun => return Ok(()),
+                Sequel::Wait if !self.awaits_start().await => break,
+                Sequel::Wait | Sequel::Start => group = program.as_mut().map(start).transpose()?,
+            }
+        }
+        let exit = if program.is_some() { Exit::Terminated } else { Exit::Normal };
+        let _ = self.events.send(Event::Ended(exit));
+        Ok(())
+    }
+
+    /// `false` if the run is to end first.
+    async fn awaits_start(&mut self) -> bool {
+        loop {
+            tokio::select! {
+                () = &mut self.stop => return false,
+                _ = self.signals.next() => return false,
+                Some(order) = self.orders.recv() => if order == ProgramAction::Start {
+                    return true;
+                },
+            }
+        }
+    }
+
+    /// The first signal is for the program, which needs its brokers to close. The second kills it.
+    async fn see_out(&mut self, mut group: Group) -> io::Result<Sequel> {
+        let (mut deadline, mut taken_down) = (None, None);
+        let (mut was_signalled, mut was_stopped) = (false, false);
+        let status = loop {
+            let signal = tokio::select! {
+                biased;
+                status = group.wait() => break status?,
+                signal = self.signals.next() => match replace(&mut was_signalled, true) {
+                    // A terminal that closes and its shell each send a hang-up.
+                    true if signal != Signal::HangUp => Signal::Kill,
+                    _ if self.is_tested => Signal::Terminate,
+                    _ => signal,
+                },
+                () = &mut self.stop, if !was_stopped => {
+                    was_stopped = true;
+                    Signal::Terminate
+                }
+                Some(order) = self.orders.recv() => match signal_for(order, &mut taken_down) {
+                    Some(signal) => signal,
+                    None => continue,
+                },
+                () = until(deadline) => Signal::Kill,
+            };
+            group.send(signal);
+            match signal {
+                // An interactive program may go on after Ctrl+C.
+                Signal::Interrupt => drop(self.events.send(Event::Interrupted)),
+                Signal::Terminate | Signal::HangUp => {
+                    deadline.get_or_insert(Instant::now() + GRACE);
+                }
+                Signal::Kill => deadline = None,
+                Signal::Pause | Signal::Resume => {}
+            }
+        };
+        let (is_asked, soon) = (was_signalled || was_stopped, Instant::now() + LEFTOVERS_GRACE);
+        let exit = exit(status, was_stopped && !was_signalled);
+        if is_asked || taken_down.is_some() {
+            // A wrapper such as `sh -c` ends at once, while its service still needs the brokers.
+            let is_cut =
+                wait_for_all(&mut group, &mut self.signals, deadline.unwrap_or(soon)).await;
+            let sequel = taken_down.filter(|_| !is_asked && !is_cut);
+            let _ =
+                self.events.send(if sequel.is_some() { Event::Down } else { Event::Ended(exit) });
+            return Ok(sequel.unwrap_or(Sequel::EndOfRun));
+        }
+        let _ =
+            self.events.send(if self.is_tested { Event::Exited(exit) } else { Event::Ended(exit) });
+        group.send(Signal::Terminate);
+        wait_for_all(&mut group, &mut self.signals, soon).await;
+        Ok(if self.is_tested { Sequel::Wait } else { Sequel::EndOfRun })
+    }
+}
+
+/// `taken_down` says what follows once the script has ended the program. A start waits for that.
+fn signal_for(order: ProgramAction, taken_down: &mut Option<Sequel>) -> Option<Signal> {
+    match order {
+        ProgramAction::Crash | ProgramAction::Stop => {
+            *taken_down = Some(Sequel::Wait);
+            Some(if order == ProgramAction::Crash { Signal::Kill } else { Signal::Terminate })
+        }
+        ProgramAction::Pause => Some(Signal::Pause),
+        ProgramAction::Resume => Some(Signal::Resume),
+        _ => {
+            taken_down.iter_mut().for_each(|sequel| *sequel = Sequel::Start);
+            None
+        }
+    }
+}
+
+/// Returns whether a signal cut the wait short.
+async fn wait_for_all(group: &mut Group, signals: &mut Signals, deadline: Instant) -> bool {
     while !group.is_empty() && Instant::now() < deadline {
         tokio::select! {
             () = sleep(POLL) => {}
-            _ = signals.next() => break,
+            _ = signals.next() => return true,
         }
     }
+    false
 }
 
 fn exit(status: ExitStatus, was_stopped: bool) -> Exit {

@@ -48,6 +48,10 @@ pub struct Circumstances {
     /// The topics that the script's file names, and leaves to the program. A replay needs none,
     /// since it keeps the original's status.
     pub awaited_topics: Vec<String>,
+    /// Lines whose action on the program wasn't possible, or that held nothing.
+    pub idle_lines: BTreeSet<u32>,
+    /// Lines that still wait for their request or response.
+    pub waiting_lines: BTreeSet<u32>,
     pub caveats: Vec<String>,
     pub notices: Vec<String>,
     /// The subjects of those.

@@ -1,6 +1,11 @@
 //! Drives the simulation by the clock: lets time pass, writes the responses, and takes what came.
 
+mod program;
+
+pub use program::{Life, Program};
+
 use crate::circumstances::{Circumstances, Exit};
+use crate::gate::{Gate, Parcel};
 use crate::memory::Gauge;
 use crate::script::Script;
 use crate::sockets::{Peer, PeerId, Port};
@@ -12,7 +17,8 @@ use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
 use highwater_sim::Run;
 use highwater_sim::journal::Socket;
-use highwater_wire::{Closing, Cluster, Limit, Output, SOCKETS_MAX, is_produce};
+use highwater_sim::schedule::RequestKind;
+use highwater_wire::{Closing, Cluster, Limit, SOCKETS_MAX, request_kind};
 use highwater_words::{ClusterTexts, Lang, texts};
 use std::collections::BTreeMap;
 use std::sync::{Arc, mpsc};
@@ -32,6 +38,12 @@ const LAST_LOOK: Duration = Duration::from_secs(2);
 /// The longest that a response waits for the controller to change a topic.
 const CHANGE_MAX: Micros = Micros::from_millis(5_000);
 
+/// How often a conductor looks at the run, at least.
+const TICK: Duration = Duration::from_millis(50);
+
+/// Decides during a run what happens next, and when the run ends.
+pub type Conductor<'a> = &'a mut dyn FnMut(&mut Driver);
+
 pub type Events = mpsc::Sender<Event>;
 
 pub enum Event {
@@ -48,6 +60,10 @@ pub enum Event {
     Interrupted,
     /// A connection can't be accepted.
     OutOfFiles,
+    /// The program has ended because the script says so.
+    Down,
+    /// It has ended by itself, and the run goes on.
+    Exited(Exit),
     Ended(Exit),
     Failed(Error),
 }
@@ -68,6 +84,8 @@ pub struct Stretch {
     /// After how many events a limit stopped the run, which may be within an instant.
     pub cut_short: Option<u64>,
     pub circumstances: Circumstances,
+    /// `None` if the user starts the programs.
+    pub life: Option<Life>,
     pub has_ended: bool,
 }
 
@@ -80,6 +98,11 @@ impl Stretch {
 pub struct Driver {
     script: Script,
     cluster: Cluster,
+    gate: Gate,
+    /// `None` if the user starts the programs.
+    pub program: Option<Program>,
+    /// How many of the history's actions were looked at.
+    acted: usize,
     spool: Spool,
     gauge: Gauge,
     ports: Vec<Port>,
@@ -99,13 +122,18 @@ pub struct Driver {
 
 impl Driver {
     pub fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
-        let Options { printer, caveats, is_strict, .. } = options;
+        let Options { printer, caveats, is_strict, samples, .. } = options;
         caveats.iter().for_each(|caveat| printer.tell(caveat));
         let (run, awaited_topics) = (script.run(), script.awaited_topics());
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
+        let mut cluster = Cluster::new(run.without_snapshots(), numbers, now);
+        cluster.set_samples(samples);
         Driver {
-            cluster: Cluster::new(run.without_snapshots(), numbers, now),
+            cluster,
+            gate: Gate::default(),
+            program: None,
+            acted: 0,
             spool: Spool::default(),
             gauge: Gauge::new(),
             script,
@@ -134,6 +162,27 @@ impl Driver {
         self.cluster.run()
     }
 
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    pub fn keep_sightings(&mut self) {
+        self.cluster.keep_sightings();
+    }
+
+    /// Starts the script's time, unless it runs already. Gives the moment of its zero.
+    pub fn start_clock(&mut self) -> Instant {
+        *self.started.get_or_insert_with(Instant::now)
+    }
+
+    /// Lets time pass without waiting. Only while no program runs can nobody tell.
+    pub fn skip(&mut self, length: Micros) {
+        let Some(start) = self.start_clock().checked_sub(duration(Time(length.0))) else { return };
+        self.advance(self.run().now() + length);
+        self.started = Some(start);
+        self.hand_out();
+    }
+
     pub fn spool(&self) -> &Spool {
         &self.spool
     }
@@ -153,10 +202,15 @@ impl Driver {
     }
 
     /// Runs until the program ends, or a limit is reached.
-    pub fn drive(mut self, inbox: &mpsc::Receiver<Event>) -> Result<Driver, Error> {
+    pub fn drive(
+        mut self,
+        inbox: &mpsc::Receiver<Event>,
+        mut conductor: Option<Conductor>,
+    ) -> Result<Driver, Error> {
+        let mut tick = conductor.is_some().then(Instant::now);
         while self.circumstances.limit.is_none() && !self.is_over() {
             let due = self.started.map(|start| start + duration(self.run().next_time()));
-            let first = match due.into_iter().chain(self.ends).min() {
+            let first = match due.into_iter().chain(self.ends).chain(tick).min() {
                 Some(due) => inbox.recv_timeout(due.saturating_duration_since(Instant::now())).ok(),
                 None => inbox.recv().ok(),
             };
@@ -165,6 +219,10 @@ impl Driver {
                 self.take(event)?;
             }
             self.hand_out();
+            if let Some(conductor) = conductor.as_mut().filter(|_| tick <= Some(Instant::now())) {
+                conductor(&mut self);
+                tick = Some(Instant::now() + TICK);
+            }
         }
         if self.started.is_some() && self.circumstances.limit.is_none() {
             let next = self.run().future().first().map(|next| Time(next.at.0.saturating_sub(1)));
@@ -203,6 +261,7 @@ impl Driver {
             hash: trace_hash(run),
             cut_short: self.cut_short(),
             circumstances: self.circumstances.clone(),
+            life: self.program.as_ref().map(|program| program.life),
             has_ended: false,
         }
     }
@@ -232,16 +291,7 @@ impl Driver {
 
     /// Passes on what the cluster has for the sockets and for the user.
     fn hand_out(&mut self) {
-        for output in self.cluster.take_outputs() {
-            match output {
-                Output::Write(socket, frame) => {
-                    if self.peers.get(&socket).is_some_and(|peer| !peer.write(frame)) {
-                        self.close(socket, Some(self.texts().unread.to_owned()));
-                    }
-                }
-                Output::Close(socket, reason) => self.close(socket, self.words(reason)),
-            }
-        }
+        self.pass_on();
         for notice in self.cluster.take_notices() {
             let sentence = notices::notice(&notice, self.texts());
             self.tell(&sentence, &sentence);
@@ -267,22 +317,15 @@ impl Driver {
                     self.tell_closed(peer.id, &reason);
                 }
             },
-            Event::Frame(id, frame, _turn) => {
-                self.circumstances.has_produced |= is_produce(&frame);
-                if let Some(socket) = self.sockets.get(&id) {
-                    let today = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
-                    self.cluster.set_clock(today.as_micros() as i64);
-                    self.cluster.receive(*socket, frame);
-                }
+            Event::Frame(id, frame, turn) => {
+                self.circumstances.has_produced |=
+                    request_kind(&frame) == Some(RequestKind::Produce);
+                self.arrive(id, Parcel::Request(frame, turn));
                 if self.run().is_connected() {
-                    self.started.get_or_insert_with(Instant::now);
+                    self.start_clock();
                 }
             }
-            Event::Closed(id, reason) => {
-                if let Some(socket) = self.sockets.get(&id) {
-                    self.close(*socket, self.words(reason));
-                }
-            }
+            Event::Closed(id, reason) => self.arrive(id, Parcel::End(self.words(reason))),
             Event::Lines(lines, lang, answer) => {
                 let was_changing = self.run().is_changing_topics();
                 match self.carry_out(&lines, lang) {
@@ -299,6 +342,16 @@ impl Driver {
             }
             Event::Interrupted => self.printer.tell(self.texts().waits_for_program),
             Event::OutOfFiles => self.tell(self.texts().out_of_files, self.texts().out_of_files),
+            Event::Down => {
+                let program = self.program.as_ref().filter(|_| self.is_down_for_good());
+                program.inspect(|program| program.stopper.stop());
+            }
+            Event::Exited(exit) => {
+                if let Some(program) = &mut self.program {
+                    program.life = Life::Down;
+                    program.exits.push((self.cluster.run().now(), exit));
+                }
+            }
             Event::Ended(exit) => {
                 self.circumstances.exit = exit;
                 self.ends = Some(Instant::now() + LAST_READS);
@@ -308,25 +361,39 @@ impl Driver {
         Ok(())
     }
 
+    fn arrive(&mut self, id: PeerId, parcel: Parcel) {
+        if let Some(socket) = self.sockets.get(&id) {
+            self.gate.push(*socket, parcel);
+            self.pass_on();
+        }
+    }
+
+    pub fn next_millisecond(&self) -> Time {
+        Time((self.run().now().0 / 1_000 + 1) * 1_000)
+    }
+
     /// Lets lines of script happen at the next whole millisecond.
-    fn carry_out(&mut self, lines: &str, lang: Option<Lang>) -> Result<(), Refusal> {
-        let (known, time) = (self.script.lines(), Time((self.run().now().0 / 1_000 + 1) * 1_000));
+    pub fn carry_out(&mut self, lines: &str, lang: Option<Lang>) -> Result<(), Refusal> {
+        let (known, time) = (self.script.lines(), self.next_millisecond());
         let run = self.cluster.run_mut();
         self.script
             .speaking(lang, |script| script.add(lines, time, run))
             .map_err(|wrong| Refusal::Wrong(wrong.words(&*self.printer)))?;
-        self.started.get_or_insert_with(Instant::now);
+        self.start_clock();
         self.advance(time);
         self.hand_out();
         let mut actions = ProgramReport::actions(&self.script.plan, self.run());
         actions.retain(|action| action.line > known && action.time_us == time.0);
-        let idle = self.script.speaking(lang, |script| verdict::without_effect(&actions, script));
+        let around = &self.circumstances;
+        let idle =
+            self.script.speaking(lang, |script| verdict::without_effect(&actions, script, around));
         let idle = Vec::from_iter(idle.into_iter().map(|(_, sentence)| sentence));
         if idle.is_empty() { Ok(()) } else { Err(Refusal::NoEffect(idle.join("\n"))) }
     }
 
     fn close(&mut self, socket: Socket, reason: Option<String>) {
         self.cluster.close(socket);
+        self.gate.close(socket);
         let Some(peer) = self.peers.remove(&socket) else { return };
         self.sockets.remove(&peer.id);
         if let Some(reason) = reason {

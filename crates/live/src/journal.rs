@@ -17,6 +17,7 @@ use highwater_sim::Run;
 use highwater_wire::Limit;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 
 const START: &str = "highwater journal ";
@@ -57,6 +58,10 @@ pub struct SavedResult {
     caveats: Vec<String>,
     /// If the tool ended the program: whether that exited with success.
     stopped_cleanly: Option<bool>,
+    #[serde(default)]
+    idle_lines: BTreeSet<u32>,
+    #[serde(default)]
+    waiting_lines: BTreeSet<u32>,
 }
 
 #[derive(Deserialize)]
@@ -104,6 +109,8 @@ pub(crate) fn write(ended: &Driver, outcome: &Outcome, out: &mut dyn Write) -> i
         strict: around.is_strict,
         produced: around.has_produced,
         caveats: around.caveats.clone(),
+        idle_lines: around.idle_lines.clone(),
+        waiting_lines: around.waiting_lines.clone(),
         stopped_cleanly: match around.exit {
             Exit::Stopped => Some(true),
             Exit::Terminated => Some(false),
@@ -180,6 +187,8 @@ impl Journal {
         around.is_strict = result.strict;
         around.has_produced = result.produced;
         around.caveats.clone_from(&result.caveats);
+        around.idle_lines.clone_from(&result.idle_lines);
+        around.waiting_lines.clone_from(&result.waiting_lines);
         if let Some(is_clean) = result.stopped_cleanly {
             around.exit = if is_clean { Exit::Stopped } else { Exit::Terminated };
         }

@@ -8,7 +8,9 @@
 mod child;
 mod circumstances;
 mod control;
+mod drawing;
 mod driver;
+mod gate;
 pub mod journal;
 pub mod local;
 mod memory;
@@ -18,12 +20,14 @@ pub mod replay;
 mod result;
 mod runner;
 mod script;
+pub mod service;
 mod sockets;
 mod spool;
 mod verdict;
 mod viewer;
 
 pub use child::Stopper;
+pub use highwater_wire::{Ids, Samples};
 pub use result::Outcome;
 pub use runner::{Ended, Runner};
 pub use script::{Script, Source};
@@ -46,6 +50,7 @@ pub struct Options {
     pub is_strict: bool,
     /// Counted by the clock, from [`Runner::new`] on.
     pub time_limit: Option<Duration>,
+    pub samples: Samples,
 }
 
 /// How the caller shows things to its user.

@@ -33,7 +33,8 @@ pub struct Outcome {
 pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumstances) -> Outcome {
     let (mut report, t) =
         (ProgramReport::new(&script.plan, run, ledger), texts(script.source.lang));
-    let mut judge = Judge { script, run, around, report: &report, t, findings: Vec::new() };
+    let mut judge =
+        Judge { script, run, around, report: &report, t, findings: Vec::new(), said: Vec::new() };
     judge.harms(ledger);
     judge.ending();
     judge.traffic();
@@ -66,6 +67,8 @@ struct Judge<'a> {
     t: &'static Texts,
     /// Sentences, each with the best result that it leaves possible.
     findings: Vec<(ProgramResult, String)>,
+    /// Details that are part of a finding already.
+    said: Vec<String>,
 }
 
 impl Judge<'_> {
@@ -96,7 +99,7 @@ impl Judge<'_> {
         }
         let mut lines = Vec::from_iter(self.findings.into_iter().map(|(_, sentence)| sentence));
         let mut details = verdict::details(self.report, self.run, self.around, self.t);
-        details.retain(|detail| !lines.contains(detail));
+        details.retain(|detail| !lines.contains(detail) && !self.said.contains(detail));
         if has_ended && let Some(first) = lines.first_mut() {
             *first = match result {
                 Passed => x.result_passed(first),
@@ -168,9 +171,11 @@ impl Judge<'_> {
         self.add(CantTell, around.has_unnamed_limit.then(|| x.limit_unnamed(&now)));
         // A service and a test suite that is cut short end alike. Only the script can say how much
         // work is enough.
-        let has_goal = self
-            .expected(Measure::Acknowledged, Subject::Program)
-            .any(|it| !matches!(it.comparison, Comparison::Less | Comparison::AtMost));
+        let mut expectations = self.script.plan.expectations.iter();
+        let has_goal = expectations.any(|it| matches!(it.subject, Subject::ProgramGroup(_)))
+            || self
+                .expected(Measure::Acknowledged, Subject::Program)
+                .any(|it| !matches!(it.comparison, Comparison::Less | Comparison::AtMost));
         if around.exit == Exit::Terminated && !has_goal && self.report.connected {
             self.add(CantTell, [x.terminated.to_owned()]);
         }
@@ -201,7 +206,12 @@ impl Judge<'_> {
             let is_meant = self.expected(Measure::Acknowledged, Subject::Program).any(wants_none);
             (if is_meant { Passed } else { CantTell }, x.none_acknowledged.to_owned())
         } else if report.fetched > 0 {
-            (Passed, x.fetched(&count(report.fetched)))
+            let groups = verdict::groups(report, x);
+            let commits = groups.first().map_or(x.no_commit, String::as_str);
+            self.said.extend(
+                groups.first().cloned().into_iter().chain([x.fetched(&count(report.fetched))]),
+            );
+            (Passed, x.and_why(&x.fetched(&count(report.fetched)), commits))
         } else if !program.read.is_empty() {
             (if_idle, x.none_fetched.to_owned())
         } else {
@@ -249,7 +259,12 @@ impl Judge<'_> {
             true => (line, x.too_late(&line.to_string(), &now, script.line(line))),
             false => (line, x.not_yet(&line.to_string(), script.line(line))),
         });
-        for (line, sentence) in unreached.chain(verdict::without_effect(&report.actions, script)) {
+        let waiting = self.around.waiting_lines.iter().map(|&line| match has_ended {
+            true => (line, x.no_request(&line.to_string(), script.line(line))),
+            false => (line, x.not_yet(&line.to_string(), script.line(line))),
+        });
+        let idle = verdict::without_effect(&report.actions, script, self.around);
+        for (line, sentence) in unreached.chain(waiting).chain(idle) {
             self.add(if self.is_trial(line) { CantTell } else { Passed }, [sentence]);
         }
         if self.around.jump >= JUMP_MIN && !report.actions.is_empty() {

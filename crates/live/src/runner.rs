@@ -4,9 +4,9 @@
 //! local server and the child process, and sends it events. A third draws the live page, if one
 //! asks.
 
-use crate::child::{Child, Stopper};
+use crate::child::{Child, Keeping, Orders, Stopper};
 use crate::control::{self, Server};
-use crate::driver::{Driver, Event, Events};
+use crate::driver::{Conductor, Driver, Event, Events, Life, Program};
 use crate::page::Page;
 use crate::sockets::{self, Broker};
 use crate::{Error, Options, Outcome, Script, journal, local};
@@ -23,6 +23,7 @@ pub struct Runner {
     driver: Driver,
     server: Server,
     child: Child,
+    orders: Orders,
     events: Events,
     inbox: mpsc::Receiver<Event>,
     runtime: Runtime,
@@ -40,10 +41,10 @@ impl Runner {
         let page = Page { servers: servers.clone(), lang: options.page_lang };
         let printer = options.printer.clone();
         let server = control::serve((listener, root), page, events.clone(), printer)?;
-        let child = Child::new(options.time_limit)?;
+        let (child, orders) = Child::new(options.time_limit)?;
         let ports = brokers.into_iter().map(|broker| sockets::serve(broker, events.clone()));
         let driver = Driver::new(script, ports.collect::<Result<_, _>>()?, options);
-        Ok(Runner { servers, url, driver, server, child, events, inbox, runtime })
+        Ok(Runner { servers, url, driver, server, child, orders, events, inbox, runtime })
     }
 
     /// The value for `bootstrap.servers`.
@@ -61,23 +62,52 @@ impl Runner {
     }
 
     /// Starts the program, with the addresses in its environment. The run ends when it does.
-    pub fn start(&mut self, mut program: Command) -> Result<(), Error> {
+    pub fn start(&mut self, program: Command) -> Result<(), Error> {
+        self.keep(program, Keeping::Attended)
+    }
+
+    /// Runs a program under test. The run goes on until the conductor stops it.
+    pub(crate) fn conduct(
+        mut self,
+        program: Command,
+        conductor: Conductor,
+    ) -> Result<Ended, Error> {
+        self.driver.keep_sightings();
+        self.driver.start_clock();
+        self.keep(program, Keeping::Tested(self.url.clone()))?;
+        self.serve(Some(conductor))
+    }
+
+    /// A script that starts the program itself has its time run from now on.
+    fn keep(&mut self, mut program: Command, keeping: Keeping) -> Result<(), Error> {
         let _entered = self.runtime.enter();
         program.env("HIGHWATER_URL", &self.url);
         program.env("KAFKA_BOOTSTRAP_SERVERS", &self.servers);
         program.env("SPRING_KAFKA_BOOTSTRAP_SERVERS", &self.servers);
-        self.child.start(program)
+        self.child.set_program(program, keeping);
+        let life = if self.driver.script().starts_program() { Life::Down } else { Life::Running };
+        let (orders, stopper) = (self.orders.clone(), self.stopper());
+        self.driver.program = Some(Program { orders, stopper, life, exits: Vec::new() });
+        if life == Life::Down {
+            self.driver.start_clock();
+            return Ok(());
+        }
+        self.child.start()
     }
 
     /// Serves until the run and its program have ended.
     pub fn run(self) -> Result<Ended, Error> {
+        self.serve(None)
+    }
+
+    fn serve(self, conductor: Option<Conductor>) -> Result<Ended, Error> {
         let Runner { driver, server, child, events, inbox, runtime, .. } = self;
         let (running, driving) = oneshot::channel();
         let outside = thread::spawn(move || {
             runtime.block_on(child.supervise(events, running));
             runtime
         });
-        let ended = driver.drive(&inbox);
+        let ended = driver.drive(&inbox, conductor);
         let was_watched = ended.as_ref().is_ok_and(|ended| ended.see_off(&inbox));
         drop((inbox, driving));
         let runtime = outside.join().expect("the sockets' thread doesn't panic");
@@ -90,7 +120,7 @@ impl Runner {
 
 pub struct Ended {
     pub outcome: Outcome,
-    driver: Driver,
+    pub(crate) driver: Driver,
 }
 
 impl Ended {

@@ -4,8 +4,9 @@
 use crate::Printer;
 use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
-use highwater_scenario::ast::Statement;
-use highwater_scenario::{Diagnostic, Plan, Severity, compile_live};
+use highwater_scenario::ast::{self, Statement};
+use highwater_scenario::{Diagnostic, Plan, Severity, compile_live, parse};
+use highwater_sim::schedule::{ProgramAction, Values};
 use highwater_sim::{Action, Recording, Run};
 use highwater_words::{Lang, texts};
 
@@ -81,6 +82,40 @@ impl Script {
         };
         let named = schedule.program().into_iter().flat_map(|it| &it.topic_names);
         named.filter(|name| !creates(name)).cloned().collect()
+    }
+
+    /// Whether its first action on the program's process is a start.
+    pub(crate) fn starts_program(&self) -> bool {
+        use ProgramAction::{Crash, Pause, Start, Stop};
+        let mut actions = self.plan.schedule.actions.iter().map(|timed| &timed.action);
+        let first = actions.find(|it| matches!(it, Action::Program(Crash | Stop | Pause | Start)));
+        first == Some(&Action::Program(Start))
+    }
+
+    /// What these lines do once their request has come, as lines without a time.
+    pub(crate) fn consequences(&self, lines: &[u32]) -> String {
+        let parsed = parse(&self.source.text).0;
+        let own = parsed.statements().filter(|(line, _)| lines.contains(&line.number));
+        let each = own.filter_map(|(_, statement)| match statement {
+            Statement::At {
+                action: ast::Action::Program { then: Some(then), .. }, length, ..
+            } => {
+                let length = length.as_ref().map(|length| format!(" for {}", length.value));
+                Some(format!("{then}{}\n", length.unwrap_or_default()))
+            }
+            _ => None,
+        });
+        each.collect()
+    }
+
+    /// The files that its producers read.
+    pub fn samples(&self) -> impl Iterator<Item = &str> {
+        let all = self.plan.schedule.program().into_iter().flat_map(|it| &it.values);
+        all.filter_map(|own| if let Values::Sample(file) = own { Some(&**file) } else { None })
+    }
+
+    pub(crate) fn program_name(&self) -> &str {
+        self.plan.schedule.program().map_or("", |program| &program.name)
     }
 
     /// A line's text, by its number.

@@ -7,7 +7,7 @@ use highwater_explain::message::{Names, headline};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::{Micros, Time};
 use highwater_report::ActionReport;
-use highwater_report::program::{ProgramRecordsReport, ProgramReport};
+use highwater_report::program::{ProgramGroupReport, ProgramRecordsReport, ProgramReport};
 use highwater_sim::ledger::Fate;
 use highwater_sim::{Action, Run};
 use highwater_words::{ClusterTexts, Texts, texts};
@@ -113,14 +113,19 @@ fn place(run: &ProgramRecordsReport, t: &Texts) -> String {
 }
 
 /// Each line of which no action was possible, with its sentence.
-pub fn without_effect(actions: &[ActionReport], script: &Script) -> Vec<(u32, String)> {
+pub fn without_effect(
+    actions: &[ActionReport],
+    script: &Script,
+    around: &Circumstances,
+) -> Vec<(u32, String)> {
     let x = texts(script.source.lang).cluster;
     let mut idle: BTreeSet<u32> = actions.iter().map(|action| action.line).collect();
     // What undoes an action comes later, and doesn't count.
     idle.retain(|line| {
         let mut own = actions.iter().filter(|action| action.line == *line).peekable();
         let first = own.peek().map(|action| action.time_us);
-        own.all(|action| !action.done || Some(action.time_us) != first)
+        around.idle_lines.contains(line)
+            || own.all(|action| !action.done || Some(action.time_us) != first)
     });
     idle.into_iter().map(|line| (line, x.no_effect(&line.to_string(), script.line(line)))).collect()
 }
@@ -175,5 +180,13 @@ fn reads(report: &ProgramReport, x: &ClusterTexts) -> impl Iterator<Item = Strin
         .map(|it| x.unfetched(&format!("{}/{}", it.topic, it.partition), &count(it.count)));
     let others: u64 = report.unfetched.iter().skip(PLACES_MAX).map(|it| it.count).sum();
     let others = (others > 0).then(|| x.more_places(&count(others)));
-    fetched.into_iter().chain(again).chain(unfetched).chain(others)
+    fetched.into_iter().chain(groups(report, x)).chain(again).chain(unfetched).chain(others)
+}
+
+/// How far each of the program's groups has come.
+pub fn groups(report: &ProgramReport, x: &ClusterTexts) -> Vec<String> {
+    let one = |own: &ProgramGroupReport| {
+        x.group(&own.group, &own.committed.to_string(), &own.lag.to_string())
+    };
+    report.groups.iter().take(PLACES_MAX).map(one).collect()
 }

@@ -1,10 +1,10 @@
 //! Draws the live page on a thread of its own, from a second run that replays the driver's journal.
 
-use crate::driver::{Event, Events, Stretch};
+use crate::driver::{Event, Events, Life, Stretch};
 use crate::script::{Script, Source};
 use crate::spool::Packed;
-use crate::{journal, result};
-use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
+use crate::{drawing, journal, result};
+use highwater_chart::Options;
 use highwater_explain::message::figures::short_instant;
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_scenario::{Names, secrets};
@@ -47,7 +47,7 @@ struct View {
     /// Each with its name.
     choices: Vec<(String, String)>,
     choice: String,
-    /// Three for each broker: a label, and a line of script unless it would have no effect.
+    /// Three for each broker and for the program: a label, and a line of script unless it would have no effect.
     buttons: Vec<(String, Option<String>)>,
     script: String,
 }
@@ -163,6 +163,7 @@ impl Viewer {
         let brokers = run.history().brokers.iter();
         let states = brokers.filter_map(|own| Some((own.broker, own.states.last()?.1)));
         view.buttons = states.flat_map(|(id, state)| buttons(id, state, wish.lang)).collect();
+        view.buttons.extend(last.life.into_iter().flat_map(|it| program_buttons(script, it)));
         self.draw(wish, &ledger, &mut view);
         view
     }
@@ -189,13 +190,7 @@ impl Viewer {
         };
         let (width, language, window) = (wish.width, wish.lang, Some((Time::ZERO, end)));
         let options = Options { width, partition, window, language, ..Options::default() };
-        let flow = Flow::showing(run, ledger, (partition, is_whole), language)?;
-        view.cluster = svg::cluster((&flow, run), run.now(), &options, Theme::Auto);
-        let options = Options { id: "hw-charts".to_owned(), ..options };
-        let (account, cache) = (Account::new(run, ledger), &mut Cache::default());
-        let extras = Extras { is_whole, ..Extras::default() };
-        let charts = Picture::with_extras((run, &account), &options, cache, extras);
-        view.charts = svg::render(&charts, Theme::Auto);
+        (view.cluster, view.charts) = drawing::draw((run, ledger), options, (run.now(), is_whole))?;
         Some(())
     }
 }
@@ -229,5 +224,22 @@ fn buttons(id: NodeId, state: Process, lang: Lang) -> [(String, Option<String>);
             false => button(PageTexts::do_pause, "pause", is_up),
         },
         button(PageTexts::do_stop, "stop", is_up && state != Process::Stopping),
+    ]
+}
+
+/// A program that stayed down would end the run, so it starts again after a second.
+fn program_buttons(script: &Script, life: Life) -> [(String, Option<String>); 3] {
+    let (t, name) = (texts(script.source.lang), script.program_name());
+    let button = |label: fn(&PageTexts, &str) -> String, verb: &str, length: &str| {
+        let line = (life != Life::Down).then(|| format!("{verb} program {name}{length}"));
+        (label(t.page, &t.why.program(name)), line)
+    };
+    [
+        button(PageTexts::do_crash, "crash", " for 1s"),
+        match life {
+            Life::Paused => button(PageTexts::do_resume, "resume", ""),
+            _ => button(PageTexts::do_pause, "pause", ""),
+        },
+        button(PageTexts::do_stop, "stop", " for 1s"),
     ]
 }

@@ -33,7 +33,14 @@ fn runner(printer: Arc<Told>, caveats: Vec<String>) -> Runner {
     let source = Source::new("a.hw", "brokers 1".to_owned(), Lang::En);
     let plan = compile_live(&source.text).plan.expect("it has no errors");
     let brokers = listen(&plan.schedule, None).expect("a port is free");
-    let options = Options { printer, page_lang: None, caveats, is_strict: true, time_limit: None };
+    let options = Options {
+        printer,
+        page_lang: None,
+        caveats,
+        is_strict: true,
+        time_limit: None,
+        samples: Default::default(),
+    };
     Runner::new(Script { source, plan }, brokers, options).expect("it starts")
 }
 

@@ -114,7 +114,7 @@ impl Producer {
         network.metadata.sees_deletions = features.kraft;
         Producer {
             partitions: partitions.iter().map(|id| Partition::new(*id)).collect(),
-            keys: Keys::new(config.keys, partitions.len()),
+            keys: Keys::new(&config, partitions.len()),
             refuses_records: config.exceeded_limit().is_some(),
             split_batches: 0,
             network,

@@ -32,6 +32,8 @@ pub mod metrics;
 pub mod program;
 mod records;
 pub mod reference;
+#[doc(hidden)]
+pub mod service;
 mod transactions;
 mod verdict;
 mod why;

@@ -3,6 +3,7 @@
 use crate::{ActionReport, ElectionReport, ExpectReport, FORMAT, changes, expect, records};
 use highwater_protocol::PartitionId;
 use highwater_scenario::{Names, Plan};
+use highwater_sim::history::GroupProgress;
 use highwater_sim::ledger::{Fate, Receipt, RecordRun};
 use highwater_sim::{Ledger, Run};
 use serde::{Deserialize, Serialize};
@@ -58,6 +59,8 @@ pub struct ProgramReport {
     pub unfetched: Vec<UnfetchedReport>,
     /// Records that its consumers committed past, and never fetched.
     pub skipped: u64,
+    /// Each of its groups that has committed: `group`, the sum of its `committed` offsets, `lag`.
+    pub groups: Vec<ProgramGroupReport>,
     /// The script's expectations. While the cluster runs, only those whose time has come.
     pub expects: Vec<ExpectReport>,
     /// The actions so far, also those that were sent to the running cluster.
@@ -152,6 +155,18 @@ pub struct UnfetchedReport {
     pub count: u64,
 }
 
+/// How far one of a program's groups has come, in the topics that it has committed in.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ProgramGroupReport {
+    /// Its `group.id`.
+    pub group: String,
+    /// The sum of its committed offsets.
+    pub committed: i64,
+    /// Offsets after those. A partition without a commit counts whole.
+    pub lag: i64,
+}
+
 impl ProgramReport {
     /// The actions whose time has come.
     pub fn actions(plan: &Plan, run: &Run) -> Vec<ActionReport> {
@@ -174,6 +189,11 @@ impl ProgramReport {
         let unfetched = ledger.unfetched.iter().map(|&(id, count)| {
             let (topic, partition) = place(id);
             UnfetchedReport { topic, partition, count }
+        });
+        let groups = run.schedule().program_groups().filter_map(|(id, name)| {
+            let GroupProgress { committed, lag } =
+                run.history().program_group(id, run.now(), |_| true)?;
+            Some(ProgramGroupReport { group: name.to_owned(), committed, lag })
         });
         let refusals = ledger.refusals.iter();
         let connected = run.is_connected();
@@ -207,6 +227,7 @@ impl ProgramReport {
             fetched_again: ledger.fetched_again,
             unfetched: unfetched.collect(),
             skipped: ledger.skipped,
+            groups: groups.collect(),
             expects,
             actions,
             unreached_lines,

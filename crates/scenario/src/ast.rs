@@ -8,6 +8,7 @@ pub use expect::{Answer, Ask, Comparison, Expect, Expected, Measure};
 
 use crate::literal::{Duration, Rate};
 use crate::span::{Span, Spanned};
+use highwater_sim::schedule::ProgramAction;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Script {
@@ -368,5 +369,13 @@ pub enum Action {
         partition: Spanned<TopicRef>,
         replicas: Vec<Spanned<u16>>,
         settings: Vec<Setting>,
+    },
+    /// What only a real program has: `evict program app`, `hold produce`, `after commit ...`.
+    #[doc(hidden)]
+    Program {
+        action: Spanned<ProgramAction>,
+        name: Option<Spanned<String>>,
+        /// What `before` or `after` sets off.
+        then: Option<Box<Action>>,
     },
 }

@@ -277,6 +277,8 @@ problems! {
     NotSeenOfProgram { words: String }: "E0710", t.not_seen_of_program(words);
     #[doc(hidden)]
     OnlyOfScript { words: String }: "W0710", t.only_of_script(words);
+    #[doc(hidden)]
+    CountsScriptToo { name: String }: "W0711", t.counts_script_too(name);
 }
 
 impl Problem {

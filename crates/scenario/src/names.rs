@@ -114,6 +114,10 @@ impl<'a> Names<'a> {
                 format!("grow topic {} to {count}", self.topic(TopicId(*topic)))
             }
             Client(client, verb) => self.client_action(*client, *verb),
+            Program(own) if own.names_program() => {
+                format!("{own} {}", self.endpoint(Endpoint::Program))
+            }
+            Program(own) => own.to_string(),
         }
     }
 

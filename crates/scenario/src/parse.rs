@@ -5,6 +5,7 @@ mod action;
 mod characters;
 mod cursor;
 mod expect;
+mod program;
 mod statement;
 
 use crate::ast::{Content, Era, Line, Release, Script};

@@ -170,6 +170,11 @@ impl Display for Action {
             Action::GrowTopic { topic, count } => {
                 write!(f, "grow topic {} to {}", topic.value, count.value)
             }
+            Action::Program { action, name, then } => {
+                action.value.fmt(f)?;
+                name.iter().try_for_each(|name| write!(f, " program {}", name.value))?;
+                then.iter().try_for_each(|then| write!(f, " {then}"))
+            }
             Action::Commit { consumer } => write!(f, "commit {}", consumer.value),
             Action::Transaction { verb, producer } => {
                 write!(f, "{} transaction {}", verb.word(), producer.value)

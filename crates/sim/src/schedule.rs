@@ -11,7 +11,7 @@ pub use action::{Action, ActionKind, ActionTarget, Client, ClientVerb};
 pub use combined::CombinedNode;
 pub use groups::Groups;
 #[doc(hidden)]
-pub use program::{ProgramSpec, Properties};
+pub use program::{ProgramAction, ProgramSpec, Properties, RequestKind, Traffic, Values};
 pub use rack::Rack;
 
 use highwater_protocol::admin::AdminConfig;

@@ -58,8 +58,8 @@ pub(crate) fn header(bytes: &Bytes) -> Result<BatchDecodeInfo, ResponseError> {
 /// latest timestamp, which not every client sets. `room` is what may still be decompressed.
 pub(crate) fn summarise(bytes: &mut Bytes, room: &mut usize) -> BatchSummary {
     let mut summary = BatchSummary { bytes: bytes.len() as u32, ..BatchSummary::default() };
-    let read = records(bytes, room, |time, has_key| {
-        summary.lacks_key |= !has_key;
+    let read = records(bytes, room, |time, record| {
+        summary.lacks_key |= record.key.is_none();
         if time != NO_TIMESTAMP {
             let (first, last) = summary.timestamps.unwrap_or((time, time));
             summary.timestamps = Some((first.min(time), last.max(time)));
@@ -95,24 +95,33 @@ fn set_max_timestamp(batch: &mut [u8], time: i64) {
 /// The offset and the timestamp of a stored batch's first record that is before neither of these.
 pub(crate) fn first_from(batch: &[u8], (start, time): (Offset, i64)) -> Option<(Offset, i64)> {
     let (mut offset, mut room, mut found) = ((&batch[..8]).get_i64(), DECOMPRESSED_MAX, None);
-    let visit = |own, _| {
+    let visit = |own, _: Record| {
         found = found.or((offset >= start && own >= time).then_some((offset, own)));
         offset += 1;
     };
     records(batch, &mut room, visit).ok().and(found)
 }
 
-/// Shows `visit` each record's timestamp, and whether it has a key. Gives the size of them all.
-fn records(
+/// The contents of one record.
+#[derive(Clone, Copy)]
+pub struct Record<'a> {
+    pub key: Option<&'a [u8]>,
+    pub value: Option<&'a [u8]>,
+    /// Their names and values, with the lengths between them.
+    pub headers: &'a [u8],
+}
+
+/// Shows `visit` each record with its timestamp. Gives the size of them all.
+pub(crate) fn records(
     batch: &[u8],
     room: &mut usize,
-    mut visit: impl FnMut(i64, bool),
+    mut visit: impl FnMut(i64, Record),
 ) -> Result<usize, Defect> {
     let plain = codecs::decompress(batch[ATTRIBUTES + 1] & CODEC, &batch[RECORDS..], room)?;
     let (base, mut rest) = ((&batch[BASE_TIMESTAMP..]).get_i64(), Fields(&plain));
     for _ in 0..(&batch[RECORD_COUNT..]).get_i32() {
-        let (delta, has_key) = rest.record().ok_or(Defect::Malformed)?;
-        visit(base.wrapping_add(delta), has_key);
+        let (delta, record) = rest.record().ok_or(Defect::Malformed)?;
+        visit(base.wrapping_add(delta), record);
     }
     rest.0.is_empty().then_some(plain.len()).ok_or(Defect::Malformed)
 }
@@ -121,16 +130,16 @@ fn records(
 struct Fields<'a>(&'a [u8]);
 
 impl<'a> Fields<'a> {
-    /// Its timestamp's distance from the batch's first, and whether it has a key.
-    fn record(&mut self) -> Option<(i64, bool)> {
+    /// With its timestamp's distance from the batch's first.
+    fn record(&mut self) -> Option<(i64, Record<'a>)> {
         let (_attributes, rest) = self.bytes()??.split_first()?;
         let mut own = Fields(rest);
         let (time, _offset) = (own.number()?, own.number()?);
-        let (key, _value) = (own.bytes()?, own.bytes()?);
+        let record = Record { key: own.bytes()?, value: own.bytes()?, headers: own.0 };
         for _ in 0..u32::try_from(own.number()?).ok()? {
             let _header = (own.bytes()??, own.bytes()?);
         }
-        own.0.is_empty().then_some((time, key.is_some()))
+        own.0.is_empty().then_some((time, record))
     }
 
     /// Bytes after their length, which is negative for null.

@@ -1,10 +1,10 @@
 //! One request on its way: the messages that it becomes, and how their answers become its response.
 
-use crate::Notice;
 use crate::frame::Closing;
 use crate::names::Names;
 use crate::payloads::Payloads;
 use crate::topics::Topics;
+use crate::{Notice, Samples, Sighting};
 use bytes::Bytes;
 use highwater_protocol::message::{AdminRequest, GroupResponse, Message, TransactionResponse};
 use highwater_protocol::metadata::MetadataImage;
@@ -32,10 +32,21 @@ pub(crate) struct State {
     pub made: i64,
     /// The time of day at the run's time zero, in microseconds since 1970.
     pub clock: i64,
+    /// The same in milliseconds, as it was first known. Scripted records keep their timestamps.
+    pub began: Option<i64>,
     pub notices: BTreeSet<Notice>,
+    pub samples: Samples,
+    /// `None` unless they are wanted.
+    pub sightings: Option<Vec<(Time, Sighting)>>,
 }
 
 impl State {
+    pub fn sight(&mut self, sighting: Sighting) {
+        if let Some(all) = &mut self.sightings {
+            all.push((self.run.now(), sighting));
+        }
+    }
+
     /// Adds to the journal, just after the present.
     pub fn append(&mut self, input: Outside) {
         self.run.append(Entry { at: Time(self.run.now().0 + 1), input });

@@ -2,17 +2,19 @@
 
 use crate::api::Reply;
 use crate::call::{Answers, Call, State};
-use crate::frame::{Closing, Frame};
+use crate::evictions::Eviction;
+use crate::frame::{Closing, Frame, request_kind};
 use crate::names::{IDS_MAX, Names};
 use crate::payloads::{Payloads, RECORDS_MAX};
 use crate::sweeper::Sweeper;
 use crate::topics::Topics;
-use crate::{Notice, api};
+use crate::{Notice, Samples, api};
 use bytes::Bytes;
 use highwater_protocol::message::Message;
 use highwater_protocol::{Acks, Input, NodeId, Time};
 use highwater_sim::Run;
 use highwater_sim::journal::{Outside, Request, Socket};
+use highwater_sim::schedule::RequestKind;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Connections that can be open at once.
@@ -21,9 +23,17 @@ pub const SOCKETS_MAX: usize = 1_000;
 /// What to do with a socket.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Output {
-    Write(Socket, Bytes),
+    Write(Socket, Bytes, Option<Served>),
     /// Without a reason, the simulated broker has closed it.
     Close(Socket, Option<Closing>),
+}
+
+/// What a response is for, if a script can name that.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Served {
+    pub request: RequestKind,
+    /// Whether anything was written, committed or fetched.
+    pub has_succeeded: bool,
 }
 
 /// What the cluster has used up, so that it can't go on.
@@ -37,8 +47,9 @@ pub enum Limit {
 }
 
 pub struct Cluster {
-    state: State,
-    sockets: BTreeMap<Socket, Accepted>,
+    pub(crate) state: State,
+    pub(crate) sockets: BTreeMap<Socket, Accepted>,
+    pub(crate) evictions: Vec<Eviction>,
     accepted: u32,
     outputs: Vec<Output>,
     told: BTreeSet<Notice>,
@@ -46,9 +57,9 @@ pub struct Cluster {
 }
 
 #[derive(Default)]
-struct Accepted {
+pub(crate) struct Accepted {
     /// Messages so far. A broker answers those of one connection in order.
-    sent: u32,
+    pub sent: u32,
     /// Whether the journal has its client id.
     is_named: bool,
     waiting: VecDeque<Waiting>,
@@ -59,6 +70,7 @@ struct Accepted {
 struct Waiting {
     answers: usize,
     reply: Reply,
+    kind: Option<RequestKind>,
 }
 
 impl Cluster {
@@ -76,8 +88,12 @@ impl Cluster {
                 ports,
                 made,
                 clock: made * 1_000,
+                began: None,
                 notices,
+                samples: Samples::default(),
+                sightings: None,
             },
+            evictions: Vec::new(),
             sockets: BTreeMap::new(),
             accepted: 0,
             outputs: Vec::new(),
@@ -99,6 +115,12 @@ impl Cluster {
     /// its first request or fall behind, while the timestamps of records go on.
     pub fn set_clock(&mut self, now: i64) {
         self.state.clock = now.saturating_sub_unsigned(self.state.run.now().0);
+        self.state.began.get_or_insert(self.state.clock / 1_000);
+    }
+
+    /// Call it before the first request.
+    pub fn set_samples(&mut self, samples: Samples) {
+        self.state.samples = samples;
     }
 
     /// A new connection to a broker; `None` if there are too many.
@@ -130,6 +152,7 @@ impl Cluster {
         self.state.topics.asked = self.state.run.metadata_of(socket.broker).cloned();
         let (state, client, requests) = (&mut self.state, String::new(), Vec::new());
         let mut call = Call { state, socket, version: 0, client, requests };
+        let kind = request_kind(&frame);
         let reply = match Frame::new(frame).and_then(|frame| api::serve(&mut call, frame)) {
             Ok(reply) => reply,
             Err(reason) => return self.refuse(socket, Some(reason)),
@@ -146,7 +169,7 @@ impl Cluster {
         if !matches!(reply, Reply::Nothing) {
             // Even a refusal needs a broker that runs, and a link that works.
             requests.extend((answers == 0).then_some(Request::ApiVersions));
-            own.waiting.push_back(Waiting { answers: answers.max(1), reply });
+            own.waiting.push_back(Waiting { answers: answers.max(1), reply, kind });
         }
         for request in requests {
             own.sent += 1;
@@ -166,11 +189,13 @@ impl Cluster {
         self.state.topics.follow(&self.state.run);
         for (socket, answer) in arrived {
             match answer {
+                Some(answer) if self.answers_eviction(socket, &answer) => {}
                 Some(answer) => self.answered(socket, answer),
                 None if self.sockets.remove(&socket).is_some() => self.refuse(socket, None),
                 None => {}
             }
         }
+        self.retry_evictions();
         self.sweeper.sweep(&mut self.state, self.sockets.values().flat_map(|own| &own.answers));
     }
 
@@ -185,6 +210,8 @@ impl Cluster {
         let Some(waiting) = own.waiting.pop_front_if(|it| it.answers == own.answers.len()) else {
             return;
         };
+        let has_succeeded = own.answers.iter().any(is_success);
+        let served = waiting.kind.map(|request| Served { request, has_succeeded });
         let mut answers = Answers(std::mem::take(&mut own.answers).into_iter());
         let (finish, mut closing) = match waiting.reply {
             Reply::Response(finish) => (finish, None),
@@ -192,7 +219,7 @@ impl Cluster {
             Reply::Close | Reply::Nothing => return self.refuse(socket, None),
         };
         match finish(&mut self.state, &mut answers) {
-            Ok(frame) => self.outputs.push(Output::Write(socket, frame)),
+            Ok(frame) => self.outputs.push(Output::Write(socket, frame, served)),
             Err(reason) => closing = Some(reason),
         }
         if closing.is_some() {
@@ -220,5 +247,14 @@ impl Cluster {
             None if payloads.records() >= RECORDS_MAX => Some(Limit::Records(RECORDS_MAX)),
             None => (run.now() >= run.schedule().end).then_some(Limit::Time(run.now())),
         }
+    }
+}
+
+fn is_success(answer: &Message) -> bool {
+    match answer {
+        Message::ProduceResponse(own) => own.partitions.iter().any(|it| it.error.is_none()),
+        Message::FetchResponse(own) => own.partitions.iter().any(|it| !it.records.is_empty()),
+        Message::GroupResponse(own) => own.error.is_none(),
+        _ => false,
     }
 }

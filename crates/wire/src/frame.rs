@@ -1,6 +1,7 @@
 //! Frames: their lengths, their headers, and a guard for the codec.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
+use highwater_sim::schedule::RequestKind;
 use kafka_protocol::messages::{ApiKey, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::buf::{ByteBuf, NotEnoughBytesError};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion};
@@ -40,8 +41,14 @@ pub fn frame_length(prefix: [u8; 4]) -> Result<usize, Closing> {
     }
 }
 
-pub fn is_produce(frame: &[u8]) -> bool {
-    frame.starts_with(&(ApiKey::Produce as i16).to_be_bytes())
+/// `None` for a request that no script can name.
+pub fn request_kind(frame: &[u8]) -> Option<RequestKind> {
+    match ApiKey::try_from(i16::from_be_bytes(*frame.first_chunk()?)).ok()? {
+        ApiKey::Produce => Some(RequestKind::Produce),
+        ApiKey::OffsetCommit | ApiKey::TxnOffsetCommit => Some(RequestKind::Commit),
+        ApiKey::Fetch => Some(RequestKind::Fetch),
+        _ => None,
+    }
 }
 
 /// A request that is read as far as its version.

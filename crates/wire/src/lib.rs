@@ -11,14 +11,20 @@ mod batch;
 mod call;
 mod cluster;
 mod consumer_protocol;
+mod evictions;
 mod frame;
+mod inspection;
 mod names;
 mod payloads;
+mod samples;
 mod sweeper;
 mod topics;
 
-pub use cluster::{Cluster, Limit, Output, SOCKETS_MAX};
-pub use frame::{Closing, frame_length, is_produce};
+pub use batch::Record;
+pub use cluster::{Cluster, Limit, Output, SOCKETS_MAX, Served};
+pub use frame::{Closing, frame_length, request_kind};
+pub use inspection::{Sighting, Standing, Stored};
+pub use samples::{Ids, Samples};
 
 /// Something that the program asked for and doesn't get, which its user should hear of.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -27,6 +27,8 @@ pub(crate) struct Names {
     transactional_ids: IndexSet<String>,
     /// Each id with that of its client. The first is the empty id, which no member has.
     members: IndexMap<String, String>,
+    /// The members that haven't been evicted. They may have left.
+    pub joined: Vec<(GroupKey, MemberId)>,
     pub sessions: BTreeMap<(GroupId, MemberId), Session>,
     handles: IndexSet<Bytes>,
     /// Requests for the id of a producer without transactions.
@@ -49,6 +51,7 @@ impl Names {
             groups: of(TopicRole::Offsets),
             transactional_ids: of(TopicRole::Transactions),
             members: [(String::new(), String::new())].into(),
+            joined: Vec::new(),
             sessions: BTreeMap::new(),
             handles: Handle::WORDS.map(Bytes::from).into(),
             producers: 0,
@@ -125,8 +128,9 @@ impl State {
         format!("{prefix}-{uuid}").into()
     }
 
-    pub fn add_member(&mut self, id: &str, client: &str) {
+    pub fn add_member(&mut self, group: GroupKey, id: &str, client: &str) {
         self.names.members.insert(id.to_owned(), client.to_owned());
+        self.names.joined.push((group, self.member(id)));
     }
 
     /// A member's id, and that of its client.

@@ -4,14 +4,13 @@
 use crate::batch::{CHECKSUM, LEADER_EPOCH, MAGIC, MAX_TIMESTAMP, PRODUCER_ID, RECORD_COUNT};
 use crate::call::State;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
-use highwater_protocol::transaction::Decision;
 use highwater_protocol::{
     BATCH_OVERHEAD, BatchKind, NodeId, Offset, PartitionId, ProducerId, RecordBatch, UNKNOWN_EPOCH,
     UNKNOWN_OFFSET,
 };
 use highwater_sim::journal::Socket;
 use kafka_protocol::records::{
-    BatchDecodeInfo, Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
+    BatchDecodeInfo, Compression, RecordBatchEncoder, RecordEncodeOptions,
 };
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{DefaultHasher, Hasher};
@@ -58,6 +57,11 @@ impl Payloads {
     pub fn containing(&self, value: u64) -> Option<(u64, &Bytes)> {
         let (first, bytes) = self.batches.range(..=value).next_back()?;
         values(*first, bytes).contains(&value).then_some((*first, bytes))
+    }
+
+    /// Every batch that is kept, with the number of its first record.
+    pub fn all(&self) -> impl Iterator<Item = (u64, &Bytes)> {
+        self.batches.iter().map(|(first, bytes)| (*first, bytes))
     }
 
     /// Frees a partition's batches that lie below the number `end`, unless they are held. Returns
@@ -204,42 +208,8 @@ impl State {
         out.put_slice(&bytes[MAGIC..]);
     }
 
-    /// A marker, or the records of one of the script's producers: `web 0`, `web 1` and so on.
-    fn made_up(&self, batch: &RecordBatch) -> Vec<Record> {
-        let producer = self.run.producer_index(batch.producer);
-        let name = producer.map_or("", |index| &self.run.schedule().producers[index].name);
-        let has_id = batch.producer_id != ProducerId::NONE;
-        let record = |index: u32| {
-            let value = batch.first_value + u64::from(index);
-            let (key, value): (Option<Bytes>, Bytes) = match batch.kind {
-                // Each begins with its version. The value is the epoch of the coordinator.
-                BatchKind::Marker(decision) => (
-                    Some(vec![0, 0, 0, u8::from(decision == Decision::Commit)].into()),
-                    value.to_be_bytes()[2..].to_vec().into(),
-                ),
-                _ => (None, format!("{name} {value}").into()),
-            };
-            Record {
-                transactional: batch.kind != BatchKind::Data,
-                control: key.is_some(),
-                delete_horizon: false,
-                partition_leader_epoch: batch.leader_epoch,
-                producer_id: if has_id { batch.producer_id.0.into() } else { -1 },
-                producer_epoch: if has_id { batch.producer_epoch } else { -1 },
-                timestamp_type: TimestampType::Creation,
-                offset: batch.base_offset + Offset::from(index),
-                sequence: (if has_id { batch.base_sequence } else { -1 })
-                    .wrapping_add_unsigned(index),
-                timestamp: self.made,
-                key,
-                value: Some(value),
-                headers: Default::default(),
-            }
-        };
-        (0..batch.count).map(record).collect()
-    }
-
     pub fn max_timestamp(&self, batch: &RecordBatch) -> i64 {
-        self.payload(batch).map_or(self.made, |bytes| (&bytes[MAX_TIMESTAMP..]).get_i64())
+        let scripted = || self.made_at(batch, batch.count - 1);
+        self.payload(batch).map_or_else(scripted, |bytes| (&bytes[MAX_TIMESTAMP..]).get_i64())
     }
 }

@@ -68,7 +68,7 @@ impl Bench {
         self.cluster.advance(self.cluster.run().now() + Micros::from_millis(millis));
         for output in self.cluster.take_outputs() {
             let (socket, answer) = match output {
-                Output::Write(socket, bytes) => (socket, Ok(bytes)),
+                Output::Write(socket, bytes, _) => (socket, Ok(bytes)),
                 Output::Close(socket, reason) => (socket, Err(reason)),
             };
             self.answers.entry(socket).or_default().push_back(answer);

@@ -4651,6 +4651,7 @@ setting-transactional-id = makes the producer write in transactions. A new produ
 setting-transaction-timeout-ms = the coordinator aborts a transaction that is open for longer than this
 setting-transaction-interval = how long after its first record the application commits a transaction, unless the script begins or commits them
 setting-input = the member of a group for which this producer writes one record per processed record
+setting-sample = a file that a real program reads as each record's value, with a new id
 setting-rewind = whether the member goes back to the inputs of an aborted transaction; Kafka doesn't do that for it
 setting-transaction-state-log-replication-factor = replicas of __transaction_state. With fewer brokers, no transaction can start
 setting-transaction-state-log-num-partitions = partitions of __transaction_state; only those that hold a transactional id are simulated
@@ -5037,6 +5038,7 @@ problem-needs-group = `{ $what }` has no effect on a consumer without a group
 problem-program-does-not-run = program `{ $name }` doesn't run here, so the result says nothing about it
 problem-not-seen-of-program = `{ $words }` can't be checked for a program, because brokers don't see it
 problem-only-of-script = `{ $words }` covers only the script's own clients, not the program
+problem-counts-script-too = this also counts the script's producers. For the program alone, write `records of { $name } acknowledged`
 problem-mixed-protocols = a group with both protocols isn't simulated, so all members of `{ $group }` use that of the first
 problem-no-consumer-protocol = Kafka { $kafka } doesn't have `group.protocol=consumer`, so this member uses `classic`
 problem-commits-twice = `commit` replaces automatic commits: remove it or `enable.auto.commit=true`
@@ -5146,6 +5148,8 @@ wanted-word-to = `to`
 wanted-word-transaction = `transaction`
 wanted-words-shutdown-file = `clean-shutdown file`
 wanted-deletable = `topic` or `clean-shutdown file`
+wanted-word-program = `program`
+wanted-request = `produce`, `commit` or `fetch`
 
 ## What a name can stand for, as part of an error
 
@@ -6778,6 +6782,11 @@ cluster-fetched =
        *[other] The program fetched { $count } records.
     }
 cluster-fetched-again = Records that it fetched again: { $count }.
+# $group, $committed, $lag
+cluster-group = Group { $group } has committed { $committed }, and its lag is { $lag }.
+cluster-no-commit = No offset was committed.
+# $line, $text
+cluster-no-request = Line { $line } never happened, because its request didn't come: { $text }
 # $partition, $count
 cluster-unfetched = Records of { $partition } that it went past and never fetched: { $count }.
 # $name, $acknowledged, $lost
@@ -6857,6 +6866,151 @@ cluster-page-empty = There is no topic yet. Connect your program to the bootstra
 cluster-page-hint = Click a broker to crash it, or to start it again.
 cluster-page-line = Any other fault, as a line of script
 cluster-page-add = Add the line
+
+## A test of a service
+
+service-warning = Your program will be started and killed many times. Give it only a database that is meant for tests.
+service-warning-job = Your program will be started many times, and may be killed. Give it only a database that is meant for tests.
+service-scenarios = Scenarios
+# $name, $text
+service-named = { $name }: { $text }
+service-progress-healthy = the program works
+service-progress-passed = nothing found
+service-progress-failed = found something
+service-progress-cant-tell = can't tell
+service-not-side-by-side = Two healthy runs side by side didn't both work, so the runs go one at a time.
+service-leader-cut = A leader is cut from its followers, and crashes 4 s later.
+service-writes-refused = For 25 s, the output's topics have too few in-sync replicas.
+service-outage = All brokers crash for 25 s.
+service-long-outage = All brokers crash for 330 s.
+service-lost-answer = A write gets no response, and its connection closes 7 s later.
+service-kill-after-commit = A commit succeeds, and the program is killed before the response.
+service-kill-before-commit = The program is killed at its first commit, which never arrives.
+service-evicted = The program is paused for 11 s during a commit, and loses its partitions.
+service-kill-unsent = The program's writes stop getting through, and it is killed 6 s later.
+service-cold-start = The first broker is down before the program starts, and stays down.
+service-own-faults = The faults of your file.
+service-name-outputs = Change the topic's name to the one that your program writes to.
+service-took-too-long = it didn't end within { $seconds } s
+service-interrupted = The test was interrupted.
+service-unfinished = The test didn't get to its end.
+service-ended-early = The program wasn't started again. Give each `crash program` and `stop program` a length, such as `for 1s`.
+service-failed-early = The program failed before any fault ({ $status }).
+service-exited-early = The program ended before any fault. With `--input` or `--send`, it must run until it is stopped.
+service-done-early = The program ended before the fault began. Give it more work, or an earlier fault.
+# $sentence, $line
+service-it-printed = { $sentence } It printed: { $line }
+service-send-failed = `--send` failed ({ $error }).
+service-results-failed = `--results` failed ({ $error }).
+service-never-read = The program connected, but never read { $topics }. Check the topic's name in `--input`. For a slow start, raise `--wait`.
+# $topics, $others
+service-reads-others = The program never read { $topics }. It reads { $others }: name that in `--input`.
+service-wrote-nothing = The program wrote nothing to Kafka. Add `--results` with a command that prints what it has stored.
+service-no-id-written = Nothing that the program wrote has an id, such as { $id }. Put the id where it reaches the output, or add `--results`.
+service-no-id-printed = `--results` printed no id, such as { $id }. Put the id into a field that is stored, and print that field.
+service-no-lines = `--results` printed nothing. Let it print one line for each item that the program has stored.
+service-old-lines = `--results` printed lines before the job had started. Give each run an empty store, for example in `HIGHWATER_DIR`.
+service-needs-input = The program reads { $topic }, and doesn't end. Feed it with `--input { $topic }=FILE`, where the file has one record's value.
+service-never-ended = The program hadn't ended at { $time }. A service needs `--input` or `--send`, and a slow job a longer `--wait`.
+service-too-slow = The program was still working at { $time }. Raise `--wait`.
+service-no-request = The fault never happened, because the program didn't send the request that it waits for. If it sends that seldom, raise `--wait`.
+service-no-effect = This line had no effect: { $line }
+service-unavailable = A partition stayed without a leader, or without enough in-sync replicas. Let each fault end, or give the topics more replicas.
+service-wrong-line = The scenario can't run on this cluster: { $message }.
+# $count, $all
+service-stopped-when-healthy = On a healthy cluster, the program stopped with { $count } of { $all } ids still to do. Look at its log.
+service-control-failed = A healthy run was needed for comparison, and failed. { $reason }
+# $one, $other
+service-size-varies = Two healthy runs gave { $one } and { $other } different records. Let the job do the same work each time.
+service-results-vary = The same ids gave other results on a healthy cluster, so a loss can't be seen. Use a sample that always gives a result.
+service-missing-anyway = { $id } gave no result, and none in a healthy run afterwards. The program may drop it on purpose, or take it for done.
+service-only-at-stop = The program made no progress after the fault, but nothing is missing in the end. Raise `--wait`.
+service-still-waiting = Ids that the program had yet to process at the end: { $count }. Run it again.
+service-none-applies = No chosen scenario applies to this program. Choose another with `--only`.
+# $status, $count
+service-exited = The program failed ({ $status }). Exits in all: { $count }.
+# $count, $topic
+service-set-aside = Ids that went to { $topic }, and don't count as lost: { $count }.
+# $count, $all
+service-filtered = { $count } of { $all } ids gave no result even without a fault. Such ids aren't judged.
+service-no-expectations = The file's `expect` lines weren't checked. `highwater cluster` checks them.
+# $count, $all, $names
+service-it-lost = Your service lost records in { $count } of { $all } scenarios: { $names }.
+# $count, $all, $names
+service-it-stalled = Your service stalled in { $count } of { $all } scenarios: { $names }.
+# $count, $all, $names
+service-it-repeated = Your service repeated records in { $count } of { $all } scenarios: { $names }.
+service-nothing-found = Nothing was lost or stalled in this test. Scenarios: { $count }.
+service-nothing-at-all = Nothing was lost, repeated or stalled in this test. Scenarios: { $count }.
+service-tried = Tried: { $names }.
+service-nothing-in = Nothing found: { $names }.
+service-not-applicable = Not for this program or cluster: { $names }.
+service-repeats = Repeats in { $names }. `--once` makes them findings.
+service-longest = Longest outage tried: { $length }.
+service-longest-and-longer = Longest outage tried: { $length }. Clients often give up only after minutes: try `--only long-outage`.
+service-kept = Scripts and logs: { $folder }
+service-usual-cause = Usual cause: { $cause }
+service-again = Again: { $command }
+service-picture = Picture: { $file }
+service-the-results = the results
+# $first, $last
+service-ids-from-to = { $first } to { $last }
+service-ids-and-others = { $first } and others
+# $count, $all, $place, $ids
+service-lost-ids = { $count } of { $all } ids never reached { $place } ({ $ids }).
+# $count, $all
+service-lost-records = { $count } of { $all } records are missing, and the program exited with 0.
+# $count, $all, $ids
+service-repeated-ids = { $count } of { $all } ids gave more results than on a healthy cluster ({ $ids }).
+service-repeated-records = Records that were written again, with the same key and value: { $count }.
+# $length, $count, $all, $ids
+service-stalled-ids = The program made no progress for { $length }, while { $count } of { $all } ids waited ({ $ids }).
+# $length, $count
+service-stalled-sends = The program took no input for { $length }. Calls of `--send` that failed in a row: { $count }.
+# $id, $partition, $offset
+service-step-fed = { $id } is written to { $partition }, at offset { $offset }.
+service-step-sent = `--send` succeeds for { $id }.
+service-step-fetched = The program fetches it.
+service-step-fetched-again = The program fetches it again.
+service-step-last-fetch = The program fetches for the last time.
+service-step-written = A broker stores a write with this id.
+service-step-refused = A broker refuses the write with { $error }.
+service-step-aborted = The program writes it in a transaction that is aborted.
+# $partition, $acks
+service-step-acknowledged = Writes to { $partition } are acknowledged with acks={ $acks }.
+service-step-elected = Broker { $broker } is elected without them.
+service-step-committed = The program commits past it.
+service-step-committed-unwritten = The program commits past it. No write with this id is ever acknowledged.
+service-step-skipped = The program commits past it, and never fetches it.
+service-step-unwritten = The run ends. No write with this id was acknowledged.
+service-step-killed = The program is killed, and then started again.
+service-step-succeeded = The program exits with 0.
+# $count, $usual
+service-step-copies = The fault is over. The job ends with { $count } records, against { $usual } on a healthy cluster.
+service-step-healed = Every partition can be read and written again.
+service-step-exits = The run ends. The program has exited { $count } times since the fault.
+service-step-never-connected = The run ends. The program has reached none of the brokers that are up.
+service-step-still-running = The run ends. The program is still running.
+service-cause-acks = the producer doesn't wait for the replicas. Set `acks=all`.
+service-cause-cluster = too few replicas, a low `min.insync.replicas`, or an unclean election.
+service-cause-ignored-errors = errors of writes are ignored. Check each write's result, and retry or stop.
+service-cause-no-rewind = after an aborted transaction, the consumer doesn't go back. Seek to the committed offsets.
+service-cause-latest = without a committed offset, the consumer starts at the end. Set `auto.offset.reset=earliest`.
+service-cause-responds-first = the service reports success before its write is acknowledged. Wait for that, or use an outbox.
+service-cause-swallowed = an error drops the record, and its offset is still committed. Retry, or stop.
+service-cause-commits-unsaved = offsets are committed before the results are stored. Commit afterwards.
+service-cause-commits-unacknowledged = offsets are committed before the output is acknowledged. Wait for that, and then commit.
+service-cause-offsets-apart = results and offsets aren't stored together. Use one transaction, or skip ids that are done.
+service-cause-no-idempotence = a write is retried without idempotence. Set `enable.idempotence=true`, and leave retries to the client.
+service-cause-one-address = the program knows only one broker's address. Give it all of `KAFKA_BOOTSTRAP_SERVERS`.
+service-cause-keeps-exiting = the program fails at its start, or at the same record each time. Look at its log.
+service-cause-gave-up = the consumer has given up, and its process lives on. Restart the consumer, or exit.
+service-cause-blocked = a call to the client never returns, or a failed client is still in use. Give calls a timeout, and exit at fatal errors.
+service-page-cluster = The cluster at { $time }
+service-page-charts = The whole run
+service-page-again = Run it again
+service-page-ids = All ids of this finding
+service-page-output = The end of the program's output
 
 ## The first two lines of a story: the harm, and the reason that each row of the table has
 

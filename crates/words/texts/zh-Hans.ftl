@@ -3261,6 +3261,7 @@ setting-transactional-id = 让生产者在事务中写入。使用相同 id 的�
 setting-transaction-timeout-ms = 事务打开的时间超过此值，协调器就会中止它
 setting-transaction-interval = 应用在事务的第一条消息之后多久提交；脚本自行开始或提交事务时不适用
 setting-input = 消费者组的某个成员：它每处理一条消息，这个生产者就写入一条
+setting-sample = 一个文件：真实程序读到的每条消息都以它为值，并带有新的 id
 setting-rewind = 事务中止后，成员是否回到该事务的输入；Kafka 不会替它这样做
 setting-transaction-state-log-replication-factor = __transaction_state 的副本数。broker 少于此数时，事务无法开始
 setting-transaction-state-log-num-partitions = __transaction_state 的分区数；只模拟存放事务 id 的分区
@@ -3613,6 +3614,7 @@ problem-needs-group = `{ $what }` 对不属于消费者组的消费者不起作�
 problem-program-does-not-run = 程序 `{ $name }` 不会在这里运行，结果与它无关
 problem-not-seen-of-program = 无法对程序检查 `{ $words }`，因为 broker 看不到这一点
 problem-only-of-script = `{ $words }` 只涵盖脚本自己的客户端，不包括程序
+problem-counts-script-too = 这也会计入脚本的生产者。只统计程序请写 `records of { $name } acknowledged`
 problem-mixed-protocols = 不模拟混用两种协议的消费者组，因此 `{ $group }` 的所有成员都使用第一个成员的协议
 problem-no-consumer-protocol = Kafka { $kafka } 没有 `group.protocol=consumer`，因此该成员使用 `classic`
 problem-commits-twice = `commit` 取代自动提交：请删除它或 `enable.auto.commit=true`
@@ -3717,6 +3719,8 @@ wanted-word-to = `to`
 wanted-word-transaction = `transaction`
 wanted-words-shutdown-file = `clean-shutdown file`
 wanted-deletable = `topic` 或 `clean-shutdown file`
+wanted-word-program = `program`
+wanted-request = `produce`、`commit` 或 `fetch`
 
 ## What a name can stand for, as part of an error
 
@@ -4766,6 +4770,9 @@ cluster-no-ids = 有主题未能创建或扩容：一次运行最多创建 { $to
 cluster-refused = 被 broker 以 { $error } 拒绝的批次：{ $count } 个。
 cluster-fetched = 程序拉取了 { $count } 条消息。
 cluster-fetched-again = 再次拉取的消息：{ $count } 条。
+cluster-group = 消费者组 { $group } 已提交 { $committed }，积压为 { $lag }。
+cluster-no-commit = 没有提交任何偏移量。
+cluster-no-request = 第 { $line } 行没有发生，因为它等待的请求没有出现：{ $text }
 cluster-unfetched = { $partition } 中被程序跳过、从未拉取的消息：{ $count } 条。
 cluster-of-producer = 脚本中的生产者 { $name }：已确认 { $acknowledged } 条，丢失 { $lost } 条。
 cluster-too-late = 第 { $line } 行没有发生，因为运行在 { $time } 就结束了：{ $text }
@@ -4830,6 +4837,131 @@ cluster-page-empty = 还没有主题。请让程序连接 bootstrap servers，�
 cluster-page-hint = 点击一个 broker 让它崩溃，再次点击即可启动。
 cluster-page-line = 其他故障：输入一行脚本
 cluster-page-add = 加入这一行
+
+## A test of a service
+
+service-warning = 你的程序将被多次启动和终止。请只让它连接测试用的数据库。
+service-warning-job = 你的程序将被多次启动，也可能被终止。请只让它连接测试用的数据库。
+service-scenarios = 场景
+service-named = { $name }：{ $text }
+service-progress-healthy = 程序工作正常
+service-progress-passed = 未发现问题
+service-progress-failed = 发现问题
+service-progress-cant-tell = 无法判断
+service-not-side-by-side = 同时进行的两次正常运行没有都成功，因此改为逐个运行。
+service-leader-cut = 一个 leader 与其 follower 的链路被切断，4 s 后崩溃。
+service-writes-refused = 输出主题的同步副本不足，持续 25 s。
+service-outage = 所有 broker 崩溃 25 s。
+service-long-outage = 所有 broker 崩溃 330 s。
+service-lost-answer = 一次写入没有得到响应，7 s 后连接关闭。
+service-kill-after-commit = 一次提交成功，程序在收到响应前被终止。
+service-kill-before-commit = 程序在第一次提交时被终止，这次提交没有送达。
+service-evicted = 程序在提交时暂停 11 s，并失去它的分区。
+service-kill-unsent = 程序的写入无法送达，6 s 后程序被终止。
+service-cold-start = 第一个 broker 在程序启动前就已离线，并一直离线。
+service-own-faults = 你的文件中的故障。
+service-name-outputs = 请把主题名改成你的程序写入的主题。
+service-took-too-long = 未在 { $seconds } s 内结束
+service-interrupted = 测试被中断。
+service-unfinished = 测试没有运行到结束。
+service-ended-early = 程序没有再次启动。请给每个 `crash program` 和 `stop program` 加上时长，例如 `for 1s`。
+service-failed-early = 程序在任何故障之前就失败了（{ $status }）。
+service-exited-early = 程序在任何故障之前就结束了。使用 `--input` 或 `--send` 时，它必须一直运行到被停止。
+service-done-early = 程序在故障开始前就结束了。请给它更多工作，或让故障更早发生。
+service-it-printed = { $sentence }它的输出：{ $line }
+service-send-failed = `--send` 失败（{ $error }）。
+service-results-failed = `--results` 失败（{ $error }）。
+service-never-read = 程序已连接，但从未读取 { $topics }。请检查 `--input` 中的主题名。启动较慢时请调大 `--wait`。
+service-reads-others = 程序从未读取 { $topics }。它读取的是 { $others }，请在 `--input` 中写这个名称。
+service-wrote-nothing = 程序没有向 Kafka 写入任何内容。请加上 `--results`，用一条命令打印它保存的内容。
+service-no-id-written = 程序写入的内容都不含 id（如 { $id }）。请把 id 放在能到达输出的位置，或加上 `--results`。
+service-no-id-printed = `--results` 没有打印任何 id（如 { $id }）。请把 id 放进会被保存的字段，并打印该字段。
+service-no-lines = `--results` 没有打印任何内容。请让它为程序保存的每一项打印一行。
+service-old-lines = `--results` 在作业启动前就打印了内容。请让每次运行使用空的存储，例如放在 `HIGHWATER_DIR` 中。
+service-needs-input = 程序读取 { $topic }，而且不会结束。请用 `--input { $topic }=FILE` 为它提供输入，文件内容是一条消息的值。
+service-never-ended = 程序到 { $time } 仍未结束。服务需要 `--input` 或 `--send`，较慢的作业需要更长的 `--wait`。
+service-too-slow = 程序到 { $time } 仍在处理。请调大 `--wait`。
+service-no-request = 故障没有发生，因为程序没有发送它所等待的请求。如果程序很少发送这种请求，请调大 `--wait`。
+service-no-effect = 这一行没有效果：{ $line }
+service-unavailable = 有分区一直没有 leader，或同步副本不足。请让每个故障都结束，或给主题更多副本。
+service-wrong-line = 该场景无法在这个集群上运行：{ $message }。
+service-stopped-when-healthy = 在正常的集群上，程序就停了下来，{ $all } 个 id 中还有 { $count } 个未处理。请查看它的日志。
+service-control-failed = 需要一次正常运行作为对比，但它失败了。{ $reason }
+service-size-varies = 两次正常运行分别得到 { $one } 条和 { $other } 条不同的消息。请让作业每次做同样的工作。
+service-results-vary = 同样的 id 在正常的集群上得到了不同的结果，因此无法发现丢失。请使用总能得到结果的样本。
+service-missing-anyway = { $id } 没有得到结果，之后在正常运行中也没有。程序可能是有意丢弃它，也可能认为它已处理过。
+service-only-at-stop = 故障之后程序没有进展，但最终没有缺少任何结果。请调大 `--wait`。
+service-still-waiting = 结束时程序尚未处理的 id：{ $count } 个。请再运行一次。
+service-none-applies = 所选场景都不适用于这个程序。请用 `--only` 选择其他场景。
+service-exited = 程序失败（{ $status }），共退出 { $count } 次。
+service-set-aside = { $count } 个 id 被写入 { $topic }，不算丢失。
+service-filtered = 即使没有故障，{ $all } 个 id 中也有 { $count } 个没有结果。这样的 id 不参与判断。
+service-no-expectations = 没有检查文件中的 `expect` 行。`highwater cluster` 会检查它们。
+service-it-lost = 你的服务在 { $all } 个场景中的 { $count } 个里丢失了消息：{ $names }。
+service-it-stalled = 你的服务在 { $all } 个场景中的 { $count } 个里停滞：{ $names }。
+service-it-repeated = 你的服务在 { $all } 个场景中的 { $count } 个里重复了消息：{ $names }。
+service-nothing-found = 本次测试的 { $count } 个场景中没有丢失或停滞。
+service-nothing-at-all = 本次测试的 { $count } 个场景中没有丢失、重复或停滞。
+service-tried = 已尝试：{ $names }。
+service-nothing-in = 未发现问题：{ $names }。
+service-not-applicable = 不适用于这个程序或集群：{ $names }。
+service-repeats = { $names } 中有重复。加上 `--once` 会把重复也算作问题。
+service-longest = 尝试过的最长中断：{ $length }。
+service-longest-and-longer = 尝试过的最长中断：{ $length }。客户端往往几分钟后才放弃，可以再试 `--only long-outage`。
+service-kept = 脚本和日志：{ $folder }
+service-usual-cause = 常见原因：{ $cause }
+service-again = 重现：{ $command }
+service-picture = 图示：{ $file }
+service-the-results = 结果
+service-ids-from-to = { $first } 到 { $last }
+service-ids-and-others = { $first } 等
+service-lost-ids = { $all } 个 id 中有 { $count } 个没有到达目的地：{ $place }（{ $ids }）。
+service-lost-records = { $all } 条消息中缺少 { $count } 条，而程序的退出状态是 0。
+service-repeated-ids = { $all } 个 id 中有 { $count } 个的结果比正常时多（{ $ids }）。
+service-repeated-records = { $count } 条消息被重复写入，键和值都相同。
+service-stalled-ids = 程序有 { $length } 没有进展，{ $all } 个 id 中有 { $count } 个在等待（{ $ids }）。
+service-stalled-sends = 程序有 { $length } 没有接受输入，`--send` 连续失败 { $count } 次。
+service-step-fed = { $id } 被写入 { $partition }，偏移量为 { $offset }。
+service-step-sent = { $id } 的 `--send` 成功。
+service-step-fetched = 程序拉取了它。
+service-step-fetched-again = 程序再次拉取了它。
+service-step-last-fetch = 程序最后一次拉取。
+service-step-written = 一个 broker 保存了含此 id 的一次写入。
+service-step-refused = 一个 broker 以 { $error } 拒绝了写入。
+service-step-aborted = 程序在一个被中止的事务中写入了它。
+service-step-acknowledged = 对 { $partition } 的写入以 acks={ $acks } 得到确认。
+service-step-elected = broker { $broker } 在没有这些消息的情况下当选。
+service-step-committed = 程序提交的偏移量越过了它。
+service-step-committed-unwritten = 程序提交的偏移量越过了它。含此 id 的写入始终没有得到确认。
+service-step-skipped = 程序提交的偏移量越过了它，却从未拉取它。
+service-step-unwritten = 运行结束。含此 id 的写入没有得到确认。
+service-step-killed = 程序被终止，随后再次启动。
+service-step-succeeded = 程序以状态 0 退出。
+service-step-copies = 故障结束。作业最终有 { $count } 条消息，而正常时是 { $usual } 条。
+service-step-healed = 所有分区又可以读写了。
+service-step-exits = 运行结束。故障之后程序已退出 { $count } 次。
+service-step-never-connected = 运行结束。程序没有连上任何在线的 broker。
+service-step-still-running = 运行结束。程序仍在运行。
+service-cause-acks = 生产者不等待副本。请设置 `acks=all`。
+service-cause-cluster = 副本太少、`min.insync.replicas` 太低，或发生了 unclean 选举。
+service-cause-ignored-errors = 写入的错误被忽略。请检查每次写入的结果，然后重试或停止。
+service-cause-no-rewind = 事务中止后，消费者没有回退。请 seek 到已提交的偏移量。
+service-cause-latest = 没有已提交的偏移量时，消费者从末尾开始。请设置 `auto.offset.reset=earliest`。
+service-cause-responds-first = 服务在写入得到确认之前就报告成功。请等待确认，或使用 outbox。
+service-cause-swallowed = 消息因错误被丢弃，它的偏移量却仍被提交。请重试或停止。
+service-cause-commits-unsaved = 偏移量在结果保存之前就被提交。请在保存之后提交。
+service-cause-commits-unacknowledged = 偏移量在输出得到确认之前就被提交。请先等待确认，再提交。
+service-cause-offsets-apart = 结果和偏移量没有一起保存。请使用同一个事务，或跳过已处理的 id。
+service-cause-no-idempotence = 写入在没有幂等的情况下重试。请设置 `enable.idempotence=true`，并把重试交给客户端。
+service-cause-one-address = 程序只知道一个 broker 的地址。请把 `KAFKA_BOOTSTRAP_SERVERS` 全部交给它。
+service-cause-keeps-exiting = 程序每次都在启动时或同一条消息上失败。请查看它的日志。
+service-cause-gave-up = 消费者已放弃，进程却仍在运行。请重启消费者，或退出进程。
+service-cause-blocked = 对客户端的调用一直不返回，或仍在使用已失效的客户端。请为调用设置超时，并在致命错误时退出。
+service-page-cluster = { $time } 时的集群
+service-page-charts = 整个运行过程
+service-page-again = 再次运行
+service-page-ids = 此问题涉及的所有 id
+service-page-output = 程序输出的末尾
 
 ## The first two lines of a story: the harm, and the reason that each row of the table has
 

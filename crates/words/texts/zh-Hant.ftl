@@ -3261,6 +3261,7 @@ setting-transactional-id = 讓生產者在交易中寫入。使用相同 id 的�
 setting-transaction-timeout-ms = 交易開啟的時間超過此值，協調器就會中止它
 setting-transaction-interval = 應用程式在交易的第一筆訊息之後多久提交；腳本自行開始或提交交易時不適用
 setting-input = 消費者群組的某個成員：它每處理一筆訊息，這個生產者就寫入一筆
+setting-sample = 一個檔案：真實程式讀到的每筆訊息都以它為值，並帶有新的 id
 setting-rewind = 交易中止後，成員是否回到該交易的輸入；Kafka 不會替它這樣做
 setting-transaction-state-log-replication-factor = __transaction_state 的副本數。broker 少於此數時，交易無法開始
 setting-transaction-state-log-num-partitions = __transaction_state 的 partition 數；只模擬存放交易 id 的 partition
@@ -3613,6 +3614,7 @@ problem-needs-group = `{ $what }` 對不屬於消費者群組的消費者不起�
 problem-program-does-not-run = 程式 `{ $name }` 不會在這裡執行，結果與它無關
 problem-not-seen-of-program = 無法對程式檢查 `{ $words }`，因為 broker 看不到這一點
 problem-only-of-script = `{ $words }` 只涵蓋腳本自己的用戶端，不包括程式
+problem-counts-script-too = 這也會計入腳本的生產者。只統計程式請寫 `records of { $name } acknowledged`
 problem-mixed-protocols = 不模擬混用兩種協定的消費者群組，因此 `{ $group }` 的所有成員都使用第一個成員的協定
 problem-no-consumer-protocol = Kafka { $kafka } 沒有 `group.protocol=consumer`，因此該成員使用 `classic`
 problem-commits-twice = `commit` 取代自動提交：請刪除它或 `enable.auto.commit=true`
@@ -3717,6 +3719,8 @@ wanted-word-to = `to`
 wanted-word-transaction = `transaction`
 wanted-words-shutdown-file = `clean-shutdown file`
 wanted-deletable = `topic` 或 `clean-shutdown file`
+wanted-word-program = `program`
+wanted-request = `produce`、`commit` 或 `fetch`
 
 ## What a name can stand for, as part of an error
 
@@ -4766,6 +4770,9 @@ cluster-no-ids = 有 topic 未能建立或擴充：一次執行最多建立 { $t
 cluster-refused = 被 broker 以 { $error } 拒絕的批次：{ $count } 個。
 cluster-fetched = 程式拉取了 { $count } 筆訊息。
 cluster-fetched-again = 再次拉取的訊息：{ $count } 筆。
+cluster-group = 消費者群組 { $group } 已提交 { $committed }，lag 為 { $lag }。
+cluster-no-commit = 沒有提交任何 offset。
+cluster-no-request = 第 { $line } 行沒有發生，因為它等待的請求沒有出現：{ $text }
 cluster-unfetched = { $partition } 中被程式跳過、從未拉取的訊息：{ $count } 筆。
 cluster-of-producer = 腳本中的生產者 { $name }：已確認 { $acknowledged } 筆，遺失 { $lost } 筆。
 cluster-too-late = 第 { $line } 行沒有發生，因為執行在 { $time } 就結束了：{ $text }
@@ -4830,6 +4837,131 @@ cluster-page-empty = 還沒有 topic。請讓程式連線到 bootstrap servers�
 cluster-page-hint = 點選一個 broker 讓它崩潰，再點一次即可啟動。
 cluster-page-line = 其他故障：輸入一行腳本
 cluster-page-add = 加入這一行
+
+## A test of a service
+
+service-warning = 你的程式將被多次啟動和終止。請只讓它連線到測試用的資料庫。
+service-warning-job = 你的程式將被多次啟動，也可能被終止。請只讓它連線到測試用的資料庫。
+service-scenarios = 情境
+service-named = { $name }：{ $text }
+service-progress-healthy = 程式運作正常
+service-progress-passed = 未發現問題
+service-progress-failed = 發現問題
+service-progress-cant-tell = 無法判斷
+service-not-side-by-side = 同時進行的兩次正常執行沒有都成功，因此改為逐一執行。
+service-leader-cut = 一個 leader 與其 follower 的鏈路被切斷，4 s 後崩潰。
+service-writes-refused = 輸出 topic 的同步副本不足，持續 25 s。
+service-outage = 所有 broker 崩潰 25 s。
+service-long-outage = 所有 broker 崩潰 330 s。
+service-lost-answer = 一次寫入沒有得到回應，7 s 後連線關閉。
+service-kill-after-commit = 一次提交成功，程式在收到回應前被終止。
+service-kill-before-commit = 程式在第一次提交時被終止，這次提交沒有送達。
+service-evicted = 程式在提交時暫停 11 s，並失去它的 partition。
+service-kill-unsent = 程式的寫入無法送達，6 s 後程式被終止。
+service-cold-start = 第一個 broker 在程式啟動前就已離線，並一直離線。
+service-own-faults = 你的檔案中的故障。
+service-name-outputs = 請把 topic 名稱改成你的程式寫入的 topic。
+service-took-too-long = 未在 { $seconds } s 內結束
+service-interrupted = 測試被中斷。
+service-unfinished = 測試沒有執行到結束。
+service-ended-early = 程式沒有再次啟動。請為每個 `crash program` 和 `stop program` 加上時間長度，例如 `for 1s`。
+service-failed-early = 程式在任何故障之前就失敗了（{ $status }）。
+service-exited-early = 程式在任何故障之前就結束了。使用 `--input` 或 `--send` 時，它必須一直執行到被停止。
+service-done-early = 程式在故障開始前就結束了。請給它更多工作，或讓故障更早發生。
+service-it-printed = { $sentence }它的輸出：{ $line }
+service-send-failed = `--send` 失敗（{ $error }）。
+service-results-failed = `--results` 失敗（{ $error }）。
+service-never-read = 程式已連線，但從未讀取 { $topics }。請檢查 `--input` 中的 topic 名稱。啟動較慢時請調高 `--wait`。
+service-reads-others = 程式從未讀取 { $topics }。它讀取的是 { $others }，請在 `--input` 中寫這個名稱。
+service-wrote-nothing = 程式沒有向 Kafka 寫入任何內容。請加上 `--results`，用一個指令印出它儲存的內容。
+service-no-id-written = 程式寫入的內容都不含 id（如 { $id }）。請把 id 放在能到達輸出的位置，或加上 `--results`。
+service-no-id-printed = `--results` 沒有印出任何 id（如 { $id }）。請把 id 放進會被儲存的欄位，並印出該欄位。
+service-no-lines = `--results` 沒有印出任何內容。請讓它為程式儲存的每一項印出一行。
+service-old-lines = `--results` 在作業啟動前就印出了內容。請讓每次執行使用空的儲存空間，例如放在 `HIGHWATER_DIR` 中。
+service-needs-input = 程式讀取 { $topic }，而且不會結束。請用 `--input { $topic }=FILE` 為它提供輸入，檔案內容是一筆訊息的值。
+service-never-ended = 程式到 { $time } 仍未結束。服務需要 `--input` 或 `--send`，較慢的作業需要更長的 `--wait`。
+service-too-slow = 程式到 { $time } 仍在處理。請調高 `--wait`。
+service-no-request = 故障沒有發生，因為程式沒有送出它所等待的請求。如果程式很少送出這種請求，請調高 `--wait`。
+service-no-effect = 這一行沒有效果：{ $line }
+service-unavailable = 有 partition 一直沒有 leader，或同步副本不足。請讓每個故障都結束，或給 topic 更多副本。
+service-wrong-line = 該情境無法在這個叢集上執行：{ $message }。
+service-stopped-when-healthy = 在正常的叢集上，程式就停了下來，{ $all } 個 id 中還有 { $count } 個未處理。請查看它的日誌。
+service-control-failed = 需要一次正常執行作為比較，但它失敗了。{ $reason }
+service-size-varies = 兩次正常執行分別得到 { $one } 筆和 { $other } 筆不同的訊息。請讓作業每次做同樣的工作。
+service-results-vary = 同樣的 id 在正常的叢集上得到了不同的結果，因此無法發現遺失。請使用總能得到結果的樣本。
+service-missing-anyway = { $id } 沒有得到結果，之後在正常執行中也沒有。程式可能是刻意捨棄它，也可能認為它已處理過。
+service-only-at-stop = 故障之後程式沒有進展，但最終沒有缺少任何結果。請調高 `--wait`。
+service-still-waiting = 結束時程式尚未處理的 id：{ $count } 個。請再執行一次。
+service-none-applies = 所選情境都不適用於這個程式。請用 `--only` 選擇其他情境。
+service-exited = 程式失敗（{ $status }），共結束 { $count } 次。
+service-set-aside = { $count } 個 id 被寫入 { $topic }，不算遺失。
+service-filtered = 即使沒有故障，{ $all } 個 id 中也有 { $count } 個沒有結果。這樣的 id 不列入判斷。
+service-no-expectations = 沒有檢查檔案中的 `expect` 行。`highwater cluster` 會檢查它們。
+service-it-lost = 你的服務在 { $all } 個情境中的 { $count } 個裡遺失了訊息：{ $names }。
+service-it-stalled = 你的服務在 { $all } 個情境中的 { $count } 個裡停滯：{ $names }。
+service-it-repeated = 你的服務在 { $all } 個情境中的 { $count } 個裡重複了訊息：{ $names }。
+service-nothing-found = 本次測試的 { $count } 個情境中沒有遺失或停滯。
+service-nothing-at-all = 本次測試的 { $count } 個情境中沒有遺失、重複或停滯。
+service-tried = 已嘗試：{ $names }。
+service-nothing-in = 未發現問題：{ $names }。
+service-not-applicable = 不適用於這個程式或叢集：{ $names }。
+service-repeats = { $names } 中有重複。加上 `--once` 會把重複也算作問題。
+service-longest = 嘗試過的最長中斷：{ $length }。
+service-longest-and-longer = 嘗試過的最長中斷：{ $length }。用戶端往往幾分鐘後才放棄，可以再試 `--only long-outage`。
+service-kept = 腳本和日誌：{ $folder }
+service-usual-cause = 常見原因：{ $cause }
+service-again = 重現：{ $command }
+service-picture = 圖示：{ $file }
+service-the-results = 結果
+service-ids-from-to = { $first } 到 { $last }
+service-ids-and-others = { $first } 等
+service-lost-ids = { $all } 個 id 中有 { $count } 個沒有到達目的地：{ $place }（{ $ids }）。
+service-lost-records = { $all } 筆訊息中缺少 { $count } 筆，而程式的結束狀態是 0。
+service-repeated-ids = { $all } 個 id 中有 { $count } 個的結果比正常時多（{ $ids }）。
+service-repeated-records = { $count } 筆訊息被重複寫入，key 和值都相同。
+service-stalled-ids = 程式有 { $length } 沒有進展，{ $all } 個 id 中有 { $count } 個在等待（{ $ids }）。
+service-stalled-sends = 程式有 { $length } 沒有接受輸入，`--send` 連續失敗 { $count } 次。
+service-step-fed = { $id } 被寫入 { $partition }，offset 為 { $offset }。
+service-step-sent = { $id } 的 `--send` 成功。
+service-step-fetched = 程式拉取了它。
+service-step-fetched-again = 程式再次拉取了它。
+service-step-last-fetch = 程式最後一次拉取。
+service-step-written = 一個 broker 儲存了含此 id 的一次寫入。
+service-step-refused = 一個 broker 以 { $error } 拒絕了寫入。
+service-step-aborted = 程式在一個被中止的交易中寫入了它。
+service-step-acknowledged = 對 { $partition } 的寫入以 acks={ $acks } 得到確認。
+service-step-elected = broker { $broker } 在沒有這些訊息的情況下當選。
+service-step-committed = 程式提交的 offset 越過了它。
+service-step-committed-unwritten = 程式提交的 offset 越過了它。含此 id 的寫入始終沒有得到確認。
+service-step-skipped = 程式提交的 offset 越過了它，卻從未拉取它。
+service-step-unwritten = 執行結束。含此 id 的寫入沒有得到確認。
+service-step-killed = 程式被終止，隨後再次啟動。
+service-step-succeeded = 程式以狀態 0 結束。
+service-step-copies = 故障結束。作業最終有 { $count } 筆訊息，而正常時是 { $usual } 筆。
+service-step-healed = 所有 partition 又可以讀寫了。
+service-step-exits = 執行結束。故障之後程式已結束 { $count } 次。
+service-step-never-connected = 執行結束。程式沒有連上任何在線的 broker。
+service-step-still-running = 執行結束。程式仍在執行。
+service-cause-acks = 生產者不等待副本。請設定 `acks=all`。
+service-cause-cluster = 副本太少、`min.insync.replicas` 太低，或發生了 unclean 選舉。
+service-cause-ignored-errors = 寫入的錯誤被忽略。請檢查每次寫入的結果，然後重試或停止。
+service-cause-no-rewind = 交易中止後，消費者沒有倒回。請 seek 到已提交的 offset。
+service-cause-latest = 沒有已提交的 offset 時，消費者從結尾開始。請設定 `auto.offset.reset=earliest`。
+service-cause-responds-first = 服務在寫入得到確認之前就回報成功。請等待確認，或使用 outbox。
+service-cause-swallowed = 訊息因錯誤被捨棄，它的 offset 卻仍被提交。請重試或停止。
+service-cause-commits-unsaved = offset 在結果儲存之前就被提交。請在儲存之後提交。
+service-cause-commits-unacknowledged = offset 在輸出得到確認之前就被提交。請先等待確認，再提交。
+service-cause-offsets-apart = 結果和 offset 沒有一起儲存。請使用同一個交易，或略過已處理的 id。
+service-cause-no-idempotence = 寫入在沒有冪等的情況下重試。請設定 `enable.idempotence=true`，並把重試交給用戶端。
+service-cause-one-address = 程式只知道一個 broker 的位址。請把 `KAFKA_BOOTSTRAP_SERVERS` 全部交給它。
+service-cause-keeps-exiting = 程式每次都在啟動時或同一筆訊息上失敗。請查看它的日誌。
+service-cause-gave-up = 消費者已放棄，process 卻仍在執行。請重新啟動消費者，或結束 process。
+service-cause-blocked = 對用戶端的呼叫一直不返回，或仍在使用已失效的用戶端。請為呼叫設定逾時，並在嚴重錯誤時結束。
+service-page-cluster = { $time } 時的叢集
+service-page-charts = 整個執行過程
+service-page-again = 再次執行
+service-page-ids = 此問題涉及的所有 id
+service-page-output = 程式輸出的結尾
 
 ## The first two lines of a story: the harm, and the reason that each row of the table has
 

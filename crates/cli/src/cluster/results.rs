@@ -53,7 +53,7 @@ impl Results<'_> {
         }
         if let Some(path) = self.report {
             let mut text = Vec::new();
-            match path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xml")) {
+            match is_junit(path) {
                 true => junit::write(&[suite(outcome, name)], &mut text)?,
                 false => json::write(report, &mut text)?,
             }
@@ -63,9 +63,11 @@ impl Results<'_> {
     }
 }
 
-/// Empties the results that a call of `cluster` names, although its arguments can't be parsed.
+/// Empties the results that a call of `cluster` or `test` names, although it can't be parsed.
 pub fn clear_after_wrong_usage() {
-    let words = env::args_os().skip_while(|word| word != "cluster").take_while(|word| word != "--");
+    let words = env::args_os()
+        .skip_while(|word| word != "cluster" && word != "test")
+        .take_while(|word| word != "--");
     let words = Vec::from_iter(words.map(|word| word.to_string_lossy().into_owned()));
     let parts = |word: &str| if word.starts_with("--") { 2 } else { 1 };
     let words = Vec::from_iter(words.iter().flat_map(|word| word.splitn(parts(word), '=')));
@@ -83,7 +85,7 @@ pub fn clear_after_wrong_usage() {
     }
 }
 
-fn clear(path: &Path, inputs: &[&Path], is_ours: fn(&str) -> bool) -> Result<(), Failure> {
+pub fn clear(path: &Path, inputs: &[&Path], is_ours: fn(&str) -> bool) -> Result<(), Failure> {
     if inputs.iter().any(|input| *input == path || is_same(input, path)) {
         let message = format!("can't write {}: it is an input of this run", path.display());
         return Err(Failure::new(message, "choose another name"));
@@ -96,11 +98,15 @@ fn is_same(one: &Path, other: &Path) -> bool {
     one.is_file() && other.is_file() && same_file::is_same_file(one, other).unwrap_or(false)
 }
 
-fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), Failure> {
+pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), Failure> {
     files::output(path, text, is_ours).map_err(|error| error.about(path))
 }
 
-fn is_report(start: &str) -> bool {
+pub fn is_junit(path: &Path) -> bool {
+    path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xml"))
+}
+
+pub fn is_report(start: &str) -> bool {
     let start: String = start.split_whitespace().take(8).collect();
     start.starts_with(r#"{"format":1,"passed":"#)
         || start.contains(r#"<testsuitesname="highwater""#)

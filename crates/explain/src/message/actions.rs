@@ -74,6 +74,8 @@ pub fn sentence(action: &Action, names: &Names) -> String {
         SetConsuming { consumer, on: true } => t.act_consume(&names.consumer(*consumer)),
         SetConsuming { consumer, on: false } => t.act_consume_stop(&names.consumer(*consumer)),
         Client(client, verb) => of_client(*client, *verb, names),
+        // No story is told of a run with a program.
+        Program(own) => own.to_string(),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::Signal;
 use super::guard::Guard;
+use super::strays;
 use super::terminal::{Terminal, add_sentinel};
 use rustix::process::{self as os, Pid, WaitOptions};
 use std::io;
@@ -33,7 +34,7 @@ impl Signals {
         })
     }
 
-    pub(super) async fn next(&mut self) -> Signal {
+    pub async fn next(&mut self) -> Signal {
         let Signals { interrupt, terminate, hang_up } = self;
         tokio::select! {
             _ = interrupt.recv() => Signal::Interrupt,
@@ -50,19 +51,35 @@ pub struct Group {
     id: Option<Pid>,
     terminal: Option<Terminal>,
     sentinel: Option<io::PipeWriter>,
+    /// What its processes have in their environment, if they are followed out of the group.
+    mark: Option<String>,
     _guard: Option<Guard>,
 }
 
 impl Group {
-    pub fn start(program: Command) -> io::Result<Group> {
-        let (terminal, mut guard) = (Terminal::open().ok(), Guard::start());
-        let leader = process::Command::from(program).process_group(0).spawn()?;
+    pub fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
+        Group::start(program, Terminal::open().ok(), None)
+    }
+
+    /// Starts a program that can't use the terminal.
+    pub fn apart(program: &mut process::Command, mark: Option<String>) -> io::Result<Group> {
+        adopt_orphans();
+        Group::start(program, None, mark)
+    }
+
+    fn start(
+        program: &mut process::Command,
+        terminal: Option<Terminal>,
+        mark: Option<String>,
+    ) -> io::Result<Group> {
+        let mut guard = Guard::start();
+        let leader = program.process_group(0).spawn()?;
         let id = leader.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
         if let Some((guard, id)) = guard.as_mut().zip(id) {
             guard.watch(id);
         }
         let sentinel = terminal.as_ref().and(id).and_then(|id| add_sentinel(id).ok());
-        Ok(Group { leader, id, terminal, sentinel, _guard: guard })
+        Ok(Group { leader, id, terminal, sentinel, mark, _guard: guard })
     }
 
     /// Waits for the program itself.
@@ -83,26 +100,40 @@ impl Group {
             Signal::Terminate => os::Signal::TERM,
             Signal::HangUp => os::Signal::HUP,
             Signal::Kill => os::Signal::KILL,
+            Signal::Pause => os::Signal::STOP,
+            Signal::Resume => os::Signal::CONT,
         };
-        // Orphans stay in the group until they are reaped, which a container's init may never do.
-        #[cfg(target_os = "linux")]
-        let _ = os::set_child_subreaper(Some(os::getpid()));
-        if let Some(id) = self.id
-            && os::kill_process_group(id, signal).is_ok()
-        {
-            // A suspended process handles no signal.
-            let _ = os::kill_process_group(id, os::Signal::CONT);
+        adopt_orphans();
+        // A suspended process handles no signal.
+        let both = [Some(signal), (signal != os::Signal::STOP).then_some(os::Signal::CONT)];
+        let both = || both.into_iter().flatten();
+        if let Some(id) = self.id {
+            let _ = both().try_for_each(|signal| os::kill_process_group(id, signal));
         }
+        for stray in self.strays() {
+            let _ = both().try_for_each(|signal| os::kill_process(stray, signal));
+        }
+    }
+
+    fn strays(&self) -> Vec<Pid> {
+        self.mark.as_ref().map_or_else(Vec::new, |mark| strays::find(mark, self.id))
     }
 
     /// Call it only after [`Group::wait`].
     pub fn is_empty(&mut self) -> bool {
-        let Some(id) = self.id else { return true };
-        self.sentinel = None;
-        while let Ok(Some(_)) = os::waitpgid(id, WaitOptions::NOHANG) {}
-        self.id = os::test_kill_process_group(id).is_ok().then_some(id);
-        self.id.is_none()
+        if let Some(id) = self.id {
+            self.sentinel = None;
+            while let Ok(Some(_)) = os::waitpgid(id, WaitOptions::NOHANG) {}
+            self.id = os::test_kill_process_group(id).is_ok().then_some(id);
+        }
+        self.id.is_none() && self.strays().is_empty()
     }
+}
+
+/// Orphans stay in the group until they are reaped, which a container's init may never do.
+fn adopt_orphans() {
+    #[cfg(target_os = "linux")]
+    let _ = os::set_child_subreaper(Some(os::getpid()));
 }
 
 impl Drop for Group {

@@ -3,7 +3,7 @@
 
 use super::Signal;
 use std::io;
-use std::process::{Command, ExitStatus};
+use std::process::ExitStatus;
 use tokio::process;
 use tokio::signal::windows::{CtrlC, CtrlClose, ctrl_c, ctrl_close};
 
@@ -14,7 +14,7 @@ impl Signals {
         Ok(Signals(ctrl_c()?, ctrl_close()?))
     }
 
-    pub(super) async fn next(&mut self) -> Signal {
+    pub async fn next(&mut self) -> Signal {
         tokio::select! {
             _ = self.0.recv() => Signal::Interrupt,
             _ = self.1.recv() => Signal::HangUp,
@@ -25,8 +25,12 @@ impl Signals {
 pub struct Group(process::Child);
 
 impl Group {
-    pub fn start(program: Command) -> io::Result<Group> {
-        process::Command::from(program).kill_on_drop(true).spawn().map(Group)
+    pub fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
+        program.kill_on_drop(true).spawn().map(Group)
+    }
+
+    pub fn apart(program: &mut process::Command, _mark: Option<String>) -> io::Result<Group> {
+        Group::on_terminal(program)
     }
 
     pub async fn wait(&mut self) -> io::Result<ExitStatus> {
@@ -35,7 +39,7 @@ impl Group {
 
     pub(super) fn send(&mut self, signal: Signal) {
         // The console sends Ctrl+C to the program too.
-        if signal != Signal::Interrupt {
+        if !matches!(signal, Signal::Interrupt | Signal::Pause | Signal::Resume) {
             let _ = self.0.start_kill();
         }
     }

@@ -44,6 +44,9 @@ config! {
         /// How many keys its records have in turn; 0 for none (R2.45). Not a Kafka setting.
         #[doc(hidden)]
         keys: u32 = 0,
+        /// Whether the keys go to the partitions in turn, and not by their hashes.
+        #[doc(hidden)]
+        places_in_turn: bool = false,
         /// Whether the library's default partitioner is Java's. No rule reads it.
         #[doc(hidden)]
         places_by_murmur2: bool = true,

@@ -3,6 +3,7 @@
 
 use super::Producer;
 use super::batch::Batch;
+use crate::config::ProducerConfig;
 use crate::io::Outbox;
 use std::sync::Arc;
 
@@ -11,9 +12,12 @@ use std::sync::Arc;
 pub(super) struct Keys(Arc<[u16]>);
 
 impl Keys {
-    pub fn new(keys: u32, partitions: usize) -> Keys {
-        let hash = |key| murmur2(format!("key-{key}").as_bytes()) & 0x7fff_ffff;
-        Keys((0..keys).map(|key| (hash(key) as usize % partitions) as u16).collect())
+    pub fn new(config: &ProducerConfig, partitions: usize) -> Keys {
+        let hash = |key| match config.places_in_turn {
+            true => key,
+            false => murmur2(format!("key-{key}").as_bytes()) & 0x7fff_ffff,
+        };
+        Keys((0..config.keys).map(|key| (hash(key) as usize % partitions) as u16).collect())
     }
 
     /// How many keys a partition has.

@@ -15,6 +15,9 @@ fn selected<'a, T>(check: &Check<'_>, all: &'a [T]) -> &'a [T] {
 }
 
 pub(super) fn observe(check: &Check<'_>) -> Observed {
+    if let Subject::ProgramGroup(index) = check.subject {
+        return of_program(check, index).map_or(Observed::None, Observed::Number);
+    }
     let (history, time) = (check.run.history(), check.time());
     let (groups, sums) = (selected(check, &history.groups), selected(check, &check.outcome.groups));
     let partitions = groups.iter().flat_map(|group| &group.partitions);
@@ -44,6 +47,15 @@ pub(super) fn observe(check: &Check<'_>) -> Observed {
     // Without a commit there is neither an offset nor a lag.
     let is_unknown = values.is_empty() && !check.measure.counts_records_of_groups();
     if is_unknown { Observed::None } else { Observed::Number(values.iter().sum()) }
+}
+
+/// The lag or the committed offset of a program's group.
+fn of_program(check: &Check<'_>, index: u16) -> Option<i64> {
+    let schedule = check.run.schedule();
+    let name = &schedule.program()?.expected_groups[usize::from(index)];
+    let (id, _) = schedule.program_groups().find(|(_, own)| own == name)?;
+    let own = check.run.history().program_group(id, check.time(), |it| check.is_within(it))?;
+    Some(if check.measure == Measure::Lag { own.lag } else { own.committed })
 }
 
 /// Where a member's position was set, before records were first skipped or repeated.

@@ -53,6 +53,8 @@ impl Lowering<'_> {
                 }
                 Statement::At { time, action, length } => {
                     let at = Time(time.value.micros);
+                    let waits = matches!(action, Written::Program { then: Some(_), .. });
+                    let length = length.as_ref().filter(|_| !waits);
                     for (action, undo) in self.action(action) {
                         timed.push((TimedAction { at, action }, line));
                         let Some(length) = length else { continue };
@@ -142,6 +144,11 @@ impl Lowering<'_> {
                 simple(self.changeable_topic(topic).map(Action::DeleteTopic))
             }
             Written::GrowTopic { topic, count } => simple(self.grow_topic(topic, count)),
+            Written::Program { action, name, then } => {
+                // It is lowered again when it happens. This only finds its errors.
+                then.iter().for_each(|then| drop(self.action(then)));
+                self.program_action(*action, name.as_ref().map(|it| (&*it.value, it.span)))
+            }
         }
     }
 
@@ -172,7 +179,12 @@ impl Lowering<'_> {
     fn process(&mut self, verb: ProcessVerb, node: &Spanned<NodeRef>) -> Vec<Doing> {
         match &node.value {
             NodeRef::Producer(_) | NodeRef::Consumer(_) => self.client_process(verb, node),
-            NodeRef::Program(_) => self.not_possible(verb.word(), Thing::Program, node.span),
+            NodeRef::Program(name) => match super::program::process_action(verb) {
+                Some(own) => {
+                    self.program_action(Spanned::new(own, node.span), Some((name, node.span)))
+                }
+                None => self.not_possible(verb.word(), Thing::Program, node.span),
+            },
             NodeRef::Racks(names) if verb == ProcessVerb::Wipe => {
                 let brokers = self.rack_brokers(verb.word(), names).into_iter();
                 brokers.map(Action::Wipe).map(with_undo).collect()

@@ -94,6 +94,7 @@ pub(super) fn producer(config: &mut ProducerConfig, read: &Read) -> bool {
         Typed::Acks(acks) => config.acks = acks,
         _ if read.key.name == RECOVERY => config.rebootstraps = read.value.text() != "none",
         _ if ["transactional.id", "input"].contains(&read.key.name) => {} // see `transactions`
+        _ if read.key.name == "sample" => {}                              // see `program`
         _ if read.key.name == "client" => return false,                   // see `Library`
         _ => return read.key.name == "acks" || set(config.setting(read.key.name), &read.value),
     }

@@ -82,6 +82,8 @@ impl Lowering<'_> {
         if config.keys > 0 && !config.places_by_murmur2 {
             self.note_not_simulated("partitioner.class");
         }
+        let partitions = self.topics.get(usize::from(topic)).map_or(1, |it| it.spec.partitions);
+        self.note_values(&mut config, &reads, partitions);
         self.check_acks(&mut config, line);
         self.check_idempotence(&mut config, &reads, line.name.span);
         for (key, value) in library.defaults("plain") {

@@ -22,6 +22,9 @@ pub enum Subject {
     Group(u16),
     #[doc(hidden)]
     Program,
+    /// By its index in the program's expected groups.
+    #[doc(hidden)]
+    ProgramGroup(u16),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -234,7 +237,10 @@ impl Lowering<'_> {
             Thing::Producer if self.means_program(name) => Some(Subject::Program),
             Thing::Producer => self.index_of(about, name, span).map(Subject::Producer),
             Thing::Consumer => self.index_of(about, name, span).map(Subject::Consumer),
-            Thing::Group => self.index_of(about, name, span).map(Subject::Group),
+            Thing::Group => match self.program_group(name, expect.measure.value) {
+                Some(index) => Some(Subject::ProgramGroup(index)),
+                None => self.index_of(about, name, span).map(Subject::Group),
+            },
             _ if form.needs_subject => {
                 self.one_partition(subject).map(|(topic, index)| Subject::Partition(topic, index))
             }

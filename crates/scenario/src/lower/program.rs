@@ -1,11 +1,15 @@
 //! The real program of `highwater cluster`.
 
 use super::Lowering;
-use crate::ast::{Expect, Measure, Setting, Statement};
+use super::actions::{Doing, with_undo};
+use super::settings::{Read, given};
+use crate::ast::{Expect, Measure, ProcessVerb, Setting, Statement};
 use crate::diagnostic::{Problem, Thing};
-use crate::span::Span;
+use crate::span::{Span, Spanned};
 use highwater_protocol::Time;
-use highwater_sim::schedule::ProgramSpec;
+use highwater_protocol::config::ProducerConfig;
+use highwater_sim::Action;
+use highwater_sim::schedule::{ProgramAction, ProgramSpec, Values};
 
 /// A run with a program stops after a day.
 pub(super) const LIVE_END: Time = Time(24 * 3_600 * 1_000_000);
@@ -38,6 +42,8 @@ impl Lowering<'_> {
             topics: Vec::new(),
             topic_names: Vec::new(),
             groups: Vec::new(),
+            expected_groups: Vec::new(),
+            values: Vec::new(),
         });
     }
 
@@ -76,10 +82,57 @@ impl Lowering<'_> {
         self.is_program(name)
     }
 
+    /// Where the program doesn't run, nothing happens to it. A warning has said so.
+    pub(super) fn program_action(
+        &mut self,
+        action: Spanned<ProgramAction>,
+        name: Option<(&str, Span)>,
+    ) -> Vec<Doing> {
+        let is_known = match name {
+            Some((name, span)) => self.check_program(name, span),
+            None => self.environment.program.is_some() || self.check_program("app", action.span),
+        };
+        let is_done = is_known && self.is_live();
+        Vec::from_iter(is_done.then(|| with_undo(Action::Program(action.value))))
+    }
+
+    /// Notes what a program reads from a producer. Samples go to the `partitions` in turn.
+    pub(super) fn note_values(
+        &mut self,
+        config: &mut ProducerConfig,
+        reads: &[Read],
+        partitions: u16,
+    ) {
+        let sample = given(reads, "sample").map(|read| read.value.text().to_owned());
+        if sample.is_some() && config.keys == 0 {
+            (config.keys, config.places_in_turn) = (partitions.into(), true);
+        }
+        let size = given(reads, "record.size").map_or(0, |_| config.record_size);
+        if let Some(program) = &mut self.environment.program {
+            program.values.push(sample.map_or(Values::Numbered(size), Values::Sample));
+        }
+    }
+
+    /// The index that stands for a group which only the program can have. Brokers see its offsets,
+    /// and nothing else.
+    pub(super) fn program_group(&mut self, name: &str, measure: Measure) -> Option<u16> {
+        let is_seen = matches!(measure, Measure::Lag | Measure::CommittedOffset);
+        let is_scripted = self.environment.groups.names.iter().any(|known| known == name);
+        let program = self.environment.program.as_mut().filter(|_| is_seen && !is_scripted)?;
+        program.expected_groups.push(name.to_owned());
+        u16::try_from(program.expected_groups.len() - 1).ok()
+    }
+
     /// Reports a count of records that would seem to cover the program, though brokers can't see
     /// it. `None` if the script has no client that it could be about.
     pub(super) fn check_seen(&mut self, expect: &Expect, about: Thing) -> Option<()> {
         let (measure, span) = (expect.measure.value, expect.measure.span);
+        let is_sum = measure == Measure::Acknowledged && expect.subject.is_none();
+        if let Some(program) = self.environment.program.as_ref().filter(|_| is_sum)
+            && !self.producers.is_empty()
+        {
+            self.report(span, Problem::CountsScriptToo { name: program.name.clone() });
+        }
         let has_others = match (&expect.subject, about) {
             _ if SEEN.contains(&measure) => return Some(()),
             (None, Thing::Producer) => !self.producers.is_empty(),
@@ -103,4 +156,16 @@ impl Lowering<'_> {
     pub(super) fn means_program(&self, name: &str) -> bool {
         self.is_program(name) && self.producers.iter().all(|producer| producer.name != name)
     }
+}
+
+/// `None` if a program's host would have to take part.
+pub(super) fn process_action(verb: ProcessVerb) -> Option<ProgramAction> {
+    Some(match verb {
+        ProcessVerb::Crash => ProgramAction::Crash,
+        ProcessVerb::Stop => ProgramAction::Stop,
+        ProcessVerb::Start => ProgramAction::Start,
+        ProcessVerb::Pause => ProgramAction::Pause,
+        ProcessVerb::Resume => ProgramAction::Resume,
+        ProcessVerb::PowerLoss | ProcessVerb::Wipe => return None,
+    })
 }

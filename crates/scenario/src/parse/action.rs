@@ -1,6 +1,7 @@
 //! What happens at a time.
 
 use super::cursor::{Cursor, Parse};
+use super::program::{PROGRAM_WORDS, program_action};
 use super::statement::topic_line;
 use crate::ast::{
     Action, ConfigTarget, LinkVerb, LogDirVerb, NodeRef, ProcessVerb, TransactionVerb, Value,
@@ -113,9 +114,11 @@ pub(super) fn action(cursor: &mut Cursor) -> Parse<Action> {
             cursor.need("topic", Wanted::WordTopic)?;
             topic_line(cursor).map(Action::CreateTopic)
         }
+        other if PROGRAM_WORDS.contains(&other) => program_action(cursor, word),
         other => {
             let meant = MEANT.iter().find(|(word, _)| *word == other).map(|(_, action)| *action);
-            let near = || cursor.sink.nearest(other, ACTION_WORDS.iter().copied());
+            let near =
+                || cursor.sink.nearest(other, ACTION_WORDS.iter().chain(PROGRAM_WORDS).copied());
             let suggestion = meant.map(str::to_owned).or_else(near);
             let problem = Problem::UnknownAction { word: other.to_owned(), suggestion };
             cursor.fail(word.span, problem)

@@ -10,6 +10,7 @@ use crate::ast::{
 use crate::diagnostic::{Problem, Wanted};
 use crate::literal::is_whole;
 use crate::span::{Span, Spanned};
+use highwater_sim::schedule::ProgramAction;
 
 pub(crate) const STATEMENT_WORDS: &[&str] = &[
     "highwater",
@@ -104,7 +105,9 @@ fn at(cursor: &mut Cursor) -> Parse<Statement> {
     let length_at = cursor.peek();
     let length = cursor.after("for", Cursor::duration)?;
     if let (Some(_), Some(token), false) = (&length, length_at, can_end(&action)) {
-        let word = action.to_string().split(' ').take(1).collect();
+        let own =
+            if let Action::Program { then: Some(then), .. } = &action { then } else { &action };
+        let word = own.to_string().split(' ').take(1).collect();
         return cursor.fail(start.to(token.span), Problem::ForDoesNotGo { word });
     }
     Ok(Statement::At { time, action, length })
@@ -117,6 +120,8 @@ fn can_end(action: &Action) -> bool {
         Action::Link { verb, .. } => *verb != LinkVerb::Heal,
         Action::LogDir { verb, .. } => *verb == LogDirVerb::Fail,
         Action::Space { fills, .. } => *fills,
+        Action::Program { then: Some(then), .. } => can_end(then),
+        Action::Program { action, .. } => matches!(action.value, ProgramAction::Hold(_)),
         Action::Transaction { verb, .. } => *verb == TransactionVerb::Begin,
         Action::SlowDisk { .. } | Action::SlowBroker { .. } | Action::Rate { .. } => true,
         _ => false,

@@ -81,7 +81,41 @@ impl ProgramHistory {
     }
 }
 
+/// How far one of a program's groups has come.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[doc(hidden)]
+pub struct GroupProgress {
+    /// The sum of its committed offsets.
+    pub committed: i64,
+    pub lag: i64,
+}
+
 impl History {
+    /// Internal: covers the `wanted` partitions of each topic that the group has committed in. One
+    /// without a commit lags from its first record on. `None` without any commit.
+    #[doc(hidden)]
+    pub fn program_group(
+        &self,
+        group: GroupId,
+        time: Time,
+        wanted: impl Fn(PartitionId) -> bool,
+    ) -> Option<GroupProgress> {
+        let committed = |own: &PartitionHistory| {
+            self.program.commits.get(&(own.partition, group))?.at(time).filter(|it| *it >= 0)
+        };
+        let all = || self.partitions.iter().filter(|own| own.deleted_at().is_none());
+        let topics = all().filter(|own| committed(own).is_some()).map(|own| own.topic);
+        let topics = Vec::from_iter(topics);
+        let each = all().filter(|own| topics.contains(&own.topic) && wanted(own.partition));
+        let each = each.map(|own| {
+            let start = self.log_start(own.partition).and_then(|it| it.at(time));
+            let from = committed(own).or(start).unwrap_or(0);
+            (committed(own).unwrap_or(0), own.high_watermark.at(time).unwrap_or(0) - from)
+        });
+        let (committed, lag) = each.reduce(|sum, own| (sum.0 + own.0, sum.1 + own.1))?;
+        Some(GroupProgress { committed, lag })
+    }
+
     pub fn partition(&self, id: PartitionId) -> Option<&PartitionHistory> {
         self.partitions.get(usize::from(id.0))
     }

@@ -125,6 +125,9 @@ pub enum Action {
     /// Add partitions to a topic until it has this many (R6.55).
     #[doc(hidden)]
     GrowTopic { topic: u16, count: u16 },
+    /// Only a run with a real program has these.
+    #[doc(hidden)]
+    Program(super::ProgramAction),
 }
 
 /// A producer or consumer, by its index in the schedule.
@@ -180,6 +183,8 @@ pub enum ActionTarget {
     Consumer(u16),
     /// The cluster's metadata, through the admin client.
     Cluster,
+    #[doc(hidden)]
+    Program,
 }
 
 /// What an action does to its target.
@@ -236,6 +241,7 @@ impl Action {
             Cut(link) | Heal(link) | Slow(link, _) => ActionTarget::Link(link),
             CutConnections(some) | HealConnections(some) => ActionTarget::Connections(some),
             HealAll => ActionTarget::AllLinks,
+            Program(_) => ActionTarget::Program,
             Produce { producer, .. } | SetRate { producer, .. } => ActionTarget::Producer(producer),
             SetConsuming { consumer, .. } => ActionTarget::Consumer(consumer),
             Client(self::Client::Producer(index), _) => ActionTarget::Producer(index),
@@ -257,6 +263,7 @@ impl Action {
         match self.target() {
             Process(node) | Host(node) | Disk(node) => Some(node),
             Link(_) | Connections(_) | AllLinks | Producer(_) | Consumer(_) | Cluster => None,
+            Program => None,
         }
     }
 
@@ -265,6 +272,7 @@ impl Action {
         match self {
             Crash(_) | PowerLoss(_) => ActionKind::Crash,
             Stop(_) => ActionKind::Stop,
+            Program(own) => own.kind(),
             Restart { .. } => ActionKind::Restart,
             Pause(_) => ActionKind::Pause,
             FillDisk { .. } => ActionKind::DiskFull,
@@ -311,7 +319,7 @@ impl Action {
             ElectLeaders { .. } | SetTopicConfig { .. } | SetClusterConfig { .. } => false,
             Reassign { .. } | CreateTopic(_) | DeleteShutdownFile(_) => false,
             FillDisk { .. } | FreeDisk { .. } | Throttle(_) => false,
-            DeleteTopic(_) | GrowTopic { .. } => false,
+            DeleteTopic(_) | GrowTopic { .. } | Program(_) => false,
             Produce { .. } | SetRate { .. } | SetConsuming { .. } | Client(..) => false,
         }
     }
@@ -323,6 +331,7 @@ impl Action {
         match *self {
             Crash(node) | PowerLoss(node) | Stop(node) => Some(Start(node)),
             Pause(node) => Some(Resume(node)),
+            Program(own) => own.undo().map(Program),
             FailLogDir { node, dir } => Some(ReplaceLogDir { node, dir }),
             FillDisk { node, dir } => Some(FreeDisk { node, dir }),
             FreeDisk { .. } | Throttle(_) => None,
@@ -397,6 +406,7 @@ impl Action {
             | Produce { .. }
             | SetRate { .. }
             | SetConsuming { .. }
+            | Program(_)
             | Client(..) => self.clone(),
         }
     }

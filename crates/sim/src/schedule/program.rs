@@ -1,8 +1,10 @@
 //! A real program, of which only its requests are known. They are in the run's journal.
 
-use super::{Schedule, TopicSpec};
+use super::{ActionKind, Schedule, TopicSpec};
+use highwater_protocol::group::GroupId;
 use highwater_protocol::topic::TOPIC_IDS;
 use highwater_protocol::{NodeId, TopicId};
+use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProgramSpec {
@@ -21,6 +23,110 @@ pub struct ProgramSpec {
     pub topic_names: Vec<String>,
     /// What the journal has named so far. Their ids follow those of the script's own.
     pub groups: Vec<String>,
+    /// The program's groups that expectations name.
+    pub expected_groups: Vec<String>,
+    /// What the program reads from each of the script's producers.
+    pub values: Vec<Values>,
+}
+
+/// The values of a scripted producer's records.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Values {
+    /// The producer's name and the record's number, padded to so many bytes.
+    Numbered(u32),
+    /// The contents of this file, with an id for each record.
+    Sample(String),
+}
+
+/// What happens to the program's processes or connections. The simulation only records it, and
+/// whoever runs the program carries it out.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ProgramAction {
+    Crash,
+    Stop,
+    Start,
+    Pause,
+    Resume,
+    Disconnect,
+    /// Its members are removed from their groups, as when their sessions end.
+    Evict,
+    Hold(Traffic),
+    Release(Traffic),
+    /// From now on, the next such message sets off the action of this one's line.
+    Await(Traffic),
+}
+
+/// The program's requests of one kind, or the responses to them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Traffic {
+    pub request: RequestKind,
+    pub is_response: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RequestKind {
+    Produce,
+    /// Of offsets, also in a transaction.
+    Commit,
+    Fetch,
+}
+
+impl RequestKind {
+    pub const ALL: [RequestKind; 3] = [Self::Produce, Self::Commit, Self::Fetch];
+
+    pub fn word(self) -> &'static str {
+        ["produce", "commit", "fetch"][self as usize]
+    }
+}
+
+impl ProgramAction {
+    pub(super) fn kind(self) -> ActionKind {
+        match self {
+            Self::Crash => ActionKind::Crash,
+            Self::Stop => ActionKind::Stop,
+            Self::Pause => ActionKind::Pause,
+            Self::Disconnect | Self::Evict | Self::Hold(_) | Self::Await(_) => ActionKind::Cut,
+            Self::Start | Self::Resume | Self::Release(_) => ActionKind::Recovery,
+        }
+    }
+
+    pub(super) fn undo(self) -> Option<ProgramAction> {
+        match self {
+            Self::Crash | Self::Stop => Some(Self::Start),
+            Self::Pause => Some(Self::Resume),
+            Self::Hold(traffic) => Some(Self::Release(traffic)),
+            _ => None,
+        }
+    }
+
+    /// Whether the script writes the program's name after it.
+    pub fn names_program(self) -> bool {
+        !matches!(self, Self::Hold(_) | Self::Release(_) | Self::Await(_))
+    }
+}
+
+/// The script's words, without the program's name.
+impl fmt::Display for ProgramAction {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (verb, traffic) = match *self {
+            Self::Crash => ("crash", None),
+            Self::Stop => ("stop", None),
+            Self::Start => ("start", None),
+            Self::Pause => ("pause", None),
+            Self::Resume => ("resume", None),
+            Self::Disconnect => ("disconnect", None),
+            Self::Evict => ("evict", None),
+            Self::Hold(traffic) => ("hold", Some(traffic)),
+            Self::Release(traffic) => ("release", Some(traffic)),
+            Self::Await(own) => {
+                let verb = if own.is_response { "after" } else { "before" };
+                (verb, Some(Traffic { is_response: false, ..own }))
+            }
+        };
+        f.write_str(verb)?;
+        let Some(Traffic { request, is_response }) = traffic else { return Ok(()) };
+        write!(f, " {}{}", request.word(), if is_response { " responses" } else { "" })
+    }
 }
 
 /// The brokers' settings as Kafka writes them. They are only described: no rule reads them.
@@ -37,6 +143,13 @@ impl Schedule {
     #[doc(hidden)]
     pub fn program(&self) -> Option<&ProgramSpec> {
         self.environment.program.as_ref()
+    }
+
+    /// Internal: the groups that the program has named so far.
+    #[doc(hidden)]
+    pub fn program_groups(&self) -> impl Iterator<Item = (GroupId, &str)> {
+        let ids = (self.environment.groups.names.len() as u16..).map(GroupId);
+        ids.zip(self.program().into_iter().flat_map(|it| &it.groups).map(String::as_str))
     }
 
     /// Internal: the name of a topic, by its id or by its index in an action.

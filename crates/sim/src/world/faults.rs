@@ -78,6 +78,7 @@ impl World {
             Action::Start(_) => self.start(layout, process, cause),
             Action::Restart { .. } => self.restart(layout, process, cause),
             Action::Client(_, verb) => self.act_on_client(layout, process, *verb, cause),
+            Action::Program(_) => {}
             Action::Pause(_) => layout.all_roles(process).for_each(|role| self.pause(role)),
             Action::Resume(_) => layout.all_roles(process).for_each(|role| self.resume(role)),
             Action::Wipe(_) => self.wipe(layout, process, cause),
@@ -207,6 +208,7 @@ impl World {
             | Action::ElectLeaders { .. }
             | Action::Reassign { .. }
             | Action::SetRate { .. }
+            | Action::Program(_)
             | Action::SetConsuming { .. } => true,
         }
     }
@@ -407,6 +409,7 @@ fn process_of(layout: &Layout, action: &Action) -> Option<usize> {
         Connections(connections) => sender(layout, &connections.link()),
         Producer(index) => layout.producers().nth(usize::from(index)),
         Consumer(index) => layout.consumers().nth(usize::from(index)),
+        Program => layout.program,
         AllLinks | Cluster => Some(layout.admin()),
     }
 }

@@ -1,5 +1,6 @@
 //! Fetch, without sessions. A broker may decline one, and then each request names all partitions.
 
+use crate::Sighting;
 use crate::batch::set_append_time;
 use crate::call::{Answers, Call, HOST, Later, State, broker_id, code, millis, next};
 use crate::topics::Slot;
@@ -46,6 +47,7 @@ pub(super) fn fetch(call: &mut Call, request: FetchRequest) -> impl Later<FetchR
     let asked: Asked = request.topics.iter().filter(|_| !continues_session).map(topic).collect();
     let reads_committed = request.isolation_level == 1;
     let is_asked = !partitions.is_empty();
+    let offsets = Vec::from_iter(partitions.iter().map(|own| own.fetch_offset));
     let asks_stable = is_asked && (reads_committed || call.state.names.has_transactions());
     if is_asked {
         let ids = partitions.iter().map(|own| own.partition).collect();
@@ -82,7 +84,12 @@ pub(super) fn fetch(call: &mut Call, request: FetchRequest) -> impl Later<FetchR
             Some(QueryAnswer::LastStableOffsets(offsets)) => offsets,
             _ => Vec::new(),
         };
-        finish(state, asked, (&own.unwrap_or_default(), stable), (version, reads_committed))
+        let own = own.unwrap_or_default();
+        for (answer, from) in own.iter().zip(offsets).filter(|(it, _)| it.error.is_none()) {
+            let offsets = from..answer.records.last().map_or(from, RecordBatch::next_offset);
+            state.sight(Sighting::Fetched { partition: answer.partition, offsets });
+        }
+        finish(state, asked, (&own, stable), (version, reads_committed))
     }
 }
 

@@ -171,7 +171,7 @@ fn ask_to_join(call: &mut Call, request: &JoinGroupRequest) -> Result<StrBytes, 
     let newcomer = id.is_empty().then_some(way);
     if id.is_empty() {
         id = call.state.new_member_id(instance.unwrap_or(&call.client));
-        call.state.add_member(&id, &call.client);
+        call.state.add_member(group, &id, &call.client);
     }
     let first = request.protocols.first().filter(|_| offer.protocol_type == Handle::CONSUMER);
     let (names, owned) =

@@ -92,7 +92,7 @@ fn ask(call: &mut Call, request: &Request) -> Result<(GroupId, MemberId), Refusa
         id = state.new_member_id(&call.client);
     }
     if request.member_epoch == 0 {
-        state.add_member(&id, &call.client);
+        state.add_member(group, &id, &call.client);
     }
     let key = (group.id, state.member(&id));
     if let Some((text, regex)) = text.zip(regex) {

@@ -1,6 +1,7 @@
 //! Produce.
 
 use super::{Reply, response};
+use crate::Sighting;
 use crate::batch::{self, DECOMPRESSED_MAX};
 use crate::call::{Answers, Call, HOST, State, broker_id, code, millis, next};
 use crate::topics::Slot;
@@ -104,6 +105,8 @@ fn finish(
             Err(error) => return own.with_error_code(error),
         };
         state.payloads.answered(batch.first_value, !answer.error.is_none());
+        let (partition, error) = (answer.partition, answer.error);
+        state.sight(Sighting::Written { partition, batch: batch.first_value, error });
         let error = match answer.error {
             ErrorCode::KafkaStorageError if version < 4 => ErrorCode::NotLeaderOrFollower,
             error => error,

@@ -34,9 +34,10 @@ pub fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
             let who = &name(&node.value, lang);
             if *fills { x.do_fill(who) } else { x.do_free(who) }
         }
-        Action::Space { .. } | Action::DeleteShutdownFile { .. } | Action::Truncate { .. } => {
-            action.to_string()
-        }
+        Action::Space { .. }
+        | Action::DeleteShutdownFile { .. }
+        | Action::Truncate { .. }
+        | Action::Program { .. } => action.to_string(),
         Action::Link { verb, link, .. } => {
             let link = &link_name(link, lang);
             match verb {

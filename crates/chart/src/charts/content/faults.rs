@@ -7,7 +7,7 @@ use crate::picture::parts::Parts;
 use crate::signs::is_fault;
 use crate::words::listed;
 use highwater_protocol::{NodeId, Time, order};
-use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, Rack};
+use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, ProgramAction, Rack};
 use highwater_sim::{Action, ActionKind, ActionTarget};
 use highwater_words::ChartTexts;
 
@@ -96,15 +96,25 @@ fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
     let text = match action {
         _ if is_silence(frame, action) => ChartTexts::falls_silent,
         SetRate { .. } if frame.parts.is_some_and(|it| it != Parts::ALL) => return None,
-        Crash(_) | Client(_, ClientVerb::Crash) => ChartTexts::name_crash,
+        Crash(_) | Client(_, ClientVerb::Crash) | Program(ProgramAction::Crash) => {
+            ChartTexts::name_crash
+        }
         PowerLoss(_) => ChartTexts::name_power,
-        Stop(_) | Client(_, ClientVerb::Stop) => ChartTexts::name_stop,
-        Start(_) | Client(_, ClientVerb::Start) => ChartTexts::name_start,
+        Stop(_) | Client(_, ClientVerb::Stop) | Program(ProgramAction::Stop) => {
+            ChartTexts::name_stop
+        }
+        Start(_) | Client(_, ClientVerb::Start) | Program(ProgramAction::Start) => {
+            ChartTexts::name_start
+        }
         Restart { .. } => ChartTexts::name_restart,
         Pause(_) | Client(_, ClientVerb::Pause) | SetConsuming { on: false, .. } => {
             ChartTexts::name_pause
         }
         Resume(_) | Client(_, ClientVerb::Resume) | SetConsuming { .. } => ChartTexts::name_resume,
+        Program(ProgramAction::Pause) => ChartTexts::name_pause,
+        Program(ProgramAction::Resume) => ChartTexts::name_resume,
+        Program(ProgramAction::Await(_)) => return None,
+        Program(own) => return Some(own.to_string()),
         Client(_, ClientVerb::Commit) => ChartTexts::name_commit,
         Wipe(_) => ChartTexts::name_wipe,
         LoseTail { .. } | DeleteShutdownFile(_) => ChartTexts::name_damage,

@@ -37,7 +37,10 @@ macro_rules! forms {
         const FORMS: &[&str] = &[$(stringify!($form)),*];
 
         fn form(action: &Action) -> &'static str {
-            match action { $($form => stringify!($form)),* }
+            match action {
+                $($form => stringify!($form),)*
+                Action::Program { .. } => panic!("the playground runs no program"),
+            }
         }
     };
 }

@@ -1,0 +1,150 @@
+//! Carries out what the script does to the program, and to its requests and responses.
+
+use super::Driver;
+use crate::child::{Orders, Stopper};
+use crate::circumstances::Exit;
+use crate::gate::{Parcel, Passage};
+use highwater_protocol::Time;
+use highwater_sim::Action;
+use highwater_sim::schedule::ProgramAction;
+use highwater_wire::Output;
+use std::time::SystemTime;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Life {
+    Running,
+    Paused,
+    Down,
+}
+
+/// A program that the tool has started, or is going to.
+pub struct Program {
+    pub orders: Orders,
+    pub stopper: Stopper,
+    pub life: Life,
+    /// When and how it ended by itself, while the run went on.
+    pub exits: Vec<(Time, Exit)>,
+}
+
+impl Driver {
+    /// Passes on whatever may pass, in both directions.
+    pub(super) fn pass_on(&mut self) {
+        loop {
+            self.act_on_program();
+            for output in self.cluster.take_outputs() {
+                match output {
+                    Output::Write(socket, frame, served) => {
+                        self.gate.push(socket, Parcel::Response(frame, served));
+                    }
+                    Output::Close(socket, reason) => {
+                        // The responses before it go first.
+                        while self.pass_one() {}
+                        self.close(socket, self.words(reason));
+                    }
+                }
+            }
+            if !self.pass_one() {
+                break;
+            }
+        }
+        self.circumstances.waiting_lines = self.gate.waiting_lines().collect();
+    }
+
+    fn pass_one(&mut self) -> bool {
+        let Some(passage) = self.gate.next() else { return false };
+        match passage {
+            Passage::SetsOff(lines) => self.set_off(&lines),
+            Passage::Passes(socket, Parcel::Request(frame, _turn)) => {
+                let today = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+                self.cluster.set_clock(today.as_micros() as i64);
+                self.cluster.receive(socket, frame);
+            }
+            Passage::Passes(socket, Parcel::End(reason)) => self.close(socket, reason),
+            Passage::Passes(socket, Parcel::Response(frame, _)) => {
+                if self.peers.get(&socket).is_some_and(|peer| !peer.write(frame)) {
+                    self.close(socket, Some(self.texts().unread.to_owned()));
+                }
+            }
+        }
+        true
+    }
+
+    /// Adds the lines' actions to the script with their time, so that a replay has them too.
+    fn set_off(&mut self, lines: &[u32]) {
+        let (added, time) = (self.script.consequences(lines), self.next_millisecond());
+        if self.script.add(&added, time, self.cluster.run_mut()).is_err() {
+            self.circumstances.idle_lines.extend(lines);
+        }
+        self.advance(time);
+        self.act_on_program();
+    }
+
+    /// Does what the simulation has recorded since the last call.
+    fn act_on_program(&mut self) {
+        while let Some(&(_, index, _)) = self.run().history().actions.get(self.acted) {
+            self.acted += 1;
+            let line = self.script.plan.action_lines[index as usize];
+            if let Action::Program(action) = self.run().schedule().actions[index as usize].action
+                && !self.act(action, line)
+            {
+                // What ends a fault has the line of that fault.
+                let plan = &self.script.plan;
+                let is_first = !plan.action_lines[..index as usize].contains(&line);
+                self.circumstances.idle_lines.extend(is_first.then_some(line));
+            }
+        }
+    }
+
+    /// Returns whether the action was possible.
+    fn act(&mut self, action: ProgramAction, line: u32) -> bool {
+        match action {
+            ProgramAction::Hold(traffic) => self.gate.hold(traffic, line),
+            ProgramAction::Await(traffic) => self.gate.watch(traffic, line),
+            ProgramAction::Release(traffic) => {
+                let Some(idle) = self.gate.release(traffic) else { return false };
+                self.circumstances.idle_lines.extend(idle);
+            }
+            ProgramAction::Evict => self.cluster.evict(),
+            ProgramAction::Disconnect => return self.disconnect(),
+            _ => return self.signal(action),
+        }
+        true
+    }
+
+    fn signal(&mut self, action: ProgramAction) -> bool {
+        use {Life::*, ProgramAction::*};
+        let Some(program) = &mut self.program else { return false };
+        program.life = match (action, program.life) {
+            (Crash | Stop, Running | Paused) => Down,
+            (Start, Down) | (Resume, Paused) => Running,
+            (Pause, Running) if cfg!(unix) => Paused,
+            _ => return false,
+        };
+        let _ = program.orders.send(action);
+        if action == Crash {
+            self.disconnect();
+        }
+        true
+    }
+
+    /// Closes every connection, and drops what is held. Returns whether there was one.
+    fn disconnect(&mut self) -> bool {
+        let sockets = Vec::from_iter(self.peers.keys().copied());
+        sockets.iter().for_each(|socket| self.close(*socket, None));
+        !sockets.is_empty()
+    }
+
+    /// When the script has killed the program.
+    pub fn crashes(&self) -> impl Iterator<Item = Time> {
+        let (run, crash) = (self.run(), Action::Program(ProgramAction::Crash));
+        let own = run.history().actions.iter();
+        own.filter(move |it| run.schedule().actions[it.1 as usize].action == crash).map(|it| it.0)
+    }
+
+    /// Whether the script has left the program down, with no start to come.
+    pub fn is_down_for_good(&self) -> bool {
+        let start = Action::Program(ProgramAction::Start);
+        self.program.as_ref().is_some_and(|program| program.life == Life::Down)
+            && self.run().future().iter().all(|timed| timed.action != start)
+    }
+}

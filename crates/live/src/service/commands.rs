@@ -1,0 +1,221 @@
+//! The user's shell commands beside one run: `--results` again and again, and `--send` for each id.
+
+use super::Test;
+use crate::child::Group;
+use highwater_wire::Ids;
+use highwater_words::{ServiceTexts, texts};
+use std::collections::{BTreeMap, HashMap};
+use std::hash::{DefaultHasher, Hasher};
+use std::io::{self, Read, Seek};
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+use tokio::process::Command;
+use tokio::sync::oneshot;
+use tokio::time::{sleep, timeout};
+
+const RESULTS_LIMIT: Duration = Duration::from_secs(30);
+const SEND_LIMIT: Duration = Duration::from_secs(10);
+/// The least time between two readings, and that between two ids.
+const PAUSE: Duration = Duration::from_millis(333);
+const OUTPUT_MAX: u64 = 256 << 20;
+/// Ids from this number on only show when the service is ready, and aren't judged.
+pub const FIRST_PROBE: u32 = 9_000;
+
+/// What `--results` has printed.
+#[derive(Clone, Default)]
+pub struct Reading {
+    /// In how many lines each id is.
+    pub ids: BTreeMap<u32, u32>,
+    /// How often each line is there, by its hash.
+    pub lines: HashMap<u64, u32>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Pace {
+    #[default]
+    Off,
+    Probing,
+    Steady,
+    /// Without a pause, until so many ids are sent.
+    Until(u32),
+}
+
+#[derive(Default)]
+pub struct Board {
+    /// The last one that succeeded.
+    pub reading: Option<Arc<Reading>>,
+    /// Why the last one failed, if it did.
+    pub unreadable: Option<String>,
+    /// How many have ended.
+    pub readings: u64,
+    pub pace: Pace,
+    /// The number of the next id.
+    pub next: u32,
+    pub is_sending: bool,
+    /// When the command of each id succeeded.
+    pub accepted: BTreeMap<u32, Instant>,
+    /// Why the last one failed, if it did.
+    pub refusal: Option<String>,
+}
+
+#[derive(Default)]
+struct Shared(Mutex<Board>, Condvar);
+
+/// Dropping it ends the commands that are running.
+pub struct Commands {
+    shared: Arc<Shared>,
+    has_results: bool,
+    worker: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
+}
+
+struct Shell {
+    shared: Arc<Shared>,
+    ids: Ids,
+    folder: PathBuf,
+    x: &'static ServiceTexts,
+}
+
+impl Shared {
+    fn board(&self) -> MutexGuard<'_, Board> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Commands {
+    pub fn start(test: &Test, ids: Ids, folder: &Path) -> io::Result<Commands> {
+        let (shared, (stop, stopped)) = (Arc::<Shared>::default(), oneshot::channel());
+        let x = texts(test.lang).service;
+        let shell = Shell { shared: shared.clone(), ids, folder: folder.to_owned(), x };
+        let (results, send) = (test.results.clone(), test.send.clone());
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let worker = thread::spawn(move || {
+            runtime.block_on(async {
+                tokio::select! {
+                    _ = stopped => {}
+                    _ = async { tokio::join!(shell.read(results), shell.send(send)) } => {}
+                }
+            });
+        });
+        Ok(Commands { shared, has_results: test.results.is_some(), worker: Some((stop, worker)) })
+    }
+
+    pub fn board(&self) -> MutexGuard<'_, Board> {
+        self.shared.board()
+    }
+
+    /// Waits until so many more readings have ended. Of two, one has begun after this call.
+    pub fn await_readings(&self, count: u64) {
+        let board = self.board();
+        let wanted = board.readings + count;
+        drop(self.shared.1.wait_while(board, |it| self.has_results && it.readings < wanted));
+    }
+}
+
+impl Drop for Commands {
+    fn drop(&mut self) {
+        if let Some((stop, worker)) = self.worker.take() {
+            drop(stop);
+            let _ = worker.join();
+        }
+    }
+}
+
+impl Shell {
+    async fn read(&self, command: Option<String>) -> Option<()> {
+        let command = command?;
+        loop {
+            let began = Instant::now();
+            let reading = self.run(&command, None, RESULTS_LIMIT).await.map(|it| self.count(&it));
+            {
+                let mut board = self.shared.board();
+                board.unreadable = reading.map(|own| board.reading = Some(Arc::new(own))).err();
+                board.readings += 1;
+            }
+            self.shared.1.notify_all();
+            sleep(began.elapsed().clamp(PAUSE, 3 * PAUSE)).await;
+        }
+    }
+
+    fn count(&self, output: &[u8]) -> Reading {
+        let mut reading = Reading::default();
+        for line in output.split(|byte| *byte == b'\n').filter(|it| !it.trim_ascii().is_empty()) {
+            for id in self.ids.find(&[line]) {
+                *reading.ids.entry(id).or_default() += 1;
+            }
+            *reading.lines.entry(hash(&[line])).or_default() += 1;
+        }
+        reading
+    }
+
+    async fn send(&self, command: Option<String>) -> Option<()> {
+        let (command, mut probes) = (command?, (FIRST_PROBE..Ids::MAX).cycle());
+        loop {
+            let (number, pause) = {
+                let mut board = self.shared.board();
+                let (number, pause) = match board.pace {
+                    Pace::Probing => (probes.next(), PAUSE),
+                    _ if board.next >= FIRST_PROBE => (None, PAUSE),
+                    Pace::Steady => (Some(board.next), PAUSE),
+                    Pace::Until(end) if board.next < end => (Some(board.next), Duration::ZERO),
+                    Pace::Off | Pace::Until(_) => (None, PAUSE / 10),
+                };
+                board.next += u32::from(number == Some(board.next));
+                board.is_sending = number.is_some();
+                (number, pause)
+            };
+            let began = Instant::now();
+            if let Some(number) = number {
+                let filled = self.ids.fill(command.as_bytes(), number.into());
+                let filled = String::from_utf8_lossy(&filled);
+                let result = self.run(&filled, Some(number), SEND_LIMIT).await;
+                let mut board = self.shared.board();
+                board.accepted.extend(result.is_ok().then(|| (number, Instant::now())));
+                (board.refusal, board.is_sending) = (result.err(), false);
+            }
+            sleep(pause.saturating_sub(began.elapsed())).await;
+        }
+    }
+
+    /// Gives the command's output, or says how it failed.
+    async fn run(&self, line: &str, id: Option<u32>, limit: Duration) -> Result<Vec<u8>, String> {
+        let run = async {
+            let (mut output, mut errors) = (tempfile::tempfile()?, tempfile::tempfile()?);
+            let mut shell = Command::new(if cfg!(windows) { "cmd" } else { "/bin/sh" });
+            shell.args([if cfg!(windows) { "/C" } else { "-c" }, line]);
+            shell.env("HIGHWATER_DIR", &self.folder);
+            shell.envs(id.map(|number| ("HIGHWATER_ID", self.ids.name(number.into()))));
+            shell.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(errors.try_clone()?);
+            let status = Group::apart(&mut shell, None)?.wait().await?;
+            let (file, mut bytes) =
+                (if status.success() { &mut output } else { &mut errors }, Vec::new());
+            file.rewind()?;
+            if file.take(OUTPUT_MAX).read_to_end(&mut bytes)? as u64 == OUTPUT_MAX {
+                return Err(io::ErrorKind::FileTooLarge.into());
+            }
+            io::Result::Ok((status, bytes))
+        };
+        match timeout(limit, run).await {
+            Ok(Ok((status, output))) if status.success() => Ok(output),
+            Ok(Ok((status, errors))) => {
+                let errors = String::from_utf8_lossy(&errors);
+                let first = errors.lines().map(str::trim).find(|line| !line.is_empty());
+                let first = first.map(|line| format!("; {}", super::summary::quoted(line)));
+                Err(format!("{status}{}", first.unwrap_or_default()))
+            }
+            Ok(Err(error)) => Err(error.to_string()),
+            Err(_) => Err(self.x.took_too_long(&limit.as_secs().to_string())),
+        }
+    }
+}
+
+pub fn hash(parts: &[&[u8]]) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    for part in parts {
+        hasher.write_usize(part.len());
+        hasher.write(part);
+    }
+    hasher.finish()
+}

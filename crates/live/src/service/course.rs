@@ -1,0 +1,300 @@
+//! The course of one run: when it is fed, when its faults begin, and when it has shown enough.
+//!
+//! No step has a fixed deadline. Each ends when the program has done its part, or when it has made
+//! no progress for long.
+
+mod job;
+mod service;
+
+use super::Test;
+use super::catalogue::{Scenario, Stage};
+use super::commands::{Commands, Reading};
+use super::scripts::Faults;
+use super::survey::{Profile, Survey, is_available};
+use crate::circumstances::Exit;
+use crate::driver::{Driver, Life, Refusal};
+use highwater_protocol::{Micros, Time};
+use highwater_wire::Ids;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// A longer gap between two ticks is the tool's own delay, and isn't held against the program.
+const TICK_MAX: Micros = Micros::from_millis(500);
+/// A run lasts at most so many times the wait, beside its faults.
+const WAITS_MAX: u64 = 15;
+const RESTART_MAX: u64 = 8;
+
+#[derive(Clone, Copy)]
+pub enum Purpose<'a> {
+    Healthy,
+    /// A healthy run with a scenario's ids, and so many of them.
+    Control(u32, &'a Profile),
+    Scenario(Scenario, &'a Profile),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Step {
+    /// Until the program reads its input.
+    Starting,
+    /// Until it has given results for a while.
+    Warming,
+    /// Until the scenario's opening hold has caught something.
+    Holding,
+    /// Until the faults are over, and the cluster is available.
+    Faulting,
+    /// Until the program is past input that came after that.
+    Recovering,
+    /// Until its results stop growing.
+    Draining,
+    Over,
+}
+
+/// Why a run was cut short.
+#[derive(Clone, PartialEq, Eq)]
+pub enum Halt {
+    Interrupted,
+    /// Before any fault.
+    Exited(Exit),
+    NeverRead,
+    NoResult,
+    /// The fault waited for a request in vain.
+    NoRequest,
+    Unavailable,
+    /// `--results` has failed, with this message.
+    Unreadable(String),
+    /// Work waited for so long.
+    Stalled(Micros),
+    NeverEnded,
+    /// The scenario can't be carried out here.
+    WrongLine(String),
+}
+
+/// What a run's course has shown.
+#[derive(Default)]
+pub struct Record {
+    /// `None` if the run took all its steps.
+    pub halt: Option<Halt>,
+    pub is_over: bool,
+    pub first_result: Option<Time>,
+    pub last_result: Option<Time>,
+    /// The longest wait for a result.
+    pub latency: Micros,
+    /// As they were added to the script.
+    pub faults: Option<(Time, Faults)>,
+    pub healed: Option<Time>,
+    /// Earlier ids were fed before the program could read them.
+    pub first_judged: u32,
+    /// What `--results` printed before any input, and before the program was stopped.
+    pub first_reading: Option<Arc<Reading>>,
+    pub last_reading: Option<Arc<Reading>>,
+}
+
+pub struct Course<'a> {
+    test: &'a Test,
+    purpose: Purpose<'a>,
+    ids: Ids,
+    commands: &'a Commands,
+    interrupted: &'a AtomicBool,
+    step: Step,
+    /// When the step began, and the last tick.
+    since: Time,
+    ticked: Time,
+    /// For how long the step's measure of progress has stayed at `best`.
+    idle: Micros,
+    best: u64,
+    survey: Survey,
+    next_survey: Time,
+    /// How many ids were fed when the cluster had healed.
+    mark: u32,
+    /// How many of the program's exits were seen, and when it is started again.
+    exits: usize,
+    restart: Option<Time>,
+    pub record: Record,
+}
+
+impl<'a> Course<'a> {
+    pub fn new(
+        test: &'a Test,
+        (purpose, ids): (Purpose<'a>, Ids),
+        commands: &'a Commands,
+        interrupted: &'a AtomicBool,
+    ) -> Course<'a> {
+        let (since, ticked, next_survey, idle, survey, record) = Default::default();
+        Course {
+            test,
+            purpose,
+            ids,
+            commands,
+            interrupted,
+            step: Step::Starting,
+            since,
+            ticked,
+            idle,
+            best: 0,
+            survey,
+            next_survey,
+            mark: 0,
+            exits: 0,
+            restart: None,
+            record,
+        }
+    }
+
+    pub fn tick(&mut self, driver: &mut Driver) {
+        if self.step == Step::Over {
+            return;
+        }
+        let now = driver.run().now();
+        let passed = now.since(std::mem::replace(&mut self.ticked, now)).min(TICK_MAX);
+        let is_counted = self.step == Step::Faulting || is_available(driver.run());
+        self.idle = self.idle + if is_counted { passed } else { Micros::ZERO };
+        let faulty = self.record.faults.as_ref().map_or(Time::ZERO, |(at, own)| *at + own.length());
+        let result = if self.interrupted.load(Ordering::Relaxed) {
+            Err(Halt::Interrupted)
+        } else if now
+            > faulty + self.test.wait * WAITS_MAX + self.startup() * 2 + Micros::from_secs(120)
+        {
+            Err(Halt::NeverEnded)
+        } else if self.test.is_job() {
+            self.tick_job(driver)
+        } else {
+            self.tick_service(driver)
+        };
+        if let Err(halt) = result {
+            self.record.halt = Some(halt);
+            self.enter(Step::Over, driver);
+        }
+    }
+
+    fn enter(&mut self, step: Step, driver: &mut Driver) {
+        (self.step, self.since, self.idle, self.best) = (step, driver.run().now(), Micros::ZERO, 0);
+        if step == Step::Over {
+            self.stop_feeding(driver);
+            self.record.is_over = true;
+            self.record.last_reading = self.commands.board().reading.clone();
+            driver.program.iter().for_each(|program| program.stopper.stop());
+        }
+    }
+
+    fn progress(&mut self, measure: u64) {
+        if measure > self.best {
+            (self.best, self.idle) = (measure, Micros::ZERO);
+        }
+    }
+
+    fn healthy(&self) -> Option<&'a Profile> {
+        match self.purpose {
+            Purpose::Healthy => None,
+            Purpose::Control(_, profile) | Purpose::Scenario(_, profile) => Some(profile),
+        }
+    }
+
+    fn startup(&self) -> Micros {
+        self.healthy().map_or(Micros::ZERO, |profile| profile.startup)
+    }
+
+    fn latency(&self) -> Micros {
+        self.healthy().map_or(self.record.latency, |profile| profile.latency)
+    }
+
+    /// How long the program may make no progress. A slow one, or a slow machine, gets more.
+    fn patience(&self) -> Micros {
+        match self.purpose {
+            Purpose::Healthy if self.record.first_result.is_none() => self.test.wait * 2,
+            _ => self.test.wait + (self.startup() + self.latency()) * 2,
+        }
+    }
+
+    fn add(&self, lines: &str, driver: &mut Driver) -> Result<(), Halt> {
+        match driver.carry_out(lines, None) {
+            Err(Refusal::Wrong(message)) if !lines.is_empty() => Err(Halt::WrongLine(message)),
+            // The verdict names a line that had no effect.
+            _ => Ok(()),
+        }
+    }
+
+    /// The scenario's faults, aimed at the cluster as it is now.
+    fn faults(&self, driver: &Driver) -> Option<Faults> {
+        let (Purpose::Scenario(scenario, profile), scripts) = (self.purpose, &self.test.scripts)
+        else {
+            return None;
+        };
+        let own = scripts.faults.as_ref().map(|(_, faults)| faults.clone());
+        Some(own.unwrap_or_else(|| scenario.faults(&Stage::of(driver, scripts, profile))))
+    }
+
+    fn opening_hold(&self) -> Option<&'static str> {
+        if let Purpose::Scenario(scenario, _) = self.purpose {
+            scenario.opening_hold()
+        } else {
+            None
+        }
+    }
+
+    /// The user's faults come no sooner than the file says.
+    fn earliest_fault(&self) -> Time {
+        self.test.scripts.faults.as_ref().map_or(Time::ZERO, |(first, _)| *first)
+    }
+
+    fn begin_faults(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        let Some(mut faults) = self.faults(driver) else { return Ok(()) };
+        if let Some(what) = self.opening_hold() {
+            if self.step != Step::Holding {
+                self.enter(Step::Holding, driver);
+                return self.add(&format!("hold {what}"), driver);
+            }
+            self.record.faults = Some((driver.next_millisecond(), faults.clone()));
+            faults.0.remove(0);
+        }
+        let start = driver.next_millisecond();
+        self.record.faults.get_or_insert_with(|| (start, faults.clone()));
+        self.enter(Step::Faulting, driver);
+        self.add(&faults.from(start), driver)
+    }
+
+    fn await_catch(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        match driver.circumstances().waiting_lines.is_empty() {
+            true => self.begin_faults(driver),
+            false if self.idle > self.patience() => Err(Halt::NoRequest),
+            false => Ok(()),
+        }
+    }
+
+    /// Whether the faults are over, and the cluster has recovered from them.
+    fn has_healed(&mut self, driver: &Driver) -> Result<bool, Halt> {
+        let (run, waits) = (driver.run(), !driver.circumstances().waiting_lines.is_empty());
+        if !run.future().is_empty() {
+            self.idle = Micros::ZERO;
+        } else if !waits && is_available(run) {
+            self.record.healed = Some(run.now());
+        } else if self.idle > self.patience().max(Micros::from_secs(60)) {
+            return Err(if waits { Halt::NoRequest } else { Halt::Unavailable });
+        }
+        Ok(self.record.healed.is_some())
+    }
+
+    /// Whether a fault has reached the cluster or the program.
+    fn has_faulted(&self, driver: &Driver) -> bool {
+        self.record.faults.is_some() && driver.circumstances().waiting_lines.is_empty()
+            || self.record.faults.is_some() && self.test.scripts.has_faults()
+    }
+
+    /// Starts a service again that has exited, as its supervisor would.
+    fn restart(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        let (now, app) = (driver.run().now(), &self.test.scripts.program);
+        let Some(program) = &driver.program else { return Ok(()) };
+        if let Some((_, exit)) = program.exits.get(self.exits) {
+            if !self.has_faulted(driver) {
+                return Err(Halt::Exited(exit.clone()));
+            }
+            self.restart = Some(now + Micros::from_secs(RESTART_MAX.min(1 << self.exits.min(8))));
+            self.exits += 1;
+            return self.add(&format!("evict program {app}"), driver);
+        }
+        let is_due = self.restart.take_if(|time| *time <= now).is_some();
+        match is_due && program.life == Life::Down {
+            true => self.add(&format!("start program {app}"), driver),
+            false => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,272 @@
+//! The course of a program that is fed, and runs until it is stopped.
+
+use super::{Course, Halt, Purpose, Step};
+use crate::driver::{Driver, Life};
+use crate::service::commands::Pace;
+use crate::service::scripts::RATE;
+use crate::service::survey::{Survey, Trace, inputs, lane};
+use highwater_protocol::Micros;
+use std::time::Instant;
+
+/// From the first result to the faults, and to the healthy run's burst.
+const WARM: Micros = Micros::from_secs(5);
+const WARM_HEALTHY: Micros = Micros::from_secs(1);
+/// Enough ids to notice a program that drops one in twenty.
+const BURST: u32 = 60;
+/// For a program that reads only some partitions, or none.
+const OTHER_PARTITIONS: Micros = Micros::from_secs(10);
+/// How long results are awaited for ids that the program is past: after faults, and without any.
+const LATE: Micros = Micros::from_secs(15);
+const LATE_HEALTHY: Micros = Micros::from_secs(4);
+/// The same for a further result of ids that have theirs.
+const SETTLE: Micros = Micros::from_millis(700);
+/// A killed producer's transaction can block its successor until the default timeout is noticed.
+const TRANSACTION_END: Micros = Micros::from_secs(75);
+/// Ids of `--send` that show that the service works again.
+const SENT_AGAIN: usize = 6;
+/// More results for one id are no progress.
+const COPIES_MAX: u32 = 3;
+const SURVEY_PAUSE: Micros = Micros::from_millis(200);
+
+impl Course<'_> {
+    pub(super) fn tick_service(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        let is_down = driver.program.as_ref().is_some_and(|it| it.life == Life::Down);
+        if is_down
+            && !driver.run().future().is_empty()
+            && self.step == Step::Starting
+            && self.exits == 0
+        {
+            // Nobody waits for the brokers yet.
+            driver.skip(Micros::from_millis(500));
+        }
+        self.restart(driver)?;
+        if self.step != Step::Starting && driver.run().now() >= self.next_survey {
+            self.look(driver);
+        }
+        let step = self.step;
+        match step {
+            Step::Starting => self.await_reader(driver),
+            Step::Warming => self.warm(driver),
+            Step::Holding => self.await_catch(driver),
+            Step::Faulting if self.has_healed(driver)? => {
+                self.mark = self.fed(driver);
+                self.enter(Step::Recovering, driver);
+                let partitions = inputs(self.test, driver.run()).map(|own| own.index + 1).max();
+                self.each_feed(
+                    |feed| format!("produce {feed} {}\nrate {feed} 1/s", partitions.unwrap_or(1)),
+                    driver,
+                )
+            }
+            Step::Recovering => self.recover(driver),
+            Step::Draining => self.drain(driver),
+            Step::Faulting | Step::Over => Ok(()),
+        }
+    }
+
+    fn look(&mut self, driver: &Driver) {
+        let (began, now) = (Instant::now(), driver.run().now());
+        let groups = self.healthy().map(|profile| &profile.groups);
+        let new = Survey::take(self.test, self.ids, driver, &self.commands.board(), groups);
+        let count = |own: &Survey| own.ids.values().filter(|it| !it.results.is_empty()).count();
+        if new.has_results
+            && (self.record.first_result.is_none() || count(&new) > count(&self.survey))
+        {
+            // The first result of a probe includes the program's start.
+            let before = self.record.last_result.or(self.test.send.is_none().then_some(self.since));
+            self.record.latency = self.record.latency.max(now.since(before.unwrap_or(now)));
+            self.record.first_result.get_or_insert(now);
+            self.record.last_result = Some(now);
+        }
+        self.survey = new;
+        self.next_survey = now + SURVEY_PAUSE.max(Micros(began.elapsed().as_micros() as u64 * 20));
+    }
+
+    /// How many ids were handed out.
+    fn fed(&self, driver: &Driver) -> u32 {
+        let (run, feeds) = (driver.run(), &self.test.scripts.feeds);
+        let index = run.schedule().producers.iter().position(|it| feeds.contains(&it.name));
+        let produced = index.and_then(|index| run.history().producers[index].produced.last());
+        produced.map_or_else(|| self.commands.board().next, |count| count as u32)
+    }
+
+    fn each_feed(&self, line: impl Fn(&str) -> String, driver: &mut Driver) -> Result<(), Halt> {
+        let lines = self.test.scripts.feeds.iter().map(|feed| line(feed) + "\n");
+        self.add(&lines.collect::<String>(), driver)
+    }
+
+    fn feed(&self, driver: &mut Driver) -> Result<(), Halt> {
+        self.commands.board().pace = Pace::Steady;
+        self.each_feed(|feed| format!("rate {feed} {RATE}"), driver)
+    }
+
+    pub(super) fn stop_feeding(&self, driver: &mut Driver) {
+        self.commands.board().pace = Pace::Off;
+        let _ = self.each_feed(|feed| format!("rate {feed} off"), driver);
+    }
+
+    /// Feeds ids at once until there are so many, and then no more.
+    fn burst(&mut self, total: u32, driver: &mut Driver) -> Result<(), Halt> {
+        self.stop_feeding(driver);
+        self.commands.board().pace = Pace::Until(total);
+        self.enter(Step::Draining, driver);
+        self.mark = total;
+        let more = total.saturating_sub(self.fed(driver));
+        self.each_feed(
+            |feed| if more > 0 { format!("produce {feed} {more}") } else { String::new() },
+            driver,
+        )
+    }
+
+    /// Whether the program gets what is fed from now on, even if it starts at the end of a log.
+    fn is_ready(&mut self, driver: &Driver) -> bool {
+        if self.test.send.is_some() {
+            self.commands.board().pace = Pace::Probing;
+            if driver.run().now() >= self.next_survey {
+                self.look(driver);
+            }
+            return self.survey.has_results;
+        }
+        let read = &driver.run().history().program.read;
+        let each = inputs(self.test, driver.run()).map(|own| read.contains(&own.partition));
+        let each = Vec::from_iter(each);
+        let count = each.iter().filter(|is_read| **is_read).count();
+        self.progress(count as u64);
+        count == each.len() || count > 0 && self.idle > OTHER_PARTITIONS
+    }
+
+    fn await_reader(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        self.record.first_reading = self.commands.board().reading.clone();
+        if !self.is_ready(driver) {
+            if !self.has_faulted(driver) {
+                let halt = if self.test.send.is_some() { Halt::NoResult } else { Halt::NeverRead };
+                return if self.idle > self.patience() { Err(halt) } else { Ok(()) };
+            }
+            if self.idle <= OTHER_PARTITIONS + self.startup() * 2 {
+                return Ok(());
+            }
+            // A fault keeps it from starting. Work has to wait before that can be called a stall.
+            self.record.first_judged = u32::MAX;
+        }
+        if let Purpose::Control(count, _) = self.purpose {
+            return self.burst(count, driver);
+        }
+        let has_faults = self.record.faults.is_some();
+        self.enter(if has_faults { Step::Faulting } else { Step::Warming }, driver);
+        self.feed(driver)
+    }
+
+    fn warm(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        let now = driver.run().now();
+        let Some(first) = self.record.first_result else {
+            // A program that has committed past all this without a result won't give one.
+            let is_past = self.survey.due().filter(|(_, trace)| !trace.waits).count() > 40;
+            let limit = if is_past && self.healthy().is_none() {
+                self.test.wait / 2
+            } else {
+                self.test.wait
+            };
+            return if self.idle > limit + self.latency() * 2 {
+                Err(Halt::NoResult)
+            } else {
+                Ok(())
+            };
+        };
+        match self.purpose {
+            Purpose::Healthy if now >= first + WARM_HEALTHY => {
+                self.burst(self.fed(driver) + BURST, driver)
+            }
+            Purpose::Scenario(..) if now >= (first + WARM).max(self.earliest_fault()) => {
+                self.begin_faults(driver)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn is_complete(&self, trace: &Trace) -> bool {
+        match self.purpose {
+            Purpose::Scenario(_, healthy) => healthy.is_complete(trace),
+            _ => !trace.results.is_empty(),
+        }
+    }
+
+    /// How far the program is with the ids below this number.
+    fn work(&self, end: u32) -> u64 {
+        let own = self.survey.ids.range(..end).map(|(_, trace)| {
+            let results = trace.results.values().map(|count| COPIES_MAX.min(*count)).sum::<u32>();
+            results + trace.topics.len() as u32 + u32::from(trace.is_due && !trace.waits)
+        });
+        own.map(u64::from).sum()
+    }
+
+    fn recover(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        if self.record.first_judged == u32::MAX && self.survey.has_results {
+            self.record.first_judged = self.fed(driver);
+            self.mark = self.record.first_judged;
+        }
+        let later = self.survey.due().filter(|(number, _)| *number >= self.mark);
+        let done = later.filter(|(_, trace)| !trace.results.is_empty() || !trace.waits);
+        let (alive, wanted) = match (&self.test.send, self.healthy()) {
+            (None, Some(healthy)) => {
+                let lanes = |(_, it): (u32, &Trace)| {
+                    Vec::from_iter(it.places.iter().map(|(id, _)| lane(driver.run(), *id)))
+                };
+                let lanes = Vec::from_iter(done.flat_map(lanes));
+                let wanted =
+                    inputs(self.test, driver.run()).map(|own| lane(driver.run(), own.partition));
+                let wanted = Vec::from_iter(wanted.filter(|own| healthy.lanes.contains(own)));
+                (wanted.iter().filter(|own| lanes.contains(own)).count(), wanted.len())
+            }
+            _ => (done.filter(|(_, it)| !it.results.is_empty()).count(), SENT_AGAIN),
+        };
+        if alive < wanted {
+            self.progress(self.work(self.mark) + alive as u64);
+            return self.check_stall(driver);
+        }
+        self.stop_feeding(driver);
+        self.mark = self.fed(driver);
+        self.enter(Step::Draining, driver);
+        Ok(())
+    }
+
+    fn check_stall(&self, driver: &Driver) -> Result<(), Halt> {
+        let was_killed = self.exits > 0 || driver.crashes().next().is_some();
+        let is_blocked = was_killed && self.survey.has_open_transaction;
+        let board = self.commands.board();
+        match board.unreadable.as_ref().filter(|_| board.reading.is_some()) {
+            _ if self.idle
+                <= self.patience() + if is_blocked { TRANSACTION_END } else { Micros::ZERO } =>
+            {
+                Ok(())
+            }
+            // A service that is down can't be asked for its results, and the brokers show its work.
+            Some(error) if self.exits == 0 => Err(Halt::Unreadable(error.clone())),
+            _ => Err(Halt::Stalled(self.idle)),
+        }
+    }
+
+    fn drain(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        let is_sending = self.test.send.is_some() && {
+            let board = self.commands.board();
+            board.is_sending || matches!(board.pace, Pace::Until(end) if board.next < end)
+        };
+        let handed_out = u64::from(self.fed(driver));
+        self.progress(self.work(u32::MAX) + self.survey.due().count() as u64 + handed_out);
+        let open = self.survey.due().filter(|(_, trace)| !self.is_complete(trace));
+        // `None` if no id lacks a result.
+        let waits = open.map(|(_, trace)| trace.waits).max();
+        let is_scenario = matches!(self.purpose, Purpose::Scenario(..));
+        let quiet = match waits {
+            _ if is_sending => return Ok(()),
+            None if self.test.once || !is_scenario => SETTLE + self.latency() * 2,
+            None => SETTLE,
+            Some(true) if is_scenario => return self.check_stall(driver),
+            Some(waits) if is_scenario || waits => LATE.min(self.test.wait) + self.latency() * 2,
+            Some(_) => LATE_HEALTHY + self.latency() * 2,
+        };
+        let is_seen = self.next_survey > self.since + SETTLE;
+        if self.idle > quiet && is_seen {
+            self.enter(Step::Over, driver);
+        }
+        Ok(())
+    }
+}

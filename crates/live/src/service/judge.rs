@@ -1,0 +1,345 @@
+//! What a run shows: harms, and reasons why it can't tell. A doubt about the evidence voids a harm.
+
+use super::Test;
+use super::course::Halt;
+use super::summary::quoted;
+use super::survey::{Counts, Profile, Survey, Trace, lane};
+use super::trial::Trial;
+use crate::circumstances::Exit;
+use crate::{notices, verdict};
+use highwater_explain::message::figures::{count, rough_duration, short_instant};
+use highwater_protocol::Micros;
+use highwater_report::service::FindingKind;
+use highwater_sim::ledger::Fate;
+use highwater_words::{Texts, texts};
+use std::collections::BTreeSet;
+
+/// A delay of the brokers after which a program's timeouts can't be held against it.
+const BEHIND_MAX: Micros = Micros::from_secs(5);
+
+pub struct Harm {
+    pub kind: FindingKind,
+    pub count: u64,
+    /// Empty for a job, and where only the brokers show the harm.
+    pub ids: Vec<u32>,
+}
+
+#[derive(Default)]
+pub struct Judgement {
+    pub harms: Vec<Harm>,
+    pub doubts: Vec<String>,
+    pub notes: Vec<String>,
+    pub repeated: u64,
+}
+
+/// Why nothing can be learnt from a run, if that is so. It says what to change.
+pub fn flaw(test: &Test, trial: &Trial) -> Option<String> {
+    let (t, driver) = (texts(test.lang), &trial.ended.driver);
+    let (x, around, now) = (t.service, driver.circumstances(), short_instant(driver.run().now()));
+    if let Some(limit) = around.limit {
+        return Some(t.cluster.limit(&now, &notices::limit(limit, t.cluster)));
+    }
+    let unconnected = (!driver.run().is_connected()).then(|| {
+        around.notices.first().cloned().unwrap_or_else(|| t.cluster.nothing_connected.to_owned())
+    });
+    Some(match &trial.record.halt {
+        Some(Halt::Interrupted) => x.interrupted.to_owned(),
+        None if !trial.record.is_over => x.ended_early.to_owned(),
+        Some(Halt::Exited(exit)) => exited(test, trial, exit),
+        Some(Halt::NoResult) if trial.accepted.is_empty() && trial.refusal.is_some() => {
+            x.send_failed(trial.refusal.as_deref().unwrap_or_default())
+        }
+        Some(Halt::NeverRead) => unconnected.unwrap_or_else(|| never_read(test, trial, t)),
+        Some(Halt::NoResult) => unconnected.unwrap_or_else(|| no_result(test, trial, t)),
+        Some(Halt::NoRequest) => x.no_request.to_owned(),
+        Some(Halt::Unavailable) => x.unavailable.to_owned(),
+        Some(Halt::Unreadable(error)) => x.results_failed(error),
+        Some(Halt::WrongLine(message)) => x.wrong_line(message),
+        Some(Halt::NeverEnded) if !test.is_job() => x.too_slow(&now),
+        Some(Halt::NeverEnded) => {
+            match read_topics(trial).first().filter(|_| trial.record.faults.is_none()) {
+                Some(topic) => x.needs_input(topic),
+                None => unconnected
+                    .filter(|_| trial.record.faults.is_none())
+                    .unwrap_or_else(|| x.never_ended(&now)),
+            }
+        }
+        _ if around.behind >= BEHIND_MAX => t.cluster.jumped(&rough_duration(around.behind)),
+        _ if trial.survey.is_partial => x.unavailable.to_owned(),
+        Some(Halt::Stalled(_)) | None => return None,
+    })
+}
+
+fn exited(test: &Test, trial: &Trial, exit: &Exit) -> String {
+    let (x, output) = (texts(test.lang).service, trial.output());
+    let said = match exit {
+        Exit::Failed(status) => x.failed_early(status),
+        _ if test.is_job() => x.done_early.to_owned(),
+        _ => x.exited_early.to_owned(),
+    };
+    // A trace of the stack ends with its least telling line.
+    let lines = output.lines().rev().map(str::trim).filter(|line| !line.is_empty()).take(60);
+    let is_telling = |line: &&str| {
+        !line.starts_with("at ")
+            && ["rror", "xception", "panic", "atal"].iter().any(|word| line.contains(word))
+    };
+    let last = lines.clone().find(is_telling).or(lines.clone().next());
+    last.map_or(said.clone(), |line| x.it_printed(&said, &quoted(line)))
+}
+
+fn read_topics(trial: &Trial) -> Vec<String> {
+    let run = trial.ended.driver.run();
+    let names = run.history().program.read.iter().map(|id| lane(run, *id).0);
+    Vec::from_iter(BTreeSet::from_iter(names))
+}
+
+fn never_read(test: &Test, trial: &Trial, t: &Texts) -> String {
+    let inputs = Vec::from_iter(test.scripts.inputs.iter().map(|input| input.topic.as_str()));
+    match &read_topics(trial)[..] {
+        [] => t.service.never_read(&inputs.join(t.verdict.list)),
+        others => {
+            t.service.reads_others(&inputs.join(t.verdict.list), &others.join(t.verdict.list))
+        }
+    }
+}
+
+fn no_result(test: &Test, trial: &Trial, t: &Texts) -> String {
+    let x = t.service;
+    match (&trial.unreadable, &test.results) {
+        (Some(error), _) => x.results_failed(error),
+        (None, Some(_)) if test.is_job() => x.no_lines.to_owned(),
+        (None, Some(_)) => x.no_id_printed(&trial.ids.name(0)),
+        _ if trial.ended.outcome.report.acknowledged == 0 => x.wrote_nothing.to_owned(),
+        _ => x.no_id_written(&trial.ids.name(0)),
+    }
+}
+
+/// The same for a run without faults.
+pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
+    let (t, due) = (texts(test.lang), trial.survey.due());
+    let waiting = due.clone().filter(|(_, it)| it.waits && it.results.is_empty()).count();
+    let is_empty = if test.is_job() { trial.items.all == 0 } else { !trial.survey.has_results };
+    flaw(test, trial).or_else(|| match trial.ended.driver.run().is_connected() {
+        false => Some(t.cluster.nothing_connected.to_owned()),
+        true if is_empty => Some(no_result(test, trial, t)),
+        true if test.is_job() => old_lines(test, trial),
+        true if due.clone().all(|(_, it)| it.results.is_empty()) => Some(
+            trial
+                .refusal
+                .as_ref()
+                .map_or_else(|| no_result(test, trial, t), |it| t.service.send_failed(it)),
+        ),
+        true => (waiting * 4 > due.clone().count() * 3).then(|| {
+            t.service.stopped_when_healthy(&count(waiting as u64), &count(due.count() as u64))
+        }),
+    })
+}
+
+/// A job's lines have no ids, so those of earlier runs can't be told from them.
+fn old_lines(test: &Test, trial: &Trial) -> Option<String> {
+    let has_lines = trial.record.first_reading.as_ref().is_some_and(|it| !it.lines.is_empty());
+    has_lines.then(|| texts(test.lang).service.old_lines.to_owned())
+}
+
+fn suspects<'a>(
+    trial: &'a Trial,
+    healthy: &'a Profile,
+) -> impl Iterator<Item = (u32, &'a Trace)> + Clone {
+    trial.survey.due().filter(|(_, trace)| !healthy.is_complete(trace))
+}
+
+/// Whether only a healthy run with the same ids can show what they should have given. A program
+/// may drop some on purpose, and the first healthy run misses a rare rule of that kind.
+pub fn needs_control(test: &Test, trial: &Trial, healthy: &Profile) -> bool {
+    if test.is_job() {
+        return has_succeeded(trial) && shortfall(trial, healthy) > 0;
+    }
+    let missing = Vec::from_iter(suspects(trial, healthy).map(|(number, _)| number));
+    let is_plain = missing.is_empty()
+        || missing.windows(2).any(|pair| pair[0] + 1 == pair[1])
+        || trial.ended.outcome.report.lost > 0;
+    healthy.each.is_none() || !is_plain
+}
+
+fn has_succeeded(trial: &Trial) -> bool {
+    trial.ended.driver.program.iter().flat_map(|it| &it.exits).any(|(_, it)| *it == Exit::Normal)
+}
+
+fn shortfall(trial: &Trial, healthy: &Profile) -> u64 {
+    let (own, wanted) = (trial.items, healthy.items);
+    wanted.distinct.saturating_sub(own.distinct).max(wanted.all.saturating_sub(own.all))
+}
+
+/// `control` is there if [`needs_control`] says so.
+pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Trial>) -> Judgement {
+    let (t, mut own, report) =
+        (texts(test.lang), Judgement::default(), &trial.ended.outcome.report);
+    let flaw = flaw(test, trial).or_else(|| {
+        let flaw = control.and_then(|control| flaw(test, control));
+        flaw.map(|flaw| t.service.control_failed(&flaw))
+    });
+    match flaw {
+        Some(flaw) => own.doubts.push(flaw),
+        None if test.is_job() => own.of_job(test, trial, healthy, control),
+        None => own.of_service(test, trial, healthy, control),
+    }
+    if report.lost > 0 && own.harms.iter().all(|harm| harm.kind != FindingKind::Lost) {
+        own.harms.insert(0, Harm { kind: FindingKind::Lost, count: report.lost, ids: Vec::new() });
+    }
+    if own.doubts.is_empty() {
+        own.doubts = open_questions(trial, t);
+    }
+    let exits = trial.ended.driver.program.iter().flat_map(|program| &program.exits);
+    let failures = Vec::from_iter(
+        exits.filter_map(|(_, it)| if let Exit::Failed(it) = it { Some(it) } else { None }),
+    );
+    own.notes.extend(
+        failures.first().map(|status| t.service.exited(status, &count(failures.len() as u64))),
+    );
+    own
+}
+
+/// Faults that didn't happen, and records whose fate isn't decided.
+fn open_questions(trial: &Trial, t: &Texts) -> Vec<String> {
+    let (driver, report) = (&trial.ended.driver, &trial.ended.outcome.report);
+    let (script, x) = (driver.script(), t.cluster);
+    let faults = trial.record.faults.iter().flat_map(|(_, faults)| &faults.0);
+    let is_fault =
+        |line: &u32| faults.clone().any(|(_, text)| script.line(*line).ends_with(text.as_str()));
+    let idle = verdict::without_effect(&report.actions, script, driver.circumstances());
+    let idle = idle.into_iter().map(|(line, _)| line).filter(is_fault);
+    let mut doubts = Vec::from_iter(idle.map(|line| t.service.no_effect(script.line(line))));
+    let exposed = verdict::with_fate(report, Fate::Exposed);
+    doubts.extend(
+        (report.at_risk > 0)
+            .then(|| x.undecided(&count(report.at_risk), &count(report.acknowledged))),
+    );
+    doubts.extend((report.hanging > 0).then(|| x.hanging(&count(report.hanging))));
+    doubts.extend((exposed > 0).then(|| x.exposed(&count(exposed))));
+    doubts
+}
+
+impl Judgement {
+    fn add(&mut self, kind: FindingKind, count: u64, ids: Vec<u32>) {
+        self.harms.extend((count > 0).then_some(Harm { kind, count, ids }));
+    }
+
+    fn of_job(&mut self, test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Trial>) {
+        if let Some(doubt) = old_lines(test, trial) {
+            return self.doubts.push(doubt);
+        }
+        match control {
+            Some(control) if control.items != healthy.items => {
+                let [one, other] = [healthy.items, control.items].map(|it| count(it.distinct));
+                self.doubts.push(texts(test.lang).service.size_varies(&one, &other));
+            }
+            Some(_) => self.add(FindingKind::Lost, shortfall(trial, healthy), Vec::new()),
+            None => {}
+        }
+        let [own, usual] = [trial.items, healthy.items].map(|it| it.all - it.distinct);
+        self.repeated = own.saturating_sub(usual).min(if usual > 0 {
+            trial.items.all.saturating_sub(healthy.items.all)
+        } else {
+            own
+        });
+        self.add(FindingKind::Repeated, self.repeated * u64::from(test.once), Vec::new());
+    }
+
+    fn of_service(
+        &mut self,
+        test: &Test,
+        trial: &Trial,
+        healthy: &Profile,
+        control: Option<&Trial>,
+    ) {
+        let (t, survey) = (texts(test.lang), &trial.survey);
+        let wanted = |number: u32| match (&healthy.each, control) {
+            (Some(each), _) => each.clone(),
+            (None, control) => control.map(|it| added(it, number)).unwrap_or_default(),
+        };
+        let is_confirmed = |number: &u32| control.is_none_or(|it| has_results(&it.survey, *number));
+        let lacks = |(number, trace): &(u32, &Trace)| match healthy.each {
+            Some(_) => !healthy.is_complete(trace),
+            None => {
+                healthy.aside(trace).is_none()
+                    && wanted(*number).keys().any(|it| !trace.results.contains_key(it))
+            }
+        };
+        if let Some(control) = control.filter(|_| healthy.each.is_none()) {
+            let is_extra = |(number, it): (u32, &Trace)| {
+                !it.results.is_empty()
+                    && healthy.aside(it).is_none()
+                    && !has_results(&control.survey, number)
+            };
+            if survey.due().any(is_extra) {
+                return self.doubts.push(t.service.results_vary.to_owned());
+            }
+        }
+        let (missing, unconfirmed): (Vec<_>, Vec<_>) =
+            survey.due().filter(lacks).partition(|it| is_confirmed(&it.0));
+        self.doubts.extend(
+            unconfirmed
+                .first()
+                .map(|(it, _)| t.service.missing_anyway(&trial.ids.name((*it).into()))),
+        );
+        self.note_missing(trial, &missing, t);
+        let has_more = |(number, trace): &(u32, &Trace)| {
+            wanted(*number).iter().any(|(place, count)| trace.results.get(place) > Some(count))
+        };
+        let repeated = Vec::from_iter(
+            survey.ids.iter().map(|(it, trace)| (*it, trace)).filter(has_more).map(|it| it.0),
+        );
+        self.repeated = repeated.len() as u64;
+        self.add(FindingKind::Repeated, self.repeated * u64::from(test.once), repeated);
+        let aside = Vec::from_iter(survey.due().filter_map(|(_, trace)| healthy.aside(trace)));
+        self.notes.extend(
+            aside.first().map(|topic| t.service.set_aside(&count(aside.len() as u64), topic)),
+        );
+    }
+
+    /// An id is lost once the program is past it. Until then it waits.
+    fn note_missing(&mut self, trial: &Trial, missing: &[(u32, &Trace)], t: &Texts) {
+        let is_stalled = matches!(trial.record.halt, Some(Halt::Stalled(_)));
+        let last_done =
+            trial.survey.due().filter(|(_, it)| !it.results.is_empty()).map(|it| it.0).max();
+        // An id that no broker has can wait in a program that stands still.
+        let waits = |(number, trace): &(u32, &Trace)| {
+            trace.waits || is_stalled && trace.places.is_empty() && Some(*number) > last_done
+        };
+        let numbers = |wanted: bool| {
+            Vec::from_iter(missing.iter().filter(|it| waits(it) == wanted).map(|it| it.0))
+        };
+        let (mut lost, waiting) = (numbers(false), numbers(true));
+        lost.retain(|number| *number >= trial.record.first_judged);
+        self.add(FindingKind::Lost, lost.len() as u64, lost);
+        let refused =
+            trial.sent - trial.accepted.range(..trial.sent).next_back().map_or(0, |(it, _)| it + 1);
+        match (is_stalled, waiting.len() as u64) {
+            (true, 0) if refused > 0 => self.add(FindingKind::Stalled, refused.into(), waiting),
+            // Its results came only when it was told to stop.
+            (true, 0) if self.harms.is_empty() => {
+                self.doubts.push(t.service.only_at_stop.to_owned())
+            }
+            (true, count) => self.add(FindingKind::Stalled, count, waiting),
+            (false, 0) => {}
+            (false, left) => self.doubts.push(t.service.still_waiting(&count(left))),
+        }
+    }
+}
+
+fn has_results(survey: &Survey, number: u32) -> bool {
+    survey.ids.get(&number).is_some_and(|trace| !trace.results.is_empty())
+}
+
+/// The results that a control run gave an id. A database may have had some before.
+fn added(control: &Trial, number: u32) -> Counts {
+    let mut counts =
+        control.survey.ids.get(&number).map(|it| it.results.clone()).unwrap_or_default();
+    let before = control.record.first_reading.as_ref().and_then(|it| it.ids.get(&number));
+    if let Some((now, before)) =
+        counts.get_mut("").zip(before).filter(|(now, before)| **now > **before)
+    {
+        *now -= before;
+    }
+    counts
+}

@@ -1,0 +1,111 @@
+//! A finding as one HTML file. It runs no script, loads nothing, and has no record's contents.
+
+use super::story::Story;
+use super::summary::seconds;
+use super::trial::Trial;
+use crate::driver::Driver;
+use crate::{drawing, journal};
+use highwater_chart::Options;
+use highwater_protocol::Time;
+use highwater_report::service::FindingReport;
+use highwater_scenario::secrets;
+use highwater_sim::Run;
+use highwater_words::{Lang, texts};
+use maud::{DOCTYPE, PreEscaped, html};
+
+const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
+/// The pictures are drawn for a wide screen and for a phone, each with its class.
+const WIDTHS: [(u32, &str); 2] = [(900, "wide"), (350, "narrow")];
+
+pub fn html(
+    lang: Lang,
+    trial: &Trial,
+    (finding, story): (&FindingReport, &Story),
+    script: &str,
+) -> String {
+    let (t, x) = (texts(lang), texts(lang).service);
+    let output = trial.output();
+    let output = Vec::from_iter(output.lines().map(secrets::mask_in_file)).join("\n");
+    let pictures = pictures(trial, story, lang).unwrap_or_default();
+    let markup = html! {
+        (DOCTYPE)
+        html lang=(lang.tag()) {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="Content-Security-Policy" content=(POLICY);
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                title { (finding.scenario) " · Highwater" }
+                link rel="icon" href="data:,";
+                style { (PreEscaped(include_str!("../page.css"))) (PreEscaped(include_str!("page.css"))) }
+            }
+            body {
+                header {
+                    h1 { (finding.summary) }
+                    p { (x.usual_cause(&finding.usual_cause)) }
+                }
+                article {
+                    table { @for step in &finding.steps {
+                        tr { th scope="row" { (seconds(step.time_us)) } td { (step.text) } }
+                    } }
+                    @for (class, (cluster, charts)) in &pictures {
+                        div class=(class) {
+                            h2 { (x.page_cluster(&seconds(story.instant.0))) }
+                            (PreEscaped(cluster))
+                            h2 { (x.page_charts) }
+                            (PreEscaped(charts))
+                        }
+                    }
+                    h2 { (x.page_again) }
+                    pre { (finding.again) }
+                    h2 { (t.page.tab_script) }
+                    pre { (secrets::mask(script)) }
+                    @if !finding.ids.is_empty() {
+                        details { summary { (x.page_ids) } pre { (finding.ids.join(" ")) } }
+                    }
+                    @if !output.is_empty() {
+                        details { summary { (x.page_output) } pre { (output) } }
+                    }
+                }
+            }
+        }
+    };
+    markup.into_string()
+}
+
+type Pictures = Vec<(&'static str, (String, String))>;
+
+fn pictures(trial: &Trial, story: &Story, language: Lang) -> Option<Pictures> {
+    let run = replay(&trial.ended.driver, &trial.ended.outcome.report.trace_hash)?;
+    let (ledger, partition, window) =
+        (run.ledger(), story.partition?, Some((Time::ZERO, run.now())));
+    let one = |(width, class): (u32, &'static str)| {
+        let options = Options {
+            width,
+            partition,
+            window,
+            language,
+            id: format!("hw-{class}"),
+            ..Options::default()
+        };
+        Some((class, drawing::draw((&run, &ledger), options, (story.instant, false))?))
+    };
+    WIDTHS.into_iter().map(one).collect()
+}
+
+/// A live run can't go back in time, and its replay can.
+fn replay(driver: &Driver, hash: &str) -> Option<Run> {
+    let (mut run, mut known) = (driver.script().run(), 0);
+    loop {
+        let chunk = driver.spool().after(known).ok()?;
+        let is_last = chunk.is_last;
+        known = chunk.end;
+        chunk.entries().ok()?.into_iter().for_each(|entry| run.append(entry));
+        if is_last {
+            break;
+        }
+    }
+    journal::reaches(&mut run, driver.run().now(), hash).then(|| {
+        run.stop();
+        run
+    })
+}

@@ -1,0 +1,236 @@
+//! All runs of a test, in their order.
+
+use super::catalogue::{self, CATALOGUE, Scenario};
+use super::commands::FIRST_PROBE;
+use super::course::{Halt, Purpose};
+use super::survey::Profile;
+use super::trial::{Bench, Trial, new_ids};
+use super::{Keeper, Test, judge, page, story, summary};
+use crate::Error;
+use crate::child::Signals;
+use highwater_protocol::{Micros, Time};
+use highwater_report::program::ProgramResult;
+use highwater_report::service::{FindingReport, ScenarioReport, ServiceReport};
+use highwater_scenario::secrets;
+use highwater_words::texts;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
+use std::sync::{Arc, mpsc};
+use std::thread;
+
+pub(super) const HEALTHY: &str = "healthy";
+
+/// What happens during a test.
+pub enum News<'a> {
+    Said(&'a str),
+    /// So many scenarios will run.
+    Planned(usize),
+    Ended(&'a ScenarioReport, &'a [FindingReport]),
+}
+
+/// What one run adds to the report.
+pub(super) struct Part {
+    pub scenario: ScenarioReport,
+    pub findings: Vec<FindingReport>,
+    pub caveats: Vec<String>,
+}
+
+impl Part {
+    fn new(name: &str, result: Option<ProgramResult>, doubts: Vec<String>) -> Part {
+        let scenario = ScenarioReport {
+            name: name.to_owned(),
+            result,
+            doubts,
+            notes: Vec::new(),
+            repeated: 0,
+            outage_us: 0,
+        };
+        Part { scenario, findings: Vec::new(), caveats: Vec::new() }
+    }
+
+    fn of(name: &str, trial: &Trial, doubts: Vec<String>) -> Part {
+        let result =
+            if doubts.is_empty() { ProgramResult::Passed } else { ProgramResult::CantTell };
+        let notices = &trial.ended.driver.circumstances().notices;
+        let caveats = [&trial.ended.outcome.report.caveats[..], notices].concat();
+        Part { caveats, ..Part::new(name, Some(result), doubts) }
+    }
+}
+
+/// From now on, a signal to this process ends the test with what it has found.
+pub fn run(
+    test: &Test,
+    keeper: &dyn Keeper,
+    mut tell: impl FnMut(News),
+) -> Result<ServiceReport, Error> {
+    let interrupted = watch_signals()?;
+    let mut bench = Bench { test, keeper, interrupted: &interrupted, is_alone: test.jobs == 1 };
+    let mut healthy = bench.healthy(HEALTHY, bench.is_alone);
+    if !bench.is_alone && !interrupted.load(Relaxed) && !matches!(healthy, Ok((_, Some(_)))) {
+        tell(News::Said(texts(test.lang).service.not_side_by_side));
+        bench.is_alone = true;
+        healthy = bench.healthy("healthy-alone", true);
+    }
+    let (first, profile) = healthy?;
+    tell(News::Ended(&first.scenario, &[]));
+    let mut parts = vec![first];
+    if let Some(profile) = profile {
+        let (chosen, others): (Vec<_>, Vec<_>) =
+            wanted(test).into_iter().partition(|it| it.applies_to(&profile, test.is_job()));
+        tell(News::Planned(chosen.len()));
+        parts.extend(bench.all(&chosen, &profile, &mut tell)?);
+        parts.extend(others.iter().map(|it| Part::new(it.name(), None, Vec::new())));
+    }
+    Ok(summary::report(test, parts, interrupted.load(Relaxed)))
+}
+
+fn wanted(test: &Test) -> Vec<Scenario> {
+    let usual = CATALOGUE.into_iter().map(|it| it.0).filter(|it| *it != Scenario::LongOutage);
+    match &test.only[..] {
+        _ if test.scripts.has_faults() => vec![Scenario::Own],
+        [] => usual.collect(),
+        names => names.iter().filter_map(|name| catalogue::find(name)).collect(),
+    }
+}
+
+/// The flag is set at the first signal. Each run gets that too, and ends its program.
+fn watch_signals() -> Result<Arc<AtomicBool>, Error> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let (mut signals, flag) =
+        (runtime.block_on(async { Signals::new() })?, Arc::<AtomicBool>::default());
+    let own = flag.clone();
+    thread::spawn(move || {
+        runtime.block_on(signals.next());
+        own.store(true, Relaxed);
+    });
+    Ok(flag)
+}
+
+impl Bench<'_> {
+    /// Unless `is_alone`, two such runs show whether the program can run beside itself.
+    fn healthy(&self, name: &str, is_alone: bool) -> Result<(Part, Option<Profile>), Error> {
+        if !is_alone {
+            return thread::scope(|scope| {
+                let other = scope.spawn(|| self.healthy("healthy-beside", true));
+                let own = self.healthy(name, true)?;
+                let other = other.join().expect("a run doesn't panic")?;
+                Ok(if other.1.is_none() { other } else { own })
+            });
+        }
+        let trial = self.run(name, Purpose::Healthy, new_ids()?)?;
+        let flaw = judge::healthy_flaw(self.test, &trial);
+        let profile = flaw.is_none().then(|| Profile {
+            startup: trial.record.first_result.unwrap_or(Time::ZERO).since(Time::ZERO),
+            latency: trial.record.latency,
+            items: trial.items,
+            ..Profile::of(&trial.ended.driver, &trial.survey)
+        });
+        let mut part = Part::of(HEALTHY, &trial, Vec::from_iter(flaw));
+        part.scenario
+            .notes
+            .extend(profile.as_ref().and_then(|it| summary::of_healthy(self.test, &trial, it)));
+        Ok((part, profile))
+    }
+
+    /// In the order of `scenarios`, although they are told of as they end.
+    fn all(
+        &self,
+        scenarios: &[Scenario],
+        healthy: &Profile,
+        tell: &mut impl FnMut(News),
+    ) -> Result<Vec<Part>, Error> {
+        let (next, (done, ended)) = (AtomicUsize::new(0), mpsc::channel());
+        let jobs = if self.is_alone { 1 } else { self.test.jobs.min(scenarios.len()) };
+        thread::scope(|scope| {
+            for done in vec![done; jobs] {
+                let next = &next;
+                scope.spawn(move || {
+                    let each = std::iter::repeat_with(|| next.fetch_add(1, Relaxed));
+                    for index in each
+                        .take_while(|it| *it < scenarios.len() && !self.interrupted.load(Relaxed))
+                    {
+                        let _ = done.send((index, self.scenario(scenarios[index], healthy)));
+                    }
+                });
+            }
+            let mut parts = Vec::new();
+            for (index, part) in ended {
+                // What the other scenarios have found stays.
+                let part = part.unwrap_or_else(|error: Error| {
+                    Part::new(
+                        scenarios[index].name(),
+                        Some(ProgramResult::CantTell),
+                        vec![error.message + "."],
+                    )
+                });
+                tell(News::Ended(&part.scenario, &part.findings));
+                parts.push((index, part));
+            }
+            parts.sort_by_key(|(index, _)| *index);
+            Ok(parts.into_iter().map(|(_, part)| part).collect())
+        })
+    }
+
+    fn scenario(&self, scenario: Scenario, healthy: &Profile) -> Result<Part, Error> {
+        let (test, name) = (self.test, scenario.name());
+        let trial = self.run(name, Purpose::Scenario(scenario, healthy), new_ids()?)?;
+        let needs_control =
+            judge::flaw(test, &trial).is_none() && judge::needs_control(test, &trial, healthy);
+        let count =
+            trial.survey.ids.range(..FIRST_PROBE).next_back().map_or(1, |(last, _)| last + 1);
+        let control = needs_control.then(|| {
+            self.run(&format!("{name}/control"), Purpose::Control(count, healthy), trial.ids)
+        });
+        let judgement = judge::judge(test, &trial, healthy, control.transpose()?.as_ref());
+
+        let mut part = Part::of(name, &trial, judgement.doubts);
+        (part.scenario.notes, part.scenario.repeated) = (judgement.notes, judgement.repeated);
+        let held = |own: &super::scripts::Faults| {
+            if scenario.opening_hold().is_some() {
+                own.0.last().map_or(Micros::ZERO, |it| it.0)
+            } else {
+                own.longest()
+            }
+        };
+        part.scenario.outage_us = trial.record.faults.as_ref().map_or(0, |(_, own)| held(own).0);
+        let script = self.script(scenario, &trial);
+        if let Some(script) = &script {
+            self.keep((name, "scenario.hw"), |out| {
+                out.write_all(secrets::mask(script).as_bytes())
+            })?;
+        }
+        if trial.record.halt == Some(Halt::Interrupted) {
+            return Ok(part);
+        }
+        for harm in &judgement.harms {
+            let story = story::tell(test, scenario, (&trial, healthy), harm);
+            let mut finding = FindingReport {
+                scenario: name.to_owned(),
+                kind: harm.kind,
+                count: harm.count,
+                ids: harm.ids.iter().map(|number| trial.ids.name((*number).into())).collect(),
+                summary: story.summary.clone(),
+                steps: story.steps.clone(),
+                usual_cause: story.cause.to_owned(),
+                again: self.keeper.again((scenario != Scenario::Own).then_some(name)),
+                page: String::new(),
+            };
+            let html = page::html(
+                test.lang,
+                &trial,
+                (&finding, &story),
+                script.as_deref().unwrap_or_default(),
+            );
+            let file = format!("{}.html", summary::word(harm.kind));
+            finding.page = self
+                .keep((name, &file), |out| out.write_all(html.as_bytes()))?
+                .display()
+                .to_string();
+            part.findings.push(finding);
+        }
+        if !part.findings.is_empty() {
+            part.scenario.result = Some(ProgramResult::Failed);
+            self.keep((name, "run.journal"), |out| trial.ended.write_journal(out))?;
+        }
+        Ok(part)
+    }
+}

@@ -1,0 +1,280 @@
+//! Where a run's ids are at one instant, and what a healthy run shows of the program.
+
+use super::Test;
+use super::commands::{Board, FIRST_PROBE, Reading, hash};
+use crate::driver::Driver;
+use highwater_protocol::{Micros, Offset, PartitionId, Time};
+use highwater_sim::{PartitionHistory, Run};
+use highwater_wire::{Ids, Sighting, Standing, Stored};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+/// How often an id is in each topic. What `--results` prints has the empty name.
+pub type Counts = BTreeMap<String, u32>;
+
+/// What became of one id.
+#[derive(Clone, Default)]
+pub struct Trace {
+    /// Whether the program was given it: it is in every input's log, or its command has succeeded.
+    pub is_due: bool,
+    /// Where the program can read it: in the input, and in topics that it both writes and reads.
+    pub places: Vec<(PartitionId, Offset)>,
+    /// Whether the program has yet to get past one of those.
+    pub waits: bool,
+    pub results: Counts,
+    /// The topics to which the program has written it.
+    pub topics: BTreeSet<String>,
+    pub was_aborted: bool,
+}
+
+#[derive(Clone, Default)]
+pub struct Survey {
+    /// Without the probes.
+    pub ids: BTreeMap<u32, Trace>,
+    pub has_results: bool,
+    pub has_open_transaction: bool,
+    /// Whether a partition couldn't be read, for lack of a leader.
+    pub is_partial: bool,
+}
+
+/// What the healthy run has shown.
+#[derive(Clone, Default)]
+pub struct Profile {
+    /// The results of each id, if all have the same.
+    pub each: Option<Counts>,
+    /// The topics that got ids.
+    pub topics_with_ids: BTreeSet<String>,
+    /// The input's partitions that gave results.
+    pub lanes: BTreeSet<(String, u16)>,
+    /// Those that have committed.
+    pub groups: BTreeSet<String>,
+    /// All topics that were written to.
+    pub outputs: BTreeSet<String>,
+    pub writes_replicated: bool,
+    pub awaits_responses: bool,
+    pub brokers: usize,
+    /// Whether every partition in use can be written to with one replica less.
+    pub can_spare_broker: bool,
+    /// Until the first result.
+    pub startup: Micros,
+    /// The longest wait for a result after that.
+    pub latency: Micros,
+    /// A job's records, and how long it was writing.
+    pub items: Items,
+    pub writing: Micros,
+}
+
+/// A job's results.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct Items {
+    pub all: u64,
+    pub distinct: u64,
+}
+
+pub fn topic_of<'a>(run: &'a Run, own: &PartitionHistory) -> &'a str {
+    run.schedule().topic_name(own.topic)
+}
+
+/// A partition's topic and number.
+pub fn lane(run: &Run, id: PartitionId) -> (String, u16) {
+    let own = &run.history().partitions[usize::from(id.0)];
+    (topic_of(run, own).to_owned(), own.index)
+}
+
+fn existing(run: &Run) -> impl Iterator<Item = &PartitionHistory> {
+    run.history()
+        .partitions
+        .iter()
+        .filter(|own| own.deleted_at().is_none() && !own.changes.is_empty())
+}
+
+/// The partitions that have records or readers. Kafka's own topics count only once they are used.
+fn in_use(run: &Run) -> impl Iterator<Item = &PartitionHistory> {
+    existing(run)
+        .filter(|own| !run.history().is_internal(own.partition) || own.high_watermark.highest() > 0)
+}
+
+pub fn inputs<'a>(test: &'a Test, run: &'a Run) -> impl Iterator<Item = &'a PartitionHistory> {
+    existing(run).filter(|own| test.scripts.inputs.iter().any(|it| it.topic == topic_of(run, own)))
+}
+
+/// Whether every partition in use has a leader that can take writes.
+pub fn is_available(run: &Run) -> bool {
+    in_use(run).all(|own| {
+        run.metadata().partition(own.partition).is_some_and(|now| {
+            let needed = own.min_insync_replicas.last().unwrap_or(1);
+            now.leader.and_then(|id| run.running_broker(id)).is_some_and(|it| it.is_listening())
+                && now.isr.len() as i64 >= needed
+        })
+    })
+}
+
+/// Kafka Streams keeps state in these. They are no results, and what gets there depends on timing.
+fn is_working_topic(name: &str) -> bool {
+    name.ends_with("-changelog") || name.ends_with("-repartition")
+}
+
+impl Survey {
+    /// `groups` are those whose commits count; all, if `None`.
+    pub fn take(
+        test: &Test,
+        ids: Ids,
+        driver: &Driver,
+        board: &Board,
+        groups: Option<&BTreeSet<String>>,
+    ) -> Survey {
+        let (run, mut survey) = (driver.run(), Survey::default());
+        let mut fed: BTreeMap<u32, BTreeSet<&str>> = BTreeMap::new();
+        for own in existing(run).filter(|own| !run.history().is_internal(own.partition)) {
+            let (id, topic) = (own.partition, topic_of(run, own));
+            let is_input = test.scripts.inputs.iter().any(|input| input.topic == topic);
+            let is_read = is_input || run.history().program.read.contains(&id);
+            let is_result = test.results.is_none() && !is_input && !is_working_topic(topic);
+            let read =
+                driver.cluster().read_log(id, |Stored { offset, standing, is_own, record }| {
+                    survey.has_open_transaction |= is_own && standing == Standing::Undecided;
+                    let [key, value] = [record.key, record.value].map(Option::unwrap_or_default);
+                    let parts = [key, value, record.headers];
+                    for number in ids.find(&parts[..if is_own { 3 } else { 1 }]) {
+                        let trace = survey.ids.entry(number).or_default();
+                        trace.was_aborted |= standing == Standing::Aborted;
+                        if standing != Standing::Committed {
+                            continue;
+                        }
+                        trace.places.extend(is_read.then_some((id, offset)));
+                        if !is_own {
+                            fed.entry(number).or_default().insert(topic);
+                            continue;
+                        }
+                        trace.topics.insert(topic.to_owned());
+                        if is_result {
+                            *trace.results.entry(topic.to_owned()).or_default() += 1;
+                        }
+                    }
+                });
+            survey.is_partial |= read.is_none();
+        }
+        let fed = fed.iter().filter(|(_, topics)| topics.len() == test.scripts.inputs.len());
+        for number in fed.map(|(number, _)| number).chain(board.accepted.keys()) {
+            survey.ids.entry(*number).or_default().is_due = true;
+        }
+        board.reading.iter().for_each(|reading| survey.add(reading));
+        survey.has_results |= survey.ids.values().any(|trace| !trace.results.is_empty());
+        survey.ids.split_off(&FIRST_PROBE);
+        survey.note_waits(run, groups);
+        survey
+    }
+
+    /// Of two readings, the higher count holds.
+    pub fn add(&mut self, reading: &Reading) {
+        self.has_results |= !reading.ids.is_empty();
+        for (number, count) in reading.ids.range(..FIRST_PROBE) {
+            let own =
+                self.ids.entry(*number).or_default().results.entry(String::new()).or_default();
+            *own = (*own).max(*count);
+        }
+    }
+
+    /// The program is past an offset if its groups have committed beyond it. Where they haven't
+    /// committed at all, a result for a later offset shows it.
+    fn note_waits(&mut self, run: &Run, groups: Option<&BTreeSet<String>>) {
+        let mut passed: BTreeMap<PartitionId, Offset> = BTreeMap::new();
+        let done = self.ids.values().filter(|trace| !trace.results.is_empty());
+        for (id, offset) in done.flat_map(|trace| &trace.places) {
+            let own = passed.entry(*id).or_default();
+            *own = (*own).max(offset + 1);
+        }
+        passed.extend(committed(run, groups));
+        for trace in self.ids.values_mut() {
+            trace.waits = trace.places.iter().any(|(id, offset)| passed.get(id) <= Some(offset));
+        }
+    }
+
+    pub fn due(&self) -> impl Iterator<Item = (u32, &Trace)> + Clone {
+        self.ids.iter().filter(|(_, trace)| trace.is_due).map(|(number, trace)| (*number, trace))
+    }
+}
+
+/// The lowest offset that the groups have committed, for each partition that has one.
+fn committed(run: &Run, groups: Option<&BTreeSet<String>>) -> BTreeMap<PartitionId, Offset> {
+    let named = run.schedule().program_groups();
+    let counted = named.filter(|(_, name)| groups.is_none_or(|all| all.contains(*name)));
+    let (counted, mut lowest) = (Vec::from_iter(counted.map(|(id, _)| id)), BTreeMap::new());
+    for ((partition, group), series) in &run.history().program.commits {
+        if let Some(offset) = series.last().filter(|it| *it >= 0 && counted.contains(group)) {
+            let own = lowest.entry(*partition).or_insert(offset);
+            *own = offset.min(*own);
+        }
+    }
+    lowest
+}
+
+impl Items {
+    /// The lines of `--results`, or else the records that `read_committed` gets.
+    pub fn of(test: &Test, driver: &Driver, reading: Option<&Reading>) -> Items {
+        let (run, mut records) = (driver.run(), HashMap::<u64, u32>::new());
+        let written =
+            existing(run).filter(|own| run.history().program.written.contains(&own.partition));
+        for own in written.filter(|_| test.results.is_none()) {
+            driver.cluster().read_log(
+                own.partition,
+                |Stored { standing, is_own, record, .. }| {
+                    if is_own && standing == Standing::Committed {
+                        let [key, value] =
+                            [record.key, record.value].map(Option::unwrap_or_default);
+                        *records
+                            .entry(hash(&[topic_of(run, own).as_bytes(), key, value]))
+                            .or_default() += 1;
+                    }
+                },
+            );
+        }
+        let counts = reading.map_or(&records, |reading| &reading.lines);
+        Items { all: counts.values().map(|it| u64::from(*it)).sum(), distinct: counts.len() as u64 }
+    }
+}
+
+impl Profile {
+    /// All but the times and a job's items.
+    pub fn of(driver: &Driver, survey: &Survey) -> Profile {
+        let (run, program) = (driver.run(), &driver.run().history().program);
+        let replicas = |own: &PartitionHistory| {
+            run.metadata().partition(own.partition).map_or(0, |it| it.replicas.len() as i64)
+        };
+        let written = || existing(run).filter(|own| program.written.contains(&own.partition));
+        let first = survey.due().next().map(|(_, trace)| &trace.results);
+        let is_uniform = survey.due().all(|(_, trace)| Some(&trace.results) == first);
+        let done = survey.due().filter(|(_, trace)| !trace.results.is_empty());
+        let has_committed = |id| program.commits.keys().any(|(_, group)| *group == id);
+        let groups = run.schedule().program_groups().filter(|(id, _)| has_committed(*id));
+        let mut sightings = driver.cluster().sightings().iter();
+        let acknowledged = [program.acknowledged.first_point(), program.acknowledged.last_point()];
+        let [from, to] = acknowledged.map(|point| point.map_or(Time::ZERO, |(time, _)| time));
+        Profile {
+            each: first.filter(|_| is_uniform).cloned(),
+            topics_with_ids: survey.ids.values().flat_map(|it| it.topics.iter().cloned()).collect(),
+            lanes: done.flat_map(|(_, it)| &it.places).map(|(id, _)| lane(run, *id)).collect(),
+            groups: groups.map(|(_, name)| name.to_owned()).collect(),
+            outputs: written().map(|own| topic_of(run, own).to_owned()).collect(),
+            writes_replicated: written().any(|own| replicas(own) > 1),
+            awaits_responses: sightings.any(|(_, it)| matches!(it, Sighting::Written { .. })),
+            brokers: run.schedule().brokers.len(),
+            can_spare_broker: in_use(run)
+                .all(|own| replicas(own) > own.min_insync_replicas.last().unwrap_or(1)),
+            writing: to.since(from),
+            ..Profile::default()
+        }
+    }
+
+    /// Whether an id has all its results, as far as that is known. One that the program has set
+    /// aside in another topic, such as a dead-letter topic, needs none.
+    pub fn is_complete(&self, trace: &Trace) -> bool {
+        let has = |(place, count): (&String, &u32)| trace.results.get(place) >= Some(count);
+        self.aside(trace).is_some()
+            || self.each.as_ref().map_or(!trace.results.is_empty(), |each| each.iter().all(has))
+    }
+
+    /// A topic that has the id, and had none in the healthy run.
+    pub fn aside<'a>(&self, trace: &'a Trace) -> Option<&'a String> {
+        trace.topics.iter().find(|it| !self.topics_with_ids.contains(*it) && !is_working_topic(it))
+    }
+}

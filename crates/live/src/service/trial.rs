@@ -1,0 +1,189 @@
+//! One run of the program under test, from its ports to its last results.
+
+use super::catalogue::{Scenario, Stage};
+use super::commands::Commands;
+use super::course::{Course, Halt, Purpose, Record};
+use super::scripts::{self, Faults, Input};
+use super::survey::{Items, Survey};
+use super::{Keeper, Test};
+use crate::{Ended, Error, Options, Printer, Runner, Source, listen, listen_at};
+use highwater_protocol::{Micros, Time};
+use highwater_report::program::ProgramReport;
+use highwater_scenario::Diagnostic;
+use highwater_wire::{Ids, Samples};
+use highwater_words::texts;
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// The end of the program's output that is quoted.
+const TAIL_BYTES: u64 = 32 << 10;
+
+/// What all runs of a test share.
+pub struct Bench<'a> {
+    pub test: &'a Test,
+    pub keeper: &'a dyn Keeper,
+    pub interrupted: &'a AtomicBool,
+    /// Whether no other run goes on, so that the brokers can have the setup's ports.
+    pub is_alone: bool,
+}
+
+pub struct Trial {
+    pub ended: Ended,
+    pub ids: Ids,
+    pub record: Record,
+    pub survey: Survey,
+    pub items: Items,
+    /// When each id's `--send` succeeded, how many ids it was called for, and its last error.
+    pub accepted: BTreeMap<u32, Time>,
+    pub sent: u32,
+    pub refusal: Option<String>,
+    /// Why `--results` failed, if it never succeeded.
+    pub unreadable: Option<String>,
+    pub log: PathBuf,
+}
+
+/// The verdict repeats what a run would say.
+struct Quiet;
+
+impl Printer for Quiet {
+    fn tell(&self, _: &str) {}
+
+    fn errors(&self, errors: &[Diagnostic], source: &Source) -> String {
+        Vec::from_iter(errors.iter().map(|error| error.message(source.lang))).join("; ")
+    }
+
+    fn json(&self, report: &ProgramReport) -> io::Result<Vec<u8>> {
+        Ok(serde_json::to_vec(report)?)
+    }
+}
+
+/// Each run has other ids, so that rows of an earlier one can't hide a loss.
+pub fn new_ids() -> Result<Ids, Error> {
+    Ok(Ids::from_seed(getrandom::u32().map_err(|error| format!("can't make ids: {error}"))?))
+}
+
+impl Bench<'_> {
+    /// `name` is that of the run's folder.
+    pub fn run(&self, name: &str, purpose: Purpose, ids: Ids) -> Result<Trial, Error> {
+        let (test, folder) = (self.test, tempfile::tempdir()?);
+        let (log_file, log) = self.keeper.create(name, "program.log")?;
+        let mut program = Command::new(&test.command[0]);
+        program.args(&test.command[1..]).env("HIGHWATER_DIR", folder.path());
+        program.stdin(Stdio::null()).stdout(log_file.try_clone()?).stderr(log_file);
+
+        let commands = Commands::start(test, ids, folder.path())?;
+        commands.await_readings(test.is_job().into());
+        let mut course = Course::new(test, (purpose, ids), &commands, self.interrupted);
+        course.record.first_reading = commands.board().reading.clone();
+        let (runner, faults) = self.runner(purpose, ids)?;
+        course.record.faults = faults.map(|faults| (Time::ZERO, faults));
+        let mut ended = runner.conduct(program, &mut |driver| course.tick(driver))?;
+
+        let mut record = course.record;
+        if self.interrupted.load(Ordering::Relaxed) {
+            record.halt = Some(Halt::Interrupted);
+        } else {
+            commands.await_readings(2);
+        }
+        let (board, zero) = (commands.board(), ended.driver.start_clock());
+        let groups = if let Purpose::Scenario(_, it) = purpose { Some(&it.groups) } else { None };
+        let mut survey = Survey::take(test, ids, &ended.driver, &board, groups);
+        record.last_reading.iter().for_each(|reading| survey.add(reading));
+        let time = |at: &std::time::Instant| Time(at.duration_since(zero).as_micros() as u64);
+        Ok(Trial {
+            items: Items::of(test, &ended.driver, board.reading.as_deref()),
+            accepted: board.accepted.iter().map(|(number, at)| (*number, time(at))).collect(),
+            sent: board.next,
+            refusal: board.refusal.clone(),
+            unreadable: board.unreadable.clone().filter(|_| board.reading.is_none()),
+            ended,
+            ids,
+            record,
+            survey,
+            log,
+        })
+    }
+
+    /// Also gives the faults that are in the script from its start.
+    fn runner(&self, purpose: Purpose, ids: Ids) -> Result<(Runner, Option<Faults>), Error> {
+        let Test { scripts, samples, lang, .. } = self.test;
+        let size = |input: &Input| format!(" record.size={}", samples[&input.sample].len() + 50);
+        let mut script = scripts::compile(scripts.without_faults(size), *lang)?;
+        let faults = match (purpose, &scripts.faults) {
+            (Purpose::Scenario(..), Some((Time::ZERO, faults))) => Some(faults.clone()),
+            (Purpose::Scenario(scenario, _), None) if scenario.is_from_start() => {
+                Some(scenario.faults(&Stage::guessed(&script.plan.schedule, scripts)))
+            }
+            _ => None,
+        };
+        if let Some(faults) = &faults {
+            script = scripts::compile(script.source.text + &faults.from(Time::ZERO), *lang)?;
+        }
+        let (schedule, x) = (&script.plan.schedule, texts(*lang).cluster);
+        let (brokers, taken) = match self.test.first_port {
+            None if self.is_alone => listen_at(schedule, &self.test.ports)?,
+            first => (listen(schedule, first)?, Vec::new()),
+        };
+        if let Some(port) = taken.first() {
+            // The program would be killed again and again while it talks to whatever is there.
+            return Err(x
+                .port_taken(&port.to_string())
+                .trim_end_matches(['.', '。'])
+                .to_owned()
+                .into());
+        }
+        let options = Options {
+            printer: Arc::new(Quiet),
+            page_lang: Some(*lang),
+            caveats: self.test.caveats.clone(),
+            is_strict: true,
+            time_limit: None,
+            samples: Samples { ids, files: samples.clone() },
+        };
+        Ok((Runner::new(script, brokers, options)?, faults))
+    }
+
+    /// Writes a file into a run's folder.
+    pub fn keep(
+        &self,
+        (run, file): (&str, &str),
+        write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    ) -> Result<PathBuf, Error> {
+        let (file, path) = self.keeper.create(run, file)?;
+        let mut out = io::BufWriter::new(file);
+        let written = write(&mut out).and_then(|()| out.flush());
+        written.map_err(|error| format!("can't write {}: {error}", path.display()))?;
+        Ok(path)
+    }
+
+    /// The scenario as it ran, for people to edit. The journal has every line that was added.
+    pub fn script(&self, scenario: Scenario, trial: &Trial) -> Option<String> {
+        let (start, faults) = trial.record.faults.as_ref()?;
+        let title =
+            format!("{}: {}", scenario.name(), scenario.title(texts(self.test.lang).service));
+        let second = Micros::from_secs(1).0;
+        Some(self.test.scripts.whole(&title, (Time(start.0.next_multiple_of(second)), faults)))
+    }
+}
+
+impl Trial {
+    /// The last whole lines of the program's output.
+    pub fn output(&self) -> String {
+        let read = || {
+            let (mut file, mut bytes) = (File::open(&self.log)?, Vec::new());
+            let start = file.metadata()?.len().saturating_sub(TAIL_BYTES);
+            file.seek(SeekFrom::Start(start))?;
+            file.take(TAIL_BYTES).read_to_end(&mut bytes)?;
+            let text = String::from_utf8_lossy(&bytes);
+            let whole =
+                text.split_once('\n').filter(|_| start > 0).map_or(&*text, |(_, rest)| rest);
+            io::Result::Ok(whole.to_owned())
+        };
+        read().unwrap_or_default()
+    }
+}
