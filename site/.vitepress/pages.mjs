@@ -123,8 +123,8 @@ const GROUPS = {
   service: ["cluster", "language", "ci"],
   authors: ["pictures", "embedding", "documentation-tools", "writing-lessons"],
   reference: [
-    "settings", "errors/index", "glossary", "protocol/index", "thresholds", "setup-files", "log-rules", "running-cluster", "javascript", "several-machines",
-    "json", "why-json", "before-after-json", "drill-json", "incident-json", "cluster-json",
+    "settings", "errors/index", "glossary", "protocol/index", "thresholds", "setup-files", "log-rules", "scenarios", "running-cluster", "javascript", "several-machines",
+    "json", "why-json", "before-after-json", "drill-json", "incident-json", "test-json", "cluster-json",
   ],
   judge: ["fidelity", "evidence", "recorded-clusters", "kafka-bugs-reports", "changelog"],
   develop: ["contributing", "architecture", "dependencies", "speed", "voice", "security"],

@@ -6,7 +6,7 @@ use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::throttle::{Throttle, written};
 use highwater_protocol::{Micros, NodeId, PartitionId, Period, TopicId};
 use highwater_sim::schedule::{
-    ACTIVE_CONTROLLER, Action, Client, ClientVerb, Endpoint, LinkSpec, Rack,
+    ACTIVE_CONTROLLER, Action, Client, ClientVerb, Endpoint, LinkSpec, ProgramAction, Rack,
 };
 use highwater_sim::{History, Run, Schedule};
 use highwater_words::{ChartTexts, Lang};
@@ -128,7 +128,17 @@ impl<'a> Names<'a> {
             DeleteTopic(id) => named(ChartTexts::delete_topic, self.topic(TopicId(*id)).into()),
             GrowTopic { topic, .. } => named(ChartTexts::grow, self.topic(TopicId(*topic)).into()),
             Client(client, verb) => named(of_client(*verb), self.client(*client)),
-            Program(own) => [own.to_string(), self.program().to_string()],
+            Program(own) => {
+                let text = match own {
+                    ProgramAction::Crash => ChartTexts::crash,
+                    ProgramAction::Stop => ChartTexts::stop,
+                    ProgramAction::Start => ChartTexts::start,
+                    ProgramAction::Pause => ChartTexts::pause,
+                    ProgramAction::Resume => ChartTexts::resume,
+                    _ => return [own.to_string(), self.program().to_string()],
+                };
+                named(text, self.program().to_string())
+            }
         }
     }
 

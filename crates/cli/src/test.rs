@@ -54,6 +54,9 @@ pub struct Arguments {
     /// wrote to Kafka]
     #[arg(long, value_name = "COMMAND")]
     results: Option<String>,
+    /// A shell command that runs before each run, such as one that empties a table
+    #[arg(long, value_name = "COMMAND")]
+    before: Option<String>,
     /// Count repeats as findings too
     #[arg(long)]
     once: bool,
@@ -117,7 +120,7 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
     }
     let test = read(options, lang)?;
     if let Some(name) = &options.print {
-        out.write_script(&test.scripts.print(name, lang)?)?;
+        out.write_script(&test.scripts.print(name, test.results.is_none(), lang)?)?;
         return Ok(true);
     }
     let (x, folder) = (texts(lang).service, Folder::new(options.out.as_deref())?);
@@ -177,6 +180,9 @@ fn read(options: &Arguments, lang: Lang) -> Result<Test, Failure> {
     if options.jobs > 1 && options.port.is_some() {
         return Err(Failure::new("runs can't share the ports of --port", "leave out --jobs"));
     }
+    if options.jobs > 1 && options.before.is_some() {
+        return Err(Failure::new("--before could disturb the other runs", "leave out --jobs"));
+    }
     let is_given = |name: &str| options.input.iter().any(|input| input.sample == name);
     let each = scripts.inputs.iter().map(|Input { sample, .. }| {
         let script = (!is_given(sample)).then_some(&*script.source.name);
@@ -190,6 +196,7 @@ fn read(options: &Arguments, lang: Lang) -> Result<Test, Failure> {
         command: options.command.clone(),
         results: options.results.clone(),
         send: options.send.clone(),
+        before: options.before.clone(),
         once: options.once,
         jobs: options.jobs.into(),
         wait: options.wait.since(Time::ZERO),

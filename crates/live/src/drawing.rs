@@ -1,20 +1,22 @@
-//! The picture and the charts of a run with a program.
+//! The picture and the charts of a run with a program, as SVG. `is_whole` shows all partitions, and
+//! not only that of the options.
 
 use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
-use highwater_protocol::Time;
 use highwater_sim::{Ledger, Run};
 
-/// Both as SVG. The picture shows the cluster at `instant`: whole, or the options' partition.
-pub fn draw(
+/// The cluster as it is now. The program's counts are those of the ledger, so they fit no other time.
+pub fn cluster(
     (run, ledger): (&Run, &Ledger),
-    options: Options,
-    (instant, is_whole): (Time, bool),
-) -> Option<(String, String)> {
+    options: &Options,
+    is_whole: bool,
+) -> Option<String> {
     let flow = Flow::showing(run, ledger, (options.partition, is_whole), options.language)?;
-    let cluster = svg::cluster((&flow, run), instant, &options, Theme::Auto);
-    let options = Options { id: format!("hw-charts{}", options.id), ..options };
+    Some(svg::cluster((&flow, run), run.now(), options, Theme::Auto))
+}
+
+pub fn charts((run, ledger): (&Run, &Ledger), options: &Options, is_whole: bool) -> String {
+    let options = Options { id: format!("hw-charts{}", options.id), ..options.clone() };
     let (account, cache) = (Account::new(run, ledger), &mut Cache::default());
     let extras = Extras { is_whole, ..Extras::default() };
-    let charts = Picture::with_extras((run, &account), &options, cache, extras);
-    Some((cluster, svg::render(&charts, Theme::Auto)))
+    svg::render(&Picture::with_extras((run, &account), &options, cache, extras), Theme::Auto)
 }

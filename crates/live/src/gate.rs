@@ -83,6 +83,11 @@ impl Gate {
         (!ended.is_empty()).then(|| idle.collect())
     }
 
+    /// The connection of the oldest parcel that waits.
+    pub fn first_held(&self) -> Option<Socket> {
+        self.queue.front().map(|(socket, _)| *socket)
+    }
+
     /// The lines whose traffic hasn't come yet.
     pub fn waiting_lines(&self) -> impl Iterator<Item = u32> {
         self.rules.iter().filter(|rule| !rule.has_caught).map(|rule| rule.line)

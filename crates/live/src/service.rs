@@ -40,6 +40,8 @@ pub struct Test {
     pub results: Option<String>,
     /// A shell command that gives the service one id.
     pub send: Option<String>,
+    /// A shell command that runs before each run.
+    pub before: Option<String>,
     /// Whether repeats are findings.
     pub once: bool,
     /// All that apply, if empty.

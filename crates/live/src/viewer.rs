@@ -190,7 +190,8 @@ impl Viewer {
         };
         let (width, language, window) = (wish.width, wish.lang, Some((Time::ZERO, end)));
         let options = Options { width, partition, window, language, ..Options::default() };
-        (view.cluster, view.charts) = drawing::draw((run, ledger), options, (run.now(), is_whole))?;
+        view.cluster = drawing::cluster((run, ledger), &options, is_whole)?;
+        view.charts = drawing::charts((run, ledger), &options, is_whole);
         Some(())
     }
 }

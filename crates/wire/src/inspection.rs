@@ -30,7 +30,7 @@ pub enum Sighting {
     /// A fetch without an error. It may have no records.
     Fetched { partition: PartitionId, offsets: Range<Offset> },
     /// For the batch that begins with the record of this number.
-    Written { partition: PartitionId, batch: u64, error: ErrorCode },
+    Written { batch: u64, error: ErrorCode },
 }
 
 impl Cluster {

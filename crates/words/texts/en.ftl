@@ -6883,11 +6883,11 @@ service-leader-cut = A leader is cut from its followers, and crashes 4 s later.
 service-writes-refused = For 25 s, the output's topics have too few in-sync replicas.
 service-outage = All brokers crash for 25 s.
 service-long-outage = All brokers crash for 330 s.
-service-lost-answer = A write gets no response, and its connection closes 7 s later.
+service-lost-answer = Writes get no response, until their connections close.
 service-kill-after-commit = A commit succeeds, and the program is killed before the response.
 service-kill-before-commit = The program is killed at its first commit, which never arrives.
 service-evicted = The program is paused for 11 s during a commit, and loses its partitions.
-service-kill-unsent = The program's writes stop getting through, and it is killed 6 s later.
+service-kill-unsent = The program's writes stop getting through, until it is killed.
 service-cold-start = The first broker is down before the program starts, and stays down.
 service-own-faults = The faults of your file.
 service-name-outputs = Change the topic's name to the one that your program writes to.
@@ -6909,7 +6909,7 @@ service-wrote-nothing = The program wrote nothing to Kafka. Add `--results` with
 service-no-id-written = Nothing that the program wrote has an id, such as { $id }. Put the id where it reaches the output, or add `--results`.
 service-no-id-printed = `--results` printed no id, such as { $id }. Put the id into a field that is stored, and print that field.
 service-no-lines = `--results` printed nothing. Let it print one line for each item that the program has stored.
-service-old-lines = `--results` printed lines before the job had started. Give each run an empty store, for example in `HIGHWATER_DIR`.
+service-old-lines = `--results` printed lines before the job had started. Empty its store with `--before`.
 service-needs-input = The program reads { $topic }, and doesn't end. Feed it with `--input { $topic }=FILE`, where the file has one record's value.
 service-never-ended = The program hadn't ended at { $time }. A service needs `--input` or `--send`, and a slow job a longer `--wait`.
 service-too-slow = The program was still working at { $time }. Raise `--wait`.
@@ -6919,7 +6919,9 @@ service-unavailable = A partition stayed without a leader, or without enough in-
 service-wrong-line = The scenario can't run on this cluster: { $message }.
 # $count, $all
 service-stopped-when-healthy = On a healthy cluster, the program stopped with { $count } of { $all } ids still to do. Look at its log.
-service-control-failed = A healthy run was needed for comparison, and failed. { $reason }
+service-control-failed = A healthy run afterwards failed too, so the faults may not be to blame. { $reason }
+service-remembers = Without any fault, the program no longer works as in its first run. Each run has a new cluster: if the program stores offsets or state, empty them with `--before`.
+service-before-failed = `--before` failed ({ $error })
 # $one, $other
 service-size-varies = Two healthy runs gave { $one } and { $other } different records. Let the job do the same work each time.
 service-results-vary = The same ids gave other results on a healthy cluster, so a loss can't be seen. Use a sample that always gives a result.

@@ -1,7 +1,8 @@
 //! `highwater cluster` over real sockets. `crates/wire/tests` has the protocol, and `e2e/clients`
 //! has real clients.
 
-mod client;
+pub mod client;
+mod faults;
 pub mod journals;
 mod memory;
 mod processes;

@@ -23,6 +23,8 @@ mod releases;
 mod run;
 mod schema;
 mod secrets;
+#[cfg(unix)]
+mod services;
 mod setups;
 mod terminal;
 mod tool;

@@ -26,7 +26,7 @@ use std::fs;
 use std::path::PathBuf;
 
 /// Each schema's file with its schema and the page that explains it.
-fn schemas() -> [(PathBuf, Value, PathBuf); 9] {
+fn schemas() -> [(PathBuf, Value, PathBuf); 10] {
     let docs = root().join("docs");
     [
         ("report", schema::<Report>(), "reference/json.md"),
@@ -38,6 +38,7 @@ fn schemas() -> [(PathBuf, Value, PathBuf); 9] {
         ("sweep", schema::<SweepReport>(), "reference/before-after-json.md"),
         ("drill", schema::<DrillReport>(), "reference/drill-json.md"),
         ("cluster", schema::<ProgramReport>(), "reference/cluster-json.md"),
+        ("test", schema::<highwater_report::service::ServiceReport>(), "reference/test-json.md"),
     ]
     .map(|(name, schema, page)| (docs.join(format!("{name}.schema.json")), schema, docs.join(page)))
 }

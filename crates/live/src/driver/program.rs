@@ -4,7 +4,7 @@ use super::Driver;
 use crate::child::{Orders, Stopper};
 use crate::circumstances::Exit;
 use crate::gate::{Parcel, Passage};
-use highwater_protocol::Time;
+use highwater_protocol::{NodeId, Time};
 use highwater_sim::Action;
 use highwater_sim::schedule::ProgramAction;
 use highwater_wire::Output;
@@ -132,6 +132,11 @@ impl Driver {
         let sockets = Vec::from_iter(self.peers.keys().copied());
         sockets.iter().for_each(|socket| self.close(*socket, None));
         !sockets.is_empty()
+    }
+
+    /// The broker of the oldest request or response that is held.
+    pub fn held_for(&self) -> Option<NodeId> {
+        self.gate.first_held().map(|socket| socket.broker)
     }
 
     /// When the script has killed the program.

@@ -5,7 +5,6 @@ use super::survey::Profile;
 use crate::driver::Driver;
 use highwater_protocol::{Micros, NodeId, PartitionId};
 use highwater_sim::Schedule;
-use highwater_wire::Sighting;
 use highwater_words::ServiceTexts;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -53,8 +52,9 @@ pub fn find(name: &str) -> Option<Scenario> {
 pub struct Stage {
     program: String,
     brokers: Vec<NodeId>,
-    /// Of the partition that the program has written last, or else of one that it reads.
+    /// The one that a held write is for, or else that of a partition which the program reads.
     leader: NodeId,
+    pub writes: bool,
     /// Topics with several replicas that it writes to, each with their number.
     outputs: Vec<(String, usize)>,
     /// The broker with most of their replicas.
@@ -73,7 +73,7 @@ impl Stage {
         names.extend(names.is_empty().then_some("output"));
         let outputs = names.iter().map(|name| ((*name).to_owned(), brokers.len().min(3))).collect();
         let (leader, replica) = (brokers[0], brokers[brokers.len() - 1]);
-        Stage { program: scripts.program.clone(), brokers, leader, outputs, replica }
+        Stage { program: scripts.program.clone(), brokers, leader, writes: true, outputs, replica }
     }
 
     /// As the cluster is now. `healthy` knows the topics that the program hasn't written to yet.
@@ -82,13 +82,9 @@ impl Stage {
         let guessed = Stage::guessed(run.schedule(), scripts);
         let topics = healthy.outputs.iter().filter_map(|name| image.topic_named(name));
         let written = Vec::from_iter(topics.flat_map(|topic| topic.partitions.iter().copied()));
-        let latest = driver.cluster().sightings().iter().rev().find_map(|(_, it)| match it {
-            Sighting::Written { partition, .. } => Some(*partition),
-            Sighting::Fetched { .. } => None,
-        });
-        let read = run.history().program.read.iter().copied();
-        let mut aims = latest.into_iter().chain(written.iter().copied()).chain(read);
-        let leader = aims.find_map(|id| image.partition(id)?.leader).unwrap_or(guessed.leader);
+        let mut read = run.history().program.read.iter();
+        let leader = driver.held_for().or_else(|| read.find_map(|id| image.partition(*id)?.leader));
+        let (leader, writes) = (leader.unwrap_or(guessed.leader), !healthy.outputs.is_empty());
         let replicas = |id: &PartitionId| image.partition(*id).map_or(&[][..], |it| &it.replicas);
         let outputs = healthy.outputs.iter().filter_map(|name| {
             let count = replicas(image.topic_named(name)?.partitions.first()?).len();
@@ -97,7 +93,7 @@ impl Stage {
         let held =
             |broker: &NodeId| written.iter().filter(|id| replicas(id).contains(broker)).count();
         let replica = guessed.brokers.iter().copied().max_by_key(held).unwrap_or(guessed.replica);
-        Stage { leader, outputs: outputs.collect(), replica, ..guessed }
+        Stage { leader, writes, outputs: outputs.collect(), replica, ..guessed }
     }
 }
 
@@ -145,26 +141,29 @@ impl Scenario {
     }
 
     /// What its first line holds. Its other lines count from the first message that is caught.
-    pub fn opening_hold(self) -> Option<&'static str> {
+    pub fn opening_hold(self, writes: bool) -> Option<&'static str> {
         match self {
             LostAnswer => Some("produce responses"),
             KillUnsent => Some("produce"),
+            // A cut stalls the input's high watermarks too, so later a relay has nothing to write.
+            LeaderCut if writes => Some("produce"),
             _ => None,
         }
     }
 
     /// A killed member would block its group until its session ends, so it is evicted.
     pub fn faults(self, stage: &Stage) -> Faults {
-        let Stage { program, brokers, leader, outputs, replica } = stage;
+        let Stage { program, brokers, leader, writes, outputs, replica } = stage;
         let (app, all) = (format!("program {program}"), listed(brokers.iter().copied()));
         let kill = |at: u64, when: &str| {
             vec![(at, format!("{when}crash {app} for 1s")), (at, format!("{when}evict {app}"))]
         };
-        let lines = match self {
+        let mut lines = match self {
             LeaderCut => {
                 let others = listed(brokers.iter().copied().filter(|id| id != leader));
                 let cut = format!("cut broker {leader} <-> {others} for 5s");
-                vec![(0, cut), (4, format!("crash broker {leader} for 10s"))]
+                let at = u64::from(*writes);
+                vec![(at, cut), (at + 4, format!("crash broker {leader} for 10s"))]
             }
             WritesRefused => {
                 let set = |(topic, count): &_| {
@@ -192,10 +191,14 @@ impl Scenario {
             }
             Own => Vec::new(),
         };
-        let end = lines.last().map_or(0, |(at, _)| *at);
-        let hold = self.opening_hold().map(|what| (0, format!("hold {what}")));
-        let release = self.opening_hold().map(|what| (end, format!("release {what}")));
-        let lines = hold.into_iter().chain(lines).chain(release);
-        Faults(lines.map(|(at, line)| (Micros::from_secs(at), line)).collect())
+        if let Some(what) = self.opening_hold(*writes) {
+            let end = lines[0].0;
+            lines.insert(
+                lines.partition_point(|(at, _)| *at == end),
+                (end, format!("release {what}")),
+            );
+            lines.insert(0, (0, format!("hold {what}")));
+        }
+        Faults(lines.into_iter().map(|(at, line)| (Micros::from_secs(at), line)).collect())
     }
 }

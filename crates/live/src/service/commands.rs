@@ -1,7 +1,8 @@
-//! The user's shell commands beside one run: `--results` again and again, and `--send` for each id.
+//! The user's shell commands: `--before` a run, `--results` again and again, and `--send` for each id.
 
 use super::Test;
-use crate::child::Group;
+use crate::Error;
+use crate::child::{Group, Signals};
 use highwater_wire::Ids;
 use highwater_words::{ServiceTexts, texts};
 use std::collections::{BTreeMap, HashMap};
@@ -100,6 +101,23 @@ impl Commands {
             });
         });
         Ok(Commands { shared, has_results: test.results.is_some(), worker: Some((stop, worker)) })
+    }
+
+    /// Runs `--before`, if there is one.
+    pub fn prepare(test: &Test, folder: &Path) -> Result<(), Error> {
+        let (Some(command), x) = (&test.before, texts(test.lang).service) else { return Ok(()) };
+        let shell = Shell { shared: Arc::default(), ids: Ids::default(), folder: folder.into(), x };
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let limit = Duration::from_micros(test.wait.0);
+        let result = runtime.block_on(async {
+            let mut signals = Signals::new().map_err(|error| error.to_string())?;
+            tokio::select! {
+                result = shell.run(command, None, limit) => result.map(drop),
+                // The run then ends at once.
+                _ = signals.next() => Ok(()),
+            }
+        });
+        result.map_err(|error| x.before_failed(&error).into())
     }
 
     pub fn board(&self) -> MutexGuard<'_, Board> {

@@ -22,6 +22,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 const TICK_MAX: Micros = Micros::from_millis(500);
 /// A run lasts at most so many times the wait, beside its faults.
 const WAITS_MAX: u64 = 15;
+/// How long the brokers get to recover, however short the wait for the program is.
+const RECOVERY_MAX: Micros = Micros::from_secs(60);
+/// In seconds.
 const RESTART_MAX: u64 = 8;
 
 #[derive(Clone, Copy)]
@@ -106,6 +109,7 @@ pub struct Course<'a> {
     next_survey: Time,
     /// How many ids were fed when the cluster had healed.
     mark: u32,
+    is_feeding: bool,
     /// How many of the program's exits were seen, and when it is started again.
     exits: usize,
     restart: Option<Time>,
@@ -134,6 +138,7 @@ impl<'a> Course<'a> {
             survey,
             next_survey,
             mark: 0,
+            is_feeding: false,
             exits: 0,
             restart: None,
             record,
@@ -224,8 +229,8 @@ impl<'a> Course<'a> {
     }
 
     fn opening_hold(&self) -> Option<&'static str> {
-        if let Purpose::Scenario(scenario, _) = self.purpose {
-            scenario.opening_hold()
+        if let Purpose::Scenario(scenario, healthy) = self.purpose {
+            scenario.opening_hold(!healthy.outputs.is_empty())
         } else {
             None
         }
@@ -266,8 +271,8 @@ impl<'a> Course<'a> {
         if !run.future().is_empty() {
             self.idle = Micros::ZERO;
         } else if !waits && is_available(run) {
-            self.record.healed = Some(run.now());
-        } else if self.idle > self.patience().max(Micros::from_secs(60)) {
+            self.record.healed.get_or_insert(run.now());
+        } else if self.idle > self.patience().max(if waits { Micros::ZERO } else { RECOVERY_MAX }) {
             return Err(if waits { Halt::NoRequest } else { Halt::Unavailable });
         }
         Ok(self.record.healed.is_some())

@@ -148,17 +148,49 @@ fn suspects<'a>(
     trial.survey.due().filter(|(_, trace)| !healthy.is_complete(trace))
 }
 
-/// Whether only a healthy run with the same ids can show what they should have given. A program
-/// may drop some on purpose, and the first healthy run misses a rare rule of that kind.
-pub fn needs_control(test: &Test, trial: &Trial, healthy: &Profile) -> bool {
-    if test.is_job() {
-        return has_succeeded(trial) && shortfall(trial, healthy) > 0;
-    }
+/// A healthy run that must follow a scenario before that is judged.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Control {
+    /// Shows what the scenario's ids should have given. A program may drop some on purpose, and
+    /// the first healthy run misses a rare rule of that kind.
+    SameIds,
+    /// Shows that the program still works, so that the faults are to blame. It may remember offsets
+    /// of an earlier cluster, or have lost its database.
+    NewIds,
+}
+
+pub fn control(test: &Test, trial: &Trial, healthy: &Profile) -> Option<Control> {
     let missing = Vec::from_iter(suspects(trial, healthy).map(|(number, _)| number));
-    let is_plain = missing.is_empty()
-        || missing.windows(2).any(|pair| pair[0] + 1 == pair[1])
-        || trial.ended.outcome.report.lost > 0;
-    healthy.each.is_none() || !is_plain
+    let is_stalled = matches!(trial.record.halt, Some(Halt::Stalled(_)));
+    let is_scattered = missing.windows(2).all(|pair| pair[0] + 1 < pair[1]);
+    match flaw(test, trial) {
+        Some(_) => None,
+        None if test.is_job() => {
+            (has_succeeded(trial) && shortfall(trial, healthy) > 0).then_some(Control::NewIds)
+        }
+        None if healthy.each.is_none() => Some(Control::SameIds),
+        None if missing.is_empty() => is_stalled.then_some(Control::NewIds),
+        None if is_scattered && trial.ended.outcome.report.lost == 0 => Some(Control::SameIds),
+        None => Some(Control::NewIds),
+    }
+}
+
+/// Why a control run shows nothing, or shows that the program is no longer what it was.
+fn control_flaw(
+    test: &Test,
+    control: &Trial,
+    (trial, healthy): (&Trial, &Profile),
+) -> Option<String> {
+    let x = texts(test.lang).service;
+    let is_new = control.ids != trial.ids;
+    let differs = is_new && suspects(control, healthy).next().is_some();
+    let flaw = if is_new { healthy_flaw(test, control) } else { flaw(test, control) };
+    let is_idle =
+        !control.survey.has_results && !test.is_job() && is_new && control.record.halt.is_none();
+    match flaw {
+        Some(flaw) if !is_idle => Some(x.control_failed(&flaw)),
+        _ => (is_idle || differs).then(|| x.remembers.to_owned()),
+    }
 }
 
 fn has_succeeded(trial: &Trial) -> bool {
@@ -170,18 +202,18 @@ fn shortfall(trial: &Trial, healthy: &Profile) -> u64 {
     wanted.distinct.saturating_sub(own.distinct).max(wanted.all.saturating_sub(own.all))
 }
 
-/// `control` is there if [`needs_control`] says so.
+/// `control` is there if [`control`] asks for one.
 pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Trial>) -> Judgement {
     let (t, mut own, report) =
         (texts(test.lang), Judgement::default(), &trial.ended.outcome.report);
-    let flaw = flaw(test, trial).or_else(|| {
-        let flaw = control.and_then(|control| flaw(test, control));
-        flaw.map(|flaw| t.service.control_failed(&flaw))
-    });
+    let flaw = match trial.record.halt {
+        Some(Halt::NeverRead | Halt::NoResult) => Some(t.service.remembers.to_owned()),
+        _ => flaw(test, trial).or_else(|| control_flaw(test, control?, (trial, healthy))),
+    };
     match flaw {
         Some(flaw) => own.doubts.push(flaw),
         None if test.is_job() => own.of_job(test, trial, healthy, control),
-        None => own.of_service(test, trial, healthy, control),
+        None => own.of_service(test, trial, healthy, control.filter(|it| it.ids == trial.ids)),
     }
     if report.lost > 0 && own.harms.iter().all(|harm| harm.kind != FindingKind::Lost) {
         own.harms.insert(0, Harm { kind: FindingKind::Lost, count: report.lost, ids: Vec::new() });

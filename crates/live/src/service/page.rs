@@ -6,7 +6,7 @@ use super::trial::Trial;
 use crate::driver::Driver;
 use crate::{drawing, journal};
 use highwater_chart::Options;
-use highwater_protocol::Time;
+use highwater_protocol::{PartitionId, Time};
 use highwater_report::service::FindingReport;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
@@ -26,7 +26,7 @@ pub fn html(
     let (t, x) = (texts(lang), texts(lang).service);
     let output = trial.output();
     let output = Vec::from_iter(output.lines().map(secrets::mask_in_file)).join("\n");
-    let pictures = pictures(trial, story, lang).unwrap_or_default();
+    let pictures = pictures(trial, story, lang);
     let markup = html! {
         (DOCTYPE)
         html lang=(lang.tag()) {
@@ -47,7 +47,7 @@ pub fn html(
                     table { @for step in &finding.steps {
                         tr { th scope="row" { (seconds(step.time_us)) } td { (step.text) } }
                     } }
-                    @for (class, (cluster, charts)) in &pictures {
+                    @for Drawn { class, cluster, charts } in pictures.iter().flatten() {
                         div class=(class) {
                             h2 { (x.page_cluster(&seconds(story.instant.0))) }
                             (PreEscaped(cluster))
@@ -72,28 +72,37 @@ pub fn html(
     markup.into_string()
 }
 
-type Pictures = Vec<(&'static str, (String, String))>;
-
-fn pictures(trial: &Trial, story: &Story, language: Lang) -> Option<Pictures> {
-    let run = replay(&trial.ended.driver, &trial.ended.outcome.report.trace_hash)?;
-    let (ledger, partition, window) =
-        (run.ledger(), story.partition?, Some((Time::ZERO, run.now())));
-    let one = |(width, class): (u32, &'static str)| {
-        let options = Options {
-            width,
-            partition,
-            window,
-            language,
-            id: format!("hw-{class}"),
-            ..Options::default()
-        };
-        Some((class, drawing::draw((&run, &ledger), options, (story.instant, false))?))
-    };
-    WIDTHS.into_iter().map(one).collect()
+/// For one width of the screen: the cluster at the story's instant, and the charts of the run.
+struct Drawn {
+    class: &'static str,
+    cluster: String,
+    charts: String,
 }
 
-/// A live run can't go back in time, and its replay can.
-fn replay(driver: &Driver, hash: &str) -> Option<Run> {
+/// A live run can't go back in time, so they come from a replay. `None` if that differs.
+fn pictures(trial: &Trial, story: &Story, language: Lang) -> Option<[Drawn; 2]> {
+    let (driver, first) = (&trial.ended.driver, *story.partitions.first()?);
+    let (mut run, end) = (with_journal(driver)?, driver.run().now());
+    let options = |(width, class): (u32, &str), partition: PartitionId| {
+        let (window, id) = (Some((Time::ZERO, end)), format!("hw-{class}-{}", partition.0));
+        Options { width, partition, window, language, id, ..Options::default() }
+    };
+    run.advance_to(story.instant, u32::MAX);
+    let ledger = run.ledger();
+    let mut all = WIDTHS.map(|own| {
+        let cluster = drawing::cluster((&run, &ledger), &options(own, first), story.is_whole);
+        Drawn { class: own.1, cluster: cluster.unwrap_or_default(), charts: String::new() }
+    });
+    journal::reaches(&mut run, end, &trial.ended.outcome.report.trace_hash).then(|| run.stop())?;
+    let ledger = run.ledger();
+    for (drawn, own) in all.iter_mut().zip(WIDTHS) {
+        let charts = |id: &PartitionId| drawing::charts((&run, &ledger), &options(own, *id), false);
+        drawn.charts = story.partitions.iter().map(charts).collect();
+    }
+    Some(all)
+}
+
+fn with_journal(driver: &Driver) -> Option<Run> {
     let (mut run, mut known) = (driver.script().run(), 0);
     loop {
         let chunk = driver.spool().after(known).ok()?;
@@ -101,11 +110,7 @@ fn replay(driver: &Driver, hash: &str) -> Option<Run> {
         known = chunk.end;
         chunk.entries().ok()?.into_iter().for_each(|entry| run.append(entry));
         if is_last {
-            break;
+            return Some(run);
         }
     }
-    journal::reaches(&mut run, driver.run().now(), hash).then(|| {
-        run.stop();
-        run
-    })
 }

@@ -60,7 +60,10 @@ impl Faults {
             Statement::At { length, .. } => Some(length.as_ref()?.value.into()),
             _ => None,
         });
-        lengths.max().unwrap_or_default()
+        let released = self.0.iter().filter(|(_, action)| action.starts_with("release "));
+        let is_opening = self.0.first().is_some_and(|(_, action)| action.starts_with("hold "));
+        let held = released.map(|(after, _)| *after).next().filter(|_| is_opening);
+        lengths.chain(held).max().unwrap_or_default()
     }
 }
 
@@ -133,12 +136,13 @@ impl Scripts {
     }
 
     /// A scenario of the catalogue, without running the program. So the output's name is a guess.
-    pub fn print(&self, name: &str, lang: Lang) -> Result<String, Error> {
+    pub fn print(&self, name: &str, writes: bool, lang: Lang) -> Result<String, Error> {
         let (x, script) =
             (texts(lang).service, compile(self.without_faults(|_| String::new()), lang)?);
         let scenario =
             catalogue::find(name).ok_or_else(|| format!("there is no scenario {name}"))?;
-        let stage = Stage::guessed(&script.plan.schedule, self);
+        let mut stage = Stage::guessed(&script.plan.schedule, self);
+        stage.writes = writes;
         let start = if scenario.is_from_start() { Time::ZERO } else { PRINTED_START };
         let title = format!("{name}: {}", scenario.title(x));
         let hint = (scenario == Scenario::WritesRefused).then(|| format!("# {}\n", x.name_outputs));

@@ -20,14 +20,19 @@ use highwater_words::{ServiceTexts, Texts, texts};
 /// Lines of the user's faults, and events of one kind, that are told.
 const LINES_MAX: usize = 3;
 const TIMES_MAX: usize = 2;
+/// When the picture is taken: after an election, and after the beginning of a fault.
+const SHORTLY_AFTER: Micros = Micros::from_millis(500);
+const INTO_FAULT: Micros = Micros::from_secs(5);
 
 pub struct Story {
     pub summary: String,
     pub steps: Vec<EvidenceReport>,
     pub cause: &'static str,
-    /// Where and when the picture shows most.
-    pub partition: Option<PartitionId>,
+    /// Those whose charts show most: one that was read, and one that was written.
+    pub partitions: Vec<PartitionId>,
+    /// When the picture shows most, and whether that is in all partitions or in the first of those.
     pub instant: Time,
+    pub is_whole: bool,
 }
 
 struct Teller<'a> {
@@ -57,33 +62,17 @@ pub fn tell(
         FindingKind::Repeated => teller.repeat(),
         FindingKind::Stalled => teller.stall(scenario),
     };
-    let driver = &trial.ended.driver;
-    let lost = teller.lost_records().and_then(|it| {
-        driver
-            .run()
-            .metadata()
-            .topic_named(&it.topic)?
-            .partitions
-            .get(usize::from(it.partition))
-            .copied()
-    });
-    let written = driver.run().history().program.written.first().copied();
-    let summary = teller.summary(harm);
+    let (summary, (partitions, instant)) = (teller.summary(harm), teller.scene(began));
+    let is_whole = teller.lost_records().is_none();
     teller.steps.sort_by_key(|(time, _)| *time);
+    let step = |(time, text): (Time, String)| EvidenceReport { time_us: time.0, text };
     Story {
         summary,
+        steps: teller.steps.into_iter().map(step).collect(),
         cause,
-        partition: lost.or(teller.place().map(|(id, _)| id)).or(written),
-        instant: driver
-            .crashes()
-            .next()
-            .unwrap_or(began + Micros::from_secs(3))
-            .min(driver.run().now()),
-        steps: teller
-            .steps
-            .into_iter()
-            .map(|(time, text)| EvidenceReport { time_us: time.0, text })
-            .collect(),
+        partitions,
+        instant,
+        is_whole,
     }
 }
 
@@ -121,6 +110,20 @@ impl<'a> Teller<'a> {
         }
     }
 
+    fn scene(&self, began: Time) -> (Vec<PartitionId>, Time) {
+        let (driver, run) = (&self.trial.ended.driver, self.trial.ended.driver.run());
+        if let Some(lost) = self.lost_records() {
+            let topic = run.metadata().topic_named(&lost.topic);
+            let id = topic.and_then(|it| it.partitions.get(usize::from(lost.partition)).copied());
+            let elected = lost.lost_at.map_or(began, |election| Time(election.time_us));
+            return (Vec::from_iter(id), (elected + SHORTLY_AFTER).min(run.now()));
+        }
+        let read = self.place().map(|(id, _)| id);
+        let written = run.history().program.written.iter().copied().find(|id| Some(*id) != read);
+        let instant = driver.crashes().next().unwrap_or(began + INTO_FAULT);
+        (read.into_iter().chain(written).collect(), instant.min(run.now()))
+    }
+
     /// Where an id is missing.
     fn destination(&self, trace: &Trace) -> String {
         let mut topics = self.healthy.topics_with_ids.iter().filter(|it| {
@@ -139,6 +142,12 @@ impl<'a> Teller<'a> {
         let driver = &self.trial.ended.driver;
         let (run, script) = (driver.run(), driver.script());
         let start = self.trial.record.faults.as_ref().map_or(Time::ZERO, |(start, _)| *start);
+        // These begin with a hold, before the lines that count from its catch.
+        let start = if matches!(scenario, Scenario::LostAnswer | Scenario::KillUnsent) {
+            Time::ZERO
+        } else {
+            start
+        };
         let is_fault = |action: &Action| {
             !matches!(action.kind(), ActionKind::Workload | ActionKind::Recovery)
                 && !matches!(
@@ -152,10 +161,7 @@ impl<'a> Teller<'a> {
         let mut lines =
             Vec::from_iter(done.map(|it| (it.0, script.plan.action_lines[it.1 as usize])));
         lines.dedup();
-        let began = lines
-            .first()
-            .map_or(start, |(time, _)| *time)
-            .min(if scenario.opening_hold().is_some() { start } else { Time::NEVER });
+        let began = lines.first().map_or(start, |(time, _)| *time);
         if scenario == Scenario::Own {
             let action =
                 |line: u32| script.line(line).splitn(3, ' ').last().unwrap_or_default().to_owned();
@@ -233,7 +239,11 @@ impl<'a> Teller<'a> {
             _ => (*time, self.x.step_succeeded.to_owned()),
         });
         let first = killed.chain(exits).filter(|(time, _)| *time >= from).min();
-        first.map(|step| self.steps.push(step)).is_some()
+        // The scenario's own sentence may have said it.
+        let is_new = |(time, _): &(Time, String)| self.steps.first().is_none_or(|it| it.0 != *time);
+        let (has_ended, new) = (first.is_some(), first.filter(is_new));
+        self.steps.extend(new);
+        has_ended
     }
 
     fn loss(&mut self) -> &'static str {

@@ -1,14 +1,14 @@
 //! All runs of a test, in their order.
 
 use super::catalogue::{self, CATALOGUE, Scenario};
-use super::commands::FIRST_PROBE;
 use super::course::{Halt, Purpose};
+use super::judge::Control;
 use super::survey::Profile;
 use super::trial::{Bench, Trial, new_ids};
 use super::{Keeper, Test, judge, page, story, summary};
 use crate::Error;
 use crate::child::Signals;
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::Time;
 use highwater_report::program::ProgramResult;
 use highwater_report::service::{FindingReport, ScenarioReport, ServiceReport};
 use highwater_scenario::secrets;
@@ -18,6 +18,8 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 
 pub(super) const HEALTHY: &str = "healthy";
+/// Ids that show whether a program still works.
+const CONTROL_IDS: u32 = 12;
 
 /// What happens during a test.
 pub enum News<'a> {
@@ -173,25 +175,19 @@ impl Bench<'_> {
     fn scenario(&self, scenario: Scenario, healthy: &Profile) -> Result<Part, Error> {
         let (test, name) = (self.test, scenario.name());
         let trial = self.run(name, Purpose::Scenario(scenario, healthy), new_ids()?)?;
-        let needs_control =
-            judge::flaw(test, &trial).is_none() && judge::needs_control(test, &trial, healthy);
-        let count =
-            trial.survey.ids.range(..FIRST_PROBE).next_back().map_or(1, |(last, _)| last + 1);
-        let control = needs_control.then(|| {
-            self.run(&format!("{name}/control"), Purpose::Control(count, healthy), trial.ids)
+        let count = trial.survey.ids.keys().next_back().map_or(1, |last| last + 1);
+        let control = judge::control(test, &trial, healthy).map(|control| {
+            let (count, ids) = match control {
+                Control::SameIds => (count, trial.ids),
+                Control::NewIds => (CONTROL_IDS, new_ids()?),
+            };
+            self.run(&format!("{name}/control"), Purpose::Control(count, healthy), ids)
         });
         let judgement = judge::judge(test, &trial, healthy, control.transpose()?.as_ref());
 
         let mut part = Part::of(name, &trial, judgement.doubts);
         (part.scenario.notes, part.scenario.repeated) = (judgement.notes, judgement.repeated);
-        let held = |own: &super::scripts::Faults| {
-            if scenario.opening_hold().is_some() {
-                own.0.last().map_or(Micros::ZERO, |it| it.0)
-            } else {
-                own.longest()
-            }
-        };
-        part.scenario.outage_us = trial.record.faults.as_ref().map_or(0, |(_, own)| held(own).0);
+        part.scenario.outage_us = trial.record.faults.as_ref().map_or(0, |it| it.1.longest().0);
         let script = self.script(scenario, &trial);
         if let Some(script) = &script {
             self.keep((name, "scenario.hw"), |out| {

@@ -76,6 +76,7 @@ impl Bench<'_> {
         program.args(&test.command[1..]).env("HIGHWATER_DIR", folder.path());
         program.stdin(Stdio::null()).stdout(log_file.try_clone()?).stderr(log_file);
 
+        Commands::prepare(test, folder.path())?;
         let commands = Commands::start(test, ids, folder.path())?;
         commands.await_readings(test.is_job().into());
         let mut course = Course::new(test, (purpose, ids), &commands, self.interrupted);
@@ -172,7 +173,7 @@ impl Bench<'_> {
 }
 
 impl Trial {
-    /// The last whole lines of the program's output.
+    /// The last whole lines of the program's output, without colours.
     pub fn output(&self) -> String {
         let read = || {
             let (mut file, mut bytes) = (File::open(&self.log)?, Vec::new());
@@ -182,7 +183,7 @@ impl Trial {
             let text = String::from_utf8_lossy(&bytes);
             let whole =
                 text.split_once('\n').filter(|_| start > 0).map_or(&*text, |(_, rest)| rest);
-            io::Result::Ok(whole.to_owned())
+            io::Result::Ok(anstream::adapter::strip_str(whole).to_string())
         };
         read().unwrap_or_default()
     }

@@ -7,7 +7,7 @@ use crate::picture::parts::Parts;
 use crate::signs::is_fault;
 use crate::words::listed;
 use highwater_protocol::{NodeId, Time, order};
-use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, ProgramAction, Rack};
+use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, ProgramAction, Rack, Values};
 use highwater_sim::{Action, ActionKind, ActionTarget};
 use highwater_words::ChartTexts;
 
@@ -90,11 +90,18 @@ fn is_silence(frame: &Frame, action: &Action) -> bool {
     frame.observed.is_some() && matches!(action, Action::Pause(_))
 }
 
+fn has_sample(frame: &Frame, producer: u16) -> bool {
+    let program = frame.names.schedule.program();
+    matches!(program.and_then(|it| it.values.get(usize::from(producer))), Some(Values::Sample(_)))
+}
+
 /// `None` for what the charts show anyway: records and transactions.
 fn named(frame: &Frame, action: &Action, target: &str) -> Option<String> {
     use Action::*;
     let text = match action {
         _ if is_silence(frame, action) => ChartTexts::falls_silent,
+        // A test changes the rate of its input often, and the faults need the room.
+        SetRate { producer, .. } if has_sample(frame, *producer) => return None,
         SetRate { .. } if frame.parts.is_some_and(|it| it != Parts::ALL) => return None,
         Crash(_) | Client(_, ClientVerb::Crash) | Program(ProgramAction::Crash) => {
             ChartTexts::name_crash

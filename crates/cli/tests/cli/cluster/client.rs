@@ -5,7 +5,7 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use kafka_protocol::records::{
-    Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
+    Compression, Record, RecordBatchDecoder, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
 };
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -30,12 +30,18 @@ pub struct Client {
     id: &'static str,
     /// The producer's id and epoch, within a transaction.
     producer: Option<(i64, i16)>,
+    /// Of each record that it writes.
+    pub value: Bytes,
 }
 
 impl Client {
     pub fn new(cluster: &Cluster, id: &'static str) -> Client {
-        let stream = TcpStream::connect(&cluster.servers[0]).expect("it listens");
-        Client { stream, id, producer: None }
+        Client::at(&cluster.servers[0], id)
+    }
+
+    pub fn at(server: &str, id: &'static str) -> Client {
+        let stream = TcpStream::connect(server).expect("it listens");
+        Client { stream, id, producer: None, value: "order".into() }
     }
 
     fn ask<R: Request>(&mut self, version: i16, request: &R) -> R::Response {
@@ -69,7 +75,7 @@ impl Client {
             sequence: index - i32::from(self.producer.is_none()),
             timestamp: -1,
             key: None,
-            value: Some("order".into()),
+            value: Some(self.value.clone()),
             headers: Default::default(),
         };
         let (records, mut batch) = (Vec::from_iter((0..records).map(record)), BytesMut::new());
@@ -86,11 +92,32 @@ impl Client {
 
     /// Whether it gets any record.
     pub fn fetch(&mut self, offset: i64) -> bool {
+        !self.read(offset).is_empty()
+    }
+
+    /// The records from this offset on.
+    pub fn read(&mut self, offset: i64) -> Vec<Record> {
         let part = fetch_request::FetchPartition::default().with_partition_max_bytes(1 << 20);
         let topic = fetch_request::FetchTopic::default().with_topic(TOPIC);
         let topic = topic.with_partitions(vec![part.with_fetch_offset(offset)]);
         let response = self.ask(11, &FetchRequest::default().with_topics(vec![topic]));
-        response.responses[0].partitions[0].records.as_ref().is_some_and(|it| !it.is_empty())
+        let mut bytes = response.responses[0].partitions[0].records.clone().unwrap_or_default();
+        let batches = RecordBatchDecoder::decode_all(&mut bytes).expect("they are batches");
+        batches.into_iter().flat_map(|it| it.records).filter(|it| it.offset >= offset).collect()
+    }
+
+    /// Of the group `billing`; 0 if there is none.
+    pub fn committed(&mut self) -> i64 {
+        let topic = offset_fetch_request::OffsetFetchRequestTopic::default().with_name(TOPIC);
+        let request = OffsetFetchRequest::default().with_group_id(GroupId("billing".into()));
+        let request = request.with_topics(Some(vec![topic.with_partition_indexes(vec![0])]));
+        self.find_coordinator(0, "billing".into());
+        let mut response = self.ask(5, &request);
+        eventually(|| {
+            response = self.ask(5, &request);
+            response.error_code == 0
+        });
+        response.topics[0].partitions[0].committed_offset.max(0)
     }
 
     fn find_coordinator(&mut self, kind: i8, key: StrBytes) {

@@ -5,12 +5,14 @@ use crate::driver::{Driver, Life};
 use crate::service::commands::Pace;
 use crate::service::scripts::RATE;
 use crate::service::survey::{Survey, Trace, inputs, lane};
-use highwater_protocol::Micros;
+use highwater_protocol::{Micros, Time};
 use std::time::Instant;
 
 /// From the first result to the faults, and to the healthy run's burst.
 const WARM: Micros = Micros::from_secs(5);
 const WARM_HEALTHY: Micros = Micros::from_secs(1);
+/// A client may learn of a fault only at its next heartbeat, and give results until then.
+const AFTERMATH: Micros = Micros::from_secs(3);
 /// Enough ids to notice a program that drops one in twenty.
 const BURST: u32 = 60;
 /// For a program that reads only some partitions, or none.
@@ -43,12 +45,15 @@ impl Course<'_> {
         if self.step != Step::Starting && driver.run().now() >= self.next_survey {
             self.look(driver);
         }
-        let step = self.step;
+        let (step, now) = (self.step, driver.run().now());
         match step {
             Step::Starting => self.await_reader(driver),
             Step::Warming => self.warm(driver),
             Step::Holding => self.await_catch(driver),
-            Step::Faulting if self.has_healed(driver)? => {
+            Step::Faulting
+                if self.has_healed(driver)?
+                    && self.record.healed <= now.0.checked_sub(AFTERMATH.0).map(Time) =>
+            {
                 self.mark = self.fed(driver);
                 self.enter(Step::Recovering, driver);
                 let partitions = inputs(self.test, driver.run()).map(|own| own.index + 1).max();
@@ -94,14 +99,17 @@ impl Course<'_> {
         self.add(&lines.collect::<String>(), driver)
     }
 
-    fn feed(&self, driver: &mut Driver) -> Result<(), Halt> {
+    fn feed(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+        self.is_feeding = true;
         self.commands.board().pace = Pace::Steady;
         self.each_feed(|feed| format!("rate {feed} {RATE}"), driver)
     }
 
-    pub(super) fn stop_feeding(&self, driver: &mut Driver) {
+    pub(super) fn stop_feeding(&mut self, driver: &mut Driver) {
         self.commands.board().pace = Pace::Off;
-        let _ = self.each_feed(|feed| format!("rate {feed} off"), driver);
+        if std::mem::take(&mut self.is_feeding) {
+            let _ = self.each_feed(|feed| format!("rate {feed} off"), driver);
+        }
     }
 
     /// Feeds ids at once until there are so many, and then no more.
@@ -255,11 +263,13 @@ impl Course<'_> {
         // `None` if no id lacks a result.
         let waits = open.map(|(_, trace)| trace.waits).max();
         let is_scenario = matches!(self.purpose, Purpose::Scenario(..));
+        let is_uniform = self.healthy().is_some_and(|healthy| healthy.each.is_some());
         let quiet = match waits {
             _ if is_sending => return Ok(()),
             None if self.test.once || !is_scenario => SETTLE + self.latency() * 2,
             None => SETTLE,
-            Some(true) if is_scenario => return self.check_stall(driver),
+            // A program that drops some ids may never get past the last ones.
+            Some(true) if is_scenario && is_uniform => return self.check_stall(driver),
             Some(waits) if is_scenario || waits => LATE.min(self.test.wait) + self.latency() * 2,
             Some(_) => LATE_HEALTHY + self.latency() * 2,
         };

@@ -1,0 +1,114 @@
+//! The services and jobs that `highwater test` is tried on. Each reads or writes `orders/0`.
+
+use crate::cluster::client::Client;
+use std::fs::{self, File};
+use std::io::Write;
+use std::path::Path;
+use std::time::Duration;
+use std::{env, panic, process, thread};
+
+pub const BEHAVIOUR: &str = "HIGHWATER_TEST_BEHAVIOUR";
+const POLL: Duration = Duration::from_millis(50);
+
+pub fn command() -> Vec<String> {
+    let own = env::current_exe().expect("it has a path").display().to_string();
+    let flags = ["--exact", "services::program::run", "--ignored", "--nocapture"];
+    [own].into_iter().chain(flags.map(str::to_owned)).collect()
+}
+
+fn connect() -> Client {
+    Client::at(&env::var("KAFKA_BOOTSTRAP_SERVERS").expect("the tool sets it"), "service")
+}
+
+fn append(path: impl AsRef<Path>, line: &str) {
+    let mut file = File::options().append(true).create(true).open(path).expect("it is ours");
+    file.write_all(format!("{line}\n").as_bytes()).expect("there is room");
+}
+
+#[test]
+#[ignore = "the other tests run it as their program"]
+fn run() {
+    let (Ok(behaviour), Ok(folder)) = (env::var(BEHAVIOUR), env::var("HIGHWATER_DIR")) else {
+        return;
+    };
+    let folder = Path::new(&folder);
+    println!("<script>alert(1)</script>");
+    let is_restart = folder.join("started").exists();
+    append(folder.join("started"), "");
+    match &*behaviour {
+        "fails-at-once" => {
+            eprintln!("error: no licence");
+            process::exit(3);
+        }
+        "starts-once" if is_restart => loop {
+            thread::park();
+        },
+        "stores-offset" => sink_with_own_offset(),
+        "relays-inbox" => relay(folder, false),
+        "forgets-inbox" => relay(folder, is_restart),
+        "ignores-errors" | "fails-loudly" | "varies" => job(&behaviour),
+        _ => sink(&behaviour),
+    }
+}
+
+fn sink(behaviour: &str) {
+    let mut client = connect();
+    let mut offset = client.committed();
+    loop {
+        thread::sleep(POLL);
+        let records = client.read(offset);
+        let Some(last) = records.last() else { continue };
+        offset = last.offset + 1;
+        if behaviour == "commits-first" {
+            client.commit(offset);
+        }
+        for id in records.iter().filter_map(|record| record.key.as_deref()) {
+            if behaviour != "filters" || crc32fast::hash(id) % 3 > 0 {
+                append("db", &String::from_utf8_lossy(id));
+            }
+        }
+        client.commit(offset);
+    }
+}
+
+/// It skips what is below the offset in its database.
+fn sink_with_own_offset() {
+    let mut client = connect();
+    loop {
+        thread::sleep(POLL);
+        let done = fs::read_to_string("offset").unwrap_or_default().len() as i64;
+        for record in client.read(0).iter().filter(|record| record.offset >= done) {
+            append("db", &String::from_utf8_lossy(record.key.as_deref().unwrap_or_default()));
+            append("offset", "");
+        }
+    }
+}
+
+/// Writes each new line of a file to Kafka. It `skips` those that came while it was down.
+fn relay(folder: &Path, skips: bool) {
+    let read = |name| fs::read_to_string(folder.join(name)).unwrap_or_default();
+    let mut client = connect();
+    let mut done = read(if skips { "inbox" } else { "done" }).lines().count();
+    loop {
+        for line in read("inbox").lines().skip(done) {
+            client.value = line.to_owned().into();
+            while !client.write(-1, 1) {}
+            append(folder.join("done"), "");
+            done += 1;
+        }
+        thread::sleep(POLL);
+    }
+}
+
+fn job(behaviour: &str) {
+    append("runs", "");
+    let runs = fs::read_to_string("runs").expect("it is there").len();
+    for row in 0..if behaviour == "varies" { 6 - runs } else { 5 } {
+        let written = panic::catch_unwind(|| {
+            let mut client = connect();
+            client.value = format!("row {row}").into();
+            client.write(-1, 1)
+        });
+        assert!(written.is_ok() || behaviour != "fails-loudly");
+    }
+}

@@ -1,0 +1,91 @@
+// `highwater test` on services with one bug each, and on their correct twins; see README.md.
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { TOOL } from "./cluster.mjs";
+import { here, python } from "./install.mjs";
+
+const RELAY = ["--input", `orders=${here("services/order.json")}`];
+const SINK = [...RELAY, "--results", 'cat "$HIGHWATER_DIR/db"'];
+const HTTP = ["--send", 'curl -fsS -X POST "http://127.0.0.1:$(cat "$HIGHWATER_DIR/port")/{id}"'];
+/** With 2.16.2, a correct transactional program can hang (librdkafka #5511). */
+const STEADY = "confluent-kafka==2.8.2";
+
+/** Each service's flags, and a scenario that must show its bug. */
+const SERVICES = {
+  "ignored_errors.py": [[], "lost", "outage"],
+  "acks_one.mjs": [[], "lost", "leader-cut"],
+  "no_idempotence.py": [["--once"], "repeated", "lost-answer"],
+  "one_address.py": [SINK, "stalled", "cold-start"],
+  "commit_first.py": [SINK, "lost", "kill-after-commit"],
+  "latest.py": [SINK, "lost", "kill-before-commit"],
+  "stops_for_good.mjs": [SINK, "stalled", "outage"],
+  "commit_before_ack.py": [RELAY, "lost", "kill-unsent"],
+  "offsets_outside.py": [[...RELAY, "--once"], "repeated", "evicted", STEADY],
+  "no_rewind.py": [[...RELAY, "--once"], "lost", "writes-refused", STEADY],
+  "relay_acks_one.py": [RELAY, "lost", "leader-cut"],
+  "responds_first.py": [HTTP, "lost", "kill-unsent"],
+};
+
+const command = (file, client) => [...(file.endsWith(".py") ? python(client) : [process.execPath]), here("services", file)];
+
+/** Gives the report of a test that ends with this status. */
+async function test(bench, status, flags, program) {
+  const report = join(bench.folder, `${bench.children.length}.json`);
+  const child = bench.start([TOOL, "test", "--report", report, "--out", bench.folder, ...flags, "--", ...program]);
+  assert.equal(await child.ended, status, child.out);
+  return JSON.parse(readFileSync(report, "utf8"));
+}
+
+function pair(file, choice) {
+  const [flags, kind, scenario, client] = SERVICES[file];
+  const [program, all] = [command(file, client), [...flags, ...choice]];
+  return async (bench) => {
+    const [bug] = await Promise.all([test(bench, 1, all, program), test(bench, 0, all, [...program, "--fixed"])]);
+    const found = bug.findings.map((it) => `${it.kind} in ${it.scenario}`);
+    assert.ok(found.includes(`${kind} in ${scenario}`), found.join(", "));
+    return found.join(", ");
+  };
+}
+
+/** The manual's example loses orders, and passes with the line that the manual adds. */
+function manual() {
+  const [program, example] = [python(), readFileSync(here("examples/billing.py"), "utf8")];
+  return async (bench) => {
+    const fixed = join(bench.folder, "billing.py");
+    writeFileSync(fixed, example.replace(/^( *)consumer\.commit/m, "$1producer.flush()\n$&"));
+    const flags = [...RELAY, "--jobs", "10"];
+    const [bug] = await Promise.all([test(bench, 1, flags, [...program, here("examples/billing.py")]), test(bench, 0, flags, [...program, fixed])]);
+    assert.ok(bug.findings.some((it) => it.scenario === "kill-unsent" && it.kind === "lost"));
+  };
+}
+
+function alone(file, status, words) {
+  const program = command(file);
+  return async (bench) => {
+    const report = await test(bench, status, [...RELAY, "--jobs", "10"], program);
+    assert.match(report.verdict.join("\n"), words);
+  };
+}
+
+export const services = {
+  "kafkajs-service": () => pair("acks_one.mjs", ["--only", "leader-cut"]),
+  ...Object.fromEntries(Object.keys(SERVICES).map((file) => [`services-${file.split(".")[0]}`, () => pair(file, ["--jobs", "10"])])),
+  "services-filters": () => alone("filters.py", 0, /gave no result even without a fault/),
+  "services-totals": () => alone("totals.py", 2, /^Can't tell\. Nothing that the program wrote has an id/),
+  "services-manual": manual,
+};
+
+/** Measures the whole catalogue on a correct relay, one scenario at a time and side by side. */
+export function catalogue() {
+  const program = [...command("commit_before_ack.py"), "--fixed"];
+  return async (bench) => {
+    const seconds = [];
+    for (const jobs of ["1", "10"]) {
+      const start = performance.now();
+      await test(bench, 0, [...RELAY, "--jobs", jobs], program);
+      seconds.push((performance.now() - start) / 1000);
+    }
+    return `${seconds[0].toFixed(0)} s, and ${seconds[1].toFixed(0)} s with --jobs 10: ${(seconds[0] / seconds[1]).toFixed(1)} times as fast`;
+  };
+}
